@@ -27,6 +27,64 @@ const pagePackages = [
   ...["@base-ui/react", "lucide-react", "@fontsource-variable/inter"],
 ];
 
+const ui = "view/ui";
+const belowUi = ["base", protocol, "data", "view/store", "view/layout", "view/words", "view/page", "view/storage"];
+
+/** The rooms of view/ui from the bottom up, each with the rooms that it imports besides styles, ground and controls. */
+const rooms: Readonly<Record<string, readonly string[]>> = {
+  draw: [],
+  behaviours: ["draw"],
+  goods: [],
+  notices: [],
+  bar: [],
+  load: [],
+  regions: [],
+  time: ["draw"],
+  compare: ["draw"],
+  conflicts: ["draw", "goods"],
+  course: ["draw"],
+  steps: ["course"],
+  "panels/events": [],
+  "panels/settings": [],
+  "panels/write": ["goods", "load"],
+  "panels/shop": ["load", "panels/write"],
+  "panels/search": ["goods", "load"],
+  map: ["draw", "goods", "panels/search"],
+  customer: ["draw", "goods", "notices", "load", "steps"],
+  stage: ["draw", "behaviours", "conflicts", "course", "customer"],
+  shards: ["draw", "goods", "notices", "load", "course", "steps", "panels/shop", "panels/search", "stage"],
+  storeMap: ["draw", "map", "shards"],
+  panels: ["panels/events", "panels/settings", "panels/write", "panels/shop", "panels/search", "shards"],
+  present: ["draw", "time", "course", "customer"],
+  share: ["draw", "load", "course", "present"],
+  spacetime: ["draw", "share"],
+  editor: ["load", "course", "share"],
+  dialogs: [
+    "load",
+    "regions",
+    "time",
+    "compare",
+    "course",
+    "panels/settings",
+    "panels/search",
+    "shards",
+    "share",
+    "editor",
+  ],
+  embed: ["notices", "course", "map", "stage", "shards", "storeMap", "dialogs"],
+};
+
+/** The files at the top of view/ui that put the page together. All others there are the ground. */
+const pageFiles = ["App.tsx", "app.css", "overStage.css", "mountPage.tsx", "firstPicture.ts", "firstPicture.css"];
+
+function uiLayer(path: string, imported: readonly string[]): Layer {
+  // Forms are an edge: what people type is checked there with a schema.
+  return { path, layers: [...belowUi, ...imported], packages: [...pagePackages, "zod", "uqr"] };
+}
+
+const inUi = (name: string) => `${ui}/${name}`;
+const shared = [inUi("styles"), ui, inUi("controls")];
+
 const layers: readonly Layer[] = [
   // The composition root knows everybody but the lab, which is for Node.
   {
@@ -86,8 +144,11 @@ const layers: readonly Layer[] = [
   { path: "view/words", layers: ["base", protocol, "view/store"], packages: [] },
   { path: "view/page", layers: ["base", protocol, "data", "view/store", "view/layout", "view/words"], packages: [] },
   { path: "view/storage", layers: ["base", protocol, "data"], packages: ["idb"] },
-  // Forms are an edge: what people type is checked there with a schema.
-  { path: "view/ui", layers: ["base", protocol, "data", "view"], packages: [...pagePackages, "zod", "uqr"] },
+  uiLayer(inUi("styles"), []),
+  uiLayer(ui, [inUi("styles")]),
+  uiLayer(inUi("controls"), [inUi("styles"), ui]),
+  ...Object.entries(rooms).map(([room, imported]) => uiLayer(inUi(room), [...shared, ...imported.map(inUi)])),
+  ...pageFiles.map((file) => uiLayer(inUi(file), ["view"])),
 ];
 
 /** Debt: imports that the table forbids and that stand for now, each with the reason. Empty is the goal. */
@@ -97,6 +158,11 @@ const debts: readonly Debt[] = [
     imports: "import()",
     reason:
       "a script that some browsers never fetch again under its own address; the error of its literal import names it",
+  },
+  {
+    file: "view/ui/layers.ts",
+    imports: "./course/whatIf.ts",
+    reason: "one list has all that Escape closes, and closing a trial inside a lesson plays that lesson again",
   },
 ];
 
@@ -133,6 +199,13 @@ describe("the source", () => {
 
   it("imports only what the table of layers allows", () => {
     expectNone(sources.flatMap(({ file, text }) => importViolations(file, text, layers, debts)));
+  });
+
+  it("has a row for each folder of view/ui, which names only rooms below it", () => {
+    const folders = new Set(within([ui]).map(({ file }) => posix.dirname(file)));
+    expect([...folders].filter((folder) => !layers.some(({ path }) => path === folder))).toEqual([]);
+    expect(Object.keys(rooms).filter((room) => !folders.has(inUi(room)))).toEqual([]);
+    expect(rowsThatLookUp(rooms)).toEqual([]);
   });
 
   it("has no files that import one another in a circle, not even for their types", () => {
@@ -244,6 +317,11 @@ describe("the table of layers", () => {
     ["view/ui/App.tsx", "comlink"],
     ["view/ui/App.tsx", "../../host/session.ts"],
     ["view/ui/App.tsx", "../../model/verdict/promises.ts"],
+    ["view/ui/keyboard.ts", "./controls/Tip.tsx"],
+    ["view/ui/keyboard.ts", "./App.tsx"],
+    ["view/ui/controls/NumberField.tsx", "../panels/settings/settings.ts"],
+    ["view/ui/time/TimePanel.tsx", "../dialogs/Dialogs.tsx"],
+    ["view/ui/panels/search/SearchPanel.tsx", "../SidePanel.tsx"],
     ["view/store/slices.ts", "react"],
     ["view/store/slices.ts", "../ui/App.tsx"],
     ["view/store/slices.ts", "../layout/ring.ts"],
@@ -270,6 +348,10 @@ describe("the table of layers", () => {
     ["view/layout/ring.ts", "d3-array"],
   ])("forbids %s to import %s", (file, specifier) => {
     expect(imports(file, `import "${specifier}";`)).toHaveLength(1);
+  });
+
+  it("sees a row that names a room above it, or none", () => {
+    expect(rowsThatLookUp({ low: ["high", "gone"], high: ["low"] })).toEqual(["low: high", "low: gone"]);
   });
 
   it("sees a circle of files, by whatever kind of import, and names each of its files", () => {
@@ -447,6 +529,13 @@ function readSources(below: string): SourceFile[] {
 
 function within(folders: readonly string[]): SourceFile[] {
   return sources.filter(({ file }) => folders.some((folder) => file.startsWith(`${folder}/`)));
+}
+
+function rowsThatLookUp(table: typeof rooms): string[] {
+  const order = Object.keys(table);
+  return Object.entries(table).flatMap(([room, imported], place) =>
+    imported.filter((other) => !order.slice(0, place).includes(other)).map((other) => `${room}: ${other}`),
+  );
 }
 
 function readmeComplaints(folder: string): string[] {

@@ -8,7 +8,7 @@ import { readSourceText, type Use } from "./sourceText.ts";
 export interface Layer {
   /** Path below src, without a slash at the end. The longest one that fits a file is its layer. */
   readonly path: string;
-  /** Paths of layers, or of folders that hold several. A layer may always import itself. */
+  /** Paths of layers, or of folders that are no layer and hold several. A layer may always import itself. */
   readonly layers: readonly string[];
   /** Packages (`d3` also stands for `d3/...`), `node:` for all of Node's own modules. */
   readonly packages: readonly string[];
@@ -122,7 +122,9 @@ function ruleAgainst(specifier: string, file: string, home: Layer, layers: reado
   if (posix.extname(target) === "") return "a relative import names the file with its extension";
   const there = layerOf(target, layers);
   if (there === undefined) return "leads to no layer of the table in test/architecture.test.ts";
-  if (there === home || home.layers.some((allowed) => isWithin(there.path, allowed))) return undefined;
+  const standsFor = (allowed: string) =>
+    layers.some(({ path }) => path === allowed) ? there.path === allowed : isWithin(there.path, allowed);
+  if (there === home || home.layers.some(standsFor)) return undefined;
   return `${home.path} may import ${listed(home.layers, "no other layer")}, and this is ${there.path}`;
 }
 

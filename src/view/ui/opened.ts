@@ -2,7 +2,7 @@
 import { hasOpened, type Opened, openedHere, storeOpened } from "../storage/openedHere.ts";
 import type { RunStorage } from "../storage/runStorage.ts";
 import type { ViewState, ViewStore } from "../store/viewStore.ts";
-import { isFramed } from "./embed/framed.ts";
+import { isFramed } from "./framed.ts";
 
 /** Parameters of the page's address that ask for a lesson, a scenario or a presentation. */
 const NAMED = ["lesson", "scenario", "present"];

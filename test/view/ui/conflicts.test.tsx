@@ -8,7 +8,7 @@ import { apart } from "../../support/apart.ts";
 import { healthyTrio } from "../../support/frames.ts";
 import { leaderlessFive } from "../../support/peerFrames.ts";
 import { renderApp } from "../../support/renderApp.tsx";
-import "../../../src/view/ui/conflicts/ConflictTag.tsx";
+import "../../../src/view/ui/stage/ConflictTag.tsx";
 import "../../../src/view/ui/conflicts/RulesPicture.tsx";
 
 const TITLES = ["The later one stays", "Both stay", "A mix of both stays", "The newer model stays"];

@@ -9,8 +9,8 @@ import { allBuiltIns, builtIn } from "../../../src/data/scenarios/lessons.ts";
 import type { Verdict } from "../../../src/model/protocol/verdict.ts";
 import { returnToLive, showBreak } from "../../../src/view/page/lookBack.ts";
 import { restartRun, startLesson, undoRun } from "../../../src/view/page/runChanges.ts";
-import { lessonIn } from "../../../src/view/ui/address.ts";
 import { lessonOf } from "../../../src/view/ui/lessons.ts";
+import { lessonIn } from "../../../src/view/ui/share/address.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 
 function twoAm() {

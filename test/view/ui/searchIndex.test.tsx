@@ -56,7 +56,7 @@ const comparison: SearchComparison = { at: ZERO, k: 5, truth: [], answers: [], s
 
 beforeAll(async () => {
   await import("../../../src/view/ui/panels/search/SearchWay.tsx");
-  await import("../../../src/view/ui/IndexingCard.tsx");
+  await import("../../../src/view/ui/notices/IndexingCard.tsx");
 });
 
 async function settingsOf(frame: Frame) {

@@ -2,13 +2,13 @@
 import { describe, expect, it } from "vitest";
 import { millis } from "../../../src/base/units.ts";
 import { impossibleProblem } from "../../../src/model/cluster/impossible.ts";
+import { parseNumber, parseSeed } from "../../../src/view/ui/controls/parseNumber.ts";
 import {
   convertedLatency,
   LATENCY_KINDS,
   latencySummary,
   parseSamples,
 } from "../../../src/view/ui/panels/settings/latency.ts";
-import { parseNumber, parseSeed } from "../../../src/view/ui/panels/settings/parseNumber.ts";
 import {
   classLatency,
   latencySettings,

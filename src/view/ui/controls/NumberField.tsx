@@ -1,6 +1,6 @@
 import { type ChangeEvent, useEffect, useRef, useState } from "react";
-import { type NamedRange, parseNumber } from "../panels/settings/parseNumber.ts";
 import { Field } from "./Field.tsx";
+import { type NamedRange, parseNumber } from "./parseNumber.ts";
 
 interface NumberFieldProps {
   readonly range: NamedRange;

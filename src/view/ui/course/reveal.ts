@@ -8,7 +8,7 @@ import { type CoursePlay, playOf } from "../../store/course.ts";
 import { NO_QUESTION, type TypedQuestion } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
-import { isFramed } from "../embed/framed.ts";
+import { isFramed } from "../framed.ts";
 import { useMedia } from "../useMedia.ts";
 import { isOnMap, typedSearch } from "./scenePicture.ts";
 

@@ -3,7 +3,7 @@ import { isSame } from "../../../base/equality.ts";
 import { comparingAnswers } from "../../words/steps.ts";
 import { actionById } from "../actions.ts";
 import { useServices } from "../appContext.ts";
-import { StageCounters } from "../Counters.tsx";
+import { StageCounters } from "../notices/Counters.tsx";
 import { performAction } from "../performAction.ts";
 import { Steps, StorySteps } from "../steps/Steps.tsx";
 import { useCustomer } from "./useCustomer.ts";

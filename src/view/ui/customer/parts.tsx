@@ -1,7 +1,7 @@
 /** The parts of a shop's window for the rest of the page. Until their code is loaded, the page stays as it was. */
 import { lateScript } from "../../../base/lateScripts.ts";
-import { StageCounters } from "../Counters.tsx";
 import { part } from "../controls/part.tsx";
+import { StageCounters } from "../notices/Counters.tsx";
 import { Steps } from "../steps/Steps.tsx";
 
 const script = lateScript(() => import("./late.ts"));

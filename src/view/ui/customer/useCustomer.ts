@@ -13,7 +13,7 @@ import type { ViewState } from "../../store/viewStore.ts";
 import type { Watching } from "../../words/customer.ts";
 import { isAwake } from "../../words/situation.ts";
 import { useView } from "../appContext.ts";
-import { usePolicyAnswer } from "../panels/usePolicyAnswer.ts";
+import { usePolicyAnswer } from "../usePolicyAnswer.ts";
 
 interface Facts extends Pick<ViewState, "replicas" | "cuts"> {
   readonly config: RunConfig;

@@ -8,7 +8,7 @@ import { POLICY_NAMES } from "../../store/commandWords.ts";
 import { plural } from "../../store/format.ts";
 import { useView } from "../appContext.ts";
 import { copyToClipboard } from "../controls/clipboard.ts";
-import { DialogFrame } from "./DialogFrame.tsx";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 
 const groups: readonly (readonly [WhoWrites, string])[] = [
   ["leader", "One leader"],

@@ -5,11 +5,11 @@ import { YEAR } from "../../../model/protocol/config.ts";
 import { gameDayFaultWords } from "../../store/commandWords.ts";
 import { duration, plural } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
-import { orderFromForm } from "../controls/NumberSettingField.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
-import { DialogFrame } from "./DialogFrame.tsx";
+import { orderFromForm } from "../panels/settings/NumberSettingField.tsx";
 
 type FaultKind = GameDayFault["kind"];
 

@@ -5,9 +5,9 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { KINDS } from "../../words/kinds.ts";
 import { ACTIONS, type Action, type ActionGroup } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SwitchField } from "../controls/SwitchField.tsx";
 import { actionName, keyLabel } from "../performAction.ts";
-import { DialogFrame } from "./DialogFrame.tsx";
 
 const groups: readonly ActionGroup[] = ["Time", "Break and mend", "Look", "Run"];
 

@@ -5,10 +5,10 @@ import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import { startLesson } from "../../page/runChanges.ts";
 import { clockWords, plural } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { ChapterList } from "../course/ChapterList.tsx";
 import OwnLessons from "../editor/OwnLessons.tsx";
 import { lessonOf } from "../lessons.ts";
-import { DialogFrame } from "./DialogFrame.tsx";
 
 const modeNames: Record<ReplicationMode, string> = {
   asynchronous: "asynchronous",

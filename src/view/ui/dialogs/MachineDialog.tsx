@@ -7,11 +7,11 @@ import { giveCommand } from "../../page/giveCommand.ts";
 import { kindWordsOf } from "../../store/kindWords.ts";
 import type { ReplicaSummary } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
-import { orderFromForm } from "../controls/NumberSettingField.tsx";
 import { pressable } from "../controls/pressable.ts";
 import { SwitchField } from "../controls/SwitchField.tsx";
-import { DialogFrame } from "./DialogFrame.tsx";
+import { orderFromForm } from "../panels/settings/NumberSettingField.tsx";
 
 /** Virtual milliseconds between a lying disk's confirmation and the real write, until a person changes them. */
 const LATE = 1_000;

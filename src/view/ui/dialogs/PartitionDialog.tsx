@@ -3,8 +3,8 @@ import { type Address, nameOf } from "../../../base/ids.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { stageNames } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
-import { DialogFrame } from "./DialogFrame.tsx";
 import {
   addressesOf,
   groupsOf,

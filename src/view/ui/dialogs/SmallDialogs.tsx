@@ -2,8 +2,8 @@ import { confirmRun, startRun } from "../../page/runChanges.ts";
 import type { RunChange } from "../../store/interfaceState.ts";
 import { OPENING_INSTANT, patchedRun } from "../../store/runChange.ts";
 import { useServices, useView } from "../appContext.ts";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SeedForm } from "../panels/settings/RunSection.tsx";
-import { DialogFrame } from "./DialogFrame.tsx";
 
 interface ClosableProps {
   readonly onClose: () => void;

@@ -6,8 +6,8 @@ import { canShowBreak, showBreak } from "../../page/lookBack.ts";
 import { count } from "../../store/format.ts";
 import { reasonWords, staleWords, verdictWords } from "../../store/verdict.ts";
 import { useServices, useView } from "../appContext.ts";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { Segmented, type SegmentedChoice } from "../controls/Segmented.tsx";
-import { DialogFrame } from "./DialogFrame.tsx";
 import { PromiseTable } from "./PromiseTable.tsx";
 
 type Standing = "broken" | "promised" | "happened" | "notPromised";

@@ -12,10 +12,10 @@ import { freshId } from "../../storage/tab.ts";
 import type { Lesson } from "../../store/interfaceState.ts";
 import { emptyLesson, type OwnLesson, stopAt, withSceneAt } from "../../store/ownLesson.ts";
 import type { AppServices } from "../appContext.ts";
+import { contentOfLesson } from "../course/lessonContent.ts";
 import { startChapter } from "../course/playing.ts";
 import { openWithVectors } from "../load/storedVectors.ts";
 import { bringWordsFor, openScenario, runInFile } from "../share/files.ts";
-import { contentOfLesson } from "../share/lessonContent.ts";
 
 /** The commands of a run as texts, which can be compared with those of another run. */
 function textsOf({ commands, config }: RunInputs): readonly string[] {

@@ -1,7 +1,7 @@
 /** Fields of the lesson editor. */
 import { type RefObject, useState } from "react";
 import { Field } from "../controls/Field.tsx";
-import { parseNumber } from "../panels/settings/parseNumber.ts";
+import { parseNumber } from "../controls/parseNumber.ts";
 
 interface TextFieldProps {
   readonly label: string;

@@ -10,19 +10,20 @@ import { type AppServices, useServices, useView } from "../appContext.ts";
 import { Boundary } from "../controls/Boundary.tsx";
 import CourseBand from "../course/CourseBand.tsx";
 import Dialogs from "../dialogs/Dialogs.tsx";
-import { FailureBanner } from "../FailureBanner.tsx";
-import { Headline } from "../Headline.tsx";
 import { useKeptFocus } from "../keptFocus.ts";
-import { LiveRegion } from "../LiveRegion.tsx";
 import MapPicture from "../map/MapPicture.tsx";
-import { NoticeCard } from "../NoticeCard.tsx";
+import { FailureBanner } from "../notices/FailureBanner.tsx";
+import { Headline } from "../notices/Headline.tsx";
+import { LiveRegion } from "../notices/LiveRegion.tsx";
+import { NoticeCard } from "../notices/NoticeCard.tsx";
 import { performAction } from "../performAction.ts";
 import { useRootMark } from "../rootMark.ts";
-import { BackToShards, ShardGrid, ShardHeadline, StoreMap } from "../shards/parts.tsx";
+import { BackToShards, ShardGrid, ShardHeadline } from "../shards/parts.tsx";
 import { Stage } from "../stage/Stage.tsx";
+import { StoreMap } from "../storeMap/parts.tsx";
 import { useTheme } from "../theme.ts";
 import "./embed.css";
-import { wholeAddress } from "./framed.ts";
+import { wholeAddress } from "../framed.ts";
 import { listenInFrame } from "./frameKeys.ts";
 
 function OpenDialog() {

@@ -1,6 +1,6 @@
 /** Pictures of products. Screen readers skip them, because the name is beside them. */
 import type { ItemPayload } from "../../../model/protocol/item.ts";
-import { Swatch } from "../panels/Swatch.tsx";
+import { Swatch } from "./Swatch.tsx";
 import { goodsShapeOf } from "./shapeOf.ts";
 import { GOODS_SHAPES } from "./shapes.ts";
 import type { ShapePiece } from "./strokes.ts";

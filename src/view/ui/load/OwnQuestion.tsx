@@ -3,7 +3,7 @@ import type { DatasetItem, LoadedData } from "../../../model/protocol/dataset.ts
 import { questionLike } from "../../page/questions.ts";
 import { useView } from "../appContext.ts";
 import { FieldProblem } from "../controls/Field.tsx";
-import { useSearchFocus } from "../panels/search/useSearchFocus.ts";
+import { useSearchFocus } from "../controls/useSearchFocus.ts";
 import { RowFinder } from "./RowFinder.tsx";
 
 /** The search in a person's own vectors. It is by item, because words cannot be turned into such a vector. */

@@ -6,7 +6,7 @@ import { BY_TROUBLE } from "../../layout/mapLayout.ts";
 import { count } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
 import { Segmented } from "../controls/Segmented.tsx";
-import { Swatch } from "../panels/Swatch.tsx";
+import { Swatch } from "../goods/Swatch.tsx";
 import type { MapModel, ShownHoldings } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 import { Sign } from "./Sign.tsx";

@@ -7,7 +7,7 @@ import type { Lesson } from "../../store/interfaceState.ts";
 import { type Count, isLectureId, type LectureId, type Presenting, type Votes } from "../../store/presenting.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { chapterLesson } from "../course/chapters.ts";
-import { contentOfLesson, lessonInContent } from "../share/lessonContent.ts";
+import { contentOfLesson, lessonInContent } from "../course/lessonContent.ts";
 
 /** Real milliseconds after which an interrupted lecture is not continued any more. */
 const LONGEST_BREAK = 6 * 3_600_000;

@@ -5,7 +5,7 @@ import { giveCommand } from "../../page/giveCommand.ts";
 import { list } from "../../store/format.ts";
 import { storeSides, withClients } from "../../store/wholeStore.ts";
 import { useServices, useView } from "../appContext.ts";
-import { DialogFrame } from "../dialogs/DialogFrame.tsx";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 
 /** The shards that have more than half of their copies on these machines. */
 function mostlyOn(

@@ -14,9 +14,9 @@ import { shopName, withCapital } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { Picture } from "../goods/Picture.tsx";
-import { useHeldAnswer } from "../storeMap/useHeldAnswer.ts";
 import { OwnSearch, shownDataset } from "./OwnSearch.tsx";
 import { useAsking } from "./useAsking.ts";
+import { useHeldAnswer } from "./useHeldAnswer.ts";
 import { isToQuestion, ownSearch, productsOf, useShownAnswer } from "./useShownAnswer.ts";
 
 /** One product of the answer, or one that the answer lacks. `now` is the true state of an outdated product. */

@@ -13,7 +13,7 @@ import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
 import { useOneStop } from "../controls/useOneStop.ts";
 import { lookOf } from "../course/CoursePins.tsx";
-import { isFramed } from "../embed/framed.ts";
+import { isFramed } from "../framed.ts";
 import { keyLabel, performAction } from "../performAction.ts";
 import { MachineHead } from "./MachineHead.tsx";
 import { supposing } from "./machineEntries.ts";

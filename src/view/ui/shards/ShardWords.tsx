@@ -6,7 +6,7 @@ import { showsShards } from "../../store/shownShard.ts";
 import { storyInStore } from "../../words/storeStory.ts";
 import type { Story } from "../../words/story.ts";
 import { useServices, useView } from "../appContext.ts";
-import { StoryHeadline } from "../Headline.tsx";
+import { StoryHeadline } from "../notices/Headline.tsx";
 import { StorySteps, WhatNext } from "../steps/Steps.tsx";
 
 /** The story of a store of shards. The same object is returned until its texts change. */

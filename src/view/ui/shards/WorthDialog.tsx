@@ -5,9 +5,9 @@ import { attempt } from "../../page/attempt.ts";
 import { duration, plural } from "../../store/format.ts";
 import { worthSentence } from "../../words/storeSearch.ts";
 import { useServices, useView } from "../appContext.ts";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { followPointer } from "../controls/followPointer.ts";
 import { Segmented } from "../controls/Segmented.tsx";
-import { DialogFrame } from "../dialogs/DialogFrame.tsx";
 import "./worth.css";
 
 const SHARDS = [1, 3, 6, 12] as const;

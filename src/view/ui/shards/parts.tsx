@@ -18,6 +18,3 @@ export const BackToShards = beside("The way back", "BackToShards");
 export const ShardSearch = beside("The search in all shards", "ShardSearch");
 export const ShardShop = beside("The customers of all shards", "ShardShop");
 export const ShardHeadline = beside("What happens to the shards", "ShardHeadline");
-
-/** The map of all shards. Its code is loaded when the map is first opened, later than the other parts. */
-export const StoreMap = part("The map", () => import("../storeMap/StoreMap.tsx"));

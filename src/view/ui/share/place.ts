@@ -4,7 +4,7 @@ import { builtIn } from "../../../data/scenarios/lessons.ts";
 import type { Chapter } from "../../store/course.ts";
 import type { Lesson } from "../../store/interfaceState.ts";
 import { chapterLesson } from "../course/chapters.ts";
-import { contentOfLesson } from "./lessonContent.ts";
+import { contentOfLesson } from "../course/lessonContent.ts";
 
 /** Names with which a computer addresses only itself. */
 const THIS_COMPUTER = /^(.*\.)?localhost\.?$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?\]$/;

@@ -4,7 +4,7 @@ import type { StageLayout } from "../../layout/stageLayout.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { duration, names } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
-import { isFramed } from "../embed/framed.ts";
+import { isFramed } from "../framed.ts";
 import { tagAt } from "./tagStyle.ts";
 
 /** The tag on the wall of a partition, with a button that ends the partition. */

@@ -21,7 +21,7 @@ import { useServices, useView } from "../appContext.ts";
 import type { FigureTarget } from "../behaviours/figureKeys.ts";
 import { part } from "../controls/part.tsx";
 import { AnswerArrow } from "../customer/parts.tsx";
-import { isFramed } from "../embed/framed.ts";
+import { isFramed } from "../framed.ts";
 import { Legend } from "./Legend.tsx";
 import { PartitionTag } from "./PartitionTag.tsx";
 import { useStageFigure } from "./useStageFigure.ts";
@@ -56,7 +56,7 @@ const FigureMenu = part("The menu of this figure", () => import("./FigureMenu.ts
 
 const CoursePins = part("The marks of the lesson", () => import("../course/CoursePins.tsx"));
 
-const ConflictTag = part("The mark of two texts", () => import("../conflicts/ConflictTag.tsx"));
+const ConflictTag = part("The mark of two texts", () => import("./ConflictTag.tsx"));
 
 /** The code for answering a lesson's question, which is loaded before the first question appears. */
 const course = lateScript(() => import("../course/playing.ts"));

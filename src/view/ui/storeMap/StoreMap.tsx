@@ -19,12 +19,12 @@ import { useDigits } from "../map/useDigits.ts";
 import { useMapScene } from "../map/useMapScene.ts";
 import { NearShards } from "../shards/NearShards.tsx";
 import { useAsking } from "../shards/useAsking.ts";
+import { useHeldAnswer } from "../shards/useHeldAnswer.ts";
 import { ownSearch, useShownAnswer } from "../shards/useShownAnswer.ts";
 import { StoreMapFoot } from "./StoreMapFoot.tsx";
 import { StoreMapList } from "./StoreMapList.tsx";
 import { StoreMapWords } from "./StoreMapWords.tsx";
 import { StoreLook } from "./storeLook.ts";
-import { useHeldAnswer } from "./useHeldAnswer.ts";
 import "../map/map.css";
 import "./storeMap.css";
 

@@ -1,4 +1,4 @@
-import { DialogFrame } from "../dialogs/DialogFrame.tsx";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { BranchList } from "./BranchList.tsx";
 
 /** The dialog with the branches of the run, for the menu and for phones. It closes before another branch opens. */

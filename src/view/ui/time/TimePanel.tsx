@@ -7,9 +7,9 @@ import { useEffect, useRef, useState } from "react";
 import type { RecallSample } from "../../../model/protocol/frame.ts";
 import { OPENING_VIEW, storyView } from "../../layout/timeWindow.ts";
 import { useView } from "../appContext.ts";
-import { Foot } from "../foot/Foot.tsx";
 import { useMedia } from "../useMedia.ts";
 import { type AxisStore, createAxisStore } from "./axisStore.ts";
+import { Foot } from "./Foot.tsx";
 import { TimeAxis } from "./TimeAxis.tsx";
 import { PhoneTransport, Transport } from "./Transport.tsx";
 

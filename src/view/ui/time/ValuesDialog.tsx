@@ -2,7 +2,7 @@ import { useState } from "react";
 import { formatClock } from "../../../base/instants.ts";
 import { duration } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
-import { DialogFrame } from "../dialogs/DialogFrame.tsx";
+import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { axisKindOf } from "./axisKinds.ts";
 import {
   availabilityText,

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
 import { beginCourse } from "../../../../src/view/store/course.ts";
 import { chapterLesson } from "../../../../src/view/ui/course/chapters.ts";
-import { frameAddress, wholeAddress } from "../../../../src/view/ui/embed/framed.ts";
+import { frameAddress, wholeAddress } from "../../../../src/view/ui/framed.ts";
 import { aFrame } from "../../../support/frames.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 import { pictureOfStore, storeConfig, watchedStore } from "../../../support/stores.ts";

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { formatClock } from "../../../../base/instants.ts";
 import type { ClusterEvent, WorldEvent } from "../../../../model/protocol/events.ts";
 import { isLoss, sentenceOf, type WordContext, weightOf } from "../../../store/words.ts";
-import { WhyButton } from "../../spacetime/WhyButton.tsx";
+import { WhyButton } from "../../controls/WhyButton.tsx";
 
 const WITHOUT_REASONS: ReadonlySet<string> = new Set<WorldEvent["kind"]>([
   "commandDone",

@@ -16,7 +16,7 @@ import { kindWordsOf } from "../../../store/kindWords.ts";
 import { type Weight, type WordContext, weightOf } from "../../../store/words.ts";
 import { useView } from "../../appContext.ts";
 import { SwitchField } from "../../controls/SwitchField.tsx";
-import { WhyButton } from "../../spacetime/WhyButton.tsx";
+import { WhyButton } from "../../controls/WhyButton.tsx";
 import { useWordContext } from "../../wordContext.ts";
 import { EventRow, LossSign } from "./EventRow.tsx";
 import { FoldedRow } from "./FoldedRow.tsx";

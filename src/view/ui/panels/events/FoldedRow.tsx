@@ -1,7 +1,7 @@
 import { ChevronDown, ChevronRight } from "lucide-react";
 import { type ReactNode, useId, useState } from "react";
 import type { ClusterEvent } from "../../../../model/protocol/events.ts";
-import { WhyButton } from "../../spacetime/WhyButton.tsx";
+import { WhyButton } from "../../controls/WhyButton.tsx";
 import { EventLine } from "./EventRow.tsx";
 
 interface FoldedRowProps {

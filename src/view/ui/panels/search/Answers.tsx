@@ -1,7 +1,7 @@
 import { useRef } from "react";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import { useView } from "../../appContext.ts";
-import { useInSight } from "../useInSight.ts";
+import { useInSight } from "../../controls/useInSight.ts";
 import { SearchControls } from "./SearchControls.tsx";
 import { SearchResults } from "./SearchResults.tsx";
 import { SpokenAnswers } from "./SpokenAnswers.tsx";

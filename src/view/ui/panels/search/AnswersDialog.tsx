@@ -1,7 +1,7 @@
 import { DEFAULT_WORKLOAD } from "../../../../model/protocol/config.ts";
 import { similarityOf } from "../../../page/questions.ts";
 import { useView } from "../../appContext.ts";
-import { DialogFrame } from "../../dialogs/DialogFrame.tsx";
+import { DialogFrame } from "../../controls/DialogFrame.tsx";
 import { SearchControls } from "./SearchControls.tsx";
 import { SearchResults } from "./SearchResults.tsx";
 import "./search.css";

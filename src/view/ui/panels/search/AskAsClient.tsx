@@ -8,7 +8,7 @@ import { answeringWords } from "../../../store/policyAnswer.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
-import { usePolicyAnswer } from "../usePolicyAnswer.ts";
+import { usePolicyAnswer } from "../../usePolicyAnswer.ts";
 import { MARK_NAMES } from "./SearchLegend.tsx";
 
 function Absent({ of, words }: { readonly of: AskedSearch["missing"]; readonly words: string }) {

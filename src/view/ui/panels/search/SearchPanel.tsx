@@ -7,7 +7,7 @@ import { NO_QUESTION } from "../../../store/interfaceState.ts";
 import { useView } from "../../appContext.ts";
 import { FieldProblem } from "../../controls/Field.tsx";
 import { part } from "../../controls/part.tsx";
-import { useSearchFocus } from "./useSearchFocus.ts";
+import { useSearchFocus } from "../../controls/useSearchFocus.ts";
 import { useTypedQuestion } from "./useTypedQuestion.ts";
 import "./search.css";
 

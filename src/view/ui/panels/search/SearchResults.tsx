@@ -17,8 +17,8 @@ import {
   searchTable,
 } from "../../../store/searchTable.ts";
 import { useServices, useView } from "../../appContext.ts";
-import { WhyButton } from "../../spacetime/WhyButton.tsx";
-import { Swatch } from "../Swatch.tsx";
+import { WhyButton } from "../../controls/WhyButton.tsx";
+import { Swatch } from "../../goods/Swatch.tsx";
 import { MARK_NAMES, MarkBox, MovedSign, SearchLegend, ShiftSign } from "./SearchLegend.tsx";
 
 function lossQuestion(feed: readonly ClusterEvent[], id: string, version: Version): WhyQuestion | undefined {

@@ -11,11 +11,11 @@ import type { DifferingQuestion, IndexReport, ReplicaIndexReport } from "../../.
 import { changeConfig, giveCommand } from "../../../page/giveCommand.ts";
 import { questionLike } from "../../../page/questions.ts";
 import { useServices, useView } from "../../appContext.ts";
-import { NumberSettingField } from "../../controls/NumberSettingField.tsx";
 import { pressable } from "../../controls/pressable.ts";
 import { Section } from "../../controls/Section.tsx";
 import { Segmented } from "../../controls/Segmented.tsx";
 import { INDEX_SETTINGS, indexedReplicas, setIndex, toggled } from "./indexSettings.ts";
+import { NumberSettingField } from "./NumberSettingField.tsx";
 import { useIndexReport } from "./useIndexReport.ts";
 
 const KINDS = [

@@ -6,11 +6,11 @@ import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../../../mod
 import { changeConfig } from "../../../page/giveCommand.ts";
 import { CONFLICT_WORDS } from "../../../store/leaderlessWords.ts";
 import { useServices, useView } from "../../appContext.ts";
-import { NumberSettingField } from "../../controls/NumberSettingField.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
 import { DatabasesButton } from "./DatabasesButton.tsx";
+import { NumberSettingField } from "./NumberSettingField.tsx";
 import type { NumberSetting } from "./settings.ts";
 
 const rules: readonly ConflictRule[] = ["lastWrite", "siblings", "newestModel", "mean"];

@@ -4,10 +4,10 @@ import type { LatencyModel } from "../../../../model/protocol/latency.ts";
 import { changeNewest } from "../../../page/newestConfig.ts";
 import { useServices } from "../../appContext.ts";
 import { Field } from "../../controls/Field.tsx";
-import { NumberSettingField } from "../../controls/NumberSettingField.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
 import { convertedLatency, LATENCY_KINDS, latencySummary, parseSamples, samplesText } from "./latency.ts";
+import { NumberSettingField } from "./NumberSettingField.tsx";
 import {
   classLatency,
   type LatencyLens,

@@ -2,11 +2,11 @@ import type { ClusterConfig, ReadPolicy, RunConfig } from "../../../../model/pro
 import { changeConfig, giveCommand } from "../../../page/giveCommand.ts";
 import { POLICY_NAMES } from "../../../store/commandWords.ts";
 import { useServices } from "../../appContext.ts";
-import { NumberSettingField } from "../../controls/NumberSettingField.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
 import { DatabasesButton } from "./DatabasesButton.tsx";
+import { NumberSettingField } from "./NumberSettingField.tsx";
 import { STALENESS_SETTING } from "./settings.ts";
 
 const policies: readonly ReadPolicy[] = ["any", "session", "bounded", "leader", "linearizable", "quorum"];

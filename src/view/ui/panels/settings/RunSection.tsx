@@ -6,10 +6,10 @@ import { proposeRun, redoRun, undoRun } from "../../../page/runChanges.ts";
 import { KIND_WORDS } from "../../../store/kindWords.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { InputField } from "../../controls/InputField.tsx";
+import { parseSeed } from "../../controls/parseNumber.ts";
 import { pressable } from "../../controls/pressable.ts";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
-import { parseSeed } from "./parseNumber.ts";
 
 const counts = Array.from({ length: MAX_INTERFACE_REPLICAS }, (_, at) => at + 1);
 

@@ -4,7 +4,7 @@ import type { Command } from "../../../../model/protocol/commands.ts";
 import { type ClusterConfig, type RunConfig, YEAR } from "../../../../model/protocol/config.ts";
 import { DEAREST, HIGHEST_RATE, LONGEST } from "../../../../model/protocol/limits.ts";
 import { rareHeartbeats } from "../../../../model/protocol/timeouts.ts";
-import type { NamedRange } from "./parseNumber.ts";
+import type { NamedRange } from "../../controls/parseNumber.ts";
 
 /** A number that people can change. `change` returns the command for a new value, or why it is not possible. */
 export interface NumberSetting<Source> extends NamedRange {

@@ -3,11 +3,18 @@ import { type ReactElement, type Ref, useRef } from "react";
 import type { Receipt } from "../../../../model/protocol/receipt.ts";
 import { giveCommand } from "../../../page/giveCommand.ts";
 import { kindWordsOf } from "../../../store/kindWords.ts";
+import {
+  copyWords,
+  entryWords,
+  type ReceiptState,
+  receiptOutcome,
+  requestWords,
+  stateOf,
+} from "../../../words/receiptWords.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { Section } from "../../controls/Section.tsx";
-import { Swatch } from "../Swatch.tsx";
-import { useInSight } from "../useInSight.ts";
-import { copyWords, entryWords, type ReceiptState, receiptOutcome, requestWords, stateOf } from "./receiptWords.ts";
+import { useInSight } from "../../controls/useInSight.ts";
+import { Swatch } from "../../goods/Swatch.tsx";
 
 const signs: Record<ReceiptState, ReactElement> = {
   pending: <CircleDashed size={16} aria-hidden="true" />,

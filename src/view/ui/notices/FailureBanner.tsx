@@ -1,12 +1,12 @@
 /** The banner after an exception has stopped the run, with details for a bug report and a button to restart. */
 import { OctagonAlert } from "lucide-react";
 import { useState } from "react";
-import { nameOf } from "../../base/ids.ts";
-import { formatClock } from "../../base/instants.ts";
-import { type Failure, WORKER_ENDED } from "../../model/protocol/frame.ts";
-import { restartRun } from "../page/runChanges.ts";
-import { useServices, useView } from "./appContext.ts";
-import { copyToClipboard } from "./controls/clipboard.ts";
+import { nameOf } from "../../../base/ids.ts";
+import { formatClock } from "../../../base/instants.ts";
+import { type Failure, WORKER_ENDED } from "../../../model/protocol/frame.ts";
+import { restartRun } from "../../page/runChanges.ts";
+import { useServices, useView } from "../appContext.ts";
+import { copyToClipboard } from "../controls/clipboard.ts";
 
 /** The text about an exception for a bug report: the seed, the instant, the replica, and the stack trace. */
 function failureDetails({ replicaId, at, seed, message, trace }: Failure): string {

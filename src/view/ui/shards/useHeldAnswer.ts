@@ -1,7 +1,7 @@
 /** Holds a search of the shops for some seconds, because there can be many per second. */
 import { useEffect, useRef } from "react";
 import { useServices, useView } from "../appContext.ts";
-import { lastAnswer } from "../shards/useShownAnswer.ts";
+import { lastAnswer } from "./useShownAnswer.ts";
 
 const READ_IN = 4_000;
 

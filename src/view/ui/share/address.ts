@@ -3,18 +3,18 @@
  * `?data=files/items.jsonl` or `?lesson=who-leads`. If a value is wrong, a sentence gives the reason, and the page
  * opens as if there were no query.
  */
-import { builtIn } from "../../data/scenarios/lessons.ts";
-import { usualRun as usualConfig } from "../../model/protocol/config.ts";
-import { errorWords } from "../page/attempt.ts";
-import { startLesson, startRun } from "../page/runChanges.ts";
-import type { Lesson, SavedRun } from "../store/interfaceState.ts";
-import { freshRun, OPENING_INSTANT } from "../store/runChange.ts";
-import type { AppServices } from "./appContext.ts";
-import { type ChapterLesson, chapterLesson } from "./course/chapters.ts";
-import { startChapter } from "./course/playing.ts";
-import { lessonOf } from "./lessons.ts";
-import { ownAddress } from "./ownAddress.ts";
-import { bringWordsFor, openScenario, runInFile } from "./share/files.ts";
+import { builtIn } from "../../../data/scenarios/lessons.ts";
+import { usualRun as usualConfig } from "../../../model/protocol/config.ts";
+import { errorWords } from "../../page/attempt.ts";
+import { startLesson, startRun } from "../../page/runChanges.ts";
+import type { Lesson, SavedRun } from "../../store/interfaceState.ts";
+import { freshRun, OPENING_INSTANT } from "../../store/runChange.ts";
+import type { AppServices } from "../appContext.ts";
+import { type ChapterLesson, chapterLesson } from "../course/chapters.ts";
+import { startChapter } from "../course/playing.ts";
+import { lessonOf } from "../lessons.ts";
+import { ownAddress } from "../ownAddress.ts";
+import { bringWordsFor, openScenario, runInFile } from "./files.ts";
 
 const LARGEST_SEED = 4_294_967_295;
 

@@ -1,7 +1,7 @@
 /** Sentences for screen readers about the results of a person's own writes and searches. */
-import type { AskedSearch, Receipt } from "../../model/protocol/receipt.ts";
-import { askedOutcome, askedWorth } from "../store/askedWords.ts";
-import { receiptOutcome, requestWords } from "./panels/write/receiptWords.ts";
+import type { AskedSearch, Receipt } from "../../../model/protocol/receipt.ts";
+import { askedOutcome, askedWorth } from "../../store/askedWords.ts";
+import { receiptOutcome, requestWords } from "../../words/receiptWords.ts";
 
 /** The requests of a person and their results so far. */
 export interface OwnRequest {

@@ -1,10 +1,10 @@
 /** The banner over the stage while the run is shown again at an earlier instant, where a promise broke. */
 import { Undo2 } from "lucide-react";
 import { useEffect, useRef } from "react";
-import { formatClock } from "../../base/instants.ts";
-import { returnToLive } from "../page/lookBack.ts";
-import { verdictWords } from "../store/verdict.ts";
-import { useServices, useView } from "./appContext.ts";
+import { formatClock } from "../../../base/instants.ts";
+import { returnToLive } from "../../page/lookBack.ts";
+import { verdictWords } from "../../store/verdict.ts";
+import { useServices, useView } from "../appContext.ts";
 
 /** The banner with the broken promise and a button that returns to where the person was; empty otherwise. */
 export function LookBackBanner() {

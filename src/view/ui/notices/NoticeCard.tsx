@@ -1,9 +1,9 @@
 /** A short message over the stage. It disappears by itself, except while a person reads it or if it has to stay. */
 import { X } from "lucide-react";
 import { useEffect, useState } from "react";
-import { endScript, redoRun, undoRun } from "../page/runChanges.ts";
-import { useServices, useView } from "./appContext.ts";
-import { useRootMark } from "./rootMark.ts";
+import { endScript, redoRun, undoRun } from "../../page/runChanges.ts";
+import { useServices, useView } from "../appContext.ts";
+import { useRootMark } from "../rootMark.ts";
 
 /** Real time in milliseconds after which a message disappears. */
 const STAY = 8_000;

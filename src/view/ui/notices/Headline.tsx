@@ -1,7 +1,7 @@
 /** The story of the run as a headline: what happened, why, the next question, and a button that answers it. */
-import { takeStep } from "../page/steps.ts";
-import { type Step, type Story, storyOf } from "../words/story.ts";
-import { useEqualView, useServices } from "./appContext.ts";
+import { takeStep } from "../../page/steps.ts";
+import { type Step, type Story, storyOf } from "../../words/story.ts";
+import { useEqualView, useServices } from "../appContext.ts";
 
 function StepButton({ step: { label, action }, className }: { readonly step: Step; readonly className: string }) {
   const services = useServices();

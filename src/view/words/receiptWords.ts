@@ -1,8 +1,8 @@
-import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
-import type { Receipt } from "../../../../model/protocol/receipt.ts";
-import { duration, names } from "../../../store/format.ts";
-import type { ReplicaSummary } from "../../../store/runFacts.ts";
-import { versionWordsIn } from "../../../store/words.ts";
+import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import type { Receipt } from "../../model/protocol/receipt.ts";
+import { duration, names } from "../store/format.ts";
+import type { ReplicaSummary } from "../store/runFacts.ts";
+import { versionWordsIn } from "../store/words.ts";
 
 /** The displayed outcome of a write. Each has its own sign, so that colour is never the only difference. */
 export type ReceiptState = "pending" | "acknowledged" | "unknown" | "failed" | "rolledBack" | "lost";

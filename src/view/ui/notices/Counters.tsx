@@ -1,14 +1,14 @@
 /** Counters on the stage for saved and lost writes. Wrong and empty answers are counted once there are some. */
 import { Check, X } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
-import { nameOf } from "../../base/ids.ts";
-import { count, list } from "../store/format.ts";
-import { lossCounts } from "../store/losses.ts";
-import { showsShards } from "../store/shownShard.ts";
-import { barFiguresOf } from "../store/signs.ts";
-import type { ViewState } from "../store/viewStore.ts";
-import { useView } from "./appContext.ts";
-import { Tip } from "./controls/Tip.tsx";
+import { nameOf } from "../../../base/ids.ts";
+import { count, list } from "../../store/format.ts";
+import { lossCounts } from "../../store/losses.ts";
+import { showsShards } from "../../store/shownShard.ts";
+import { barFiguresOf } from "../../store/signs.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { useView } from "../appContext.ts";
+import { Tip } from "../controls/Tip.tsx";
 
 interface Counter {
   readonly name: string;

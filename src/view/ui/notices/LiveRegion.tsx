@@ -3,14 +3,14 @@
  * screen reader could read it later as if it were still true.
  */
 import { useEffect, useState } from "react";
-import type { ReplicaId } from "../../base/ids.ts";
-import { lateScript } from "../../base/lateScripts.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
-import type { RunFacts } from "../store/runFacts.ts";
-import { showsShards } from "../store/shownShard.ts";
-import type { ViewState } from "../store/viewStore.ts";
-import { sentenceOf, weightOf } from "../store/words.ts";
-import { useServices } from "./appContext.ts";
+import type { ReplicaId } from "../../../base/ids.ts";
+import { lateScript } from "../../../base/lateScripts.ts";
+import type { ClusterEvent } from "../../../model/protocol/events.ts";
+import type { RunFacts } from "../../store/runFacts.ts";
+import { showsShards } from "../../store/shownShard.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { sentenceOf, weightOf } from "../../store/words.ts";
+import { useServices } from "../appContext.ts";
 import type { OwnRequest } from "./ownNews.ts";
 
 /**

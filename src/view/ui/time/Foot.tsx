@@ -6,12 +6,12 @@ import { showsShards } from "../../store/shownShard.ts";
 import { useView } from "../appContext.ts";
 import { ActionButton, useAction } from "../controls/ActionButton.tsx";
 import { pressable } from "../controls/pressable.ts";
-import type { AxisStore } from "../time/axisStore.ts";
-import { Clock } from "../time/Clock.tsx";
-import { NowButton, PlayButton } from "../time/PlayButton.tsx";
-import { NamedSpeeds, nameOfRate } from "../time/SpeedRuler.tsx";
-import { TimeAxis } from "../time/TimeAxis.tsx";
 import { useMedia } from "../useMedia.ts";
+import type { AxisStore } from "./axisStore.ts";
+import { Clock } from "./Clock.tsx";
+import { NowButton, PlayButton } from "./PlayButton.tsx";
+import { NamedSpeeds, nameOfRate } from "./SpeedRuler.tsx";
+import { TimeAxis } from "./TimeAxis.tsx";
 import "./foot.css";
 
 /** The choice of the speed; while the run is paused outside a lesson, two buttons for single events instead. */

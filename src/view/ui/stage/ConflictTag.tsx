@@ -4,11 +4,11 @@ import { placeTag } from "../../layout/wallTag.ts";
 import { freshConflict, markWords } from "../../words/twoTexts.ts";
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
+import { TextMark } from "../conflicts/TextMark.tsx";
 import { writerHue } from "../draw/writerHues.ts";
 import { performAction } from "../performAction.ts";
-import { tagAt } from "../stage/tagStyle.ts";
-import { TextMark } from "./TextMark.tsx";
-import "./conflicts.css";
+import { tagAt } from "./tagStyle.ts";
+import "../conflicts/conflicts.css";
 
 /** The mark between two sides of a past cut that both wrote a text of one product. It opens the conflict's view. */
 export default function ConflictTag({ layout }: { readonly layout: StageLayout }) {

@@ -1,7 +1,7 @@
 import { Dialog } from "@base-ui/react/dialog";
 import { X } from "lucide-react";
 import type { ReactNode, RefObject } from "react";
-import "./dialogs.css";
+import "../styles/dialogs.css";
 
 interface DialogFrameProps {
   readonly title: string;

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import { useView } from "../../appContext.ts";
+import { useView } from "../appContext.ts";
 
 /** A reference for the search field, which gets the focus whenever a person presses "/". */
 export function useSearchFocus<Holder extends HTMLElement>() {

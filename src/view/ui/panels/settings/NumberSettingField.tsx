@@ -1,11 +1,11 @@
-import type { Command } from "../../../model/protocol/commands.ts";
-import type { RunConfig } from "../../../model/protocol/config.ts";
-import { attempt } from "../../page/attempt.ts";
-import { changeNewest } from "../../page/newestConfig.ts";
-import { tryCommand } from "../../page/tryCommand.ts";
-import { type AppServices, useServices } from "../appContext.ts";
-import type { NumberSetting } from "../panels/settings/settings.ts";
-import { NumberField } from "./NumberField.tsx";
+import type { Command } from "../../../../model/protocol/commands.ts";
+import type { RunConfig } from "../../../../model/protocol/config.ts";
+import { attempt } from "../../../page/attempt.ts";
+import { changeNewest } from "../../../page/newestConfig.ts";
+import { tryCommand } from "../../../page/tryCommand.ts";
+import { type AppServices, useServices } from "../../appContext.ts";
+import { NumberField } from "../../controls/NumberField.tsx";
+import type { NumberSetting } from "./settings.ts";
 
 interface NumberSettingFieldProps {
   readonly setting: NumberSetting<RunConfig>;

@@ -1,9 +1,9 @@
 /** Sentences about turning points for screen readers. This code is loaded with the first announcement. */
-import { formatClock } from "../../base/instants.ts";
-import type { ClusterEvent } from "../../model/protocol/events.ts";
-import { feedRows, rowWords } from "../store/feedRows.ts";
-import type { ViewState } from "../store/viewStore.ts";
-import { wordContextOf } from "./wordContext.ts";
+import { formatClock } from "../../../base/instants.ts";
+import type { ClusterEvent } from "../../../model/protocol/events.ts";
+import { feedRows, rowWords } from "../../store/feedRows.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import { wordContextOf } from "../wordContext.ts";
 
 export { requestNews } from "./ownNews.ts";
 

@@ -1,8 +1,8 @@
 import { useMemo } from "react";
-import { keepIfEqual } from "../../../base/equality.ts";
-import type { ClientId } from "../../../base/ids.ts";
-import { type PolicyAnswer, policyAnswer } from "../../store/policyAnswer.ts";
-import { useServices, useView } from "../appContext.ts";
+import { keepIfEqual } from "../../base/equality.ts";
+import type { ClientId } from "../../base/ids.ts";
+import { type PolicyAnswer, policyAnswer } from "../store/policyAnswer.ts";
+import { useServices, useView } from "./appContext.ts";
 
 /** The replica that would answer a search of `client` now, and why; undefined without a client or a frame. */
 export function usePolicyAnswer(client: ClientId | undefined): PolicyAnswer | undefined {

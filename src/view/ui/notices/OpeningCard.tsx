@@ -1,8 +1,8 @@
 /** Cards over the stage with the progress of a long computation, such as a run that is computed before it opens. */
 import type { ReactNode } from "react";
-import { attempt } from "../page/attempt.ts";
-import { clockWords } from "../store/format.ts";
-import { useServices, useView } from "./appContext.ts";
+import { attempt } from "../../page/attempt.ts";
+import { clockWords } from "../../store/format.ts";
+import { useServices, useView } from "../appContext.ts";
 
 interface ProgressCardProps {
   /** A name such as "Computing a run". Screen readers announce only this, not each step of the progress. */

@@ -1,8 +1,8 @@
 /** The title of the scenario that is being played, and its description on request. */
 import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { useState } from "react";
-import { leaveLessons } from "../page/runChanges.ts";
-import { useServices, useView } from "./appContext.ts";
+import { leaveLessons } from "../../page/runChanges.ts";
+import { useServices, useView } from "../appContext.ts";
 
 /** The card with the title of the scenario that is played; empty without one, or after the person has hidden it. */
 export function LessonCard() {

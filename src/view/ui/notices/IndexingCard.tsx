@@ -1,8 +1,8 @@
 /** The progress of building search indexes, with a button that gives them up. */
-import { attempt } from "../page/attempt.ts";
-import { giveCommand } from "../page/giveCommand.ts";
-import { count } from "../store/format.ts";
-import { type AppServices, useServices, useView } from "./appContext.ts";
+import { attempt } from "../../page/attempt.ts";
+import { giveCommand } from "../../page/giveCommand.ts";
+import { count } from "../../store/format.ts";
+import { type AppServices, useServices, useView } from "../appContext.ts";
 import { ProgressCard } from "./OpeningCard.tsx";
 
 /** Cancels the person's choice of search indexes, or removes them from the open run, which then searches exactly. */
