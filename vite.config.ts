@@ -7,9 +7,11 @@ import { playwright } from "@vitest/browser-playwright";
 import type { Plugin } from "vite";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { allFiles, lateFiles } from "./src/build/lateFiles.ts";
+import { namedWindows } from "./src/build/namedWindows.ts";
 import { offline } from "./src/build/offline.ts";
 import { filesOf } from "./src/build/scriptFiles.ts";
 import { singleFile } from "./src/build/singleFile.ts";
+import { WINDOWS } from "./src/view/ui/windows.ts";
 import { browserFlags, findBrowser } from "./test/support/findBrowser.ts";
 import { PATIENCE, WAIT } from "./test/support/patience.ts";
 
@@ -195,6 +197,7 @@ const forBrowsers = (mode: string): ViteUserConfig => ({
   base: "./",
   plugins: [
     react(),
+    namedWindows(WINDOWS),
     ...(mode === "single" ? singleFile : [strictContentSecurityPolicy, keptAssets, lateFiles, offline]),
   ],
   worker: {

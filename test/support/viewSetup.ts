@@ -8,3 +8,11 @@ import { WAIT } from "./patience.ts";
 afterEach(cleanup);
 
 configure({ asyncUtilTimeout: WAIT });
+
+// A list of media queries matches if one of them does; happy-dom asks for all of them.
+const matchOne = window.matchMedia.bind(window);
+window.matchMedia = (list) =>
+  Object.defineProperty(matchOne(list), "matches", {
+    configurable: true,
+    get: () => list.split(",").some((query) => matchOne(query).matches),
+  });

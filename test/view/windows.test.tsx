@@ -1,0 +1,34 @@
+import { afterEach, describe, expect, it } from "vitest";
+import { withWindows } from "../../src/build/namedWindows.ts";
+import { LOW, PHONE, WINDOWS } from "../../src/view/ui/windows.ts";
+
+declare const happyDOM: { setViewport(size: { width: number; height: number }): void };
+
+describe("the three windows", () => {
+  const before = { width: innerWidth, height: innerHeight };
+  afterEach(() => happyDOM.setViewport(before));
+
+  it.each([
+    [390, 844, ["--phone"]],
+    [768, 1_024, ["--phone"]],
+    [600, 561, ["--phone"]],
+    [320, 256, ["--phone", "--low", "--low-and-phone"]],
+    [844, 390, ["--low", "--not-phone", "--low-not-phone"]],
+    [1_280, 560, ["--low", "--not-phone", "--low-not-phone"]],
+    [800, 600, ["--large", "--not-phone"]],
+    [901, 1_400, ["--large", "--not-phone"]],
+    [1_920, 1_080, ["--large", "--not-phone"]],
+  ])("at %i x %i are %j", (width, height, names) => {
+    happyDOM.setViewport({ width, height });
+    const matching = Object.entries(WINDOWS).filter(([, query]) => matchMedia(query).matches);
+    expect(matching.map(([name]) => name)).toEqual(names);
+  });
+
+  it("are named in style sheets, alone or between commas", () => {
+    expect(withWindows("(--phone), (--low), (pointer: coarse)", WINDOWS)).toBe(`${PHONE}, ${LOW}, (pointer: coarse)`);
+  });
+
+  it.each(["(--tablet)", "(--phone) and (--low)", "not (--large)"])("refuse %s", (media) => {
+    expect(() => withWindows(media, WINDOWS)).toThrow("names no window");
+  });
+});
