@@ -94,7 +94,7 @@ export function feedPlain(hash: HashState, value: unknown): void {
 }
 
 /**
- * Feeds a command into a hash. A form or a file may have made its fields in any order, so they are sorted by name, and
+ * Feeds plain data into a hash. A form or a file may have made its fields in any order, so they are sorted by name, and
  * an undefined field counts as missing: every command has the same hash after it was saved in a file or a link.
  */
 export function feedCanonical(hash: HashState, value: unknown): void {
@@ -112,10 +112,15 @@ export function feedCanonical(hash: HashState, value: unknown): void {
   }
 }
 
+/** Feeds a command into a hash, without the words of a search: only their vector has an effect. */
+export function feedCommand(hash: HashState, command: TimedCommand["command"]): void {
+  feedCanonical(hash, command.kind === "search" ? { ...command, text: undefined } : command);
+}
+
 /** Feeds a command with all that its effect depends on into a hash. */
 export function feedTimed(hash: HashState, { at, command, shard, starts, ends }: TimedCommand): void {
   feedInteger(hash, at);
-  feedCanonical(hash, command);
+  feedCommand(hash, command);
   if (shard !== undefined) feedUint32(hash, shard);
   feedCanonical(hash, { starts, ends });
 }

@@ -14,7 +14,7 @@ import { commandProblem } from "../cluster/checkCommand.ts";
 import { applyCommand, lastSetting } from "../cluster/command.ts";
 import { configAfter } from "../cluster/configAfter.ts";
 import { reportWorld } from "../cluster/facts.ts";
-import { feedCanonical } from "../cluster/feed.ts";
+import { feedCommand } from "../cluster/feed.ts";
 import { impossibleProblem } from "../cluster/impossible.ts";
 import { findEnd, noteRefused } from "../cluster/lasting.ts";
 import { type ClusterState, comesBefore } from "../cluster/state.ts";
@@ -270,7 +270,7 @@ export class ShardedStore implements WholeStore {
     const { hash, now, commands } = this.state;
     if (!isHeard) {
       feedInteger(hash, now);
-      feedCanonical(hash, command);
+      feedCommand(hash, command);
     }
     const tell = (fact: Parameters<typeof reportWorld>[2]) => {
       if (!isHeard) for (const cluster of this.clusters) reportWorld(cluster, now, fact);
@@ -294,7 +294,7 @@ export class ShardedStore implements WholeStore {
   #ignore(command: Command | AimedCommand, problem: CommandProblem): readonly ShardLifecycle[] {
     const { hash, now } = this.state;
     feedInteger(hash, now);
-    feedCanonical(hash, command);
+    feedCommand(hash, command);
     this.onIgnored?.(command, problem);
     for (const cluster of this.clusters) reportWorld(cluster, now, { kind: "commandIgnored", command, problem });
     return [];

@@ -93,13 +93,11 @@ export async function chooseRule(services: AppServices, rule: ConflictRule): Pro
  */
 export async function giveNewerModel(services: AppServices, clients: readonly ClientId[], side: string): Promise<void> {
   const { conflict, config } = stateNow(services);
-  const { askedWords } = services.store.getState();
   const since = conflict?.since;
   if (conflict === undefined || since === undefined) return;
   const isByMeaning = config?.workload.dataset === "products" && config.workload.embedding === "meaning";
   if (isByMeaning) await attempt(services, bringWords);
   const name = isByMeaning ? `${side} by meaning, the others by letters` : `A newer model in ${side}`;
-  const change = (inputs: RunInputs) =>
-    withNewerModel(isByMeaning ? fromLetters(inputs, askedWords) : inputs, since, clients);
+  const change = (inputs: RunInputs) => withNewerModel(isByMeaning ? fromLetters(inputs) : inputs, since, clients);
   await goOnFrom(services, conflict.at, name, change, forgottenWords);
 }

@@ -1,11 +1,15 @@
 /** Repeats the open run with lexical embeddings (by letters), to let a person watch the change to those by meaning. */
-import { contentFor } from "../../data/dataset.ts";
-import { embedProduct, embedQuery } from "../../data/query.ts";
+import { isSame } from "../../base/equality.ts";
+import { embedProduct } from "../../data/query.ts";
+import { searchAction, searchSteps } from "../../data/scenarios/words.ts";
 import { bringWords } from "../../data/words/wordTable.ts";
-import type { TimedCommand } from "../../model/protocol/commands.ts";
+import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { retellRun } from "./runChanges.ts";
 import type { AppServices } from "./services.ts";
+
+type Search = Extract<Command, { kind: "search" }>;
 
 /** A person's command that writes a product, now with both the lexical embedding of the text and that by meaning. */
 function inBoth(timed: TimedCommand): TimedCommand {
@@ -18,57 +22,33 @@ function inBoth(timed: TimedCommand): TimedCommand {
   return { ...timed, command: { ...command, draft: { ...command.draft, values: embedded.vector } } };
 }
 
-function isSameVector(one: Float32Array, other: Float32Array): boolean {
-  return one.length === other.length && one.every((value, at) => Object.is(value, other[at]));
-}
-
-/**
- * The lexical embedding and that by meaning of a text. `values` is its embedding by meaning. The text is one of the
- * shop, one that a person wrote, or the words of a search. Undefined for any other text, because an embedding does not
- * contain its words.
- */
-function vectorsOf(
-  values: Float32Array,
-  commands: readonly TimedCommand[],
-  asked: readonly string[],
-): Float32Array | undefined {
-  const [meaning, both] = (["meaning", "letters"] as const).map((embedding) =>
-    contentFor({ dataset: "products", embedding }).items.flatMap(({ drafts }) => drafts),
-  );
-  const known = both?.[meaning?.findIndex(({ embedding }) => isSameVector(embedding, values)) ?? -1];
-  if (known !== undefined) return known.embedding;
+/** The command of a search by letters: for its words, or for the product that it was like. Undefined without either. */
+function askedAgain(search: Search, { config, commands }: RunInputs, byLetters: RunConfig): Search | undefined {
   const written = commands.find(
     ({ command }) =>
-      command.kind === "write" && command.draft.kind === "put" && isSameVector(command.draft.values, values),
+      command.kind === "write" && command.draft.kind === "put" && isSame(command.draft.values, search.values),
   );
-  const own = written === undefined ? undefined : inBoth(written).command;
-  if (own?.kind === "write" && own.draft.kind === "put") return own.draft.values;
-  for (const text of asked) {
-    const byMeaning = embedQuery("products", text, "meaning");
-    if (!byMeaning.ok || !isSameVector(byMeaning.vector, values)) continue;
-    const embedded = embedQuery("products", text, "letters");
-    return embedded.ok ? embedded.vector : undefined;
-  }
-  return undefined;
+  const own = written && inBoth(written).command;
+  if (own?.kind === "write" && own.draft.kind === "put") return { ...search, values: own.draft.values };
+  const { vector: _, ...asked } = searchAction(search, config);
+  const steps = searchSteps(asked, byLetters);
+  return "key" in steps ? undefined : steps.find((step) => step.kind === "search");
 }
 
 /**
- * The run with lexical embeddings, without searches whose words `asked` lacks. The table of word vectors must be
- * loaded.
+ * The run with lexical embeddings. It lacks searches without words, as older links have them, because an embedding does
+ * not contain its words. The table of word vectors must be loaded.
  */
-export function fromLetters(inputs: RunInputs, asked: readonly string[]): RunInputs {
-  const { config, commands } = inputs;
-  return {
-    ...inputs,
-    config: { ...config, workload: { ...config.workload, embedding: "letters" } },
-    commands: commands.flatMap((timed): readonly TimedCommand[] => {
-      const { command } = timed;
-      if (command.kind === "reembed") return [];
-      if (command.kind !== "search") return [inBoth(timed)];
-      const values = vectorsOf(command.values, commands, asked);
-      return values === undefined ? [] : [{ ...timed, command: { ...command, values } }];
-    }),
-  };
+export function fromLetters(inputs: RunInputs): RunInputs {
+  const config: RunConfig = { ...inputs.config, workload: { ...inputs.config.workload, embedding: "letters" } };
+  const commands = inputs.commands.flatMap((timed): readonly TimedCommand[] => {
+    const { command } = timed;
+    if (command.kind === "reembed") return [];
+    if (command.kind !== "search") return [inBoth(timed)];
+    const again = askedAgain(command, inputs, config);
+    return again === undefined ? [] : [{ ...timed, command: again }];
+  });
+  return { ...inputs, config, commands };
 }
 
 function searchesIn({ commands }: RunInputs): number {
@@ -84,7 +64,7 @@ export function forgottenWords(before: RunInputs, inputs: RunInputs): string {
 /** Repeats the whole open run up to now, with all texts embedded by their letters instead of by meaning. */
 export async function beginFromLetters(services: AppServices): Promise<void> {
   const retell = (before: RunInputs) => {
-    const inputs = fromLetters(before, services.store.getState().askedWords);
+    const inputs = fromLetters(before);
     return {
       inputs,
       name: "By letters, from the beginning",

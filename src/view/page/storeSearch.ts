@@ -1,4 +1,5 @@
 /** A person's search in a store of shards. A shop really sends it, so it is part of the run and takes virtual time. */
+import { keptWords } from "../../model/protocol/commands.ts";
 import type { TypedQuestion } from "../store/interfaceState.ts";
 import { attempt } from "./attempt.ts";
 import type { AppServices } from "./services.ts";
@@ -10,7 +11,7 @@ import { tryCommand } from "./tryCommand.ts";
  */
 export async function searchAllShards(
   services: AppServices,
-  { vector, label }: TypedQuestion,
+  { vector, text, label }: TypedQuestion,
   isOfPage = false,
 ): Promise<void> {
   const { store, session } = services;
@@ -20,7 +21,8 @@ export async function searchAllShards(
   if (vector === undefined || client === undefined || config === undefined) return;
   const k = searchK ?? config.workload.k;
   await attempt(services, async () => {
-    const outcome = await tryCommand(services, { kind: "search", client, values: vector, k }, { isOfPage });
+    const search = { kind: "search", client, values: vector, k, ...keptWords(text) } as const;
+    const outcome = await tryCommand(services, search, { isOfPage });
     if (!outcome.taken) return notify(outcome.problem.message);
     store.setState({ storeSearch: { client, at: outcome.at, label } });
     if (!playing) await session.play();

@@ -224,8 +224,6 @@ export interface InterfaceState {
   readonly appliedTheme: AppliedTheme;
   readonly dialog: OpenDialog | undefined;
   readonly question: TypedQuestion;
-  /** Texts of a person's searches on this page, the newest last. The run itself only keeps their embeddings. */
-  readonly askedWords: readonly string[];
   readonly comparison: SearchComparison | undefined;
   /** Number of results that a person asks for. Undefined: as many as the clients ask for. */
   readonly searchK: number | undefined;
@@ -310,7 +308,6 @@ export const OPENING_PAGE: InterfaceState = {
   appliedTheme: "light",
   dialog: undefined,
   question: NO_QUESTION,
-  askedWords: [],
   comparison: undefined,
   searchK: undefined,
   onlyDifferences: false,

@@ -80,8 +80,6 @@ export type ViewStore = StoreApi<ViewState>;
 
 type SetState = ViewStore["setState"];
 
-const MOST_ASKED = 100;
-
 /** Dialogs and pictures that do not exist for a whole store of shards. */
 const NOT_IN_SHARDS: ReadonlySet<OpenDialog["kind"] | PictureName> = new Set<OpenDialog["kind"] | PictureName>([
   ...(["compare", "gameDay", "regions", "ownLesson", "seed", "newRun", "values"] as const),
@@ -150,14 +148,7 @@ function actionsOf(set: SetState): ViewActions {
     showAll: (showsAll, isNarrow = false) =>
       set(({ sheetOpen }) => ({ showsAll, sheetOpen: showsAll && (sheetOpen || !isNarrow), footOpen: showsAll })),
     ask: (question) =>
-      set(({ comparison, askedWords }) => ({
-        question,
-        comparison: question.vector === undefined ? undefined : comparison,
-        askedWords:
-          question.text === "" || askedWords.includes(question.text)
-            ? askedWords
-            : [...askedWords, question.text].slice(-MOST_ASKED),
-      })),
+      set(({ comparison }) => ({ question, comparison: question.vector === undefined ? undefined : comparison })),
     setComparison: (comparison) => set({ comparison }),
     editItem: (writeTarget) => set({ writeTarget, panel: "write", sheetOpen: true }),
     focusSearch: () => set(({ searchFocus }) => ({ panel: "search", sheetOpen: true, searchFocus: searchFocus + 1 })),

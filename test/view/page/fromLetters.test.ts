@@ -6,7 +6,7 @@ import { contentFor } from "../../../src/data/dataset.ts";
 import { embedProduct, embedQuery } from "../../../src/data/query.ts";
 import { bringWords } from "../../../src/data/words/wordTable.ts";
 import { MODEL_VERSION, usualRun } from "../../../src/model/protocol/config.ts";
-import { beginFromLetters, fromLetters } from "../../../src/view/page/fromLetters.ts";
+import { beginFromLetters, forgottenWords, fromLetters } from "../../../src/view/page/fromLetters.ts";
 import { tryCommand } from "../../../src/view/page/tryCommand.ts";
 import { pictureLessPage } from "../../support/pictureLessPage.ts";
 
@@ -42,7 +42,7 @@ it("begins by letters with all that a person did, and changes to meaning from th
   expect(changed).toMatchObject({ taken: true });
 });
 
-it("asks by letters what a person had asked by meaning, and leaves out words that it does not know", () => {
+it("asks by letters what a person had asked by meaning, and leaves out a search without words", () => {
   const vectorOf = (text: string, embedding: "meaning" | "letters") => {
     const embedded = embedQuery("products", text, embedding);
     if (!embedded.ok) throw new Error(embedded.message);
@@ -54,12 +54,13 @@ it("asks by letters what a person had asked by meaning, and leaves out words tha
   const asked = [vectorOf("warm hat", "meaning"), meaning, vectorOf("never typed here", "meaning")];
   const commands = asked.map((values = new Float32Array(), at) => ({
     at: seconds(at + 1),
-    command: { kind: "search", client: clientId(1), values, k: 5 } as const,
+    command: { kind: "search", client: clientId(1), values, k: 5, ...(at === 0 ? { text: "warm hat" } : {}) } as const,
   }));
   const inputs = { modelVersion: MODEL_VERSION, config: usualRun(7), commands };
-  const searches = fromLetters(inputs, ["a tent", "warm hat"]).commands.map(({ command }) => command);
+  const searches = fromLetters(inputs).commands.map(({ command }) => command);
   expect(searches).toEqual([
     { ...commands[0]?.command, values: vectorOf("warm hat", "letters") },
     { ...commands[1]?.command, values: both },
   ]);
+  expect(forgottenWords(inputs, fromLetters(inputs))).toContain("no longer knows");
 });

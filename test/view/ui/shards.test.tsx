@@ -271,6 +271,7 @@ describe("a store of shards", () => {
     expect(store.getState().undoRuns, "the page has asked this by itself").toEqual([]);
     await user.keyboard("boots{Enter}");
     await waitFor(() => expect(store.getState().undoRuns).toHaveLength(1));
+    expect(session.commands.at(-1)).toMatchObject({ kind: "search", text: "boots" });
     await user.keyboard("{Escape}");
     expect(screen.queryByRole("region", { name: "What a customer sees" })).toBeNull();
     expect(screen.getByRole("heading", { name: /./, level: 1 })).toBeVisible();

@@ -51,10 +51,8 @@ export function searchIn(state: Pick<ViewState, "lesson">, play: CoursePlay): Sh
   if (ask === undefined || from === undefined || to === undefined || !("client" in ask.measure)) return undefined;
   const { measure } = ask;
   const shop = measure.client;
-  const all = searchesOf(state, shop);
-  const place = all.findIndex(({ at }) => at >= from && at <= to);
-  const found = all[place]?.command;
-  return found && { shop, question: typedSearch(state, found, place), k: found.k };
+  const found = searchesOf(state, shop).find(({ at }) => at >= from && at <= to)?.command;
+  return found && { shop, question: typedSearch(found), k: found.k };
 }
 
 /** Opens the window of the shop with the answer, until the next step. Returns true while it is open. */

@@ -3,9 +3,7 @@
  * question of the scene has been answered.
  */
 import { useEffect, useLayoutEffect } from "react";
-import type { ClientId } from "../../../base/ids.ts";
-import { chapterFile } from "../../../data/course/course.ts";
-import { searchWords } from "../../../data/scenarios/searchWords.ts";
+import type { Command } from "../../../model/protocol/commands.ts";
 import { type CoursePlay, goalOf, isOnItsWay, playOf, sceneOf } from "../../store/course.ts";
 import { NO_QUESTION, type TypedQuestion } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -32,13 +30,8 @@ function searchesShown(state: ViewState): number {
   return commands.filter(({ at, command }) => command.kind === "search" && at <= until).length;
 }
 
-/** A search of a lesson in the customer's words. `place` is its position among the searches of its client, from 0. */
-export function typedSearch(
-  { lesson }: Pick<ViewState, "lesson">,
-  { client, values }: { readonly client: ClientId; readonly values: TypedQuestion["vector"] },
-  place: number,
-): TypedQuestion {
-  const text = searchWords(chapterFile(lesson?.name ?? ""), client)[place] ?? "";
+/** A search of a lesson in the customer's words. */
+export function typedSearch({ values, text = "" }: Extract<Command, { kind: "search" }>): TypedQuestion {
   const label = text === "" ? "what a customer searched for" : text;
   return { text, label, itemId: undefined, vector: values, problem: undefined };
 }
@@ -49,9 +42,7 @@ function questionAt(state: ViewState, count: number): TypedQuestion {
     command.kind === "search" ? [command] : [],
   );
   const last = searches[count - 1];
-  if (last === undefined) return NO_QUESTION;
-  const ofSame = searches.slice(0, count).filter(({ client }) => client === last.client);
-  return typedSearch(state, last, ofSame.length - 1);
+  return last === undefined ? NO_QUESTION : typedSearch(last);
 }
 
 /** Shows the map or the stage, as the present scene requires. */

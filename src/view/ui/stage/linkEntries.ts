@@ -1,5 +1,6 @@
 /** Menu entries for a link, and for a client with its link. */
 import { type Address, type ClientId, nameOf } from "../../../base/ids.ts";
+import { keptWords } from "../../../model/protocol/commands.ts";
 import { type LinkQuality, type NetworkConfig, ownQuality, qualityBetween } from "../../../model/protocol/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { slowed } from "../../layout/linkQuality.ts";
@@ -124,8 +125,8 @@ function searchEntries(client: ClientId, { question, config }: ViewState): MenuG
   const { workload } = config;
   const asked =
     question.vector === undefined ? questionOf(workload, suggestionsFor(workload.dataset)[0] ?? "") : question;
-  const { vector: values, label } = asked;
+  const { vector: values, text, label } = asked;
   return values === undefined
     ? []
-    : [ordering("search", `Search: ${label}`, { kind: "search", client, values, k: workload.k })];
+    : [ordering("search", `Search: ${label}`, { kind: "search", client, values, k: workload.k, ...keptWords(text) })];
 }

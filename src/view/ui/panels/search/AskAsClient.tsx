@@ -1,6 +1,7 @@
 import { useState } from "react";
 import { type ClientId, clientIds, nameOf } from "../../../../base/ids.ts";
 import { formatClock } from "../../../../base/instants.ts";
+import { keptWords } from "../../../../model/protocol/commands.ts";
 import type { AskedSearch } from "../../../../model/protocol/receipt.ts";
 import { giveCommand } from "../../../page/giveCommand.ts";
 import { askedOutcome, askedReason, askedWorth } from "../../../store/askedWords.ts";
@@ -50,6 +51,7 @@ export default function AskAsClient({ vector }: { readonly vector: Float32Array 
   const services = useServices();
   const config = useView((state) => state.config);
   const searchK = useView((state) => state.searchK);
+  const text = useView(({ question }) => question.text);
   const searches = useView((state) => state.searches);
   const [chosen, setChosen] = useState<ClientId>();
   const clients = clientIds(config?.workload.clients ?? 0);
@@ -71,7 +73,7 @@ export default function AskAsClient({ vector }: { readonly vector: Float32Array 
         <button
           type="button"
           className="button"
-          onClick={() => void giveCommand(services, { kind: "search", client, values: vector, k })}
+          onClick={() => void giveCommand(services, { kind: "search", client, values: vector, k, ...keptWords(text) })}
         >
           Let {nameOf(client)} ask for real
         </button>
