@@ -3,7 +3,7 @@ import { fullRows, OPENING_LANES } from "../layout/timeRows.ts";
 import type { FrameSource } from "../store/frameSource.ts";
 import { OPENING_STORY } from "../words/opening.ts";
 import { firstStops } from "./draw/clusterFigure.ts";
-import { growthOf } from "./draw/watchSize.ts";
+import { growthOf } from "./draw/palette.ts";
 import { FIRST_LESSON, noteEarly } from "./early.ts";
 import { openedAt } from "./opened.ts";
 import { StagePainter } from "./stage/stagePainter.ts";

@@ -4,8 +4,7 @@ import type { Frame } from "../../../model/protocol/frame.ts";
 import type { StageSize } from "../../layout/stageSizes.ts";
 import { list, plural } from "../../store/format.ts";
 import { ClusterFigure, type StageInterest } from "../draw/clusterFigure.ts";
-import { onThemeChange, readPalette } from "../draw/palette.ts";
-import { watchSize } from "../draw/watchSize.ts";
+import { Surface } from "../draw/surface.ts";
 
 /** A state without selection and focus, because a small stage has only one name for screen readers. */
 const NOBODY: StageInterest = {
@@ -21,9 +20,6 @@ const NOBODY: StageInterest = {
 
 /** Size in CSS pixels of a stage whose element has no size, as in tests. */
 const USUAL_SIZE: StageSize = { width: 420, height: 300 };
-
-/** Limit of canvas pixels for each CSS pixel. More would take time without a visible difference. */
-const MOST_RESOLUTION = 2;
 
 /**
  * Width in CSS pixels below which there is no room for clients and texts, as on a phone that shows all runs at once.
@@ -58,10 +54,8 @@ export class SmallStage {
   readonly #place: HTMLElement;
   readonly #title: string;
   readonly #figure: ClusterFigure;
-  readonly #ends: readonly (() => void)[];
-  readonly #reduced: MediaQueryList | undefined;
-  #palette: ReturnType<typeof readPalette>;
-  #size = USUAL_SIZE;
+  readonly #stage: HTMLElement;
+  readonly #surface: Surface;
   #frame: Frame | undefined;
   #namedAt = Number.NEGATIVE_INFINITY;
 
@@ -81,20 +75,8 @@ export class SmallStage {
     stage.append(surface, canvas);
     place.replaceChildren(stage);
     this.#figure = new ClusterFigure(surface, canvas, hatchId);
-    this.#palette = readPalette(stage);
-    this.#reduced = typeof matchMedia === "function" ? matchMedia("(prefers-reduced-motion: reduce)") : undefined;
-    this.#ends = [
-      onThemeChange(() => {
-        this.#palette = readPalette(stage);
-        this.#figure.forget();
-        this.#draw();
-      }),
-      watchSize(stage, USUAL_SIZE, (size) => {
-        this.#size = size;
-        stage.toggleAttribute("data-tiny", size.width < TINY);
-        this.#draw();
-      }),
-    ];
+    this.#stage = stage;
+    this.#surface = new Surface(stage, () => this.#draw(), { usual: USUAL_SIZE, mostResolution: 2 });
   }
 
   /** Draws a frame, and updates the name for screen readers. */
@@ -108,20 +90,16 @@ export class SmallStage {
   }
 
   destroy(): void {
-    for (const end of this.#ends) end();
+    this.#surface.destroy();
     this.#place.replaceChildren();
   }
 
   #draw(): void {
     if (this.#frame === undefined) return;
-    const view = {
-      size: this.#size,
-      palette: this.#palette,
-      resolution: Math.min(MOST_RESOLUTION, globalThis.devicePixelRatio || 1),
-      isStill: this.#reduced?.matches ?? false,
-      isTouch: false,
-      realNow: performance.now(),
-    };
-    this.#figure.draw(this.#size.width < TINY ? { ...this.#frame, clients: [] } : this.#frame, view, NOBODY);
+    const { size, palette, resolution, isStill } = this.#surface;
+    const isTiny = size.width < TINY;
+    this.#stage.toggleAttribute("data-tiny", isTiny);
+    const view = { size, palette, resolution, isStill, isTouch: false, realNow: performance.now() };
+    this.#figure.draw(isTiny ? { ...this.#frame, clients: [] } : this.#frame, view, NOBODY);
   }
 }

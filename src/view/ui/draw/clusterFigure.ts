@@ -141,11 +141,6 @@ export class ClusterFigure {
     return nearest;
   }
 
-  /** Makes the next frame draw the canvas again, even if nothing has moved. */
-  forget(): void {
-    this.#flights.forget();
-  }
-
   draw(frame: Frame, view: StageView, interest: StageInterest): void {
     const layout = this.#layoutFor(frame, view, interest);
     const underWay = frame.flights.filter((flight) => isUnderWay(flight, frame.virtualNow));

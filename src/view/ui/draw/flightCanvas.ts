@@ -15,6 +15,7 @@ import { captionOf } from "./caption.ts";
 import { FlightSprites, type HuedFlight, halfOf, strokeTail, TAIL } from "./flightSprites.ts";
 import { burstPath, mostUncounted } from "./messageShapes.ts";
 import type { Palette } from "./palette.ts";
+import { fitCanvas } from "./surface.ts";
 import { flightHue } from "./writerHues.ts";
 
 /** The picture in which messages move: the stage, or the row of one shard. */
@@ -56,19 +57,13 @@ export class FlightCanvas {
   readonly #sprites: FlightSprites;
   #isBlank = true;
   #drawn = "";
+  #palette: Palette | undefined;
   #runId = 0;
 
   constructor(canvas: HTMLCanvasElement) {
     this.#canvas = canvas;
     this.#context = canvas.getContext("2d");
     this.#sprites = new FlightSprites(canvas.ownerDocument);
-  }
-
-  /** Makes the next frame draw everything again, for example after a font was loaded. */
-  forget(): void {
-    this.#sprites.forget();
-    this.#drawn = "";
-    this.#isBlank = false;
   }
 
   /** Draws the messages of a frame, unless the picture would stay the same. */
@@ -78,12 +73,14 @@ export class FlightCanvas {
     if (frame.runId !== this.#runId) this.#bursts.clear();
     this.#runId = frame.runId;
     const { tooQuick, palette, resolution, chosen } = options;
-    const resized = this.#fit(layout, resolution);
+    const resized = fitCanvas(this.#canvas, layout.size, resolution);
+    if (palette !== this.#palette) this.#drawn = "";
+    this.#palette = palette;
     const moved = this.#moveBursts(frame, layout);
     const flights = tooQuick ? [] : frame.flights.filter((flight) => isUnderWay(flight, frame.virtualNow));
     this.#collectBursts(frame, layout, options);
     const isEmpty = flights.length === 0 && this.#bursts.size === 0;
-    const state = [frame.virtualNow, flights.length, this.#bursts.size, palette.surface, !layout.wall, chosen].join();
+    const state = [frame.virtualNow, flights.length, this.#bursts.size, !layout.wall, chosen].join();
     if (!resized && !moved && (isEmpty ? this.#isBlank : state === this.#drawn)) return;
     this.#drawn = state;
     this.#isBlank = isEmpty;
@@ -93,14 +90,6 @@ export class FlightCanvas {
     context.lineJoin = "round";
     this.#drawFlights(context, flights, frame, layout, options);
     for (const burst of this.#bursts.values()) this.#drawBurst(context, burst, frame, layout, options);
-  }
-
-  #fit({ size }: FlightField, resolution: number): boolean {
-    const width = Math.round(size.width * resolution);
-    const height = Math.round(size.height * resolution);
-    if (this.#canvas.width === width && this.#canvas.height === height) return false;
-    Object.assign(this.#canvas, { width, height });
-    return true;
   }
 
   /**
@@ -231,7 +220,7 @@ function isSamePoint(one: Point, other: Point): boolean {
 }
 
 function drawWay(context: CanvasRenderingContext2D, { a, b, control }: LinkPath, palette: Palette): void {
-  context.strokeStyle = palette.line;
+  context.strokeStyle = palette.lineStrong;
   context.lineWidth = 1;
   context.beginPath();
   context.moveTo(a.x, a.y);

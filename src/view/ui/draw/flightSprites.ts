@@ -49,7 +49,7 @@ export interface HuedFlight {
 }
 
 function tailColour({ flight, hue }: HuedFlight, palette: Palette): string {
-  return SHAPES[flight.shape].neutral ? palette.quiet : (palette.edge[hue] ?? palette.ink);
+  return SHAPES[flight.shape].neutral ? palette.ink2 : (palette.edge[hue] ?? palette.ink);
 }
 
 /** Colours for the parts of a shape. */
@@ -64,11 +64,6 @@ export class FlightSprites {
 
   constructor(owner: Document) {
     this.#owner = owner;
-  }
-
-  /** Deletes all pictures, because fonts or colours have changed. */
-  forget(): void {
-    this.#sprites.clear();
   }
 
   /** The picture of a message with or without its tail; undefined when the browser cannot draw one. */

@@ -1,45 +1,67 @@
-/** The colours of the page for drawing on a canvas. They are read from the document again when the theme changes. */
+/** The design tokens of the page as values, because a canvas cannot use the style sheet itself. */
 import { HUES } from "./hues.ts";
 
-/** Colours of one theme. */
+/** Colours, fonts and sizes at one element in one theme. The colours are named like their tokens in `tokens.css`. */
 export interface Palette {
   readonly surface: string;
-  readonly ink: string;
-  readonly quiet: string;
+  readonly panel: string;
   readonly line: string;
+  readonly lineStrong: string;
+  readonly ink: string;
+  readonly ink2: string;
+  readonly ink3: string;
+  readonly settled: string;
+  readonly amber: string;
+  readonly amberText: string;
+  readonly red: string;
   /** The colour for each colour number (0: neutral). `hue`: areas. `on`: marks on such an area. `edge`: outlines. */
   readonly hue: readonly string[];
   readonly on: readonly string[];
   readonly edge: readonly string[];
+  /** The typeface, without a size. */
   readonly font: string;
+  /** Whole fonts for labels, normal and bold, as large as the small text around the canvas. */
+  readonly label: string;
+  readonly strong: string;
+  /** Factor for the sizes of marks, which is more than one on a large screen. */
+  readonly grow: number;
 }
 
-/** Reads the colours of the present theme at `element`. */
+/** Size of a label in CSS pixels, on a screen that does not enlarge text. */
+const LABEL_SIZE = 13;
+
+/** The factor by which the page enlarges marks at `element`. */
+export function growthOf(element: Element): number {
+  return Number.parseFloat(getComputedStyle(element).getPropertyValue("--grow")) || 1;
+}
+
+/** Reads the tokens at `element`. Without the style sheet, as in tests, all colours are grey. */
 export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);
-  const token = (name: string, otherwise: string) => style.getPropertyValue(name).trim() || otherwise;
-  const ink = token("--ink", "#000");
-  const hues = Array.from({ length: HUES }, (_, at) => at + 1);
+  const token = (name: string) => style.getPropertyValue(name).trim();
+  const colour = (name: string) => token(name) || "grey";
+  const ofTerms = (suffix: string) => Array.from({ length: HUES }, (_, at) => colour(`--term-${at + 1}${suffix}`));
+  const ink = colour("--ink");
+  const font = token("--font") || "sans-serif";
+  const face = `${LABEL_SIZE * (Number.parseFloat(token("--type")) || 1)}px ${font}`;
   return {
-    surface: token("--surface", "#fff"),
+    surface: colour("--surface"),
+    panel: colour("--panel"),
+    line: colour("--line"),
+    lineStrong: colour("--line-strong"),
     ink,
-    quiet: token("--ink-2", ink),
-    line: token("--line-strong", "#888"),
-    hue: [ink, ...hues.map((hue) => token(`--term-${hue}`, ink))],
-    on: [token("--on-ink", "#fff"), ...hues.map((hue) => token(`--term-${hue}-on`, "#fff"))],
-    edge: [ink, ...hues.map((hue) => token(`--term-${hue}-edge`, ink))],
-    font: token("--font", "sans-serif"),
-  };
-}
-
-/** Calls `changed` whenever the theme of the page or of the system changes. Returns a function that stops this. */
-export function onThemeChange(changed: () => void): () => void {
-  const observer = new MutationObserver(changed);
-  observer.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme", "class"] });
-  const dark = typeof matchMedia === "function" ? matchMedia("(prefers-color-scheme: dark)") : undefined;
-  dark?.addEventListener("change", changed);
-  return () => {
-    observer.disconnect();
-    dark?.removeEventListener("change", changed);
+    ink2: colour("--ink-2"),
+    ink3: colour("--ink-3"),
+    settled: colour("--settled"),
+    amber: colour("--amber"),
+    amberText: colour("--amber-text"),
+    red: colour("--red"),
+    hue: [ink, ...ofTerms("")],
+    on: [colour("--on-ink"), ...ofTerms("-on")],
+    edge: [ink, ...ofTerms("-edge")],
+    font,
+    label: `450 ${face}`,
+    strong: `600 ${face}`,
+    grow: growthOf(element),
   };
 }

@@ -1,8 +1,9 @@
 /** The sign for the state of an item as a small picture, for the legend and the list. */
 import { useEffect, useRef } from "react";
+import { present } from "../../../base/assert.ts";
 import type { Holding } from "../../../model/protocol/holdings.ts";
-import { onThemeChange } from "../draw/palette.ts";
-import { paintSign, signColours } from "./signs.ts";
+import { blankContext, Surface } from "../draw/surface.ts";
+import { paintSign } from "./signs.ts";
 
 const SIDE = 18;
 
@@ -10,18 +11,16 @@ const SIDE = 18;
 export function Sign({ holding }: { readonly holding: Holding }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
-    const element = canvas.current;
-    const context = element?.getContext("2d");
-    if (element === null || context === null || context === undefined) return undefined;
+    const element = present(canvas.current, "a sign's canvas");
     const paint = () => {
-      const ratio = globalThis.devicePixelRatio || 1;
-      element.width = Math.round(SIDE * ratio);
-      element.height = Math.round(SIDE * ratio);
-      context.setTransform(ratio, 0, 0, ratio, (SIDE * ratio) / 2, (SIDE * ratio) / 2);
-      paintSign(context, holding, 6, signColours(element));
+      const context = blankContext(element, surface);
+      if (context === null) return;
+      context.translate(SIDE / 2, SIDE / 2);
+      paintSign(context, holding, 6, surface.palette);
     };
+    const surface = new Surface(element, paint, { usual: { width: SIDE, height: SIDE } });
     paint();
-    return onThemeChange(paint);
+    return () => surface.destroy();
   }, [holding]);
   return <canvas className="fixed" style={{ width: SIDE, height: SIDE }} ref={canvas} />;
 }

@@ -6,11 +6,11 @@ import { nameOf } from "../../../base/ids.ts";
 import { fitInto } from "../../layout/mapLayout.ts";
 import { count } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runFacts.ts";
-import { onThemeChange } from "../draw/palette.ts";
-import { MapCanvas } from "./mapCanvas.ts";
+import { Surface } from "../draw/surface.ts";
+import { MAP_RESOLUTION, MapCanvas } from "./mapCanvas.ts";
 import type { MapModel } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
-import { SIGN_NAMES, SIGNED, signColours } from "./signs.ts";
+import { SIGN_NAMES, SIGNED } from "./signs.ts";
 import { lacksWords } from "./standingWords.ts";
 
 const SIGN = 4;
@@ -21,29 +21,28 @@ function keepPainted(scene: MapScene, replica: ReplicaSummary["replicaId"], canv
   const map = new MapCanvas(canvas, SIGN);
   let painted = "";
   const resize = () => {
-    const { width, height } = canvas.getBoundingClientRect();
-    const colours = signColours(canvas);
+    const { size, resolution, palette } = surface;
     // Normal items are pale on a small map, so that missing and wrong items stand out.
-    map.resize(width, height, { ...colours, held: colours.settled });
+    map.resize({ size, resolution, palette: { ...palette, lineStrong: palette.settled } });
     painted = "";
     scene.repaint();
   };
   const paint = (model: MapModel) => {
-    const { colours, width, height } = map;
-    if (!model.isLaidOut || colours === undefined) return false;
+    const { width, height } = map;
+    if (!model.isLaidOut) return false;
     // When the large map moves, the small one stays the same and need not be drawn again.
-    const look = `${model.keyOf(replica)} ${width} ${height} ${colours.ink}`;
+    const look = model.keyOf(replica);
     if (look === painted) return false;
     painted = look;
     map.paint(model.pointsOf(replica), fitInto(model.extent, width, height, MARGIN, model.isOfColours), false);
     return false;
   };
-  const observer = new ResizeObserver(resize);
-  observer.observe(canvas);
-  const stops = [() => observer.disconnect(), onThemeChange(resize), scene.listen(paint)];
+  const surface = new Surface(canvas, resize, { mostResolution: MAP_RESOLUTION });
+  const stop = scene.listen(paint);
   resize();
   return () => {
-    for (const stop of stops) stop();
+    surface.destroy();
+    stop();
   };
 }
 

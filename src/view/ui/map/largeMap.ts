@@ -4,19 +4,18 @@ import { type Box, distance, type Point } from "../../layout/geometry.ts";
 import { mapHomeOf, NO_TURN } from "../../layout/mapHome.ts";
 import { type Fit, fitInto, pixelOf, zoomed } from "../../layout/mapLayout.ts";
 import { itemToLookAt, playOf } from "../../store/course.ts";
-import { onThemeChange } from "../draw/palette.ts";
+import { Surface } from "../draw/surface.ts";
 import { LIT, nearestPlaces, WORDS_END } from "./askedOnMap.ts";
 import { askFrom } from "./askFromMap.ts";
 import { atMostEvery } from "./atMostEvery.ts";
 import { CrossWay } from "./crossWay.ts";
 import { IslandNames } from "./islandNames.ts";
-import { MapCanvas } from "./mapCanvas.ts";
+import { MAP_RESOLUTION, MapCanvas } from "./mapCanvas.ts";
 import type { MapLook } from "./mapLook.ts";
 import type { MapModel } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 import { layOutAsked, type Paper, paintAsked, paintCross, paintWordsWay } from "./paintAsked.ts";
 import { layOutPointed, paintPointed } from "./paintPointed.ts";
-import { signColours } from "./signs.ts";
 
 const MOST_ZOOM = 60;
 const MARGIN = 34;
@@ -75,6 +74,7 @@ interface LargeMapParts {
 export class LargeMap {
   readonly #parts: LargeMapParts;
   readonly #canvas: MapCanvas;
+  readonly #surface: Surface;
   readonly #zoom: ZoomBehavior<HTMLElement, unknown>;
   readonly #stops: (() => void)[] = [];
   readonly #names: IslandNames;
@@ -111,12 +111,11 @@ export class LargeMap {
     select(surface).call(this.#zoom);
     this.#stops.push(() => select(surface).on(".zoom", null));
     this.#listen();
-    const observer = new ResizeObserver(() => this.#resize());
-    for (const element of [surface, wordsEnd() ?? surface, ...textsOver(surface)]) observer.observe(element);
+    const around = [wordsEnd() ?? surface, ...textsOver(surface)];
+    this.#surface = new Surface(surface, () => this.#resize(), { around, mostResolution: MAP_RESOLUTION });
     this.#stops.push(
-      () => observer.disconnect(),
+      () => this.#surface.destroy(),
       this.#lister.cancel,
-      onThemeChange(() => this.#resize()),
       scene.listen((model) => this.#paint(model)),
     );
     this.#resize();
@@ -208,23 +207,23 @@ export class LargeMap {
 
   /** Scale of all sizes: 1 on a typical desktop, less on a phone, where points are closer together. */
   get #unit(): number {
-    return (this.#canvas.colours?.grow ?? 1) * (this.#canvas.width < 600 ? 0.78 : 1);
+    return this.#surface.palette.grow * (this.#canvas.width < 600 ? 0.78 : 1);
   }
 
   /** Size of the points relative to a typical desktop. It increases with the zoom. */
   get #mark(): number {
-    const { width, height, colours } = this.#canvas;
-    const grow = colours?.grow ?? 1;
+    const { width, height } = this.#canvas;
+    const { grow } = this.#surface.palette;
     const size = Math.max(0.55, Math.sqrt(width * height) / (USUAL * grow));
     return grow * Math.min(1, size * Math.sqrt(this.#transform.k));
   }
 
   #resize(): void {
     const { surface, scene } = this.#parts;
-    const { width, height, left, top } = surface.getBoundingClientRect();
-    const colours = signColours(surface);
-    const size = Math.sqrt(width * height) / (USUAL * colours.grow);
-    this.#canvas.resize(width, height, colours, Math.min(1, Math.max(0.6, size)));
+    const { left, top } = surface.getBoundingClientRect();
+    const { width, height } = this.#surface.size;
+    const share = Math.sqrt(width * height) / (USUAL * this.#surface.palette.grow);
+    this.#canvas.resize(this.#surface, Math.min(1, Math.max(0.6, share)));
     const boxOf = (element: HTMLElement): Box => {
       const box = element.getBoundingClientRect();
       return { x: box.left - left, y: box.top - top, width: box.width, height: box.height };
@@ -317,13 +316,13 @@ export class LargeMap {
   #paint(model: MapModel): boolean {
     const { scene, look } = this.#parts;
     const { large, listed, dropped } = scene.store.getState();
-    const { context, colours, width, height } = this.#canvas;
-    if (!model.isLaidOut || context === null || colours === undefined) return false;
+    const { context, width, height } = this.#canvas;
+    if (!model.isLaidOut || context === null) return false;
     const fit = this.#fit(model);
     const home = this.#homeFit(model);
     const { k } = this.#transform;
     const unit = this.#unit;
-    const paper: Paper = { context, colours, width, height, unit, mark: this.#mark };
+    const paper: Paper = { context, colours: this.#surface.palette, width, height, unit, mark: this.#mark };
     // A map of colours has no coloured areas, unless they show the shards of a store.
     const isBare = model.isOfColours && model.shards === undefined;
     const reach = isBare ? 0 : Math.min(this.#reachOf(model) * k, 90 * unit);

@@ -1,8 +1,10 @@
 /** Draws one map. Its points are on a larger hidden canvas, which is copied as long as the map only moves. */
 import { HOLDINGS, type Holding } from "../../../model/protocol/holdings.ts";
 import type { Fit } from "../../layout/mapLayout.ts";
+import type { Palette } from "../draw/palette.ts";
+import { fitCanvas, type Surface } from "../draw/surface.ts";
 import type { HeldLayer, Points } from "./mapModel.ts";
-import { paintSign, SIGNED, type SignColours } from "./signs.ts";
+import { paintSign, SIGNED } from "./signs.ts";
 
 const HELD = HOLDINGS.indexOf("held");
 /** Number of normal points from which they are squares, because discs take five times as long to draw. */
@@ -14,6 +16,9 @@ const MARGIN = 0.3;
  * least, and as a multiple of the time that drawing takes.
  */
 const PATIENCE = { least: 120, share: 4 };
+
+/** Limit of canvas pixels for each CSS pixel of a map, whose hidden canvas is large. */
+export const MAP_RESOLUTION = 2;
 
 interface Layer {
   readonly canvas: HTMLCanvasElement;
@@ -33,7 +38,7 @@ export class MapCanvas {
   readonly #context: CanvasRenderingContext2D | null;
   #layer: Layer | undefined;
   readonly #signs = new Map<Holding, HTMLCanvasElement>();
-  #colours: SignColours | undefined;
+  #colours: Palette | undefined;
   #ratio = 1;
   readonly #usual: number;
   #radius: number;
@@ -52,19 +57,14 @@ export class MapCanvas {
     return this.#context;
   }
 
-  get colours(): SignColours | undefined {
-    return this.#colours;
-  }
-
-  /** Sets the size in CSS pixels and draws everything again. The size of signs is multiplied by `share`. */
-  resize(width: number, height: number, colours: SignColours, share = 1): void {
-    this.#radius = this.#usual * colours.grow * share;
-    this.width = width;
-    this.height = height;
-    this.#colours = colours;
-    this.#ratio = Math.min(2, globalThis.devicePixelRatio || 1);
-    this.#canvas.width = Math.max(1, Math.round(width * this.#ratio));
-    this.#canvas.height = Math.max(1, Math.round(height * this.#ratio));
+  /** Takes size and colours from a surface, and draws everything again. The size of signs is multiplied by `share`. */
+  resize({ size, resolution, palette }: Pick<Surface, "size" | "resolution" | "palette">, share = 1): void {
+    this.#radius = this.#usual * palette.grow * share;
+    this.width = size.width;
+    this.height = size.height;
+    this.#colours = palette;
+    this.#ratio = resolution;
+    fitCanvas(this.#canvas, size, resolution);
     this.#layer = undefined;
     this.#signs.clear();
   }
@@ -167,7 +167,7 @@ export class MapCanvas {
   /** The ground of all points merges: first discs in the colour of the shore, then slightly smaller ones. */
   #paintIslands(context: CanvasRenderingContext2D, points: readonly number[], reach: number): void {
     if (this.#colours === undefined) return;
-    const { shore, ground } = this.#colours;
+    const { line: shore, panel: ground } = this.#colours;
     for (const [colour, radius] of [
       [shore, reach],
       [ground, reach - 1.25],
@@ -206,7 +206,7 @@ export class MapCanvas {
   }
 
   #paintHeld(context: CanvasRenderingContext2D, points: readonly number[], radius: number): void {
-    context.fillStyle = this.#colours?.held ?? "#888";
+    context.fillStyle = this.#colours?.lineStrong ?? "#888";
     context.beginPath();
     const isMany = points.length > 2 * MANY;
     const half = Math.max(0.75, radius * 0.6);
@@ -222,7 +222,7 @@ export class MapCanvas {
   }
 
   #paintColoured(context: CanvasRenderingContext2D, points: readonly (readonly [number, number, string])[]): void {
-    context.strokeStyle = this.#colours?.held ?? "#888";
+    context.strokeStyle = this.#colours?.lineStrong ?? "#888";
     context.lineWidth = 1;
     for (const [x, y, fill] of points) {
       context.fillStyle = fill;

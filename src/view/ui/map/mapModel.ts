@@ -17,7 +17,7 @@ import { afterTurn, type MapTurn, NO_TURN } from "../../layout/mapHome.ts";
 import { type Extent, extentOf, indexOfPlaces, worstOf } from "../../layout/mapLayout.ts";
 import { betweenPoints, nearestRows } from "../../layout/mapNeighbours.ts";
 import { onPlane, type Plane } from "../../layout/mapProjection.ts";
-import type { SignColours } from "./signs.ts";
+import type { Palette } from "../draw/palette.ts";
 
 export interface Points {
   readonly places: Float64Array;
@@ -34,7 +34,7 @@ export interface Points {
 /** The items in their normal state, with their positions on a canvas in CSS pixels. */
 export interface HeldLayer {
   readonly context: CanvasRenderingContext2D;
-  readonly colours: SignColours;
+  readonly colours: Palette;
   readonly items: readonly (Point & { readonly position: number })[];
   /** Radii in CSS pixels: `reach` of the coloured area around an item, `radius` of the item's point. */
   readonly reach: number;

@@ -3,14 +3,15 @@ import type { Holding } from "../../../model/protocol/holdings.ts";
 import type { Box, Point } from "../../layout/geometry.ts";
 import { type Fit, pixelOf } from "../../layout/mapLayout.ts";
 import { lineEnd, namesBeside } from "../../layout/mapNames.ts";
+import type { Palette } from "../draw/palette.ts";
 import type { AskedOnMap, LitItem } from "./askedOnMap.ts";
 import type { MapModel } from "./mapModel.ts";
-import { paintSign, type SignColours } from "./signs.ts";
+import { paintSign } from "./signs.ts";
 
 /** A canvas with the values that are needed for drawing on it. */
 export interface Paper {
   readonly context: CanvasRenderingContext2D;
-  readonly colours: SignColours;
+  readonly colours: Palette;
   readonly width: number;
   readonly height: number;
   /** Scale of all sizes: 1 on a typical desktop. */
@@ -144,7 +145,7 @@ export function paintAsked(paper: Paper, { lit, crossAt }: LaidOut, paintLit: (i
   context.lineWidth = 2.5 * mark;
   for (const { at } of lit) line(context, crossAt, at);
   for (const { at, box, tone } of lit) {
-    context.strokeStyle = tone === "amberText" ? colours.amberText : colours.quiet;
+    context.strokeStyle = tone === "amberText" ? colours.amberText : colours.ink3;
     context.lineWidth = 1.3 * unit;
     line(context, at, lineEnd(at, { ...box, height: 1.25 * NAME_SIZE * unit }));
   }

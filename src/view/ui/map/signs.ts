@@ -3,45 +3,7 @@
  */
 import type { Holding } from "../../../model/protocol/holdings.ts";
 import { BY_TROUBLE } from "../../layout/mapLayout.ts";
-
-/** The colours of the map in one theme. */
-export interface SignColours {
-  readonly surface: string;
-  readonly ink: string;
-  readonly quiet: string;
-  readonly held: string;
-  /** Colour of normal items on maps that highlight only problems. */
-  readonly settled: string;
-  readonly amber: string;
-  readonly amberText: string;
-  readonly red: string;
-  /** Colour of the area around points. `shore` is that of its outline. */
-  readonly ground: string;
-  readonly shore: string;
-  readonly font: string;
-  /** Factor for all sizes on a large screen. */
-  readonly grow: number;
-}
-
-/** Reads the colours of the present theme at `element`. */
-export function signColours(element: Element): SignColours {
-  const style = getComputedStyle(element);
-  const token = (name: string, otherwise: string) => style.getPropertyValue(name).trim() || otherwise;
-  return {
-    surface: token("--surface", "#fff"),
-    ink: token("--ink", "#000"),
-    quiet: token("--ink-3", "#555"),
-    held: token("--line-strong", "#888"),
-    settled: token("--settled", "#ccc"),
-    amber: token("--amber", "#fa0"),
-    amberText: token("--amber-text", "#740"),
-    red: token("--red", "#c00"),
-    ground: token("--panel", "#f6f7f9"),
-    shore: token("--line", "#dde1e7"),
-    font: token("--font", "sans-serif"),
-    grow: Number.parseFloat(token("--grow", "1")) || 1,
-  };
-}
+import type { Palette } from "../draw/palette.ts";
 
 /** States that have a sign, in the order of drawing: the most important last, so that they are on top. */
 export const SIGNED = BY_TROUBLE.filter((holding) => holding !== "absent");
@@ -60,12 +22,7 @@ export const SIGN_NAMES: Readonly<Record<Holding, string>> = {
 };
 
 /** Draws the sign for the state of an item, with its centre at the origin. `radius` is half its size. */
-export function paintSign(
-  context: CanvasRenderingContext2D,
-  holding: Holding,
-  radius: number,
-  colours: SignColours,
-): void {
+export function paintSign(context: CanvasRenderingContext2D, holding: Holding, radius: number, colours: Palette): void {
   const line = Math.max(1.5, radius / 3);
   const inner = radius - line / 2;
   const disc = (size = inner) => {
@@ -96,7 +53,7 @@ export function paintSign(
       return;
     case "held":
       disc(radius * 0.6);
-      fill(colours.held);
+      fill(colours.lineStrong);
       return;
     case "outdated":
       square();
@@ -132,11 +89,11 @@ export function paintSign(
       disc();
       fill(colours.surface);
       context.setLineDash([1.5, 2]);
-      stroke(colours.quiet, 1.5);
+      stroke(colours.ink3, 1.5);
       context.setLineDash([]);
       if (holding === "unconfirmed") return;
       bar(inner);
-      stroke(colours.quiet, 1.5);
+      stroke(colours.ink3, 1.5);
       return;
     case "lost":
       context.lineCap = "round";

@@ -16,7 +16,7 @@ import {
 } from "../../layout/spacetime.ts";
 import { type Direction, type Plan, type Pointed, planOf, pointedAt } from "../../layout/spacetimePlan.ts";
 import type { AppServices } from "../appContext.ts";
-import { onThemeChange, type Palette, readPalette } from "../draw/palette.ts";
+import { blankContext, Surface } from "../draw/surface.ts";
 import { ChronicleFeed } from "./chronicleFeed.ts";
 import { drawingOf, type Emphasis, lineLabels } from "./drawing.ts";
 import { paintDrawing } from "./paintCanvas.ts";
@@ -26,6 +26,8 @@ import type { SvgPicture } from "./svgPicture.ts";
 
 /** Free space around the diagram in CSS pixels, for both directions of time. */
 const INSETS = { right: { left: 40, top: 8, after: 26 }, down: { left: 66, top: 28, after: 6 } } as const;
+/** Size in CSS pixels of a diagram whose element has no size, as in tests. */
+const USUAL_SIZE = { width: 800, height: 480 };
 /** Position of the playhead in a visible part that follows it, from 0 to 1. */
 const NOW_SHARE = 0.84;
 /** Initial zoom: CSS pixels for a virtual millisecond, or for a quarter of the step between evenly spaced events. */
@@ -63,8 +65,7 @@ export class DiagramView {
   readonly #feed: ChronicleFeed;
   readonly #zoom: ZoomBehavior<HTMLElement, unknown>;
   readonly #ends: (() => void)[] = [];
-  #palette: Palette;
-  #size = { width: 800, height: 480 };
+  readonly #surface: Surface;
   #scene: Scene;
   #scale: TimeScale;
   #plan: Plan | undefined;
@@ -79,13 +80,13 @@ export class DiagramView {
     this.#feed = new ChronicleFeed(services, () => this.#take(this.#feed.passage));
     this.#scene = sceneOf(this.#feed.passage);
     this.#scale = timeScale(this.#feed.passage, diagram.getState().spacing);
-    this.#palette = readPalette(surface);
+    this.#surface = new Surface(surface, () => this.#refit(), { usual: USUAL_SIZE, mostResolution: 2 });
     this.#zoom = zoom<HTMLElement, unknown>()
       .scaleExtent(ZOOMS)
       .on("zoom", (event: D3ZoomEvent<HTMLElement, unknown>) => this.#zoomed(event));
     select(surface).call(this.#zoom).on("dblclick.zoom", null).property("__zoom", zoomIdentity.scale(FIRST_ZOOM));
     this.#listen();
-    this.#measure();
+    this.#refit();
     this.#tick();
   }
 
@@ -101,11 +102,11 @@ export class DiagramView {
   picture(): SvgPicture | undefined {
     const plan = this.#plan;
     if (plan === undefined) return undefined;
-    const [plot, palette, size] = [this.#plot(), this.#palette, this.#size];
+    const { palette, size } = this.#surface;
     const { spacing } = this.#parts.diagram.getState();
     return {
       plan,
-      plot,
+      plot: this.#plot(),
       size,
       palette,
       isEven: spacing === "even",
@@ -134,7 +135,7 @@ export class DiagramView {
   }
 
   get #direction(): Direction {
-    const { width, height } = this.#size;
+    const { width, height } = this.#surface.size;
     return this.#parts.diagram.getState().direction ?? (width >= height * 0.9 ? "right" : "down");
   }
 
@@ -152,7 +153,7 @@ export class DiagramView {
   #plot() {
     const direction = this.#direction;
     const { left, top, after } = INSETS[direction];
-    const [width, height] = [this.#size.width - left, this.#size.height - top];
+    const [width, height] = [this.#surface.size.width - left, this.#surface.size.height - top];
     return direction === "right"
       ? { left, top, length: width, breadth: height - after }
       : { left, top, length: height - after, breadth: width };
@@ -173,11 +174,9 @@ export class DiagramView {
     surface.addEventListener("pointermove", (event) => this.#point(event), { signal });
     surface.addEventListener("pointerleave", () => this.#pointAt(undefined), { signal });
     surface.addEventListener("click", (event) => this.#choose(event), { signal });
-    const observer = typeof ResizeObserver === "undefined" ? undefined : new ResizeObserver(() => this.#measure());
-    observer?.observe(surface);
     this.#ends.push(
       () => attached.abort(),
-      () => observer?.disconnect(),
+      () => this.#surface.destroy(),
       services.frames.subscribe(redraw),
       services.store.subscribe((now, before) => {
         const isMoved = now.hovered !== before.hovered || now.hoveredMessage !== before.hoveredMessage;
@@ -188,16 +187,10 @@ export class DiagramView {
         if (now.direction !== before.direction) this.#turn();
         if (now.window === before.window) redraw();
       }),
-      onThemeChange(() => {
-        this.#palette = readPalette(surface);
-        redraw();
-      }),
     );
   }
 
-  #measure(): void {
-    const { clientWidth: width, clientHeight: height } = this.#parts.surface;
-    if (width > 0 && height > 0) this.#size = { width, height };
+  #refit(): void {
     this.#isDirty = true;
     this.#parts.diagram.setState({ shown: this.#direction });
   }
@@ -301,13 +294,14 @@ export class DiagramView {
       lines,
     });
     this.#plan = plan;
-    const context = fitted(canvas, this.#size);
+    const { palette, size } = this.#surface;
+    const context = blankContext(canvas, this.#surface);
     if (context !== null) {
-      const drawing = drawingOf(plan, this.#palette, this.#emphasis());
+      const drawing = drawingOf(plan, palette, this.#emphasis());
       const isEven = this.#parts.diagram.getState().spacing === "even";
-      const frame = { plan, plot, size: this.#size, now, palette: this.#palette, isEven };
-      paintFrame(context, frame, lineLabels(lines, direction, this.#palette.ink), () =>
-        paintDrawing(context, drawing, this.#palette),
+      const frame = { plan, plot, size, now, palette, isEven };
+      paintFrame(context, frame, lineLabels(lines, direction, palette.ink), () =>
+        paintDrawing(context, drawing, palette),
       );
     }
     this.#feed.want(plan.from, plan.to);
@@ -362,18 +356,4 @@ export class DiagramView {
 function sceneOf(passage: Passage): Scene {
   const arrows = arrowsOf(passage);
   return { passage, arrows, longest: longestWay(arrows), stretches: stretchesOf(passage) };
-}
-
-/** Limit of canvas pixels for each CSS pixel. A higher resolution takes time without a visible difference. */
-const MOST_RESOLUTION = 2;
-
-/** The context of the canvas after the canvas was resized to `size` and cleared. */
-function fitted(canvas: HTMLCanvasElement, size: { readonly width: number; readonly height: number }) {
-  const resolution = Math.min(MOST_RESOLUTION, globalThis.devicePixelRatio || 1);
-  const [width, height] = [Math.round(size.width * resolution), Math.round(size.height * resolution)];
-  if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
-  const context = canvas.getContext("2d");
-  context?.setTransform(resolution, 0, 0, resolution, 0, 0);
-  context?.clearRect(0, 0, size.width, size.height);
-  return context;
 }

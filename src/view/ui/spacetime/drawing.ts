@@ -116,7 +116,7 @@ class Strokes {
 }
 
 function termColour(palette: Palette, term: number | undefined): string {
-  return term === undefined ? palette.quiet : (palette.edge[hueOf(term)] ?? palette.ink);
+  return term === undefined ? palette.ink2 : (palette.edge[hueOf(term)] ?? palette.ink);
 }
 
 function drawHead(segments: number[], { from, to }: PlannedArrow): void {
@@ -187,16 +187,16 @@ function drawStretch(
     from.y === to.y ? { x: Math.max(0, from.x) + 6, y: from.y - 10 } : { x: from.x + 9, y: Math.max(0, from.y) + 14 };
   const dash = STATE_DASH[state];
   if (state !== "up" && length > ROOM_FOR_STATE) {
-    labels.push({ text: state, at: beside, anchor: "start", colour: palette.quiet, isStrong: false });
+    labels.push({ text: state, at: beside, anchor: "start", colour: palette.ink2, isStrong: false });
   }
   if (dash === undefined) return;
   const width = (role === "leader" ? 7 : role === "follower" ? 3 : 5) + (isLit ? 2 : 0);
-  const colour = state === "paused" ? palette.quiet : term === 0 ? palette.line : termColour(palette, term);
+  const colour = state === "paused" ? palette.ink2 : term === 0 ? palette.lineStrong : termColour(palette, term);
   const isCandidate = state === "up" && (role === "candidate" || role === "preCandidate");
   strokes.of(colour, width, isCandidate ? [6, 3] : dash).push(from.x, from.y, to.x, to.y);
   if (state !== "up" || length <= ROOM_FOR_STATE || term === 0) return;
   const word = role === "leader" ? `leads ${term}` : role === "follower" ? `${term}` : `asks, ${term}`;
-  labels.push({ text: word, at: beside, anchor: "start", colour: palette.quiet, isStrong: role === "leader" });
+  labels.push({ text: word, at: beside, anchor: "start", colour: palette.ink2, isStrong: role === "leader" });
 }
 
 /** Length of a dot in CSS pixels. Browsers may not draw a line with the length 0, even with round ends. */
@@ -295,7 +295,7 @@ export function drawingOf(plan: Plan, palette: Palette, emphasis: Emphasis): Dra
   const strokes = new Strokes();
   const figures: Figure[] = [];
   const labels: Label[] = [];
-  for (const { from, to } of plan.quietLines) strokes.of(palette.line, 1).push(from.x, from.y, to.x, to.y);
+  for (const { from, to } of plan.quietLines) strokes.of(palette.lineStrong, 1).push(from.x, from.y, to.x, to.y);
   for (const stretch of plan.stretches) drawStretch(strokes, labels, stretch, palette, stretch.stretch.who === replica);
   const density = densityOf(plan.arrows);
   const places = new Places();

@@ -76,7 +76,7 @@ export function paintFrame(
 
 function paintTicks(context: CanvasRenderingContext2D, parts: FrameParts, ticks: readonly Tick[]): void {
   const { plan, plot, size, palette } = parts;
-  context.strokeStyle = palette.line;
+  context.strokeStyle = palette.lineStrong;
   context.globalAlpha = 0.35;
   context.lineWidth = 1;
   context.setLineDash([]);
@@ -90,7 +90,7 @@ function paintTicks(context: CanvasRenderingContext2D, parts: FrameParts, ticks:
   context.stroke();
   context.globalAlpha = 1;
   context.font = `450 13px ${palette.font}`;
-  context.fillStyle = palette.quiet;
+  context.fillStyle = palette.ink2;
   for (const { along, label } of ticks) {
     if (plan.direction === "right") {
       context.textAlign = "center";

@@ -57,12 +57,12 @@ function tickMarkup(picture: SvgPicture): string {
       const to = pointOf(plan.direction, along, plot.breadth);
       const isRight = plan.direction === "right";
       const at = isRight ? { x: plot.left + along, y: size.height - 8 } : { x: plot.left - 8, y: plot.top + along + 4 };
-      const line = `<path d="M${number(plot.left + from.x)} ${number(plot.top + from.y)}L${number(plot.left + to.x)} ${number(plot.top + to.y)}" stroke="${palette.line}" opacity="0.35"/>`;
+      const line = `<path d="M${number(plot.left + from.x)} ${number(plot.top + from.y)}L${number(plot.left + to.x)} ${number(plot.top + to.y)}" stroke="${palette.lineStrong}" opacity="0.35"/>`;
       const name = {
         text: label,
         at,
         anchor: isRight ? "middle" : "end",
-        colour: palette.quiet,
+        colour: palette.ink2,
         isStrong: false,
       } as const;
       return line + labelMarkup(name, undefined);
@@ -87,7 +87,7 @@ export function heightWith({ size }: Pick<SvgPicture, "size">, { lines }: Pick<P
 function footMarkup({ size, palette }: SvgPicture, { lines }: PictureFoot): readonly string[] {
   return lines.map((text, position) => {
     const at = { x: 16, y: size.height + 16 + position * FOOT_LINE };
-    return labelMarkup({ text, at, anchor: "start", colour: palette.quiet, isStrong: false }, undefined);
+    return labelMarkup({ text, at, anchor: "start", colour: palette.ink2, isStrong: false }, undefined);
   });
 }
 

@@ -3,7 +3,6 @@ import { interpolateRgb } from "d3";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { distance, type Point } from "../../layout/geometry.ts";
 import { mapRegions, nearBorders, type RegionPoint } from "../../layout/mapRegions.ts";
-import type { Palette } from "../draw/palette.ts";
 import type { HeldLayer } from "../map/mapModel.ts";
 
 /** The colour number of each shard; undefined for a shard that the search does not ask. */
@@ -58,7 +57,7 @@ function paintLetters({ context, colours, radius }: HeldLayer, points: readonly 
 /** Draws a store whose shards have items everywhere on the map. Each item is the letter of its shard. */
 export function paintScattered(layer: HeldLayer, points: readonly RegionPoint[]): void {
   const { context, reach } = layer;
-  const { shore, ground, quiet } = layer.colours;
+  const { line: shore, panel: ground, ink3: quiet } = layer.colours;
   fillDiscs(context, points, reach, shore);
   fillDiscs(context, points, reach - SHORE.other, ground);
   paintLetters(layer, points, quiet);
@@ -68,19 +67,14 @@ export function paintScattered(layer: HeldLayer, points: readonly RegionPoint[])
  * Draws each shard as a region. The regions that the search asks have a thick border and a colour, which stands for the
  * term of the shard's leader; the others are grey.
  */
-export function paintRegions(
-  layer: HeldLayer,
-  points: readonly RegionPoint[],
-  hues: AskedHues,
-  palette: Pick<Palette, "hue" | "edge">,
-): void {
+export function paintRegions(layer: HeldLayer, points: readonly RegionPoint[], hues: AskedHues): void {
   const { context, colours, reach, radius } = layer;
   const outer = nearBorders(points, reach);
   const isOuter = new Set(outer);
   const { borders, drawCells } = mapRegions(outer, reach);
   const edgeOf = (shard: number) => {
     const hue = hues[shard];
-    return hue === undefined ? undefined : (palette.edge[hue] ?? colours.ink);
+    return hue === undefined ? undefined : (colours.edge[hue] ?? colours.ink);
   };
   for (const shard of new Set(points.map(({ region }) => region))) {
     const own = points.filter(({ region }) => region === shard);
@@ -105,8 +99,8 @@ export function paintRegions(
     };
     const hue = hues[shard];
     const edge = edgeOf(shard);
-    fill(reach, edge ?? colours.shore);
-    const ground = hue === undefined ? colours.ground : interpolateRgb(colours.surface, palette.hue[hue] ?? "")(TINT);
+    fill(reach, edge ?? colours.line);
+    const ground = hue === undefined ? colours.panel : interpolateRgb(colours.surface, colours.hue[hue] ?? "")(TINT);
     fill(reach - (edge === undefined ? SHORE.other : SHORE.asked), ground);
   }
   context.lineCap = "round";
@@ -128,7 +122,7 @@ export function paintRegions(
   const strays = new Set(pieces.filter(({ length }) => length < FEWEST_NAMED).flat());
   for (const isAsked of [false, true]) {
     const isThese = ({ region }: RegionPoint) => (hues[region] !== undefined) === isAsked;
-    const colour = isAsked ? colours.quiet : colours.held;
+    const colour = isAsked ? colours.ink3 : colours.lineStrong;
     fillDiscs(
       context,
       points.filter((point, at) => isThese(point) && !strays.has(at)),

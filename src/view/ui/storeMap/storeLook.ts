@@ -4,7 +4,6 @@ import type { Point } from "../../layout/geometry.ts";
 import { betweenPoints } from "../../layout/mapNeighbours.ts";
 import { mapRegions, type RegionPoint } from "../../layout/mapRegions.ts";
 import { nearNote, type SearchOnMap } from "../../words/storeMap.ts";
-import { readPalette } from "../draw/palette.ts";
 import { type AskedOnMap, LIT, type LitItem, nearestPlaces, placeAt } from "../map/askedOnMap.ts";
 import { type IslandPoint, kindAt, type NameStyle } from "../map/islandNames.ts";
 import type { MapLook } from "../map/mapLook.ts";
@@ -86,7 +85,7 @@ export class StoreLook implements MapLook {
     const hues = store.hues.map((hue, shard) => (asked.includes(shard) ? hue : undefined));
     const paintHeld = (layer: HeldLayer) => {
       const items = layer.items.map(({ x, y, position }) => ({ x, y, region: model.shards?.[position] ?? 0 }));
-      if (store.isNear) paintRegions(layer, items, hues, readPalette(document.documentElement));
+      if (store.isNear) paintRegions(layer, items, hues);
       else paintScattered(layer, items);
     };
     return { ...points, key: `${points.key} ${store.isNear} ${hues.join()}`, paintHeld };
@@ -190,7 +189,7 @@ export class StoreLook implements MapLook {
     const { letter, kinds } = this.#textsOf(region, paper);
     const { search } = this.#store ?? {};
     const isAsked = search === undefined || search.asked.includes(this.#named.get(region)?.shard ?? -1);
-    const colour = isAsked ? paper.colours.ink : paper.colours.quiet;
+    const colour = isAsked ? paper.colours.ink : paper.colours.ink3;
     const type = { size: letterSize(paper), weight: 750, colour };
     paintText(paper, letter, { x, y }, type);
     const right = x + widthOf(paper, letter, type) + TYPE.gap * paper.unit;

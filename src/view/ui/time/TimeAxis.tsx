@@ -5,7 +5,7 @@ import { type BriefScale, briefRows, fullRows, LANES, shardRows, shownLanes } fr
 import { kindOfRun } from "../../store/kindOfRun.ts";
 import { barFiguresOf } from "../../store/signs.ts";
 import { useServices, useView } from "../appContext.ts";
-import { growthOf } from "../draw/watchSize.ts";
+import { growthOf } from "../draw/palette.ts";
 import { AxisLabels } from "./AxisLabels.tsx";
 import { AXIS_KINDS } from "./axisKinds.ts";
 import type { AxisStore } from "./axisStore.ts";

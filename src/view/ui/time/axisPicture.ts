@@ -5,7 +5,7 @@ import type { BandPiece } from "../../layout/timeBand.ts";
 import type { AxisRows } from "../../layout/timeRows.ts";
 import type { TimeWindow } from "../../layout/timeWindow.ts";
 import type { LaneSeries } from "../../store/viewStore.ts";
-import type { AxisInk } from "./ink.ts";
+import type { Palette } from "../draw/palette.ts";
 
 /** All data for one drawing of the time axis. */
 export interface AxisPicture {
@@ -28,7 +28,7 @@ export interface AxisPicture {
   /** The replica whose lines are highlighted; undefined if there is no such replica. */
   readonly emphasised: ReplicaId | undefined;
   /** Colours and fonts of the page's theme. */
-  readonly ink: AxisInk;
+  readonly ink: Palette;
   readonly xOf: (at: number) => number;
 }
 

@@ -12,12 +12,12 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { sentenceOf } from "../../store/words.ts";
 import { actionById } from "../actions.ts";
 import type { AppServices } from "../appContext.ts";
+import { fitCanvas, Surface } from "../draw/surface.ts";
 import { performAction } from "../performAction.ts";
 import { type AxisPlace, type AxisTravel, attachAxisGestures, readingX } from "./axisGestures.ts";
 import { axisKindOf } from "./axisKinds.ts";
 import { AxisReader } from "./axisReader.ts";
 import type { AxisStore, RowName } from "./axisStore.ts";
-import { type AxisInk, readInk, watchInk } from "./ink.ts";
 import { MarksLayer } from "./marksLayer.ts";
 import { paintAxis } from "./paintAxis.ts";
 import { PastLayer } from "./pastLayer.ts";
@@ -55,8 +55,7 @@ export class AxisView {
   readonly #marks: MarksLayer;
   readonly #reader: AxisReader;
   readonly #undo: (() => void)[] = [];
-  #ink: AxisInk;
-  #width = 0;
+  readonly #plot: Surface;
   #painted = "";
   readonly #past = new PastLayer();
   #pieces: { version: number; runId: number; list: readonly BandPiece[] } | undefined;
@@ -64,7 +63,10 @@ export class AxisView {
   constructor(parts: AxisViewParts) {
     const { elements, services, axis } = parts;
     this.#parts = parts;
-    this.#ink = readInk(elements.canvas);
+    this.#plot = new Surface(elements.plot, () => {
+      this.#painted = "";
+      this.#draw();
+    });
     const { surface, markLabel, labels } = elements;
     this.#reader = new AxisReader({
       ...{ surface, markLabel, labels, axis, rows: parts.rows },
@@ -90,16 +92,12 @@ export class AxisView {
         rowAt: (y) => this.#rowAt(y),
         travel: travelOf(services),
       }),
-      this.#watchSize(),
-      watchInk(() => {
-        this.#ink = readInk(elements.canvas);
-        this.#painted = "";
-        this.#draw();
-      }),
+      () => this.#plot.destroy(),
       axis.subscribe(this.#onAxis),
       services.store.subscribe(this.#onFold),
       services.frames.subscribe(this.#onFrame),
     );
+    this.#draw();
     this.#reader.refresh();
   }
 
@@ -125,11 +123,12 @@ export class AxisView {
   #shown: Frame | undefined;
 
   get #window(): TimeWindow {
-    return onPixels(this.#parts.axis.getState().shownAt(this.#now), Math.max(1, this.#width), this.#pixelRatio);
+    return onPixels(this.#parts.axis.getState().shownAt(this.#now), Math.max(1, this.#width), this.#plot.resolution);
   }
 
-  get #pixelRatio(): number {
-    return Math.max(1, globalThis.devicePixelRatio ?? 1);
+  /** Width of the axis in CSS pixels, without the scale at its end. */
+  get #width(): number {
+    return Math.max(0, this.#plot.size.width - this.#parts.rows.scaleWidth);
   }
 
   get #place(): AxisPlace {
@@ -167,34 +166,6 @@ export class AxisView {
       this.#painted = "";
     }
     return this.#shardPieces.list;
-  }
-
-  #watchSize(): () => void {
-    const observer = new ResizeObserver(this.#measure);
-    observer.observe(this.#parts.elements.plot);
-    this.#measure();
-    return () => observer.disconnect();
-  }
-
-  readonly #measure = (): void => {
-    const width = Math.max(0, this.#parts.elements.plot.clientWidth - this.#scaleWidth);
-    if (width === this.#width) return;
-    this.#width = width;
-    this.#draw();
-  };
-
-  /** Gives the canvas `ratio` pixels for each CSS pixel. The ratio changes when the window moves to another screen. */
-  #fitCanvas(ratio: number): void {
-    const { canvas } = this.#parts.elements;
-    const width = Math.round((this.#width + this.#scaleWidth) * ratio);
-    const height = Math.round(this.#parts.rows.height * ratio);
-    if (canvas.width === width && canvas.height === height) return;
-    Object.assign(canvas, { width, height });
-    this.#painted = "";
-  }
-
-  get #scaleWidth(): number {
-    return this.#parts.rows.scaleWidth;
   }
 
   readonly #onAxis = (): void => {
@@ -252,19 +223,19 @@ export class AxisView {
   #paint(window: TimeWindow, nowX: number, playheadX: number): void {
     const { elements, rows } = this.#parts;
     const { lanes, lanesVersion, runId } = this.#state;
-    const ratio = this.#pixelRatio;
-    this.#fitCanvas(ratio);
+    const { size, resolution: ratio, palette } = this.#plot;
     const grown = Math.round(nowX * ratio);
     const at = `${window.start} ${window.span} ${grown} ${Math.round(playheadX * ratio)} ${this.#width}`;
     const shards = this.#shards;
     const key = `${runId} ${lanesVersion} ${at} ${this.#emphasised}`;
     if (key === this.#painted) return;
     this.#painted = key;
+    fitCanvas(elements.canvas, { width: size.width, height: rows.height }, ratio);
     const context = elements.canvas.getContext("2d");
     if (context === null) return;
     const width = this.#width;
     const picture = {
-      ...{ width, pixelRatio: ratio, rows, window, lanes, now: this.#now, playheadX, ink: this.#ink },
+      ...{ width, pixelRatio: ratio, rows, window, lanes, now: this.#now, playheadX, ink: palette },
       pieces: this.#bandPieces,
       shards,
       leaderless: this.#leaderless,

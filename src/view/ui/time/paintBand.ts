@@ -7,9 +7,9 @@ import type { Leadership } from "../../../model/protocol/frame.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { type BandPiece, piecesBetween } from "../../layout/timeBand.ts";
 import type { AxisRow } from "../../layout/timeRows.ts";
+import { hueOf } from "../draw/hues.ts";
+import type { Palette } from "../draw/palette.ts";
 import type { AxisPicture } from "./axisPicture.ts";
-import type { AxisInk } from "./ink.ts";
-import { termInk } from "./ink.ts";
 import { textWidth } from "./textWidths.ts";
 
 /** Distance in CSS pixels between a text and the left end of its part of the band. */
@@ -45,7 +45,7 @@ export function paintShards(
       if (newest === undefined) continue;
       const left = Math.max(-2, xOf(from));
       const right = Math.min(xOf(until), xOf(to));
-      context.fillStyle = termInk(ink, newest.term).edge;
+      context.fillStyle = ink.edge[hueOf(newest.term)] ?? ink.ink;
       context.fillRect(left, band.top + shard * height, Math.max(1, right - left), Math.max(1, height - 1.5));
     }
     if (height >= NAMED) paintShardName(context, ink, shardName(shard), band.top + shard * height, height);
@@ -54,7 +54,7 @@ export function paintShards(
 
 function paintShardName(
   context: CanvasRenderingContext2D,
-  ink: AxisInk,
+  ink: Palette,
   name: string,
   top: number,
   height: number,
@@ -73,7 +73,7 @@ interface Box {
   readonly height: number;
 }
 
-function paintGap(context: CanvasRenderingContext2D, ink: AxisInk, { left, right, top, height }: Box): void {
+function paintGap(context: CanvasRenderingContext2D, ink: Palette, { left, right, top, height }: Box): void {
   context.strokeStyle = ink.lineStrong;
   context.lineWidth = 1;
   context.setLineDash([2, 3]);
@@ -86,10 +86,11 @@ function paintGap(context: CanvasRenderingContext2D, ink: AxisInk, { left, right
   context.setLineDash([]);
 }
 
-function paintLeaders(context: CanvasRenderingContext2D, ink: AxisInk, piece: BandPiece, box: Box): void {
+function paintLeaders(context: CanvasRenderingContext2D, ink: Palette, piece: BandPiece, box: Box): void {
   const height = box.height / piece.leaderships.length;
   for (const [place, { term }] of piece.leaderships.entries()) {
-    const { fill, edge } = termInk(ink, term);
+    const fill = ink.hue[hueOf(term)] ?? ink.ink;
+    const edge = ink.edge[hueOf(term)] ?? ink.ink;
     const top = box.top + place * height;
     const width = Math.max(1, box.right - box.left);
     context.fillStyle = fill;
@@ -105,7 +106,7 @@ function paintLeaders(context: CanvasRenderingContext2D, ink: AxisInk, piece: Ba
 }
 
 /** Writes term and leader in the longest form that fits. It has no verb, because the leader may have changed. */
-function paintName(context: CanvasRenderingContext2D, ink: AxisInk, leadership: Leadership, box: Box): void {
+function paintName(context: CanvasRenderingContext2D, ink: Palette, leadership: Leadership, box: Box): void {
   const left = Math.max(0, box.left);
   const room = box.right - left;
   const leader = nameOf(leadership.replicaId);
@@ -117,7 +118,7 @@ function paintName(context: CanvasRenderingContext2D, ink: AxisInk, leadership: 
   ].find((one) => textWidth(context, ink, "strong", one) + (one.length > 4 ? 2 * TEXT_MARGIN : 4) <= room);
   if (text === undefined) return;
   const margin = Math.min(TEXT_MARGIN, (room - textWidth(context, ink, "strong", text)) / 2);
-  context.fillStyle = termInk(ink, leadership.term).on;
+  context.fillStyle = ink.on[hueOf(leadership.term)] ?? ink.ink;
   context.fillText(text, left + margin, box.top + box.height / 2 + 1);
 }
 
@@ -127,7 +128,7 @@ function paintName(context: CanvasRenderingContext2D, ink: AxisInk, leadership: 
  */
 function paintNumbers(
   context: CanvasRenderingContext2D,
-  ink: AxisInk,
+  ink: Palette,
   leaderships: readonly Leadership[],
   box: Box,
 ): void {

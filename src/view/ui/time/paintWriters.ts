@@ -36,15 +36,15 @@ export function paintWriters(
     // Only the first of several writes on the same pixel is drawn.
     if (left === painted) continue;
     painted = left;
-    const hue = writer === undefined ? undefined : ink.terms[writerHue(writer, cluster) - 1];
-    const edge = hue?.edge ?? ink.lineStrong;
+    const hue = writer === undefined ? undefined : writerHue(writer, cluster);
+    const edge = hue === undefined ? ink.lineStrong : (ink.edge[hue] ?? ink.ink);
     if (markWidth < OUTLINED) {
       context.fillStyle = edge;
       context.fillRect(left, top, markWidth, height);
       continue;
     }
     if (hue !== undefined) {
-      context.fillStyle = hue.fill;
+      context.fillStyle = ink.hue[hue] ?? ink.ink;
       context.fillRect(left, top, markWidth, height);
     }
     context.strokeStyle = edge;

@@ -1,10 +1,10 @@
 /**
  * Widths of texts on the canvas. Each text is measured once for each font, because measuring takes longer than drawing.
  */
-import type { AxisInk } from "./ink.ts";
+import type { Palette } from "../draw/palette.ts";
 
-/** Measured widths of texts. After a font was loaded, there is another `AxisInk`, and texts are measured again. */
-const known = new WeakMap<AxisInk, Record<"label" | "strong", Map<string, number>>>();
+/** Measured widths of texts. After a font was loaded, there is another `Palette`, and texts are measured again. */
+const known = new WeakMap<Palette, Record<"label" | "strong", Map<string, number>>>();
 
 /** Limit of widths that are remembered for one font. */
 const MOST = 500;
@@ -12,7 +12,7 @@ const MOST = 500;
 /** The width of `text` in CSS pixels, in the normal or bold font of `ink`. This may change the font of `context`. */
 export function textWidth(
   context: CanvasRenderingContext2D,
-  ink: AxisInk,
+  ink: Palette,
   face: "label" | "strong",
   text: string,
 ): number {

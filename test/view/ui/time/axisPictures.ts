@@ -6,8 +6,8 @@ import type { LaneSample, RecallSample, WriteSample } from "../../../../src/mode
 import { bandPieces } from "../../../../src/view/layout/timeBand.ts";
 import { fullRows, LANES } from "../../../../src/view/layout/timeRows.ts";
 import { onPixels, panned, settled, type TimeView, xOf, zoomedWindow } from "../../../../src/view/layout/timeWindow.ts";
+import type { Palette } from "../../../../src/view/ui/draw/palette.ts";
 import type { AxisPicture } from "../../../../src/view/ui/time/axisPicture.ts";
-import type { AxisInk } from "../../../../src/view/ui/time/ink.ts";
 import { aLeadership, r1, r2 } from "../../../support/frameBuilders.ts";
 
 /** Everything that a picture is made from, and that steps change. */
@@ -32,10 +32,25 @@ export const NO_HISTORY: AxisHistory = {
 };
 
 /** The colours of a test. */
-export const PLAIN_INK: AxisInk = {
-  ...{ panel: "#fff", line: "#ddd", lineStrong: "#999", ink: "#111", ink2: "#444", ink3: "#777" },
-  ...{ amber: "#f4d58d", amberText: "#8a5a00", label: "450 13px sans-serif", strong: "600 13px sans-serif" },
-  terms: [{ fill: "#cde", on: "#123", edge: "#89a" }],
+export const PLAIN_INK: Palette = {
+  surface: "#fff",
+  panel: "#fff",
+  line: "#ddd",
+  lineStrong: "#999",
+  ink: "#111",
+  ink2: "#444",
+  ink3: "#777",
+  settled: "#ccc",
+  amber: "#f4d58d",
+  amberText: "#8a5a00",
+  red: "#c00",
+  hue: ["#111", "#cde"],
+  on: ["#fff", "#123"],
+  edge: ["#111", "#89a"],
+  font: "sans-serif",
+  label: "450 13px sans-serif",
+  strong: "600 13px sans-serif",
+  grow: 1,
 };
 
 /** What the axis shows of `history`. */

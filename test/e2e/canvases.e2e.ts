@@ -1,0 +1,59 @@
+// Every canvas is painted again when the window moves to another screen and when the theme changes, also while time stands still.
+
+import type { Page } from "@playwright/test";
+import { openApp, pause } from "./app.ts";
+import { expect, test } from "./page.ts";
+
+/** The visible canvases: pixels for each CSS pixel, and the picture, which is undefined for an empty one. */
+function canvasesOf(page: Page) {
+  return page.locator("canvas:visible").evaluateAll((canvases: HTMLCanvasElement[]) =>
+    canvases.map((canvas) => {
+      const { width, height } = canvas;
+      const empty = Object.assign(document.createElement("canvas"), { width, height }).toDataURL();
+      const picture = canvas.toDataURL();
+      return { resolution: Math.round(width / canvas.clientWidth), picture: picture === empty ? undefined : picture };
+    }),
+  );
+}
+
+/** Changes the screen and then the theme, and waits until at least `least` canvases, and all that there are, have followed. */
+async function allFollow(page: Page, least: number): Promise<void> {
+  const browser = await page.context().newCDPSession(page);
+  const resolutions = async () => new Set((await canvasesOf(page)).map(({ resolution }) => resolution));
+  await expect.poll(() => page.locator("canvas:visible").count()).toBeGreaterThanOrEqual(least);
+  for (const deviceScaleFactor of [2, 1]) {
+    const screen = { width: 1440, height: 900, mobile: false, deviceScaleFactor };
+    await browser.send("Emulation.setDeviceMetricsOverride", screen);
+    // Unlike a real screen, an emulated one does not make Chromium evaluate media queries again. A change of the medium does.
+    await page.emulateMedia({ media: deviceScaleFactor === 2 ? "screen" : null });
+    await expect.poll(resolutions).toEqual(new Set([deviceScaleFactor]));
+  }
+  const painted = async () => (await canvasesOf(page)).flatMap(({ picture }) => picture ?? []);
+  const light = new Set(await painted());
+  expect(light.size).toBeGreaterThan(0);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await expect.poll(async () => (await painted()).filter((picture) => light.has(picture)).length).toBe(0);
+  await page.emulateMedia({ colorScheme: "light" });
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "light");
+}
+
+test("stage, time axis, space-time diagram and maps follow the screen and the theme", async ({ page }) => {
+  await openApp(page);
+  await pause(page);
+  await page.getByRole("button", { name: "Space-time diagram" }).click();
+  await allFollow(page, 3);
+  await page.keyboard.press("v");
+  await expect(page.getByRole("img", { name: /^Map of r3: \d+ held/ })).toBeVisible();
+  await allFollow(page, 5);
+});
+
+test("compared runs and the rows of shards follow them too", { tag: "@long" }, async ({ page }) => {
+  await openApp(page);
+  await pause(page);
+  await page.keyboard.press("m");
+  await expect(page.getByRole("dialog", { name: "Compare" }).getByRole("table")).toBeVisible();
+  await allFollow(page, 6);
+  await page.goto("./?scenario=one-dead-machine&show=all");
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await allFollow(page, 6);
+});
