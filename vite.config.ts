@@ -1,5 +1,5 @@
 // How the app is served, built and tested. Vitest's projects: `unit` (plain Node), `view` (happy-dom), `browser` (real Chromium);
-// `--mode long` swaps them for the long runs under test/long and the unit and browser tests with all cases. Playwright has its own file,
+// `--mode long` gives them all their cases, and adds `sweeps` and `package` (test/long). Playwright has its own file,
 // test/e2e/playwright.config.ts.
 
 import react from "@vitejs/plugin-react";
@@ -12,7 +12,7 @@ import { offline } from "./src/build/offline.ts";
 import { filesOf } from "./src/build/scriptFiles.ts";
 import { singleFile } from "./src/build/singleFile.ts";
 import { WINDOWS } from "./src/view/ui/windows.ts";
-import { browserFlags, findBrowser } from "./test/support/findBrowser.ts";
+import { browserFlags, findQuickestBrowser } from "./test/support/findBrowser.ts";
 import { PATIENCE, WAIT } from "./test/support/patience.ts";
 
 // `worker-src` needs no blob: and `style-src` no 'unsafe-inline': keep it so (no inline workers in this build, no style elements).
@@ -63,6 +63,9 @@ const notForEveryRun = ["test/long/**", "test/e2e/**", "test/bench/**", "node_mo
 // As many as the machine has: nothing here measures time.
 const ALL_CORES = "100%";
 
+// Runs make many objects that live for a moment: with more room for the young ones, fewer have to be copied.
+const ROOMY_HEAP = ["--max-semi-space-size=64"];
+
 const unitTests = {
   extends: true as const,
   test: {
@@ -71,6 +74,7 @@ const unitTests = {
     // The files of one worker share what they import, and none changes it: a third of the time goes otherwise into loading it anew.
     isolate: false,
     maxWorkers: ALL_CORES,
+    execArgv: ROOMY_HEAP,
     setupFiles: ["test/support/waits.ts", "test/support/sameSeed.ts", "test/support/plainKernel.ts"],
     include: ["test/**/*.test.{ts,tsx}"],
     exclude: [...notForEveryRun, "test/**/*.browser.test.{ts,tsx}", "test/view/**/*.test.tsx"],
@@ -86,6 +90,7 @@ const viewTests = {
     // As above; each test begins with an empty page.
     isolate: false,
     maxWorkers: ALL_CORES,
+    execArgv: ROOMY_HEAP,
     include: ["test/view/**/*.test.tsx"],
     exclude: [...notForEveryRun, "test/**/*.browser.test.tsx"],
     setupFiles: ["test/support/waits.ts", "test/support/sameSeed.ts", "test/support/viewSetup.ts"],
@@ -125,7 +130,7 @@ const browserTests = {
         launchOptions: {
           // Asked for when a browser is launched, so that the other projects run on a machine without one.
           get executablePath() {
-            return findBrowser();
+            return findQuickestBrowser();
           },
           args: [...browserFlags],
         },
@@ -137,34 +142,26 @@ const browserTests = {
 
 const allCases = { REPLICASCOPE_ALL_CASES: "yes" };
 
-const longTests = {
+/** These install the package, or start browsers of their own. */
+const ofThePackage = ["package", "singleFile", "engines", "jankyMinute"].map((name) => `test/long/${name}.test.ts`);
+
+const longTests = { environment: "node", env: allCases, testTimeout: 60 * 60_000, hookTimeout: 60 * 60_000 };
+
+const sweeps = {
   extends: true as const,
-  test: {
-    name: "long",
-    environment: "node",
-    maxWorkers: ALL_CORES,
-    include: ["test/long/**/*.test.ts"],
-    env: allCases,
-    testTimeout: 30 * 60_000,
-    hookTimeout: 30 * 60_000,
-  },
+  test: { ...unitTests.test, ...longTests, name: "sweeps", include: ["test/long/*.test.ts"], exclude: ofThePackage },
 };
 
-// What every commit has to pass, with other cases than every commit is given, and more of them.
-const unitTestsOfOtherSeeds = {
-  ...unitTests,
-  test: {
-    ...unitTests.test,
-    name: "other seeds",
-    setupFiles: ["test/support/waits.ts", "test/support/plainKernel.ts"],
-    env: allCases,
-  },
+const packageTests = {
+  extends: true as const,
+  test: { ...longTests, name: "package", maxWorkers: 1, include: ofThePackage },
 };
 
-const browserTestsOfAllCases = {
-  ...browserTests,
-  test: { ...browserTests.test, name: "browser, all cases", env: allCases },
-};
+/** The tests of every commit with all their cases, and with others than fast-check draws for every commit. */
+function withAllCases<Project extends { readonly test: { readonly setupFiles: readonly string[] } }>(project: Project) {
+  const setupFiles = project.test.setupFiles.filter((file) => file !== "test/support/sameSeed.ts");
+  return { ...project, test: { ...project.test, setupFiles, env: allCases, testTimeout: longTests.testTimeout } };
+}
 
 /** Kilobytes: the tables of words and products are large, and are loaded late. */
 const LARGEST_SCRIPT = 2_000;
@@ -227,7 +224,7 @@ const forBrowsers = (mode: string): ViteUserConfig => ({
     expect: { poll: { timeout: WAIT } },
     projects:
       mode === "long"
-        ? [longTests, unitTestsOfOtherSeeds, browserTestsOfAllCases]
+        ? [sweeps, packageTests, withAllCases(unitTests), withAllCases(viewTests), withAllCases(browserTests)]
         : [unitTests, viewTests, browserTests],
     coverage: { include: ["src/**"], reporter: ["text-summary", "html"] },
   },

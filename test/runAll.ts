@@ -1,12 +1,12 @@
-// `npm test`: every check that a commit has to pass, and all of them even if one fails. `npm run test:long`: the tests
-// with all their cases, and those that are only for it. The last line is "N passed, N failed", where each test counts as one and so do the
-// type check, the linter and the build.
+// `npm test`: every check that a commit has to pass, and all of them even if one fails. `npm run test:long`: what `npm test` leaves out.
+// Names of steps as arguments choose a part: `npm test -- unit view`. The last line is "N passed, N failed", where each test counts as
+// one and so do the type check, the linter and the build.
 
-import { spawn } from "node:child_process";
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
+import { endAllProcesses, runNpm } from "./support/npmProcess.ts";
 import {
   type Counts,
   closingLine,
@@ -21,53 +21,63 @@ import {
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const reports = mkdtempSync(join(tmpdir(), "replicascope-test-"));
-const isLong = process.argv.includes("long");
-/** Long enough for the slowest step on a busy machine, short enough for all steps of `npm test` to end before CI's 90 minutes do. */
-const stepLimitMinutes = isLong ? 24 * 60 : 15;
+const isLong = process.argv.includes("--long");
 
-/** Where the output of a step goes: a file, or as it comes to ours. */
-type Output = number | "inherit";
+type Print = (text: string) => void;
 
 interface Step {
   readonly name: string;
-  readonly run: (output: Output) => Promise<Outcome>;
-  /** What runs meanwhile, one after the other, as this step leaves a processor idle. */
-  readonly beside?: readonly Step[];
+  readonly run: (print: Print) => Promise<Outcome>;
 }
+
+/** Steps that run two at a time, begun in this order. */
+type Phase = readonly Step[];
 
 let built = false;
 
 const build: Step = {
   name: "build",
-  run: async (output) => {
-    const outcome = outcomeOfCheck(await npm(["run", "--silent", "build"], output));
+  run: async (print) => {
+    const outcome = await script("build", "build").run(print);
     built = outcome.failed === 0;
     return outcome;
   },
 };
 
-const endToEndTests: Step = { name: "end-to-end tests", run: playwright };
+// The last step of the first phase has a worker for each core, so that none is idle at its end. The end-to-end tests have the machine
+// to themselves: a page that plays costs for as long as it is open.
+const phasesOfCommit = (): readonly Phase[] => [
+  [
+    vitest("browser", ["--project=browser"]),
+    build,
+    script("types", "typecheck"),
+    script("lint", "lint"),
+    // A second worker would load the whole page once more.
+    vitest("view", ["--project=view", "--maxWorkers=1"]),
+    vitest("unit", ["--project=unit"]),
+  ],
+  [playwright([])],
+];
 
-const checksOfCommit: readonly Step[] = [
-  {
-    name: "browser tests",
-    run: (output) => vitest("browser", ["--project", "browser"], output),
-    beside: [
-      { name: "types", run: async (output) => outcomeOfCheck(await npm(["run", "--silent", "typecheck"], output)) },
-      { name: "lint", run: async (output) => outcomeOfCheck(await npm(["run", "--silent", "lint"], output)) },
+async function phasesOfLongRun(): Promise<readonly Phase[]> {
+  const { importsOfTests, withMoreCases } = await import("./support/moreCases.ts");
+  const files = withMoreCases(importsOfTests(root));
+  const allCasesOf = (project: string) => vitest(project, [`--project=${project}`, ...files.filter(isVitestFile)]);
+  const pages = files.filter((file) => file.endsWith(".e2e.ts")).map((file) => posix.basename(file));
+  return [
+    [
+      vitest("sweeps", ["--project=sweeps"]),
       build,
-      { name: "view tests", run: (output) => vitest("view", ["--project", "view"], output) },
+      vitest("package", ["--project=package"]),
+      ...["browser", "view", "unit"].map(allCasesOf),
     ],
-  },
-  { name: "unit tests", run: (output) => vitest("unit", ["--project", "unit"], output) },
-  endToEndTests,
-];
+    [playwright(["--grep", ["@long", ...pages].join("|")])],
+  ];
+}
 
-const longChecks: readonly Step[] = [
-  { name: "long tests", run: (output) => vitest("long", ["--mode", "long"], output) },
-  build,
-  endToEndTests,
-];
+function isVitestFile(file: string): boolean {
+  return /\.test\.tsx?$/.test(file);
+}
 
 interface Ended {
   readonly outcome: Outcome;
@@ -77,70 +87,88 @@ interface Ended {
 
 async function main(): Promise<void> {
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, interrupted);
+  const startedAt = Date.now();
   const ended: Ended[] = [];
-  for (const step of isLong ? longChecks : checksOfCommit) {
-    console.log(`\n=== ${step.name}`);
-    const others = runBeside(step.beside ?? []);
-    const own = await timed(step, "inherit");
-    console.log(own.line);
-    ended.push(own);
-    for (const { text, ...other } of await others) {
-      console.log(text);
-      ended.push(other);
-    }
+  for (const phase of chosenOf(isLong ? await phasesOfLongRun() : phasesOfCommit())) {
+    ended.push(...(await runPhase(phase)));
   }
-  rmSync(reports, { recursive: true, force: true });
 
   const sum = sumOf(ended.map(({ outcome }) => outcome));
-  console.log(["", "=== all", ...ended.map(({ line }) => line)].join("\n"));
+  console.log(["", `=== all, ${secondsSince(startedAt)}`, ...ended.map(({ line }) => line)].join("\n"));
   if (sum.skipped > 0) console.log(`(${sum.skipped} skipped)`);
   console.log(closingLine(sum));
   process.exitCode = sum.failed === 0 ? 0 : 1;
 }
 
-async function timed({ name, run }: Step, output: Output): Promise<Ended> {
-  const startedAt = Date.now();
-  const outcome = await run(output);
-  return { outcome, line: row(name, outcome, (Date.now() - startedAt) / 1000) };
+/** The steps that the command line names, or all. The end-to-end tests bring the build with them. */
+function chosenOf(phases: readonly Phase[]): readonly Phase[] {
+  const asked = process.argv.slice(2).filter((word) => word !== "--long");
+  if (asked.length === 0) return phases;
+  const known = phases.flat().map(({ name }) => name);
+  const unknown = asked.find((name) => !known.includes(name));
+  if (unknown !== undefined) {
+    console.error(`There is no step "${unknown}". The steps are: ${known.join(", ")}.`);
+    process.exit(2);
+  }
+  const names = asked.includes("e2e") ? [...asked, build.name] : asked;
+  return phases.map((phase) => phase.filter(({ name }) => names.includes(name)));
 }
 
-/** Runs steps one after the other; what they print is kept, so that it does not come between the lines of another. */
-async function runBeside(steps: readonly Step[]): Promise<readonly (Ended & { readonly text: string })[]> {
-  const ended: (Ended & { readonly text: string })[] = [];
-  for (const step of steps) {
-    const file = join(reports, `${step.name}.txt`);
-    const output = openSync(file, "w");
-    const own = await timed(step, output);
-    closeSync(output);
-    ended.push({ ...own, text: `\n=== ${step.name}\n${readFileSync(file, "utf8")}${own.line}` });
-  }
+/** The output of steps that run beside each other is kept until each ends, so that their lines do not mix. */
+async function runPhase(phase: Phase): Promise<readonly Ended[]> {
+  const waiting = [...phase];
+  const ended: Ended[] = [];
+  const takeSteps = async () => {
+    for (let step = waiting.shift(); step !== undefined; step = waiting.shift()) {
+      const kept: string[] = [];
+      const print: Print = phase.length === 1 ? (text) => process.stdout.write(text) : (text) => kept.push(text);
+      if (phase.length > 1) console.log(`--- ${step.name} has begun`);
+      print(`\n=== ${step.name}\n`);
+      const startedAt = Date.now();
+      const outcome = await step.run(print);
+      const line = row(step.name, outcome, secondsSince(startedAt));
+      console.log(`${kept.join("")}${line}`);
+      ended.push({ outcome, line });
+    }
+  };
+  await Promise.all([takeSteps(), takeSteps()]);
   return ended;
 }
 
-function row(name: string, { passed, failed, skipped, remarks }: Outcome, seconds: number): string {
+function secondsSince(startedAt: number): string {
+  return `${((Date.now() - startedAt) / 1000).toFixed(1)} s`;
+}
+
+function row(name: string, { passed, failed, skipped, remarks }: Outcome, time: string): string {
   const numbers = `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
   const remark = remarks.length > 0 ? ` (${remarks.join("; ")})` : "";
-  return `${failed === 0 ? "ok  " : "FAIL"} ${name.padEnd(17)} ${numbers}${remark}, ${seconds.toFixed(1)} s`;
+  return `${failed === 0 ? "ok  " : "FAIL"} ${name.padEnd(8)} ${numbers}${remark}, ${time}`;
+}
+
+function script(name: string, inPackage: string): Step {
+  return { name, run: async (print) => outcomeOfCheck(await npm(["run", "--silent", inPackage], print)) };
 }
 
 /** One process per project: a project that finds no test then fails by itself instead of hiding behind the others. */
-async function vitest(name: string, which: readonly string[], output: Output): Promise<Outcome> {
+function vitest(name: string, which: readonly string[]): Step {
   const report = join(reports, `${name}.json`);
   const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${report}`];
-  const ending = await npm(["exec", "--", "vitest", "run", ...which, ...reporters], output);
-  return outcomeOfTests(ending, countsIn(report, vitestCounts));
+  const args = ["exec", "--", "vitest", "run", ...(isLong ? ["--mode=long"] : []), ...which, ...reporters];
+  return { name, run: async (print) => outcomeOfTests(await npm(args, print), countsIn(report, vitestCounts)) };
 }
 
-async function playwright(output: Output): Promise<Outcome> {
-  // An older build may still lie in dist: testing that one would prove nothing.
-  if (!built) return outcomeOfTests({ exitCode: null, mishap: "not run, as there is no build to test" }, undefined);
-  const report = join(reports, "end-to-end.json");
-  const ending = await npm(
-    ["exec", "--", "playwright", "test", "--config", "test/e2e/playwright.config.ts", "--reporter=list,json"],
-    output,
-    { PLAYWRIGHT_JSON_OUTPUT_FILE: report, ...(isLong ? { REPLICASCOPE_ALL_CASES: "yes" } : {}) },
-  );
-  return outcomeOfTests(ending, countsIn(report, playwrightCounts));
+function playwright(which: readonly string[]): Step {
+  const report = join(reports, "e2e.json");
+  const args = ["exec", "--", "playwright", "test", "--config=test/e2e/playwright.config.ts", "--reporter=list,json"];
+  const environment = { PLAYWRIGHT_JSON_OUTPUT_FILE: report, ...(isLong ? { REPLICASCOPE_ALL_CASES: "yes" } : {}) };
+  return {
+    name: "e2e",
+    run: async (print) => {
+      // An older build may still lie in dist: testing that one would prove nothing.
+      if (!built) return outcomeOfTests({ exitCode: null, mishap: "not run, as there is no build to test" }, undefined);
+      return outcomeOfTests(await npm([...args, ...which], print, environment), countsIn(report, playwrightCounts));
+    },
+  };
 }
 
 function countsIn(report: string, read: (report: unknown) => Counts | undefined): Counts | undefined {
@@ -151,55 +179,15 @@ function countsIn(report: string, read: (report: unknown) => Counts | undefined)
   }
 }
 
-/** How to end each process that runs. */
-const running = new Set<() => void>();
+/** The runners print a line for each file or test that ends, and a file of the long run may take many minutes. */
+function npm(args: readonly string[], print: Print, environment: Record<string, string> = {}): Promise<Ending> {
+  return runNpm(args, { folder: root, environment, print, silentMinutes: isLong ? 120 : 20 });
+}
 
 function interrupted(): void {
-  for (const end of running) end();
+  endAllProcesses();
   process.exit(130);
 }
 
-/** Runs npm in the project's folder. */
-function npm(
-  args: readonly string[],
-  output: Output,
-  environment: Readonly<Record<string, string>> = {},
-): Promise<Ending> {
-  const onWindows = process.platform === "win32";
-  // npm tells its scripts where it is; run by hand, the shell finds it.
-  const itself = process.env.npm_execpath;
-  const [command, first] = itself === undefined ? ["npm", []] : [process.execPath, [itself]];
-  return new Promise((resolve) => {
-    const child = spawn(command, [...first, ...args], {
-      cwd: root,
-      env: { ...process.env, ...environment },
-      stdio: ["ignore", output, output],
-      shell: onWindows && itself === undefined,
-      // A process group of its own, so that what it started ends with it.
-      detached: !onWindows,
-    });
-    let mishap: string | undefined;
-    const end = () => {
-      if (child.pid === undefined) return;
-      try {
-        process.kill(onWindows ? child.pid : -child.pid, "SIGKILL");
-      } catch {
-        // Already gone.
-      }
-    };
-    const limit = setTimeout(() => {
-      mishap = `ended after ${stepLimitMinutes} minutes`;
-      end();
-    }, stepLimitMinutes * 60_000);
-    running.add(end);
-    const settle = (ending: Ending) => {
-      clearTimeout(limit);
-      running.delete(end);
-      resolve(mishap === undefined ? ending : { ...ending, mishap });
-    };
-    child.once("error", (error) => settle({ exitCode: null, mishap: `could not be started: ${error.message}` }));
-    child.once("close", (exitCode) => settle({ exitCode }));
-  });
-}
-
+process.once("exit", () => rmSync(reports, { recursive: true, force: true }));
 await main();

@@ -7,7 +7,7 @@ import { createServer } from "node:net";
 import { fileURLToPath } from "node:url";
 import { defineConfig, devices } from "@playwright/test";
 import { everyCase } from "../support/cases.ts";
-import { browserFlags, findBrowser } from "../support/findBrowser.ts";
+import { browserFlags, findQuickestBrowser } from "../support/findBrowser.ts";
 import { PATIENCE, WAIT } from "../support/patience.ts";
 
 // Playwright reads this file again in each of its workers: the first reading chooses the port, the others are told.
@@ -37,7 +37,7 @@ export default defineConfig({
     // A trace takes a picture of the page again and again, which costs more than the page itself: a third of all time. To see what
     // led to a failure, run its test once more with --trace on.
     trace: "off",
-    launchOptions: { executablePath: findBrowser(), args: [...browserFlags] },
+    launchOptions: { executablePath: findQuickestBrowser(), args: [...browserFlags] },
   },
   webServer: {
     command: `npx vite preview --host 127.0.0.1 --port ${port} --strictPort --outDir ${process.env.REPLICASCOPE_DIST ?? "dist"}`,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { findBrowser, type Surroundings } from "./findBrowser.ts";
+import { findBrowser, findQuickestBrowser, type Surroundings } from "./findBrowser.ts";
 
 /** A machine on which only `executables` can be started. */
 function aMachine(executables: readonly string[], changes: Partial<Surroundings> = {}): Surroundings {
@@ -28,6 +28,16 @@ describe("the browser for tests", () => {
   it("is found on the path, Chromium before Chrome before Edge", () => {
     expect(findBrowser(aMachine(["/usr/bin/microsoft-edge", "/opt/bin/google-chrome"]))).toBe("/opt/bin/google-chrome");
     expect(findBrowser(aMachine(["/opt/bin/google-chrome", "/usr/bin/chromium"]))).toBe("/usr/bin/chromium");
+  });
+
+  it("is the shell without windows where it is installed and none is named, but not for benches", () => {
+    const shell = "/usr/bin/chromium-headless-shell";
+    const both = ["/opt/bin/chromium", shell];
+    expect(findQuickestBrowser(aMachine(both))).toBe(shell);
+    expect(findBrowser(aMachine(both))).toBe("/opt/bin/chromium");
+    expect(findQuickestBrowser(aMachine(["/opt/bin/chromium"]))).toBe("/opt/bin/chromium");
+    const environment = { CHROMIUM_PATH: "/opt/bin/chromium", PATH: "/usr/bin" };
+    expect(findQuickestBrowser(aMachine(both, { environment }))).toBe("/opt/bin/chromium");
   });
 
   it("is found where macOS and Windows keep it", () => {

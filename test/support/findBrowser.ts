@@ -1,4 +1,4 @@
-// The one place that knows where a Chromium is. Vitest, Playwright and scripts all ask here, so that they test in the same browser.
+// The one place that knows where a Chromium is. Vitest, Playwright and scripts all ask here.
 // Never skips in silence: with no browser it throws, and the message names the three remedies.
 
 import { accessSync, constants } from "node:fs";
@@ -28,7 +28,17 @@ export const browserFlags = [
   "--disable-sync",
 ];
 
-const linuxCommands = ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome", "microsoft-edge"];
+/** Chromium without a window of its own around each page, which halves the cost of opening one. */
+const SHELL = "chromium-headless-shell";
+
+const linuxCommands = [
+  "chromium",
+  "chromium-browser",
+  "google-chrome-stable",
+  "google-chrome",
+  "microsoft-edge",
+  SHELL,
+];
 
 const macApplications = [
   "/Applications/Chromium.app/Contents/MacOS/Chromium",
@@ -55,8 +65,15 @@ export function findBrowser(surroundings: Surroundings = thisMachine()): string 
   throw new Error(`No Chromium, Chrome or Edge was found for the browser tests. ${remedies}`);
 }
 
+/** The browser for tests: the shell where it is installed. Benches measure in the whole browser, as people have it. */
+export function findQuickestBrowser(surroundings: Surroundings = thisMachine()): string {
+  const shells = usualPlaces(surroundings).filter((path) => posix.basename(path) === SHELL);
+  const shell = surroundings.environment.CHROMIUM_PATH ? undefined : shells.find(surroundings.isExecutable);
+  return shell ?? findBrowser(surroundings);
+}
+
 const remedies =
-  "Remedies: install one from the system's packages (apt-get install chromium), " +
+  "Remedies: install one from the system's packages (apt-get install chromium-headless-shell), " +
   "or let Playwright download one (npx playwright install chromium), " +
   "or set CHROMIUM_PATH to the executable of one that you have.";
 
