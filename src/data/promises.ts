@@ -190,7 +190,7 @@ export function promisesText(): string {
 Mode, safety rules, read policy and the faults so far decide together which verdicts a run promises. What breaks is judged by
 what was promised when it was established: an entry when it committed, a write when it was acknowledged, a read when it was
 asked. A promised verdict that breaks turns the chip red and ends the command line with exit code 1; one that was not promised
-is counted and named. Made from the code by \`npx tsx src/lab/writePromises.ts > docs/promises.md\`; a test compares.
+is counted and named. Made from the code by \`npx tsx test/generate/writePromises.ts > docs/promises.md\`; a test compares.
 
 ## By mode
 

@@ -1,4 +1,7 @@
-/** Example queries for the first search. After a change, `lab/words/writeFinished.ts` makes their embeddings again. */
+/**
+ * Example queries for the first search. After a change, `test/generate/words/writeFinished.ts` makes their embeddings
+ * again.
+ */
 import type { BuiltInDataset } from "../model/protocol/dataset.ts";
 
 export const SUGGESTIONS: Readonly<Record<BuiltInDataset, readonly string[]>> = {

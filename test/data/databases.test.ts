@@ -5,10 +5,10 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { replicaIds } from "../../src/base/ids.ts";
 import { DATABASES, linesFor } from "../../src/data/databases/inDatabases.ts";
-import { databasesText } from "../../src/data/databases/page.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER } from "../../src/model/protocol/config.ts";
 import { requiredCopies } from "../../src/model/protocol/inForce.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
+import { databasesText } from "../generate/databasesPage.ts";
 
 const clusters: fc.Arbitrary<ClusterConfig> = fc.integer({ min: 1, max: 9 }).chain((replicaCount) =>
   fc

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { nextFraction, rngStream } from "../../src/base/rng.ts";
 import { arrange, keptShare } from "../../src/data/places/arrange.ts";
 import { shopPlaces, shopPlacesFile } from "../../src/data/places/shopPlaces.ts";
-import { digestOf, shopVectors } from "../../src/lab/places.ts";
+import { digestOf, shopVectors } from "../generate/places.ts";
 
 /** Unit vectors in a few bunches. */
 function bunches(seed: number, count: number, dimension: number): Float32Array {
@@ -69,7 +69,7 @@ describe.each(["letters", "meaning"] as const)("the places of the shop by %s", (
   const { names } = shopPlacesFile;
   const { digest, places } = shopPlacesFile[embedding];
 
-  it("are those of its vectors; if not, src/lab/writePlaces.ts makes them", () => {
+  it("are those of its vectors; if not, test/generate/writePlaces.ts makes them", () => {
     expect(names).toEqual(vectors.names);
     expect(digest).toBe(digestOf(vectors));
   });

@@ -48,5 +48,5 @@ export interface LessonMoment {
   readonly messages: readonly MomentMessage[];
 }
 
-/** The pictures by chapter, made ahead by `src/lab/writeMoments.ts`, so that the page need not run every chapter. */
+/** The pictures by chapter, made ahead by `test/generate/writeMoments.ts`, so that the page need not run them. */
 export const moments: Readonly<Record<string, LessonMoment | MomentGrid>> = kept;

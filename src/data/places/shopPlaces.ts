@@ -1,4 +1,4 @@
-/** Places of the shop's products on the map. `src/lab/writePlaces.ts` computes them ahead. */
+/** Places of the shop's products on the map. `test/generate/writePlaces.ts` computes them ahead. */
 import type { ShopEmbedding } from "../../model/protocol/config.ts";
 import kept from "./shopPlaces.json" with { type: "json" };
 

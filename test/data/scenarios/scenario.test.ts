@@ -225,7 +225,7 @@ describe("a scenario", () => {
 });
 
 describe("the JSON Schema in public", () => {
-  it("is that of the format; if not, src/lab/writeSchema.ts says how to make it", () => {
+  it("is that of the format; if not, test/generate/writeSchema.ts says how to make it", () => {
     const path = new URL("../../../public/scenario.schema.json", import.meta.url);
     expect(JSON.parse(readFileSync(path, "utf8"))).toEqual(JSON.parse(schemaText()));
   });

@@ -1,16 +1,16 @@
 /**
  * Computes the meanings of all texts that come with the page, which shows them before it has the table of word vectors.
  */
-import { chapterFile, chapterNames } from "../../data/course/course.ts";
-import { countedWords, type WeightedText } from "../../data/lexicalEmbedder.ts";
-import { productParts } from "../../data/productParts.ts";
-import { catalogueTexts } from "../../data/products.ts";
-import { builtInNames, builtInScenario } from "../../data/scenarios/builtIns.ts";
-import { checkScenario } from "../../data/scenarios/scenario.ts";
-import { SUGGESTIONS } from "../../data/suggestions.ts";
-import { SHOP_STEPS } from "../../data/words/shop.ts";
-import { digitsOfNumbers, MEANING_LENGTH } from "../../data/words/signs.ts";
-import { bringWords, meaningOf } from "../../data/words/wordTable.ts";
+import { chapterFile, chapterNames } from "../../../src/data/course/course.ts";
+import { countedWords, type WeightedText } from "../../../src/data/lexicalEmbedder.ts";
+import { productParts } from "../../../src/data/productParts.ts";
+import { catalogueTexts } from "../../../src/data/products.ts";
+import { builtInNames, builtInScenario } from "../../../src/data/scenarios/builtIns.ts";
+import { checkScenario } from "../../../src/data/scenarios/scenario.ts";
+import { SUGGESTIONS } from "../../../src/data/suggestions.ts";
+import { SHOP_STEPS } from "../../../src/data/words/shop.ts";
+import { digitsOfNumbers, MEANING_LENGTH } from "../../../src/data/words/signs.ts";
+import { bringWords, meaningOf } from "../../../src/data/words/wordTable.ts";
 
 /** The texts that a lesson writes or searches for, also in the actions that it offers after a wrong guess. */
 function textsIn(content: unknown): string[] {

@@ -1,10 +1,10 @@
 /** Computes where each product lies on the page's map, so that similar products are neighbours. */
-import { feedFloat, hashText, newHash } from "../base/hash.ts";
-import { datasetByName } from "../data/dataset.ts";
-import { arrange, keptShare, NARROW } from "../data/places/arrange.ts";
-import type { PlacesFile } from "../data/places/shopPlaces.ts";
-import type { ShopEmbedding } from "../model/protocol/config.ts";
-import type { DatasetContent } from "../model/protocol/dataset.ts";
+import { feedFloat, hashText, newHash } from "../../src/base/hash.ts";
+import { datasetByName } from "../../src/data/dataset.ts";
+import { arrange, keptShare, NARROW } from "../../src/data/places/arrange.ts";
+import type { PlacesFile } from "../../src/data/places/shopPlaces.ts";
+import type { ShopEmbedding } from "../../src/model/protocol/config.ts";
+import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 
 /** Number of seeds that are tried. The map that keeps most neighbours together is used. */
 const TRIED = 8;

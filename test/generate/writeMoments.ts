@@ -1,5 +1,5 @@
 /**
- * Writes the small pictures of the lesson's chapters: `npx tsx src/lab/writeMoments.ts > moments.json && mv
+ * Writes the small pictures of the lesson's chapters: `npx tsx test/generate/writeMoments.ts > moments.json && mv
  * moments.json src/data/course/ && npm run format`. Run it after a change of a chapter.
  */
 import { allMoments } from "./moments.ts";

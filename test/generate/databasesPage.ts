@@ -1,9 +1,9 @@
-import { replicaIds } from "../../base/ids.ts";
-import { type ClusterConfig, DEFAULT_CLUSTER, type ReadPolicy } from "../../model/protocol/config.ts";
-import { DEFAULT_LEADERLESS } from "../../model/protocol/leaderless.ts";
-import { wrapped } from "../wrapped.ts";
-import { DATABASES, linesFor, type SettingLine } from "./inDatabases.ts";
-import { type Database, LAST_READ } from "./wording.ts";
+import { replicaIds } from "../../src/base/ids.ts";
+import { DATABASES, linesFor, type SettingLine } from "../../src/data/databases/inDatabases.ts";
+import { type Database, LAST_READ } from "../../src/data/databases/wording.ts";
+import { wrapped } from "../../src/data/wrapped.ts";
+import { type ClusterConfig, DEFAULT_CLUSTER, type ReadPolicy } from "../../src/model/protocol/config.ts";
+import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
 
 const ids = replicaIds(5);
 
@@ -80,7 +80,7 @@ const INTRODUCTION = [
   "*reads: quorum* with the same R. *Own region* is a leaderless cluster with *Count only the own region* on, in regions of",
   "3 and 2.",
   `The sources were read on ${LAST_READ}; regions are left out where they could not be checked.`,
-  "Made from the code by `npx tsx src/lab/writeDatabases.ts > docs/databases.md`; a test compares.",
+  "Made from the code by `npx tsx test/generate/writeDatabases.ts > docs/databases.md`; a test compares.",
 ].join(" ");
 
 /** The text of `docs/databases.md`. */

@@ -1,5 +1,5 @@
 /** Finds the principal components of many vectors, by orthogonal iteration from a fixed start. */
-import { nextFraction, rngStream } from "../../base/rng.ts";
+import { nextFraction, rngStream } from "../../../src/base/rng.ts";
 import { dot } from "./wordVectors.ts";
 
 const ROUNDS = 30;

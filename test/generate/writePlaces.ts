@@ -1,5 +1,5 @@
 /**
- * Writes the places of products on the page's map: `npx tsx src/lab/writePlaces.ts > places.json && mv places.json
+ * Writes the places of products on the page's map: `npx tsx test/generate/writePlaces.ts > places.json && mv places.json
  * src/data/places/shopPlaces.json && npm run format`. Run it after a change of the shop's embeddings or catalogue.
  */
 import { placesOf, shopVectors } from "./places.ts";

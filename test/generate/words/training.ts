@@ -1,5 +1,5 @@
 /** Trains the vectors of words on pairs: a text has to be nearer to its partner than to all others of its batch. */
-import { nextBelow, type RngState, rngStream } from "../../base/rng.ts";
+import { nextBelow, type RngState, rngStream } from "../../../src/base/rng.ts";
 import { dot, type Slopes, type Sum, transposed, type WordVectors, weightedSum } from "./wordVectors.ts";
 
 /** Two texts that belong together, each as the positions of its words in the table. */

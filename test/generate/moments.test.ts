@@ -2,14 +2,14 @@
 import { expect, it } from "vitest";
 import { chapterNames } from "../../src/data/course/course.ts";
 import { moments } from "../../src/data/course/moment.ts";
-import { momentIn } from "../../src/lab/moments.ts";
 import { everyCase } from "../support/cases.ts";
+import { momentIn } from "./moments.ts";
 
 /** Their first question comes late in the run. */
 const LATE: ReadonlySet<string> = new Set(["cut-off-shop", "week-asleep"]);
 const tried = chapterNames.filter((name) => everyCase || !LATE.has(name));
 
-it.each(tried)("shows “%s” as its run does; if not, src/lab/writeMoments.ts makes the figures", async (name) => {
+it.each(tried)("shows “%s” as its run does; if not, test/generate/writeMoments.ts makes the figures", async (name) => {
   expect(moments[name]).toEqual(await momentIn(name));
 });
 

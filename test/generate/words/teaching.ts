@@ -3,8 +3,8 @@
  * question fit a product (`fits.ts`), the nearer their sum has to be to it. The pairs of `training.ts` are trained too,
  * so that words that have nothing to do with the shop keep their places.
  */
-import { nextBelow, nextFraction, type RngState, rngStream } from "../../base/rng.ts";
-import { LETTERS_WEIGHT } from "../../data/words/sides.ts";
+import { nextBelow, nextFraction, type RngState, rngStream } from "../../../src/base/rng.ts";
+import { LETTERS_WEIGHT } from "../../../src/data/words/sides.ts";
 import type { LetterNearness } from "./letterNearness.ts";
 import { addPairSlopes, BATCH, type WordPair } from "./training.ts";
 import { dot, type Slopes, type Sum, transposed, type WordVectors, weightedSum } from "./wordVectors.ts";

@@ -1,7 +1,7 @@
 /** Chooses the words of the table: the most frequent of English, the shop's own, and rarer ones near to a product. */
-import { countedWords, wordsOf } from "../../data/lexicalEmbedder.ts";
-import { productParts } from "../../data/productParts.ts";
-import { catalogueTexts } from "../../data/products.ts";
+import { countedWords, wordsOf } from "../../../src/data/lexicalEmbedder.ts";
+import { productParts } from "../../../src/data/productParts.ts";
+import { catalogueTexts } from "../../../src/data/products.ts";
 import { ENCODED } from "./encoded.ts";
 import { commonWords } from "./packages.ts";
 

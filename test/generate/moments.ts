@@ -1,20 +1,20 @@
 /** Computes the small pictures on the cards of chapters: each cluster just before the chapter's first question. */
-import { present } from "../base/assert.ts";
-import { isReplica, type ReplicaId, replicaIds } from "../base/ids.ts";
-import { seconds, toSeconds } from "../base/units.ts";
-import { chapterFile, chapterNames } from "../data/course/course.ts";
-import type { LessonMoment, MomentGrid, MomentLink, MomentReplica } from "../data/course/moment.ts";
-import { datasetByName } from "../data/dataset.ts";
-import { checkScenario, compileScenario } from "../data/scenarios/scenario.ts";
-import { InlineHost } from "../host/inlineHost.ts";
-import { HostedSession } from "../host/session.ts";
-import { Replay } from "../model/history/replay.ts";
-import { planScenes } from "../model/history/scenePlan.ts";
-import { MODEL_VERSION, ownQuality } from "../model/protocol/config.ts";
-import type { Frame, ReplicaFrame } from "../model/protocol/frame.ts";
-import { meanLatency } from "../model/protocol/latency.ts";
-import type { ShardedStore } from "../model/shards/store.ts";
-import { StoreRun } from "../model/shards/storeRun.ts";
+import { present } from "../../src/base/assert.ts";
+import { isReplica, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
+import { seconds, toSeconds } from "../../src/base/units.ts";
+import { chapterFile, chapterNames } from "../../src/data/course/course.ts";
+import type { LessonMoment, MomentGrid, MomentLink, MomentReplica } from "../../src/data/course/moment.ts";
+import { datasetByName } from "../../src/data/dataset.ts";
+import { checkScenario, compileScenario } from "../../src/data/scenarios/scenario.ts";
+import { InlineHost } from "../../src/host/inlineHost.ts";
+import { HostedSession } from "../../src/host/session.ts";
+import { Replay } from "../../src/model/history/replay.ts";
+import { planScenes } from "../../src/model/history/scenePlan.ts";
+import { MODEL_VERSION, ownQuality } from "../../src/model/protocol/config.ts";
+import type { Frame, ReplicaFrame } from "../../src/model/protocol/frame.ts";
+import { meanLatency } from "../../src/model/protocol/latency.ts";
+import type { ShardedStore } from "../../src/model/shards/store.ts";
+import { StoreRun } from "../../src/model/shards/storeRun.ts";
 
 /** Smallest latency of a link, in milliseconds, that a picture shows. */
 const SLOW = 20;

@@ -2,9 +2,9 @@
  * Computes how similar questions and products are in their letters. A vector of the shop has two parts: one for the
  * meaning of the text, and one for its letters.
  */
-import { unitOrNothing } from "../../data/embedding.ts";
-import { type CountedWord, lettersOf, lexicalDimension } from "../../data/lexicalEmbedder.ts";
-import { MEANING_LENGTH } from "../../data/words/signs.ts";
+import { unitOrNothing } from "../../../src/data/embedding.ts";
+import { type CountedWord, lettersOf, lexicalDimension } from "../../../src/data/lexicalEmbedder.ts";
+import { MEANING_LENGTH } from "../../../src/data/words/signs.ts";
 import { dot } from "./wordVectors.ts";
 
 const WIDTH = lexicalDimension - MEANING_LENGTH;

@@ -1,0 +1,7 @@
+/**
+ * Writes the JSON Schema of scenario files: `npx tsx test/generate/writeSchema.ts > public/scenario.schema.json && npm run
+ * format`. Run it after a change in src/data/scenarios.
+ */
+import { schemaText } from "../../src/data/scenarios/schema.ts";
+
+process.stdout.write(schemaText());
