@@ -39,9 +39,8 @@ test("every window shows all of its words, and nothing on anything else", async 
       };
       await resize(page, width, height);
       await found("as it opens");
-      // The last button of the row is out of sight where the row is wider than the window. A phone has another row.
-      if (width > 600)
-        await expect.soft(page.getByRole("button", { name: "Show less of time" })).toBeInViewport({ ratio: 1 });
+      // The last button of the row is out of sight where the row is wider than the window.
+      await expect.soft(page.getByRole("button", { name: "Show less of time" })).toBeInViewport({ ratio: 1 });
       // What a theme changes is colour: states that are a matter of room are tried once.
       if (theme === "dark") continue;
       await chooseOneCopy(page);

@@ -1,6 +1,7 @@
 /** The bar at the top of the page: the kind of store, search, lessons, sharing and the menu. */
 import "./bar.css";
 import { BookOpen, Columns3, Menu, ScatterChart, Search, Share2, Waypoints } from "lucide-react";
+import { useRef } from "react";
 import type { ClusterConfig, ReplicationMode } from "../../../model/protocol/config.ts";
 import { chooseMode } from "../../page/changeCluster.ts";
 import { closeWindow, isShopWindowOpen, searchNow } from "../../page/customer.ts";
@@ -8,15 +9,17 @@ import { useServices, useView } from "../appContext.ts";
 import { ActionButton, TipButton } from "../controls/ActionButton.tsx";
 import { PopupButton, popup } from "../controls/PopupButton.tsx";
 import { Segmented, type SegmentedChoice } from "../controls/Segmented.tsx";
+import { useCrowding } from "../controls/useCrowding.ts";
 import { useMedia } from "../useMedia.ts";
+import { LARGE, PHONE } from "../windows.ts";
 import { KindButton, MoreKinds } from "./KindButton.tsx";
 import { QuorumNote, QuorumSteppers } from "./ModeControls.tsx";
 import { VerdictChip } from "./VerdictChip.tsx";
 
-/** The symbol and the name of the page. A narrow bar has no room for the name, and a phone has room for neither. */
-function Wordmark({ isNarrow, isPhone }: { readonly isNarrow: boolean; readonly isPhone: boolean }) {
+/** The symbol and the name of the page. A narrow bar has no room for the name, and the narrowest for neither. */
+function Wordmark({ isNarrow, isBare }: { readonly isNarrow: boolean; readonly isBare: boolean }) {
   return (
-    <h1 className={isPhone ? "only-read" : "row bold"}>
+    <h1 className={isBare ? "only-read" : "row bold"}>
       <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
         <circle cx="10" cy="10" r="8" fill="none" stroke="currentColor" strokeWidth="4" />
         <path d="M10 6.2 13.8 10 10 13.8 6.2 10Z" fill="currentColor" />
@@ -111,27 +114,33 @@ function ClusterControls({ cluster }: { readonly cluster: ClusterConfig }) {
   );
 }
 
+/** The steps by which the bar gets shorter where it has no room. Only a phone takes the last one. */
+const STEP = { shortVerdict: 1, noWords: 2, kindButton: 3, fewButtons: 4, bare: 5 };
+
 /** The bar at the top of the page. A narrow one has fewer buttons; their actions are also in the menu. */
 export function Bar() {
   const cluster = useView((state) => state.config?.cluster);
   const showsAll = useView((state) => state.showsAll);
-  const isPhone = useMedia("(max-width: 600px)");
-  const isSmall = useMedia("(max-width: 600px), (max-height: 560px)");
-  const isNarrow = useMedia("(max-width: 960px)");
-  const isFull = useMedia("(min-width: 1251px)") && showsAll;
-  const hasWords = useMedia("(min-width: 1440px)") || !isFull;
+  const isPhone = useMedia(PHONE);
+  const isLarge = useMedia(LARGE);
+  const bar = useRef<HTMLElement>(null);
+  const crowding = useCrowding(bar, isPhone ? STEP.bare : STEP.fewButtons, showsAll);
+  const isNarrow = crowding >= STEP.fewButtons;
+  const isBare = crowding === STEP.bare;
+  const isFull = showsAll && crowding < STEP.kindButton;
+  const hasWords = crowding < STEP.noWords || !isFull;
   return (
-    <header className="app-bar row pad-x-3">
-      <Wordmark isNarrow={isNarrow} isPhone={isPhone} />
+    <header ref={bar} className="app-bar row pad-x-3" data-bare={isBare ? "" : undefined}>
+      <Wordmark isNarrow={isNarrow} isBare={isBare} />
       {cluster === undefined ? null : isFull ? (
         <ClusterControls cluster={cluster} />
       ) : (
-        <KindButton cluster={cluster} isNarrow={isNarrow} />
+        <KindButton cluster={cluster} isNarrow={isNarrow} hasWords={crowding < STEP.noWords} />
       )}
       <div className="row gap-1 last">
-        {showsAll || isSmall ? <VerdictChip /> : null}
+        {showsAll || !isLarge ? <VerdictChip isShort={!isLarge || crowding >= STEP.shortVerdict} /> : null}
         {showsAll && !isNarrow ? <PictureButtons /> : null}
-        {isPhone ? null : <SearchButton hasWord={hasWords} />}
+        {isBare ? null : <SearchButton hasWord={hasWords} />}
         {isNarrow ? null : (
           <>
             <ActionButton id="lessons" kind={hasWords ? "quiet" : "icon"} name="Lessons" aria-haspopup="dialog">

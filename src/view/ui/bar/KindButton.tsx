@@ -7,7 +7,6 @@ import { MODE_TITLES } from "../../store/kindOfRun.ts";
 import { barFiguresOf } from "../../store/signs.ts";
 import { useView } from "../appContext.ts";
 import { PopupButton, popup } from "../controls/PopupButton.tsx";
-import { useMedia } from "../useMedia.ts";
 import { KindDots } from "./KindDots.tsx";
 
 const KindPopup = popup("The kinds of store", () => import("./KindPopup.tsx"));
@@ -36,10 +35,17 @@ function numbersOf(cluster: ClusterConfig, hasShards: boolean) {
   ];
 }
 
-/** The button with the name of the kind of store. It opens the list of kinds and numbers, which have words if there is room. */
-export function KindButton({ cluster, isNarrow }: { readonly cluster: ClusterConfig; readonly isNarrow: boolean }) {
+interface KindButtonProps {
+  readonly cluster: ClusterConfig;
+  /** True if there is room only for the name of the kind. */
+  readonly isNarrow: boolean;
+  /** True if there is room for the words beside N, W and R. */
+  readonly hasWords: boolean;
+}
+
+/** The button with the name of the kind of store. It opens the list of kinds and numbers. */
+export function KindButton({ cluster, isNarrow, hasWords }: KindButtonProps) {
   const hasNumbers = useView((state) => barFiguresOf(state).quorums && !state.showsAll) && !isNarrow;
-  const hasWords = useMedia("(min-width: 1251px)");
   const shards = useView((state) => state.store?.config.count);
   return (
     <div className="kind row">

@@ -3,7 +3,6 @@ import { Check, Minus, X } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { type ChipVerdict, verdictOf } from "../../store/verdict.ts";
 import { useView } from "../appContext.ts";
-import { useMedia } from "../useMedia.ts";
 
 /**
  * The sign that repeats the colour of the chip: a tick if no guarantee broke, a cross for lost writes and broken
@@ -17,14 +16,13 @@ function Sign({ state }: Pick<ChipVerdict, "state">) {
 const NONE: readonly string[] = [];
 
 /** The button at the right of the bar that says whether the run has kept its promises. */
-export function VerdictChip() {
+export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const facts = useView(useShallow(({ counters, verdicts, doomedWrites }) => ({ counters, verdicts, doomedWrites })));
   const openDialog = useView((view) => view.openDialog);
   const shards = useView((view) => view.allShards?.worst ?? NONE);
   const { state, note, sentence: what, short } = verdictOf(facts);
   const where = shards.length > 2 ? `${shards.length} shards` : `shard ${shards.join(" and ")}`;
   const sentence = shards.length === 0 ? what : `${what}, in ${where}`;
-  const isShort = useMedia("(max-width: 1600px)");
   const words = [note, sentence].filter(Boolean).join(": ");
   return (
     <div role="status" aria-label={`Verdict: ${words}`}>
@@ -39,7 +37,7 @@ export function VerdictChip() {
         {isShort || note === "" ? (
           <span className="unbroken">{isShort ? short : sentence}</span>
         ) : (
-          <span className="small">
+          <span className="small unbroken">
             {note}: {sentence}
           </span>
         )}

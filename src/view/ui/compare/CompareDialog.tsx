@@ -13,6 +13,7 @@ import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { Segmented, type SegmentedChoice } from "../controls/Segmented.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
 import { useMedia } from "../useMedia.ts";
+import { PHONE } from "../windows.ts";
 import { AimNotes } from "./AimNotes.tsx";
 import { beginningWords, conclusionOf, lossSentence, waitedWords } from "./answer.ts";
 import { ClassShow } from "./ClassShow.tsx";
@@ -221,8 +222,6 @@ function Progress({ state, onCancel, onAgain }: ProgressProps) {
     </div>
   );
 }
-
-const PHONE = "(max-width: 600px)";
 
 const STAGES_IN_A_ROW = 4;
 

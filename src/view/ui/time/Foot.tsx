@@ -1,12 +1,15 @@
 /** The lower edge of the page: pause, faults, speed and a short time axis. A button opens the complete time panel. */
 import { ChevronDown, ChevronUp, Search, StepBack, StepForward } from "lucide-react";
+import { useRef } from "react";
 import { kindOfCluster } from "../../../model/protocol/config.ts";
 import { isTaught } from "../../store/course.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import { useView } from "../appContext.ts";
 import { ActionButton, useAction } from "../controls/ActionButton.tsx";
 import { pressable } from "../controls/pressable.ts";
+import { useCrowding } from "../controls/useCrowding.ts";
 import { useMedia } from "../useMedia.ts";
+import { LOW, PHONE } from "../windows.ts";
 import type { AxisStore } from "./axisStore.ts";
 import { Clock } from "./Clock.tsx";
 import { NowButton, PlayButton } from "./PlayButton.tsx";
@@ -47,21 +50,21 @@ function Fault({ id, children }: { readonly id: string; readonly children: strin
 }
 
 /** The buttons for faults, which a lesson hides. While the network is cut, the button for cuts heals it. */
-function Faults({ isPhone }: { readonly isPhone: boolean }) {
+function Faults({ isShort }: { readonly isShort: boolean }) {
   const isBesideLesson = useView(isTaught);
   const isCut = useView((state) => state.cuts.length > 0);
   const kill = useAction("killLeader");
   const isOfMachines = useView(showsShards);
   const isOfLeader = useView(({ config }) => config === undefined || kindOfCluster(config.cluster) === "led");
   if (isBesideLesson) return null;
-  const ofServer = isOfLeader ? (isPhone ? "Kill leader" : "Kill the leader") : "Kill a server";
+  const ofServer = isOfLeader ? (isShort ? "Kill leader" : "Kill the leader") : "Kill a server";
   return (
     <>
       <Fault id="killLeader">{isOfMachines ? kill.name : ofServer}</Fault>
       {isCut ? (
-        <Fault id="heal">{isPhone ? "Heal" : "Heal the network"}</Fault>
+        <Fault id="heal">{isShort ? "Heal" : "Heal the network"}</Fault>
       ) : (
-        <Fault id="partition">{isPhone ? "Cut network" : "Cut the network"}</Fault>
+        <Fault id="partition">{isShort ? "Cut network" : "Cut the network"}</Fault>
       )}
     </>
   );
@@ -88,16 +91,28 @@ export function FootToggle() {
   );
 }
 
-/** The small time panel. On a phone, the time axis is above the buttons. */
-export function Foot({ axis, isPhone }: { readonly axis: AxisStore; readonly isPhone: boolean }) {
-  const isLow = useMedia("(max-height: 560px)");
+/** The steps by which the row gets shorter where it has no room. Only a phone takes the last one. */
+const STEP = { noClock: 1, shortWords: 2, stacked: 3 };
+
+/** The small time panel. On a phone that has no room for one row, the time axis is above the buttons. */
+export function Foot({ axis }: { readonly axis: AxisStore }) {
+  const isLow = useMedia(LOW);
   const isPast = useView((state) => state.virtualNow < state.travelled.end && !isTaught(state));
+  const showsAll = useView((state) => state.showsAll);
+  const row = useRef<HTMLDivElement>(null);
+  const crowding = useCrowding(row, useMedia(PHONE) ? STEP.stacked : STEP.shortWords, useView(isTaught));
+  const isStacked = crowding === STEP.stacked;
   return (
-    <div className="foot row gap-4 tall pad-x-4">
+    <div
+      ref={row}
+      className="foot row gap-4 tall pad-x-4"
+      data-tight={crowding >= STEP.shortWords}
+      data-stacked={isStacked}
+    >
       <div className="foot-buttons row gap-3 fixed" role="group" aria-label="What to do">
         <PlayButton />
-        <Faults isPhone={isPhone} />
-        {isPhone ? (
+        <Faults isShort={crowding >= STEP.shortWords} />
+        {isStacked ? (
           <ActionButton id="search" name="Search">
             <Search size={20} aria-hidden="true" />
           </ActionButton>
@@ -105,12 +120,12 @@ export function Foot({ axis, isPhone }: { readonly axis: AxisStore; readonly isP
           <Pace />
         )}
       </div>
-      {isPhone ? null : <Clock />}
-      <div className="foot-axis grow narrow relative">
-        <TimeAxis axis={axis} isBrief scale={isPhone ? "none" : isLow ? "ruler" : "lag"} />
+      {crowding < STEP.noClock ? <Clock /> : null}
+      <div className="foot-axis grow relative">
+        <TimeAxis axis={axis} isBrief scale={isStacked ? "none" : isLow ? "ruler" : "lag"} />
         {isPast ? <NowButton axis={axis} /> : null}
       </div>
-      {isPhone ? null : <FootToggle />}
+      {isStacked && !showsAll ? null : <FootToggle />}
     </div>
   );
 }

@@ -32,7 +32,7 @@ export default function RunToMenu(props: PopupProps) {
           {name}
         </Menu.Item>
       ))}
-      <ActionItems ids={["turnBefore", "turnAfter", "jump"]} />
+      <ActionItems ids={["turnBefore", "turnAfter", "jump", "branches"]} />
     </PopupMenu>
   );
 }

@@ -86,7 +86,7 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
   }, [services, axis, rows]);
 
   return (
-    <div className="time-axis fixed line gap-0 relative">
+    <div className="time-axis grow narrow line gap-0 relative">
       {!hasLabels ? null : <AxisLabels ref={labels} names={AXIS_KINDS[kind]} lanes={shownLanes(lanes)} />}
       <div className="time-plot grow narrow relative" ref={plot}>
         <canvas className="cover wide tall" ref={canvas} />

@@ -1,17 +1,16 @@
-/**
- * The time panel: playback controls and the time axis. On a phone the axis is above the controls. On a phone and in a
- * low window, the axis has only marks and leaders.
- */
+/** The time panel: playback controls and the time axis. */
 import "./time.css";
 import { useEffect, useRef, useState } from "react";
 import type { RecallSample } from "../../../model/protocol/frame.ts";
 import { OPENING_VIEW, storyView } from "../../layout/timeWindow.ts";
 import { useView } from "../appContext.ts";
+import { useCrowding } from "../controls/useCrowding.ts";
 import { useMedia } from "../useMedia.ts";
+import { LOW, PHONE } from "../windows.ts";
 import { type AxisStore, createAxisStore } from "./axisStore.ts";
-import { Foot } from "./Foot.tsx";
+import { Foot, FootToggle } from "./Foot.tsx";
 import { TimeAxis } from "./TimeAxis.tsx";
-import { PhoneTransport, Transport } from "./Transport.tsx";
+import { PhoneTransport, TRANSPORT_STEP, Transport } from "./Transport.tsx";
 
 /** Number of successive samples of recall below 100 % that count as a fall. Single ones are usual in any run. */
 const IN_A_ROW = 3;
@@ -35,20 +34,34 @@ function useRecallLane(axis: AxisStore): void {
   }, [hasFallen, axis]);
 }
 
+/**
+ * The complete time panel. On a phone that has no room for the usual row, the axis is above a shorter one. There and in
+ * a low window, the axis has only marks and leaders.
+ */
+function WholePanel({ axis }: { readonly axis: AxisStore }) {
+  const isLow = useMedia(LOW);
+  const row = useRef<HTMLDivElement>(null);
+  const crowding = useCrowding(row, useMedia(PHONE) ? TRANSPORT_STEP.phone : TRANSPORT_STEP.noBranches);
+  const isStacked = crowding === TRANSPORT_STEP.phone;
+  return (
+    <div className={`column tall pad-x-4 ${isStacked ? "upwards pad-y-1" : ""}`}>
+      <div ref={row} className="time-transport row apart fixed" data-tight={crowding >= TRANSPORT_STEP.noZoom}>
+        {isStacked ? <PhoneTransport /> : <Transport axis={axis} crowding={crowding} />}
+      </div>
+      <div className="row gap-1 fixed">
+        <TimeAxis axis={axis} isBrief={isStacked || isLow} />
+        {isStacked ? <FootToggle /> : null}
+      </div>
+    </div>
+  );
+}
+
 /** The complete time panel when a person has opened it, otherwise the small one at the lower edge of the page. */
 export function TimePanel() {
   const [axis] = useState(createAxisStore);
   const lesson = useView((state) => state.lesson);
   useEffect(() => axis.getState().open(lesson === undefined ? OPENING_VIEW : storyView(lesson.speed)), [axis, lesson]);
   useRecallLane(axis);
-  const isPhone = useMedia("(max-width: 600px)");
-  const isLow = useMedia("(max-height: 560px)");
   const isOpen = useView((state) => state.footOpen);
-  if (!isOpen) return <Foot axis={axis} isPhone={isPhone} />;
-  return (
-    <div className={`column tall pad-x-4 ${isPhone ? "upwards" : ""}`}>
-      {isPhone ? <PhoneTransport /> : <Transport axis={axis} />}
-      <TimeAxis axis={axis} isBrief={isPhone || isLow} />
-    </div>
-  );
+  return isOpen ? <WholePanel axis={axis} /> : <Foot axis={axis} />;
 }

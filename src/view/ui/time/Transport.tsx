@@ -5,7 +5,6 @@ import { formatRate } from "../../layout/timeWords.ts";
 import { useView } from "../appContext.ts";
 import { ActionButton } from "../controls/ActionButton.tsx";
 import { PopupButton, popup } from "../controls/PopupButton.tsx";
-import { useMedia } from "../useMedia.ts";
 import type { AxisStore } from "./axisStore.ts";
 import { Clock } from "./Clock.tsx";
 import { FootToggle } from "./Foot.tsx";
@@ -48,12 +47,14 @@ function Branches() {
   );
 }
 
-/** The playback controls in one row, for every window but a phone. A narrow one has only those that are in no menu. */
-export function Transport({ axis }: { readonly axis: AxisStore }) {
-  const hasTurns = useMedia("(min-width: 951px)");
-  const hasStamp = useMedia("(min-width: 841px)");
+/** The steps by which the row gets shorter where it has no room. Only a phone takes the last one. */
+export const TRANSPORT_STEP = { noZoom: 1, noSlider: 2, noTurns: 3, noStamp: 4, noBranches: 5, phone: 6 };
+
+/** The playback controls. Those that a narrow row leaves out are in a menu, or have keys and gestures. */
+export function Transport({ axis, crowding }: { readonly axis: AxisStore; readonly crowding: number }) {
+  const hasTurns = crowding < TRANSPORT_STEP.noTurns;
   return (
-    <div className="time-transport row apart fixed">
+    <>
       <div className="row gap-0" role="group" aria-label="Transport">
         {hasTurns ? (
           <>
@@ -75,26 +76,26 @@ export function Transport({ axis }: { readonly axis: AxisStore }) {
           <FastForward size={18} aria-hidden="true" />
         </PopupButton>
       </div>
-      <div>
+      <div className="time-now">
         <Clock />
         <SpeedSentence />
       </div>
-      <Branches />
-      <SpeedRuler />
+      {crowding < TRANSPORT_STEP.noBranches ? <Branches /> : null}
+      {crowding < TRANSPORT_STEP.noSlider ? <SpeedRuler /> : null}
       <div className="time-pace">
         <NamedSpeeds />
       </div>
-      <WindowControls axis={axis} />
-      {hasStamp ? <RunStamp /> : null}
+      <WindowControls axis={axis} hasZoom={crowding < TRANSPORT_STEP.noZoom} />
+      {crowding < TRANSPORT_STEP.noStamp ? <RunStamp /> : null}
       <FootToggle />
-    </div>
+    </>
   );
 }
 
 /** The playback controls of a phone, with the menu of faults, because a phone has no keyboard. */
 export function PhoneTransport() {
   return (
-    <div className="time-transport row apart fixed pad-y-1">
+    <>
       <div>
         <Clock />
         <PhoneSpeed />
@@ -108,7 +109,7 @@ export function PhoneTransport() {
       <PopupButton className="button" opens="menu" popup={BreakMenu}>
         Break
       </PopupButton>
-    </div>
+    </>
   );
 }
 

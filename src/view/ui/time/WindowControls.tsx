@@ -16,7 +16,7 @@ const LaneMenu = popup("The list of lanes", () => import("./LaneMenu.tsx"));
 const FACTOR = 2;
 
 /** The length of the visible time, such as "20 s", with buttons that change it, the menu of lanes, and "now". */
-export function WindowControls({ axis }: { readonly axis: AxisStore }) {
+export function WindowControls({ axis, hasZoom }: { readonly axis: AxisStore; readonly hasZoom: boolean }) {
   const { frames } = useServices();
   const view = useStore(axis, (state) => state.view);
   const hasAll = useView(({ travelled }) => showsAll(view, travelled.end));
@@ -28,22 +28,24 @@ export function WindowControls({ axis }: { readonly axis: AxisStore }) {
   };
   return (
     <div className="row gap-0" role="group" aria-label="Window of the time axis">
-      <div className="time-zoom row gap-0">
-        <TipButton name="Show more time" kind="icon" onClick={() => zoom(FACTOR)}>
-          <Minus size={16} aria-hidden="true" />
-        </TipButton>
-        <output className="time-span fine to-middle" aria-label="Length of the window">
-          {hasAll ? "all" : formatDuration(view.span)}
-        </output>
-        <TipButton
-          name="Show less time"
-          tip="Show less time, in more detail"
-          kind="icon"
-          onClick={() => zoom(1 / FACTOR)}
-        >
-          <Plus size={16} aria-hidden="true" />
-        </TipButton>
-      </div>
+      {hasZoom ? (
+        <>
+          <TipButton name="Show more time" kind="icon" onClick={() => zoom(FACTOR)}>
+            <Minus size={16} aria-hidden="true" />
+          </TipButton>
+          <output className="time-span fine to-middle" aria-label="Length of the window">
+            {hasAll ? "all" : formatDuration(view.span)}
+          </output>
+          <TipButton
+            name="Show less time"
+            tip="Show less time, in more detail"
+            kind="icon"
+            onClick={() => zoom(1 / FACTOR)}
+          >
+            <Plus size={16} aria-hidden="true" />
+          </TipButton>
+        </>
+      ) : null}
       <PopupButton className="button" kind="icon" name="Lanes and values" opens="menu" popup={Lanes}>
         <ChartLine size={16} aria-hidden="true" />
       </PopupButton>
