@@ -21,6 +21,7 @@ import type { AppServices } from "./view/ui/appContext.ts";
 import { firstPicture } from "./view/ui/firstPicture.ts";
 import { startFrameLoop } from "./view/ui/frameLoop.ts";
 import { keepOffline } from "./view/ui/keepOffline.ts";
+import { growWithScreen } from "./view/ui/screenGrowth.ts";
 import { untilThere } from "./view/ui/untilThere.ts";
 
 /** Functions with which the page computes something in a worker. */
@@ -165,6 +166,7 @@ async function show(place: HTMLElement, { isUsual, session, goOn }: Beginning): 
 
 async function start(): Promise<void> {
   const place = present(document.getElementById("root"), "the root element");
+  growWithScreen();
   const lecture = new URLSearchParams(location.search).get("lecturer");
   // Any run but the usual one needs the whole page at once, so its script is requested here. `show` reports errors.
   if (lecture === null && asksForMore()) page.load().catch(() => undefined);

@@ -75,7 +75,7 @@ const rooms: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The files at the top of view/ui that put the page together. All others there are the ground. */
-const pageFiles = ["App.tsx", "app.css", "overStage.css", "mountPage.tsx", "firstPicture.ts", "firstPicture.css"];
+const pageFiles = ["App.tsx", "app.css", "aroundStage.css", "mountPage.tsx", "firstPicture.ts", "firstPicture.css"];
 
 function uiLayer(path: string, imported: readonly string[]): Layer {
   // Forms are an edge: what people type is checked there with a schema.

@@ -4,25 +4,30 @@ import type { Page } from "@playwright/test";
 
 /** Parts of which no two may lie on one another. */
 const PARTS = [
+  ".app-stage > :is(.stage, .shards, .spacetime, .map, .rules, .customer, .shards-customer)",
+  ".course",
+  ".present",
   ".headline-sentence",
   ".headline-reason",
   ".counters-item",
   ".bar-warning",
   ".stage-legend li",
-  ".over-stage > *",
-  ".lesson",
+  ".stage-notes .box",
+  ".steps-told",
+  ".steps-next",
+  ".counters-lost",
   ".stage-body",
   ".stage-client",
   ".stage-fault",
   ".stage-card .stage-words > span",
   ".stage-strip",
   ".stage-items",
-  ".stage-game-day",
+  ".game-day",
   ".time-transport",
 ].join(", ");
 
 /** Parts that are read at a glance: two lines at most. */
-const CHIPS = ".bar button, .bar-warning, .lesson button, .stage-tag, .stage-game-day, .stage-legend li";
+const CHIPS = ".bar button, .bar-warning, .lesson button, .stage-tag, .game-day, .stage-legend li";
 
 /** One line for every fault; none where the page is as it should be. */
 export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<readonly string[]> {
@@ -36,9 +41,9 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
       readonly right: number;
       readonly bottom: number;
     }
-    /** Words on a card that have no room wrap into a line that is not seen. */
+    /** Words on a card and entries of the legend that have no room wrap into a line that is not seen. */
     const hasFallenAway = (element: Element) => {
-      const word = element.closest(".stage-words > span, .stage-log-name > span");
+      const word = element.closest(".stage-words > span, .stage-log-name > span, .stage-legend li");
       const line = word?.parentElement;
       if (!word || !line) return false;
       return word.getBoundingClientRect().top >= line.getBoundingClientRect().bottom - SLACK;
@@ -63,7 +68,8 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
     const hidden = (first: Element | null, box: Box): string | undefined => {
       let [canScrollX, canScrollY] = [false, false];
       for (let one = first; one !== null; one = one.parentElement) {
-        const { overflowX, overflowY, position } = getComputedStyle(one);
+        const { overflowX, overflowY, position, display } = getComputedStyle(one);
+        if (display === "contents") continue;
         const clip = one === document.documentElement ? undefined : one.getBoundingClientRect();
         canScrollX ||= /auto|scroll/.test(overflowX);
         canScrollY ||= /auto|scroll/.test(overflowY);
@@ -81,11 +87,30 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
       const isOutY = !canScrollY && (box.top < -SLACK || box.bottom > innerHeight + SLACK);
       return isOutX || isOutY ? "the window" : undefined;
     };
+    /** The part of `box` that is in sight: the rest of `element` is scrolled away or clipped. */
+    const inSight = (element: Element, box: Box): Box => {
+      let seen = box;
+      for (let one = element.parentElement; one !== null && one !== document.body; one = one.parentElement) {
+        const { overflowY, display, position } = getComputedStyle(one);
+        const { top, bottom } = one.getBoundingClientRect();
+        if (overflowY !== "visible" && display !== "contents")
+          seen = {
+            left: seen.left,
+            right: seen.right,
+            top: Math.max(seen.top, top),
+            bottom: Math.min(seen.bottom, bottom),
+          };
+        if (position === "fixed") break;
+      }
+      return seen;
+    };
     /** The element that lies on the upper or lower part of `control`, where both are in the window. */
     const covering = (control: Element): string | undefined => {
       // Inputs under their own label, and figures of the stage, which lie on one another by intention.
       if (control.matches("input") || control instanceof SVGElement) return undefined;
-      const { left, right, top, bottom, height } = control.getBoundingClientRect();
+      const { left, right, top, bottom } = inSight(control, control.getBoundingClientRect());
+      const height = bottom - top;
+      if (height <= SLACK) return undefined;
       for (const y of [top + height / 6, bottom - height / 6]) {
         const over = document.elementFromPoint((left + right) / 2, y);
         if (over !== null && !control.contains(over) && !over.contains(control)) return nameOf(over);
@@ -129,7 +154,7 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
       range.selectNodeContents(part);
       return range.getBoundingClientRect();
     };
-    const boxes = shown.map((part) => ({ part, box: boxOf(part) }));
+    const boxes = shown.map((part) => ({ part, box: inSight(part, boxOf(part)) }));
     for (const [at, { part, box }] of boxes.entries()) {
       for (const { part: other, box: second } of boxes.slice(at + 1)) {
         const width = Math.min(box.right, second.right) - Math.max(box.left, second.left);

@@ -9,10 +9,10 @@ describe("the three windows", () => {
   afterEach(() => happyDOM.setViewport(before));
 
   it.each([
-    [390, 844, ["--phone"]],
+    [390, 844, ["--phone", "--narrow"]],
     [768, 1_024, ["--phone"]],
-    [600, 561, ["--phone"]],
-    [320, 256, ["--phone", "--low", "--low-and-phone"]],
+    [600, 561, ["--phone", "--narrow"]],
+    [320, 256, ["--phone", "--narrow", "--low", "--low-and-phone"]],
     [844, 390, ["--low", "--not-phone", "--low-not-phone"]],
     [1_280, 560, ["--low", "--not-phone", "--low-not-phone"]],
     [800, 600, ["--large", "--not-phone"]],

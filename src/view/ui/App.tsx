@@ -3,7 +3,8 @@ import { CSPProvider } from "@base-ui/react/csp-provider";
 import { useEffect, useState } from "react";
 import { AppContext, type AppServices, useServices, useView } from "./appContext.ts";
 import "./app.css";
-import "./overStage.css";
+import "./aroundStage.css";
+import "./notices/notices.css";
 import "./time/foot.css";
 import { isShopWindowOpen } from "../page/customer.ts";
 import { isTaught, isWhatIf } from "../store/course.ts";
@@ -21,6 +22,7 @@ import { useKeptFocus } from "./keptFocus.ts";
 import { useKeyboard } from "./keyboard.ts";
 import { StageCounters } from "./notices/Counters.tsx";
 import { FailureBanner } from "./notices/FailureBanner.tsx";
+import { GameDayTag } from "./notices/GameDayTag.tsx";
 import { LessonCard } from "./notices/LessonCard.tsx";
 import { LiveRegion } from "./notices/LiveRegion.tsx";
 import { LookBackBanner } from "./notices/LookBackBanner.tsx";
@@ -37,6 +39,7 @@ import { StoreMap } from "./storeMap/parts.tsx";
 import { useTheme } from "./theme.ts";
 import { TimePanel } from "./time/TimePanel.tsx";
 import { useMedia } from "./useMedia.ts";
+import { CRAMPED, LARGE, PHONE } from "./windows.ts";
 
 /** The progress of building search indexes. Only large indexes take long enough for it to be visible. */
 const IndexingCard = part("The progress of the indexes", () => import("./notices/IndexingCard.tsx"));
@@ -60,7 +63,7 @@ function hasLessonText(state: ViewState): boolean {
   return isTaught(state) || state.opensLesson?.chapter !== undefined;
 }
 
-/** Messages and progress over the stage, of which only one is visible at a time. */
+/** Messages and progress beside the stage, of which only one is visible at a time. */
 function StageCards() {
   const looksBack = useView((state) => state.lookBack !== undefined);
   const hasNotice = useView((state) => state.notice !== undefined);
@@ -69,7 +72,7 @@ function StageCards() {
   const isCourse = useView(hasLessonText);
   const isFree = !looksBack && !isOpening && !isIndexing;
   return (
-    <div className="over-stage rows">
+    <div className="stage-notes">
       {isOpening ? <OpeningCard /> : null}
       {isIndexing ? <IndexingCard /> : null}
       {looksBack ? <LookBackBanner /> : null}
@@ -89,7 +92,7 @@ const RulesPicture = part("The comparison of the rules", () => import("./conflic
 /** The main picture that a person has chosen. The code for all but the stage is loaded when it is needed. */
 function Picture() {
   const picture = useView((state) => state.picture);
-  const isNarrow = useMedia("(max-width: 900px)");
+  const isNarrow = !useMedia(LARGE);
   const isOfShards = useView(showsShards);
   if (picture === "map") return isOfShards ? <StoreMap /> : <MapPicture />;
   if (picture === "rules") return <RulesPicture />;
@@ -102,16 +105,42 @@ function Picture() {
   );
 }
 
-/** The story of the run or of a customer. A lesson leaves only a button from one shard back to the whole store. */
+/** The story of the run or of a customer. A lesson and a presentation have words of their own. */
 function StageWords() {
   const isTaught = useView((state) => hasLessonText(state) || state.presents);
   const isWatched = useView(isShopWindowOpen);
   const isStore = useView(({ store }) => store !== undefined);
-  const isOfShards = useView(showsShards);
   if (isWatched && isStore) return <ShardCustomer />;
-  if (isTaught) return isStore && !isOfShards ? <BackToShards /> : null;
+  if (isTaught) return null;
   if (isWatched) return <CustomerWords />;
   return isStore ? <ShardWords /> : <Steps />;
+}
+
+/** The tag of a game day and, in a lesson or a presentation, a button from one shard back to the whole store. */
+function StageTags() {
+  const isTaught = useView((state) => hasLessonText(state) || state.presents);
+  const isStore = useView(({ store }) => store !== undefined);
+  const hasStage = useView((state) => !showsShards(state) && state.picture !== "spacetime");
+  return (
+    <div className="stage-tags row">
+      {hasStage && isTaught && isStore ? <BackToShards /> : null}
+      {hasStage ? <GameDayTag /> : null}
+    </div>
+  );
+}
+
+/** The kind of words around the picture, by which aroundStage.css arranges its cells. */
+function useKindOfWords(): "class" | "lesson" | "none" | "small" | "large" {
+  const isCramped = useMedia(CRAMPED);
+  const isLarge = useMedia(LARGE);
+  return useView((state) => {
+    const { presents, picture, showsAll, sheetOpen } = state;
+    if (presents) return "class";
+    if (hasLessonText(state)) return "lesson";
+    if (isWholePicture(picture) || (picture !== "stage" && !isLarge)) return "none";
+    if (isShopWindowOpen(state)) return "large";
+    return showsAll || picture !== "stage" || (showsShards(state) && (sheetOpen || isCramped)) ? "small" : "large";
+  });
 }
 
 /** The counters on the stage. A lesson hides them until the person leaves it to try something in its run. */
@@ -142,21 +171,19 @@ function PageKeys() {
 
 function Page({ services }: { readonly services: AppServices }) {
   const [isTall, setTall] = useTallPanel();
-  const isPhone = useMedia("(max-width: 600px)");
-  const isCourse = useView(hasLessonText);
+  const isPhone = useMedia(PHONE);
   const picture = useView((state) => state.picture);
-  const showsAll = useView((state) => state.showsAll);
+  const words = useKindOfWords();
+  const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
   const isWatched = useView(isShopWindowOpen);
   const hasWindow = useView((state) => isShopWindowOpen(state) && state.store === undefined);
-  const isFew = useView((state) => state.replicas.length <= 3);
   const isPresented = useView(({ presents }) => presents);
   const isOfShards = useView(showsShards);
-  const isOpen = useView(({ sheetOpen }) => sheetOpen);
   useRootMark("computing", useView(isComputed) ? "" : undefined);
   useEffect(() => {
     if (asked.has("present")) services.store.setState({ presents: true });
   }, [services]);
-  const hasNoRoom = useMedia("(max-width: 1180px)");
+  const hasNoRoom = useMedia(CRAMPED);
   useEffect(() => followOpened(services.store, location), [services]);
   // While a person has chosen to see all parts, the side panel opens and closes depending on the room beside the stage.
   useEffect(() => {
@@ -169,24 +196,18 @@ function Page({ services }: { readonly services: AppServices }) {
   useTheme();
   useKeptFocus([picture, isWatched, isOfShards].join());
   useSearchAnswers();
-  const hasSmallWords = showsAll || picture !== "stage" || (isOfShards && (isOpen || hasNoRoom || isPresented));
   return (
-    <div
-      className="app"
-      data-tall={isTall ? "" : undefined}
-      data-scope={showsAll ? "all" : "plain"}
-      data-words={hasSmallWords ? "small" : isCourse || isPresented ? "none" : "large"}
-      data-few={isFew ? "" : undefined}
-    >
+    <div className="app" data-tall={isTall ? "" : undefined} data-words={words} data-card={hasCard ? "" : undefined}>
       {isPresented ? null : <PageKeys />}
       <Bar />
       <div className="app-middle">
         <main className="app-stage" data-picture={picture}>
           {/* The map and the comparison of the rules need the whole stage, without story and counters. */}
-          {isWholePicture(picture) ? null : (
+          {isWholePicture(picture) || words === "none" ? null : (
             <>
               <StageWords />
               <StageNumbers />
+              <StageTags />
             </>
           )}
           <Boundary name="The picture">
@@ -194,13 +215,13 @@ function Page({ services }: { readonly services: AppServices }) {
           </Boundary>
           <FailureBanner />
           <StageCards />
+          {hasWindow ? <CustomerWindow /> : null}
+          {words === "lesson" ? (
+            <div className="app-words">
+              <CourseBand canPresent={!isPhone} />
+            </div>
+          ) : null}
         </main>
-        {hasWindow ? <CustomerWindow /> : null}
-        {isCourse && !isPresented ? (
-          <div className="app-words">
-            <CourseBand canPresent={!isPhone} />
-          </div>
-        ) : null}
         {isPresented ? <Presentation /> : null}
       </div>
       <SidePanel isTall={isTall} onTall={setTall} />

@@ -7,11 +7,14 @@ import { growthOf } from "./draw/palette.ts";
 import { FIRST_LESSON, noteEarly } from "./early.ts";
 import { openedAt } from "./opened.ts";
 import { StagePainter } from "./stage/stagePainter.ts";
+import { keepWordsFitted } from "./steps/fitWords.ts";
 import "./styles/page.css";
 import "./app.css";
+import "./aroundStage.css";
 import "./stage/stage.css";
 import "./stage/figures.css";
 import "./stage/nodes.css";
+import "./stage/legend.css";
 import "./steps/steps.css";
 import "./firstPicture.css";
 
@@ -70,12 +73,16 @@ export function firstPicture(root: HTMLElement, frames: FrameSource): FirstPictu
   plane.append(surface, canvas);
   const field = block("div", "stage", block("div", "stage-window", plane));
   field.inert = true;
-  const stage = block("div", "app-middle", block("div", "app-stage", openingWords(), field));
+  const words = openingWords();
+  // The legend is empty, but has its row.
+  const cells = block("div", "app-stage", words, field, ...(all ? [block("ul", "stage-legend")] : []));
+  cells.dataset.picture = "stage";
+  const stage = block("div", "app-middle", cells);
   const note = block("p", "first-picture-note", "The cluster runs. Its controls are still being loaded.");
   note.setAttribute("role", "status");
   const time = block("div", "app-time", ...(isFootOpen ? [] : [block("div", "foot")]));
   const page = block("main", "app", block("div", "app-bar", note), stage, time);
-  Object.assign(page.dataset, { few: "", scope, words: all ? "small" : "large", boot: "picture" });
+  Object.assign(page.dataset, { words: all ? "small" : "large", boot: "picture" });
   root.replaceChildren(page);
   if (panel) {
     const side = block("div", "app-side");
@@ -83,6 +90,7 @@ export function firstPicture(root: HTMLElement, frames: FrameSource): FirstPictu
     page.append(side);
   }
   if (isFootOpen) time.style.setProperty("--axis-height", `${fullRows(OPENING_LANES.led, growthOf(time)).height}px`);
+  const stopFitting = keepWordsFitted(words);
   const painter = new StagePainter({
     elements: { field, plane, surface, canvas },
     frames,
@@ -102,6 +110,9 @@ export function firstPicture(root: HTMLElement, frames: FrameSource): FirstPictu
       note.dataset.missing = "";
       note.textContent = "The controls could not be loaded. They are asked for again; or load the page again yourself.";
     },
-    end: () => painter.destroy(),
+    end: () => {
+      stopFitting();
+      painter.destroy();
+    },
   };
 }

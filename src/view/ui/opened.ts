@@ -3,6 +3,7 @@ import { hasOpened, type Opened, openedHere, storeOpened } from "../storage/open
 import type { RunStorage } from "../storage/runStorage.ts";
 import type { ViewState, ViewStore } from "../store/viewStore.ts";
 import { isFramed } from "./framed.ts";
+import { CRAMPED } from "./windows.ts";
 
 /** Parameters of the page's address that ask for a lesson, a scenario or a presentation. */
 const NAMED = ["lesson", "scenario", "present"];
@@ -15,7 +16,7 @@ function isOwn({ search, hash }: Pick<Location, "search" | "hash">): boolean {
 
 /** True when there is no room for the panel beside the stage. It then stays closed even while all parts are shown. */
 export function isNarrow(): boolean {
-  return matchMedia("(max-width: 1180px)").matches;
+  return matchMedia(CRAMPED).matches;
 }
 
 /** The parts that are open when the page starts with this address. */

@@ -17,9 +17,13 @@ export const LOW = "(max-height: 560px)";
 /** A window that is neither a phone nor low. */
 export const LARGE = `${WIDE} and ${HIGH}, ${SIDEWAYS} and ${HIGH}`;
 
+/** A window in which the stage cannot spare room for a second column, such as the side panel. */
+export const CRAMPED = `${PHONE}, ${LOW}, (max-aspect-ratio: 3/2)`;
+
 /** The names for style sheets. A comma joins names, as in `@media (--phone), (--low)`; `and` and `not` cannot. */
 export const WINDOWS = {
   "--phone": PHONE,
+  "--narrow": NARROW,
   "--low": LOW,
   "--large": LARGE,
   "--not-phone": `${WIDE}, ${SIDEWAYS}`,

@@ -75,7 +75,7 @@ function upToClosing(text: string, from: number): string {
 }
 
 /** Parts of the page with few things in them: what they ask for costs nothing. */
-const SMALL = /\.(?:tip-anchor|ringed|button|over-stage)$/;
+const SMALL = /\.(?:tip-anchor|ringed|button)$/;
 
 /**
  * Conditions of `:has()` that look deeper than the children, except in small parts. Texts change in the large ones in

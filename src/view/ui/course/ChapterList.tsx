@@ -8,6 +8,7 @@ import { chaptersDone } from "../../storage/courseProgress.ts";
 import { plural } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
 import { useMedia } from "../useMedia.ts";
+import { PHONE } from "../windows.ts";
 import { allChapters, type ChapterLesson } from "./chapters.ts";
 import "./course.css";
 import { MomentFigure } from "./MomentFigure.tsx";
@@ -107,7 +108,7 @@ export function ChapterList({ onClose }: { readonly onClose: () => void }) {
   const current = useView((state) => state.lesson?.name);
   const chapters = useMemo(allChapters, []);
   const done = useMemo(() => chaptersDone(), []);
-  const isPhone = useMedia("(max-width: 600px)");
+  const isPhone = useMedia(PHONE);
   const start = (lesson: ChapterLesson) => {
     onClose();
     void startChapter(services, lesson);

@@ -10,16 +10,11 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 import { isFramed } from "../framed.ts";
 import { useMedia } from "../useMedia.ts";
+import { CRAMPED, LARGE } from "../windows.ts";
 import { isOnMap, typedSearch } from "./scenePicture.ts";
 
 /** Real milliseconds for which the products are shown without marks. */
 const UNMARKED = 1_000;
-
-/**
- * Media query for windows with enough space for the shop beside the text of the lesson and the stage. `customer.css`
- * contains the same numbers.
- */
-export const HAS_ROOM = "(min-width: 1100px) and (min-height: 660px)";
 
 /** The searches in the lesson's run that `client` sends. */
 function searchesOf({ lesson }: Pick<ViewState, "lesson">, client: ClientId) {
@@ -58,7 +53,9 @@ export function searchIn(state: Pick<ViewState, "lesson">, play: CoursePlay): Sh
 /** Opens the window of the shop with the answer, until the next step. Returns true while it is open. */
 export function useReveal(): boolean {
   const { store } = useServices();
-  const hasRoom = useMedia(HAS_ROOM) && !isFramed();
+  const [isLarge, isCramped] = [useMedia(LARGE), useMedia(CRAMPED)];
+  // A presentation has no column of words beside the shop.
+  const hasRoom = useView(({ presents }) => isLarge && (presents || !isCramped)) && !isFramed();
   const place = useView((state) => {
     const play = playOf(state);
     // The map shows the products itself.

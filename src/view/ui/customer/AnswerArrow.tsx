@@ -2,16 +2,14 @@ import { nameOf } from "../../../base/ids.ts";
 import { answerWay } from "../../layout/answerWay.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
 import { useMedia } from "../useMedia.ts";
+import { WINDOWS } from "../windows.ts";
 import { useCustomer } from "./useCustomer.ts";
-
-/** Media query for a stage that is too low or too narrow for product cards. The same numbers are in customer.css. */
-export const BESIDE = "(min-width: 601px) and (max-width: 1099px), (min-width: 601px) and (max-height: 659px)";
 
 /** The arrow from the replica that answered a search to the window of the shop. The story beside it says the same. */
 export function AnswerArrow({ layout }: { readonly layout: StageLayout }) {
   const customer = useCustomer();
   const server = customer?.server;
-  const isBeside = useMedia(BESIDE);
+  const isBeside = useMedia(WINDOWS["--low-not-phone"]);
   if (server === undefined) return null;
   const way = answerWay(layout, server, isBeside);
   if (way === undefined) return null;

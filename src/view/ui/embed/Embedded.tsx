@@ -13,6 +13,7 @@ import Dialogs from "../dialogs/Dialogs.tsx";
 import { useKeptFocus } from "../keptFocus.ts";
 import MapPicture from "../map/MapPicture.tsx";
 import { FailureBanner } from "../notices/FailureBanner.tsx";
+import { GameDayTag } from "../notices/GameDayTag.tsx";
 import { Headline } from "../notices/Headline.tsx";
 import { LiveRegion } from "../notices/LiveRegion.tsx";
 import { NoticeCard } from "../notices/NoticeCard.tsx";
@@ -90,16 +91,17 @@ export default function Embedded() {
         <Boundary name="The picture">
           {isOfShards ? isMap ? <StoreMap /> : <ShardGrid /> : isMap ? <MapPicture /> : <Stage />}
         </Boundary>
-        {isTaught && isStore && !isOfShards ? <BackToShards /> : null}
         <FailureBanner />
-        <div className="over-stage rows">
-          <NoticeCard />
-        </div>
       </main>
       <section className="embed-side column low" aria-label="What happens">
         {isTaught ? <CourseBand canPresent={false} isFramed /> : isStore ? <ShardHeadline /> : <Headline />}
+        <div className="stage-notes">
+          <NoticeCard />
+        </div>
         <section className="gap-3 pad-y-1 pad-x-4 row wrap fixed" aria-label="This run">
           {isTaught ? null : <PlayButton />}
+          {isTaught && isStore && !isOfShards ? <BackToShards /> : null}
+          <GameDayTag />
           <a className="row gap-1 ink target" href={whole} target="_blank" rel="noopener">
             Open it whole
             <ExternalLink size={14} aria-hidden="true" />

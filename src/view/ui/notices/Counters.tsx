@@ -74,7 +74,7 @@ function Lost() {
         {isWhole ? null : count(lost)}
       </span>{" "}
       <span className="counters-name strong">{name}</span>
-      {note === undefined ? null : <span className="counters-note small faint block"> {note}</span>}
+      {note === undefined ? null : <span className="counters-note small faint"> {note}</span>}
     </button>
   );
 }
@@ -89,7 +89,7 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
         const value = values[at];
         if (value === undefined) return null;
         return (
-          <dl key={name} className="counters-item rows gap-0">
+          <dl key={name} className="counters-item">
             <dt className="counters-name quiet">
               <Tip text={meaning}>
                 <button type="button" className="unbroken" aria-label={`${count(value)} ${name}`}>
@@ -97,7 +97,7 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
                 </button>
               </Tip>
             </dt>
-            <dd className="counters-note small faint block">{note}</dd>
+            <dd className="counters-note small faint">{note}</dd>
             <dd className="counters-value row bold unbroken" aria-hidden="true">
               {count(value)}
             </dd>
@@ -105,7 +105,7 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
         );
       })}
       {isWrong ? (
-        <dl className="counters-item rows gap-0">
+        <dl className="counters-item">
           <dt className="counters-name late strong">wrong answer</dt>
           <dd className="counters-value row bold unbroken flagged">1</dd>
         </dl>

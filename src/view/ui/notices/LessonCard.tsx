@@ -13,7 +13,7 @@ export function LessonCard() {
   if (lesson === undefined) return null;
   return (
     <aside className="card lesson rows gap-0 one-column box pad-y-1 pad-x-2" aria-label="Lesson">
-      <div className="row wrap apart">
+      <div className="row apart">
         <button
           type="button"
           className="row strong grow narrow target"
@@ -21,15 +21,15 @@ export function LessonCard() {
           aria-controls="lesson-about"
           onClick={() => setOpen(!isOpen)}
         >
-          {lesson.title}
+          <span className={isOpen ? undefined : "one-line"}>{lesson.title}</span>
           {isOpen ? <ChevronDown size={16} aria-hidden="true" /> : <ChevronUp size={16} aria-hidden="true" />}
         </button>
-        <button type="button" className="button" onClick={() => void leaveLessons(services)}>
+        <button type="button" className="button fixed" onClick={() => void leaveLessons(services)}>
           Back to your cluster
         </button>
         <button
           type="button"
-          className="button"
+          className="button fixed"
           data-kind="icon"
           aria-label="Put this note away"
           onClick={() => store.setState({ hidesLesson: true })}

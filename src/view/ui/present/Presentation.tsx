@@ -127,6 +127,7 @@ export default function Presentation() {
               </p>
             )}
           </div>
+          <Found />
           {hasAnswers ? (
             <div className="grow">
               <Answers lecture={lecture} step={told?.step} />
@@ -138,7 +139,6 @@ export default function Presentation() {
           <TermLine />
           <Tools />
         </div>
-        <Found />
       </section>
       {isBlack ? (
         <button

@@ -46,7 +46,7 @@ export function ShardWords() {
 export function BackToShards() {
   const services = useServices();
   return (
-    <button type="button" className="button shards-back" onClick={() => void showShard(services, undefined)}>
+    <button type="button" className="button" onClick={() => void showShard(services, undefined)}>
       Back to all shards
     </button>
   );

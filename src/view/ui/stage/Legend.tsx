@@ -104,9 +104,9 @@ export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
     });
   }, [frames, tooQuick]);
   return (
-    <ul className="stage-legend line small wrap quiet" aria-label="Legend">
+    <ul className="stage-legend small quiet" aria-label="Legend">
       {use.shapes.map(({ shape, hue }) => (
-        <li key={shape} className="row unbroken">
+        <li key={shape} className="unbroken">
           <MessageIcon shape={shape} hue={hue} />
           {SHAPES[shape].name}
         </li>
@@ -116,7 +116,7 @@ export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
           ? { name: PEER_MARK_NAMES[mark], sign: peerSign(mark, use.hue) }
           : MARKS[mark];
         return (
-          <li key={mark} className="row unbroken">
+          <li key={mark} className="unbroken">
             <Icon half={11} hue={use.hue}>
               {sign}
             </Icon>

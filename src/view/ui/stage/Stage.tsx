@@ -12,10 +12,7 @@ import { lateScript } from "../../../base/lateScripts.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
 import { attempt } from "../../page/attempt.ts";
 import { hasWindows, isShopWindowOpen, openShopWindow } from "../../page/customer.ts";
-import { giveCommand } from "../../page/giveCommand.ts";
-import { gameDayFaultWords } from "../../store/commandWords.ts";
 import { asksForReplica, isAsking, playOf, whyHeld, whyNotCompared } from "../../store/course.ts";
-import { duration } from "../../store/format.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 import type { FigureTarget } from "../behaviours/figureKeys.ts";
@@ -25,26 +22,6 @@ import { isFramed } from "../framed.ts";
 import { Legend } from "./Legend.tsx";
 import { PartitionTag } from "./PartitionTag.tsx";
 import { useStageFigure } from "./useStageFigure.ts";
-
-/** The tag of a game day (random faults), with a button that ends it. */
-function GameDayTag() {
-  const services = useServices();
-  const gameDay = useView((state) => state.gameDay);
-  if (gameDay === undefined) return null;
-  const { plan, struck } = gameDay;
-  const what = `${struck} so far: ${gameDayFaultWords(plan.fault)} every ${duration(plan.every)}`;
-  return (
-    <button
-      type="button"
-      className="stage-game-day box row gap-3 small ink pad-x-2"
-      aria-label={`Stop game day, ${what}`}
-      title={what}
-      onClick={() => void giveCommand(services, { kind: "setGameDay", plan: undefined })}
-    >
-      <span className="stage-tag-verb">stop</span> <strong>Game day</strong>
-    </button>
-  );
-}
 
 /**
  * The menu of a figure. It is loaded with the first click, because the code for menus would be a fifth of the page's
@@ -132,26 +109,27 @@ export function Stage() {
   }, [target, isOpen]);
   const { tooQuick } = useStageFigure({ field, plane, surface, canvas, hatchId, onLayout: setLayout, onOpen: open });
   return (
-    <section className="stage" aria-label="Stage" ref={field}>
-      <div className="stage-window">
-        <div className="stage-plane" ref={plane}>
-          <div
-            className="stage-figure unringed"
-            ref={surface}
-            role="group"
-            tabIndex={-1}
-            aria-label={`Cluster of ${replicaCount} replicas`}
-          />
-          <canvas className="stage-flights" ref={canvas} />
-          <PartitionTag layout={layout} />
-          {hasConflict && !isWatched && layout !== undefined ? <ConflictTag layout={layout} /> : null}
-          {isCourse && layout !== undefined ? <CoursePins layout={layout} /> : null}
-          {isWatched && layout !== undefined ? <AnswerArrow layout={layout} /> : null}
+    <>
+      <section className="stage" aria-label="Stage" ref={field}>
+        <div className="stage-window">
+          <div className="stage-plane" ref={plane}>
+            <div
+              className="stage-figure unringed"
+              ref={surface}
+              role="group"
+              tabIndex={-1}
+              aria-label={`Cluster of ${replicaCount} replicas`}
+            />
+            <canvas className="stage-flights" ref={canvas} />
+            <PartitionTag layout={layout} />
+            {hasConflict && !isWatched && layout !== undefined ? <ConflictTag layout={layout} /> : null}
+            {isCourse && layout !== undefined ? <CoursePins layout={layout} /> : null}
+            {isWatched && layout !== undefined ? <AnswerArrow layout={layout} /> : null}
+          </div>
         </div>
-      </div>
-      <GameDayTag />
+        {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}
+      </section>
       {showsAll ? <Legend tooQuick={tooQuick} /> : null}
-      {target === undefined ? null : <FigureMenu target={target} isOpen={isOpen} onClose={close} />}
-    </section>
+    </>
   );
 }

@@ -9,6 +9,7 @@ import { useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { FirstLesson } from "../course/FirstLesson.tsx";
 import { keyLabel } from "../performAction.ts";
+import { keepWordsFitted } from "./fitWords.ts";
 
 /** The story of the run. The same object is returned until its texts change. */
 function useStory(): Story {
@@ -53,7 +54,7 @@ export function StorySteps({ story, below, instead }: StoryStepsProps) {
   const services = useServices();
   const { sentence, reason, more, question, step, note } = story;
   return (
-    <section className="steps" aria-label="What happens">
+    <section className="steps" aria-label="What happens" ref={keepWordsFitted}>
       <div className="steps-told">
         <h2 className="steps-sentence">{sentence}</h2>
         <p className="steps-reason">
