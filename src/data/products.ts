@@ -85,10 +85,18 @@ export function catalogueTexts(): readonly ProductPayload[] {
   return catalogue.flatMap((section) => readSection(section)).map(({ payload }) => payload);
 }
 
-/** A product, with the improvement that its next edition advertises. */
+/** For each department, the name of each product's drawing by the product's name. Drawings are no part of a run. */
+export function productPictures(): ReadonlyMap<string, ReadonlyMap<string, string>> {
+  const picturesIn = (section: CatalogueSection) =>
+    new Map(readSection(section).map(({ payload, picture }) => [payload.name, picture]));
+  return new Map(catalogue.map((section) => [section.category, picturesIn(section)]));
+}
+
+/** A product, with the improvement that its next edition advertises and the name of its drawing. */
 interface Product {
   readonly payload: ProductPayload;
   readonly improvement: string;
+  readonly picture: string;
 }
 
 function readSection({ category, products }: CatalogueSection): Product[] {
@@ -99,11 +107,12 @@ function readSection({ category, products }: CatalogueSection): Product[] {
 }
 
 function readProduct(line: string, category: string): Product {
-  const [name, description, price, improvement, ...more] = line.split(" | ");
+  const [name, description, price, improvement, picture, ...more] = line.split(" | ");
   const complete = name !== undefined && description !== undefined && price !== undefined && improvement !== undefined;
-  assert(complete && /^\d+\.\d\d$/.test(price) && more.length === 0, `not a line of the catalogue: ${line}`);
+  const endsRight = picture !== undefined && more.length === 0;
+  assert(complete && endsRight && /^\d+\.\d\d$/.test(price), `not a line of the catalogue: ${line}`);
   const priceCents = Number(price.replace(".", ""));
-  return { payload: { kind: "product", name, description, category, priceCents }, improvement };
+  return { payload: { kind: "product", name, description, category, priceCents }, improvement, picture };
 }
 
 function productItem({ payload, improvement }: Product, position: number, embed: Embedder): DatasetItem {

@@ -1,6 +1,6 @@
 import type { ItemPayload } from "../../../model/protocol/item.ts";
 import { Picture } from "../goods/Picture.tsx";
-import { goodsShapeOf } from "../goods/shapeOf.ts";
+import { pictureOf } from "../goods/pictureOf.ts";
 
 interface TextMarkProps {
   readonly payload: ItemPayload;
@@ -10,7 +10,7 @@ interface TextMarkProps {
 
 /** The sign of an item: in the colour of its writer, in two colours for a mixed version, or grey without a conflict. */
 export function TextMark({ payload, hues }: TextMarkProps) {
-  const isDrawn = goodsShapeOf(payload) !== undefined;
+  const isDrawn = pictureOf(payload) !== undefined;
   return (
     <span className="text-mark fixed relative" aria-hidden="true">
       {hues.length === 0 ? <Picture payload={payload} /> : null}
