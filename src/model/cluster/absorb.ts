@@ -222,10 +222,9 @@ function sendMessage(
 
 /** True for a client's request to a replica that is down, if the replica's machine still answers for it. */
 export function isRefused(state: ClusterState, { to, message }: Flight): boolean {
-  if (message.kind !== "writeRequest" && message.kind !== "readRequest") return false;
   if (!isReplica(to)) return false;
-  const member = memberOf(state, to);
-  return !member.alive && member.refuses;
+  const { alive, refuses } = memberOf(state, to);
+  return !alive && refuses && (message.kind === "writeRequest" || message.kind === "readRequest");
 }
 
 /** Answers a client's request in place of a replica that is down. */

@@ -15,7 +15,7 @@ export function lastLogIndex(log: Log): LogIndex {
 }
 
 export function lastLogTerm(log: Log): Term {
-  return log.entries[log.entries.length - 1]?.term ?? log.snapshot.lastIncludedTerm;
+  return log.entries.at(-1)?.term ?? log.snapshot.lastIncludedTerm;
 }
 
 /** Term and index of the last entry, which decide which of two logs is more up to date (Raft section 5.4.1). */
@@ -25,7 +25,9 @@ export function logEnd(log: Log): Version {
 
 /** The entry at `index`; undefined if the log does not reach it or the entry is part of the snapshot. */
 export function entryAt(log: Log, index: number): Entry | undefined {
-  return log.entries[index - log.snapshot.lastIncludedIndex - 1];
+  const place = index - log.snapshot.lastIncludedIndex - 1;
+  // Engines look a negative place up as a name, which is slow.
+  return place < 0 ? undefined : log.entries[place];
 }
 
 /** Number of recent versions that are kept, so that the replicas of one thread share one object for each entry. */

@@ -126,7 +126,7 @@ export class Liveness {
   private markPending(at: Micros, { pending }: Leadership, { commitIndex, lastIndex }: LeadFacts): void {
     while (pending[0] !== undefined && pending[0].index <= commitIndex) pending.shift();
     if (lastIndex <= commitIndex || pending.length > TIMEOUTS_IN_SPAN) return;
-    const newest = pending[pending.length - 1];
+    const newest = pending.at(-1);
     const isNew = newest === undefined || newest.index < lastIndex;
     if (isNew && (newest === undefined || at - newest.at >= this.circumstances.longestTimeout)) {
       pending.push({ index: lastIndex, at });

@@ -36,7 +36,7 @@ export class RunLatencies {
 
   readonly observer: Observer = {
     replica: (id, { at, effects }, flight) => {
-      const message = flight?.message;
+      const message = flight !== undefined && isClient(flight.from) ? flight.message : undefined;
       if (message?.kind === "writeRequest") this.#receive(id, message.requestId, at, "write");
       else if (message?.kind === "readRequest") this.#receive(id, message.requestId, at, whatOf(message.question.kind));
       for (const effect of effects) {

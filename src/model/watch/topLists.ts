@@ -70,13 +70,23 @@ class TopList {
     const place = this.#placeOf(item.id, score);
     // Beyond the last item of an incomplete list, there may be better items that the list does not hold.
     if (!this.#isWhole && place === this.items.length) return false;
-    this.items.splice(place, 0, item);
-    this.#scores.splice(place, 0, score);
+    this.#putAt(place, item, score);
     if (this.items.length <= this.#length) return true;
     this.items.pop();
     this.#scores.pop();
     this.#isWhole = false;
     return place < this.#length;
+  }
+
+  /** Inserts an item at `place`. In lists as short as these a loop is quicker than `splice`. */
+  #putAt(place: number, item: Item, score: number): void {
+    const { items } = this;
+    for (let at = items.length; at > place; at -= 1) {
+      items[at] = items[at - 1] ?? item;
+      this.#scores[at] = this.#scores[at - 1] ?? score;
+    }
+    items[place] = item;
+    this.#scores[place] = score;
   }
 
   get #last(): number {
@@ -111,7 +121,7 @@ export class TopLists {
     this.touched = new Uint8Array(queries.count).fill(1);
     for (const item of items) {
       const scores = queries.scoresOf(item.embedding);
-      for (const [query, list] of this.#lists.entries()) list.insert(item, scores[query] ?? 0);
+      for (let query = 0; query < queries.count; query += 1) this.#lists[query]?.insert(item, scores[query] ?? 0);
     }
   }
 
