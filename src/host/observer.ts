@@ -1,10 +1,10 @@
 /** Compares the answers of all replicas to one search with the right answer, and changes nothing in the run. */
 import { enteredEmbedding, enteredProblem } from "../model/client/entered.ts";
 import { modelInUse } from "../model/client/workload.ts";
-import { MOST_NEIGHBOURS } from "../model/cluster/impossible.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import type { Member } from "../model/cluster/world.ts";
 import { compareVersions, type Item, type Neighbour } from "../model/protocol/item.ts";
+import { LIMITS } from "../model/protocol/limits.ts";
 import type { Behind, JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../model/protocol/searchComparison.ts";
 import { embeddingOf } from "../model/vector/embedding.ts";
 import { inModel } from "../model/vector/models.ts";
@@ -107,8 +107,9 @@ export function checkedQuery(state: ClusterState, values: Float32Array, k: numbe
   const { workload, config } = state;
   const problem = enteredProblem(state, values);
   if (problem !== undefined) throw new QuestionError(problem);
-  if (!Number.isInteger(k) || k < 1 || k > MOST_NEIGHBOURS) {
-    throw new QuestionError(`A search asks for 1 to ${MOST_NEIGHBOURS} items, not ${k}.`);
+  const { min, max } = LIMITS.neighbours;
+  if (!Number.isInteger(k) || k < min || k > max) {
+    throw new QuestionError(`A search asks for ${min} to ${max} items, not ${k}.`);
   }
   return inModel(enteredEmbedding(state, values), modelInUse(workload, config.workload.clients)).values;
 }

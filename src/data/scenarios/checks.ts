@@ -1,5 +1,6 @@
 /** Checks for single values of a scenario file, with messages that tell its author what is wrong. */
 import * as z from "zod/mini";
+import type { Limit } from "../../model/protocol/limits.ts";
 import { nearestIs } from "./nearestWord.ts";
 import { VALUE } from "./problem.ts";
 
@@ -22,6 +23,16 @@ export function wholeWithin(low: number, high: number) {
   return z
     .number({ error: orMissing("must be a whole number") })
     .check(z.multipleOf(1, "must be a whole number"), z.gte(low, message), z.lte(high, message));
+}
+
+/** A check for a number within a limit of the model. */
+export function numberIn({ min, max }: Limit) {
+  return numberWithin(min, max);
+}
+
+/** A check for a whole number within a limit of the model. */
+export function wholeIn({ min, max }: Limit) {
+  return wholeWithin(min, max);
 }
 
 export const share = numberWithin(0, 1);

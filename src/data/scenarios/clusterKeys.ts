@@ -2,24 +2,20 @@
 import * as z from "zod/mini";
 import { DEFAULT_INDEX, INDEX_LIMITS, type SearchIndexConfig } from "../../model/protocol/config.ts";
 import { type ConflictRule, DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../model/protocol/leaderless.ts";
-import { flag, oneOf, wholeWithin } from "./checks.ts";
+import { flag, oneOf, wholeIn } from "./checks.ts";
 import { fields, into, type ModelOf, many, maybe, renamed } from "./forms.ts";
 import { replica, timeSpan } from "./values.ts";
-
-function within({ min, max }: { readonly min: number; readonly max: number }) {
-  return z.optional(wholeWithin(min, max));
-}
 
 /** The keys of an approximate index (HNSW). A missing key has the default that the app offers. */
 export const indexShape = {
   /** "none": every search is exact. */
   kind: renamed("index", z.optional(oneOf(["hnsw", "none"]))),
   /** Number of links from each item to others, in each layer of the index. */
-  m: within(INDEX_LIMITS.m),
+  m: z.optional(wholeIn(INDEX_LIMITS.m)),
   /** Number of candidates that are considered when an item is added. More make the index better and slower to build. */
-  efConstruction: within(INDEX_LIMITS.efConstruction),
+  efConstruction: z.optional(wholeIn(INDEX_LIMITS.efConstruction)),
   /** Number of candidates that a search considers. More make searches more exact and slower. */
-  ef: within(INDEX_LIMITS.ef),
+  ef: z.optional(wholeIn(INDEX_LIMITS.ef)),
   /** Replicas that search with the index; the others search exactly. Absent: all replicas use it. */
   replicas: maybe(many(replica, 1)),
 };

@@ -1,10 +1,11 @@
 /** Checks whether the values of a scenario fit together: names exist, quorums are possible, groups do not overlap. */
 import { MAX_REPLICAS } from "../../base/ids.ts";
+import { LIMITS } from "../../model/protocol/limits.ts";
 import { partsOf } from "../../model/protocol/settings.ts";
 import { shardName, shardNamed } from "../../model/protocol/shards.ts";
 import type { ActionFile, ActionOf } from "./actionSchema.ts";
 import { clientCountOf, defaultQuorum, replicaCountOf } from "./defaults.ts";
-import { durationOf } from "./duration.ts";
+import { durationOf, durationText } from "./duration.ts";
 import { inverseOf } from "./inverse.ts";
 import { isMessageKind, MESSAGE_KINDS, partKey } from "./names.ts";
 import { firstWrong, type Path, problemAt, type ScenarioProblem, VALUE } from "./problem.ts";
@@ -46,8 +47,9 @@ function clusterProblem(file: ScenarioFile, cast: Cast): Problem {
     value !== undefined && value > cast.replicas
       ? problemAt(["cluster", key], `must be from 1 to ${cast.replicas}, the number of replicas`, value)
       : undefined;
-  if (electionTimeout !== undefined && durationOf(electionTimeout[0]) < 1_000) {
-    return problemAt(["cluster", "electionTimeout", 0], "must be at least 1ms", electionTimeout[0]);
+  const { min } = LIMITS.timing;
+  if (electionTimeout !== undefined && durationOf(electionTimeout[0]) < min) {
+    return problemAt(["cluster", "electionTimeout", 0], `must be at least ${durationText(min)}`, electionTimeout[0]);
   }
   return (
     quorum("writeQuorum", writeQuorum) ??

@@ -2,6 +2,7 @@ import * as z from "zod/mini";
 import { micros } from "../../base/units.ts";
 import type { LinkQuality } from "../../model/protocol/config.ts";
 import type { LatencyModel } from "../../model/protocol/latency.ts";
+import { LIMITS } from "../../model/protocol/limits.ts";
 import { flag, numberWithin, orMissing, recordOf, share, words } from "./checks.ts";
 import { durationOf, durationText } from "./duration.ts";
 import { checked, fields, form, into, type ModelOf, many, maybe } from "./forms.ts";
@@ -99,7 +100,7 @@ export const qualityShape = {
   duplication: z.optional(share),
   reordering: z.optional(share),
   /** Bytes per second; 0 means no limit. */
-  bandwidth: z.optional(numberWithin(0, 1e12)),
+  bandwidth: z.optional(numberWithin(0, LIMITS.bandwidth.max)),
 };
 
 const quality = fields(qualityShape);

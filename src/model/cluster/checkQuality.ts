@@ -1,7 +1,7 @@
 /** Checks the quality that a command sets for a link: latency, loss, bandwidth. */
-import { ZERO } from "../../base/units.ts";
 import type { LinkQuality } from "../protocol/config.ts";
 import { type LatencyModel, longestLatency, shortestLatency } from "../protocol/latency.ts";
+import { LIMITS } from "../protocol/limits.ts";
 import { durationProblem, numberProblem, type Problem, problem } from "./problems.ts";
 
 function shapeProblem(model: LatencyModel): Problem {
@@ -11,9 +11,9 @@ function shapeProblem(model: LatencyModel): Problem {
     case "uniform":
       return model.high < model.low ? problem("jitter", "Jitter cannot be below zero.") : undefined;
     case "normal":
-      return durationProblem("latency", "The deviation", model.deviation, ZERO);
+      return durationProblem("latency", "The deviation", model.deviation, LIMITS.latency);
     case "exponential":
-      return durationProblem("latency", "The mean", model.mean, ZERO);
+      return durationProblem("latency", "The mean", model.mean, LIMITS.latency);
     case "pareto":
       return model.shape > 0 ? undefined : problem("latency", "The shape of a Pareto distribution must be above zero.");
     case "samples":
@@ -32,8 +32,8 @@ function mixtureProblem(parts: Extract<LatencyModel, { kind: "mixture" }>["parts
 function latencyProblem(model: LatencyModel): Problem {
   return (
     shapeProblem(model) ??
-    durationProblem("latency", "Latency", shortestLatency(model), ZERO) ??
-    durationProblem("jitter", "Latency with jitter", longestLatency(model), ZERO)
+    durationProblem("latency", "Latency", shortestLatency(model), LIMITS.latency) ??
+    durationProblem("jitter", "Latency with jitter", longestLatency(model), LIMITS.latency)
   );
 }
 
@@ -53,7 +53,7 @@ export function qualityProblem(quality: LinkQuality): Problem {
     firstProblem(Object.values(quality.latencyByClass ?? {})) ??
     (quality.bandwidth === undefined
       ? undefined
-      : numberProblem("bandwidth", quality.bandwidth, 1, 1e12, " bytes a second")) ??
+      : numberProblem("bandwidth", quality.bandwidth, LIMITS.bandwidth, " bytes a second")) ??
     shareProblem("loss", "Loss", quality.loss) ??
     shareProblem("duplication", "Duplication", quality.duplication) ??
     shareProblem("reordering", "Reordering", quality.reordering)

@@ -1,11 +1,60 @@
 /** Limits of the values that a person can set, for forms, commands and scenario files alike. */
-import { seconds } from "../../base/units.ts";
+import { type Micros, micros, millis, seconds, toMillis, toSeconds, ZERO } from "../../base/units.ts";
+
+/** The smallest and the largest value that is accepted. */
+export interface Limit<Value extends number = number> {
+  readonly min: Value;
+  readonly max: Value;
+}
 
 /** The longest latency, timeout or delay that a command may set: ten virtual minutes. */
 export const LONGEST = seconds(600);
 
-/** Longest time for one piece of work or one sync. Anything longer is a pause. */
-export const DEAREST = seconds(10);
+/** Clocks are set to another year by mistake, machines sleep over a holiday, and databases remember deletes for days. */
+const YEAR = seconds(366 * 86_400);
 
 /** Largest number of operations per second. With more, a run shows the limits of its clients, not of the cluster. */
-export const HIGHEST_RATE = 1_000;
+const HIGHEST_RATE = 1_000;
+
+export const LIMITS = {
+  latency: { min: ZERO, max: LONGEST },
+  /** Bytes per second. */
+  bandwidth: { min: 1, max: 1e12 },
+  messageDelay: { min: micros(1), max: LONGEST },
+  /** Election timeouts, and the time between two heartbeats. */
+  timing: { min: millis(1), max: LONGEST },
+  /** Time for one piece of work or one sync on every replica. Anything longer is a pause. */
+  cost: { min: ZERO, max: seconds(10) },
+  /** Time that one slow or lying disk needs for a sync. */
+  syncTime: { min: ZERO, max: LONGEST },
+  pause: { min: millis(1), max: YEAR },
+  /** Factor for a slow replica. An even slower replica behaves as if it was paused. */
+  slowFactor: { min: 1, max: 1_000 },
+  /** Time by which a clock is ahead or behind. */
+  clockError: { min: ZERO, max: YEAR },
+  /** Share by which a clock is fast, or slow if it is below zero. */
+  clockDrift: { min: -0.5, max: 1 },
+  stalenessBound: { min: millis(1), max: YEAR },
+  antiEntropyInterval: { min: millis(10), max: YEAR },
+  tombstoneGrace: { min: millis(100), max: YEAR },
+  gameDayEvery: { min: millis(100), max: YEAR },
+  gameDayLasts: { min: millis(1), max: YEAR },
+  /** Writes, reads or searches per second. */
+  rate: { min: 0, max: HIGHEST_RATE },
+  /** Items per second that are embedded again. */
+  reembedRate: { min: 1, max: HIGHEST_RATE },
+  /** Number of nearest items that one search asks for. */
+  neighbours: { min: 1, max: 100 },
+  /** Characters of an id. Ids may be as long as web addresses. */
+  idLength: { min: 1, max: 2_048 },
+} satisfies Record<string, Limit>;
+
+/** A limit of a duration for a field that is in milliseconds. */
+export function inMillis({ min, max }: Limit<Micros>): Limit & { readonly unit: string } {
+  return { unit: "ms", min: toMillis(min), max: toMillis(max) };
+}
+
+/** A limit of a duration for a field that is in seconds. */
+export function inSeconds({ min, max }: Limit<Micros>): Limit & { readonly unit: string } {
+  return { unit: "s", min: toSeconds(min), max: toSeconds(max) };
+}

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { millis } from "../../../src/base/units.ts";
 import { impossibleProblem } from "../../../src/model/cluster/impossible.ts";
+import { LONGEST } from "../../../src/model/protocol/limits.ts";
 import { parseNumber, parseSeed } from "../../../src/view/ui/controls/parseNumber.ts";
 import {
   convertedLatency,
@@ -19,7 +20,12 @@ import {
   USUAL_LATENCY,
   weightSetting,
 } from "../../../src/view/ui/panels/settings/quality.ts";
-import { COST_SETTINGS, RATE_SETTINGS, TIMING_SETTINGS } from "../../../src/view/ui/panels/settings/settings.ts";
+import {
+  COST_SETTINGS,
+  RATE_SETTINGS,
+  STALENESS_SETTING,
+  TIMING_SETTINGS,
+} from "../../../src/view/ui/panels/settings/settings.ts";
 import { aConfig, r1, r2 } from "../../support/frameBuilders.ts";
 
 const config = aConfig(3);
@@ -97,6 +103,20 @@ describe("the settings", () => {
     expect(refused("heartbeat", 200)).toContain("more often than the shortest election timeout, 150 ms");
     expect(refused("electionMin", 50)).toContain("more often than the shortest election timeout, 50 ms");
   });
+
+  it.each([...TIMING_SETTINGS, ...RATE_SETTINGS, ...COST_SETTINGS, STALENESS_SETTING])(
+    "takes as $label just the numbers that the model takes",
+    ({ min, max, change }) => {
+      // Heartbeats are too rare here already, so that only a limit refuses a timing.
+      const electionTimeout = { min: millis(1), max: LONGEST };
+      const wide = { ...config, cluster: { ...config.cluster, electionTimeout, heartbeatInterval: LONGEST } };
+      const isTaken = (value: number) => {
+        const command = change(wide, value);
+        return typeof command !== "string" && impossibleProblem(wide, command) === undefined;
+      };
+      expect([min - 1, min, max, max + 1].map(isTaken)).toEqual([false, true, true, false]);
+    },
+  );
 
   it("can change timings that a file has made contradictory", () => {
     const rare = { ...config, cluster: { ...config.cluster, heartbeatInterval: millis(500) } };

@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { seconds, toSeconds } from "../../../base/units.ts";
 import type { GameDay, GameDayFault } from "../../../model/protocol/commands.ts";
-import { YEAR } from "../../../model/protocol/config.ts";
+import { inSeconds, LIMITS } from "../../../model/protocol/limits.ts";
 import { gameDayFaultWords } from "../../store/commandWords.ts";
 import { duration, plural } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -76,12 +76,12 @@ export function GameDayDialog({ onClose }: { readonly onClose: () => void }) {
         onChoose={(kind) => change({ fault: faultOf(kind) })}
       />
       <NumberField
-        range={{ label: "Every", unit: "s", min: 0.1, max: toSeconds(YEAR) }}
+        range={{ label: "Every", ...inSeconds(LIMITS.gameDayEvery) }}
         value={toSeconds(plan.every)}
         onValue={(every) => change({ every: seconds(every) })}
       />
       <NumberField
-        range={{ label: "Mended after", unit: "s", min: 0.001, max: toSeconds(YEAR) }}
+        range={{ label: "Mended after", ...inSeconds(LIMITS.gameDayLasts) }}
         value={toSeconds(plan.lasts)}
         onValue={(lasts) => change({ lasts: seconds(lasts) })}
       />

@@ -2,7 +2,7 @@ import { useState } from "react";
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { millis, toMillis } from "../../../base/units.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
-import { YEAR } from "../../../model/protocol/config.ts";
+import { inMillis, LIMITS } from "../../../model/protocol/limits.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { kindWordsOf } from "../../store/kindWords.ts";
 import type { ReplicaSummary } from "../../store/viewStore.ts";
@@ -29,15 +29,11 @@ function Work({ replica: { replicaId, alive, conditions } }: PartProps) {
   return (
     <section className="part rows" aria-label="Work">
       <NumberField
-        range={{ label: "Times as slow", unit: "×", min: 1, max: 1_000 }}
+        range={{ label: "Times as slow", unit: "×", ...LIMITS.slowFactor }}
         value={slowFactor}
         onValue={(factor) => give({ kind: "slow", replicaId, factor })}
       />
-      <NumberField
-        range={{ label: "Length of a pause", unit: "ms", min: 1, max: toMillis(YEAR) }}
-        value={pause}
-        onValue={setPause}
-      />
+      <NumberField range={{ label: "Length of a pause", ...inMillis(LIMITS.pause) }} value={pause} onValue={setPause} />
       <div className="buttons">
         <button
           type="button"
@@ -70,15 +66,17 @@ function Work({ replica: { replicaId, alive, conditions } }: PartProps) {
 function ClockPart({ replica: { replicaId, conditions } }: PartProps) {
   const services = useServices();
   const { clockOffset: offset, clockDrift: drift } = conditions;
+  const farthest = toMillis(LIMITS.clockError.max);
+  const { min, max } = LIMITS.clockDrift;
   return (
     <section className="part rows" aria-label="Clock">
       <NumberField
-        range={{ label: "Clock ahead, below 0 behind", unit: "ms", min: -toMillis(YEAR), max: toMillis(YEAR) }}
+        range={{ label: "Clock ahead, below 0 behind", unit: "ms", min: -farthest, max: farthest }}
         value={toMillis(offset)}
         onValue={(ahead) => orderFromForm(services, { kind: "clock", replicaId, offset: millis(ahead), drift })}
       />
       <NumberField
-        range={{ label: "Clock fast, below 0 slow", unit: "%", min: -50, max: 100 }}
+        range={{ label: "Clock fast, below 0 slow", unit: "%", min: min * 100, max: max * 100 }}
         value={Number((drift * 100).toFixed(4))}
         onValue={(fast) => orderFromForm(services, { kind: "clock", replicaId, offset, drift: fast / 100 })}
       />
@@ -95,7 +93,8 @@ function DiskPart({ replica: { replicaId, conditions, disk } }: PartProps) {
     <section className="part rows" aria-label="Disk">
       {disk.lies ? (
         <NumberField
-          range={{ label: "Really synced only after", unit: "ms", min: 1, max: 600_000 }}
+          // A lying disk takes 0 to mean its usual time.
+          range={{ label: "Really synced only after", ...inMillis(LIMITS.syncTime), min: 1 }}
           value={late}
           onValue={(time) => {
             setLate(time);
@@ -104,7 +103,7 @@ function DiskPart({ replica: { replicaId, conditions, disk } }: PartProps) {
         />
       ) : (
         <NumberField
-          range={{ label: "More time to sync", unit: "ms", min: 0, max: 10_000 }}
+          range={{ label: "More time to sync", ...inMillis(LIMITS.syncTime) }}
           value={toMillis(conditions.extraDiskSync)}
           onValue={(time) => give(time, false)}
         />

@@ -1,8 +1,9 @@
 /** Settings that keep replicas equal in a cluster without a leader, each with its advantage and its cost. */
 import { seconds, toSeconds } from "../../../../base/units.ts";
-import { type ClusterConfig, type RunConfig, YEAR } from "../../../../model/protocol/config.ts";
+import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config.ts";
 import { leaderlessOf } from "../../../../model/protocol/inForce.ts";
 import type { ConflictRule, LeaderlessConfig, ReadRepair } from "../../../../model/protocol/leaderless.ts";
+import { inSeconds, LIMITS } from "../../../../model/protocol/limits.ts";
 import { changeConfig } from "../../../page/giveCommand.ts";
 import { CONFLICT_WORDS } from "../../../store/leaderlessWords.ts";
 import { useServices, useView } from "../../appContext.ts";
@@ -65,14 +66,11 @@ const SWITCHES: readonly LeaderlessSwitch[] = [
   },
 ];
 
-function numberSetting(
-  name: "antiEntropyInterval" | "tombstoneGrace",
-  field: Pick<NumberSetting<RunConfig>, "label" | "min" | "max">,
-): NumberSetting<RunConfig> {
+function numberSetting(name: "antiEntropyInterval" | "tombstoneGrace", label: string): NumberSetting<RunConfig> {
   return {
     id: name,
-    ...field,
-    unit: "s",
+    label,
+    ...inSeconds(LIMITS[name]),
     read: ({ cluster }) => toSeconds(leaderlessOf(cluster)[name]),
     change: ({ cluster }, value) => ({
       kind: "setLeaderless",
@@ -81,8 +79,8 @@ function numberSetting(
   };
 }
 
-const INTERVAL = numberSetting("antiEntropyInterval", { label: "Compare every", min: 0.01, max: toSeconds(YEAR) });
-const GRACE = numberSetting("tombstoneGrace", { label: "Remember deletes for", min: 0.1, max: toSeconds(YEAR) });
+const INTERVAL = numberSetting("antiEntropyInterval", "Compare every");
+const GRACE = numberSetting("tombstoneGrace", "Remember deletes for");
 
 /** True when quorums within a region are possible: every replica has a region, and each region has at least two. */
 function hasRegionQuorums({ regions, replicaCount }: ClusterConfig): boolean {

@@ -9,7 +9,7 @@ import {
   type RunConfig,
 } from "../../../../model/protocol/config.ts";
 import { type LatencyModel, longestLatency, shortestLatency } from "../../../../model/protocol/latency.ts";
-import { LONGEST } from "../../../../model/protocol/limits.ts";
+import { inMillis, LIMITS } from "../../../../model/protocol/limits.ts";
 import type { NumberSetting } from "./settings.ts";
 
 /** The links whose quality is changed: all, or one direction of one link. `id` is the prefix of its settings' ids. */
@@ -100,7 +100,11 @@ function shareField(id: "loss" | "duplication" | "reordering", label: string): Q
 }
 
 const bandwidth: QualityField = {
-  ...{ id: "bandwidth", label: "Bandwidth, 0 for any", unit: "kB/s", min: 0, max: 1_000_000 },
+  id: "bandwidth",
+  label: "Bandwidth, 0 for any",
+  unit: "kB/s",
+  min: 0,
+  max: LIMITS.bandwidth.max / 1_000,
   of: (quality) => (quality.bandwidth ?? 0) / 1_000,
   put: (quality, value) => ({ ...quality, bandwidth: value === 0 ? undefined : Math.round(value * 1_000) }),
 };
@@ -121,7 +125,7 @@ interface ModelField extends Pick<NumberSetting<never>, "id" | "label" | "unit" 
   readonly change: (value: number) => LatencyModel;
 }
 
-const inMillis = { unit: "ms", min: 0, max: toMillis(LONGEST) };
+const LATENCY = inMillis(LIMITS.latency);
 
 /** The fields of a constant or uniform distribution. A constant one counts as uniform with a jitter of 0. */
 function plainFields(model: LatencyModel): readonly ModelField[] {
@@ -132,19 +136,19 @@ function plainFields(model: LatencyModel): readonly ModelField[] {
       ? { kind: "constant", value: millis(from) }
       : { kind: "uniform", low: millis(from), high: millis(from + jitter) };
   return [
-    { id: "latency", label: "Latency", ...inMillis, value: toMillis(low), change: (value) => made(value, spread) },
-    { id: "jitter", label: "Jitter", ...inMillis, value: spread, change: (value) => made(toMillis(low), value) },
+    { id: "latency", label: "Latency", ...LATENCY, value: toMillis(low), change: (value) => made(value, spread) },
+    { id: "jitter", label: "Jitter", ...LATENCY, value: spread, change: (value) => made(toMillis(low), value) },
   ];
 }
 
 function modelFields(model: LatencyModel): readonly ModelField[] {
-  const mean = { id: "mean", label: "Mean", ...inMillis };
+  const mean = { id: "mean", label: "Mean", ...LATENCY };
   switch (model.kind) {
     case "constant":
     case "uniform":
       return plainFields(model);
     case "normal": {
-      const deviation = { id: "deviation", label: "Deviation", ...inMillis };
+      const deviation = { id: "deviation", label: "Deviation", ...LATENCY };
       return [
         { ...mean, value: toMillis(model.mean), change: (value) => ({ ...model, mean: millis(value) }) },
         { ...deviation, value: toMillis(model.deviation), change: (value) => ({ ...model, deviation: millis(value) }) },
@@ -153,7 +157,7 @@ function modelFields(model: LatencyModel): readonly ModelField[] {
     case "exponential":
       return [{ ...mean, value: toMillis(model.mean), change: (value) => ({ ...model, mean: millis(value) }) }];
     case "pareto": {
-      const scale = { id: "scale", label: "Scale, the shortest", ...inMillis };
+      const scale = { id: "scale", label: "Scale, the shortest", ...LATENCY };
       const shape = { id: "shape", label: "Shape, less is longer", unit: "", min: 0.2, max: 100 };
       return [
         { ...scale, value: toMillis(model.scale), change: (value) => ({ ...model, scale: millis(value) }) },

@@ -1,8 +1,8 @@
 /** Numbers of the configuration that people can change. The settings panel is made from these records. */
 import { millis, toMillis } from "../../../../base/units.ts";
 import type { Command } from "../../../../model/protocol/commands.ts";
-import { type ClusterConfig, type RunConfig, YEAR } from "../../../../model/protocol/config.ts";
-import { DEAREST, HIGHEST_RATE, LONGEST } from "../../../../model/protocol/limits.ts";
+import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config.ts";
+import { inMillis, LIMITS } from "../../../../model/protocol/limits.ts";
 import { rareHeartbeats } from "../../../../model/protocol/timeouts.ts";
 import type { NamedRange } from "../../controls/parseNumber.ts";
 
@@ -28,9 +28,7 @@ export const TIMING_SETTINGS: readonly NumberSetting<RunConfig>[] = [
   {
     id: "electionMin",
     label: "Shortest timeout",
-    unit: "ms",
-    min: 10,
-    max: toMillis(LONGEST),
+    ...inMillis(LIMITS.timing),
     read: ({ cluster }) => toMillis(cluster.electionTimeout.min),
     change: (config, value) => {
       const { max } = config.cluster.electionTimeout;
@@ -40,9 +38,7 @@ export const TIMING_SETTINGS: readonly NumberSetting<RunConfig>[] = [
   {
     id: "electionMax",
     label: "Longest timeout",
-    unit: "ms",
-    min: 10,
-    max: toMillis(LONGEST),
+    ...inMillis(LIMITS.timing),
     read: ({ cluster }) => toMillis(cluster.electionTimeout.max),
     change: (config, value) => {
       const { min } = config.cluster.electionTimeout;
@@ -52,9 +48,7 @@ export const TIMING_SETTINGS: readonly NumberSetting<RunConfig>[] = [
   {
     id: "heartbeat",
     label: "Heartbeat",
-    unit: "ms",
-    min: 1,
-    max: toMillis(LONGEST),
+    ...inMillis(LIMITS.timing),
     read: ({ cluster }) => toMillis(cluster.heartbeatInterval),
     change: (config, value) => timings(config, { heartbeatInterval: millis(value) }),
   },
@@ -67,8 +61,7 @@ function rateSetting(name: RateName, label: string): NumberSetting<RunConfig> {
     id: name,
     label,
     unit: "/ s",
-    min: 0,
-    max: HIGHEST_RATE,
+    ...LIMITS.rate,
     read: ({ workload }) => workload[name],
     change: ({ workload }, value) => {
       const { writesPerSecond, readsPerSecond, searchesPerSecond } = workload;
@@ -87,9 +80,7 @@ function costSetting(name: "processingCost" | "diskSync", label: string): Number
   return {
     id: name,
     label,
-    unit: "ms",
-    min: 0,
-    max: toMillis(DEAREST),
+    ...inMillis(LIMITS.cost),
     read: ({ cluster }) => toMillis(cluster[name]),
     change: ({ cluster: { processingCost, diskSync } }, value) => ({
       kind: "setCosts",
@@ -108,9 +99,7 @@ export const COST_SETTINGS: readonly NumberSetting<RunConfig>[] = [
 export const STALENESS_SETTING: NumberSetting<RunConfig> = {
   id: "stalenessBound",
   label: "Bound",
-  unit: "ms",
-  min: 1,
-  max: toMillis(YEAR),
+  ...inMillis(LIMITS.stalenessBound),
   read: ({ cluster }) => toMillis(cluster.stalenessBound),
   change: ({ cluster }, value) => ({
     kind: "setPolicy",
