@@ -1,4 +1,5 @@
 /** Makes the questions of searches from words, a colour or an item. */
+
 import { embedQuery } from "../../data/query.ts";
 import { SUGGESTIONS } from "../../data/suggestions.ts";
 import { bringWords } from "../../data/words/wordTable.ts";
@@ -6,6 +7,8 @@ import type { WorkloadConfig } from "../../model/protocol/config.ts";
 import { type BuiltInDataset, type DatasetName, isLoaded } from "../../model/protocol/dataset.ts";
 import type { Item } from "../../model/protocol/item.ts";
 import { NO_QUESTION, type TypedQuestion } from "../store/interfaceState.ts";
+import type { ViewState } from "../store/viewStore.ts";
+import type { AppServices } from "./services.ts";
 
 const similarities: Record<BuiltInDataset, string> = {
   products: "lexical similarity",
@@ -33,6 +36,17 @@ export async function askInWords(shop: AskedShop, text: string, ask: (question: 
   // If the table of word vectors cannot be loaded, the question contains a message about that.
   if (shop.embedding !== undefined && text.trim() !== "") await bringWords().catch(() => undefined);
   ask(questionOf(shop, text));
+}
+
+/** Makes these words the present question of the open run. */
+export async function askWords({ store }: AppServices, text: string): Promise<void> {
+  const { config, ask } = store.getState();
+  if (config !== undefined) await askInWords(config.workload, text, ask);
+}
+
+/** The data set of the open run; the products while no run is open. */
+export function shownDataset({ config }: Pick<ViewState, "config">): DatasetName {
+  return config?.workload.dataset ?? "products";
 }
 
 /** The question for a typed text. If the text has no embedding, `problem` has the reason. */

@@ -1,10 +1,12 @@
 // The window of a shop on the stage, with its notes, its words and its counters.
+
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, describe, expect, it } from "vitest";
 import { logIndex, term } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import type { Item } from "../../../src/model/protocol/item.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../src/model/protocol/searchComparison.ts";
+import { NO_QUESTION } from "../../../src/view/store/interfaceState.ts";
 import {
   aClient,
   aConfig,
@@ -84,6 +86,16 @@ describe("the window of a shop", () => {
     expect(screen.queryByRole("region", { name: "Shop 2’s customer" })).toBeNull();
     expect(store.getState().sheetOpen).toBe(false);
     expect(session.commands, "a look at a shop is no part of the run").toEqual([]);
+  });
+
+  it("lets new words replace an example that comes after the focus", async () => {
+    const { user, store } = await opened();
+    const example = store.getState().question;
+    act(() => store.getState().ask(NO_QUESTION));
+    act(() => store.getState().ask(example));
+    await user.keyboard("tent");
+    expect(shopWindow().getByRole("textbox")).toHaveValue("tent");
+    await waitFor(() => expect(store.getState().question.text).toBe("tent"));
   });
 
   it("is that of the shop of which the question on the page speaks, and offers to let time run faster", async () => {

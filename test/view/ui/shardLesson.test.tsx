@@ -52,6 +52,8 @@ it("has a map of all shards only behind its last question, and never changes its
   const { play, store, session, user } = await withSeventh({ by: "nearness", nprobe: 1 });
   await grid();
   play("nearest-shard", 0, "said");
+  // The text of the lesson comes late, and shows the stage when it comes.
+  await waitFor(() => expect(document.documentElement).toHaveAttribute("data-lesson"));
   await user.keyboard("v");
   expect(store.getState()).toMatchObject({
     picture: "stage",

@@ -24,7 +24,7 @@ import { pictureOfStore, storeConfig, watchedStore } from "../../support/stores.
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { done } from "../store/someEvents.ts";
 import "../../../src/view/ui/present/Presentation.tsx";
-import "../../../src/view/ui/shards/CutDialog.tsx";
+import "../../../src/view/ui/dialogs/CutDialog.tsx";
 import "../../../src/view/ui/shards/late.ts";
 import "../../../src/view/ui/storeMap/StoreMap.tsx";
 

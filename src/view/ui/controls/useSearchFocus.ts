@@ -1,16 +1,12 @@
 import { useEffect, useRef } from "react";
-import { useView } from "../appContext.ts";
 
-/** A reference for the search field, which gets the focus whenever a person presses "/". */
-export function useSearchFocus<Holder extends HTMLElement>() {
+/** A reference for an element with a search field, which gets the focus whenever the count `wanted` goes up. */
+export function useSearchFocus<Holder extends HTMLElement>(wanted: number) {
   const holder = useRef<Holder>(null);
-  const wanted = useView((state) => state.searchFocus);
-  const served = useRef(0);
   useEffect(() => {
-    if (wanted === served.current) return;
-    served.current = wanted;
-    const field = holder.current?.querySelector("input");
+    const field = wanted > 0 ? holder.current?.querySelector("input") : undefined;
     field?.focus();
+    // New words replace the last question.
     field?.select();
   }, [wanted]);
   return holder;

@@ -1,10 +1,8 @@
-import { useRef, useState } from "react";
+import { useState } from "react";
 import { type Address, nameOf } from "../../../base/ids.ts";
-import { giveCommand } from "../../page/giveCommand.ts";
 import { stageNames } from "../../words/wording.ts";
-import { useServices, useView } from "../appContext.ts";
-import { DialogFrame } from "../controls/DialogFrame.tsx";
-import { FieldProblem } from "../controls/Field.tsx";
+import { useView } from "../appContext.ts";
+import { CutFrame } from "./CutFrame.tsx";
 import {
   addressesOf,
   groupsOf,
@@ -113,25 +111,17 @@ function SideTable({ members, sides, onChange }: SideTableProps) {
 
 /** The dialog that cuts the network into sides, and says what each side could still do. */
 export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
-  const services = useServices();
   const members = useMembers();
   const cluster = useView((state) => state.config?.cluster);
   const [sides, setSides] = useSides(members);
   const groups = groupsOf(sides);
-  const isWhole = groups.length < 2;
-  const main = useRef<HTMLButtonElement>(null);
-  // Enter cuts the network with the first choice of sides, if that is possible.
-  const [focus] = useState(isWhole ? undefined : main);
-  const cut = async () => {
-    if (await giveCommand(services, { kind: "partition", groups })) onClose();
-  };
   return (
-    <DialogFrame
-      title="Cut the network"
+    <CutFrame
       description="Choose a side for everyone. Links between different sides carry nothing until you heal the network."
-      focus={focus}
-      onClose={onClose}
       wide
+      groups={groups}
+      outlook={cluster === undefined ? [] : groups.map((group) => outlook(group, cluster, members.replicas))}
+      onClose={onClose}
     >
       <fieldset className="buttons">
         <legend className="only-read">Ready-made sides</legend>
@@ -148,28 +138,6 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
         ))}
       </fieldset>
       <SideTable members={members} sides={sides} onChange={setSides} />
-      <div role="status">
-        {isWhole || cluster === undefined ? (
-          <FieldProblem>Everyone is on one side: nothing would be cut.</FieldProblem>
-        ) : (
-          groups.map((group) => <p key={group.map(nameOf).join()}>{outlook(group, cluster, members.replicas)}</p>)
-        )}
-      </div>
-      <div className="line wrap last">
-        <button type="button" className="button" onClick={onClose}>
-          Cancel
-        </button>
-        <button
-          ref={main}
-          type="button"
-          className="button"
-          data-kind="main"
-          disabled={isWhole}
-          onClick={() => void cut()}
-        >
-          Cut the network
-        </button>
-      </div>
-    </DialogFrame>
+    </CutFrame>
   );
 }

@@ -7,11 +7,11 @@ import { useSearchFocus } from "../controls/useSearchFocus.ts";
 import { RowFinder } from "./RowFinder.tsx";
 
 /** The search in a person's own vectors. It is by item, because words cannot be turned into such a vector. */
-export default function OwnQuestion({ data }: { readonly data: LoadedData }) {
+export default function OwnQuestion({ data, wanted }: { readonly data: LoadedData; readonly wanted: number }) {
   const ask = useView((state) => state.ask);
   const isOpen = useView(({ question }) => question.vector !== undefined);
   const problem = useView(({ question }) => question.problem);
-  const holder = useSearchFocus<HTMLDivElement>();
+  const holder = useSearchFocus<HTMLDivElement>(wanted);
   const choose = ({ id, drafts }: DatasetItem) => {
     const draft = drafts[0];
     if (draft !== undefined) ask(questionLike({ id, payload: draft.payload, values: draft.embedding }));

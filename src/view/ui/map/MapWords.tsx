@@ -1,15 +1,14 @@
 /** An explanation of the map in two short sentences, and a field for words that get a position on it. */
-import { Search, X } from "lucide-react";
-import type { FormEvent, ReactNode } from "react";
+import { X } from "lucide-react";
+import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import { DEFAULT_WORKLOAD } from "../../../model/protocol/config.ts";
 import { isLoaded } from "../../../model/protocol/dataset.ts";
-import { suggestionsFor } from "../../page/questions.ts";
+import { shownDataset, suggestionsFor } from "../../page/questions.ts";
 import { NO_QUESTION } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
-import { useTypedQuestion } from "../panels/search/useTypedQuestion.ts";
+import { SearchField } from "../panels/search/SearchField.tsx";
 import { droppedIn, WORDS_END } from "./askedOnMap.ts";
 import type { MapScene } from "./mapScene.ts";
 
@@ -20,30 +19,10 @@ function hasOwnData({ config }: ViewState): boolean {
 
 /** The search field above the map. Its text is searched after a pause in typing, or immediately with Enter. */
 function WordsField() {
-  const shop = useView((state) => state.config?.workload ?? DEFAULT_WORKLOAD);
-  const { text, type, askNow } = useTypedQuestion(shop);
-  const { dataset } = shop;
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    askNow(text);
-  };
-  return (
-    <form className="map-field ringed row box pad-x-3" aria-label="Words on the map" onSubmit={submit}>
-      <Search size={18} aria-hidden="true" />
-      <input
-        className="bare grow narrow large target"
-        type="text"
-        enterKeyHint="search"
-        autoComplete="off"
-        spellCheck={false}
-        aria-label={dataset === "colours" ? "A colour that gets a place" : "Words that get a place"}
-        aria-describedby={WORDS_END}
-        placeholder={suggestionsFor(dataset)[1]}
-        value={text}
-        onChange={({ target }) => type(target.value)}
-      />
-    </form>
-  );
+  const dataset = useView(shownDataset);
+  const field = dataset === "colours" ? "A colour that gets a place" : "Words that get a place";
+  const names = { form: "Words on the map", field, placeholder: suggestionsFor(dataset)[1] };
+  return <SearchField className="map-field large" names={names} describedBy={WORDS_END} />;
 }
 
 interface MapHeadProps {

@@ -1,10 +1,9 @@
 /** The window of a shop in a store of shards: the products that a customer sees, with what is wrong about each. */
-import { X } from "lucide-react";
-import { useEffect, useRef } from "react";
+
 import { formatClock } from "../../../base/instants.ts";
 import { itemNames, payloadOf } from "../../../data/itemNames.ts";
 import { type MergedAnswer, shardName } from "../../../model/protocol/shards.ts";
-import { closeWindow } from "../../page/customer.ts";
+import { shownDataset } from "../../page/questions.ts";
 import { searchAllShards } from "../../page/storeSearch.ts";
 import { nprobeWords } from "../../store/commandWords.ts";
 import { plural } from "../../store/format.ts";
@@ -12,9 +11,8 @@ import { valueShown } from "../../words/customerNotes.ts";
 import { answeredWords, FAULT_WORDS } from "../../words/storeSearch.ts";
 import { shopName, withCapital } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
-import { IconButton } from "../controls/IconButton.tsx";
-import { Picture } from "../goods/Picture.tsx";
-import { OwnSearch, shownDataset } from "./OwnSearch.tsx";
+import { CustomerFrame } from "../customer/CustomerFrame.tsx";
+import { ProductCard } from "../customer/ProductCard.tsx";
 import { useAsking } from "./useAsking.ts";
 import { useHeldAnswer } from "./useHeldAnswer.ts";
 import { isToQuestion, ownSearch, productsOf, useShownAnswer } from "./useShownAnswer.ts";
@@ -22,27 +20,18 @@ import { isToQuestion, ownSearch, productsOf, useShownAnswer } from "./useShownA
 /** One product of the answer, or one that the answer lacks. `now` is the true state of an outdated product. */
 function Product({ id, shard, fault, isShown, now }: ReturnType<typeof productsOf>[number]) {
   const dataset = useView(shownDataset);
-  const name = itemNames(dataset).get(id) ?? id;
-  const payload = payloadOf(dataset, id);
+  const worth = now === undefined ? "" : valueShown(now);
   return (
-    <li
-      className={
-        isShown ? "shards-seen frame row gap-3 pad-y-1 pad-x-3" : "shards-seen marked round row gap-3 pad-y-1 pad-x-3"
+    <ProductCard
+      name={itemNames(dataset).get(id) ?? id}
+      payload={payloadOf(dataset, id)}
+      isShown={isShown}
+      mark={fault && (fault === "outdated" || fault === "ghost" ? fault : "missing")}
+      note={
+        fault &&
+        `${isShown ? "" : "missing: "}${FAULT_WORDS[fault]} (${shardName(shard)})${worth === "" ? "" : `, now ${worth}`}`
       }
-      data-absent={isShown ? undefined : ""}
-    >
-      {payload === undefined ? null : <Picture payload={payload} />}
-      <div>
-        <span className="strong block">{isShown ? name : <del>{name}</del>}</span>{" "}
-        {fault === undefined ? null : (
-          <span className="late strong">
-            {isShown ? "" : "missing: "}
-            {FAULT_WORDS[fault]} ({shardName(shard)})
-            {now === undefined || valueShown(now) === "" ? "" : `, now ${valueShown(now)}`}
-          </span>
-        )}
-      </div>
-    </li>
+    />
   );
 }
 
@@ -85,10 +74,8 @@ function OtherShops({ asked }: { readonly asked: number | undefined }) {
   );
 }
 
-/** The window of a shop in a store of shards. */
+/** The window of a shop in a store of shards. Its question is a command, so it is part of the run. */
 export function ShardCustomer() {
-  const services = useServices();
-  const typed = useView(({ watched }) => watched?.typed ?? 0);
   const asked = useView((state) => nprobeWords(state.store?.config.nprobe));
   const isAsking = useView((state) => ownSearch(state) !== undefined);
   const answer = useShownAnswer();
@@ -96,44 +83,30 @@ export function ShardCustomer() {
   const result = answer === undefined ? "" : resultWords(answer);
   useHeldAnswer();
   useAsking("window");
-  const frame = useRef<HTMLElement>(null);
-  useEffect(() => {
-    const field = typed > 0 ? frame.current?.querySelector("input") : undefined;
-    field?.focus();
-    field?.select();
-  }, [typed]);
   const shop = useView((state) => answer?.client ?? state.watched?.shop);
   const title = shop === undefined ? "A customer sees" : `${withCapital(shopName(shop))}’s customer sees`;
   return (
-    <section
-      ref={frame}
-      id="customer"
-      className="shards-customer box column gap-3 scroller pad-y-3 pad-x-3"
-      aria-label="What a customer sees"
-    >
-      <div className="row apart">
-        <h2 className="large strong">{title}</h2>
-        <IconButton name="Close the window" Icon={X} onClick={() => closeWindow(services)} />
+    <CustomerFrame className="shards-customer" name="What a customer sees" title={title} needsEnter>
+      <div className="rows gap-3 scroller">
+        {answer === undefined ? (
+          <p className="quiet">{isAsking ? `Asking ${asked} …` : "No answer yet."}</p>
+        ) : (
+          <>
+            {isOwn ? null : <p className="quiet">A customer of {shopName(answer.client)} asked another question:</p>}
+            <ol className="rows gap-1">
+              {productsOf(answer).map((product) => (
+                <Product key={product.id} {...product} />
+              ))}
+            </ol>
+          </>
+        )}
+        <div>
+          {/* Screen readers announce only answers to a person's own questions, because shops search all the time. */}
+          <p role="status">{isOwn ? result : ""}</p>
+          {isOwn ? null : <p>{result}</p>}
+        </div>
+        <OtherShops asked={isOwn ? answer?.client : undefined} />
       </div>
-      <OwnSearch />
-      {answer === undefined ? (
-        <p className="quiet">{isAsking ? `Asking ${asked} …` : "No answer yet."}</p>
-      ) : (
-        <>
-          {isOwn ? null : <p className="quiet">A customer of {shopName(answer.client)} asked another question:</p>}
-          <ol className="rows gap-1">
-            {productsOf(answer).map((product) => (
-              <Product key={product.id} {...product} />
-            ))}
-          </ol>
-        </>
-      )}
-      <div>
-        {/* Screen readers announce only answers to a person's own questions, because shops search all the time. */}
-        <p role="status">{isOwn ? result : ""}</p>
-        {isOwn ? null : <p>{result}</p>}
-      </div>
-      <OtherShops asked={isOwn ? answer?.client : undefined} />
-    </section>
+    </CustomerFrame>
   );
 }

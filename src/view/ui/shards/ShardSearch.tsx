@@ -1,14 +1,13 @@
 /** The search panel for all shards: the question of a shop, the results from each shard, and what is missing. */
 import { itemNames } from "../../../data/itemNames.ts";
-import { isLoaded } from "../../../model/protocol/dataset.ts";
 import { type MergedAnswer, shardName } from "../../../model/protocol/shards.ts";
-import { suggestionsFor } from "../../page/questions.ts";
+import { askWords, shownDataset, suggestionsFor } from "../../page/questions.ts";
 import { nprobeWords } from "../../store/commandWords.ts";
 import { answeredWords, FAULT_WORDS } from "../../words/storeSearch.ts";
 import { shopName, withCapital } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
+import { SearchField } from "../panels/search/SearchField.tsx";
 import { NearShards } from "./NearShards.tsx";
-import { OwnSearch, shownDataset, useWords } from "./OwnSearch.tsx";
 import { RoutingField } from "./RoutingField.tsx";
 import { useAsking } from "./useAsking.ts";
 import { productsOf, useShownAnswer } from "./useShownAnswer.ts";
@@ -53,16 +52,18 @@ function Found({ answer }: { readonly answer: MergedAnswer }) {
 
 /** The search panel of a store of shards. */
 export function ShardSearch() {
-  const { store } = useServices();
+  const services = useServices();
+  const { store } = services;
   const dataset = useView(shownDataset);
   const own = useView((state) => state.storeSearch);
   const asked = useView((state) => nprobeWords(state.store?.config.nprobe));
   const answer = useShownAnswer();
-  const ask = useWords();
+  const wanted = useView((state) => state.searchFocus);
+  const [example] = suggestionsFor(dataset);
   useAsking("panel");
   return (
     <>
-      <OwnSearch />
+      <SearchField className="search-form" wanted={wanted} needsEnter />
       {own !== undefined ? (
         <p className="pad-y-3">
           “{own.label}”{" "}
@@ -70,16 +71,12 @@ export function ShardSearch() {
             Show the shops’ searches again
           </button>
         </p>
-      ) : isLoaded(dataset) ? null : (
+      ) : example === undefined ? null : (
         <p className="rows quiet starts pad-y-2">
           A shop asks {asked}. Try{" "}
-          {suggestionsFor(dataset)
-            .slice(0, 1)
-            .map((words) => (
-              <button key={words} type="button" className="link-button" onClick={() => ask(words)}>
-                {words}
-              </button>
-            ))}
+          <button type="button" className="link-button" onClick={() => void askWords(services, example)}>
+            {example}
+          </button>
         </p>
       )}
       {answer === undefined ? <p className="rows quiet starts pad-y-2">No answer yet.</p> : <Found answer={answer} />}

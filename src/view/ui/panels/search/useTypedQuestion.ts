@@ -1,34 +1,41 @@
-import { useEffect, useRef, useState } from "react";
-import type { WorkloadConfig } from "../../../../model/protocol/config.ts";
+import { useEffect, useState } from "react";
 import { askInWords } from "../../../page/questions.ts";
-import { useView } from "../../appContext.ts";
+import { useServices, useView } from "../../appContext.ts";
 
 /** Real time in milliseconds between the last letter and the search. */
-const PAUSE = 350;
+const PAUSE = 300;
 
-/** The typed text of a search field. It is searched after a pause in typing, or immediately with Enter. */
-export function useTypedQuestion(shop: Pick<WorkloadConfig, "dataset" | "embedding">) {
+/** A text that a person types. `isSent` is true after Enter, so that its search does not wait. */
+interface Typed {
+  readonly text: string;
+  readonly isSent: boolean;
+}
+
+/**
+ * The text that a person has typed and that is not the question yet, with the function that changes it. It is asked
+ * with Enter, and after a pause in typing unless `needsEnter`.
+ */
+export function useTypedQuestion(needsEnter: boolean) {
+  const { store } = useServices();
   const question = useView((state) => state.question);
-  const ask = useView((state) => state.ask);
-  const [text, setText] = useState(question.text);
-  /** True after typing. A question from elsewhere changes the text too, but must not be asked twice. */
-  const isTyped = useRef(false);
+  const [typed, setTyped] = useState<Typed>();
+  const [seen, setSeen] = useState(question);
+  if (seen !== question) {
+    setSeen(question);
+    // Another question ends the typing, unless it is the example question, which may come late.
+    if (question.isUsual !== true) setTyped(undefined);
+  }
   useEffect(() => {
-    isTyped.current = false;
-    setText(question.text);
-  }, [question.text]);
-  useEffect(() => {
-    if (text === question.text || !isTyped.current) return undefined;
-    const timer = setTimeout(() => void askInWords(shop, text, ask), PAUSE);
-    return () => clearTimeout(timer);
-  }, [text, question.text, ask, shop]);
-  const askNow = (words: string) => {
-    setText(words);
-    void askInWords(shop, words, ask);
-  };
-  const type = (words: string) => {
-    isTyped.current = true;
-    setText(words);
-  };
-  return { question, text, type, askNow };
+    const { config, question: asked, ask } = store.getState();
+    if (typed === undefined || config === undefined) return undefined;
+    if (!typed.isSent && (needsEnter || typed.text === asked.text)) return undefined;
+    let isNewest = true;
+    const search = () => askInWords(config.workload, typed.text, (next) => (isNewest ? ask(next) : undefined));
+    const timer = setTimeout(() => void search(), typed.isSent ? 0 : PAUSE);
+    return () => {
+      isNewest = false;
+      clearTimeout(timer);
+    };
+  }, [store, typed, needsEnter]);
+  return [typed?.text, setTyped] as const;
 }

@@ -1,9 +1,11 @@
 /** The data of the shop panel, which are updated while it is open. */
+
 import { useEffect, useMemo, useState } from "react";
 import { type DatasetName, isLoaded } from "../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import { errorWords } from "../../../page/attempt.ts";
+import { shownDataset } from "../../../page/questions.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { pollWhenMoved } from "../../pollWhenMoved.ts";
 import { ownItems } from "../write/ownItems.ts";
@@ -76,7 +78,7 @@ function useProducts(dataset: DatasetName) {
 
 /** The displayed product of the shop panel, with the most similar products on every replica. */
 export function useShop(): Shop {
-  const dataset = useView(({ config }) => config?.workload.dataset ?? "products");
+  const dataset = useView(shownDataset);
   const { items, product, problem, refresh } = useProducts(dataset);
   const answer = useNeighbours(product);
   return { items, product, refresh, comparison: answer?.comparison, problem: problem ?? answer?.problem };

@@ -5,6 +5,7 @@ import type { WriteDraft } from "../../../../model/protocol/commands.ts";
 import { type DatasetName, isLoaded } from "../../../../model/protocol/dataset.ts";
 import type { Item, ItemPayload } from "../../../../model/protocol/item.ts";
 import { attempt } from "../../../page/attempt.ts";
+import { shownDataset } from "../../../page/questions.ts";
 import { tryCommand } from "../../../page/tryCommand.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { SelectField } from "../../controls/SelectField.tsx";
@@ -148,7 +149,7 @@ function Choosers({ items, problem, refresh, client, onClient }: ChoosersProps) 
 }
 
 function WriteForm() {
-  const dataset = useView((state) => state.config?.workload.dataset ?? "products");
+  const dataset = useView(shownDataset);
   const embedding = useView((state) => state.config?.workload.embedding);
   const clients = useView((state) => state.clients);
   const editItem = useView((state) => state.editItem);

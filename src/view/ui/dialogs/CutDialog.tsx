@@ -1,11 +1,11 @@
 /** The dialog that cuts some machines off, and names the shards that have most of their copies on each side. */
+
 import { useState } from "react";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../../model/protocol/shards.ts";
-import { giveCommand } from "../../page/giveCommand.ts";
 import { list } from "../../store/format.ts";
 import { storeSides, withClients } from "../../store/wholeStore.ts";
-import { useServices, useView } from "../appContext.ts";
-import { DialogFrame } from "../controls/DialogFrame.tsx";
+import { useView } from "../appContext.ts";
+import { CutFrame } from "./CutFrame.tsx";
 
 /** The shards that have more than half of their copies on these machines. */
 function mostlyOn(
@@ -18,8 +18,7 @@ function mostlyOn(
   });
 }
 
-export default function CutDialog({ onClose }: { readonly onClose: () => void }) {
-  const services = useServices();
+export function CutDialog({ onClose }: { readonly onClose: () => void }) {
   const store = useView((state) => state.store);
   const clients = useView((state) => state.clients);
   const [off, setOff] = useState<readonly MachineId[]>(() =>
@@ -28,21 +27,20 @@ export default function CutDialog({ onClose }: { readonly onClose: () => void })
   if (store === undefined) return null;
   const ids = store.machines.map(({ id }) => id);
   const rest = ids.filter((id) => !off.includes(id));
-  const isWhole = off.length === 0 || rest.length === 0;
-  const cut = async () => {
-    const shops = clients.map(({ clientId }) => clientId);
-    const groups = [off, rest].map((side) => withClients(side, shops, store));
-    if (await giveCommand(services, { kind: "partition", groups })) onClose();
-  };
+  const sides = [off, rest].filter((side) => side.length > 0);
+  const shops = clients.map(({ clientId }) => clientId);
+  const joined = list(sideToJoin(sides, ids).map(machineName));
   const said = (machines: readonly MachineId[]) => {
     const shards = mostlyOn(store.shards, machines);
     const what = shards.length === 0 ? "no shard has most of its copies" : `most copies of ${list(shards)}`;
     return `On ${list(machines.map(machineName))}: ${what}.`;
   };
   return (
-    <DialogFrame
-      title="Cut the network"
+    <CutFrame
       description="Choose machines that hear no others from now on. The shops beside them are cut off too."
+      wide={false}
+      groups={sides.map((side) => withClients(side, shops, store))}
+      outlook={[...sides.map(said), `A machine that joins later is on the side of ${joined}.`]}
       onClose={onClose}
     >
       <fieldset className="line gap-4 wrap">
@@ -58,26 +56,6 @@ export default function CutDialog({ onClose }: { readonly onClose: () => void })
           </label>
         ))}
       </fieldset>
-      <div role="status">
-        {isWhole ? (
-          <p>Everyone is on one side: nothing would be cut.</p>
-        ) : (
-          <>
-            {[off, rest].map((side) => (
-              <p key={side.join()}>{said(side)}</p>
-            ))}
-            <p>A machine that joins later is on the side of {list(sideToJoin([off, rest], ids).map(machineName))}.</p>
-          </>
-        )}
-      </div>
-      <div className="line wrap last">
-        <button type="button" className="button" onClick={onClose}>
-          Cancel
-        </button>
-        <button type="button" className="button" data-kind="main" disabled={isWhole} onClick={() => void cut()}>
-          Cut the network
-        </button>
-      </div>
-    </DialogFrame>
+    </CutFrame>
   );
 }
