@@ -6,7 +6,7 @@ import react from "@vitejs/plugin-react";
 import { playwright } from "@vitest/browser-playwright";
 import type { Plugin } from "vite";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
-import { allFiles, lateFiles } from "./src/build/lateFiles.ts";
+import { allFiles, lateFiles, lateFilesOfWorkers } from "./src/build/lateFiles.ts";
 import { namedWindows } from "./src/build/namedWindows.ts";
 import { offline } from "./src/build/offline.ts";
 import { filesOf } from "./src/build/scriptFiles.ts";
@@ -199,8 +199,9 @@ const forBrowsers = (mode: string): ViteUserConfig => ({
   ],
   worker: {
     format: "es",
+    plugins: () => (mode === "single" ? [] : [lateFilesOfWorkers]),
     rolldownOptions: {
-      output: { codeSplitting: filesOf("replica", ["run", "/host/loop.ts"], ["holdings", "/watch/holdings.ts"]) },
+      output: { codeSplitting: filesOf("replica", ["run", "/host/loop.ts"]) },
     },
   },
   build: {

@@ -25,7 +25,7 @@
   }
 
   // Files that the page begins with are asked for again until they are there, after longer and longer pauses. Those of late parts:
-  // lateFiles.ts.
+  // src/build/importWithFiles.ts.
   var failed = 0;
   function later(ask) {
     failed += 1;

@@ -3,7 +3,7 @@
  * knows both the host and the page. Until the first frame arrives, the page shows the content of `index.html`.
  */
 import { present } from "./base/assert.ts";
-import { lateScript, loadLateScripts } from "./base/lateScripts.ts";
+import { loadLateScripts } from "./base/lateScripts.ts";
 import { ZERO } from "./base/units.ts";
 import { openComparison } from "./host/compareLine.ts";
 import { defaultInputs, OPENING } from "./host/firstRun.ts";
@@ -37,13 +37,13 @@ const KEEPING = 1_000;
 const TRIES = 5;
 
 /** The script of the whole page, with React. The usual run is drawn before this script has arrived. */
-const page = lateScript(() => import("./view/ui/mountPage.tsx"));
+const page = () => import("./view/ui/mountPage.tsx");
 
 /** The script of the lecturer's window, which shows no run and needs nothing else of the page. */
-const lecturers = lateScript(() => import("./view/ui/present/Lecturer.tsx"));
+const lecturers = () => import("./view/ui/present/Lecturer.tsx");
 
 /** The script that opens links, scenarios and saved runs. */
-const openings = lateScript(() => import("./view/ui/share/opening.ts"));
+const openings = () => import("./view/ui/share/opening.ts");
 
 function waited(milliseconds: number): Promise<undefined> {
   return new Promise((resolve) => setTimeout(() => resolve(undefined), milliseconds));
@@ -71,7 +71,7 @@ interface Beginning {
  */
 async function begin(): Promise<Beginning> {
   if (!asksForMore()) return { isUsual: true, session: await openSession(), goOn: async () => undefined };
-  const opening = await untilThere(openings.load, { tries: TRIES });
+  const opening = await untilThere(openings, { tries: TRIES });
   const first = await Promise.race([opening.firstRunIn(location), waited(PATIENCE)]);
   // An error of this first try is not shown: `openAtStart` tries again, and reports its errors on the page.
   const sound = first && { inputs: opening.inputsOfFirst(first), at: ZERO, plays: false };
@@ -92,7 +92,7 @@ async function begin(): Promise<Beginning> {
 /** Begins to save the run in progress, a while after the page has appeared. */
 async function keepRuns(services: AppServices): Promise<void> {
   await waited(KEEPING);
-  const { startKeeping } = await untilThere(openings.load);
+  const { startKeeping } = await untilThere(openings);
   await startKeeping(services);
 }
 
@@ -108,8 +108,8 @@ function idle(): Promise<void> {
 async function loadAhead(): Promise<void> {
   await waited(KEEPING);
   await untilThere(async () => {
-    const missing = await loadLateScripts(idle);
-    if (!(await keepReserve()) || missing > 0) throw new Error(`${missing} scripts are missing.`);
+    await idle();
+    if (!(await loadLateScripts()) || !(await keepReserve())) throw new Error("Some scripts are missing.");
   });
   // The browser's developer tools show this mark, and tests wait for it.
   performance.mark("scripts loaded ahead");
@@ -143,7 +143,7 @@ function painted(): Promise<void> {
 async function showPictureFirst(place: HTMLElement, services: AppServices): Promise<void> {
   const picture = firstPicture(place, services.frames);
   await painted();
-  const { mountPage } = await untilThere(page.load, { onMissing: picture.sayMissing });
+  const { mountPage } = await untilThere(page, { onMissing: picture.sayMissing });
   mountPage(place, services);
   picture.end();
 }
@@ -158,7 +158,7 @@ async function show(place: HTMLElement, { isUsual, session, goOn }: Beginning): 
   await Promise.race([opening, waited(PATIENCE)]);
   await firstFacts(services.store);
   if (isUsual && services.frames.latest !== undefined) await showPictureFirst(place, services);
-  else (await untilThere(page.load, { tries: TRIES })).mountPage(place, services);
+  else (await untilThere(page, { tries: TRIES })).mountPage(place, services);
   void opening.then(() => keepRuns(services));
   void loadAhead();
   void waited(KEEPING).then(() => keepOffline(services.store));
@@ -169,15 +169,15 @@ async function start(): Promise<void> {
   growWithScreen();
   const lecture = new URLSearchParams(location.search).get("lecturer");
   // Any run but the usual one needs the whole page at once, so its script is requested here. `show` reports errors.
-  if (lecture === null && asksForMore()) page.load().catch(() => undefined);
+  if (lecture === null && asksForMore()) page().catch(() => undefined);
   try {
-    if (lecture !== null) return (await untilThere(lecturers.load, { tries: TRIES })).mountLecturer(place, lecture);
+    if (lecture !== null) return (await untilThere(lecturers, { tries: TRIES })).mountLecturer(place, lecture);
     if (typeof Worker === "undefined") throw new Error("This browser has no workers, or does not allow them here.");
     await show(place, await begin());
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     // If the page's script does not load either, the text in `index.html` stays.
-    page.load().then(({ mountProblem }) => mountProblem(place, reason), reportError);
+    page().then(({ mountProblem }) => mountProblem(place, reason), reportError);
   }
 }
 

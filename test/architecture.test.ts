@@ -154,12 +154,6 @@ const layers: readonly Layer[] = [
 /** Debt: imports that the table forbids and that stand for now, each with the reason. Empty is the goal. */
 const debts: readonly Debt[] = [
   {
-    file: "base/lateScripts.ts",
-    imports: "import()",
-    reason:
-      "a script that some browsers never fetch again under its own address; the error of its literal import names it",
-  },
-  {
     file: "view/ui/layers.ts",
     imports: "./course/whatIf.ts",
     reason: "one list has all that Escape closes, and closing a trial inside a lesson plays that lesson again",
@@ -213,9 +207,7 @@ describe("the source", () => {
   });
 
   it("gives each exported name to one thing", () => {
-    // A `parts.tsx` has parts of the page under their own names, loaded late.
-    const others = sources.filter(({ file }) => posix.basename(file) !== "parts.tsx");
-    expect(ambiguousNames(others, twins)).toEqual([]);
+    expect(ambiguousNames(sources, twins)).toEqual([]);
   });
 
   it("names each file in the README of its folder", () => {

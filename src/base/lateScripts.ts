@@ -11,42 +11,23 @@ interface LateScript<Module> {
 
 const known = new Set<LateScript<unknown>>();
 
-/** The address of the script in the error of a failed import; undefined in browsers that do not name it. */
-function addressIn(error: unknown): string | undefined {
-  return error instanceof TypeError ? error.message.match(/https?:\/\/\S+\.js\b/)?.[0] : undefined;
-}
-
 /** Registers a script that `bring` imports, without loading it yet. */
 export function lateScript<Module>(bring: () => Promise<Module>): LateScript<Module> {
   let loaded: Module | undefined;
   let loading: Promise<Module> | undefined;
-  let tries = 0;
-  // Some browsers remember that a script could not be fetched and never ask for that address again (whatwg/html#10327
-  // ends that). So the next request has a number behind the address.
-  const askAgain = (error: unknown): Promise<Module> => {
-    const address = addressIn(error);
-    if (address === undefined) return bring();
-    tries += 1;
-    return import(/* @vite-ignore */ `${address}?again=${tries}`);
-  };
   const script: LateScript<Module> = {
     get loaded() {
       return loaded;
     },
     load: () => {
-      // A single failed request is nothing unusual, so the second follows at once.
       loading ??= bring()
-        .catch(askAgain)
-        .then(
-          (module) => {
-            loaded = module;
-            return module;
-          },
-          (error: unknown) => {
-            loading = undefined;
-            throw error;
-          },
-        );
+        .then((module) => {
+          loaded = module;
+          return module;
+        })
+        .finally(() => {
+          if (loaded === undefined) loading = undefined;
+        });
       return loading;
     },
   };
@@ -54,19 +35,9 @@ export function lateScript<Module>(bring: () => Promise<Module>): LateScript<Mod
   return script;
 }
 
-/**
- * Loads all late scripts that this thread still lacks, each after a `pause`. Returns the number that failed: those are
- * requested again when they are needed.
- */
-export async function loadLateScripts(pause: () => Promise<void>): Promise<number> {
-  let missing = 0;
+/** Loads all late scripts that this thread still lacks. Returns false if one failed: it is requested again when needed. */
+export async function loadLateScripts(): Promise<boolean> {
   // Iterating over a set includes the elements that are added meanwhile.
-  for (const script of known) {
-    if (script.loaded !== undefined) continue;
-    await pause();
-    await script.load().catch(() => {
-      missing += 1;
-    });
-  }
-  return missing;
+  for (const script of known) await script.load().catch(() => undefined);
+  return [...known].every(({ loaded }) => loaded !== undefined);
 }

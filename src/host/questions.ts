@@ -2,7 +2,6 @@
 import { transfer } from "comlink";
 import type { HashText } from "../base/hash.ts";
 import { type ReplicaId, slotOf } from "../base/ids.ts";
-import { lateScript } from "../base/lateScripts.ts";
 import type { Turns } from "../base/turns.ts";
 import type { Micros } from "../base/units.ts";
 import type { Chronicle, ChronicleSpan, Explanation, WhyQuestion } from "../model/protocol/chronicle.ts";
@@ -14,7 +13,7 @@ import type { IndexReport, SearchPath } from "../model/protocol/searchIndex.ts";
 import type { Answering } from "../model/protocol/session.ts";
 import { embeddingOf } from "../model/vector/embedding.ts";
 import { conflictsIn } from "../model/watch/conflicts.ts";
-import type { Ledger } from "../model/watch/holdings.ts";
+import { Ledger } from "../model/watch/holdings.ts";
 import { monitorOf } from "../model/watch/monitor.ts";
 import type { AnyHostedRun } from "./hostedStore.ts";
 import { indexReportOf } from "./indexReport.ts";
@@ -33,9 +32,6 @@ export interface QuestionedRun {
 
 /** Milliseconds of real time for which a question builds search indexes before other work of the thread runs. */
 const BUILD_SLICE = 12;
-
-/** A script that is loaded late, so that the page's first load stays small. */
-const keepingLedgers = lateScript(() => import("../model/watch/holdings.ts"));
 
 /** Distance between the numbers of two runs' first ledgers (lists of items): more than one event loop makes. */
 const LEDGERS = 1_000_000;
@@ -129,7 +125,6 @@ export class Questions implements Answering {
     of: (run: AnyHostedRun) => number | "store",
     look: (ledger: Ledger, run: AnyHostedRun) => Found,
   ): Promise<Found> {
-    const { Ledger } = await keepingLedgers.load();
     return await this.#turns.take(async () => {
       const { run, runId } = this.#asked();
       if (this.#ledger?.runId !== runId || this.#ledger.of !== of(run)) {

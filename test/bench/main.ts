@@ -5,12 +5,14 @@
  *     npm run bench                  everything
  *     npm run bench -- headless      one part: headless, memory, comlink, page, search, hnsw, map, link
  *     npm run bench -- against DIR   the speed of headless runs beside that of another checkout
+ *     npm run bench -- loading DIST...   the cost of a visit, for each folder with a built page
  */
 import { against } from "./against.ts";
 import { comlink } from "./comlink.ts";
 import { headless } from "./headless.ts";
 import { hnsw } from "./hnsw.ts";
 import { link } from "./link.ts";
+import { loading } from "./loading.ts";
 import { map } from "./map.ts";
 import { type Figure, machine, row } from "./measure.ts";
 import { memory } from "./memory.ts";
@@ -29,11 +31,19 @@ const parts: Readonly<Record<string, () => Promise<readonly Figure[]>>> = {
 };
 
 const given = process.argv.slice(2);
-const other = given[0] === "against" && given.length === 2 ? given[1] : undefined;
-const asked = other === undefined ? given : [];
+const [first, ...folders] = given;
+const [other] = folders;
+const ofFolders =
+  other === undefined
+    ? undefined
+    : new Map([
+        ["against", () => against(other)],
+        ["loading", () => loading(folders)],
+      ]).get(first ?? "");
+const asked = ofFolders === undefined ? given : [];
 const unknown = asked.filter((name) => !(name in parts));
 if (unknown.length > 0) {
-  const known = [...Object.keys(parts), "against DIR"];
+  const known = [...Object.keys(parts), "against DIR", "loading DIST..."];
   console.error(`There is no bench part ${unknown.join(", ")}; there are ${known.join(", ")}.`);
   process.exit(2);
 }
@@ -44,6 +54,6 @@ console.log("| --- | --- | --- | --- | --- |");
 const measures = Object.entries(parts).flatMap(([name, measure]) =>
   asked.length === 0 || asked.includes(name) ? [measure] : [],
 );
-for (const measure of other === undefined ? measures : [() => against(other)]) {
+for (const measure of ofFolders === undefined ? measures : [ofFolders]) {
   for (const figure of await measure()) console.log(row(figure));
 }

@@ -24,19 +24,25 @@ function addressOf(server: { address(): AddressInfo | string | null } | null): s
 export async function builtApp(): Promise<Served> {
   const outDir = mkdtempSync(join(tmpdir(), "replicascope-bench-"));
   await build({ root, logLevel: "error", build: { outDir, emptyOutDir: true } });
+  const { address, close } = await builtFolder(outDir);
+  return {
+    address,
+    close: async () => {
+      await close();
+      rmSync(outDir, { recursive: true, force: true });
+    },
+  };
+}
+
+/** Serves a page that was built before. */
+export async function builtFolder(outDir: string): Promise<Served> {
   const server = await preview({
     root,
     logLevel: "error",
     build: { outDir },
     preview: { host: "127.0.0.1", port: 0, open: false },
   });
-  return {
-    address: addressOf(server.httpServer),
-    close: async () => {
-      await server.close();
-      rmSync(outDir, { recursive: true, force: true });
-    },
-  };
+  return { address: addressOf(server.httpServer), close: () => server.close() };
 }
 
 /** Serves the sources, for pages that only a bench opens. */

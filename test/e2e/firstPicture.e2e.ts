@@ -93,11 +93,13 @@ test("says that the controls could not be loaded, and asks for them again", asyn
 
 test("asks again for each late file that was lost once", async ({ page, mishaps }) => {
   const lost = new Set<string>();
-  await page.route(/assets\/(opening|rest|tables)-.*\.(js|css)$/, (route) => {
+  const lostModules: string[] = [];
+  const nameOf = (path: string) => path.replace(/.*\/([a-z]+)-.*(\.\w+)$/, "$1$2");
+  await page.route(/assets\/(page|opening|rest|tables|run)-.*\.(js|css)$/, (route) => {
     const { pathname } = new URL(route.request().url());
-    // A worker's parts name its script as where they come from.
-    if (lost.has(pathname) || route.request().headers().referer?.endsWith(".js") === true) return route.continue();
+    if (lost.has(pathname)) return route.continue();
     lost.add(pathname);
+    if (route.request().resourceType() === "script") lostModules.push(nameOf(pathname));
     return route.abort();
   });
   await page.goto("./");
@@ -115,8 +117,27 @@ test("asks again for each late file that was lost once", async ({ page, mishaps 
       },
       [...lost].filter((name) => name.endsWith(".css")),
     );
-  const names = () => [...lost].map((path) => path.replace(/.*\/(\w+)-.*(\.\w+)$/, "$1$2")).sort();
-  await expect.poll(names).toEqual(["opening.css", "opening.js", "rest.css", "rest.js", "tables.js"]);
+  // The page and the workers have a script "rest" each.
+  const names = [
+    "opening.css",
+    "opening.js",
+    "page.css",
+    "page.js",
+    "rest.css",
+    "rest.js",
+    "rest.js",
+    "run.js",
+    "tables.js",
+  ];
+  await expect.poll(() => [...lost].map(nameOf).sort()).toEqual(names);
+  // Chromium 150 never asks again for a module that failed. So only a request that a new worker repeats may be for a module.
+  expect(lostModules).toEqual(["run.js"]);
+  // The event loop needs its late script for the events of this diagram.
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("v");
+  await page.keyboard.press("d");
+  await page.getByRole("switch", { name: "Every message too" }).click();
+  await expect(page.getByRole("list", { name: "Events in the window" }).getByRole("button").first()).toBeAttached();
   await expect.poll(areStyled).toEqual([]);
   mishaps.length = 0;
 });

@@ -12,12 +12,8 @@ const comparison = () => import("../compare.ts");
 const plan = () => import("../plan.ts");
 const reader = () => import("../reader.ts");
 
-/** Milliseconds of real time before each script that is loaded ahead, so that the first frame comes first. */
+/** Milliseconds of real time before scripts are loaded ahead, so that the first frame comes first. */
 const PAUSE = 3_000;
-
-function pause(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, PAUSE));
-}
 
 /** For each order, by its number, a function that ends its work. */
 const served = new Map<number, Promise<() => void>>();
@@ -29,7 +25,7 @@ async function serve(order: WorkerOrder): Promise<() => void> {
     case "loop": {
       const end = (await loop()).bootLoop(order.order);
       // Scripts that are needed later have to be here before the network fails.
-      void loadLateScripts(pause);
+      setTimeout(loadLateScripts, PAUSE);
       return end;
     }
     case "comparison":
@@ -47,7 +43,7 @@ async function load(part: WorkerOrder["part"] | "all"): Promise<void> {
   if (isAll || part === "comparison") await comparison();
   if (isAll || part === "plan") await plan();
   if (isAll || part === "reader") await reader();
-  if (isAll && (await loadLateScripts(() => Promise.resolve())) > 0) throw new Error("Some scripts are missing.");
+  if (isAll && !(await loadLateScripts())) throw new Error("Some scripts are missing.");
   postMessage(LOADED);
 }
 

@@ -1,12 +1,12 @@
 /** Opens other runs and branches, and returns to earlier ones. A run that is left is kept, with the instant shown. */
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { formatClock } from "../../base/instants.ts";
-import { lateScript } from "../../base/lateScripts.ts";
 import { later, type Micros } from "../../base/units.ts";
+import { memorySentence } from "../../data/memoryNeed.ts";
 import { scriptAlone } from "../../data/scenarios/script.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
-import { type ClusterConfig, FIRST_SEED, type RunConfig, usualRun } from "../../model/protocol/config.ts";
-import { isLoaded, type LoadedData } from "../../model/protocol/dataset.ts";
+import { FIRST_SEED, type RunConfig, usualRun } from "../../model/protocol/config.ts";
+import { isLoaded } from "../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { SLOW_RATE } from "../layout/timeSpeed.ts";
 import type { Branch } from "../store/branch.ts";
@@ -122,7 +122,9 @@ export async function proposeRun(services: AppServices, patch: RunPatch): Promis
   const inputs = patchedRun(config, patch);
   const change = story ?? { sentence: changeSentence(config, patch), inputs, at: OPENING_INSTANT };
   const { cluster, workload } = change.inputs.config;
-  const memory = isLoaded(workload.dataset) ? await memoryOf(workload.dataset, cluster) : "";
+  const memory = isLoaded(workload.dataset)
+    ? memorySentence(workload.dataset, cluster.replicaCount, cluster.searchIndex)
+    : "";
   openDialog({ kind: "newRun", change: { ...change, sentence: change.sentence + memory } });
 }
 
@@ -150,14 +152,6 @@ async function storyWith({ session, store }: AppServices, replicaCount: number):
   const { lesson } = store.getState();
   const at = lesson?.at ?? OPENING_INSTANT;
   return { sentence: anewSentence(replicaCount), inputs, at, lesson: lesson && { ...lesson, inputs } };
-}
-
-const memoryWords = lateScript(() => import("../../data/memoryNeed.ts"));
-
-/** A sentence about the memory that loaded vectors need, for the dialog that proposes a run. */
-async function memoryOf(data: LoadedData, { replicaCount, searchIndex }: ClusterConfig): Promise<string> {
-  const { memorySentence } = await memoryWords.load();
-  return memorySentence(data, replicaCount, searchIndex);
 }
 
 /** Opens a new run in place of the open run, to which undo returns. `notice` is shown then. */

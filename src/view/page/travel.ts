@@ -1,17 +1,14 @@
 /** Moves the playhead, the instant that the page shows. While a person drags it, seeks are computed one at a time. */
 import { formatClock } from "../../base/instants.ts";
-import { lateScript } from "../../base/lateScripts.ts";
 import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { ClusterSession, Destination, Finding, Sought } from "../../model/protocol/session.ts";
 import { whyHeld } from "../store/course.ts";
 import { turnAfter, turnBefore } from "../store/turns.ts";
+import { turnInStore } from "../store/wholeStore.ts";
 import { sentenceOf } from "../store/words.ts";
 import { attempt } from "./attempt.ts";
 import type { AppServices } from "./services.ts";
-
-/** Code for stores of shards, loaded late because such stores are rare. */
-const wholeStore = lateScript(() => import("../store/wholeStore.ts"));
 
 /** Time in real milliseconds after which a new seek no longer waits for an unfinished one. */
 const PATIENCE = 200;
@@ -106,7 +103,7 @@ async function goToTurn(services: AppServices, turn: ClusterEvent): Promise<void
   // Each shard counts its own events, so their numbers say nothing about the whole store.
   await seekTo(services, shards === undefined ? { at, sequence } : at);
   const words = sentenceOf(turn, store.getState().lanes);
-  const told = shards === undefined ? words : (await wholeStore.load()).turnInStore(at, words, store.getState());
+  const told = shards === undefined ? words : turnInStore(at, words, store.getState());
   store.getState().notify(`${formatClock(at)}: ${told}.`);
 }
 

@@ -1,15 +1,11 @@
 /** Sends a person's commands. Each can be undone, and a computed future that a command changes becomes a branch. */
 import { formatClock } from "../../base/instants.ts";
-import { lateScript } from "../../base/lateScripts.ts";
 import type { PersonalCommand } from "../../model/protocol/commands.ts";
 import type { CommandOutcome } from "../../model/protocol/session.ts";
 import { type GivenCommand, leavesFuture } from "../store/branches.ts";
 import { commandName } from "../store/commandWords.ts";
-import type { PlacedCommand } from "../store/machineCommands.ts";
+import { adaptedCommand, nameOfGiven, type PlacedCommand, remarkOn } from "../store/machineCommands.ts";
 import type { AppServices } from "./services.ts";
-
-/** Code for stores of shards, loaded late because such stores are rare. */
-const machineCommands = lateScript(() => import("../store/machineCommands.ts"));
 
 interface GivenBesides {
   readonly more?: readonly PersonalCommand[];
@@ -30,9 +26,9 @@ export async function tryCommand(
 ): Promise<CommandOutcome> {
   const { session, frames, store } = services;
   const shown = store.getState();
-  const forStore = shown.store === undefined ? undefined : await machineCommands.load();
+  const isOfStore = shown.store !== undefined;
   const placedOf = (given: PersonalCommand): PlacedCommand =>
-    forStore?.adaptedCommand(shown, given) ?? { command: given };
+    isOfStore ? adaptedCommand(shown, given) : { command: given };
   const give = (given: PersonalCommand) => {
     const { command: own, shard } = placedOf(given);
     return session.command(own, shard);
@@ -48,7 +44,7 @@ export async function tryCommand(
   const { lanes, currentBranch, noteCommandGiven } = store.getState();
   // The latest instant of a run never decreases, so a frame that is slightly old is good enough.
   const end = frames.latest?.travelled.end ?? at;
-  const name = forStore?.nameOfGiven(shown, placedOf(command), at, lanes) ?? commandName(command, at, lanes);
+  const name = isOfStore ? nameOfGiven(shown, placedOf(command), at, lanes) : commandName(command, at, lanes);
   const given = { before, at, end, name, rate };
   const isStep = !isOfPage || leavesFuture(given);
   if (isStep) noteCommandGiven(given);
@@ -57,7 +53,7 @@ export async function tryCommand(
     lookBack: undefined,
     storeSearch: storeSearch !== undefined && storeSearch.at > at ? undefined : storeSearch,
   }));
-  if (isStep) tell(services, given, currentBranch.name, says ?? forStore?.remarkOn(command));
+  if (isStep) tell(services, given, currentBranch.name, says ?? (isOfStore ? remarkOn(command) : undefined));
   return outcome;
 }
 

@@ -1,11 +1,11 @@
 /** Updates the facts in the store from frames. An equal fact stays the same object, so its components do not render. */
 import { isSame, keepIfEqual } from "../../base/equality.ts";
 import type { ReplicaId } from "../../base/ids.ts";
-import { lateScript } from "../../base/lateScripts.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { ClientFrame, Frame, LaneSample, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { isConnected } from "./clusterShape.ts";
+import { withTexts } from "./conflictMarks.ts";
 import { candidateOf, repeatedElections } from "./elections.ts";
 import { type Cut, type FrameBatch, isBeforeBranch } from "./frameCollector.ts";
 import { type InterfaceState, NO_QUESTION } from "./interfaceState.ts";
@@ -22,6 +22,7 @@ import {
 import { type ShownShard, showsShards } from "./shownShard.ts";
 import { appendLanes, lanesUpTo, NO_LANES } from "./timeSeries.ts";
 import type { ViewState, ViewStore } from "./viewStore.ts";
+import { factsOfAll } from "./wholeStore.ts";
 
 function summaryOf({ replicaId, alive, status, ...frame }: ReplicaFrame): ReplicaSummary {
   return {
@@ -97,19 +98,11 @@ function upTo(before: RunFacts, cut: Cut): Pick<RunFacts, "feed" | "lanes"> {
   return { feed: feed.length === before.feed.length ? before.feed : feed, lanes: lanesUpTo(before.lanes, cut) };
 }
 
-/** Code for the marks of conflicts, which is loaded late because conflicts are rare. */
-const conflictMarks = lateScript(() => import("./conflictMarks.ts"));
-
-/** Code for stores of shards, which are rare. It is loaded with the first frame of such a store. */
-const wholeStore = lateScript(() => import("./wholeStore.ts"));
-
 /** Facts that are sums over all shards while all are shown. Otherwise they are those of the shard or cluster shown. */
 function shardFacts(before: RunFacts & ShownShard, frame: Frame) {
   const { store, counters, doomedWrites, verdicts, cuts } = frame;
-  // Until the code is loaded, the facts are those of one shard. If loading fails, the next frame tries again.
-  if (store !== undefined) void wholeStore.load().catch(() => undefined);
   const isWhole = store !== undefined && showsShards({ store, shard: before.shard });
-  const all = isWhole ? wholeStore.loaded?.factsOfAll(frame, store, before) : undefined;
+  const all = isWhole ? factsOfAll(frame, store, before) : undefined;
   return {
     store: keepIfEqual(before.store, store),
     allShards: keepIfEqual(before.allShards, all?.allShards),
@@ -238,10 +231,7 @@ export function frameApplier(store: ViewStore): (batch: FrameBatch) => void {
     const appended = appendLanes(kept.lanes, { ...batch, events: markedOf(kept, batch), leaderships });
     const news = feedOf(kept, batch);
     const { conflict } = batch.frame;
-    // A mark is never added twice, so if the code arrives late, the marks only appear later.
-    if (conflict !== undefined) void conflictMarks.load().catch(() => undefined);
-    const marks = conflictMarks.loaded;
-    const lanes = conflict === undefined || !marks ? appended : marks.withTexts(appended, conflict, news.feed);
+    const lanes = conflict === undefined ? appended : withTexts(appended, conflict, news.feed);
     store.setState({
       ...(isNewRun ? choicesOfNewRun(before, batch.frame) : {}),
       ...plainFacts(before, batch.frame),

@@ -16,7 +16,6 @@ import { listenToBack } from "./backButton.ts";
 import { Bar } from "./bar/Bar.tsx";
 import { Boundary } from "./controls/Boundary.tsx";
 import { part } from "./controls/part.tsx";
-import { CustomerCounters, CustomerWindow, CustomerWords } from "./customer/parts.tsx";
 import { isFramed } from "./framed.ts";
 import { useKeptFocus } from "./keptFocus.ts";
 import { useKeyboard } from "./keyboard.ts";
@@ -32,10 +31,8 @@ import { followOpened } from "./opened.ts";
 import { SidePanel } from "./panels/SidePanel.tsx";
 import { useSearchAnswers } from "./panels/search/useComparison.ts";
 import { useRootMark } from "./rootMark.ts";
-import { BackToShards, ShardCustomer, ShardGrid, ShardWords } from "./shards/parts.tsx";
 import { Stage } from "./stage/Stage.tsx";
 import { Steps } from "./steps/Steps.tsx";
-import { StoreMap } from "./storeMap/parts.tsx";
 import { useTheme } from "./theme.ts";
 import { TimePanel } from "./time/TimePanel.tsx";
 import { useMedia } from "./useMedia.ts";
@@ -50,6 +47,33 @@ const Presentation = part("The presentation", () => import("./present/Presentati
 /** The page as another site shows it in a frame. */
 const Embedded = part("The page in this frame", () => import("./embed/Embedded.tsx"));
 const Dialogs = part("This dialog", () => import("./dialogs/Dialogs.tsx"), { closes: ({ onClose }) => onClose });
+
+// The window of a shop and the picture of all shards report missing code, also for the parts beside them.
+const CustomerWindow = part("The window of this shop", () => import("./customer/CustomerWindow.tsx"));
+const CustomerWords = part(
+  "What keeps the customer waiting",
+  async () => ({ default: (await import("./customer/CustomerWords.tsx")).CustomerWords }),
+  { isQuiet: true, waiting: <Steps /> },
+);
+const CustomerCounters = part(
+  "The counters",
+  async () => ({ default: (await import("./customer/CustomerWords.tsx")).CustomerCounters }),
+  { isQuiet: true, waiting: <StageCounters /> },
+);
+const ShardGrid = part("The picture of the shards", () => import("./shards/ShardGrid.tsx"), {
+  waiting: <p className="start rows gap-3">The shards are on their way …</p>,
+});
+const ShardCustomer = part("The customer of all shards", () => import("./shards/ShardCustomer.tsx"), { isQuiet: true });
+const ShardWords = part(
+  "What happens to the shards",
+  async () => ({ default: (await import("./shards/ShardWords.tsx")).ShardWords }),
+  { isQuiet: true },
+);
+const BackToShards = part(
+  "The way back",
+  async () => ({ default: (await import("./shards/ShardWords.tsx")).BackToShards }),
+  { isQuiet: true },
+);
 
 /** The open dialog. Its code is loaded when the first dialog opens. */
 function OpenDialog() {
@@ -85,6 +109,7 @@ function StageCards() {
   );
 }
 
+const StoreMap = part("The map", () => import("./storeMap/StoreMap.tsx"));
 const Spacetime = part("The space-time diagram", () => import("./spacetime/Spacetime.tsx"));
 const MapPicture = part("The map", () => import("./map/MapPicture.tsx"));
 const RulesPicture = part("The comparison of the rules", () => import("./conflicts/RulesPicture.tsx"));

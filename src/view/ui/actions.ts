@@ -1,6 +1,5 @@
 /** All actions of the page, for menus, keyboard shortcuts, the list of shortcuts and tests. */
 import { nameOf, replicaIds } from "../../base/ids.ts";
-import { lateScript } from "../../base/lateScripts.ts";
 import { killOf, type PersonalCommand } from "../../model/protocol/commands.ts";
 import { type ClusterKind, MAX_INTERFACE_REPLICAS } from "../../model/protocol/config.ts";
 import { REAL_RATE, SLOW_RATE } from "../layout/timeSpeed.ts";
@@ -13,6 +12,7 @@ import { isWholePicture, type OpenDialog } from "../store/interfaceState.ts";
 import { kindOfRun } from "../store/kindOfRun.ts";
 import { showsShards } from "../store/shownShard.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import { machinesOf, machineToKill } from "../store/wholeStore.ts";
 import type { AppServices } from "./appContext.ts";
 import { closeTopmost } from "./layers.ts";
 import { isNarrow } from "./opened.ts";
@@ -121,9 +121,6 @@ const timeActions: readonly Ungrouped[] = [
   },
 ];
 
-/** Code for stores of shards, which is loaded late because they are rare. */
-const wholeStore = lateScript(() => import("../store/wholeStore.ts"));
-
 function isAnyUp({ store }: ViewState): boolean {
   return store?.shards.some(({ copies }) => copies.some(({ alive }) => alive)) === true;
 }
@@ -149,9 +146,7 @@ const faultActions: readonly Ungrouped[] = [
     isAllowed: (state) => hasRun(state) && (showsShards(state) ? isAnyUp(state) : replicaToKill(state) !== undefined),
     perform: async (services) => {
       const state = stateNow(services);
-      const struck = showsShards(state)
-        ? (await wholeStore.load()).machineToKill(state)
-        : replicaToKill(state)?.replicaId;
+      const struck = showsShards(state) ? machineToKill(state) : replicaToKill(state)?.replicaId;
       if (struck !== undefined) await giveToClass(services, killOf(struck));
     },
   },
@@ -318,8 +313,7 @@ const lookActions: readonly Ungrouped[] = [
     name: "What stops if a machine dies",
     key: "x",
     isAllowed: (state) => showsShards(state) && isAnyUp(state),
-    perform: async ({ store }) => {
-      const { machineToKill, machinesOf } = await wholeStore.load();
+    perform: ({ store }) => {
       const { supposed, ...state } = store.getState();
       const before = supposed?.what === "dies" ? supposed.machine : undefined;
       // A machine that has died since it was marked counts as not marked, so another one is marked.

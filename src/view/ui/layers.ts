@@ -1,5 +1,4 @@
 /** Dialogs, panels and other layers. Escape and the back button of a phone close only the topmost one. */
-import { lateScript } from "../../base/lateScripts.ts";
 import { attempt } from "../page/attempt.ts";
 import { closeWindow, isShopWindowOpen } from "../page/customer.ts";
 import { leaveLessons } from "../page/runChanges.ts";
@@ -7,9 +6,6 @@ import { showShard } from "../page/shards.ts";
 import { isWhatIf } from "../store/course.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import type { AppServices } from "./appContext.ts";
-
-/** Code for returning to a lesson after trying something in its run. It is loaded late, because few people need it. */
-const whatIf = lateScript(() => import("./course/whatIf.ts"));
 
 /** Ends the presentation. Counted hands are kept for the next time. */
 export function stopPresenting({ store }: Pick<AppServices, "store">): void {
@@ -61,7 +57,8 @@ const LAYERS: readonly {
   },
   {
     isOpen: isWhatIf,
-    close: (services) => void attempt(services, async () => (await whatIf.load()).backToChapter(services)),
+    close: (services) =>
+      void attempt(services, async () => (await import("./course/whatIf.ts")).backToChapter(services)),
   },
   {
     isOpen: ({ lesson }) => lesson !== undefined,

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
+import { importWithFiles } from "../../../src/build/importWithFiles.ts";
 import { allFiles } from "../../../src/build/lateFiles.ts";
-import { importWithFiles } from "../../../src/view/ui/lateFiles.ts";
 
 const PAGE = "https://example.org/assets/index.js";
 
@@ -8,12 +8,14 @@ afterEach(() => vi.unstubAllGlobals());
 
 it("imports a script only when each of its files is there, and asks again for those alone that are missing", async () => {
   const asked: string[] = [];
-  const lost = new Set(["/assets/map.js", "/assets/zoom.js"]);
+  // One file is lost once, which nobody notices, and two are lost twice.
+  const lost = ["colours", "map", "map", "zoom", "zoom"].map((name) => `/assets/${name}.js`);
   vi.stubGlobal("fetch", async (address: string) => {
     const { pathname } = new URL(address);
     asked.push(pathname);
-    if (lost.delete(pathname)) throw new TypeError("Failed to fetch");
-    return new Response("");
+    if (!lost.includes(pathname)) return new Response("");
+    lost.splice(lost.indexOf(pathname), 1);
+    throw new TypeError("Failed to fetch");
   });
   const bring = vi.fn(async () => "map");
   const files = ["./map.js", "./zoom.js", "./colours.js"];
@@ -45,12 +47,11 @@ it("leaves the styles with which the page began where they are", async () => {
   link.remove();
 });
 
-it("has a list of files for each script that the build knows, and none for a computed address", () => {
+it("has a list of files for each script that is late", () => {
   expect(allFiles("assets/map-D_1.js", [], { hostType: "js" })).toEqual(["assets/map-D_1.js"]);
   expect(allFiles("assets/map.js", ["assets/map.js", "assets/zoom.js"], { hostType: "js" })).toEqual([
     "assets/map.js",
     "assets/zoom.js",
   ]);
-  expect(allFiles(`assets/$\{address}`, [], { hostType: "js" })).toEqual([]);
   expect(allFiles("assets/index.js", [], { hostType: "html" })).toEqual([]);
 });

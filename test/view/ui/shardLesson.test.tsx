@@ -12,7 +12,11 @@ import { beOnDesk } from "../../support/phone.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { pictureOfStore, storeConfig, watchedStore } from "../../support/stores.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
-import "../../../src/view/ui/shards/late.ts";
+import "../../../src/view/ui/shards/ShardCustomer.tsx";
+import "../../../src/view/ui/shards/ShardGrid.tsx";
+import "../../../src/view/ui/shards/ShardSearch.tsx";
+import "../../../src/view/ui/shards/ShardShop.tsx";
+import "../../../src/view/ui/shards/ShardWords.tsx";
 import "../../../src/view/ui/storeMap/StoreMap.tsx";
 
 beforeEach(beOnDesk);

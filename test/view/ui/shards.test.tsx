@@ -25,7 +25,11 @@ import { tinyDataset } from "../../support/tinyDataset.ts";
 import { done } from "../store/someEvents.ts";
 import "../../../src/view/ui/present/Presentation.tsx";
 import "../../../src/view/ui/dialogs/CutDialog.tsx";
-import "../../../src/view/ui/shards/late.ts";
+import "../../../src/view/ui/shards/ShardCustomer.tsx";
+import "../../../src/view/ui/shards/ShardGrid.tsx";
+import "../../../src/view/ui/shards/ShardSearch.tsx";
+import "../../../src/view/ui/shards/ShardShop.tsx";
+import "../../../src/view/ui/shards/ShardWords.tsx";
 import "../../../src/view/ui/storeMap/StoreMap.tsx";
 
 beforeEach(beOnDesk);

@@ -1,15 +1,11 @@
 import { useEffect } from "react";
-import { lateScript } from "../../../base/lateScripts.ts";
 import { attempt } from "../../page/attempt.ts";
 import { type AppServices, useServices } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { FIRST_LESSON, takeEarly } from "../early.ts";
 
-/** The code for chapters is loaded late, so that the page starts faster. */
-const course = lateScript(() => import("./onwards.ts"));
-
 function start(services: AppServices): Promise<unknown> {
-  return attempt(services, async () => (await course.load()).startFirst(services));
+  return attempt(services, async () => (await import("./onwards.ts")).startFirst(services));
 }
 
 /** A link to the first chapter for new people. It disappears after the first change of the run. */

@@ -6,7 +6,7 @@ import { WINDOWS } from "../windows.ts";
 import { useCustomer } from "./useCustomer.ts";
 
 /** The arrow from the replica that answered a search to the window of the shop. The story beside it says the same. */
-export function AnswerArrow({ layout }: { readonly layout: StageLayout }) {
+export default function AnswerArrow({ layout }: { readonly layout: StageLayout }) {
   const customer = useCustomer();
   const server = customer?.server;
   const isBeside = useMedia(WINDOWS["--low-not-phone"]);

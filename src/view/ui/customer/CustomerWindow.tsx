@@ -88,7 +88,7 @@ function Products({ watching, isBare }: { readonly watching: Watching | undefine
 }
 
 /** The window of a shop beside a cluster. The observer asks its question, so the run does not change. */
-export function CustomerWindow() {
+export default function CustomerWindow() {
   const watched = useView((state) => state.watched);
   const label = useView(({ question }) => question.label);
   const watching = useCustomer();

@@ -19,12 +19,13 @@ import { LiveRegion } from "../notices/LiveRegion.tsx";
 import { NoticeCard } from "../notices/NoticeCard.tsx";
 import { performAction } from "../performAction.ts";
 import { useRootMark } from "../rootMark.ts";
-import { BackToShards, ShardGrid, ShardHeadline } from "../shards/parts.tsx";
 import { Stage } from "../stage/Stage.tsx";
-import { StoreMap } from "../storeMap/parts.tsx";
 import { useTheme } from "../theme.ts";
 import "./embed.css";
 import { wholeAddress } from "../framed.ts";
+import ShardGrid from "../shards/ShardGrid.tsx";
+import { BackToShards, ShardHeadline } from "../shards/ShardWords.tsx";
+import StoreMap from "../storeMap/StoreMap.tsx";
 import { listenInFrame } from "./frameKeys.ts";
 
 function OpenDialog() {

@@ -4,7 +4,6 @@
  */
 import { useEffect, useState } from "react";
 import type { ReplicaId } from "../../../base/ids.ts";
-import { lateScript } from "../../../base/lateScripts.ts";
 import type { ClusterEvent } from "../../../model/protocol/events.ts";
 import type { RunFacts } from "../../store/runFacts.ts";
 import { showsShards } from "../../store/shownShard.ts";
@@ -51,8 +50,6 @@ export function announcement(sentences: readonly string[]): string {
   return left > 0 ? `${left} more events, then: ${said}.` : `${said}.`;
 }
 
-const telling = lateScript(() => import("./tellTurns.ts"));
-
 /** Sentences about turning points and a person's own requests; simpler ones if their code could not be loaded. */
 async function sentencesOf(
   turns: readonly ClusterEvent[],
@@ -61,7 +58,8 @@ async function sentencesOf(
   now: OwnRequest,
 ): Promise<readonly string[]> {
   try {
-    const { requestNews, tellTurns } = await telling.load();
+    // This code is late because it needs the catalogue, for the names of items.
+    const { requestNews, tellTurns } = await import("./tellTurns.ts");
     // Sentences about the person's own requests are last, because the last ones are announced when there are too many.
     return [...tellTurns(turns, state), ...requestNews(before, now)];
   } catch {

@@ -7,12 +7,13 @@ import { useView } from "../appContext.ts";
 import { Boundary } from "../controls/Boundary.tsx";
 import { moveFocus } from "../controls/moveFocus.ts";
 import { part } from "../controls/part.tsx";
-import { ShardSearch, ShardShop } from "../shards/parts.tsx";
 import "./panels.css";
 import { SearchPanel } from "./search/SearchPanel.tsx";
 
 /** Panels whose code is loaded when they are opened. The page starts with the search panel. */
 const ShopPanel = part("The shop", () => import("./shop/ShopPanel.tsx"));
+const ShardSearch = part("The search in all shards", () => import("../shards/ShardSearch.tsx"));
+const ShardShop = part("The shop of all shards", () => import("../shards/ShardShop.tsx"));
 const WritePanel = part("The form for writes", () => import("./write/WritePanel.tsx"));
 const EventsPanel = part("The list of events", () => import("./events/EventsPanel.tsx"));
 const SettingsPanel = part("The panel of settings", () => import("./settings/SettingsPanel.tsx"));

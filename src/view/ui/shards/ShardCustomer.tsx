@@ -75,7 +75,7 @@ function OtherShops({ asked }: { readonly asked: number | undefined }) {
 }
 
 /** The window of a shop in a store of shards. Its question is a command, so it is part of the run. */
-export function ShardCustomer() {
+export default function ShardCustomer() {
   const asked = useView((state) => nprobeWords(state.store?.config.nprobe));
   const isAsking = useView((state) => ownSearch(state) !== undefined);
   const answer = useShownAnswer();

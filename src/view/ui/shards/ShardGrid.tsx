@@ -110,7 +110,7 @@ function useMessages(field: React.RefObject<HTMLElement | null>, isThere: boolea
   }, [field, frames, isThere]);
 }
 
-export function ShardGrid() {
+export default function ShardGrid() {
   const services = useServices();
   const store = useView((state) => state.store);
   const config = useView((state) => state.config);

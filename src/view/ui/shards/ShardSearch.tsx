@@ -51,7 +51,7 @@ function Found({ answer }: { readonly answer: MergedAnswer }) {
 }
 
 /** The search panel of a store of shards. */
-export function ShardSearch() {
+export default function ShardSearch() {
   const services = useServices();
   const { store } = services;
   const dataset = useView(shownDataset);

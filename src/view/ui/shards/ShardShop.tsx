@@ -29,7 +29,7 @@ function Searched({ answer }: { readonly answer: MergedAnswer }) {
 }
 
 /** The shop panel of a store of shards, on how well customers are served. */
-export function ShardShop() {
+export default function ShardShop() {
   const served = useView(({ store }) => store?.served);
   const answers = useView(({ store }) => store?.answers);
   const asked = useView(({ store }) => nprobeWords(store?.config.nprobe));

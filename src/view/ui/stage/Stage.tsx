@@ -8,7 +8,6 @@ import "./nodes.css";
 import "./peers.css";
 import "./tags.css";
 import { useCallback, useEffect, useId, useRef, useState } from "react";
-import { lateScript } from "../../../base/lateScripts.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
 import { attempt } from "../../page/attempt.ts";
 import { hasWindows, isShopWindowOpen, openShopWindow } from "../../page/customer.ts";
@@ -17,7 +16,6 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 import type { FigureTarget } from "../behaviours/figureKeys.ts";
 import { part } from "../controls/part.tsx";
-import { AnswerArrow } from "../customer/parts.tsx";
 import { isFramed } from "../framed.ts";
 import { Legend } from "./Legend.tsx";
 import { PartitionTag } from "./PartitionTag.tsx";
@@ -33,10 +31,8 @@ const FigureMenu = part("The menu of this figure", () => import("./FigureMenu.ts
 
 const CoursePins = part("The marks of the lesson", () => import("../course/CoursePins.tsx"));
 
+const AnswerArrow = part("The arrow to the window", () => import("../customer/AnswerArrow.tsx"), { isQuiet: true });
 const ConflictTag = part("The mark of two texts", () => import("./ConflictTag.tsx"));
-
-/** The code for answering a lesson's question, which is loaded before the first question appears. */
-const course = lateScript(() => import("../course/playing.ts"));
 
 /**
  * True when clicking a client opens its shop window. During a lesson, or when another site embeds the page, it opens a
@@ -74,7 +70,9 @@ export function Stage() {
       if (selection.kind === "replica" && asksForReplica(state)) {
         // The next Enter then continues the lesson, and does not open the menu of this replica.
         element.blur();
-        void attempt(services, async () => (await course.load()).giveAnswer(services, selection.replicaId));
+        void attempt(services, async () =>
+          (await import("../course/playing.ts")).giveAnswer(services, selection.replicaId),
+        );
         return;
       }
       // The actions in other menus would change the run about which the lesson asks.

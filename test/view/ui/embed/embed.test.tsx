@@ -9,7 +9,6 @@ import { aFrame } from "../../../support/frames.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 import { pictureOfStore, storeConfig, watchedStore } from "../../../support/stores.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
-import "../../../../src/view/ui/shards/late.ts";
 
 const before = location.href;
 beforeEach(() => history.replaceState(null, "", "?embed=1&scenario=two-am&seed=7#run=1.abc"));

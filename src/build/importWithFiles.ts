@@ -1,24 +1,18 @@
 /**
  * Loads the files of a late script before the browser imports it. Some browsers remember that a module could not be
  * fetched, and never ask for its address again (whatwg/html#10327 ends that). So an import begins only when each file is
- * there; the import itself then finds them in the browser's cache. The build puts this in the place of the bundler's
- * own function, which asks for each file once.
+ * there; the import itself then finds them in the browser's cache. This function runs in the page and in workers:
+ * `lateFiles.ts` puts it around their imports.
  */
 
-/** Files that are there or on their way, by address. */
-const known = new Map<string, Promise<void>>();
+/** Files that are there or on their way, by address. The script with this function is there. */
+const known = new Map([[import.meta.url, Promise.resolve()]]);
 
-/**
- * The files with which the page began: the script that contains this function, and its styles. A second copy of the
- * styles would come after those of late parts, and win against them.
- */
-function isThere(address: string): boolean {
-  const styles = document.querySelectorAll<HTMLLinkElement>("link[rel=stylesheet]");
-  return address === import.meta.url || [...styles].some(({ href }) => href === address);
-}
-
-function loadStyles(address: string): Promise<void> {
-  return new Promise((resolve, reject) => {
+async function loadStyles(address: string): Promise<void> {
+  // A second copy of the styles with which the page began would come after those of late parts, and win against them.
+  const sheets = document.querySelectorAll<HTMLLinkElement>("link[rel=stylesheet]");
+  if ([...sheets].some(({ href }) => href === address)) return;
+  await new Promise<void>((resolve, reject) => {
     const link = document.createElement("link");
     link.rel = "stylesheet";
     link.crossOrigin = "";
@@ -41,9 +35,11 @@ async function loadScript(address: string): Promise<void> {
 
 /** Loads one file, unless it is there. A file that failed is requested again by the next call. */
 function loadFile(address: string): Promise<void> {
-  const before = known.get(address) ?? (isThere(address) ? Promise.resolve() : undefined);
+  const before = known.get(address);
   if (before !== undefined) return before;
-  const loading = address.endsWith(".css") ? loadStyles(address) : loadScript(address);
+  const load = () => (address.endsWith(".css") ? loadStyles(address) : loadScript(address));
+  // A single failed request is nothing unusual, so the second follows at once.
+  const loading = load().catch(load);
   known.set(address, loading);
   loading.catch(() => known.delete(address));
   return loading;
@@ -53,7 +49,7 @@ function loadFile(address: string): Promise<void> {
 export async function importWithFiles<Module>(
   bring: () => Promise<Module>,
   files: readonly string[] = [],
-  importer: string = document.baseURI,
+  importer: string = import.meta.url,
 ): Promise<Module> {
   // All of them are waited for, so that the next call asks for each one that failed.
   const loaded = await Promise.allSettled(files.map((file) => loadFile(new URL(file, importer).href)));

@@ -1,0 +1,62 @@
+/** The cost of a visit until all is loaded ahead, for pages that were built before: this one beside an older one, say. */
+import { resolve } from "node:path";
+import type { Browser } from "playwright-core";
+import { withBrowser } from "./browser.ts";
+import { calibrate, type Figure } from "./measure.ts";
+import { firstLoad } from "./page.ts";
+import { builtFolder } from "./servers.ts";
+import { withPage } from "./visit.ts";
+
+const ROUNDS = 3;
+
+/** Seconds of processor time that the browser's living processes have used. */
+async function processorTime(browser: Browser): Promise<number> {
+  const session = await browser.newBrowserCDPSession();
+  const { processInfo } = await session.send("SystemInfo.getProcessInfo");
+  return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+}
+
+/** One visit in a fresh browser, with the files that page and workers ask for. */
+function visit(address: string) {
+  return withBrowser(async (browser) => {
+    const cost = await withPage(browser, async (page) => {
+      const files = new Set<string>();
+      page.on("request", (request) => files.add(request.url()));
+      page.setDefaultTimeout(0);
+      const before = await processorTime(browser);
+      await page.goto(address);
+      await page.getByRole("timer", { name: "Virtual time" }).waitFor();
+      const toControls = (await processorTime(browser)) - before;
+      await page.waitForFunction(() => performance.getEntriesByName("scripts loaded ahead").length > 0);
+      return { toControls, toAll: (await processorTime(browser)) - before, files: files.size };
+    });
+    const { rest } = await withPage(browser, (page) => firstLoad(page, address));
+    return { ...cost, firstLoad: rest, calibration: calibrate() };
+  });
+}
+
+/** Visits the pages in `folders` in turns. */
+export async function loading(folders: readonly string[]): Promise<readonly Figure[]> {
+  const pages = folders.map((folder) => ({ folder, visits: [] as Awaited<ReturnType<typeof visit>>[] }));
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const { folder, visits } of pages) {
+      const server = await builtFolder(resolve(folder));
+      visits.push(await visit(server.address).finally(server.close));
+    }
+  }
+  const figures = [
+    ["files", "files of a visit", "", "about 20"],
+    ["firstLoad", "first load, gzip, without fonts", "kB", "<= 220"],
+    ["toControls", "processor time until the controls are there", "s", ""],
+    ["toAll", "processor time until all is loaded", "s", ""],
+  ] as const;
+  return figures.flatMap(([key, what, unit, target]) =>
+    pages.map(({ folder, visits }) => ({
+      what: `${folder}: ${what}`,
+      unit,
+      target,
+      runs: visits.map((one) => one[key]),
+      calibration: visits.map(({ calibration }) => calibration),
+    })),
+  );
+}
