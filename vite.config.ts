@@ -75,7 +75,12 @@ const unitTests = {
     isolate: false,
     maxWorkers: ALL_CORES,
     execArgv: ROOMY_HEAP,
-    setupFiles: ["test/support/waits.ts", "test/support/sameSeed.ts", "test/support/plainKernel.ts"],
+    setupFiles: [
+      "test/support/waits.ts",
+      "test/support/sameSeed.ts",
+      "test/support/sharedKernel.ts",
+      "test/support/equalVectors.ts",
+    ],
     include: ["test/**/*.test.{ts,tsx}"],
     exclude: [...notForEveryRun, "test/**/*.browser.test.{ts,tsx}", "test/view/**/*.test.tsx"],
   },
@@ -93,12 +98,19 @@ const viewTests = {
     execArgv: ROOMY_HEAP,
     include: ["test/view/**/*.test.tsx"],
     exclude: [...notForEveryRun, "test/**/*.browser.test.tsx"],
-    setupFiles: ["test/support/waits.ts", "test/support/sameSeed.ts", "test/support/viewSetup.ts"],
+    setupFiles: [
+      "test/support/waits.ts",
+      "test/support/sameSeed.ts",
+      "test/support/sharedKernel.ts",
+      "test/support/viewSetup.ts",
+    ],
   },
 };
 
 const browserTests = {
   extends: true as const,
+  // Each worker asks for hundreds of scripts, and need not ask the server again.
+  server: { headers: { "Cache-Control": "max-age=600" } },
   // All that the tests reach, or a cold first run finds it late and reloads the page in mid-test.
   optimizeDeps: {
     include: [

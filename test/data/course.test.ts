@@ -30,10 +30,10 @@ const trials = new Map<string, ReturnType<typeof tryLesson>>();
 function tried(name: string): ReturnType<typeof tryLesson> {
   const before = trials.get(name);
   if (before !== undefined) return before;
-  // A store of six shards takes six times as long, and a week takes longer still.
+  // Every commit tries the runs that people see. A store of six shards takes six times as long, and a week takes longer still.
   const [all, few] = name.startsWith("again/")
-    ? [5, 1]
-    : [TRIED_SEEDS.length, thirdPart.includes(name) || name === LONGEST ? 1 : 2];
+    ? [5, 0]
+    : [TRIED_SEEDS.length, thirdPart.includes(name) || name === LONGEST ? 0 : 1];
   const others = TRIED_SEEDS.slice(0, cases(all, few)).map((seed) => chapter(name, seed));
   const trial = tryLesson(chapter(name), others);
   trials.set(name, trial);

@@ -19,6 +19,7 @@ import { replay } from "../../src/model/history/replay.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
+import { cases } from "../support/cases.ts";
 import { monitored } from "../support/monitored.ts";
 import { ownJsonLines, ownNumpy, tableIn } from "../support/ownVectors.ts";
 
@@ -172,7 +173,7 @@ describe("a document whose data set is anything", () => {
         expect(read.ok).toBe(false);
         if (!read.ok) expect(read.problem).toMatch(/./);
       }),
-      { numRuns: 1_000 },
+      { numRuns: cases(1_000, 100) },
     );
   });
 });

@@ -78,10 +78,9 @@ test("a panel whose script is missing says so in its place, and comes as soon as
   mishaps.length = 0;
 });
 
-test("a menu whose script is missing says so over the page, which is not loaded anew without a server", async ({
-  page,
-  mishaps,
-}) => {
+test("a menu whose script is missing says so over the page, which is not loaded anew without a server", {
+  tag: "@long",
+}, async ({ page, mishaps }) => {
   await loseParts(page);
   await openApp(page);
   await page.getByRole("button", { name: "Menu", exact: true }).click();

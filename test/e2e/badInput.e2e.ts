@@ -16,7 +16,7 @@ async function isRefused(field: Locator, text: string, message: RegExp): Promise
   await expect(field).toHaveAccessibleDescription(message);
 }
 
-test("settings: a latency below zero, a loss above all, words for a number", async ({ page }) => {
+test("settings: a latency below zero, a loss above all, words for a number", { tag: "@long" }, async ({ page }) => {
   await openApp(page);
   const settings = await openPanel(page, "Settings");
   const network = settings.getByRole("region", { name: "Network, one way" });

@@ -40,8 +40,8 @@ async function guess(page: Page): Promise<void> {
     .press("Enter");
 }
 
-/** One for each way to answer: a replica, a scale, a curve. */
-const WITH_EVERY_COMMIT: readonly string[] = ["who-leads", "far-copy", "six-seconds"];
+/** This one is answered on a scale. Tests below answer with a replica and with a curve. */
+const WITH_EVERY_COMMIT: readonly string[] = ["far-copy"];
 
 for (const name of chapterNames) {
   const tag = WITH_EVERY_COMMIT.includes(name) ? [] : ["@long"];
@@ -111,7 +111,7 @@ for (const [width, height] of [
   });
 }
 
-test("a chapter leads to the next one, and the gallery marks what was played", async ({ page }) => {
+test("a chapter leads to the next one, and the gallery marks what was played", { tag: "@long" }, async ({ page }) => {
   await page.goto("./?lesson=far-copy");
   for (let state = await stop(page); state !== "end"; state = await stop(page)) {
     if (state === "ask") await band(page).getByRole("button", { name: "Just watch" }).press("Enter");
@@ -187,7 +187,7 @@ test.describe("on a phone", () => {
     await expect(page.getByRole("button", { name: "Back to the lesson" })).toBeInViewport({ ratio: 1 });
   });
 
-  test("a first visit offers the first chapter in one press", async ({ page }) => {
+  test("a first visit offers the first chapter in one press", { tag: "@long" }, async ({ page }) => {
     await page.goto("./");
     await page.getByRole("button", { name: "take the first lesson" }).tap();
     await expect(band(page).getByText("scene 1 of 3")).toBeAttached();

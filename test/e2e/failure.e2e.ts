@@ -47,7 +47,10 @@ test("outside any step: the worker's error event stops the run, is told and can 
   mishaps.length = 0;
 });
 
-test("a worker's script that cannot be loaded is told as a failure, not as a spinner", async ({ page, mishaps }) => {
+test("a worker's script that cannot be loaded is told as a failure, not as a spinner", { tag: "@long" }, async ({
+  page,
+  mishaps,
+}) => {
   // The run's own workers get theirs; the worker in reserve, which would help out, does not.
   let asked = 0;
   await page.route(/runWorker/, (route) => {

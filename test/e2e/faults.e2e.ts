@@ -32,7 +32,9 @@ async function closeMenus(page: Page): Promise<void> {
   for (let open = await menus.count(); open > 0; open = await menus.count()) await page.keyboard.press("Escape");
 }
 
-test("kills the leader from its menu and elects another within ten seconds of watching", async ({ visit: page }) => {
+test("kills the leader from its menu and elects another within ten seconds of watching", { tag: "@long" }, async ({
+  visit: page,
+}) => {
   await chooseVerb(page, leader(page), /^Kill/);
   await workersAre(page, 2);
   await expect(replica(page, "r1", "down")).toBeVisible();

@@ -60,9 +60,9 @@ for (const [width, height] of [
 }
 
 for (const isFinished of [true, false]) {
-  test(`cuts along a line that was ${isFinished ? "drawn" : "begun"} before the page could hear it`, async ({
-    page,
-  }) => {
+  test(`cuts along a line that was ${isFinished ? "drawn" : "begun"} before the page could hear it`, {
+    tag: isFinished ? "@long" : [],
+  }, async ({ page }) => {
     const letThrough = await openPicture(page);
     await page.mouse.move(560, 330);
     await page.mouse.down();

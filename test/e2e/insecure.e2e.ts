@@ -64,7 +64,7 @@ test("over plain http runs are kept over a reload and saved, and text is copied"
   mishaps.length = 0;
 });
 
-test("where the browser forbids storage, the page says so once and works", async ({ page }) => {
+test("where the browser forbids storage, the page says so once and works", { tag: "@long" }, async ({ page }) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException("Storage is switched off.", "SecurityError");

@@ -137,7 +137,7 @@ test("a damaged file says what is wrong in one sentence, and the run goes on unt
   expect(page.workers()).toHaveLength(workers);
 });
 
-test("reading is cancelled, whatever it is doing", async ({ page }) => {
+test("reading is cancelled, whatever it is doing", { tag: "@long" }, async ({ page }) => {
   await openApp(page);
   await isLoadedAhead(page);
   const workers = page.workers().length;
@@ -154,7 +154,7 @@ test("reading is cancelled, whatever it is doing", async ({ page }) => {
   await expect(dialog.getByRole("button", { name: "Start the run" })).toBeVisible();
 });
 
-test("a file is dropped on the page, or asked for in its address", async ({ page }) => {
+test("a file is dropped on the page, or asked for in its address", { tag: "@long" }, async ({ page }) => {
   await page.route("**/files/items.jsonl", (route) =>
     route.fulfill({ body: jsonLines.buffer, contentType: "text/plain" }),
   );
@@ -230,7 +230,7 @@ test("a link whose file is not at hand is left for the usual run", { tag: "@long
   await other.context().close();
 });
 
-test("a reload finds such a run again, its vectors too", async ({ page }) => {
+test("a reload finds such a run again, its vectors too", { tag: "@long" }, async ({ page }) => {
   await openApp(page);
   await load(page, jsonLines);
   await pause(page);

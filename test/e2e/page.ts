@@ -110,9 +110,27 @@ async function spareTheProcessor(context: BrowserContext, loadsAhead: boolean): 
 /** Without a graphics card drawing takes more of the processor than all else on the page: ten pictures a second are enough for a test. */
 function drawLess(): void {
   const nextPicture = window.requestAnimationFrame.bind(window);
-  const drawAfter = (pictures: number, draw: FrameRequestCallback): number =>
-    nextPicture(pictures === 0 ? draw : () => drawAfter(pictures - 1, draw));
-  window.requestAnimationFrame = (draw) => drawAfter(5, draw);
+  const waiting = new Map<number, FrameRequestCallback>();
+  let lastId = 0;
+  let isDue = false;
+  const drawAll = (now: number) => {
+    isDue = false;
+    for (const [id, draw] of [...waiting]) {
+      try {
+        if (waiting.delete(id)) draw(now);
+      } catch (error) {
+        reportError(error);
+      }
+    }
+  };
+  window.requestAnimationFrame = (draw) => {
+    if (!isDue) setTimeout(() => nextPicture(drawAll), 90);
+    isDue = true;
+    lastId += 1;
+    waiting.set(lastId, draw);
+    return lastId;
+  };
+  window.cancelAnimationFrame = (id) => void waiting.delete(id);
 }
 
 /** What waits for idle time waits for good. */

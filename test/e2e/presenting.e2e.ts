@@ -200,9 +200,9 @@ test("without a lesson every press goes to the next turn, and Escape brings the 
   expect(await isPrevented()).toBe(false);
 });
 
-test("in a small window a question is in sight with its answers, and beside it the logs that it is about", async ({
-  page,
-}) => {
+test("in a small window a question is in sight with its answers, and beside it the logs that it is about", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto("./?lesson=one-write&present=1");
   while ((await next(page)) === "Next") await page.keyboard.press("PageDown");
   for (const [width, height] of [

@@ -18,7 +18,7 @@ test("the gallery offers every lesson, and each opens as a run of its own that c
   await expect(replicas(page)).toHaveCount(3);
 });
 
-test("a partition by region is one press", async ({ page }) => {
+test("a partition by region is one press", { tag: "@long" }, async ({ page }) => {
   await page.goto("./?scenario=three-plus-two");
   await expect(replicas(page)).toHaveCount(5);
   await page.keyboard.press("p");
@@ -51,9 +51,9 @@ test("a week later the leader is about to be restarted", { tag: "@long" }, async
   await expect(replicas(page)).toHaveCount(3);
 });
 
-test("what an address asks for is computed at once, from its own beginning; given up, the usual run opens", async ({
-  page,
-}) => {
+test("what an address asks for is computed at once, from its own beginning; given up, the usual run opens", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto("./?scenario=week-old-leader");
   const card = page.getByRole("region", { name: "Computing a run" });
   await expect(card).toContainText(/of 167:59 h/);

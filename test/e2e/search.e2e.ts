@@ -24,7 +24,9 @@ function underCounters(): readonly string[] {
     const { left, right, top, bottom, width } = words.getBoundingClientRect();
     return width > 0 && counters.some((c) => left < c.right && c.left < right && top < c.bottom && c.top < bottom);
   };
-  return [...document.querySelectorAll(".stage text")].filter(isUnder).map(({ textContent }) => textContent ?? "");
+  const words = [...document.querySelectorAll(".stage text, .stage .stage-words")];
+  if (words.length === 0) throw new Error("there are no words on the stage");
+  return words.filter(isUnder).map(({ textContent }) => textContent ?? "");
 }
 
 test("shows on the first screen what a customer sees, and the truth once a server is cut off", async ({ page }) => {
@@ -50,7 +52,9 @@ test("shows on the first screen what a customer sees, and the truth once a serve
   }).toPass();
 });
 
-test("answers a question in words, one column per replica, and goes on from an item", async ({ page }) => {
+test("answers a question in words, one column per replica, and goes on from an item", { tag: "@long" }, async ({
+  page,
+}) => {
   await openApp(page);
   await page.keyboard.press("/");
   await expect(page.getByRole("textbox", { name: "Search products in words" })).toBeFocused();

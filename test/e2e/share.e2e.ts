@@ -129,7 +129,9 @@ async function isBack(page: Page, { victim, at, hash }: Awaited<ReturnType<typeo
   await expect.poll(() => runHash(page)).toBe(hash);
 }
 
-test("back in the browser returns to the run as it was, though its address asks for a seed", async ({ page }) => {
+test("back in the browser returns to the run as it was, though its address asks for a seed", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("./?seed=7");
   await expect(leader(page)).toBeVisible();
   const story = await restingStory(page);
@@ -208,7 +210,9 @@ test("a link that is pasted over the open page opens, and undo brings the open r
   await expect(replica(page, victim, "leader")).toBeVisible();
 });
 
-test("the file runs without a browser to the same hash, and opens again when it is dropped", async ({ page }) => {
+test("the file runs without a browser to the same hash, and opens again when it is dropped", { tag: "@long" }, async ({
+  page,
+}) => {
   await openApp(page);
   const victim = await makeHistory(page);
   const { hash, at } = await share(page);
@@ -287,7 +291,7 @@ test("a run is saved under a name, renamed, opened and deleted", async ({ visit:
   await expect(dialog.getByText("For Tuesday")).toHaveCount(0);
 });
 
-test("a seed, and a scenario on the same site, can be asked for in the address", async ({ page }) => {
+test("a seed, and a scenario on the same site, can be asked for in the address", { tag: "@long" }, async ({ page }) => {
   await page.goto("./?seed=7");
   await expect(page.getByText("The usual run with seed 7.")).toBeVisible();
   await page.goto("./?seed=many");

@@ -46,7 +46,9 @@ test("a loss that nobody promised to prevent is counted, named and shown again; 
   await expect(back).toHaveCount(0);
 });
 
-test("the dialog says for every verdict whether it is promised, and the table who promises what", async ({ page }) => {
+test("the dialog says for every verdict whether it is promised, and the table who promises what", {
+  tag: "@long",
+}, async ({ page }) => {
   await openApp(page);
   await page.getByRole("button", { name: /Show all verdicts/ }).click();
   const dialog = page.getByRole("dialog", { name: "What this cluster promises" });

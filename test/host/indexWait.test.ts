@@ -12,6 +12,7 @@ import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { advanceIndex } from "../../src/model/replica/searchIndex.ts";
 import type { ReplicaState } from "../../src/model/replica/state.ts";
 import { dropOtherGraphs } from "../../src/model/vector/graphs.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import { clusteredData } from "../support/clusters.ts";
 
 const data = clusteredData(9, 8, 1_650);
@@ -87,7 +88,7 @@ describe("machines that have no index yet", () => {
     ["the way of a search", (session) => session.ask("searchPath", replicaId(2), query, 5)],
     ["the run going on", (session) => session.runTo(seconds(1.2))],
   ];
-  for (const [name, ask] of questions) {
+  for (const [name, ask] of questions.slice(0, cases(4, 1))) {
     it(`build it in slices before ${name}`, async () => {
       const { session, host } = await opened(false);
       await ask(session);
@@ -95,7 +96,7 @@ describe("machines that have no index yet", () => {
     });
   }
 
-  it("build it in slices before a single step", async () => {
+  it.runIf(everyCase)("build it in slices before a single step", async () => {
     const { session, host } = await opened(false);
     for (let steps = 0; steps < 200; steps += 1) await session.step();
     expect(isFarBehind({ done: 0, total: host.most })).toBe(false);
@@ -123,34 +124,37 @@ describe("machines that have no index yet", () => {
     expect((await session.ask("searchPath", replicaId(1), query, 5))?.layers[0]).toBe(1_600);
   });
 
-  it("are left for exact search at once, wherever the run stands: nothing is built any more, and it is replayed alike", async () => {
-    for (const playing of [false, true]) {
-      const { session, host } = await opened(playing);
-      // A quick machine has it soon: the first picture that tells of it is taken.
-      let { indexing } = await session.pull();
-      for (let pulls = 0; indexing === undefined && pulls < 100; pulls += 1) ({ indexing } = await session.pull());
-      expect(indexing).toBeDefined();
-      expect(await session.command({ kind: "setSearchIndex", index: undefined })).toMatchObject({ taken: true });
-      await session.pause();
-      const frame = await session.pull();
-      expect(frame.indexing).toBeUndefined();
-      expect(frame.config.cluster.searchIndex).toBeUndefined();
-      // Machines have not heard of it yet.
-      await session.ask("search", query, 5);
-      const report = await session.ask("indexReport");
-      expect(report.replicas.map(({ index, recall }) => [index, recall])).toEqual(
-        report.replicas.map(() => [undefined, 1]),
-      );
-      expect(isFarBehind({ done: 0, total: host.most }), `asked where it stands, playing ${playing}`).toBe(false);
-      await session.runTo(seconds(1.2));
-      expect(await session.ask("searchPath", replicaId(2), query, 5)).toBeUndefined();
-      expect(isFarBehind({ done: 0, total: host.most })).toBe(false);
-      const { inputs: kept, at } = await session.inputs();
-      const [hash, again] = [await session.ask("hashNow"), await opened(false, kept)];
-      await again.session.open(kept, at);
-      expect(await again.session.ask("hashNow")).toEqual(hash);
-    }
-  });
+  it.runIf(everyCase)(
+    "are left for exact search at once, wherever the run stands: nothing is built any more, and it is replayed alike",
+    async () => {
+      for (const playing of [false, true]) {
+        const { session, host } = await opened(playing);
+        // A quick machine has it soon: the first picture that tells of it is taken.
+        let { indexing } = await session.pull();
+        for (let pulls = 0; indexing === undefined && pulls < 100; pulls += 1) ({ indexing } = await session.pull());
+        expect(indexing).toBeDefined();
+        expect(await session.command({ kind: "setSearchIndex", index: undefined })).toMatchObject({ taken: true });
+        await session.pause();
+        const frame = await session.pull();
+        expect(frame.indexing).toBeUndefined();
+        expect(frame.config.cluster.searchIndex).toBeUndefined();
+        // Machines have not heard of it yet.
+        await session.ask("search", query, 5);
+        const report = await session.ask("indexReport");
+        expect(report.replicas.map(({ index, recall }) => [index, recall])).toEqual(
+          report.replicas.map(() => [undefined, 1]),
+        );
+        expect(isFarBehind({ done: 0, total: host.most }), `asked where it stands, playing ${playing}`).toBe(false);
+        await session.runTo(seconds(1.2));
+        expect(await session.ask("searchPath", replicaId(2), query, 5)).toBeUndefined();
+        expect(isFarBehind({ done: 0, total: host.most })).toBe(false);
+        const { inputs: kept, at } = await session.inputs();
+        const [hash, again] = [await session.ask("hashNow"), await opened(false, kept)];
+        await again.session.open(kept, at);
+        expect(await again.session.ask("hashNow")).toEqual(hash);
+      }
+    },
+  );
 
   it("are left for exact search before a coming command switches them on", async () => {
     const plain = { ...inputs.config, cluster: base.cluster };
@@ -168,7 +172,7 @@ describe("machines that have no index yet", () => {
     expect([after.indexing, after.config.cluster.searchIndex]).toEqual([undefined, undefined]);
   });
 
-  it("are examined anew only when what they hold or how they search has changed", async () => {
+  it.runIf(everyCase)("are examined anew only when what they hold or how they search has changed", async () => {
     const { session, host } = await opened(false);
     const first = await session.ask("indexReport");
     expect(await session.ask("indexReport")).toEqual(first);

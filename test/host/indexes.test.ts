@@ -1,5 +1,5 @@
 // An approximate index in a whole run: the same history wherever it is computed, whatever is dropped; built ahead; examined.
-import { afterEach, describe, expect, it, onTestFinished } from "vitest";
+import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { micros, seconds } from "../../src/base/units.ts";
@@ -20,6 +20,7 @@ import { advanceIndex, indexProgress } from "../../src/model/replica/searchIndex
 import { StoreRun } from "../../src/model/shards/storeRun.ts";
 import { dropOtherGraphs, graphsInMemory } from "../../src/model/vector/graphs.ts";
 import { installKernels, scalarKernel } from "../../src/model/vector/kernel.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import { clusteredItems } from "../support/clusters.ts";
 import { monitored } from "../support/monitored.ts";
 import { storeConfig } from "../support/stores.ts";
@@ -64,11 +65,18 @@ function runTo(run: InlineRun): string {
   return run.hash();
 }
 
+let plainly: string | undefined;
+
+/** The hash with the kernel in plain script. */
 function plainHash(): string {
-  return runTo(monitored(new InlineRun(config, datasetByName("products"))));
+  installKernels(scalarKernel);
+  plainly ??= runTo(monitored(new InlineRun(config, datasetByName("products"))));
+  installFastestKernel();
+  return plainly;
 }
 
-afterEach(() => installKernels(scalarKernel));
+// Building graphs is nearly all the work here, and there are few of them.
+beforeEach(installFastestKernel);
 
 describe("a run with approximate indexes", () => {
   it("has another history than an exact one: what searches answer is part of it", () => {
@@ -85,17 +93,16 @@ describe("a run with approximate indexes", () => {
     const plain = plainHash();
     const forgetful = monitored(
       new InlineRun(config, datasetByName("products"), "event", ({ state }) => {
-        if (state.counters.eventsProcessed % 40 !== 0) return;
+        if (state.counters.eventsProcessed % cases(40, 400) !== 0) return;
         dropOtherGraphs([]);
       }),
     );
     expect(runTo(forgetful)).toBe(plain);
     expect(runTo(monitored(new InlineRun(config, datasetByName("products"), "window")))).toBe(plain);
-    installFastestKernel();
     expect(runTo(monitored(new InlineRun(config, datasetByName("products"))))).toBe(plain);
   });
 
-  it("has it over every host, and after going to and fro", async () => {
+  it.runIf(everyCase)("has it over every host, and after going to and fro", async () => {
     const history: History = { name: "with indexes", inputs, comparedAt: [seconds(3), seconds(6), END] };
     const hashes = hashesInOneThread(history, "event");
     for (const host of [new InlineHost(), new PortHost(new ChannelSupply())]) {
@@ -112,7 +119,7 @@ describe("a run with approximate indexes", () => {
     }
   });
 
-  it("goes on from any checkpoint as it did", () => {
+  it.runIf(everyCase)("goes on from any checkpoint as it did", () => {
     const timeline = new Timeline(inputs, datasetByName("products"), 400);
     const way = timeline.replayTo(END);
     way.advance(() => {
@@ -281,48 +288,51 @@ describe("an index over much data", () => {
     session.close();
   });
 
-  it("is built again after a restart, with the run waiting for it, to the history that one thread writes", async () => {
-    const all = [
-      at(1, { kind: "setSearchIndex", index }),
-      at(2, { kind: "crash", replicaId: r2 }),
-      at(2.1, { kind: "restart", replicaId: r2 }),
-    ];
-    const session = await opened();
-    const opening = session.open({ ...inputs, commands: all }, seconds(1.5));
-    const waiting = await pullUntil(
-      session,
-      ({ opening: under, indexing }) => under !== undefined && indexing !== undefined,
-    );
-    expect(waiting[0]?.canCancel).toBe(true);
-    expect(await session.command({ kind: "setSearchIndex", index })).toMatchObject({
-      taken: false,
-      problem: { field: "run" },
-    });
-    await opening;
-    const seen = await pullUntil(session, ({ virtualNow }) => virtualNow > seconds(2.3));
-    expectGrowing(
-      seen.filter(({ total }) => total < 2_000),
-      1_500,
-      false,
-    );
-    await session.runTo(seconds(3));
-    const run = monitored(new InlineRun(config, large));
-    for (const { at: instant, command } of all) {
-      run.runUntil(instant);
-      run.command(command);
-    }
-    run.runUntil(seconds(3));
-    expect(await session.ask("hashNow")).toMatchObject({ runHash: run.hash() });
+  it.runIf(everyCase)(
+    "is built again after a restart, with the run waiting for it, to the history that one thread writes",
+    async () => {
+      const all = [
+        at(1, { kind: "setSearchIndex", index }),
+        at(2, { kind: "crash", replicaId: r2 }),
+        at(2.1, { kind: "restart", replicaId: r2 }),
+      ];
+      const session = await opened();
+      const opening = session.open({ ...inputs, commands: all }, seconds(1.5));
+      const waiting = await pullUntil(
+        session,
+        ({ opening: under, indexing }) => under !== undefined && indexing !== undefined,
+      );
+      expect(waiting[0]?.canCancel).toBe(true);
+      expect(await session.command({ kind: "setSearchIndex", index })).toMatchObject({
+        taken: false,
+        problem: { field: "run" },
+      });
+      await opening;
+      const seen = await pullUntil(session, ({ virtualNow }) => virtualNow > seconds(2.3));
+      expectGrowing(
+        seen.filter(({ total }) => total < 2_000),
+        1_500,
+        false,
+      );
+      await session.runTo(seconds(3));
+      const run = monitored(new InlineRun(config, large));
+      for (const { at: instant, command } of all) {
+        run.runUntil(instant);
+        run.command(command);
+      }
+      run.runUntil(seconds(3));
+      expect(await session.ask("hashNow")).toMatchObject({ runHash: run.hash() });
 
-    // What was built once serves every moment of the run.
-    for (const second of [1.2, 2.6, 1.8]) {
-      const seeking = { isOver: false };
-      const sought = session.seek(seconds(second)).then(() => Object.assign(seeking, { isOver: true }));
-      expect(await pullUntil(session, () => seeking.isOver)).toEqual([]);
-      await sought;
-    }
-    session.close();
-  });
+      // What was built once serves every moment of the run.
+      for (const second of [1.2, 2.6, 1.8]) {
+        const seeking = { isOver: false };
+        const sought = session.seek(seconds(second)).then(() => Object.assign(seeking, { isOver: true }));
+        expect(await pullUntil(session, () => seeking.isOver)).toEqual([]);
+        await sought;
+      }
+      session.close();
+    },
+  );
 });
 
 describe("a thread with copies of several shards", () => {

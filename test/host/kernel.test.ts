@@ -8,6 +8,7 @@ import type { Embedding, Item } from "../../src/model/protocol/item.ts";
 import { installKernels, newKernel, scalarKernel } from "../../src/model/vector/kernel.ts";
 import { ItemMatrix } from "../../src/model/vector/matrix.ts";
 import { assembledKernel } from "../support/assemble.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import { embeddings, itemWith } from "../support/vectors.ts";
 import { hashesInOneThread, histories } from "./histories.ts";
 import { expectSameBits, expectSameBitsOfManyRows, expectSameDotsOfAnyShape, simdKernel } from "./kernelBits.ts";
@@ -56,13 +57,13 @@ describe("the kernel with SIMD", () => {
         // Large in one way at a time: it is the shape that could go wrong, not the amount.
         expectSameBits(from, numbers, Math.min(rows, Math.floor(200_000 / numbers) + 1));
       }),
-      { numRuns: 40 },
+      { numRuns: cases(40, 12) },
     );
     expectSameBits(1, 1_024, 1_000);
     expectSameBits(2, 7, 5_000);
   });
 
-  it("gives them of more rows than a cache holds", () => {
+  it.runIf(everyCase)("gives them of more rows than a cache holds", () => {
     for (const seed of [1, 2, 3]) expectSameBitsOfManyRows(seed);
   });
 
@@ -84,7 +85,7 @@ describe("the kernel with SIMD", () => {
         }
         pair.expectAgreed(query, 1_000);
       }),
-      { numRuns: 20 },
+      { numRuns: cases(20, 6) },
     );
   });
 

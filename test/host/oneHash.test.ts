@@ -76,6 +76,6 @@ describe.each(worlds)("any scenario of $about", (world) => {
       expect(await hashOf(contentFromLink(readBack(shared)))).toBe(content.place.hash);
       expect(hashOnCommandLine(fileText(shared, "A run"))).toBe(content.place.hash);
     });
-    await fc.assert(run, { numRuns: cases(8, 2), endOnFailure: true });
+    await fc.assert(run, { numRuns: cases(8, 1), endOnFailure: true });
   });
 });

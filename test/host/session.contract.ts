@@ -13,7 +13,7 @@ import { replay } from "../../src/model/history/replay.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import type { Frame, ReplicaFrame } from "../../src/model/protocol/frame.ts";
 import { HOLDINGS, NO_HOLDINGS_KNOWN } from "../../src/model/protocol/holdings.ts";
-import { cases } from "../support/cases.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import { type HashAt, type History, hashesInOneThread, histories } from "./histories.ts";
 
 /** A session and what can be seen of its machines. */
@@ -34,6 +34,14 @@ export interface SubjectOptions {
 function settingsOf(history: History): readonly SubjectOptions[] {
   const inTurn = { lookahead: histories.indexOf(history) % 2 === 0 };
   return [inTurn, { lookahead: !inTurn.lookahead }].slice(0, cases(2, 1));
+}
+
+const known = new Map<History, readonly HashAt[]>();
+
+function expectedOf(history: History): readonly HashAt[] {
+  const hashes = known.get(history) ?? hashesInOneThread(history, "event");
+  known.set(history, hashes);
+  return hashes;
 }
 
 /** The replica that leads the highest term. */
@@ -66,8 +74,12 @@ export async function expectReplayable(session: SteerableSession, events?: numbe
   expect(found).toEqual({ at: found.at, runHash: run.hash() });
 }
 
-/** The whole suite, over subjects that `create` makes. */
-export function describeSession(name: string, create: (options: SubjectOptions) => Promise<Subject>): void {
+/** The whole suite, over subjects that `create` makes; they write the histories `tried`. */
+export function describeSession(
+  name: string,
+  create: (options: SubjectOptions) => Promise<Subject>,
+  tried: readonly History[] = histories,
+): void {
   async function aSession(options: SubjectOptions = { lookahead: true }): Promise<Subject> {
     const subject = await create(options);
     onTestFinished(() => subject.close());
@@ -409,31 +421,35 @@ export function describeSession(name: string, create: (options: SubjectOptions) 
     });
   });
 
-  describe.each(histories)(`the history of $name ${name}`, (history) => {
-    const expected = hashesInOneThread(history, "event");
+  describe.each(tried)(`the history of $name ${name}`, (history) => {
+    // The first history has every kind of command.
+    const comesLive = everyCase || history === histories[0];
 
-    it.each(settingsOf(history))("is the same when its commands come live (lookahead: $lookahead)", async (options) => {
-      const { session } = await aSession(options);
-      await session.pause();
-      await session.open({ ...history.inputs, commands: [] }, seconds(0));
-      const found: HashAt[] = [];
-      let next = 0;
-      for (const until of history.comparedAt) {
-        const { commands } = history.inputs;
-        for (let timed = commands[next]; timed !== undefined && timed.at <= until; timed = commands[next]) {
-          await session.runTo(timed.at);
-          const { command } = timed;
-          // Histories name their replicas; only scenario files aim.
-          if (command.kind === "aimed" || command.kind === "nextMessage" || command.kind === "leftOut")
-            throw new Error(`aimed at ${timed.at}`);
-          expect(await session.command(command)).toEqual({ taken: true, at: timed.at });
-          next += 1;
+    it.runIf(comesLive).each(settingsOf(history))(
+      "is the same when its commands come live (lookahead: $lookahead)",
+      async (options) => {
+        const { session } = await aSession(options);
+        await session.pause();
+        await session.open({ ...history.inputs, commands: [] }, seconds(0));
+        const found: HashAt[] = [];
+        let next = 0;
+        for (const until of history.comparedAt) {
+          const { commands } = history.inputs;
+          for (let timed = commands[next]; timed !== undefined && timed.at <= until; timed = commands[next]) {
+            await session.runTo(timed.at);
+            const { command } = timed;
+            // Histories name their replicas; only scenario files aim.
+            if (command.kind === "aimed" || command.kind === "nextMessage" || command.kind === "leftOut")
+              throw new Error(`aimed at ${timed.at}`);
+            expect(await session.command(command)).toEqual({ taken: true, at: timed.at });
+            next += 1;
+          }
+          await session.runTo(until);
+          found.push(await session.ask("hashNow"));
         }
-        await session.runTo(until);
-        found.push(await session.ask("hashNow"));
-      }
-      expect(found).toEqual(expected);
-    });
+        expect(found).toEqual(expectedOf(history));
+      },
+    );
 
     it.each(settingsOf(history))(
       "is the same when it is opened in the middle (lookahead: $lookahead)",
@@ -447,7 +463,7 @@ export function describeSession(name: string, create: (options: SubjectOptions) 
           await session.runTo(until);
           found.push(await session.ask("hashNow"));
         }
-        expect(found).toEqual(expected);
+        expect(found).toEqual(expectedOf(history));
       },
     );
   });

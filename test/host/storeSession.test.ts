@@ -9,6 +9,7 @@ import type { HostShard } from "../../src/host/shardHosts.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
+import { cases } from "../support/cases.ts";
 import { storeConfig } from "../support/stores.ts";
 import { tinyDataset } from "../support/tinyDataset.ts";
 import { ChannelSupply } from "./channels.ts";
@@ -22,7 +23,7 @@ const places: readonly (readonly [string, HostShard])[] = [
   ["behind ports", () => new PortHost(new ChannelSupply())],
 ];
 
-describe.each(places)("a store of shards %s", (_, hostShard) => {
+describe.each(places.slice(0, cases(places.length, 1)))("a store of shards %s", (_, hostShard) => {
   async function opened(own: RunInputs = inputs): Promise<HostedSession> {
     const session = new HostedSession({ host: new InlineHost(), hostShard, datasetByName: () => tinyDataset });
     onTestFinished(() => session.close());

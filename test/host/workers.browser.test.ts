@@ -14,9 +14,18 @@ import { replay } from "../../src/model/history/replay.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import { NO_HOLDINGS_KNOWN } from "../../src/model/protocol/holdings.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import { storeConfig } from "../support/stores.ts";
+import { histories } from "./histories.ts";
 import { LiveWorkers } from "./liveWorkers.ts";
-import { describeSession, expectReplayable, leaderIn, pullUntil } from "./session.contract.ts";
+import {
+  describeSession,
+  expectReplayable,
+  leaderIn,
+  pullUntil,
+  type Subject,
+  type SubjectOptions,
+} from "./session.contract.ts";
 
 const live = new LiveWorkers();
 afterAll(() => live.stop());
@@ -26,7 +35,7 @@ describe("the acceptance suite", () => {
   let kept: { readonly lookahead: boolean; readonly session: PageSession } | undefined;
   afterAll(() => kept?.session.close());
 
-  describeSession("in workers", async ({ lookahead }) => {
+  async function subject({ lookahead }: SubjectOptions): Promise<Subject> {
     if (kept?.lookahead !== lookahead) {
       kept?.session.close();
       kept = { lookahead, session: await openSession({ lookahead }) };
@@ -40,7 +49,9 @@ describe("the acceptance suite", () => {
         session.pause().catch(() => undefined);
       },
     };
-  });
+  }
+
+  describeSession("in workers", subject, histories.slice(0, cases(histories.length, 1)));
 });
 
 async function aPage(): Promise<PageSession> {
@@ -53,7 +64,7 @@ describe("the page's session", () => {
   // Each closes behind itself; a worker that is left would be counted by the next test.
   beforeEach(() => expect(live.names).toEqual([]));
 
-  it("plays the first run at once, with every worker under its name", async () => {
+  it.runIf(everyCase)("plays the first run at once, with every worker under its name", async () => {
     const session = await aPage();
     expect(live.names).toEqual(["event loop", "r1", "r2", "r3"]);
     const frame = await session.pull();
@@ -62,22 +73,28 @@ describe("the page's session", () => {
     await pullUntil(session, ({ virtualNow }) => virtualNow > OPENING);
   });
 
-  it.each(["event loop", "r2"])("opens though the first script of %s does not arrive", async (name) => {
-    live.loseNext(name);
-    const session = await aPage();
-    const frame = await pullUntil(session, ({ virtualNow }) => virtualNow > OPENING);
-    expect(frame.failure).toBeUndefined();
-    expect(live.names).toEqual(["event loop", "r1", "r2", "r3"]);
-  });
+  it.each(["event loop", "r2"].slice(0, cases(2, 1)))(
+    "opens though the first script of %s does not arrive",
+    async (name) => {
+      live.loseNext(name);
+      const session = await aPage();
+      const frame = await pullUntil(session, ({ virtualNow }) => virtualNow > OPENING);
+      expect(frame.failure).toBeUndefined();
+      expect(live.names).toEqual(["event loop", "r1", "r2", "r3"]);
+    },
+  );
 
-  it("terminates the worker of a killed replica, and makes a new one when it starts again", async () => {
-    const session = await aPage();
-    await session.command({ kind: "crash", replicaId: replicaId(1) });
-    expect(live.names).toEqual(["event loop", "r2", "r3"]);
-    await session.command({ kind: "restart", replicaId: replicaId(1) });
-    expect(live.names).toEqual(["event loop", "r1", "r2", "r3"]);
-    expect(session.replicaWorkers).toBe(3);
-  });
+  it.runIf(everyCase)(
+    "terminates the worker of a killed replica, and makes a new one when it starts again",
+    async () => {
+      const session = await aPage();
+      await session.command({ kind: "crash", replicaId: replicaId(1) });
+      expect(live.names).toEqual(["event loop", "r2", "r3"]);
+      await session.command({ kind: "restart", replicaId: replicaId(1) });
+      expect(live.names).toEqual(["event loop", "r1", "r2", "r3"]);
+      expect(session.replicaWorkers).toBe(3);
+    },
+  );
 
   it("says which replica's worker failed, when, with which seed; and opens again", async () => {
     const session = await aPage();
@@ -119,45 +136,48 @@ describe("the page's session", () => {
     expect(anew.news).toEqual(holdings.news);
   });
 
-  it("has the same inputs when the loop itself is gone: whom gestures meant, the branch, and what came last", async () => {
-    const session = await aPage();
-    await session.pause();
-    const given: RunInputs = {
-      ...defaultInputs(),
-      commands: [
-        { at: seconds(5.5), command: { kind: "aimed", aim: "random", label: 1, verb: { kind: "slow", factor: 2 } } },
-        { at: seconds(9), command: { kind: "heal" } },
-      ],
-    };
-    await session.open(given, OPENING);
-    await session.runTo(seconds(6));
-    const leader = present(leaderIn(await session.pull()), "a leader").replicaId;
-    await session.command({ kind: "crash", replicaId: leader });
-    await session.runTo(seconds(7));
-    await session.command({ kind: "restart", replicaId: leader });
-    // A branch: what was done at 7 s is given up, what comes after 5.5 s stays.
-    await session.seek(seconds(6.5));
-    await session.command({ kind: "partition", groups: [[leader]] });
-    await session.runTo(seconds(7.5));
-    const { runId } = await session.pull();
-    // Nobody looks any more: the last picture is older than the last command.
-    await session.runTo(seconds(8));
-    const next = replicaId(leader === 3 ? 1 : leader + 1);
-    await session.command({ kind: "crash", replicaId: next });
-    const [kept, hash] = [await session.inputs(), await session.ask("hashNow")];
-    const aims = kept.inputs.commands.map(({ command }) => (command.kind === "aimed" ? command.aim : command.kind));
-    expect(aims.slice(0, 3)).toEqual(["random", "leader", "partition"]);
-    expect(kept.inputs.commands[1]?.command).toMatchObject({ was: leader });
-    expect(kept.inputs.commands).toHaveLength(4);
-    live.raiseError("event loop", "out of memory");
-    expect(await session.inputs()).toEqual(kept);
-    await session.open(kept.inputs, kept.at);
-    expect(await session.inputs()).toEqual(kept);
-    expect(await session.ask("hashNow")).toEqual(hash);
-    // Another run for whoever looks on: what they know of is of the loop that is gone.
-    expect((await session.pull()).runId).toBeGreaterThan(runId);
-    expect(await session.command({ kind: "restart", replicaId: leader })).toMatchObject({ taken: true });
-  });
+  it.runIf(everyCase)(
+    "has the same inputs when the loop itself is gone: whom gestures meant, the branch, and what came last",
+    async () => {
+      const session = await aPage();
+      await session.pause();
+      const given: RunInputs = {
+        ...defaultInputs(),
+        commands: [
+          { at: seconds(5.5), command: { kind: "aimed", aim: "random", label: 1, verb: { kind: "slow", factor: 2 } } },
+          { at: seconds(9), command: { kind: "heal" } },
+        ],
+      };
+      await session.open(given, OPENING);
+      await session.runTo(seconds(6));
+      const leader = present(leaderIn(await session.pull()), "a leader").replicaId;
+      await session.command({ kind: "crash", replicaId: leader });
+      await session.runTo(seconds(7));
+      await session.command({ kind: "restart", replicaId: leader });
+      // A branch: what was done at 7 s is given up, what comes after 5.5 s stays.
+      await session.seek(seconds(6.5));
+      await session.command({ kind: "partition", groups: [[leader]] });
+      await session.runTo(seconds(7.5));
+      const { runId } = await session.pull();
+      // Nobody looks any more: the last picture is older than the last command.
+      await session.runTo(seconds(8));
+      const next = replicaId(leader === 3 ? 1 : leader + 1);
+      await session.command({ kind: "crash", replicaId: next });
+      const [kept, hash] = [await session.inputs(), await session.ask("hashNow")];
+      const aims = kept.inputs.commands.map(({ command }) => (command.kind === "aimed" ? command.aim : command.kind));
+      expect(aims.slice(0, 3)).toEqual(["random", "leader", "partition"]);
+      expect(kept.inputs.commands[1]?.command).toMatchObject({ was: leader });
+      expect(kept.inputs.commands).toHaveLength(4);
+      live.raiseError("event loop", "out of memory");
+      expect(await session.inputs()).toEqual(kept);
+      await session.open(kept.inputs, kept.at);
+      expect(await session.inputs()).toEqual(kept);
+      expect(await session.ask("hashNow")).toEqual(hash);
+      // Another run for whoever looks on: what they know of is of the loop that is gone.
+      expect((await session.pull()).runId).toBeGreaterThan(runId);
+      expect(await session.command({ kind: "restart", replicaId: leader })).toMatchObject({ taken: true });
+    },
+  );
 
   it("writes the same history on a page whose main thread is blocked at random", async () => {
     const session = await aPage();
@@ -182,15 +202,18 @@ describe("the page's session", () => {
   });
 
   // At 1x over a whole minute: test/long/jankyMinute.test.ts.
-  it("keeps term 1 for a virtual minute on a page whose main thread is blocked at random", async () => {
-    const session = await aPage();
-    const frame = await onAJankyPage(async () => {
-      await session.setPlaybackRate(10);
-      return await pullUntil(session, ({ virtualNow }) => virtualNow >= seconds(65));
-    });
-    expect(frame.replicas.map(({ status }) => status.currentTerm)).toEqual([1, 1, 1]);
-    expect(frame.leaderships).toHaveLength(1);
-  });
+  it.runIf(everyCase)(
+    "keeps term 1 for a virtual minute on a page whose main thread is blocked at random",
+    async () => {
+      const session = await aPage();
+      const frame = await onAJankyPage(async () => {
+        await session.setPlaybackRate(10);
+        return await pullUntil(session, ({ virtualNow }) => virtualNow >= seconds(65));
+      });
+      expect(frame.replicas.map(({ status }) => status.currentTerm)).toEqual([1, 1, 1]);
+      expect(frame.leaderships).toHaveLength(1);
+    },
+  );
 });
 
 describe("workers without a loop's thread", () => {

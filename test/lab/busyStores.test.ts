@@ -6,7 +6,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { runScenario } from "../../src/lab/headless.ts";
 import { StoreRun } from "../../src/model/shards/storeRun.ts";
 import { quantilesOf } from "../../src/model/watch/quantiles.ts";
-import { cases } from "../support/cases.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import { scenarioOf } from "./scenarioRun.ts";
 
 const SEEDS = [1, 2, 3].slice(0, cases(3, 1));
@@ -36,12 +36,15 @@ describe("a store with 10 ms of work for each search and machine", () => {
     expect(latencyMs.client.search.p99).toBeLessThan(100);
   });
 
-  it("asks healthy machines again where the work is left out of the wait, and then has no question left", () => {
-    const workload = { ...lan.workload, askAgainAfter: "2ms" };
-    const shards = { ...lan.shards, routing: "next" };
-    const { answers } = runScenario(scenarioOf({ ...lan, seed: 1, workload, shards })).report;
-    expect(answers?.partial).toBeGreaterThan(30);
-  });
+  it.runIf(everyCase)(
+    "asks healthy machines again where the work is left out of the wait, and then has no question left",
+    () => {
+      const workload = { ...lan.workload, askAgainAfter: "2ms" };
+      const shards = { ...lan.shards, routing: "next" };
+      const { answers } = runScenario(scenarioOf({ ...lan, seed: 1, workload, shards })).report;
+      expect(answers?.partial).toBeGreaterThan(30);
+    },
+  );
 });
 
 /** The median search after the death of a machine, in milliseconds, at 60 searches a second. */
@@ -64,7 +67,7 @@ function medianAtPeak(seed: number, routing: string): number {
 }
 
 describe("a store at its peak, where a machine dies", () => {
-  it.each(SEEDS)("spreads the work over all that live, seed %i", (seed) => {
+  it.runIf(everyCase).each(SEEDS)("spreads the work over all that live, seed %i", (seed) => {
     const [nearest, random, leastBusy, next] = ["nearest", "random", "leastBusy", "next"].map((routing) =>
       medianAtPeak(seed, routing),
     );

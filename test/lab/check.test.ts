@@ -16,6 +16,7 @@ import type { TimedCommand } from "../../src/model/protocol/commands.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
 import type { HistoryOperation } from "../../src/model/verdict/history.ts";
 import { checkHistory } from "../../src/model/verdict/wingGongLowe.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import { runCommand } from "../support/commandLine.ts";
 import { hasOrder } from "../support/histories.ts";
 
@@ -274,7 +275,7 @@ describe("random histories", () => {
       fc.property(steps(60), (all) => {
         expect(check(played(all).map(({ text }) => text))).toMatch(/^Linearizable/);
       }),
-      { numRuns: 200, seed: 1 },
+      { numRuns: cases(200, 50), seed: 1 },
     );
   });
 
@@ -288,13 +289,14 @@ describe("random histories", () => {
         const number = lines.findIndex(({ read }) => read === changed) + 1;
         expect(check(lines.map(({ text }) => text))).toContain(`Line ${number}: process ${(changed ?? 0) + 1} read 9`);
       }),
-      { numRuns: 200, seed: 2 },
+      { numRuns: cases(200, 50), seed: 2 },
     );
   });
 
   it("have the first unexplained answer that trying all orders of every beginning finds", () => {
     let broken = 0;
     let seen = 0;
+    const tried = cases(500, 120);
     const answers = fc.array(fc.integer({ min: 0, max: 6 }), { minLength: 6, maxLength: 6 });
     fc.assert(
       fc.property(steps(6), answers, (all, wrong) => {
@@ -310,11 +312,11 @@ describe("random histories", () => {
         expect(first).toBeGreaterThanOrEqual(0);
         expect(atSight.answer.event).toBeGreaterThanOrEqual(first);
       }),
-      { numRuns: 500, seed: 3 },
+      { numRuns: tried, seed: 3 },
     );
-    expect(broken).toBeGreaterThan(50);
-    expect(broken).toBeLessThan(450);
-    expect(seen).toBeGreaterThan(50);
+    expect(broken).toBeGreaterThan(tried * 0.1);
+    expect(broken).toBeLessThan(tried * 0.9);
+    expect(seen).toBeGreaterThan(tried * 0.1);
   });
 });
 
@@ -374,7 +376,7 @@ describe("the history of a run without a leader", () => {
     return check(lines);
   }
 
-  it("names the write that each read shows", async () => {
+  it.runIf(everyCase)("names the write that each read shows", async () => {
     expect(await unled(2, [])).toMatch(/^Linearizable/);
     const cut = { kind: "partition", groups: [[replicaId(3), clientId(3)]] } as const;
     expect(await unled(1, [{ at: seconds(1), command: cut }])).toMatch(/^Not linearizable/);

@@ -1,6 +1,7 @@
 // What clients do by themselves, as a report shows it: they take turns with everything, and do not wait for the dead.
 import { describe, expect, it } from "vitest";
 import { runScenario } from "../../src/lab/headless.ts";
+import { everyCase } from "../support/cases.ts";
 import { scenarioOf } from "./scenarioRun.ts";
 
 const file = { format: "replicascope-scenario", version: 1 };
@@ -45,9 +46,12 @@ describe("searches while one of three replicas is dead", () => {
     expect(inVain({})).toBe(0);
   });
 
-  it("wait where nobody leads too, since one coordinator is asked, but more seldom than before", () => {
-    const now = inVain({}, { mode: "leaderless" });
-    expect(now).toBeGreaterThan(0);
-    expect(now).toBeLessThan(inVain({ silence: "constant" }, { mode: "leaderless" }));
-  });
+  it.runIf(everyCase)(
+    "wait where nobody leads too, since one coordinator is asked, but more seldom than before",
+    () => {
+      const now = inVain({}, { mode: "leaderless" });
+      expect(now).toBeGreaterThan(0);
+      expect(now).toBeLessThan(inVain({ silence: "constant" }, { mode: "leaderless" }));
+    },
+  );
 });

@@ -17,6 +17,7 @@ import { piecesOf } from "../../src/lab/pieces.ts";
 import { resultsText } from "../../src/lab/results.ts";
 import { mergeParts, partText, rangeOf } from "../../src/lab/shares.ts";
 import { quantilesOf, spreadOf } from "../../src/model/watch/quantiles.ts";
+import { cases } from "../support/cases.ts";
 
 describe("--set", () => {
   it("makes every combination of plain values, texts and JSON", () => {
@@ -166,7 +167,7 @@ describe("what is told of many seeds", () => {
         const { p50, p99 } = quantilesOf(runs.flat());
         expect([told.clientWriteLatencyP50Ms, told.clientWriteLatencyP99Ms]).toEqual([p50, p99]);
       }),
-      { numRuns: 200, seed: 1 },
+      { numRuns: cases(200, 60), seed: 1 },
     );
   });
 });

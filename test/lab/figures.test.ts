@@ -7,6 +7,7 @@ import { runScenario } from "../../src/lab/headless.ts";
 import { Comparer } from "../../src/model/history/compare.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import { buildFrame } from "../../src/model/watch/frame.ts";
+import { cases } from "../support/cases.ts";
 import { scenarioOf } from "./scenarioRun.ts";
 
 const head = { format: "replicascope-scenario", version: 1, seed: 1 };
@@ -72,25 +73,28 @@ describe("acknowledged writes that are gone", () => {
 });
 
 describe("the report’s operations", () => {
-  it.each([1, 2, 3, 4])("add up, however long an outage was and whoever tried again, seed %i", (seed) => {
-    const file = {
-      seed,
-      cluster: seed % 2 === 0 ? unled : { replicas: 3, leader: "r1" },
-      workload: { ...colours, writesPerSecond: 40, readsPerSecond: 20, arrivals: "poisson", maxOpen: 4 },
-      actions: [
-        { at: "1s", do: "write", client: "c1", to: "r1", id: "coral", draft: 1 },
-        { at: "1s", do: "partition", groups: [["r1", "c1"], ["r2"], ["r3"]] },
-        { at: "4s", do: "heal" },
-        { at: "5s", do: "crash", replica: "r2" },
-        { at: "5s", do: "crash", replica: "r3" },
-      ],
-      until: "6s",
-    };
-    const { attempted, acknowledged, failed, unknown, skipped, open } = reportOf(file).writes;
-    expect(skipped).toBeGreaterThan(10);
-    expect(open).toBeGreaterThan(0);
-    expect(acknowledged + failed + unknown + skipped + open).toBe(attempted);
-  });
+  it.each([1, 2, 3, 4].slice(0, cases(4, 1)))(
+    "add up, however long an outage was and whoever tried again, seed %i",
+    (seed) => {
+      const file = {
+        seed,
+        cluster: seed % 2 === 0 ? unled : { replicas: 3, leader: "r1" },
+        workload: { ...colours, writesPerSecond: 40, readsPerSecond: 20, arrivals: "poisson", maxOpen: 4 },
+        actions: [
+          { at: "1s", do: "write", client: "c1", to: "r1", id: "coral", draft: 1 },
+          { at: "1s", do: "partition", groups: [["r1", "c1"], ["r2"], ["r3"]] },
+          { at: "4s", do: "heal" },
+          { at: "5s", do: "crash", replica: "r2" },
+          { at: "5s", do: "crash", replica: "r3" },
+        ],
+        until: "6s",
+      };
+      const { attempted, acknowledged, failed, unknown, skipped, open } = reportOf(file).writes;
+      expect(skipped).toBeGreaterThan(10);
+      expect(open).toBeGreaterThan(0);
+      expect(acknowledged + failed + unknown + skipped + open).toBe(attempted);
+    },
+  );
 
   it("name a delete of the script that its client left out", () => {
     const { report, leftOut } = runScenario(

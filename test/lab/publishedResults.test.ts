@@ -5,7 +5,7 @@ import { downtimeSummary, downtimeTrial, FIGURE_16 } from "../../src/lab/experim
 import { LATENCIES, stalenessSummary, stalenessTrial } from "../../src/lab/experiments/staleness.ts";
 import { type LatencySetting, writeLatencySummary, writeLatencyTrial } from "../../src/lab/experiments/writeLatency.ts";
 import { runScenario } from "../../src/lab/headless.ts";
-import { cases } from "../support/cases.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import { scenarioOf } from "./scenarioRun.ts";
 
 const file = { format: "replicascope-scenario", version: 1 };
@@ -26,17 +26,20 @@ describe("the write latency of the tutorial's model", () => {
     expect(Math.abs(mean / published - 1)).toBeLessThan(0.02);
   });
 
-  it.each([1, 10])("does not depend on what else is sent at the time: %i evenly spaced writes a second", (rate) => {
-    const setting: LatencySetting = {
-      followers: ["near", "far"],
-      mode: "quorum",
-      writeQuorum: 2,
-      writesPerSecond: rate,
-    };
-    const { mean, p99 } = writeLatencySummary(seeds(20).map((seed) => writeLatencyTrial(setting, seed)));
-    expect(Math.abs(mean / 60.0 - 1)).toBeLessThan(0.02);
-    expect(Math.abs(p99 / 99.2 - 1)).toBeLessThan(0.02);
-  });
+  it.runIf(everyCase).each([1, 10])(
+    "does not depend on what else is sent at the time: %i evenly spaced writes a second",
+    (rate) => {
+      const setting: LatencySetting = {
+        followers: ["near", "far"],
+        mode: "quorum",
+        writeQuorum: 2,
+        writesPerSecond: rate,
+      };
+      const { mean, p99 } = writeLatencySummary(seeds(20).map((seed) => writeLatencyTrial(setting, seed)));
+      expect(Math.abs(mean / 60.0 - 1)).toBeLessThan(0.02);
+      expect(Math.abs(p99 / 99.2 - 1)).toBeLessThan(0.02);
+    },
+  );
 });
 
 describe("figure 16 of the Raft paper", () => {
@@ -59,14 +62,19 @@ describe("a real etcd cluster", () => {
     writesPerSecond: 30,
   } as const;
 
-  it.each([
+  const MEASURED = [
     [3, 1_379],
     [5, 1_264],
-  ])("of %i members has a new leader as soon as the simulated one, by the median within 5 %%", (replicas, real) => {
-    const setting = { ...ETCD, replicas, alive: replicas - 1 };
-    const { toMajorityVote } = downtimeSummary(seeds(cases(150, 60)).map((seed) => downtimeTrial(setting, seed)));
-    expect(Math.abs((toMajorityVote.p50 ?? 0) / real - 1)).toBeLessThan(0.05);
-  });
+  ] as const;
+
+  it.each(MEASURED.slice(0, cases(2, 1)))(
+    "of %i members has a new leader as soon as the simulated one, by the median within 5 %%",
+    (replicas, real) => {
+      const setting = { ...ETCD, replicas, alive: replicas - 1 };
+      const { toMajorityVote } = downtimeSummary(seeds(cases(150, 60)).map((seed) => downtimeTrial(setting, seed)));
+      expect(Math.abs((toMajorityVote.p50 ?? 0) / real - 1)).toBeLessThan(0.05);
+    },
+  );
 });
 
 describe("split votes in the thesis", () => {

@@ -23,7 +23,7 @@ describe("a store of six shards on six machines, one of which is dead", () => {
     expect(latencyMs.client.search.max).toBeLessThan(100);
   });
 
-  it("lacks a shard in some answers, two seconds late, where nobody is asked again", () => {
+  it.runIf(everyCase)("lacks a shard in some answers, two seconds late, where nobody is asked again", () => {
     const workload = { ...store.workload, askAgainAfter: "0s" };
     const lacking = (shards: object) => {
       const { answers, latencyMs } = runScenario(scenarioOf({ ...store, workload, shards })).report;
@@ -108,7 +108,7 @@ describe("a store whose machines scan for long", () => {
     return runScenario(scenarioOf(run)).report.leaderChanges;
   };
 
-  it("loses leaders once heartbeats wait for longer than election timers do", () => {
+  it.runIf(everyCase)("loses leaders once heartbeats wait for longer than election timers do", () => {
     expect(leaders(60)).toBe(6);
     expect(leaders(150)).toBeGreaterThan(30);
   });

@@ -87,7 +87,7 @@ describe("a link", () => {
         expect(text).toMatch(/^run=1\.[A-Za-z0-9_-]+$/);
         expect(told(opened(readLink(text)))).toEqual(told(content));
       }),
-      { numRuns: cases(150, 50) },
+      { numRuns: cases(150, 20) },
     );
   });
 
@@ -151,7 +151,7 @@ describe("a link that is broken", () => {
         if (result.ok) expect(told(result.content)).toEqual(whole);
         else expect(result.problem).toMatch(/\. The usual run is open instead; nothing that was kept has changed\.$/);
       }),
-      { numRuns: cases(2_000, 500) },
+      { numRuns: cases(2_000, 200) },
     );
   });
 

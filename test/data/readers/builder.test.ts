@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type IdSource, type Row, TableBuilder } from "../../../src/data/readers/builder.ts";
 import { MAX_NUMBERS, ordinal, type ReadChoices, Refusal, rowsThatFit } from "../../../src/data/readers/table.ts";
+import { everyCase } from "../../support/cases.ts";
 
 type Given = Pick<Row, "id" | "values">;
 
@@ -97,7 +98,7 @@ describe("more rows than fit", () => {
     }
   });
 
-  it("are refused with samples that fit, and a reader need not look into those that do not", () => {
+  it.runIf(everyCase)("are refused with samples that fit, and a reader need not look into those that do not", () => {
     const table = new TableBuilder({});
     const values = new Float32Array(4_096).fill(1);
     const fits = rowsThatFit(values.length);

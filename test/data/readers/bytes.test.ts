@@ -4,6 +4,7 @@ import { gzipSync } from "fflate";
 import { describe, expect, it } from "vitest";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import type { ReadChoices, ReadResult } from "../../../src/data/readers/table.ts";
+import { cases } from "../../support/cases.ts";
 import { byteBin, byteNpy, longNpy, matrix, npz, textNpy } from "./byteFiles.ts";
 import {
   bvecs,
@@ -60,7 +61,7 @@ describe("numbers of one byte", () => {
   ] as const)("are what was written: %s", async (_, min, max, make, type) => {
     await fc.assert(
       fc.asyncProperty(rowsOf(min, max), async (rows) => expectRows(make({ rows }, type), rows)),
-      { numRuns: 60 },
+      { numRuns: cases(60, 15) },
     );
   });
 
@@ -108,7 +109,7 @@ describe("an archive of NumPy", () => {
         await expectRows(file, made);
         expect(await tableOf(file)).toMatchObject({ ids: names, texts: names });
       }),
-      { numRuns: 30 },
+      { numRuns: cases(30, 8) },
     );
   });
 

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
+import { cases } from "../../support/cases.ts";
 import { textFile } from "./files.ts";
 
 const START = "--\n-- PostgreSQL database dump\n--\n\n";
@@ -44,7 +45,7 @@ describe("a dump", () => {
         const texts = ["words", ...some];
         expect(await textsOf(write(texts))).toEqual({ ids: texts.map((__, row) => String(row + 5)), texts });
       }),
-      { numRuns: 200 },
+      { numRuns: cases(200, 50) },
     );
   });
 

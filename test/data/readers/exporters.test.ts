@@ -50,7 +50,7 @@ describe("what a program writes is read back", () => {
           expect(Math.abs(found - value)).toBeLessThan(1e-5);
         }
       }),
-      { numRuns: cases(40, 12) },
+      { numRuns: cases(40, 4) },
     );
   });
 });

@@ -5,6 +5,7 @@ import { gzipSync } from "fflate";
 import { describe, expect, it } from "vitest";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import type { ReadChoices, VectorTable } from "../../../src/data/readers/table.ts";
+import { cases } from "../../support/cases.ts";
 import {
   bvecs,
   type Content,
@@ -112,14 +113,14 @@ describe("a file read back", () => {
       fc.asyncProperty(withIds(rowsOf(doubles), anyId), async (content) => {
         expectRows(await tableOf(elsewhere(make(content))), content);
       }),
-      { numRuns: 60 },
+      { numRuns: cases(60, 12) },
     );
   });
 
   it.each(textFormats)("has row numbers for ids where it has none: %s", async (_, make) => {
     await fc.assert(
       fc.asyncProperty(rowsOf(doubles), async (rows) => expectRows(await tableOf(make({ rows })), { rows })),
-      { numRuns: 20 },
+      { numRuns: cases(20, 5) },
     );
   });
 
@@ -129,7 +130,7 @@ describe("a file read back", () => {
       fc.asyncProperty(withIds(rowsOf(doubles), token), async ({ rows, ids }) => {
         expectRows(await tableOf(elsewhere(wordVectors({ rows, ids }, counts))), { rows, ids });
       }),
-      { numRuns: 60 },
+      { numRuns: cases(60, 12) },
     );
   });
 
@@ -138,7 +139,7 @@ describe("a file read back", () => {
       fc.asyncProperty(rowsOf(halves), fc.boolean(), fc.constantFrom(1, 2, 3), async (rows, byColumns, version) => {
         expectRows(await tableOf(elsewhere(npy({ rows }, type, byColumns, version))), { rows });
       }),
-      { numRuns: 60 },
+      { numRuns: cases(60, 12) },
     );
   });
 
@@ -147,7 +148,7 @@ describe("a file read back", () => {
       fc.asyncProperty(rowsOf(doubles), fc.boolean(), async (rows, byColumns) => {
         expectRows(await tableOf(elsewhere(npy({ rows }, type, byColumns))), { rows });
       }),
-      { numRuns: 60 },
+      { numRuns: cases(60, 12) },
     );
   });
 
@@ -162,7 +163,7 @@ describe("a file read back", () => {
       fc.asyncProperty(rowsOf(value), async (rows) => {
         expectRows(await tableOf(elsewhere(make({ rows }))), { rows });
       }),
-      { numRuns: 60 },
+      { numRuns: cases(60, 12) },
     );
   });
 
@@ -177,7 +178,7 @@ describe("a file read back", () => {
       fc.asyncProperty(withIds(rowsOf(value), anyId), async (content) => {
         expectRows(await tableOf(elsewhere(parquet(content, style))), content);
       }),
-      { numRuns: 40 },
+      { numRuns: cases(40, 6) },
     );
   });
 });

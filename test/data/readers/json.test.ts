@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import type { ReadChoices, ReadResult } from "../../../src/data/readers/table.ts";
+import { cases } from "../../support/cases.ts";
 
 interface Content {
   readonly rows: readonly (readonly number[])[];
@@ -315,7 +316,7 @@ describe("vectors, ids and texts come back from", () => {
         const errors = content.rows.flat().map((number, at) => Math.abs(number - (numbers[at] ?? Number.NaN)));
         expect(Math.max(...errors)).toBeLessThan(1e-5);
       }),
-      { numRuns: 12 },
+      { numRuns: cases(12, 4) },
     );
   });
 });

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { jsonFault } from "../../../src/data/readers/jsonFault.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
+import { cases } from "../../support/cases.ts";
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { fatal: true });
@@ -68,7 +69,7 @@ it("finds nothing wrong with JSON, and with the beginning of JSON only that it e
       const end = at % (bytes.length + 1);
       expect([undefined, end]).toContain(jsonFault(bytes.subarray(0, end)));
     }),
-    { numRuns: 1_000 },
+    { numRuns: cases(1_000, 200) },
   );
 });
 
@@ -85,7 +86,7 @@ it("says of any text what JSON.parse says; up to the fault the text could have g
       expect([undefined, fault]).toContain(jsonFault(bytes.subarray(0, fault)));
       expect(jsonFault(bytes.subarray(0, fault + 1))).toBe(fault);
     }),
-    { numRuns: 2_000 },
+    { numRuns: cases(2_000, 400) },
   );
 });
 
@@ -115,6 +116,6 @@ it("a line cut anywhere is named with the byte at which it ends; only the last i
         }.`,
       );
     }),
-    { numRuns: 500 },
+    { numRuns: cases(500, 100) },
   );
 });

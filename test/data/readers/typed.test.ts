@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { readParquet } from "../../../src/data/readers/parquet.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import type { ReadChoices } from "../../../src/data/readers/table.ts";
+import { cases } from "../../support/cases.ts";
 import { type MadeFile, parquet } from "./files.ts";
 import { type ArrowStyle, type TypedData, typedArrow, typedParquet, zstandardFrame } from "./typedFiles.ts";
 
@@ -80,7 +81,7 @@ describe.each(writers)("%s", (_, make) => {
         expect(await read(file)).toMatchObject({ ids: ids.map(String), texts, notes: [] });
         await expectRows({ name: file.name, bytes: new Uint8Array([0, ...file.bytes]).subarray(1) }, rows);
       }),
-      { numRuns: 10 },
+      { numRuns: cases(10, 4) },
     );
   });
 
@@ -235,7 +236,7 @@ it("whatever the bytes of an Arrow file, it never throws and comes to an end", a
         expect((await read({ name, bytes: damaged })).problem).toMatch(/^(none|\S[^\n]*[.?])$/);
       },
     ),
-    { numRuns: 500 },
+    { numRuns: cases(500, 100) },
   );
 });
 

@@ -9,6 +9,7 @@ import { inputsOf } from "../../../src/data/scenarios/scenarioOf.ts";
 import { newRun } from "../../../src/model/history/replay.ts";
 import { HEALTHY } from "../../../src/model/protocol/step.ts";
 import { StoreRun } from "../../../src/model/shards/storeRun.ts";
+import { cases } from "../../support/cases.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 
 const END = 1_500;
@@ -97,6 +98,7 @@ describe("faults that end by themselves", () => {
           expect([state.lasting, state.network.divisions, state.network.linkCuts]).toEqual([[], [], []]);
         },
       ),
+      { numRuns: cases(100, 10) },
     );
   });
 
@@ -120,6 +122,7 @@ describe("faults that end by themselves", () => {
           expect([...state.network.links.values()].filter(({ cut }) => cut)).toEqual([]);
         }
       }),
+      { numRuns: cases(100, 10) },
     );
   });
 
@@ -131,6 +134,7 @@ describe("faults that end by themselves", () => {
         const made = runOf(all.map((one) => ({ do: "crash", replica: "r2", ...text(one) })));
         play(made, (now) => expect(made.run.state.members[1]?.alive).toBe(!all.some(lasts(now))));
       }),
+      { numRuns: cases(100, 10) },
     );
   });
 
@@ -163,6 +167,7 @@ describe("faults that end by themselves", () => {
           });
         },
       ),
+      { numRuns: cases(100, 10) },
     );
   });
 

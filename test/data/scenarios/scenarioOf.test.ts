@@ -15,6 +15,7 @@ import { replay } from "../../../src/model/history/replay.ts";
 import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { anyInputs } from "../../support/anyInputs.ts";
+import { cases } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 
@@ -34,7 +35,7 @@ describe("the file of a run", () => {
       fc.property(anyInputs, (inputs) => {
         expect(inputsDigest(thereAndBack(inputs))).toBe(inputsDigest(inputs));
       }),
-      { numRuns: 300 },
+      { numRuns: cases(300, 25) },
     );
   });
 

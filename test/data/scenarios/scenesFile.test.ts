@@ -141,7 +141,7 @@ it("has any lesson in its file as it was made, beside its run", () => {
       const run = inputsOf(file);
       expect(run.ok && inputsDigest(run.value)).toBe(inputsDigest(inputs));
     }),
-    { numRuns: cases(300, 100) },
+    { numRuns: cases(300, 40) },
   );
 });
 
@@ -156,7 +156,7 @@ it("has any lesson in its link as it was made, beside its run", () => {
       expect(read.content.place.at).toBe(at);
       expect(inputsDigest(read.content.inputs)).toBe(inputsDigest(inputs));
     }),
-    { numRuns: cases(100, 30) },
+    { numRuns: cases(100, 15) },
   );
 });
 

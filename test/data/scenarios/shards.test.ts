@@ -9,6 +9,7 @@ import { inputsDigest, inputsOf, scenarioOf } from "../../../src/data/scenarios/
 import { isCutBetween } from "../../../src/model/network/network.ts";
 import { DEFAULT_CLUSTER, DEFAULT_INDEX, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
+import { cases } from "../../support/cases.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 import { machineTrouble, storeConfig } from "../../support/stores.ts";
 
@@ -26,17 +27,20 @@ function inputsWith(seed: number): RunInputs {
 }
 
 describe("a store of shards", () => {
-  it.each([1, 2, 3, 4, 5])("comes back from its file and from its link as it was, seed %i", (seed) => {
-    const inputs = inputsWith(seed);
-    const file = scenarioOf(inputs, { at: seconds(21), speed: 1 });
-    const back = inputsOf(JSON.parse(JSON.stringify(file)));
-    expect(back.ok && inputsDigest(back.value)).toBe(inputsDigest(inputs));
-    const place = { at: seconds(21), events: undefined, hash: undefined };
-    const beside = { lesson: undefined, panel: undefined, picture: undefined, branch: undefined, branches: [] };
-    const read = readLink(linkFragment({ inputs, place, speed: 1, playing: false, ...beside }));
-    expect(read.ok && inputsDigest(read.content.inputs)).toBe(inputsDigest(inputs));
-    expect(JSON.stringify(file.actions)).not.toMatch(/"replica":"r\d"(?!.*"shard")/);
-  });
+  it.each([1, 2, 3, 4, 5].slice(0, cases(5, 2)))(
+    "comes back from its file and from its link as it was, seed %i",
+    (seed) => {
+      const inputs = inputsWith(seed);
+      const file = scenarioOf(inputs, { at: seconds(21), speed: 1 });
+      const back = inputsOf(JSON.parse(JSON.stringify(file)));
+      expect(back.ok && inputsDigest(back.value)).toBe(inputsDigest(inputs));
+      const place = { at: seconds(21), events: undefined, hash: undefined };
+      const beside = { lesson: undefined, panel: undefined, picture: undefined, branch: undefined, branches: [] };
+      const read = readLink(linkFragment({ inputs, place, speed: 1, playing: false, ...beside }));
+      expect(read.ok && inputsDigest(read.content.inputs)).toBe(inputsDigest(inputs));
+      expect(JSON.stringify(file.actions)).not.toMatch(/"replica":"r\d"(?!.*"shard")/);
+    },
+  );
 
   it("asks the next copy in place of a silent one in what was written before there was a choice", () => {
     const written = { format: "replicascope-scenario", version: 1, shards: {} };

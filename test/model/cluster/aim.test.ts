@@ -49,7 +49,7 @@ describe("a gesture on the leader", () => {
       expect(made.hash).toBe(straight);
       expect(replay(inputsOf(config, made.commands), dataset, END).hash()).toBe(straight);
     });
-    fc.assert(property, { numRuns: cases(15, 5) });
+    fc.assert(property, { numRuns: cases(15, 2) });
     expect(aimed).toBeGreaterThan(10);
   });
 
@@ -105,7 +105,7 @@ describe("a gesture on the leader", () => {
       recorded.runUntil(END);
       expect(recorded.hash()).toBe(straight.hash());
     });
-    fc.assert(property, { numRuns: cases(15, 7), seed: 1 });
+    fc.assert(property, { numRuns: cases(15, 3), seed: 1 });
     expect(foreign).toBeGreaterThan(5);
     expect(same).toBeGreaterThan(5);
   });

@@ -11,7 +11,7 @@ import { tinyDataset } from "../../support/tinyDataset.ts";
 
 it("counts each copy of a message as sent", () => {
   let copies = 0;
-  for (let seed = 1; seed <= cases(40, 8); seed += 1) {
+  for (let seed = 1; seed <= cases(40, 4); seed += 1) {
     const quality = { ...DEFAULT_NETWORK.quality, loss: 0.05, duplication: 0.2 };
     const config = { ...judgedConfig({ seed, replicas: 3 }), network: { ...DEFAULT_NETWORK, quality } };
     const run = new InlineRun(config, tinyDataset);

@@ -14,6 +14,7 @@ import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import { isNextFact } from "../../../src/model/protocol/events.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
+import { everyCase } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 import { recordChronicle } from "../../support/recorded.ts";
 
@@ -93,7 +94,7 @@ describe("a chronicle", () => {
     );
   });
 
-  it("changes nothing of the run, and nothing of its checkpoints", () => {
+  it.runIf(everyCase)("changes nothing of the run, and nothing of its checkpoints", () => {
     const timeline = travelled(chaos, seconds(20));
     recordChronicle(timeline, { from: seconds(3), to: seconds(16), limit: LIMIT });
     const way = timeline.replayTo(seconds(20));
@@ -141,7 +142,7 @@ describe("a chronicle", () => {
     expect(sent.length).toBeGreaterThan(0);
   });
 
-  it("names the same event as finished wherever it begins, or none from before its beginning", () => {
+  it.runIf(everyCase)("names the same event as finished wherever it begins, or none from before its beginning", () => {
     const commands = [
       { at: seconds(1), command: { kind: "pause", replicaId: replicaId(3) } },
       { at: seconds(2), command: { kind: "resume", replicaId: replicaId(3) } },

@@ -31,6 +31,7 @@ import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
 import { together } from "../../../src/model/watch/observers.ts";
 import { convertedRun } from "../../../src/view/store/otherCluster.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 
 const dataset = datasetByName("products");
@@ -108,7 +109,7 @@ describe("the modes from here", () => {
     expect(new Set(runs.map(({ runHash }) => runHash)).size).toBe(3);
   });
 
-  it("have the script as it came, but for steps that choose a mode, left out or not", () => {
+  it.runIf(everyCase)("have the script as it came, but for steps that choose a mode, left out or not", () => {
     const script = asScript(inputsOf(darkSite)).commands;
     const mode = { kind: "setMode", mode: "quorum" } as const;
     const choices = [mode, { kind: "leftOut", step: mode } as const];
@@ -135,7 +136,7 @@ describe("the modes from here", () => {
     expect(asynchronous?.unavailable).toBeLessThan(seconds(1));
   });
 
-  it("count from the playhead on what the whole run has counted up to its end", () => {
+  it.runIf(everyCase)("count from the playhead on what the whole run has counted up to its end", () => {
     for (const { inputs, measures } of runs) {
       const [start, end] = [micros(span.from - 1), span.to].map((at) => replay(inputs, dataset, at).state);
       const [before, behind] = [present(start, "the beginning"), present(end, "the end")];
@@ -144,7 +145,7 @@ describe("the modes from here", () => {
     }
   });
 
-  it("count every write once, however late its acknowledgement came", () => {
+  it.runIf(everyCase)("count every write once, however late its acknowledgement came", () => {
     const late = runs.map(({ inputs, measures }) => {
       const run = replay(inputs, dataset, micros(span.from - 1));
       const told: Record<string, Set<number>> = {};
@@ -198,7 +199,7 @@ describe("the modes from here", () => {
     expect(frames.map(({ config }) => config.cluster.mode)).toEqual(runs.map(({ name }) => name));
   });
 
-  it("are the same in stretches, and say how far they are", () => {
+  it.runIf(everyCase)("are the same in stretches, and say how far they are", () => {
     const other = new Comparer(order, datasetByName);
     const shares: number[] = [];
     while (!other.advance(() => true)) shares.push(other.share);
@@ -215,28 +216,31 @@ describe("other columns", () => {
     column.mode === "quorum" ? { ...column, writeQuorum: 1 } : column,
   );
 
-  it.each(["here", "beginning"] as const)("are computed alone; the others stay as they are, from %s", (since) => {
-    const comparer = computed({ ...order, since });
-    const before = present(comparer.result, "the result");
-    const known = comparer.choose(columns);
-    // The very same runs, in their places, and nothing of the one that is to be computed.
-    expect(known[0]).toBe(before[0]);
-    expect(known[1]).toBeUndefined();
-    expect(known[2]).toBe(before[2]);
-    expect(comparer.result).toBeUndefined();
-    expect(comparer.pictures(seconds(7), AT_REST).map((frame) => frame !== undefined)).toEqual([true, false, true]);
-    expect(comparer.share).toBe(0);
-    const shares: number[] = [];
-    while (!comparer.advance(() => true)) shares.push(comparer.share);
-    expect(shares.every((share, position) => share >= (shares[position - 1] ?? 0) && share < 1)).toBe(true);
-    const now = present(comparer.result, "the result");
-    expect([now[0] === before[0], now[2] === before[2]]).toEqual([true, true]);
-    expect(now).toEqual(compared({ ...order, since, columns }));
-    // Taking a column away computes nothing, whatever place the others have then.
-    comparer.choose(columns.slice(1).reverse());
-    expect(comparer.result).toEqual([now[2], now[1]]);
-    expect(comparer.share).toBe(1);
-  });
+  it.each((["here", "beginning"] as const).slice(0, cases(2, 1)))(
+    "are computed alone; the others stay as they are, from %s",
+    (since) => {
+      const comparer = computed({ ...order, since });
+      const before = present(comparer.result, "the result");
+      const known = comparer.choose(columns);
+      // The very same runs, in their places, and nothing of the one that is to be computed.
+      expect(known[0]).toBe(before[0]);
+      expect(known[1]).toBeUndefined();
+      expect(known[2]).toBe(before[2]);
+      expect(comparer.result).toBeUndefined();
+      expect(comparer.pictures(seconds(7), AT_REST).map((frame) => frame !== undefined)).toEqual([true, false, true]);
+      expect(comparer.share).toBe(0);
+      const shares: number[] = [];
+      while (!comparer.advance(() => true)) shares.push(comparer.share);
+      expect(shares.every((share, position) => share >= (shares[position - 1] ?? 0) && share < 1)).toBe(true);
+      const now = present(comparer.result, "the result");
+      expect([now[0] === before[0], now[2] === before[2]]).toEqual([true, true]);
+      expect(now).toEqual(compared({ ...order, since, columns }));
+      // Taking a column away computes nothing, whatever place the others have then.
+      comparer.choose(columns.slice(1).reverse());
+      expect(comparer.result).toEqual([now[2], now[1]]);
+      expect(comparer.share).toBe(1);
+    },
+  );
 });
 
 describe("the modes from the beginning", () => {
@@ -338,7 +342,7 @@ describe("a gesture on the leader", () => {
   });
 
   it("tells whom it found where that is somebody else", () => {
-    const found = [1, 2, 3, 4, 5, 6, 7, 8].flatMap((seed) => {
+    const found = [1, 2, 3, 4, 5, 6, 7, 8].slice(0, cases(8, 2)).flatMap((seed) => {
       const inputs = inputsOf([...commands], seed);
       const span = { from: micros(0), to: seconds(18) };
       return compared({ ...EVERY_MODE, inputs, since: "beginning", ...span }).flatMap(({ aims }) => aims);

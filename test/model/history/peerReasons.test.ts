@@ -15,6 +15,7 @@ import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
 import type { PeerClaim, Remedy } from "../../../src/model/protocol/peerChronicle.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { paragraphOf } from "../../../src/view/store/whyParagraph.ts";
+import { cases } from "../../support/cases.ts";
 import { FEW, type PeerParts, peerConfig } from "../../support/peerSweep.ts";
 import { recordChronicle } from "../../support/recorded.ts";
 
@@ -66,40 +67,43 @@ describe("an acknowledged write that a wrong clock undid", () => {
     });
   }
 
-  it.each([1, 2, 3])("is told with both stamps, the clocks and where it lost, seed %i", (seed) => {
-    const commands = wrongClocks(seed);
-    const inputs = inputsOf({ seed }, commands);
-    const chronicle = written(inputs);
-    const losses = factsOf(chronicle, "writeLost");
-    expect(losses.length).toBeGreaterThan(0);
-    for (const loss of losses) {
-      if (loss.fact.kind !== "writeLost") continue;
-      const { reason } = whyOf(chronicle, loss);
-      const [older, newer, ...more] = claimsOf(reason, "stamped");
-      expect(more).toEqual([]);
-      const [early, late] = [present(older, "the older write"), present(newer, "the newer write")];
-      expect([early.which, late.which]).toEqual(["older", "newer"]);
-      expect(late.stamp).toBe(loss.fact.version.stamp?.at);
-      expect(early.takenAt).toBeLessThan(late.takenAt);
-      expect(early.stamp).toBeGreaterThanOrEqual(late.stamp);
-      for (const { who, takenAt, clockAhead } of [early, late]) {
-        const set = commands.findLast(
-          ({ at, command }) => at <= takenAt && "replicaId" in command && command.replicaId === who,
-        );
-        expect(clockAhead).toBe(set?.command.kind === "clock" ? set.command.offset : 0);
+  it.each([1, 2, 3].slice(0, cases(3, 1)))(
+    "is told with both stamps, the clocks and where it lost, seed %i",
+    (seed) => {
+      const commands = wrongClocks(seed);
+      const inputs = inputsOf({ seed }, commands);
+      const chronicle = written(inputs);
+      const losses = factsOf(chronicle, "writeLost");
+      expect(losses.length).toBeGreaterThan(0);
+      for (const loss of losses) {
+        if (loss.fact.kind !== "writeLost") continue;
+        const { reason } = whyOf(chronicle, loss);
+        const [older, newer, ...more] = claimsOf(reason, "stamped");
+        expect(more).toEqual([]);
+        const [early, late] = [present(older, "the older write"), present(newer, "the newer write")];
+        expect([early.which, late.which]).toEqual(["older", "newer"]);
+        expect(late.stamp).toBe(loss.fact.version.stamp?.at);
+        expect(early.takenAt).toBeLessThan(late.takenAt);
+        expect(early.stamp).toBeGreaterThanOrEqual(late.stamp);
+        for (const { who, takenAt, clockAhead } of [early, late]) {
+          const set = commands.findLast(
+            ({ at, command }) => at <= takenAt && "replicaId" in command && command.replicaId === who,
+          );
+          expect(clockAhead).toBe(set?.command.kind === "clock" ? set.command.offset : 0);
+        }
       }
-    }
-    // What the disks hold when the last of them is lost.
-    const last = present(losses.at(-1), "a loss");
-    const { state } = replay(inputs, FEW, last.at);
-    const { reason } = whyOf(chronicle, last);
-    const [{ where, id }] = [present(claimsOf(reason, "outstamped")[0], "who keeps the older one")];
-    const [{ stamp }] = [present(claimsOf(reason, "stamped")[0], "the older write")];
-    const keeping = state.members.filter(
-      ({ disk }) => disk.peerDisk?.versions.get(id)?.at(-1)?.version.stamp?.at === stamp,
-    );
-    expect(where).toEqual(keeping.map((member) => member.id));
-  });
+      // What the disks hold when the last of them is lost.
+      const last = present(losses.at(-1), "a loss");
+      const { state } = replay(inputs, FEW, last.at);
+      const { reason } = whyOf(chronicle, last);
+      const [{ where, id }] = [present(claimsOf(reason, "outstamped")[0], "who keeps the older one")];
+      const [{ stamp }] = [present(claimsOf(reason, "stamped")[0], "the older write")];
+      const keeping = state.members.filter(
+        ({ disk }) => disk.peerDisk?.versions.get(id)?.at(-1)?.version.stamp?.at === stamp,
+      );
+      expect(where).toEqual(keeping.map((member) => member.id));
+    },
+  );
 
   it("is told of an older write that was taken before the chronicle begins, and asks for what lies before", () => {
     const { workload, ...rest } = peerConfig({ seed: 1 });

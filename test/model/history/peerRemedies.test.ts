@@ -14,6 +14,7 @@ import { leaderlessOf, tooSmallRegion } from "../../../src/model/protocol/inForc
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
 import type { Remedy } from "../../../src/model/protocol/peerChronicle.ts";
 import { whyNotPromisedByPeers } from "../../../src/model/verdict/peerPromises.ts";
+import { cases } from "../../support/cases.ts";
 import { FEW, peerConfig } from "../../support/peerSweep.ts";
 import { recordChronicle } from "../../support/recorded.ts";
 
@@ -122,26 +123,31 @@ const onlyClocks = { clocks: true, cuts: false };
 const onlyCuts = { clocks: false, cuts: true };
 
 describe("what would have prevented it", () => {
-  it.each<[string, ClusterConfig, Pick<Case, "clocks" | "cuts">, readonly Remedy["kind"][]]>([
+  const troubles: [string, ClusterConfig, Pick<Case, "clocks" | "cuts">, readonly Remedy["kind"][]][] = [
     ["clocks", clusterOf({ writeQuorum: 4, readQuorum: 4 }), onlyClocks, ["askBeforeWriting", "rightClocks"]],
+    ["low W", clusterOf({ writeQuorum: 1, readQuorum: 1, leaderless: unrepaired }), onlyCuts, ["overlap"]],
     ["clocks, low W", clusterOf({ writeQuorum: 2, readQuorum: 2 }), onlyClocks, ["askBeforeWriting", "rightClocks"]],
     ["clocks in two regions", regional([3, 3], 2), onlyClocks, ["rightClocks"]],
-    ["low W", clusterOf({ writeQuorum: 1, readQuorum: 1, leaderless: unrepaired }), onlyCuts, ["overlap"]],
     ["low W in two regions", regional([3, 3], 1), onlyCuts, ["overlap"]],
     ["low W in a small region and a large one", regional([4, 2], 1), onlyCuts, ["overlap"]],
-  ])("under %s: the cluster can be set so, and then no such advice is left", (_, cluster, trouble, kinds) => {
-    const given = new Set<Remedy["kind"]>();
-    for (const seed of SEEDS) {
-      const one: Case = { seed, cluster, ...trouble };
-      for (const remedy of adviceIn(one).values()) {
-        given.add(remedy.kind);
-        const next = following(one, remedy);
-        expect(isPossible(next.cluster)).toBe(true);
-        expect([...adviceIn(next).values()].map(({ kind }) => kind)).not.toContain(remedy.kind);
+  ];
+
+  it.each(troubles.slice(0, cases(6, 2)))(
+    "under %s: the cluster can be set so, and then no such advice is left",
+    (_, cluster, trouble, kinds) => {
+      const given = new Set<Remedy["kind"]>();
+      for (const seed of SEEDS) {
+        const one: Case = { seed, cluster, ...trouble };
+        for (const remedy of adviceIn(one).values()) {
+          given.add(remedy.kind);
+          const next = following(one, remedy);
+          expect(isPossible(next.cluster)).toBe(true);
+          expect([...adviceIn(next).values()].map(({ kind }) => kind)).not.toContain(remedy.kind);
+        }
       }
-    }
-    expect([...given].sort()).toEqual(kinds);
-  });
+      expect([...given].sort()).toEqual(kinds);
+    },
+  );
 
   const calm = { storage: "", clocks: "", absence: "" };
   const settings = [

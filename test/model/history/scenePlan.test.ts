@@ -8,6 +8,7 @@ import { planScenes } from "../../../src/model/history/scenePlan.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import type { Scene } from "../../../src/model/protocol/scene.ts";
+import { everyCase } from "../../support/cases.ts";
 
 const config = defaultRun(47);
 const dataset = datasetByName(config.workload.dataset);
@@ -53,7 +54,7 @@ it("stops right behind what a scene waits for", () => {
   expect(scenes[2]).toEqual({ at: undefined, answer: undefined });
 });
 
-it("finds a lag of three seconds in four minutes", () => {
+it.runIf(everyCase)("finds a lag of three seconds in four minutes", () => {
   const r2 = replicaId(2);
   const commands = [
     { at: seconds(101), command: { kind: "isolate", replicaId: r2 } },

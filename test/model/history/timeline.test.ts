@@ -17,7 +17,7 @@ import {
 } from "../../../src/model/protocol/config.ts";
 import type { Destination, RunInputs } from "../../../src/model/protocol/session.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 
 const dataset = datasetByName("products");
@@ -82,7 +82,7 @@ describe("a timeline", () => {
     expect(timeline.size.checkpoints).toBeGreaterThan(2);
   });
 
-  it("copies nothing once more on a second way, when it has room for a few checkpoints only", () => {
+  it.runIf(everyCase)("copies nothing once more on a second way, when it has room for a few checkpoints only", () => {
     const inputs = inputsOf(1);
     const room = travelled(inputs, END).size.bytes / 2;
     const timeline = new Timeline(inputs, dataset, SPACING, undefined, room);
@@ -101,7 +101,7 @@ describe("a timeline", () => {
     expect(timeline.size).toEqual(size);
   });
 
-  it("leaves a checkpoint near a far destination, so that steps back from there are short", () => {
+  it.runIf(everyCase)("leaves a checkpoint near a far destination, so that steps back from there are short", () => {
     const inputs = inputsOf(1);
     const room = travelled(inputs, END).size.bytes / 4;
     const timeline = new Timeline(inputs, dataset, 100, undefined, room);
@@ -130,7 +130,7 @@ describe("a timeline", () => {
       const timeline = travelled(inputs, END);
       for (const to of moments) expect(seen(arrive(timeline, to))).toEqual(seen(replay(inputs, dataset, to)));
     });
-    fc.assert(property, { numRuns: cases(12, 2) });
+    fc.assert(property, { numRuns: cases(12, 1) });
   });
 
   it("goes on from a moment in the past to the same end", () => {
@@ -195,7 +195,7 @@ describe("a timeline of branches", () => {
         }
       },
     );
-    fc.assert(property, { numRuns: cases(12, 2) });
+    fc.assert(property, { numRuns: cases(12, 1) });
   });
 
   it("goes on from where they part, and finds its way back to what lies behind that", () => {

@@ -5,6 +5,7 @@ import { nextBelow, rngStream, Stream } from "../../../src/base/rng.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inline.ts";
 import type { Version } from "../../../src/model/protocol/item.ts";
+import { everyCase } from "../../support/cases.ts";
 import { FEW, peerConfig } from "../../support/peerSweep.ts";
 
 const SEEDS = Array.from({ length: 4 }, (_, at) => at + 1);
@@ -57,7 +58,7 @@ function bounceSome(run: InlineRun): void {
 }
 
 describe("a request to write that the network brings twice", () => {
-  it("is written once, though its coordinator crashes and is back before the copy comes", () => {
+  it.runIf(everyCase)("is written once, though its coordinator crashes and is back before the copy comes", () => {
     const twice = SEEDS.map((seed) => writtenTwice(seed, millis(100), bounceSome));
     expect(twice).toEqual(SEEDS.map(() => 0));
   });

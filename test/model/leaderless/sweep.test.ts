@@ -6,7 +6,7 @@ import type { VerdictName } from "../../../src/model/protocol/verdict.ts";
 import { cases } from "../../support/cases.ts";
 import { areEqual, brokenPromises, type PeerParts, peerRun, whatBroke } from "../../support/peerSweep.ts";
 
-const SEEDS = Array.from({ length: cases(500, 60) }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: cases(500, 21) }, (_, at) => at + 1);
 /** In so many parts, so that each has time on a busy machine. */
 const PARTS = Array.from({ length: 10 }, (_, part) => part);
 
@@ -55,9 +55,9 @@ describe("a cluster without a leader", () => {
       rightAnswers += right;
       return outdated + missing + ghost;
     };
-    const seeds = SEEDS.slice(0, cases(60, 15));
+    const seeds = SEEDS.slice(0, cases(60, 5));
     expect(seeds.filter((seed) => wrongIn(seed, true) > 0)).toEqual([]);
-    expect(rightAnswers).toBeGreaterThan(cases(1_000, 300));
+    expect(rightAnswers).toBeGreaterThan(cases(1_000, 100));
     expect(seeds.some((seed) => wrongIn(seed, false) > 0)).toBe(true);
   });
 

@@ -7,6 +7,7 @@ import { liveLeader } from "../../../src/model/cluster/world.ts";
 import type { ReplicationMode } from "../../../src/model/protocol/config.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
+import { cases } from "../../support/cases.ts";
 import { factsOf } from "../../support/factsOf.ts";
 import { judgedConfig } from "../../support/judgedRuns.ts";
 import { monitored } from "../../support/monitored.ts";
@@ -32,7 +33,7 @@ describe("handing leadership over", () => {
   it.each(["asynchronous", "quorum", "synchronous"] as const)(
     "makes the follower lead that was asked for, and loses no write, in %s mode",
     (mode) => {
-      for (let seed = 1; seed <= 6; seed += 1) {
+      for (let seed = 1; seed <= cases(6, 3); seed += 1) {
         const rules = { preVote: seed % 2 === 0, checkQuorum: seed % 3 === 0 };
         const { run, events } = runLedByFirst(seed, mode, rules);
         run.command({ kind: "transfer", replicaId: r2 });

@@ -82,7 +82,7 @@ describe("messages leave in the order in which they were made", () => {
   });
 
   it("whatever work costs, whoever is slow or paused, and however long a disk takes", () => {
-    for (let seed = 1; seed <= cases(16, 5); seed += 1) {
+    for (let seed = 1; seed <= cases(16, 3); seed += 1) {
       const cluster = { initialLeader: r1, processingCost: micros(seed % 3 === 0 ? 0 : 400) };
       const { run, wrong } = new Ordered(judgedConfig({ seed, replicas: 3, cluster, workload }));
       const rng = rngStream(seed, Stream.faults, 3);

@@ -18,6 +18,7 @@ import {
 } from "../../../src/model/replica/log.ts";
 import { indexAtCopies } from "../../../src/model/replica/quorum.ts";
 import { applyEntry, itemsBefore, storeOf, undoEntry } from "../../../src/model/replica/store.ts";
+import { cases } from "../../support/cases.ts";
 import { anItem, aSnapshot, entriesOf, put } from "../../support/replica.ts";
 import { rebuild } from "../../support/storeEqualsLog.ts";
 
@@ -105,7 +106,7 @@ describe("store", () => {
         }
         check(entries.length - undone + again);
       }),
-      { numRuns: 60 },
+      { numRuns: cases(60, 20) },
     );
   });
 
@@ -120,7 +121,7 @@ describe("store", () => {
         expect(itemsBefore(store, newest)).toEqual(expected.sort((a, b) => (a.id < b.id ? -1 : 1)));
         expect([...store.items]).toEqual(before);
       }),
-      { numRuns: 60 },
+      { numRuns: cases(60, 20) },
     );
   });
 

@@ -14,6 +14,7 @@ import { step } from "../../../src/model/replica/step.ts";
 import { applyEntry, itemsBefore, storeOf, undoEntry } from "../../../src/model/replica/store.ts";
 import { dropOtherGraphs } from "../../../src/model/vector/graphs.ts";
 import { forgetMatrix } from "../../../src/model/vector/nearest.ts";
+import { cases } from "../../support/cases.ts";
 import { clustered, clusteredItems } from "../../support/clusters.ts";
 import { anEntry, aSnapshot, put } from "../../support/replica.ts";
 
@@ -184,7 +185,7 @@ describe("what is derived from a journal", () => {
           expect(idsOf(state, query, 4).every((name) => state.store.items.has(name))).toBe(true);
         }
       }),
-      { numRuns: 60 },
+      { numRuns: cases(60, 20) },
     );
   });
 

@@ -10,6 +10,7 @@ import { type MergedAnswer, probeResults } from "../../../src/model/protocol/sha
 import { byNearness, regionsOf } from "../../../src/model/shards/nearness.ts";
 import type { StoreRun } from "../../../src/model/shards/storeRun.ts";
 import { embeddingOf } from "../../../src/model/vector/embedding.ts";
+import { everyCase } from "../../support/cases.ts";
 import { storeConfig, watchedStore } from "../../support/stores.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -78,21 +79,24 @@ function answersOf(run: StoreRun, until: number): readonly MergedAnswer[] {
 const searching = { workload: { writesPerSecond: 0, searchesPerSecond: 20 } };
 
 describe("a search of the nearest shards", () => {
-  it("finds three of four neighbours in one of six where letters count, and nine of ten where meaning does", () => {
-    const expected = { letters: [77, 88, 94, 97], meaning: [93, 98, 99, 100] } as const;
-    for (const embedding of ["letters", "meaning"] as const) {
-      const { workload } = storeConfig(1, {}, searching);
-      const own = embedding === "meaning" ? { workload: { ...workload, embedding } } : searching;
-      const probes = [1, 2, 3].flatMap((seed) => {
-        const run = watchedStore(storeConfig(seed, { by: "nearness" }, own), products);
-        return [probeResults(answersOf(run, 8))];
-      });
-      for (const [at, share] of expected[embedding].entries()) {
-        const mean = probes.reduce((sum, probe) => sum + (probe[at]?.recall ?? 0), 0) / probes.length;
-        expect(Math.abs(mean * 100 - share), `${embedding}, ${at + 1} asked: ${mean}`).toBeLessThan(4);
+  it.runIf(everyCase)(
+    "finds three of four neighbours in one of six where letters count, and nine of ten where meaning does",
+    () => {
+      const expected = { letters: [77, 88, 94, 97], meaning: [93, 98, 99, 100] } as const;
+      for (const embedding of ["letters", "meaning"] as const) {
+        const { workload } = storeConfig(1, {}, searching);
+        const own = embedding === "meaning" ? { workload: { ...workload, embedding } } : searching;
+        const probes = [1, 2, 3].flatMap((seed) => {
+          const run = watchedStore(storeConfig(seed, { by: "nearness" }, own), products);
+          return [probeResults(answersOf(run, 8))];
+        });
+        for (const [at, share] of expected[embedding].entries()) {
+          const mean = probes.reduce((sum, probe) => sum + (probe[at]?.recall ?? 0), 0) / probes.length;
+          expect(Math.abs(mean * 100 - share), `${embedding}, ${at + 1} asked: ${mean}`).toBeLessThan(4);
+        }
       }
-    }
-  });
+    },
+  );
 
   it("asks so many, and what lives elsewhere was not asked: no copy is to blame", () => {
     const answers = answersOf(watchedStore(storeConfig(1, { by: "nearness", nprobe: 2 }, searching), products), 20);

@@ -5,7 +5,7 @@ import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
 import type { MachineId, MergedAnswer, Routing } from "../../../src/model/protocol/shards.ts";
 import { StoreRun } from "../../../src/model/shards/storeRun.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { storeConfig } from "../../support/stores.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -78,7 +78,7 @@ describe.each(SEEDS)("a client of a store of shards, seed %i", (seed) => {
     expect(share).toBeLessThanOrEqual(most);
   });
 
-  it("tries a silent copy again with one question at a time", () => {
+  it.runIf(everyCase)("tries a silent copy again with one question at a time", () => {
     const run = storeOf("nearest", { workload: { ...workload, askAgainAfter: ZERO } });
     run.command({ kind: "crash", replicaId: DEAD });
     const inVain = firstAsked(run, 40).filter(({ machine }) => machine === DEAD);

@@ -19,7 +19,7 @@ import { tinyDataset } from "../../support/tinyDataset.ts";
 const products = datasetByName("products");
 
 describe("a store of one shard", () => {
-  it.each(Array.from({ length: cases(20, 4) }, (_, at) => at + 1))(
+  it.each(Array.from({ length: cases(20, 2) }, (_, at) => at + 1))(
     "has the run hash of the cluster alone, whatever happens to its machines, seed %i",
     (seed) => {
       const busy = { cluster: { ...DEFAULT_CLUSTER, processingCost: millis(seed % 2) } };
@@ -68,7 +68,7 @@ function answersOf(cluster: InlineRun, until: number): readonly (readonly Neighb
 describe("merged answers", () => {
   it("are those of one cluster that holds everything", () => {
     const workload = { writesPerSecond: 0, searchesPerSecond: 20 };
-    for (const count of [2, 5, 12]) {
+    for (const count of [5, 2, 12].slice(0, cases(3, 1))) {
       const config = storeConfig(count, { count, machines: 5 }, { workload });
       const { shards: _, ...alone } = config;
       const store = new StoreRun(config, products);

@@ -11,7 +11,7 @@ import { together } from "../../../src/model/watch/observers.ts";
 import { cases } from "../../support/cases.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
-const SEEDS = Array.from({ length: cases(60, 20) }, (_, slot) => slot + 1);
+const SEEDS = Array.from({ length: cases(60, 12) }, (_, slot) => slot + 1);
 
 /** Virtual milliseconds from the leader's death. */
 interface Outage {

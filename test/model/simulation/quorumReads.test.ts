@@ -23,19 +23,19 @@ function sweepReads(first: number, count: number, options: Pick<SweepOptions, "c
 
 describe("quorum reads under trouble", () => {
   it("with the wait miss no acknowledged write", () => {
-    const seeds = cases(80, 6);
+    const seeds = cases(80, 3);
     const outcomes = sweepReads(10_000, seeds, { cluster: { mode: "quorum" }, promised: [...ALL_FIVE, "QuorumReads"] });
     expect(outcomes.reduce((sum, { served }) => sum + served, 0)).toBeGreaterThan(seeds * 50);
   });
 
   it("with W = N and R = 1 miss none either", () => {
     const cluster = { mode: "quorum", replicaCount: 3, writeQuorum: 3, readQuorum: 1 } as const;
-    sweepReads(11_000, cases(20, 8), { cluster, promised: [...ALL_FIVE, "QuorumReads"] });
+    sweepReads(11_000, cases(20, 2), { cluster, promised: [...ALL_FIVE, "QuorumReads"] });
   });
 
   it("without the wait W + R > N is not enough", () => {
     const rules = { quorumReadWaits: false };
-    const outcomes = sweepReads(12_000, cases(20, 10), { cluster: { mode: "quorum" }, rules, promised: ALL_FIVE });
+    const outcomes = sweepReads(12_000, cases(20, 5), { cluster: { mode: "quorum" }, rules, promised: ALL_FIVE });
     expect(outcomes.filter(({ missed }) => missed !== undefined).length).toBeGreaterThan(0);
   });
 });

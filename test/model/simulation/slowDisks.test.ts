@@ -136,7 +136,7 @@ function hunt({ seeds, parts, bias, slowest }: Hunt): Promises["counts"] {
 describe("slow disks under trouble", () => {
   it.each([3, 40])("a sync of %d ms everywhere breaks no promise, and everybody agrees after recovery", (sync) => {
     const cluster = { mode: "quorum", diskSync: millis(sync) } as const;
-    const seeds = cases(25, 4);
+    const seeds = cases(25, 2);
     const options = { promised: ALL_FIVE, keepsWrites: true, cluster };
     const acknowledged = sweep(6_000, seeds, options, ({ watched }) => watched.run.state.counters.writesAcknowledged);
     expect(acknowledged.reduce((sum, count) => sum + count, 0)).toBeGreaterThan(seeds * 20);

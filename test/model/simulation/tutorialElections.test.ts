@@ -4,9 +4,10 @@ import { describe, expect, it } from "vitest";
 import { DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../../src/model/protocol/config.ts";
 import type { VerdictName } from "../../../src/model/protocol/verdict.ts";
 import { scenarioOf } from "../../lab/scenarioRun.ts";
+import { cases } from "../../support/cases.ts";
 import { HUNTS, huntSeed } from "../../support/ruleHunts.ts";
 
-const seeds = Array.from({ length: 15 }, (_, at) => at + 1);
+const seeds = Array.from({ length: cases(15, 6) }, (_, at) => at + 1);
 
 /** The verdicts that break in a run of this seed, from the first two leaders of one term on or to the end. */
 function broken(rules: Rules, seed: number, quarry: VerdictName): readonly VerdictName[] {

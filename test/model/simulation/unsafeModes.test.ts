@@ -18,7 +18,7 @@ function seedsThatLose(outcomes: readonly { readonly seed: number; readonly lost
 
 describe("below a majority", () => {
   it("asynchronous keeps what it promises and loses acknowledged writes", () => {
-    const seeds = cases(80, 16);
+    const seeds = cases(80, 8);
     const outcomes = sweep(6_000, seeds, { ...promised, cluster: { mode: "asynchronous" } }, lostWrites);
     expect(seedsThatLose(outcomes).length).toBeGreaterThan(seeds / 8);
     expect(outcomes.reduce((sum, { undone }) => sum + undone, 0)).toBeGreaterThan(seeds / 4);
@@ -26,7 +26,7 @@ describe("below a majority", () => {
 
   it("quorum with W = 2 of 5 keeps what it promises and loses acknowledged writes", () => {
     const cluster = { mode: "quorum", writeQuorum: 2, replicaCount: 5 } as const;
-    const outcomes = sweep(7_000, cases(60, 12), { ...promised, cluster }, lostWrites);
+    const outcomes = sweep(7_000, cases(60, 6), { ...promised, cluster }, lostWrites);
     expect(seedsThatLose(outcomes).length).toBeGreaterThan(0);
   });
 
@@ -38,7 +38,7 @@ describe("below a majority", () => {
 
   it("synchronous that degrades is as safe as asynchronous, no more", () => {
     const cluster = { mode: "synchronous", synchronousDegrades: true } as const;
-    const outcomes = sweep(9_000, cases(40, 10), { ...promised, cluster }, lostWrites);
+    const outcomes = sweep(9_000, cases(40, 5), { ...promised, cluster }, lostWrites);
     expect(seedsThatLose(outcomes).length).toBeGreaterThan(0);
   });
 });

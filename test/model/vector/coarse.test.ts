@@ -9,6 +9,7 @@ import { codeQuery, RowCoding, SMALLEST_REACH } from "../../../src/model/vector/
 import { embeddingOf, unitVector } from "../../../src/model/vector/embedding.ts";
 import { type Kernel, scalarKernel } from "../../../src/model/vector/kernel.ts";
 import { ItemMatrix } from "../../../src/model/vector/matrix.ts";
+import { cases } from "../../support/cases.ts";
 import { embeddings, itemWith } from "../../support/vectors.ts";
 
 const kernels = [scalarKernel, present(simdKernels(), "SIMD in this engine")] as const;
@@ -163,7 +164,7 @@ describe("a search that passes over rows", () => {
           short += alike.short;
         },
       ),
-      { numRuns: 25 },
+      { numRuns: cases(25, 4) },
     );
     expect(short).toBeGreaterThan(0);
   });

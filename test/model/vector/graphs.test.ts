@@ -4,6 +4,7 @@ import { rngStream } from "../../../src/base/rng.ts";
 import type { Item } from "../../../src/model/protocol/item.ts";
 import { advanceGraph, dropOtherGraphs, graphsInMemory, missingInsertions } from "../../../src/model/vector/graphs.ts";
 import { type Journal, newJournal } from "../../../src/model/vector/journal.ts";
+import { everyCase } from "../../support/cases.ts";
 import { clusteredItems } from "../../support/clusters.ts";
 
 const SHAPE = { m: 4, efConstruction: 16 };
@@ -72,7 +73,7 @@ describe("the graphs of a thread", () => {
     expect(graphsInMemory().count).toBe(5);
   });
 
-  it("never drive each other out, however much there is", () => {
+  it.runIf(everyCase)("never drive each other out, however much there is", () => {
     dropOtherGraphs([]);
     const data = clusteredItems(33, 2_000, 60);
     const journals = Array.from({ length: 20 }, (_, owner) => rewritten(owner + 1, 2, data));

@@ -8,6 +8,7 @@ import { Graph, type GraphShape, type Visit } from "../../../src/model/vector/hn
 import { type Insertion, levelOf, newJournal, recordInJournal } from "../../../src/model/vector/journal.ts";
 import { type Kernel, scalarKernel } from "../../../src/model/vector/kernel.ts";
 import { ItemMatrix } from "../../../src/model/vector/matrix.ts";
+import { cases } from "../../support/cases.ts";
 import { clusteredItems, itemsOf } from "../../support/clusters.ts";
 import { graphFingerprint, KNOWN_GRAPH } from "../../support/graphs.ts";
 import { embeddings } from "../../support/vectors.ts";
@@ -187,7 +188,7 @@ describe("going back and forth", () => {
           expect(linksOf(graph)).toEqual(linksOf(graphOf(target, { m: 4, efConstruction: 16 })));
         }
       }),
-      { numRuns: 25 },
+      { numRuns: cases(25, 6) },
     );
   });
 

@@ -7,6 +7,7 @@ import type { ScoredItem } from "../../../src/model/vector/best.ts";
 import { KERNEL_LANES, scalarKernel } from "../../../src/model/vector/kernel.ts";
 import { ItemMatrix } from "../../../src/model/vector/matrix.ts";
 import { forgetMatrix, nearestOf } from "../../../src/model/vector/nearest.ts";
+import { cases } from "../../support/cases.ts";
 import { cosine } from "../../support/cosine.ts";
 import { anEntry, anItem, aSnapshot, put } from "../../support/replica.ts";
 import { embeddings, itemWith } from "../../support/vectors.ts";
@@ -136,7 +137,7 @@ describe("what is derived from a store", () => {
           expect(answer).toEqual(bruteForce([...store.items.values()], query, k));
         }
       }),
-      { numRuns: 200 },
+      { numRuns: cases(200, 50) },
     );
   });
 

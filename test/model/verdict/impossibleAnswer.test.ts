@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { HistoryOperation } from "../../../src/model/verdict/history.ts";
 import { impossibleAnswer } from "../../../src/model/verdict/impossibleAnswer.ts";
 import { checkHistory } from "../../../src/model/verdict/wingGongLowe.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { hasOrder, historyArbitrary, initially } from "../../support/histories.ts";
 
 function operation(kind: "get" | "put", value: string, startedAt: number, endedAt: number): HistoryOperation {
@@ -52,7 +53,7 @@ describe("an answer that no order can explain", () => {
     expect(impossibleAnswer([...crowd, operation("get", "x", 50, 60)], null)).toMatchObject({ value: "x" });
   });
 
-  it("gives way to an earlier one that a longer search finds", () => {
+  it.runIf(everyCase)("gives way to an earlier one that a longer search finds", () => {
     // The first read may have found what was there in the beginning, the third what was written: the fourth is too many.
     const answer = operation("get", "v2", 16, 17);
     const reads = [10, 12, 14].map((at) => operation("get", at === 12 ? "v2" : "v1", at, at + 1));
@@ -81,9 +82,9 @@ describe("an answer that no order can explain", () => {
           expect(hasOrder(upTo(always, operations), value)).toBe(false);
         }
       }),
-      { numRuns: 3_000, seed: 1 },
+      { numRuns: cases(3_000, 600), seed: 1 },
     );
-    expect(broken).toBeGreaterThan(300);
+    expect(broken).toBeGreaterThan(cases(3_000, 600) / 10);
     expect(found / broken).toBeGreaterThan(0.9);
   });
 });

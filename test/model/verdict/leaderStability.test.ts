@@ -6,6 +6,7 @@ import { Circumstances } from "../../../src/model/verdict/circumstances.ts";
 import { LeaderStability } from "../../../src/model/verdict/leaderStability.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
 import { calmTrouble } from "../../support/calmTrouble.ts";
+import { everyCase } from "../../support/cases.ts";
 import { cutPairs, judgedConfig, judgedRun, type Timed } from "../../support/judgedRuns.ts";
 import { monitored } from "../../support/monitored.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
@@ -144,7 +145,7 @@ describe("leader stability of runs", () => {
     expect(notStable).toEqual([]);
   });
 
-  it("is found broken without pre-vote by a search over seeds, and in none of them with it", () => {
+  it.runIf(everyCase)("is found broken without pre-vote by a search over seeds, and in none of them with it", () => {
     const seeds = Array.from({ length: 12 }, (_, ordinal) => ordinal + 1);
     const run = (seed: number, preVote: boolean) =>
       judgedRun({ seed, replicas: 5, rules: { preVote } }, calmTrouble(seed, 5, seconds(16)), seconds(20));

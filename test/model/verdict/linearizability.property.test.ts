@@ -2,11 +2,12 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { RegisterValue } from "../../../src/model/verdict/history.ts";
 import { checkHistory } from "../../../src/model/verdict/wingGongLowe.ts";
+import { cases } from "../../support/cases.ts";
 import { type HistoryShape, hasOrder, historyArbitrary, initially, liveBreaks } from "../../support/histories.ts";
 
 const puts: HistoryShape = { deletes: false, unknown: true, maxOperations: 14, ids: ["apple", "pear"] };
 const all: HistoryShape = { ...puts, deletes: true };
-const runs = { numRuns: 3_000, seed: 1 };
+const runs = { numRuns: cases(3_000, 600), seed: 1 };
 
 describe("two checkers of linearizability on random histories", () => {
   it("the search finds an order exactly if trying all orders does", () => {
@@ -20,8 +21,8 @@ describe("two checkers of linearizability on random histories", () => {
       }),
       runs,
     );
-    expect(broken).toBeGreaterThan(300);
-    expect(broken).toBeLessThan(2_700);
+    expect(broken).toBeGreaterThan(runs.numRuns / 10);
+    expect(broken).toBeLessThan((runs.numRuns * 9) / 10);
   });
 
   it("the search finds one from a beginning that is not known exactly if it does from one that may have been", () => {
@@ -39,8 +40,8 @@ describe("two checkers of linearizability on random histories", () => {
       }),
       runs,
     );
-    expect(broken).toBeGreaterThan(300);
-    expect(broken).toBeLessThan(2_700);
+    expect(broken).toBeGreaterThan(runs.numRuns / 10);
+    expect(broken).toBeLessThan((runs.numRuns * 9) / 10);
   });
 
   it("the live checker agrees with the search on puts and reads, outcomes known or not", () => {
@@ -53,8 +54,8 @@ describe("two checkers of linearizability on random histories", () => {
       }),
       runs,
     );
-    expect(broken).toBeGreaterThan(300);
-    expect(broken).toBeLessThan(2_700);
+    expect(broken).toBeGreaterThan(runs.numRuns / 10);
+    expect(broken).toBeLessThan((runs.numRuns * 9) / 10);
   });
 
   it("with deletes the live checker raises no false alarm, and misses few breaks", () => {
@@ -71,7 +72,7 @@ describe("two checkers of linearizability on random histories", () => {
       }),
       runs,
     );
-    expect(broken).toBeGreaterThan(400);
+    expect(broken).toBeGreaterThan((runs.numRuns * 2) / 15);
     expect(missed / broken).toBeLessThan(0.05);
   });
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { operationsOf } from "../../../src/model/verdict/history.ts";
 import { checkHistory, type HistoryVerdict } from "../../../src/model/verdict/wingGongLowe.ts";
+import { cases } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 import { judgedRun, type RunParts } from "../../support/judgedRuns.ts";
 import type { VerdictRun } from "../../support/verdictRun.ts";
@@ -22,7 +23,7 @@ function searched({ history, initialIds }: VerdictRun): HistoryVerdict {
   return checkHistory(operations, { initially: (id) => (initialIds.has(id) ? "initial" : null) });
 }
 
-const seeds = Array.from({ length: 8 }, (_, ordinal) => ordinal + 1);
+const seeds = Array.from({ length: cases(8, 3) }, (_, ordinal) => ordinal + 1);
 
 /** The seeds in which each checker finds a break. */
 function broken(parts: Omit<RunParts, "seed" | "replicas">) {
@@ -48,7 +49,7 @@ describe("linearizability of runs with seeded trouble, by both checkers", () => 
   it("breaks for reads from any replica, in the same runs", () => {
     const { live, search } = broken({ cluster: { readPolicy: "any" } });
     expect(live).toEqual(search);
-    expect(live.length).toBeGreaterThan(3);
+    expect(live.length).toBeGreaterThan(seeds.length * 0.4);
   });
 
   it("breaks in asynchronous mode even at the leader, in the same runs", () => {

@@ -5,6 +5,7 @@ import { Circumstances } from "../../../src/model/verdict/circumstances.ts";
 import { Liveness, type LivenessBreak } from "../../../src/model/verdict/liveness.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
 import { calmTrouble } from "../../support/calmTrouble.ts";
+import { everyCase } from "../../support/cases.ts";
 import { judgedRun, type Timed } from "../../support/judgedRuns.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
@@ -128,14 +129,17 @@ describe("liveness of runs", () => {
     expect(judgedRun({ seed: 1, replicas: 3, rules: safe }, deaf(leader), seconds(10)).notLive).toEqual([]);
   });
 
-  it("is found broken without check-quorum by a search over seeds, and in none of them with it", () => {
-    const seeds = Array.from({ length: 12 }, (_, ordinal) => ordinal + 48);
-    const run = (seed: number, rules: { readonly preVote: boolean; readonly checkQuorum: boolean }) =>
-      judgedRun({ seed, replicas: 5, rules }, calmTrouble(seed, 5, seconds(20)), seconds(24));
-    const found = seeds.find((seed) => run(seed, { preVote: true, checkQuorum: false }).notLive.length > 0);
-    expect(found).toBeDefined();
-    expect(seeds.flatMap((seed) => run(seed, safe).notLive)).toEqual([]);
-  });
+  it.runIf(everyCase)(
+    "is found broken without check-quorum by a search over seeds, and in none of them with it",
+    () => {
+      const seeds = Array.from({ length: 12 }, (_, ordinal) => ordinal + 48);
+      const run = (seed: number, rules: { readonly preVote: boolean; readonly checkQuorum: boolean }) =>
+        judgedRun({ seed, replicas: 5, rules }, calmTrouble(seed, 5, seconds(20)), seconds(24));
+      const found = seeds.find((seed) => run(seed, { preVote: true, checkQuorum: false }).notLive.length > 0);
+      expect(found).toBeDefined();
+      expect(seeds.flatMap((seed) => run(seed, safe).notLive)).toEqual([]);
+    },
+  );
 
   it.each([
     ["slowed by factor 2", { kind: "slow", replicaId: r1, factor: 2 }],

@@ -17,7 +17,7 @@ import { nearestOf } from "../../../src/model/vector/nearest.ts";
 import { monitorOf, PAGE } from "../../../src/model/watch/monitor.ts";
 import { type Observer, together } from "../../../src/model/watch/observers.ts";
 import { ReadQuality } from "../../../src/model/watch/readQuality.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { monitored } from "../../support/monitored.ts";
 import { shakenConfig, shakingCommands } from "../../support/shakenRun.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
@@ -205,7 +205,7 @@ describe("customers", () => {
     for (const count of [...Object.values(kinds), staleReads]) expect(count).toBeGreaterThan(0);
   });
 
-  it("are the same in a copy that goes on, and in no hash", () => {
+  it.runIf(everyCase)("are the same in a copy that goes on, and in no hash", () => {
     const { run } = busyRun(2, true);
     run.runUntil(seconds(2));
     const copy = copyRun(run, tinyDataset);

@@ -7,6 +7,7 @@ import type { Frame, ReplicaFrame } from "../../../src/model/protocol/frame.ts";
 import { buildFrame } from "../../../src/model/watch/frame.ts";
 import { lagOf, leadingMember, queueDepthOf } from "../../../src/model/watch/metrics.ts";
 import { STRIP_LENGTH } from "../../../src/model/watch/strip.ts";
+import { cases } from "../../support/cases.ts";
 import { aCluster, constant, type StoryCluster } from "../../support/cluster.ts";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
@@ -115,27 +116,30 @@ describe("lag and queue depth", () => {
 });
 
 describe("lag after a restart", () => {
-  it.each([1, 2])("grows no faster than time, over random crashes and restarts (seed %i)", (seed) => {
-    const c = aCluster({ replicas: 3, seed, workload: { writesPerSecond: 20 } }).withLeader(r1);
-    const rng = rngStream(seed, Stream.faults, 1);
-    const step = millis(10);
-    let before = frameOf(c).replicas;
-    let restarts = 0;
-    for (let steps = 0; steps < 1000; steps += 1) {
-      const one = before[nextBelow(rng, before.length)];
-      if (one !== undefined && nextChance(rng, 0.02)) {
-        if (one.alive) c.crash(one.replicaId);
-        else c.restart(one.replicaId);
-        if (!one.alive) restarts += 1;
+  it.each([1, 2].slice(0, cases(2, 1)))(
+    "grows no faster than time, over random crashes and restarts (seed %i)",
+    (seed) => {
+      const c = aCluster({ replicas: 3, seed, workload: { writesPerSecond: 20 } }).withLeader(r1);
+      const rng = rngStream(seed, Stream.faults, 1);
+      const step = millis(10);
+      let before = frameOf(c).replicas;
+      let restarts = 0;
+      for (let steps = 0; steps < 1000; steps += 1) {
+        const one = before[nextBelow(rng, before.length)];
+        if (one !== undefined && nextChance(rng, 0.02)) {
+          if (one.alive) c.crash(one.replicaId);
+          else c.restart(one.replicaId);
+          if (!one.alive) restarts += 1;
+        }
+        c.runFor(step);
+        const now = frameOf(c).replicas;
+        const jumps = now.filter(({ lag }, slot) => lag > (before[slot]?.lag ?? 0) + step);
+        expect(jumps.map(({ replicaId, lag }) => ({ at: c.now, replicaId, lag }))).toEqual([]);
+        before = now;
       }
-      c.runFor(step);
-      const now = frameOf(c).replicas;
-      const jumps = now.filter(({ lag }, slot) => lag > (before[slot]?.lag ?? 0) + step);
-      expect(jumps.map(({ replicaId, lag }) => ({ at: c.now, replicaId, lag }))).toEqual([]);
-      before = now;
-    }
-    expect(restarts).toBeGreaterThan(3);
-  });
+      expect(restarts).toBeGreaterThan(3);
+    },
+  );
 
   it("is the age of all that searches there lack while the replica is cut off from the leader", () => {
     const c = aCluster({ replicas: 3, seed: 1, latency: constant(10) }).withLeader(r1);

@@ -22,6 +22,7 @@ import { Ledger } from "../../../src/model/watch/holdings.ts";
 import { mirrorOf } from "../../../src/model/watch/mirror.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
 import { recallNow } from "../../../src/model/watch/probe.ts";
+import { cases } from "../../support/cases.ts";
 import { monitored } from "../../support/monitored.ts";
 import { shake } from "../../support/shakenRun.ts";
 import { storeConfig, watchedStore } from "../../support/stores.ts";
@@ -139,13 +140,13 @@ function expectShown(run: InlineRun, reader: Reader): void {
 describe("the holdings", () => {
   it("are what a slow look at stores, truth, messages and logs finds, under random trouble", () => {
     const seen = new Set<Holding>();
-    for (const seed of [2, 3, 4, 6]) {
+    for (const seed of [2, 3, 4, 6].slice(0, cases(4, 2))) {
       const ledger = new Ledger(seed);
       const reader = new Reader();
       let looks = 0;
       shake(seed, seconds(6), (run) => {
         looks += 1;
-        if (looks % 4 !== 0) return;
+        if (looks % cases(4, 12) !== 0) return;
         const holdings = ledger.holdings(run.state, monitorOf(run.state).truth, reader.known);
         reader.take(holdings);
         expectRight(run, holdings, reader, seen);

@@ -12,6 +12,7 @@ import { mirrorOf, trueMirrorOf } from "../../../src/model/watch/mirror.ts";
 import type { Mirror } from "../../../src/model/watch/mirrored.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
 import { recallNow } from "../../../src/model/watch/probe.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { monitored } from "../../support/monitored.ts";
 import { shake, shakenConfig } from "../../support/shakenRun.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
@@ -24,7 +25,7 @@ function expectMirrored(run: Run): void {
 }
 
 describe("the mirror of a replica", () => {
-  it.each([3, 4, 5, 7])(
+  it.each([3, 4, 5, 7].slice(0, cases(4, 1)))(
     "holds what it holds under crashes, partitions, wipes, damage and changes of mode, seed %i",
     (seed) => {
       let undone = 0;
@@ -60,7 +61,7 @@ describe("the mirror of a replica", () => {
     expect(looks).toBeGreaterThan(400);
   });
 
-  it("is followed across the folding of a log", () => {
+  it.runIf(everyCase)("is followed across the folding of a log", () => {
     const config = shakenConfig(2);
     const workload = { ...DEFAULT_WORKLOAD, ...config.workload, writesPerSecond: 1_000, maxOpen: 1_000 };
     const run = new InlineRun({ ...config, workload }, tinyDataset);

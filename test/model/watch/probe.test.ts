@@ -95,7 +95,7 @@ function recallSlowly(run: InlineRun, dataset: DatasetContent, slot: number): nu
 }
 
 describe("the continuous probe", () => {
-  it.each([4, 3, 6, 7].slice(0, cases(4, 2)))(
+  it.each([4, 3, 6, 7].slice(0, cases(4, 1)))(
     "finds what a search for every query finds, under random trouble, seed %i",
     (seed) => {
       const dataset = seed % 2 === 0 ? ring : tinyDataset;

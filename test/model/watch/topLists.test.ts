@@ -57,7 +57,7 @@ function expectLists(lists: TopLists, queries: readonly Embedding[], items: Read
 }
 
 describe("lists that are kept", () => {
-  it.each([1, 2, 3, 4, 5].slice(0, cases(5, 2)))("are what a search finds after every change, seed %i", (seed) => {
+  it.each([1, 2, 3, 4, 5].slice(0, cases(5, 1)))("are what a search finds after every change, seed %i", (seed) => {
     const shop = new Shop(seed);
     const queries = Array.from({ length: 7 }, () => randomEmbedding(shop.rng));
     for (let at = 0; at < 150; at += 1) shop.put(`i-${at}`);

@@ -22,6 +22,7 @@ import {
 import { SHIVIZ_PATTERN, ShivizWriter } from "../../../src/view/layout/spacetimeLog.ts";
 import { joinedPassage, MOST_EVENTS } from "../../../src/view/layout/spacetimePassage.ts";
 import { planOf, pointedAt } from "../../../src/view/layout/spacetimePlan.ts";
+import { cases } from "../../support/cases.ts";
 import { recordChronicle } from "../../support/recorded.ts";
 
 const [r1, r2] = [replicaId(1), replicaId(2)];
@@ -200,7 +201,7 @@ describe("the log for ShiViz, in parts", () => {
     const words = ({ id }: { readonly id: number }) => `event ${id}`;
     const timeline = new Timeline(inputs, datasetByName("products"));
     const whole = new ShivizWriter(words).next(passage.events, passage.messages);
-    for (const limit of [37, 250, 999]) {
+    for (const limit of [250, 37, 999].slice(0, cases(3, 1))) {
       const writer = new ShivizWriter(words);
       let log = "";
       for (let from = 0; ; ) {

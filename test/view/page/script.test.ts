@@ -7,6 +7,7 @@ import { endScript, restartRun, startLesson, undoRun } from "../../../src/view/p
 import { tryCommand } from "../../../src/view/page/tryCommand.ts";
 import { actionById } from "../../../src/view/ui/actions.ts";
 import { lessonOf } from "../../../src/view/ui/lessons.ts";
+import { everyCase } from "../../support/cases.ts";
 import { pictureLessPage } from "../../support/pictureLessPage.ts";
 
 const quorum = { kind: "setMode", mode: "quorum" } as const;
@@ -45,7 +46,7 @@ describe("the story of a lesson", () => {
     expect((await page.session.inputs()).inputs.commands).toEqual(page.script);
   });
 
-  it("is whole again when the run is restarted, as that of a link is", async () => {
+  it.runIf(everyCase)("is whole again when the run is restarted, as that of a link is", async () => {
     const page = await aLesson();
     page.store.setState({ lesson: undefined });
     await tryCommand(page, quorum);

@@ -7,6 +7,7 @@ import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { FIRST_BRANCH } from "../../../src/view/store/branch.ts";
 import { commandName } from "../../../src/view/store/commandWords.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
+import { cases } from "../../support/cases.ts";
 import { r1 } from "../../support/frameBuilders.ts";
 
 /** A page without a session: it knows which run is open, and does what the actions of the page do. */
@@ -156,7 +157,7 @@ describe("branches", () => {
         const ids = [...branches.map(({ id }) => id), page.store.getState().currentBranch.id];
         expect(new Set(ids).size).toBe(ids.length);
       }),
-      { numRuns: 300 },
+      { numRuns: cases(300, 75) },
     );
   });
 });

@@ -65,7 +65,7 @@ describe("the same story in the other kind of cluster", () => {
       const back = convertedRun("quorum", inputs, END, unled.facts);
       expect(replay(back, tinyDataset, END).hash()).toBe(led.hash);
     });
-    fc.assert(property, { numRuns: cases(6, 2) });
+    fc.assert(property, { numRuns: cases(6, 1) });
     expect(gestures).toBeGreaterThan(0);
   });
 

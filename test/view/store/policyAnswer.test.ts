@@ -89,7 +89,7 @@ const RUNS: readonly (readonly [seed: number, stepping: Stepping])[] = [
   [4, "window"],
 ];
 
-it.each(RUNS.slice(0, cases(4, 2)))(
+it.each(RUNS.slice(0, cases(4, 1)))(
   "says whom a client asks and whether it waits, as both do: seed %i, %s",
   (seed, stepping) => {
     const rng = rngStream(seed, Stream.faults, 17);

@@ -32,7 +32,7 @@ it("has no text over another one", () => {
         expect(isBeside || left(a, 6) + a.text.length * 6 <= left(b, 6)).toBe(true);
       }
   });
-  fc.assert(property, { numRuns: cases(300, 100) });
+  fc.assert(property, { numRuns: cases(300, 40) });
 });
 
 it("keeps the place of a strong text, and of all that have room", () => {

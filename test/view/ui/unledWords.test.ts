@@ -20,6 +20,7 @@ import { actionName } from "../../../src/view/ui/performAction.ts";
 import { eventWords } from "../../../src/view/ui/spacetime/eventWords.ts";
 import type { MenuEntry } from "../../../src/view/ui/stage/menuEntry.ts";
 import { replicaEntries } from "../../../src/view/ui/stage/replicaEntries.ts";
+import { cases } from "../../support/cases.ts";
 import { leaderlessTrouble } from "../../support/peerFrames.ts";
 import { FEW, peerConfig } from "../../support/peerSweep.ts";
 import { recordChronicle } from "../../support/recorded.ts";
@@ -66,7 +67,7 @@ function trouble(seed: number): readonly TimedCommand[] {
 }
 
 describe("where nobody leads", () => {
-  it.each([1, 2, 3])("neither the feed nor “Why?” speaks of a leader, seed %i", (seed) => {
+  it.each([1, 2, 3].slice(0, cases(3, 1)))("neither the feed nor “Why?” speaks of a leader, seed %i", (seed) => {
     const inputs = { modelVersion: MODEL_VERSION, config: peerConfig({ seed }), commands: trouble(seed) };
     const chronicle = recordChronicle(new Timeline(inputs, FEW), { from: ZERO, to: seconds(3.4), limit: 1_000_000 });
     const told = new Set<string>();

@@ -14,6 +14,7 @@ import {
 import { frameApplier } from "../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { storyOf } from "../../../src/view/words/story.ts";
+import { cases } from "../../support/cases.ts";
 import { ClusterTruth, idsIn } from "../../support/clusterTruth.ts";
 import { monitored } from "../../support/monitored.ts";
 import { pictureOf } from "../../support/storyClaims.ts";
@@ -84,7 +85,7 @@ describe("a note that asks to wait for the next change", () => {
     ["quorum", 12, /^Wait until the others/],
     ["quorum", 60, /^Wait until the others/],
   ])("goes once that is saved: %s, %i ms away", (mode, oneWay, note) => {
-    const runs = Array.from({ length: 10 }, (_, at) => waitsAfterCut(at + 1, mode, millis(oneWay)));
+    const runs = Array.from({ length: cases(10, 2) }, (_, at) => waitsAfterCut(at + 1, mode, millis(oneWay)));
     expect(runs.flatMap(({ late }) => late)).toEqual([]);
     expect(runs.some(({ shown }) => shown.some((one) => note.test(one)))).toBe(true);
   });

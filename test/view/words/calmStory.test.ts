@@ -8,6 +8,7 @@ import { defaultRun, FIRST_SEED, type ReplicationMode } from "../../../src/model
 import { frameApplier } from "../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { storyOf } from "../../../src/view/words/story.ts";
+import { everyCase } from "../../support/cases.ts";
 import { monitored } from "../../support/monitored.ts";
 import { pictureOf } from "../../support/storyClaims.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
@@ -47,8 +48,14 @@ function toldAfter(mode: ReplicationMode, commands: readonly Command[]): Readonl
   return told;
 }
 
-describe.each(DONE)("where %s", (_what, commands) => {
-  it.each(MODES)("one story is told for as long as one looks: %s", (mode) => {
-    expect([...toldAfter(mode, commands)]).toHaveLength(1);
-  });
+describe.each(DONE)("where %s", (what, commands) => {
+  // Every commit tries each deed in one mode, by turns.
+  const turn = DONE.findIndex(([name]) => name === what) % MODES.length;
+
+  it.each(MODES.filter((_, at) => everyCase || at === turn))(
+    "one story is told for as long as one looks: %s",
+    (mode) => {
+      expect([...toldAfter(mode, commands)]).toHaveLength(1);
+    },
+  );
 });

@@ -32,7 +32,7 @@ describe("a change of machines", () => {
   it("moves them too while machines are down and the network is cut, and none to where it cannot go", () => {
     const placements = ["emptiest", "ring", "modulo"] as const;
     let foretold = 0;
-    for (let seed = 1; seed <= cases(600, 20); seed += 1) {
+    for (let seed = 1; seed <= cases(600, 10); seed += 1) {
       const placement = placements[seed % 3] ?? "emptiest";
       const run = watchedStore(storeConfig(seed, { placement, count: 3, machines: 4 }), tinyDataset);
       const waysNow = () =>

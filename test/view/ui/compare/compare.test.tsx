@@ -6,6 +6,7 @@ import { seconds } from "../../../../src/base/units.ts";
 import { compareApi } from "../../../../src/host/compare.ts";
 import type { OpenComparison } from "../../../../src/model/protocol/comparison.ts";
 import { showRate } from "../../../../src/view/ui/compare/ClassShow.tsx";
+import { everyCase } from "../../../support/cases.ts";
 import { healthyTrio } from "../../../support/frames.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 
@@ -106,7 +107,7 @@ describe("comparing the modes", () => {
     for (const title of chosen) expect(sentence).toContain(title);
   });
 
-  it("leaves the other columns where they are while one is computed", async () => {
+  it.runIf(everyCase)("leaves the other columns where they are while one is computed", async () => {
     let goOn: (() => void) | undefined;
     let opened = 0;
     const openComparison: OpenComparison = (order) => {

@@ -16,6 +16,7 @@ import {
 import { DEFAULT_CLUSTER, defaultRun, kindOfCluster, MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
 import { beginningWords, conclusionOf, lossSentence, waitedWords } from "../../../../src/view/ui/compare/answer.ts";
 import { type NamedRun, namedColumns, runsIn } from "../../../../src/view/ui/compare/runNames.ts";
+import { cases } from "../../../support/cases.ts";
 import { chaosCommands } from "../../../support/chaos.ts";
 import { falseClaims } from "../../../support/conclusionCheck.ts";
 import { healthyTrio } from "../../../support/frames.ts";
@@ -167,7 +168,7 @@ describe("the conclusion", () => {
       fc.property(anyRuns, (runs) => {
         expect(falseClaims(conclusionOf(runs), runs)).toEqual([]);
       }),
-      { numRuns: 1_000 },
+      { numRuns: cases(1_000, 250) },
     );
   });
 
@@ -183,7 +184,7 @@ describe("the conclusion", () => {
         expect(runs.map(({ run }) => run.settings)).toEqual(chosen);
         expect(falseClaims(conclusionOf(runs), runs)).toEqual([]);
       }),
-      { numRuns: 8, seed: 1 },
+      { numRuns: cases(8, 2), seed: 1 },
     );
   });
 

@@ -9,6 +9,7 @@ import { answerOf, goalOf, playOf, sceneQuestion } from "../../../../src/view/st
 import { stepWords } from "../../../../src/view/ui/course/CourseWords.tsx";
 import { chapterLesson } from "../../../../src/view/ui/course/chapters.ts";
 import { followRun, giveAnswer, goOn, restoreRun, startChapter } from "../../../../src/view/ui/course/playing.ts";
+import { everyCase } from "../../../support/cases.ts";
 import { type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
 
 const play = ({ store }: PictureLessPage) => playOf(store.getState());
@@ -63,26 +64,29 @@ it("answers for the run as it is once its mode is changed at the question", asyn
   expect(stepWords(there).title).toBe(`In this run the answer is: ${answerWords(question, truth)}.`);
 });
 
-it("leaves out a question that has no answer any more, and asks again in the run of before", async () => {
-  const page = await asked("who-leads");
-  const before = truthOf(page).truth;
-  const kill = () => tryCommand(page, { kind: "crash", replicaId: replicaId(before.value) });
-  await kill();
-  // Nobody is left who could lead.
-  await stands(page, "said", true);
-  const isAlive = page.store.getState().replicas.find((one) => one.replicaId === before.value)?.alive;
-  expect(isAlive).toBe(false);
-  await undoRun(page);
-  await stands(page, "asking");
-  expect(truthOf(page).truth).toEqual(before);
-  // An opened run would go on for ever: the question still holds it.
-  await page.session.play();
-  expect((await page.session.pull()).playing).toBe(false);
+it.runIf(everyCase)(
+  "leaves out a question that has no answer any more, and asks again in the run of before",
+  async () => {
+    const page = await asked("who-leads");
+    const before = truthOf(page).truth;
+    const kill = () => tryCommand(page, { kind: "crash", replicaId: replicaId(before.value) });
+    await kill();
+    // Nobody is left who could lead.
+    await stands(page, "said", true);
+    const isAlive = page.store.getState().replicas.find((one) => one.replicaId === before.value)?.alive;
+    expect(isAlive).toBe(false);
+    await undoRun(page);
+    await stands(page, "asking");
+    expect(truthOf(page).truth).toEqual(before);
+    // An opened run would go on for ever: the question still holds it.
+    await page.session.play();
+    expect((await page.session.pull()).playing).toBe(false);
 
-  await kill();
-  // Nobody is left who could lead.
-  await stands(page, "said", true);
-  await restoreRun(page);
-  await stands(page, "asking");
-  expect(truthOf(page).truth).toEqual(before);
-});
+    await kill();
+    // Nobody is left who could lead.
+    await stands(page, "said", true);
+    await restoreRun(page);
+    await stands(page, "asking");
+    expect(truthOf(page).truth).toEqual(before);
+  },
+);

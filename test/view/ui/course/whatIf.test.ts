@@ -14,6 +14,7 @@ import {
   tryGuess,
   tryInRun,
 } from "../../../../src/view/ui/course/whatIf.ts";
+import { everyCase } from "../../../support/cases.ts";
 import { type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
 
 const play = ({ store }: PictureLessPage) => playOf(store.getState());
@@ -36,7 +37,7 @@ async function playedTo(name: string, wanted: "asking" | "over"): Promise<Pictur
 
 const leaders = ({ store }: PictureLessPage) => store.getState().lanes.leaderships.map(({ replicaId }) => replicaId);
 
-it("does the first step of what to try, and leads back", async () => {
+it.runIf(everyCase)("does the first step of what to try, and leads back", async () => {
   const page = await playedTo("who-leads", "over");
   const tryThis = play(page)?.chapter.facts.tryThis;
   await tryInRun(page);

@@ -13,6 +13,7 @@ import { isLectureId, type Presenting } from "../../../../src/view/store/present
 import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import { allChapters, type ChapterLesson } from "../../../../src/view/ui/course/chapters.ts";
 import { lectureIn, lessonOfLecture, textOfLecture, votesIn } from "../../../../src/view/ui/present/keptLecture.ts";
+import { cases } from "../../../support/cases.ts";
 
 const chapters = allChapters();
 const id = "lecture-1";
@@ -69,7 +70,7 @@ it("keeps the scene, the clocks and both counts", () => {
       const guesses = left.place.guesses.map((guess) => guess ?? undefined);
       expect(resumedPlay(begunOf(lesson), { ...left.place, guesses })).toEqual(course);
     }),
-    { numRuns: 12 },
+    { numRuns: cases(12, 4) },
   );
 });
 

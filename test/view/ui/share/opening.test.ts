@@ -19,6 +19,7 @@ import {
   startKeeping,
 } from "../../../../src/view/ui/share/opening.ts";
 import { contentAtRest } from "../../../../src/view/ui/share/runContent.ts";
+import { cases } from "../../../support/cases.ts";
 import { type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
 
 beforeEach(() => {
@@ -220,7 +221,7 @@ describe("back and forward in the browser", () => {
     await vi.waitFor(() => expect(page.store.getState().notice).toBeUndefined());
     // From nothing between two moves to about as long as opening a run takes.
     const random = rngStream(11, 1);
-    for (let round = 0; round < 12; round += 1) {
+    for (let round = 0; round < cases(12, 3); round += 1) {
       for (const move of [browser.forward, browser.back, browser.forward]) {
         move();
         const pause = Math.floor(nextFraction(random) * 40);

@@ -62,7 +62,7 @@ describe("a shared run", () => {
         expect(await placeOf(there)).toEqual(content.place);
         expect(opened).toEqual({ isOpen: true, hash: "same" });
       }),
-      { numRuns: cases(25, 6) },
+      { numRuns: cases(25, 3) },
     );
   });
 

@@ -10,9 +10,10 @@ import { fullRows, OPENING_LANES } from "../../../../src/view/layout/timeRows.ts
 import { NO_LANES } from "../../../../src/view/store/timeSeries.ts";
 import { AXIS_KINDS } from "../../../../src/view/ui/time/axisKinds.ts";
 import { readAt, readingSentence } from "../../../../src/view/ui/time/reading.ts";
+import { cases } from "../../../support/cases.ts";
 import { FEW, peerConfig } from "../../../support/peerSweep.ts";
 
-it.each([1, 2, 3])("counts what all keep for the replica that is cut off, seed %i", (seed) => {
+it.each([1, 2, 3].slice(0, cases(3, 1)))("counts what all keep for the replica that is cut off, seed %i", (seed) => {
   const away = replicaId(1 + (seed % 5));
   const run = new InlineRun(peerConfig({ seed }), FEW);
   const monitor = attachMonitor(run.state, { verdicts: false, customers: false, view: false });

@@ -6,6 +6,7 @@ import { millis, seconds } from "../../../../src/base/units.ts";
 import { fullRows } from "../../../../src/view/layout/timeRows.ts";
 import { paintAxis } from "../../../../src/view/ui/time/paintAxis.ts";
 import { PastLayer } from "../../../../src/view/ui/time/pastLayer.ts";
+import { cases } from "../../../support/cases.ts";
 import { anyStep, longHistory, NO_HISTORY, PLAIN_INK, pictureOf, WIDTH } from "./axisPictures.ts";
 
 /** A square of so many pixels is looked at as a whole: one pixel more or less at the edge of a line is not seen. */
@@ -62,7 +63,7 @@ it("the past of the lanes looks the same whether it is kept or painted anew", ()
         history = step(history);
       }
     }),
-    { numRuns: 40, seed: 2 },
+    { numRuns: cases(40, 12), seed: 2 },
   );
 });
 

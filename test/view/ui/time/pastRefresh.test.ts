@@ -6,6 +6,7 @@ import type { AxisPicture, LaneContext } from "../../../../src/view/ui/time/axis
 import { standingLanes } from "../../../../src/view/ui/time/paintAxis.ts";
 import { type PastRefresh, pastRefresh } from "../../../../src/view/ui/time/pastRefresh.ts";
 import type { StandingLane } from "../../../../src/view/ui/time/standingLane.ts";
+import { cases } from "../../../support/cases.ts";
 import { type AxisHistory, type AxisStep, anyStep, longHistory, pictureOf, WIDTH } from "./axisPictures.ts";
 
 type Segment = readonly [left: number, from: number, right: number, to: number];
@@ -119,7 +120,7 @@ describe("the lanes' past", () => {
           before = next;
         }
       }),
-      { numRuns: 50 },
+      { numRuns: cases(50, 25) },
     );
     expect(seen.kept).toBeGreaterThan(50);
     expect(seen.anew).toBeGreaterThan(20);
