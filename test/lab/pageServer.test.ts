@@ -116,6 +116,14 @@ describe("the server of the page", () => {
 });
 
 describe("a package of the project", () => {
+  it("has the newest version of the changelog, also where the manual names its file", () => {
+    const read = (name: string) => readFileSync(join(root, name), "utf8");
+    const { version } = JSON.parse(read("package.json"));
+    expect(/^## (\S+)/m.exec(read("CHANGELOG.md"))?.[1]).toBe(version);
+    const manual = ["README.md", "docs/hosting.md", "docs/library.md"].map(read).join("\n");
+    expect(new Set(manual.match(/replicascope-[\d.]+tgz/g))).toEqual(new Set([`replicascope-${version}.tgz`]));
+  });
+
   it("holds the build, the manual and nothing else, and brings no other package", async () => {
     const pack = "npm pack --dry-run --json --ignore-scripts";
     const { stdout } = await promisify(execFile)(pack, { cwd: root, shell: true, maxBuffer: 1 << 26 });

@@ -42,7 +42,7 @@ export function noteRefused(state: Pick<Faulty, "lasting">, fault: ReplicaComman
   if (has && number !== undefined) state.lasting = [...state.lasting, { fault, number }];
 }
 
-const OVER: CommandNow = { problem: problem("ends", "What this would end is over, or never happened.") };
+const OVER: CommandNow = { problem: problem("ends", "The fault that this would end is over, or never began.") };
 
 /** Finds the command that ends the fault or cut `number` now. `asked` ends such a fault on any replica. */
 export function findEnd(state: Faulty, number: number, asked: Command | AimedCommand): CommandNow {
