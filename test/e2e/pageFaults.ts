@@ -133,6 +133,7 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
       range.selectNodeContents(node);
       const box = element instanceof SVGElement ? element.getBoundingClientRect() : range.getBoundingClientRect();
       if (box.width < 1) continue;
+      if (box.top >= (element.closest(".if-room")?.getBoundingClientRect().bottom ?? Infinity) - SLACK) continue;
       const by = hidden(element, box);
       if (by !== undefined && isAhead(element, box)) continue;
       if (by !== undefined) faults.push(`cut by ${by}: ${nameOf(element)}`);

@@ -127,7 +127,8 @@ export function Bar() {
   const crowding = useCrowding(bar, isPhone ? STEP.bare : STEP.fewButtons, showsAll);
   const isNarrow = crowding >= STEP.fewButtons;
   const isBare = crowding === STEP.bare;
-  const isFull = showsAll && crowding < STEP.kindButton;
+  // Only a large window has a free line below the bar, for the warnings of these controls.
+  const isFull = showsAll && isLarge && crowding < STEP.kindButton;
   const hasWords = crowding < STEP.noWords || !isFull;
   return (
     <header ref={bar} className="app-bar row pad-x-3" data-bare={isBare ? "" : undefined}>

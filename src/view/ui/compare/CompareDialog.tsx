@@ -13,7 +13,7 @@ import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { Segmented, type SegmentedChoice } from "../controls/Segmented.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
 import { useMedia } from "../useMedia.ts";
-import { PHONE } from "../windows.ts";
+import { LARGE } from "../windows.ts";
 import { AimNotes } from "./AimNotes.tsx";
 import { beginningWords, conclusionOf, lossSentence, waitedWords } from "./answer.ts";
 import { ClassShow } from "./ClassShow.tsx";
@@ -125,10 +125,10 @@ interface ChoicesProps {
   readonly onChoose: (chosen: Chosen) => void;
 }
 
-/** The choices for the comparison. On a phone they are collapsed, so that the results are immediately visible. */
+/** The choices for the comparison. In a small window they are collapsed, so that the results are immediately visible. */
 function FoldedChoices(props: ChoicesProps) {
-  const isPhone = useMedia(PHONE);
-  if (!isPhone) return <Choices {...props} />;
+  const isLarge = useMedia(LARGE);
+  if (isLarge) return <Choices {...props} />;
   return (
     <details>
       <summary className="strong pad-y-3">What is compared</summary>
@@ -234,12 +234,12 @@ interface OutcomeProps {
 /** The results of a comparison. The important table comes first when the stages need several rows. */
 function Outcome({ found, setUp }: OutcomeProps) {
   const { order, runs, playhead } = found;
-  const isPhone = useMedia(PHONE);
+  const isLarge = useMedia(LARGE);
   const columns = useMemo(() => namedColumns(order, runs), [order, runs]);
   const known = runsIn(columns);
   const isComplete = known.length === columns.length;
   const waited = waitedWords(known, order.from);
-  const isTableFirst = isPhone || columns.length > STAGES_IN_A_ROW;
+  const isTableFirst = !isLarge || columns.length > STAGES_IN_A_ROW;
   const played = (
     <>
       <CompareStages columns={columns} playhead={playhead} isBelowTitles={!isTableFirst && order.kind === "settings"} />

@@ -120,23 +120,25 @@ function Columns({ compared, config }: { readonly compared: Compared; readonly c
     .filter((id) => second?.includes(id) !== true && id !== later?.client);
   const canBeNewer = hasBeginning && later !== undefined && earlier?.model === 1 && shops.length > 0;
   const onNewer = () => void giveNewerModel(services, shops, sides[0] ?? "");
+  const columns = RULES.flatMap((rule, at) => {
+    const outcome = conflict.outcomes.find((one) => one.rule === rule);
+    if (outcome === undefined) return [];
+    return (
+      <RuleColumn
+        key={rule}
+        outcome={outcome}
+        number={at + 1}
+        isChosen={rule === now}
+        compared={compared}
+        onChoose={() => void chooseRule(services, rule)}
+        onNewer={canBeNewer ? onNewer : undefined}
+      />
+    );
+  });
   return (
     <div className="rules-columns rows" role="group" aria-label="What stays">
-      {RULES.flatMap((rule, at) => {
-        const outcome = conflict.outcomes.find((one) => one.rule === rule);
-        if (outcome === undefined) return [];
-        return (
-          <RuleColumn
-            key={rule}
-            outcome={outcome}
-            number={at + 1}
-            isChosen={rule === now}
-            compared={compared}
-            onChoose={() => void chooseRule(services, rule)}
-            onNewer={canBeNewer ? onNewer : undefined}
-          />
-        );
-      })}
+      <div className="rules-pair rows">{columns.slice(0, 2)}</div>
+      <div className="rules-pair rows">{columns.slice(2)}</div>
     </div>
   );
 }

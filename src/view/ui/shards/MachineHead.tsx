@@ -65,7 +65,7 @@ export function MachineHead({ machine, isCutOff, showsWork, supposed }: MachineH
         onClick={({ detail }) => press(detail === 0)}
       >
         <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>{name}</strong>{" "}
-        <span className={isSupposed || !machine.isUp ? "strong" : "quiet"} data-seen={isSeen ? "" : undefined}>
+        <span className={`${isSupposed || !machine.isUp ? "strong" : "quiet"} ${isSeen ? "if-room" : ""}`}>
           {isSupposed ? `if it ${fate.what}` : state}
         </span>
         {showsWork ? (

@@ -99,7 +99,7 @@ export function SearchPart({ shard, copies, answer }: SearchPartProps) {
           <span style={{ width: `${(100 * waited) / whole}%` }} data-waited="" />
           <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
         </span>
-        <span className={waited > 0 ? "shards-took unbroken late strong" : "shards-took unbroken"}>
+        <span className={waited > 0 ? "shards-took if-room late strong" : "shards-took if-room"}>
           {[...new Set(machines)].join(", then ")}{" "}
           {part.outcome === "answered" ? duration(took) : part.outcome === "silent" ? "silent" : "not asked"}
         </span>

@@ -92,7 +92,7 @@ function Foot({ supposed, hasRoom }: FootProps) {
           What if one joins?
         </button>
       ) : null}
-      <ul className="line gap-4" aria-hidden="true">
+      <ul className="line gap-4 wrap" aria-hidden="true">
         <li data-sign={copySign.sign}>{copySign.words}</li>
         {supposed === undefined ? <li data-sign="asked">asked by this search</li> : null}
         {supposed === "dies" || supposed === "leaves" ? <li>press another machine</li> : null}
@@ -186,7 +186,7 @@ export default function ShardGrid() {
             })}
             {plan?.joins === true ? (
               <th scope="col" className="shards-column to-middle" data-supposed="">
-                <strong className="large bold block unbroken">new</strong> <span data-seen="">if it joins</span>
+                <strong className="large bold block unbroken">new</strong> <span className="if-room">if it joins</span>
               </th>
             ) : null}
             <th scope="col" className="shards-part">

@@ -107,9 +107,11 @@ export function ShardRow({ shard, frame, machines, answer, death, plan, moves }:
           >
             {shardName(shard)}
           </button>
-          <span className="shards-state quiet unbroken">
-            <span className="block">{plural(items, "item")}</span>{" "}
-            <span className={state === "no leader" ? "late strong" : undefined}>{state}</span>
+          <span className="shards-state if-room quiet">
+            <span>
+              <span className="block">{plural(items, "item")}</span>{" "}
+              <span className={state === "no leader" ? "late strong" : undefined}>{state}</span>
+            </span>
           </span>
         </div>
       </th>
