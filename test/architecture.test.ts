@@ -16,6 +16,7 @@ import {
   type Layer,
   limitViolations,
   purityViolations,
+  sizeQueryViolations,
   type Violation,
   waitingViolations,
 } from "./support/sourceRules.ts";
@@ -160,6 +161,15 @@ const debts: readonly Debt[] = [
   },
 ];
 
+/** Debt: files that still ask for a size of their own. Empty is the goal. */
+const sizeDebts: readonly string[] = [
+  "embed/embed.css",
+  "notices/notices.css",
+  "present/present.css",
+  "stage/FigureMenu.tsx",
+  "stage/legend.css",
+].map(inUi);
+
 /** Names that two files export, with the reason. */
 const twins = new Set([
   // The machines with and without a leader are written alike, and no file uses both.
@@ -232,6 +242,14 @@ describe("the source", () => {
 
   it("overrules the type checker nowhere", () => {
     expectNone(sources.flatMap(({ file, text }) => escapeViolations(file, text)));
+  });
+
+  it("asks for no size but those of the three windows, except in the files that are listed as debts", () => {
+    const files = [...sources, ...readSources("src", /\.css$/)].filter(({ file }) => file !== inUi("windows.ts"));
+    const found = files.flatMap(({ file, text }) => sizeQueryViolations(file, text));
+    expectNone(found.filter(({ file }) => !sizeDebts.includes(file)));
+    const paid = sizeDebts.filter((debt) => !found.some(({ file }) => file === debt));
+    expect(paid, "take these off the list").toEqual([]);
   });
 
   it("explains each folder that holds code in a README of one screen", () => {
@@ -509,12 +527,32 @@ describe("the rules of the pure folders", () => {
   });
 });
 
-function readSources(below: string): SourceFile[] {
+describe("the rule of the three windows", () => {
+  it.each([
+    ["bar.css", "@media (max-width: 720px) { p { margin: 0; } }"],
+    ["bar.css", "@media (--phone),\n  (min-height: 30em) { p { margin: 0; } }"],
+    ["bar.css", "@media (max-aspect-ratio: 1 / 1) { p { margin: 0; } }"],
+    ["bar.css", "@container stage (width < 1000px) { p { margin: 0; } }"],
+    ["Bar.tsx", `useMedia("(pointer: coarse) and (min-width: 951px)");`],
+    ["Bar.tsx", `matchMedia("(600px < width <= 900px)");`],
+    ["Bar.tsx", "const isNarrow = window.innerWidth < 900;"],
+  ])("sees a size in %s: %s", (file, text) => {
+    expect(sizeQueryViolations(file, text)).toHaveLength(1);
+  });
+
+  it("allows the windows by name, other queries, and sizes that are no query", () => {
+    const sheet = "@media (--phone), (--low) { p { max-width: 9em; } } @media (pointer: coarse) { p { height: 0; } }";
+    const script = "useMedia(PHONE); const half = (width: number) => left > innerWidth / 2;";
+    expect([...sizeQueryViolations("bar.css", sheet), ...sizeQueryViolations("Bar.tsx", script)]).toEqual([]);
+  });
+});
+
+function readSources(below: string, ending = /\.tsx?$/): SourceFile[] {
   const folder = posix.join(root, below);
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .map((file) => file.replaceAll("\\", "/"))
-    .filter((file) => /\.tsx?$/.test(file))
+    .filter((file) => ending.test(file))
     .sort()
     .map((file) => ({ file, text: readFileSync(posix.join(folder, file), "utf8") }));
 }

@@ -216,6 +216,27 @@ export function limitViolations(file: string, text: string): Violation[] {
   return readSourceText(file, text).limits.map((use) => violation(file, use, rule));
 }
 
+const SIZE = "(?:width|height|inline-size|block-size|aspect-ratio|orientation)";
+/** The head of a media or container query that asks for a size. */
+const SIZE_IN_SHEET = new RegExp(`@(?:media|container)[^{;]*\\b${SIZE}\\b[^{;]*`, "g");
+/** Such a query in a string, or the size of the window compared with a number or a constant. */
+const SIZE_IN_SCRIPT = new RegExp(
+  [
+    `\\((?:min|max)-${SIZE}\\s*:[^)]*\\)`,
+    `["'\`]\\((?:[\\w.]+ <=? )?${SIZE}\\s*[:<>][^)]*\\)`,
+    "\\binner(?:Width|Height) [<>]=? [A-Z\\d][\\w.]*",
+  ].join("|"),
+  "g",
+);
+
+/** No style sheet and no script asks for a size of its own. */
+export function sizeQueryViolations(file: string, text: string): Violation[] {
+  const rule = "the page has the windows of view/ui/windows.ts, and is fluid between them";
+  return [...text.matchAll(file.endsWith(".css") ? SIZE_IN_SHEET : SIZE_IN_SCRIPT)].map(({ 0: query, index }) =>
+    violation(file, { name: query.trim(), line: text.slice(0, index).split("\n").length }, rule),
+  );
+}
+
 function violation(file: string, { name, line }: Use, rule: string): Violation {
   return { file, line, found: name, rule };
 }
