@@ -47,7 +47,7 @@ function unusedIn(sheet: string, isNamed: (name: string) => boolean): readonly s
 }
 
 it("have no rule for a class, and no property, that nothing uses", () => {
-  const sources = filesOf(/\.tsx?$|\.html$/).map(textOf);
+  const sources = filesOf(/\.tsx?$|\.html$|\.svg$/).map(textOf);
   const sheets = filesOf(/\.css$/).map((file) => ({ file, text: textOf(file) }));
   const isNamed = namesIn(
     sources,
