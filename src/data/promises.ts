@@ -66,7 +66,8 @@ const leaderless: readonly Column[] = [
 
 /** Two regions of three replicas. A coordinator counts only the replicas of its own region. */
 const REGIONAL = {
-  ...{ ...WIDE, replicaCount: 6 },
+  ...WIDE,
+  replicaCount: 6,
   regions: [
     { name: "east", replicas: [1, 2, 3].map(replicaId) },
     { name: "west", replicas: [4, 5, 6].map(replicaId) },

@@ -33,8 +33,11 @@ function writingSides({ cluster }: RunConfig, clients: readonly ClientSummary[])
 /** The run with the cut, both texts and the end of the cut from `at` on. The script continues meanwhile. */
 function withTwoTexts(inputs: RunInputs, at: Micros, { cutOff, shops: [inside, outside] }: Sides): RunInputs {
   const write = ({ clientId }: ClientSummary, name: string, text: string) => ({
-    ...{ do: "write", client: nameOf(clientId), id: SHOE },
-    ...{ name, text },
+    do: "write",
+    client: nameOf(clientId),
+    id: SHOE,
+    name,
+    text,
   });
   const actions: readonly (readonly [Micros, FileActions[number]])[] = [
     [ZERO, { do: "partition", groups: [cutOff.map(nameOf)] }],

@@ -36,7 +36,11 @@ export function machinesOf({ machines, shards }: StoreFrame): readonly MachineSu
       id,
       shards: here.map(({ shard }) => shard),
       leads: here.filter(({ isLeader }) => isLeader).map(({ shard }) => shard),
-      ...{ isUp, isLeaving, isPaused, slowFactor, busy },
+      isUp,
+      isLeaving,
+      isPaused,
+      slowFactor,
+      busy,
     };
   });
 }
@@ -60,8 +64,15 @@ export function termOfShard({ copies, leader }: ShardFrame): number | undefined 
 /** The copies of one shard. The frame of a store has fewer facts about them than that of a cluster, and no lag. */
 export function copiesOfShard({ shards }: StoreFrame, shard: number): readonly ReplicaSummary[] {
   return (shards[shard]?.copies ?? []).map(({ alive, status }, slot) => ({
-    ...{ replicaId: replicaId(slot + 1), alive, role: status.role, term: status.currentTerm },
-    ...{ lag: ZERO, lagEntries: 0, queueDepth: 0, doomedCount: 0, keeps: [] },
+    replicaId: replicaId(slot + 1),
+    alive,
+    role: status.role,
+    term: status.currentTerm,
+    lag: ZERO,
+    lagEntries: 0,
+    queueDepth: 0,
+    doomedCount: 0,
+    keeps: [],
     ...{
       vectorCount: status.vectorCount,
       conditions: status.conditions,

@@ -68,7 +68,10 @@ function canElect(situation: Situation): boolean {
 export function storeSceneOf(facts: StoreFacts, store: StoreFrame, cluster: ClusterConfig): StoreScene {
   const machines = machinesOf(store);
   return {
-    ...{ store, cluster, facts, machines },
+    store,
+    cluster,
+    facts,
+    machines,
     dead: machines.filter(({ isUp }) => !isUp),
     paused: machines.filter(({ isUp, isPaused }) => isUp && isPaused),
     cutOff: storeSides(store).slice(1).flat(),

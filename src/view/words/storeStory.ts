@@ -90,7 +90,9 @@ type Order = Extract<StoryAction, { readonly kind: "give" }>["commands"][0];
 /** Buttons that may repair something, each with the store as it would be afterwards. */
 function remediesFor({ store, dead, paused, cutOff }: StoreScene): readonly (Step & { readonly after: StoreFrame })[] {
   const remedy = (label: string, command: Order, after: Partial<StoreFrame>, key?: string) => ({
-    ...{ label, action: { kind: "give" as const, commands: [command] as const }, after: { ...store, ...after } },
+    label,
+    action: { kind: "give" as const, commands: [command] as const },
+    after: { ...store, ...after },
     ...(key === undefined ? {} : { key }),
   });
   const withCopies = (id: MachineId, change: (copy: Copy) => Copy) =>

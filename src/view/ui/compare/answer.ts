@@ -91,7 +91,13 @@ export function conclusionOf(runs: readonly NamedRun[]): string {
   const outcomes = runs.map(({ title, run: { settings, inputs, measures } }) => {
     const { acknowledged, lost, answers, stale, clientWriteP50, clientReadP50, unavailable } = measures;
     return {
-      ...{ name: title, acknowledged, lost, answers, stale, writeP50: clientWriteP50, readP50: clientReadP50 },
+      name: title,
+      acknowledged,
+      lost,
+      answers,
+      stale,
+      writeP50: clientWriteP50,
+      readP50: clientReadP50,
       unavailableSeconds: toSeconds(unavailable),
       risk: riskOf(settings, inputs.config.cluster),
     };

@@ -58,7 +58,9 @@ export const MEASURES: readonly ComparedMeasure[] = [
   measure("Write latency, p50", "client_write_latency_p50_ms", milliseconds, (run) => run.clientWriteP50),
   measure("Write latency, p99", "client_write_latency_p99_ms", milliseconds, (run) => run.clientWriteP99),
   {
-    ...{ name: "Stale reads", key: "stale_reads", value: ({ stale }) => stale },
+    name: "Stale reads",
+    key: "stale_reads",
+    value: ({ stale }) => stale,
     words: ({ stale, answers }) => `${count(stale)} of ${count(answers)}`,
   },
   { ...measure("Acknowledged writes lost", "acknowledged_writes_lost", count, ({ lost }) => lost), isLoss: true },

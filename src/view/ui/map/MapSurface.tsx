@@ -59,7 +59,8 @@ export function MapSurface({ scene, look, map, onMap, digits }: MapSurfaceProps)
   const isDown = useView(({ replicas }) => replicas.some((known) => known.replicaId === large && !known.alive));
   useEffect(() => {
     const made = new LargeMap({
-      ...{ scene, look },
+      scene,
+      look,
       surface: present(surface.current, "the map's surface"),
       canvas: present(canvas.current, "the map's canvas"),
     });

@@ -85,7 +85,9 @@ export class IslandNames {
     }
     // The centre of a name moves with the map, but its letters keep their size.
     return this.#names.map(({ name, x, y, width, height }) => ({
-      ...{ name, width, height },
+      name,
+      width,
+      height,
       x: ((x + width / 2 - home.shiftX) / home.scaleX) * fit.scaleX + fit.shiftX - width / 2,
       y: ((y + height / 2 - home.shiftY) / home.scaleY) * fit.scaleY + fit.shiftY - height / 2,
     }));

@@ -67,8 +67,13 @@ export function asSvg(
     if (hasFallenAway(box, clips)) return;
     const { x, y, height } = placed(box);
     const text = svgElement("text", {
-      ...{ x, y: y + height / 2, "dominant-baseline": "central", fill: style.color },
-      ...{ "font-family": style.fontFamily, "font-size": style.fontSize, "font-weight": style.fontWeight },
+      x,
+      y: y + height / 2,
+      "dominant-baseline": "central",
+      fill: style.color,
+      "font-family": style.fontFamily,
+      "font-size": style.fontSize,
+      "font-weight": style.fontWeight,
     });
     text.textContent = node.textContent;
     shapes.push(text);
@@ -86,8 +91,11 @@ function boxShape(
 ): SVGElement {
   const radius = style.borderRadius.endsWith("%") ? width / 2 : Number.parseFloat(style.borderRadius) || 0;
   return svgElement("rect", {
-    ...{ x: x + border / 2, y: y + border / 2, rx: radius },
-    ...{ width: Math.max(0, width - border), height: Math.max(0, height - border) },
+    x: x + border / 2,
+    y: y + border / 2,
+    rx: radius,
+    width: Math.max(0, width - border),
+    height: Math.max(0, height - border),
     fill: hasGround ? style.backgroundColor : "none",
     ...(border > 0 ? { stroke: style.borderTopColor, "stroke-width": border } : {}),
   });

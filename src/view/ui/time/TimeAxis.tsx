@@ -61,9 +61,12 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
     const element = made(plot, "plot");
     const panel = element.closest<HTMLElement>(".app-time");
     const sizes = {
-      ...{ height: rows.height, marks: rows.marks.height, band: rows.band.height, scale: rows.scaleWidth },
-      ...{ lane: Math.min(...LANES.flatMap((lane) => rows[lane]?.height ?? [])) },
-      ...{ ruler: rows.ruler?.height ?? 0 },
+      height: rows.height,
+      marks: rows.marks.height,
+      band: rows.band.height,
+      scale: rows.scaleWidth,
+      lane: Math.min(...LANES.flatMap((lane) => rows[lane]?.height ?? [])),
+      ruler: rows.ruler?.height ?? 0,
     };
     for (const [name, size] of Object.entries(sizes)) panel?.style.setProperty(`--axis-${name}`, `${size}px`);
     const view = new AxisView({

@@ -69,7 +69,11 @@ export class AxisView {
     });
     const { surface, markLabel, labels } = elements;
     this.#reader = new AxisReader({
-      ...{ surface, markLabel, labels, axis, rows: parts.rows },
+      surface,
+      markLabel,
+      labels,
+      axis,
+      rows: parts.rows,
       state: () => this.#state,
       place: () => this.#place,
       pieces: () => this.#bandPieces,
@@ -235,7 +239,14 @@ export class AxisView {
     if (context === null) return;
     const width = this.#width;
     const picture = {
-      ...{ width, pixelRatio: ratio, rows, window, lanes, now: this.#now, playheadX, ink: palette },
+      width,
+      pixelRatio: ratio,
+      rows,
+      window,
+      lanes,
+      now: this.#now,
+      playheadX,
+      ink: palette,
       pieces: this.#bandPieces,
       shards,
       leaderless: this.#leaderless,

@@ -21,7 +21,11 @@ const GAP = 4;
 export function briefLagLane(picture: AxisPicture, row: AxisRow): StandingLane {
   const { amber: area } = picture.ink;
   const lane = laneOf(picture, row, {
-    ...{ area, areaAlpha: 1, line: undefined, hasSteps: false, topText: formatDuration },
+    area,
+    areaAlpha: 1,
+    line: undefined,
+    hasSteps: false,
+    topText: formatDuration,
     topOf: (highest) => Math.max(TOLD_LAG, lagTop(highest)),
     rowOf: ({ lag }) => lag,
   });

@@ -30,7 +30,11 @@ interface LaneStyle {
 export function lagLane(picture: AxisPicture, row: AxisRow): StandingLane {
   const { amber, amberText } = picture.ink;
   return laneOf(picture, row, {
-    ...{ area: amber, areaAlpha: 1, line: amberText, hasSteps: false, topOf: lagTop },
+    area: amber,
+    areaAlpha: 1,
+    line: amberText,
+    hasSteps: false,
+    topOf: lagTop,
     topText: formatDuration,
     rowOf: ({ lag }) => lag,
   });
@@ -39,7 +43,11 @@ export function lagLane(picture: AxisPicture, row: AxisRow): StandingLane {
 /** The lane of queues: for every replica, the number of the leader's entries that it has not confirmed yet. */
 export function queueLane(picture: AxisPicture, row: AxisRow): StandingLane {
   return laneOf(picture, row, {
-    ...{ area: picture.ink.lineStrong, areaAlpha: 0.75, line: undefined, hasSteps: true, topOf: queueTop },
+    area: picture.ink.lineStrong,
+    areaAlpha: 0.75,
+    line: undefined,
+    hasSteps: true,
+    topOf: queueTop,
     topText: String,
     rowOf: ({ queueDepth }) => queueDepth,
   });
@@ -48,7 +56,11 @@ export function queueLane(picture: AxisPicture, row: AxisRow): StandingLane {
 /** The lane of hints: for each replica, the number of writes that other replicas keep until it answers again. */
 export function keptLane(picture: AxisPicture, row: AxisRow): StandingLane {
   return laneOf(picture, row, {
-    ...{ area: picture.ink.lineStrong, areaAlpha: 0.75, line: undefined, hasSteps: true, topOf: queueTop },
+    area: picture.ink.lineStrong,
+    areaAlpha: 0.75,
+    line: undefined,
+    hasSteps: true,
+    topOf: queueTop,
     topText: String,
     rowOf: ({ kept }) => kept ?? [],
   });
@@ -65,7 +77,9 @@ export function laneOf(picture: AxisPicture, row: AxisRow, style: LaneStyle): St
   const heightOf = (value: number) => row.top + row.height - 1 - (value * (row.height - LANE_EDGES)) / top;
   const shape = { columns, hasSteps: style.hasSteps, holds: false, heightOf, end: picture.xOf(now) };
   return {
-    ...{ row, source, scale: top },
+    row,
+    source,
+    scale: top,
     paintPast: (context, left) =>
       inRow(context, picture, row, () => paintPast(context, picture, row, style, shape, left)),
     paintFrame: (context) => {

@@ -24,7 +24,9 @@ export function recallLane(picture: AxisPicture, row: AxisRow): StandingLane {
   const heightOf = (share: number) => row.top + 3 + ((1 - share) / (1 - floor)) * (row.height - 5);
   const shape = { columns, hasSteps: true, holds: true, heightOf, end: picture.xOf(now) };
   return {
-    ...{ row, source, scale: floor },
+    row,
+    source,
+    scale: floor,
     paintPast: (context, left) =>
       inRow(context, picture, row, () => {
         const first = columnBefore(columns, left - LANE_REACH);

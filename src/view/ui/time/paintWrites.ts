@@ -25,7 +25,9 @@ export function writesLane(picture: AxisPicture, row: AxisRow): StandingLane {
   const { lanes, window } = picture;
   const source = sourceOf(lanes.writes, picture, window.start + window.span);
   return {
-    ...{ row, source, scale: LONGEST_LATENCY },
+    row,
+    source,
+    scale: LONGEST_LATENCY,
     paintPast: (context, left) => inRow(context, picture, row, () => paintDots(context, picture, row, source, left)),
     paintFrame: (context) => paintScale(context, picture, row, formatDuration(LONGEST_LATENCY)),
   };

@@ -23,7 +23,10 @@ export function readings({ lanes, virtualNow }: Pick<ViewState, "lanes" | "virtu
 function stretchesOf({ lanes, travelled }: ViewState): readonly StretchValues[] {
   const length = bucketLength({ start: 0, span: travelled.end });
   return bucketsBetween(lanes.writes, 0, travelled.end, length).map(({ from, p50, p99, availability }) => ({
-    ...{ at: micros(from), p50, p99, availability },
+    at: micros(from),
+    p50,
+    p99,
+    availability,
   }));
 }
 

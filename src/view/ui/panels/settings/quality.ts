@@ -93,7 +93,11 @@ function percentOf(share: number): number {
 
 function shareField(id: "loss" | "duplication" | "reordering", label: string): QualityField {
   return {
-    ...{ id, label, unit: "%", min: 0, max: 100 },
+    id,
+    label,
+    unit: "%",
+    min: 0,
+    max: 100,
     of: (quality) => percentOf(quality[id]),
     put: (quality, value) => ({ ...quality, [id]: value / 100 }),
   };
@@ -192,7 +196,11 @@ export function latencySettings(
 /** The setting for the weight of one distribution in a mixture. `at` is its index. */
 export function weightSetting(scope: QualityScope, whole: LatencyLens, at: number): NumberSetting<RunConfig> {
   return settingOf(scope, {
-    ...{ id: `${whole.id}weight${at + 1}`, label: "Weight", unit: "", min: 0.001, max: 1_000_000 },
+    id: `${whole.id}weight${at + 1}`,
+    label: "Weight",
+    unit: "",
+    min: 0.001,
+    max: 1_000_000,
     of: (quality) => {
       const model = whole.get(quality);
       return model.kind === "mixture" ? (model.parts[at]?.weight ?? 0) : 0;
