@@ -7,7 +7,6 @@ import { userEvent } from "@testing-library/user-event";
 import { compareApi } from "../../src/host/compare.ts";
 import type { OpenComparison } from "../../src/model/protocol/comparison.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
-import { wallScript } from "../../src/view/layout/wallScript.ts";
 import { frameApplier } from "../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../src/view/store/frameCollector.ts";
 import { FrameSource } from "../../src/view/store/frameSource.ts";
@@ -57,7 +56,6 @@ interface AppParts
 
 /** Renders the page and shows it the fake's frame. */
 export async function renderApp(parts: AppParts = {}) {
-  await wallScript.load();
   const session = new FakeSession(parts);
   const services = {
     session,

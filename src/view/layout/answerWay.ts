@@ -13,6 +13,7 @@ interface AnswerWay {
 const HEAD = 8;
 /** Distance in CSS pixels between the end of the arrow and the edge of the stage, where the shop's window begins. */
 const END = 3;
+/** Room for the label. */
 const LABEL_WIDTH = 130;
 /** The arrow's end moves sideways past other replicas in steps of this length, up to a limit, both in CSS pixels. */
 const STEP = 20;
@@ -23,7 +24,7 @@ export function answerWay(layout: StageLayout, server: ReplicaId, isBeside: bool
   const { size, sizes, replicas } = layout;
   const own = replicas.find(({ replicaId }) => replicaId === server);
   if (own === undefined) return undefined;
-  const isUnder = own.card.side === "below";
+  const isUnder = own.card.side === "below" && sizes.shows !== "nothing";
   const top = isUnder ? own.card.y + own.card.height + 2 : own.y + sizes.reach + 6;
   if (isBeside) {
     const level = Math.min(size.height - 12, top + 16);
@@ -45,7 +46,7 @@ export function answerWay(layout: StageLayout, server: ReplicaId, isBeside: bool
   return {
     line: `M${own.x} ${round(top)}L${round(foot.x - 2 * ux)} ${round(foot.y - 2 * uy)}`,
     head: `M${side(1)}L${round(foot.x)} ${foot.y}L${side(-1)}`,
-    label: sizes.isPhone
+    label: sizes.isTerse
       ? undefined
       : { x: foot.x + (isRight ? 16 : -16), y: end - 16, anchor: isRight ? "start" : "end" },
   };

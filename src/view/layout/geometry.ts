@@ -1,4 +1,5 @@
 /** Plane geometry for the layout of the stage: points, boxes and segments in CSS pixels. */
+import { polygonContains, polygonHull } from "d3";
 
 export interface Point {
   readonly x: number;
@@ -91,10 +92,9 @@ export function distanceToBox(point: Point, box: Box): number {
 }
 
 export function distanceToSegment(point: Point, { a, b }: Segment): number {
-  const length2 = (b.x - a.x) ** 2 + (b.y - a.y) ** 2;
-  if (length2 === 0) return distance(point, a);
-  const share = ((point.x - a.x) * (b.x - a.x) + (point.y - a.y) * (b.y - a.y)) / length2;
-  return distance(point, along(a, b, Math.max(0, Math.min(1, share))));
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const share = within(0, ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1), 1);
+  return Math.sqrt((a.x + share * dx - point.x) ** 2 + (a.y + share * dy - point.y) ** 2);
 }
 
 /** Twice the area of the triangle a-b-c; positive when `c` is on the right of the way from `a` to `b` on a screen. */
@@ -125,12 +125,10 @@ export function segmentMeetsBox(segment: Segment, box: Box): boolean {
   // Most segments are completely on one side of the box.
   if (Math.max(a.x, b.x) < box.x || Math.min(a.x, b.x) > box.x + box.width) return false;
   if (Math.max(a.y, b.y) < box.y || Math.min(a.y, b.y) > box.y + box.height) return false;
-  if (contains(box, a) || contains(box, b)) return true;
-  const corners = cornersOf(box);
-  return corners.some((corner, at) => {
-    const next = corners[(at + 1) % corners.length];
-    return next !== undefined && segmentsCross(segment, { a: corner, b: next });
-  });
+  // The others meet it unless all its corners are on one side of their line.
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const off = dx * (box.y + box.height / 2 - a.y) - dy * (box.x + box.width / 2 - a.x);
+  return 2 * Math.abs(off) <= Math.abs(dx) * box.height + Math.abs(dy) * box.width;
 }
 
 /** The corners of a box, clockwise. */
@@ -159,4 +157,68 @@ export function rayToEdge(start: Point, unit: Point, box: Box): Point {
 export function edgeTowards(box: Box, target: Point): Point {
   const centre = centreOf(box);
   return rayToEdge(centre, direction(centre, target), box);
+}
+
+/** The value, or the bound that it has passed. */
+export function within(least: number, value: number, most: number): number {
+  return Math.max(least, Math.min(value, most));
+}
+
+/** A box of this size with its centre at a point. */
+export function boxAt({ x, y }: Point, { width, height }: Pick<Box, "width" | "height">): Box {
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+/** The smallest box around the points, of which there must be at least one. */
+export function boundsOf(points: readonly Point[]): Box {
+  const [across, down] = [points.map(({ x }) => x), points.map(({ y }) => y)];
+  const [x, y] = [Math.min(...across), Math.min(...down)];
+  return { x, y, width: Math.max(...across) - x, height: Math.max(...down) - y };
+}
+
+/** The free space between two boxes, across or down, whichever is larger; negative when they overlap. */
+export function gapBetween(a: Box, b: Box): number {
+  return Math.max(b.x - a.x - a.width, a.x - b.x - b.width, b.y - a.y - a.height, a.y - b.y - b.height);
+}
+
+/** The straight lines between every two points. They have the points themselves as their ends. */
+export function linesBetween<End extends Point>(points: readonly End[]): readonly { a: End; b: End }[] {
+  return points.flatMap((a, at) => points.slice(at + 1).map((b) => ({ a, b })));
+}
+
+/** Points along a line through `corners`, `step` apart, with both of its ends. */
+export function pointsAlong(corners: readonly Point[], step: number): readonly Point[] {
+  const points: Point[] = [];
+  let ahead = 0;
+  for (const { a, b } of segmentsOf(corners)) {
+    const length = distance(a, b);
+    for (; ahead < length; ahead += step) points.push(along(a, b, ahead / length));
+    ahead -= length;
+  }
+  return [...points, ...corners.slice(-1)];
+}
+
+/** Points on a circle, at most `step` apart. */
+export function pointsAround({ x, y }: Point, radius: number, step: number): readonly Point[] {
+  const count = Math.ceil((2 * Math.PI * radius) / step);
+  return Array.from({ length: count }, (_, at) => {
+    const angle = (2 * Math.PI * at) / count;
+    return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
+  });
+}
+
+/** The smallest convex polygon around the points; empty for fewer than three. */
+export function hullOf(points: readonly Point[]): readonly Point[] {
+  return polygonHull(points.map(({ x, y }) => [x, y]))?.map(([x, y]) => ({ x, y })) ?? [];
+}
+
+/** True when the point is inside the polygon. */
+export function isWithin(polygon: readonly Point[], point: Point): boolean {
+  return (
+    polygon.length > 0 &&
+    polygonContains(
+      polygon.map(({ x, y }) => [x, y]),
+      [point.x, point.y],
+    )
+  );
 }

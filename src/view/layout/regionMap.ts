@@ -2,23 +2,18 @@
  * Replicas of two or three regions as a map: distances between regions are their round trips, so that all messages
  * between them move with the same speed. More regions can rarely be drawn in a plane, and stay on the ring.
  */
-import type { ReplicaId } from "../../base/ids.ts";
+import { present } from "../../base/assert.ts";
 import type { NetworkConfig, Region } from "../../model/protocol/config.ts";
 import { type RegionGap, regionGaps, roundTrip } from "../../model/protocol/roundTrips.ts";
-import { type CardPlace, ringLinks } from "./cards.ts";
-import { type Box, centreOf, centroid, direction, distance, inflated, moved, type Point } from "./geometry.ts";
-import { LINK_GAP } from "./linkPaths.ts";
-import { type CardHabit, cardsOnMap } from "./mapCards.ts";
+import type { Stand } from "./belongings.ts";
+import { type Box, boundsOf, centreOf, centroid, direction, distance, moved, type Point } from "./geometry.ts";
 import type { StageSize, StageSizes } from "./stageSizes.ts";
 
 export interface RegionMap {
-  /** Ids of the replicas in clockwise order around the centre. `places` and `cards` have the same order. */
-  readonly order: readonly ReplicaId[];
-  /** Centres of the replicas' glyphs, in CSS pixels. */
-  readonly places: readonly Point[];
-  readonly cards: readonly CardPlace[];
-  /** CSS pixels for each microsecond of round trip, measured between the edges of two glyphs. */
-  readonly scale: number;
+  /** The replicas in the order of their ids. */
+  readonly stands: readonly Stand[];
+  /** Units for each microsecond of round trip, measured between the ends of a link. */
+  readonly mapScale: number;
 }
 
 /** Regions are drawn as a map only if the round trip between them is at least this many times that within a region. */
@@ -34,81 +29,61 @@ export function distantGaps(network: NetworkConfig, regions: readonly Region[]):
   return gaps.every((gap) => gap.roundTrip > FAR * Math.max(0, ...within)) ? gaps : [];
 }
 
-/** Shortest line in CSS pixels between two regions on which a message can be seen. */
-const SHORTEST = { wide: 56, phone: 24 };
-/** Free space in CSS pixels between two neighbouring glyphs in a region. */
-const BESIDE = { wide: 44, phone: 16 };
-/** Free space in CSS pixels between a client and the glyph beside it. */
-const CLIENT_WAY = 50;
 /** Factor between the scales that are tried, from the largest one down. */
-const SMALLER = 0.94;
+const SMALLER = 0.92;
 const TURNS = [0, 15, -15, 30, -30].map((degrees) => (degrees * Math.PI) / 180);
-/** Number of rotations that are tried with cards. Rotations without room for the glyphs do not count. */
-const TRIES = 4;
-/** Factor by which the map must become larger to have cards above and below the glyphs, not beside them. */
-const WORTH = 1.3;
-/** Number of rounds in which the regions are moved until the mean distances between them are right. */
+/** Number of maps that are offered for one field. */
+const TRIES = 2;
+/** Regions are moved until the mean distances between them are right but for this length, in at most so many rounds. */
+const EXACT = 0.4;
 const ROUNDS = 8;
 
-/** The largest map that fits onto the stage; undefined without room, or when a plane cannot have such distances. */
-export function regionMap(
-  size: StageSize,
-  sizes: StageSizes,
+/** The length of the shortest line between two regions on which a message can be seen. */
+function shortestLine({ scale }: StageSizes): number {
+  return Math.max(24, 90 * scale);
+}
+
+/** The least length of the longest line: a wall and a distance have room on it. */
+function longestLine({ scale }: StageSizes): number {
+  return Math.max(110, 300 * scale);
+}
+
+/**
+ * The largest maps whose replicas are in one of the `fields`. There are none for more than three
+ * regions, and where a plane cannot have such distances.
+ */
+export function regionMaps(
+  stage: StageSize,
   regions: readonly Region[],
   gaps: readonly RegionGap[],
-): RegionMap | undefined {
-  if (regions.length < 2 || regions.length > 3) return undefined;
-  const trips = gaps.map((gap) => gap.roundTrip);
-  const least = (sizes.isPhone ? SHORTEST.phone : SHORTEST.wide) / Math.min(...trips);
-  const most = Math.hypot(size.width, size.height) / Math.max(...trips);
-  const ids = regions.flatMap(({ replicas }) => replicas);
-  let best: RegionMap | undefined;
-  for (const habit of ["beside", "stacked"] as const) {
-    const enough = Math.max(least, (best?.scale ?? 0) * WORTH);
-    for (let scale = most; scale >= enough; scale *= SMALLER) {
-      const shape = shapeFor(sizes, regions, gaps, scale);
-      const placed = shape && placedOn(size, sizes, shape, habit);
-      if (placed === undefined) continue;
-      const around = aroundTheMiddle(
-        ids.flatMap((id, at) => (placed[at] === undefined ? [] : [{ id, ...placed[at] }])),
-      );
-      const order = around.map(({ id }) => id);
-      best = { order, places: around.map(({ place }) => place), cards: around.map(({ card }) => card), scale };
-      break;
-    }
-  }
-  return best;
-}
-
-interface Placed {
-  readonly place: Point;
-  readonly card: CardPlace;
-}
-
-/** The replicas with their cards, region by region, in the first rotation for which there is room. */
-function placedOn(
-  size: StageSize,
   sizes: StageSizes,
-  shape: readonly Point[],
-  habit: CardHabit,
-): readonly Placed[] | undefined {
-  const turns = turnsOf(shape, size.height > size.width).filter((places) => isWithin(size, sizes, places));
-  for (const places of turns.slice(0, TRIES)) {
-    const cards = cardsOnMap(sizes, places, ringLinks(places), habit);
-    const on = cards === undefined ? undefined : onStage(size, sizes, places, cards);
-    if (on !== undefined) return on;
+  fields: readonly Box[],
+): readonly RegionMap[] {
+  if (regions.length > 3) return [];
+  const trips = gaps.map((gap) => gap.roundTrip);
+  const ids = regions.flatMap(({ replicas }) => replicas);
+  const least = Math.max(shortestLine(sizes) / Math.min(...trips), longestLine(sizes) / Math.max(...trips));
+  const most = (Math.hypot(stage.width, stage.height) - 4 * sizes.reach) / Math.max(...trips);
+  const maps: { readonly places: readonly Point[]; readonly bounds: Box; readonly mapScale: number }[] = [];
+  for (let mapScale = most; mapScale >= least; mapScale *= SMALLER) {
+    const shape = shapeFor(sizes, regions, gaps, mapScale);
+    const turns = shape === undefined ? [] : turnsOf(shape, stage.height > stage.width);
+    maps.push(...turns.map((places) => ({ places, bounds: boundsOf(places), mapScale })));
   }
-  return undefined;
+  const offered = new Set<unknown>();
+  return fields.flatMap((field) => {
+    const fitting = maps.filter(({ bounds }) => bounds.width <= field.width && bounds.height <= field.height);
+    const fresh = fitting.slice(0, TRIES).filter((map) => !offered.has(map) && offered.add(map));
+    return fresh.map(({ places, bounds, mapScale }) => {
+      const [from, to] = [centreOf(bounds), centreOf(field)];
+      const stands = ids.map((replicaId, at): Stand => {
+        const { x, y } = present(places[at], "a place on the map");
+        return { replicaId, x: x + to.x - from.x, y: y + to.y - from.y };
+      });
+      return { stands: stands.sort((a, b) => a.replicaId - b.replicaId), mapScale };
+    });
+  });
 }
-
-/** The replicas in clockwise order around their centre, starting at the top. */
-function aroundTheMiddle<Thing extends Placed>(placed: readonly Thing[]): readonly Thing[] {
-  const centre = centroid(placed.map(({ place }) => place));
-  const angle = ({ x, y }: Point) => (Math.atan2(x - centre.x, centre.y - y) + 2 * Math.PI) % (2 * Math.PI);
-  return placed.toSorted((a, b) => angle(a.place) - angle(b.place));
-}
-
-// --- shape of the map ---
 
 /** The replicas' positions, region by region; undefined if regions would be too close, or distances impossible. */
 function shapeFor(
@@ -117,7 +92,7 @@ function shapeFor(
   gaps: readonly RegionGap[],
   scale: number,
 ): readonly Point[] | undefined {
-  const edges = 2 * (sizes.reach + LINK_GAP);
+  const edges = 2 * (sizes.reach + sizes.linkGap);
   const wanted = gaps.map((gap) => gap.roundTrip * scale + edges);
   let sides = wanted;
   let shape: readonly (readonly Point[])[] | undefined;
@@ -127,9 +102,11 @@ function shapeFor(
     const rows = regions.map(({ replicas }, at) => rowOf(sizes, replicas.length, centres, at));
     shape = rows;
     const drawn = gaps.map(({ between: [one, other] }) => meanDistance(rows[one] ?? [], rows[other] ?? []));
-    sides = sides.map((side, at) => side + (wanted[at] ?? 0) - (drawn[at] ?? 0));
+    const lacking = wanted.map((side, at) => side - (drawn[at] ?? 0));
+    if (lacking.every((length) => Math.abs(length) < EXACT)) break;
+    sides = sides.map((side, at) => side + (lacking[at] ?? 0));
   }
-  const room = edges + (sizes.isPhone ? SHORTEST.phone : SHORTEST.wide) / 2;
+  const room = edges + shortestLine(sizes) / 2;
   const areApart = gaps.every(({ between: [one, other] }) =>
     (shape?.[one] ?? []).every((a) => (shape?.[other] ?? []).every((b) => distance(a, b) >= room)),
   );
@@ -168,16 +145,18 @@ function rowOf(sizes: StageSizes, count: number, centres: readonly Point[], at: 
   });
   const ahead = direction({ x: 0, y: 0 }, pull);
   const across = { x: -ahead.y, y: ahead.x };
-  const step = 2 * sizes.reach + (sizes.isPhone ? BESIDE.phone : BESIDE.wide);
+  const step = Math.max(
+    2 * (sizes.reach + sizes.air + sizes.linkGap),
+    (sizes.isTerse ? sizes.card.width : sizes.card.height) + sizes.air + 1,
+  );
   return Array.from({ length: count }, (_, slot) => moved(centre, across, (slot - (count - 1) / 2) * step));
 }
 
 function meanDistance(some: readonly Point[], others: readonly Point[]): number {
-  const all = some.flatMap((a) => others.map((b) => distance(a, b)));
-  return all.reduce((sum, length) => sum + length, 0) / Math.max(1, all.length);
+  let sum = 0;
+  for (const a of some) for (const b of others) sum += distance(a, b);
+  return sum / Math.max(1, some.length * others.length);
 }
-
-// --- position on the stage ---
 
 /** The rotated maps to try: first along the longer side of the stage, then slightly turned, each also mirrored. */
 function turnsOf(shape: readonly Point[], isUpright: boolean): readonly (readonly Point[])[] {
@@ -189,49 +168,4 @@ function turnsOf(shape: readonly Point[], isUpright: boolean): readonly (readonl
 function turned(points: readonly Point[], angle: number): readonly Point[] {
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
   return points.map(({ x, y }) => ({ x: x * cos - y * sin, y: x * sin + y * cos }));
-}
-
-/** The part of the stage between the headline and the texts at the bottom. */
-function fieldOf({ width, height }: StageSize, { margin, headRoom, footRoom, isPhone }: StageSizes): Box {
-  const side = isPhone ? 2 : margin / 2;
-  return { x: side, y: headRoom, width: width - 2 * side, height: height - headRoom - footRoom };
-}
-
-/** True when there is room for glyphs and clients: a quick test before the search for positions of the cards. */
-function isWithin(size: StageSize, sizes: StageSizes, places: readonly Point[]): boolean {
-  const { width, height } = fieldOf(size, sizes);
-  const glyphs = boxAround(places.map((place) => glyphBox(sizes, place)));
-  const clients = sizes.isPhone ? 0 : 2 * (sizes.clientWidth + CLIENT_WAY);
-  return glyphs.width + clients <= width && glyphs.height <= height;
-}
-
-function glyphBox({ reach }: StageSizes, { x, y }: Point): Box {
-  return inflated({ x, y, width: 0, height: 0 }, reach + 4);
-}
-
-function boxAround(boxes: readonly Box[]): Box {
-  const [x, y] = [Math.min(...boxes.map((box) => box.x)), Math.min(...boxes.map((box) => box.y))];
-  const right = Math.max(...boxes.map((box) => box.x + box.width));
-  const bottom = Math.max(...boxes.map((box) => box.y + box.height));
-  return { x, y, width: right - x, height: bottom - y };
-}
-
-/** Moves the replicas and their cards to the centre of the stage; undefined when they do not fit. */
-function onStage(
-  size: StageSize,
-  sizes: StageSizes,
-  places: readonly Point[],
-  cards: readonly CardPlace[],
-): readonly Placed[] | undefined {
-  const field = fieldOf(size, sizes);
-  const all = boxAround([...places.map((place) => glyphBox(sizes, place)), ...cards]);
-  if (all.width > field.width || all.height > field.height) return undefined;
-  const [from, to] = [centreOf(all), centreOf(field)];
-  const [right, down] = [Math.round(to.x - from.x), Math.round(to.y - from.y)];
-  return places.flatMap(({ x, y }, at) => {
-    const card = cards[at];
-    if (card === undefined) return [];
-    const moved = { ...card, x: Math.round(card.x + right), y: Math.round(card.y + down) };
-    return [{ place: { x: x + right, y: y + down }, card: moved }];
-  });
 }

@@ -58,12 +58,12 @@ export function pathInRow(row: RowPlaces, from: ReplicaId, to: ReplicaId): LinkP
   if (isFree) {
     const reach = radius + GAP;
     const [a, b] = [moved(one, { x: forth, y: 0 }, reach), moved(other, { x: -forth, y: 0 }, reach)];
-    return { a, b, control: undefined, bend: 0, wallAt };
+    return { a, b, control: undefined, wallAt };
   }
   const a = moved(one, { x: forth * STEEP.x, y: STEEP.y }, radius + GAP);
   const b = moved(other, { x: -forth * STEEP.x, y: STEEP.y }, radius + GAP);
   // The highest point of the curve is half way between its ends and its control point.
   const top = size.height / 2 - radius - OVER;
   const control = { x: (a.x + b.x) / 2, y: 2 * top - a.y };
-  return { a, b, control, bend: a.y - control.y, wallAt };
+  return { a, b, control, wallAt };
 }

@@ -1,256 +1,252 @@
 /** The layout of the stage, the picture of replicas and links. It depends on size, replicas and groups, not on time. */
-import { type Address, isClient, type ReplicaId, replicaIds } from "../../base/ids.ts";
-import type { Micros } from "../../base/units.ts";
-import type { RegionGap } from "../../model/protocol/roundTrips.ts";
-import type { CardPlace } from "./cards.ts";
-import type { ClientPlace } from "./clientPlaces.ts";
+import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
+import { boxesOf, type CardPlace, type Spot, type Stand, spotsAround } from "./belongings.ts";
+import { bestFit, type Fit, withCards } from "./fit.ts";
+import { bestFree, isFree, type Taken, withBoxes } from "./freeRoom.ts";
 import {
   type Box,
+  boxAt,
   type Circle,
   centreOf,
   distance,
   distanceToBox,
-  inflated,
-  type Point,
+  distanceToSegment,
+  gapBetween,
+  type Segment,
   segmentsOf,
+  within,
 } from "./geometry.ts";
-import { type LabelSurroundings, linkLabels } from "./linkLabels.ts";
-import { type LinkEnd, type LinkPath, lengthOf, linkPath, reversed, withFirstWall } from "./linkPaths.ts";
+import { type LinkPlace, labelBox, withLabels } from "./linkLabels.ts";
+import { type DrawnLink, type LinkPath, linkPath, reversed, straightPieces, withFirstWall } from "./linkPaths.ts";
 import { placeRegions, type RegionPlace } from "./regions.ts";
-import { isInRow, wallInRow } from "./rowOfReplicas.ts";
-import type { StageSize, StageSizes } from "./stageSizes.ts";
-import { apart, type StageCast, standingOf } from "./standing.ts";
-import type { Wall } from "./wall.ts";
-import { wallScript } from "./wallScript.ts";
+import { seated } from "./seats.ts";
+import { membersKey, type StageCast } from "./stageCast.ts";
+import { LINE, type StageSize, withLargeLogs } from "./stageSizes.ts";
+import { type Wall, wallBetween } from "./wall.ts";
+import { placeTag } from "./wallTag.ts";
 
-/** Widest margin in CSS pixels around a client's button that reacts to touch. With it, 28 pixels become 44. */
-const WIDEST = 8;
-
-/** Smallest radius in CSS pixels of a replica's touch target. */
-const LEAST_RADIUS = 22;
-
-/** Radius of a replica's touch target: at most half of the way to the next replica, and never over a client. */
-function touchRadius(place: Point, reach: number, places: readonly Point[], pills: readonly Box[]): number {
-  const others = places.filter((other) => other !== place).map((other) => distance(place, other) / 2);
-  return Math.min(Math.max(LEAST_RADIUS, reach), ...others, ...pills.map((pill) => distanceToBox(place, pill)));
-}
-
-function areApart(one: Box, other: Box): boolean {
-  const [a, b] = [centreOf(one), centreOf(other)];
-  return Math.abs(a.x - b.x) >= (one.width + other.width) / 2 || Math.abs(a.y - b.y) >= (one.height + other.height) / 2;
-}
-
-/** The widest margin around `pill`, a client's button, that touches no replica and no other client with this margin. */
-function touchMargin(pill: Box, replicas: readonly Circle[], others: readonly Box[]): number {
-  for (let margin = WIDEST; margin > 0; margin -= 1) {
-    const touched = inflated(pill, margin);
-    const isFree =
-      replicas.every((disc) => distanceToBox(disc, touched) >= disc.radius) &&
-      others.every((other) => areApart(touched, inflated(other, margin)));
-    if (isFree) return margin;
-  }
-  return 0;
-}
-
-/** The centre of a replica's glyph, with its card. */
-export interface ReplicaPlace extends Point {
-  readonly replicaId: ReplicaId;
+export interface ReplicaPlace extends Stand {
   readonly card: CardPlace;
-  /** Radius of the touch target, in CSS pixels. */
+  /** Room for the plate that names the faults of its machine; undefined without faults. */
+  readonly plate: Spot | undefined;
+  /** Radius of the touch target. */
   readonly touch: number;
 }
 
-/** A link between two replicas (`from` has the lower id), or between a client and the replica beside it. */
-export interface LinkPlace {
-  readonly from: Address;
-  readonly to: Address;
-  readonly path: LinkPath;
-  /** Centre of the link's label. */
-  readonly labelAt: Point;
-  /** True when a number of messages there covers nothing, and no other link. */
-  readonly hasRateRoom: boolean;
-  /** Usual round trip between the regions of the link's two ends; absent within a region. */
-  readonly gap?: Micros;
-  /** True for the single link that shows the round trip between its two regions. */
-  readonly tellsGap?: boolean;
+export interface ClientPlace {
+  readonly clientId: ClientId;
+  /** The replica beside which the client stands: its home, or one on its own side of a partition. */
+  readonly anchor: ReplicaId;
+  readonly pill: Box;
+  /** Room for the words of its last request; undefined when they appear only on request. */
+  readonly label: Box | undefined;
+  /** The edge of the pill at which these words begin, so that they extend towards the replica. */
+  readonly align: "start" | "end";
+  /** Width of the margin that also reacts to touch. */
+  readonly touch: number;
 }
 
-/** The positions of everything on the stage, in CSS pixels. */
-export interface StageLayout {
+/** The places of everything on the stage, in its units. */
+export interface StageLayout extends Pick<Fit, "field" | "sizes" | "mapScale"> {
   readonly size: StageSize;
-  readonly sizes: StageSizes;
   readonly replicas: readonly ReplicaPlace[];
   readonly clients: readonly ClientPlace[];
+  /** True when the clients stand in columns. Their lines and messages are then drawn only on request. */
+  readonly isCrowd: boolean;
   readonly links: readonly LinkPlace[];
   readonly wall: Wall | undefined;
+  /** The wall's tag with its button; undefined where it would hide something. */
+  readonly tag: Box | undefined;
   /** The wall of a cut that has already ended. */
   readonly healed: Wall | undefined;
   readonly regions: readonly RegionPlace[];
-  /** CSS pixels for each microsecond of round trip on a map of regions; undefined when the replicas form a ring. */
-  readonly scale: number | undefined;
+  /** All that is always drawn, for those who look for room on the stage. */
+  readonly taken: Taken;
   /** The path of messages between two replicas or clients; undefined when one of them is not on the stage. */
   readonly pathBetween: (from: Address, to: Address) => LinkPath | undefined;
 }
 
-/** The layout for the replicas and clients in `cast`. Its walls need {@link wallScript}, which is loaded later. */
+/** The last result of {@link bestFit}, which takes most of the time and stays when the network is cut. */
+let last: { readonly key: string; readonly fit: Fit } | undefined;
+
+/** The layout for the replicas and clients in `cast`. */
 export function stageLayout(size: StageSize, cast: StageCast): StageLayout {
-  const standing = standingOf(size, cast);
-  const layout = layoutOf(size, cast, standing);
-  const { wall, pathBetween } = layout;
-  // The whole picture is so full that a client would find no better place.
-  if (wall === undefined || wall.lines.length === 0 || standing.sizes.detail !== "plain") return layout;
-  const around = { ...standing, size, wayBetween: pathBetween };
-  const clients = wallScript.loaded?.clientsOffWall(wall, cast.groups, around, apart(cast));
-  return clients === undefined ? layout : layoutOf(size, cast, { ...standing, clients }, true);
+  const key = membersKey(size, cast);
+  if (last?.key !== key) last = { key, fit: bestFit(size, cast) };
+  const told = withStory(last.fit, cast);
+  const placed = { ...told, shops: seated(size, told, cast) };
+  const { field, sizes, mapScale, stands, cards, shops } = placed;
+  const isCrowd = placed.seating === "columns";
+  const isOverWindow = sizes.scope === "window";
+  const bare = linksOf(placed, pathsOf(placed, []));
+  const standing: Taken = {
+    size,
+    discs: stands.map(({ x, y }) => ({ x, y, radius: sizes.reach })),
+    boxes: [...cards, ...shops.flatMap(boxesOf)],
+    walls: [],
+    links: bare.flatMap(({ from, path }) => (isCrowd && isClient(from) ? [] : straightPieces(path))),
+  };
+  const wall = wallBetween(cast.groups, placed, bare, standing);
+  const healed = cast.groups.length > 0 ? undefined : wallBetween(cast.healed ?? [], placed, bare, standing);
+  // Above the window of a shop there is no tag: the button in the panel below ends the partition.
+  const tag = wall === undefined || isOverWindow ? undefined : placeTag(wall.lines, standing);
+  const lines = wall?.lines.flatMap(segmentsOf) ?? [];
+  const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
+  const pathBetween = pathsOf(placed, lines);
+  const regions = placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, walled);
+  const named = withBoxes(
+    walled,
+    regions.map(({ label }) => label),
+  );
+  const links = withLabels(linksOf(placed, pathBetween), cast, named);
+  const taken = withBoxes(
+    named,
+    links.map(({ tellsGap, labelAt }) => (tellsGap ? labelBox(labelAt) : undefined)),
+  );
+  const replicas = replicasOf(placed, cast, taken);
+  const clients = clientsOf(placed, replicas);
+  return {
+    size,
+    field,
+    sizes,
+    mapScale,
+    replicas,
+    clients,
+    isCrowd,
+    links,
+    wall,
+    tag,
+    healed,
+    regions,
+    taken,
+    pathBetween,
+  };
 }
 
-/** The layout with everything at its place in `standing`. With `isLast`, clients do not make way for a wall. */
-function layoutOf(
-  size: StageSize,
-  cast: StageCast,
-  standing: ReturnType<typeof standingOf>,
-  isLast = false,
-): StageLayout {
-  const { sizes, places, cards, scale } = standing;
-  const ids = replicaIds(cast.replicaCount);
-  const pills = standing.clients.map(({ pill }) => pill);
-  const replicas = ids.flatMap((replicaId, slot): ReplicaPlace[] => {
-    const place = places[slot];
-    const card = cards[slot];
-    return place === undefined || card === undefined
-      ? []
-      : [{ replicaId, ...place, card, touch: touchRadius(place, sizes.reach, places, pills) }];
-  });
-  const clients = sizes.isPhone ? touchable(standing.clients, replicas) : standing.clients;
-  const wayBetween = waysOf(sizes, replicas, clients, scale !== undefined);
-  const around = { size, sizes, places, cards, clients, wayBetween };
-  const inRow = sizes.over?.inRow === true;
-  const { loaded: script } = wallScript;
-  const wall = inRow ? wallInRow(cast.groups, replicas, sizes.reach) : script?.wallBetween(cast.groups, around, isLast);
-  const past = inRow || cast.groups.length > 0 ? [] : (cast.healed ?? []);
-  const healed = script?.wallBetween(past, around);
-  const pathBetween = atWalls(wayBetween, wall);
-  const walls = [...(wall?.lines ?? []), ...(wall?.marks ?? [])].flatMap(segmentsOf);
-  const behind = { ...around, walls, tag: wall?.tag };
-  const regions = placeRegions(sizes.over === undefined ? (cast.regions ?? []) : [], behind);
-  const all = linksOf(ids, clients, pathBetween);
-  const drawn = inRow ? all.filter(({ from, to }) => isInRow(replicas, from, to)) : all;
-  const links = withLabels(drawn, cast, { ...behind, regions });
-  const shown = replicas.map((replica): ReplicaPlace => {
-    const covered = wall?.covered.get(replica.replicaId) ?? (sizes.isWordless === true ? "words" : undefined);
-    return covered === undefined ? replica : { ...replica, card: { ...replica.card, covered } };
-  });
-  return { size, sizes, replicas: shown, clients, links, wall, healed, regions, scale, pathBetween };
+/** Factors for the width of a log that is to be read, the best first, and the least width of a cell with a digit. */
+const WIDER = [1.5, 1.25, 1];
+const READABLE = 12;
+
+/** Room on a card for lost changes, which are a square each and a sentence: in one line, or in two. */
+const LOSSES = [
+  { width: 290, height: LINE },
+  { width: 200, height: 2 * LINE },
+];
+
+/** The places with the larger cards that the story of the plain picture asks for, as far as they have room. */
+function withStory(usual: Fit, { readsLogs, loser }: StageCast): Fit {
+  const isTold = readsLogs === true || loser !== undefined;
+  if (!isTold || usual.sizes.detail !== "plain" || usual.sizes.isTerse) return usual;
+  const large = WIDER.map((wider) => withLargeLogs(usual.sizes, wider)).filter(
+    ({ cellWidth }) => cellWidth >= READABLE,
+  );
+  for (const sizes of [...(readsLogs === true ? large : []), usual.sizes]) {
+    const { card } = sizes;
+    const longer = LOSSES.map(({ width, height }) => ({
+      width: Math.max(card.width, width),
+      height: card.height + height,
+    }));
+    for (const size of loser === undefined ? [card] : longer) {
+      const told = withCards({ ...usual, sizes }, ({ replicaId }) => (replicaId === loser ? size : card));
+      if (told !== undefined) return told;
+    }
+  }
+  return usual;
 }
 
-/** The clients with margins that react to touch. */
-function touchable(clients: readonly ClientPlace[], replicas: readonly ReplicaPlace[]): readonly ClientPlace[] {
-  const discs = replicas.map(({ x, y, touch: radius }): Circle => ({ x, y, radius }));
-  return clients.map((client) => {
-    const others = clients.filter((other) => other !== client).map(({ pill }) => pill);
-    return { ...client, touch: touchMargin(client.pill, discs, others) };
-  });
-}
-
-type BareLink = Omit<LinkPlace, "labelAt" | "hasRateRoom">;
-
+/** The links that are drawn. In a row only neighbours have one, for the others would run through replicas. */
 function linksOf(
-  ids: readonly ReplicaId[],
-  clients: readonly ClientPlace[],
+  { links, stands, shops, shape, sizes }: Fit,
   pathBetween: StageLayout["pathBetween"],
-): readonly BareLink[] {
-  const between = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
-  const beside = clients.map((client) => ({ from: client.clientId, to: client.anchor }));
-  return [...between, ...beside].flatMap(({ from, to }) => {
+): readonly DrawnLink[] {
+  const isDirect = (link: Fit["links"][number]) =>
+    stands.every((stand) => stand === link.a || stand === link.b || distanceToSegment(stand, link) > sizes.reach);
+  const ends = [
+    ...links.filter((link) => shape !== "row" || isDirect(link)).map(({ a, b }) => [a.replicaId, b.replicaId] as const),
+    ...shops.map(({ clientId, owner }) => [clientId, owner.replicaId] as const),
+  ];
+  return ends.flatMap(([from, to]) => {
     const path = pathBetween(from, to);
     return path === undefined ? [] : [{ from, to, path }];
   });
 }
 
-/** The links with their labels. The shortest link between two regions with room for a label shows their round trip. */
-function withLabels(
-  links: readonly BareLink[],
-  { regions = [], gaps = [] }: StageCast,
-  around: Omit<LabelSurroundings, "links">,
-): readonly LinkPlace[] {
-  const among = new Map<BareLink, RegionGap>();
-  const telling = new Map<BareLink, Point>();
-  const spotOf = linkLabels({ ...around, links: links.map(({ path }) => path) });
-  for (const gap of gaps) {
-    const [one, other] = gap.between.map((at) => new Set<Address>(regions[at]?.replicas));
-    const joins = ({ from, to }: BareLink) =>
-      (one?.has(from) && other?.has(to)) === true || (one?.has(to) && other?.has(from)) === true;
-    const between = links.filter(joins).toSorted((a, b) => lengthOf(a.path) - lengthOf(b.path));
-    for (const link of between) among.set(link, gap);
-    for (const link of between) {
-      const { at, isFree } = spotOf(link.path, [...telling.values()]);
-      if (!isFree) continue;
-      telling.set(link, at);
-      break;
-    }
-  }
-  const shown = [...telling.values()];
-  return links.map((link) => {
-    const gap = among.get(link);
-    const told = telling.get(link);
-    const spot = told === undefined ? spotOf(link.path, shown) : { at: told, hasRateRoom: false };
-    const placed = { ...link, labelAt: spot.at, hasRateRoom: spot.hasRateRoom };
-    return gap === undefined ? placed : { ...placed, gap: gap.roundTrip, tellsGap: telling.has(link) };
-  });
-}
-
-/** Returns a function for the path between two figures, with the point where the wall of a partition crosses it. */
-function atWalls(wayBetween: StageLayout["pathBetween"], wall: Wall | undefined): StageLayout["pathBetween"] {
-  const walls = (wall?.lines ?? []).flatMap(segmentsOf);
-  if (walls.length === 0) return wayBetween;
-  const known = new Map<LinkPath, LinkPath>();
-  return (from, to) => {
-    const way = wayBetween(from, to);
-    if (way === undefined) return undefined;
-    const path = known.get(way) ?? withFirstWall(way, walls);
-    known.set(way, path);
-    return path;
-  };
-}
-
-/** Returns a function for the path between two figures, without walls. It computes each path once, when needed. */
-function waysOf(
-  sizes: StageSizes,
-  replicas: readonly ReplicaPlace[],
-  clients: readonly ClientPlace[],
-  isMap: boolean,
-): StageLayout["pathBetween"] {
-  const lane = sizes.detail === "plain" ? LANE.wide : LANE.usual;
-  const ends = new Map<Address, LinkEnd>();
-  for (const { replicaId, x, y } of replicas)
-    ends.set(replicaId, { kind: "disc", disc: { x, y, radius: sizes.reach } });
-  for (const { clientId, pill } of clients) ends.set(clientId, { kind: "pill", pill });
-  const cards = replicas.map((replica) => replica.card);
-  const known = new Map<string, LinkPath | undefined>();
-  for (const { clientId, anchor, path } of clients) {
-    known.set(`${clientId}-${anchor}`, path);
-    known.set(`${anchor}-${clientId}`, reversed(path));
-  }
+/** Returns a function for the path between two figures. It computes each path once, when it is needed. */
+function pathsOf({ stands, shops, sizes }: Fit, walls: readonly Segment[]): StageLayout["pathBetween"] {
+  const discs = new Map<Address, Circle>(
+    stands.map(({ replicaId, x, y }) => [replicaId, { x, y, radius: sizes.reach }]),
+  );
+  const ends = new Map<Address, Circle | Box>([
+    ...discs,
+    ...shops.map(({ clientId, pill }) => [clientId, pill] as const),
+  ]);
+  // A wall has room between a glyph and a path that passes it.
+  const radius = sizes.reach + sizes.air;
+  const known = new Map<string, LinkPath>();
   return (from, to) => {
     const name = `${from}-${to}`;
     if (known.has(name)) return known.get(name);
     const [first, second] = inOrder(from, to);
     const [a, b] = [ends.get(first), ends.get(second)];
-    if (a === undefined || b === undefined || first === second) {
-      known.set(name, undefined);
-      return undefined;
-    }
-    const others = replicas.filter((replica) => replica.replicaId !== first && replica.replicaId !== second);
-    const discs = others.map((replica): Circle => ({ x: replica.x, y: replica.y, radius: sizes.reach + lane }));
-    const path = linkPath(a, b, discs, cards, isMap);
-    known.set(`${first}-${second}`, path);
-    known.set(`${second}-${first}`, reversed(path));
-    return known.get(name);
+    if (a === undefined || b === undefined || a === b) return undefined;
+    const others = [...discs.values()].flatMap((disc) => (disc === a || disc === b ? [] : [{ ...disc, radius }]));
+    const path = withFirstWall(linkPath(a, b, others, sizes.linkGap), walls);
+    return known.set(`${first}-${second}`, path).set(`${second}-${first}`, reversed(path)).get(name);
   };
 }
 
-/** Free space in CSS pixels between a path and a glyph. In the plain picture a narrow wall has room there. */
-const LANE = { usual: 8, wide: 13 };
+/** Least radius of a replica's touch target, and the widest margin of a client's, where they have room. */
+const TOUCH = { replica: 22, client: 8 };
+
+/** Widths of the room for a plate, down to that for a sign alone. */
+const PLATES = [320, 240, 170, 110, 32];
+const PLATE_HEIGHT = 24;
+
+/** Room for the plate of a replica. Without any, its sign covers the edge of the glyph. */
+function plateOf(owner: Stand, placed: Fit, taken: Taken): Spot {
+  const spots = PLATES.flatMap((width) => spotsAround(owner, { width, height: PLATE_HEIGHT }, placed));
+  const onEdge = boxAt({ x: owner.x + placed.sizes.reach, y: owner.y }, { width: PLATE_HEIGHT, height: PLATE_HEIGHT });
+  return spots.find((spot) => isFree(spot, taken)) ?? { ...onEdge, side: "beside", align: "middle" };
+}
+
+function replicasOf(placed: Fit, { faulty = [] }: StageCast, around: Taken): readonly ReplicaPlace[] {
+  const { stands, cards, shops, sizes } = placed;
+  let taken: Taken = { ...around, walls: [] };
+  return cards.map((card) => {
+    const { owner } = card;
+    const plate = faulty.includes(owner.replicaId) ? plateOf(owner, placed, taken) : undefined;
+    taken = withBoxes(taken, [plate]);
+    const touch = Math.min(
+      Math.max(TOUCH.replica, sizes.reach),
+      ...stands.flatMap((other) => (other === owner ? [] : [distance(owner, other) / 2])),
+      ...shops.map(({ pill }) => distanceToBox(owner, pill)),
+    );
+    return { ...owner, card, plate, touch };
+  });
+}
+
+function clientsOf({ shops }: Fit, replicas: readonly ReplicaPlace[]): readonly ClientPlace[] {
+  return shops.map(({ clientId, owner, pill, label }) => {
+    const room = Math.min(
+      ...shops.flatMap((other) => (other.pill === pill ? [] : [gapBetween(pill, other.pill) / 2])),
+      // The margin has corners, which reach further than its sides.
+      ...replicas.map((replica) => (distanceToBox(replica, pill) - replica.touch) / Math.SQRT2),
+    );
+    const align = centreOf(pill).x < owner.x ? "start" : "end";
+    return { clientId, anchor: owner.replicaId, pill, label, align, touch: within(0, Math.floor(room), TOUCH.client) };
+  });
+}
+
+/** Distances from a glyph at which room beside it is looked for. */
+const FURTHER = [4, 20, 40];
+
+/** Room of this size beside a replica, rather above it, and off the `others`; undefined without room. */
+export function roomBeside(layout: StageLayout, at: Stand, size: StageSize, others: readonly Box[]): Spot | undefined {
+  const taken = withBoxes({ ...layout.taken, walls: [] }, others);
+  const spotsAt = (further: number) =>
+    spotsAround(at, size, { ...layout, sizes: { ...layout.sizes, cardGap: further } }).toSorted((a, b) => a.y - b.y);
+  return FURTHER.map((further) => bestFree(spotsAt(further), taken)).find((spot) => spot !== undefined);
+}
 
 /** The key of the link between two replicas or clients, which is the same for both directions. */
 export function linkName(a: Address, b: Address): string {

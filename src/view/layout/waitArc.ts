@@ -3,23 +3,11 @@ import type { ReplicaId } from "../../base/ids.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { requiredCopies } from "../../model/protocol/inForce.ts";
 import { copyWaits } from "../../model/protocol/roundTrips.ts";
-import {
-  type Box,
-  distance,
-  distanceToBox,
-  encloses,
-  inflated,
-  type Point,
-  segmentMeetsBox,
-  segmentsOf,
-  sharedArea,
-} from "./geometry.ts";
-import { labelBox } from "./linkLabels.ts";
-import { LINK_GAP, straightPieces } from "./linkPaths.ts";
-import { WALL_SPACE } from "./regions.ts";
+import { isFree, linksUnder } from "./freeRoom.ts";
+import { boxAt, distance, type Point } from "./geometry.ts";
 import type { StageLayout } from "./stageLayout.ts";
 
-/** An arc around the leader, clockwise from `from` to `to`. Lengths are in CSS pixels. */
+/** An arc around the leader, clockwise from `from` to `to`. */
 interface WaitArc {
   /** Number of copies that the write waits for, and the time in microseconds until they have confirmed it. */
   readonly copies: number;
@@ -31,18 +19,18 @@ interface WaitArc {
   readonly label: Point;
 }
 
-/** Smallest distance in CSS pixels from the leader to the last copy that a write needs. Nearer copies get no arc. */
+/** Smallest distance from the leader to the last copy that a write needs. Nearer copies get no arc. */
 const SHORTEST = 20;
-/** Length of the arc in CSS pixels, and the largest part of a circle that it may cover. */
+/** Length of the arc, and the largest part of a circle that it may cover. */
 const LENGTH = 230;
 const WIDEST = Math.PI / 2;
 const STEPS = 24;
 
-/** Largest distance in CSS pixels at which the arc counts as touching a replica: those side by side differ a little. */
+/** Largest distance at which the arc counts as touching a replica: those side by side differ a little. */
 const NEAR = 14;
 
 function touchesCopy({ replicas, sizes }: StageLayout, centre: Point, radius: number): boolean {
-  const edge = sizes.reach + LINK_GAP;
+  const edge = sizes.reach + sizes.linkGap;
   return replicas.some((place) => Math.abs(distance(centre, place) - edge - radius) <= NEAR);
 }
 
@@ -53,12 +41,12 @@ export function waitArc(
   leader: ReplicaId,
   labelWidth: number,
 ): WaitArc | undefined {
-  const { scale, sizes } = layout;
+  const { mapScale: scale, sizes } = layout;
   const centre = layout.replicas.find(({ replicaId }) => replicaId === leader);
   const copies = requiredCopies(config.cluster);
   const waits = copyWaits(config, leader)[copies - 1];
   if (scale === undefined || centre === undefined || waits === undefined || waits * scale < SHORTEST) return undefined;
-  const radius = sizes.reach + LINK_GAP + waits * scale;
+  const radius = sizes.reach + sizes.linkGap + waits * scale;
   if (!touchesCopy(layout, centre, radius)) return undefined;
   const span = Math.min(WIDEST, LENGTH / radius);
   const at = (angle: number): Point => ({
@@ -74,10 +62,10 @@ export function waitArc(
     }),
   );
   const { cost, ...best } = arcs.reduce((least, next) => (next.cost < least.cost ? next : least));
-  return cost < COST.text ? best : undefined;
+  return cost < COST.hidden ? best : undefined;
 }
 
-const COST = { outside: 1e6, text: 4e3, glyph: 300, link: 30, far: 0.4 };
+const COST = { hidden: 4e3, covered: 300, link: 120, far: 0.4 };
 
 /** Centre of a text that begins at the end of the arc and continues in its direction. */
 function beside(end: Point, width: number, onwards: Point): Point {
@@ -86,39 +74,12 @@ function beside(end: Point, width: number, onwards: Point): Point {
   return { x: end.x + (right / far) * (width / 2 + 8), y: end.y + (down / far) * 18 };
 }
 
-function costOf(layout: StageLayout, points: readonly Point[], label: Point, width: number): number {
-  const { size, sizes, replicas, clients, links, regions, wall } = layout;
-  const box: Box = { x: label.x - width / 2, y: label.y - 11, width, height: 22 };
-  const field = {
-    x: 8,
-    y: sizes.headRoom,
-    width: size.width - 16,
-    height: size.height - sizes.headRoom - sizes.footRoom,
-  };
-  const texts: readonly Box[] = [
-    ...replicas.map(({ card }) => card),
-    ...clients.flatMap((client) => [client.pill, client.label]),
-    ...regions.flatMap(({ label }) => label ?? []),
-    ...links.flatMap(({ labelAt, tellsGap }) => (tellsGap === true ? [labelBox(labelAt)] : [])),
-    ...(wall?.tag === undefined ? [] : [wall.tag]),
-  ];
-  let cost = encloses(field, box) ? 0 : COST.outside;
-  for (const text of texts) {
-    if (sharedArea(inflated(box, 4), text) > 0) cost += COST.text;
-    for (const point of points) if (distanceToBox(point, text) < 4) cost += COST.glyph;
-  }
-  for (const point of points) {
-    if (distanceToBox(point, field) > 0) cost += COST.outside;
-    for (const disc of replicas)
-      if (Math.hypot(disc.x - point.x, disc.y - point.y) < sizes.reach + 4) cost += COST.glyph;
-  }
-  for (const disc of replicas) if (distanceToBox(disc, box) < sizes.reach + 6) cost += COST.text;
-  for (const line of wall?.lines ?? [])
-    if (segmentsOf(line).some((piece) => segmentMeetsBox(piece, inflated(box, WALL_SPACE)))) cost += COST.text;
-  for (const { path } of links)
-    if (straightPieces(path).some((piece) => segmentMeetsBox(piece, box))) cost += COST.link * 4;
+function costOf({ taken, replicas }: StageLayout, points: readonly Point[], label: Point, width: number): number {
+  const box = boxAt(label, { width, height: 22 });
+  if (!isFree(box, taken)) return COST.hidden;
+  const covered = points.filter((point) => !isFree(boxAt(point, { width: 4, height: 4 }), { ...taken, walls: [] }));
   // The arc should be near the copy that the write waits for, and near its links.
   const middle = points[STEPS / 2] ?? label;
-  const nearest = Math.min(...replicas.map((disc) => Math.hypot(disc.x - middle.x, disc.y - middle.y)));
-  return cost + nearest * COST.far;
+  const nearest = Math.min(...replicas.map((replica) => distance(replica, middle)));
+  return covered.length * COST.covered + linksUnder(box, taken) * COST.link + nearest * COST.far;
 }

@@ -14,7 +14,7 @@ import { Traffic, trafficWidth } from "../../../src/view/layout/traffic.ts";
 import { aFlight, aLostFlight, r1, r2, r3 } from "../../support/frames.ts";
 
 const now = seconds(5);
-const level: LinkPath = { a: { x: 0, y: 0 }, b: { x: 200, y: 0 }, control: undefined, bend: 0, wallAt: undefined };
+const level: LinkPath = { a: { x: 0, y: 0 }, b: { x: 200, y: 0 }, control: undefined, wallAt: undefined };
 
 describe("a message in flight", () => {
   it("stands where virtual time puts it, on the right-hand side of its way", () => {
@@ -41,7 +41,7 @@ describe("a message in flight", () => {
   });
 
   it("follows a bent way from end to end", () => {
-    const bent: LinkPath = { ...level, control: { x: 100, y: 80 }, bend: 80 };
+    const bent: LinkPath = { ...level, control: { x: 100, y: 80 } };
     expect(pointOn(bent, 0)).toEqual(bent.a);
     expect(pointOn(bent, 1)).toEqual(bent.b);
     expect(pointOn(bent, 0.5)).toEqual({ x: 100, y: 40 });

@@ -1,15 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { clientIds, isClient, replicaIds } from "../../../src/base/ids.ts";
 import { inflated, segmentMeetsBox, sharedArea } from "../../../src/view/layout/geometry.ts";
-import { labelBox, readableRates } from "../../../src/view/layout/linkLabels.ts";
+import { type LinkPlace, labelBox, readableRates } from "../../../src/view/layout/linkLabels.ts";
 import { straightPieces } from "../../../src/view/layout/linkPaths.ts";
-import { type LinkPlace, stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { stageLayout } from "../../../src/view/layout/stageLayout.ts";
 
 /** The links of a cluster with messages on those of `leader` and of the shops, the leader's links first. */
 function busyLinks(width: number, height: number, replicaCount: number, leader: number) {
   const ids = replicaIds(replicaCount);
   const clients = clientIds(3).flatMap((clientId, at) => ids.slice(at, at + 1).map((home) => ({ clientId, home })));
-  const { links } = stageLayout({ width, height }, { replicaCount, clients, groups: [], scope: "plain" });
+  const layout = stageLayout({ width, height }, { replicaCount, clients, groups: [], scope: "plain" });
+  // The lines of clients in columns are not drawn.
+  const links = layout.links.filter(({ from }) => !(layout.isCrowd && isClient(from)));
   const led = links.filter(({ from, to }) => !isClient(from) && (from === leader || to === leader));
   return { links, busy: [...led, ...links.filter(({ from }) => isClient(from))] };
 }

@@ -4,7 +4,6 @@ import { clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { answerWay } from "../../../src/view/layout/answerWay.ts";
 import { distance } from "../../../src/view/layout/geometry.ts";
 import { stageLayout } from "../../../src/view/layout/stageLayout.ts";
-import { wallScript } from "../../../src/view/layout/wallScript.ts";
 
 const SIZES = [
   ["a laptop's", 770, 431],
@@ -30,11 +29,11 @@ it.each(SIZES)("keeps servers apart on %s stage, with an arrow from each", (_, w
   }
 });
 
-it("has a wall without a tag, because the panel below heals", async () => {
-  await wallScript.load();
+it("has a wall without a tag, because the panel below heals", () => {
   const groups = [[replicaId(1)]];
   for (const [, width, height] of SIZES) {
-    const { wall } = stageLayout({ width, height }, { replicaCount: 3, clients: [], groups, scope: "window" });
-    expect(wall).toMatchObject({ tag: undefined });
+    const { wall, tag } = stageLayout({ width, height }, { replicaCount: 3, clients: [], groups, scope: "window" });
+    expect(wall).toBeDefined();
+    expect(tag).toBeUndefined();
   }
 });

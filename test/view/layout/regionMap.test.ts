@@ -18,16 +18,13 @@ import {
   segmentsOf,
   sharedArea,
 } from "../../../src/view/layout/geometry.ts";
-import { LINK_GAP, lengthOf, straightPieces } from "../../../src/view/layout/linkPaths.ts";
+import type { LinkPlace } from "../../../src/view/layout/linkLabels.ts";
+import { lengthOf, straightPieces } from "../../../src/view/layout/linkPaths.ts";
 import { distantGaps } from "../../../src/view/layout/regionMap.ts";
-import { type LinkPlace, type StageLayout, stageLayout } from "../../../src/view/layout/stageLayout.ts";
-import type { StageCast } from "../../../src/view/layout/standing.ts";
+import type { StageCast } from "../../../src/view/layout/stageCast.ts";
+import { type StageLayout, stageLayout } from "../../../src/view/layout/stageLayout.ts";
 import { waitArc } from "../../../src/view/layout/waitArc.ts";
-import { wallScript } from "../../../src/view/layout/wallScript.ts";
 import { cases } from "../../support/cases.ts";
-
-// Walls come late, and are laid out at once here.
-await wallScript.load();
 
 const stages = [
   { name: "1920x1080", width: 1604, height: 830 },
@@ -78,7 +75,7 @@ describe.each(stages)("the map of regions on $name", (stage) => {
       const [a, b] = [nextBetween(rng, 100, 200), nextBetween(rng, 100, 200)];
       const cast = castOf({ counts: [1, 1, 1], trips: [a, b, nextBetween(rng, 100, Math.min(200, a + b))] });
       const layout = stageLayout(stage, cast);
-      const scale = present(layout.scale, `a map for ${cast.gaps.map(({ roundTrip }) => roundTrip).join()}`);
+      const scale = present(layout.mapScale, `a map for ${cast.gaps.map(({ roundTrip }) => roundTrip).join()}`);
       const between = layout.links.filter(({ gap }) => gap !== undefined);
       expect(between).toHaveLength(3);
       for (const { path, gap = 0 } of between) expect(lengthOf(path)).toBeCloseTo(gap * scale, 0);
@@ -87,7 +84,7 @@ describe.each(stages)("the map of regions on $name", (stage) => {
 
   it.each(measured)("%s: the ways between two regions are as long as they take, in the mean", (_name, cast) => {
     const layout = stageLayout(stage, castOf(cast));
-    const scale = present(layout.scale, "a map");
+    const scale = present(layout.mapScale, "a map");
     for (const links of byGap(layout)) {
       const mean = links.reduce((sum, { path }) => sum + lengthOf(path), 0) / links.length;
       // A way that goes round a glyph is a little longer.
@@ -166,15 +163,15 @@ describe("the map of regions", () => {
 
   it("gives way to the ring for four regions, and where no triangle has these sides", () => {
     const four = stageLayout(stage, castOf({ counts: [1, 1, 1, 1], trips: [70, 80, 90, 100, 110, 120] }));
-    expect(four.scale).toBeUndefined();
+    expect(four.mapScale).toBeUndefined();
     expect(four.links.filter(({ tellsGap }) => tellsGap === true)).toHaveLength(6);
-    expect(stageLayout(stage, castOf({ counts: [1, 1, 1], trips: [10, 200, 10] })).scale).toBeUndefined();
+    expect(stageLayout(stage, castOf({ counts: [1, 1, 1], trips: [10, 200, 10] })).mapScale).toBeUndefined();
   });
 
   it("gives way to the ring where clients stand in columns, which are beside nobody", () => {
     const cast = { counts: [1, 1, 1], trips: [70, 80, 90] };
-    expect(stageLayout(stage, castOf(cast, CROWD - 1)).scale).toBeDefined();
-    expect(stageLayout(stage, castOf(cast, CROWD)).scale).toBeUndefined();
+    expect(stageLayout(stage, castOf(cast, CROWD - 1)).mapScale).toBeDefined();
+    expect(stageLayout(stage, castOf(cast, CROWD)).mapScale).toBeUndefined();
   });
 
   it("is drawn only where regions are further apart than their own replicas", () => {
@@ -206,7 +203,7 @@ describe("the map of regions", () => {
     if (writeQuorum === 1) return expect(arc).toBeUndefined();
     const [leader, ...copies] = layout.replicas;
     const copy = present(copies[writeQuorum - 2], "the W-th copy");
-    const edge = distance(present(leader, "the leader"), copy) - layout.sizes.reach - LINK_GAP;
+    const edge = distance(present(leader, "the leader"), copy) - layout.sizes.reach - layout.sizes.linkGap;
     expect(present(arc, "an arc").radius).toBeCloseTo(edge, 0);
     return undefined;
   });

@@ -9,17 +9,14 @@ import {
   distanceToBox,
   encloses,
   inflated,
+  isWithin,
   segmentsCross,
   segmentsOf,
   sharedArea,
 } from "../../../src/view/layout/geometry.ts";
-import { hullOf, isWithin, ringOrder } from "../../../src/view/layout/regions.ts";
+import { ringOrder } from "../../../src/view/layout/regions.ts";
+import type { StageCast } from "../../../src/view/layout/stageCast.ts";
 import { type StageLayout, stageLayout } from "../../../src/view/layout/stageLayout.ts";
-import type { StageCast } from "../../../src/view/layout/standing.ts";
-import { wallScript } from "../../../src/view/layout/wallScript.ts";
-
-// Walls come late, and are laid out at once here.
-await wallScript.load();
 
 const stages = [
   { name: "1440x900", width: 1124, height: 696 },
@@ -76,10 +73,9 @@ describe.each(stages)("regions on $name", (stage) => {
     }
   });
 
-  it.each(casts)("%s: no area lies under the headline and the counters", (_name, count, regions) => {
-    const { regions: areas, sizes } = stageLayout(stage, castOf(count, regions));
-    const tops = areas.flatMap(({ outline }) => outline.map(({ y }) => y));
-    expect(Math.min(...tops)).toBeGreaterThanOrEqual(sizes.headRoom - 2);
+  it.each(casts)("%s: every area is whole on the stage", (_name, count, regions) => {
+    const corners = stageLayout(stage, castOf(count, regions)).regions.flatMap(({ outline }) => outline);
+    expect(corners.filter((corner) => !contains({ x: 0, y: 0, ...stage }, corner))).toEqual([]);
   });
 
   it.each(casts)("%s: names are on the stage, and hide no glyph's middle", (_name, count, regions) => {
@@ -88,14 +84,6 @@ describe.each(stages)("regions on $name", (stage) => {
       if (label === undefined) continue;
       expect(encloses({ x: 0, y: 0, width: stage.width, height: stage.height }, label), name).toBe(true);
       for (const { x, y } of layout.replicas) expect(contains(inflated(label, 4), { x, y }), name).toBe(false);
-    }
-  });
-
-  it("has every name above the foot, where counters and legend stand", () => {
-    for (const [, count, regions] of [...casts, ["all in one", 3, [region("Virginia", 1, 2, 3)]] as const]) {
-      const { regions: areas, sizes } = stageLayout(stage, castOf(count, regions));
-      for (const { label = { y: 0, height: 0 }, name } of areas)
-        expect(label.y + label.height, `${name} of ${count}`).toBeLessThanOrEqual(stage.height - sizes.footRoom + 4);
     }
   });
 
@@ -126,7 +114,7 @@ describe("on a wide stage", () => {
     const regions = [region("odd", 1, 3, 5), region("even", 2, 4)];
     const groups = regions.map(({ replicas }) => [...replicas]);
     const layout = stageLayout(stage, { ...castOf(5, regions, groups), clients: [] });
-    expect(layout.wall?.kind).toBe("band");
+    expect(layout.wall?.marks).toEqual([]);
     const walls = (layout.wall?.lines ?? []).flatMap(segmentsOf);
     for (const a of layout.replicas) {
       for (const b of layout.replicas.filter(({ replicaId: id }) => id > a.replicaId)) {
@@ -146,17 +134,5 @@ describe("the order around the ring", () => {
 
   it("puts members of a region behind one another, and leaves out nobody", () => {
     expect(ringOrder(replicaIds(6), [region("a", 1, 4), region("b", 2, 6)])).toEqual([1, 4, 2, 6, 3, 5].map(replicaId));
-  });
-});
-
-describe("the hull", () => {
-  it("is the corners of a square, whatever lies inside", () => {
-    const corners = [
-      { x: 0, y: 0 },
-      { x: 4, y: 0 },
-      { x: 4, y: 4 },
-      { x: 0, y: 4 },
-    ];
-    expect(new Set(hullOf([...corners, { x: 2, y: 2 }, { x: 1, y: 3 }]))).toEqual(new Set(corners));
   });
 });

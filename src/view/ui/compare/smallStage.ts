@@ -12,7 +12,6 @@ const NOBODY: StageInterest = {
   hovered: undefined,
   message: undefined,
   scope: "plain",
-  isBare: true,
   focusStops: { replica: 0, link: "", client: 0 },
   threatened: new Set(),
   readsLogs: false,

@@ -1,8 +1,8 @@
 /** Marks of a lesson on the stage: a ring around the replica or client to look at, and labels after an answer. */
 import type { Address } from "../../../base/ids.ts";
 import { reasonOf } from "../../../data/scenarios/answers.ts";
-import type { Point } from "../../layout/geometry.ts";
-import type { StageLayout } from "../../layout/stageLayout.ts";
+import { centreOf } from "../../layout/geometry.ts";
+import { roomBeside, type StageLayout } from "../../layout/stageLayout.ts";
 import { answerOf, type CoursePlay, playOf, sceneOf, sceneQuestion } from "../../store/course.ts";
 import { useView } from "../appContext.ts";
 import { useRootMark } from "../rootMark.ts";
@@ -27,23 +27,19 @@ export function pinsOf(play: CoursePlay): readonly Pin[] {
 
 const grown = (length: number) => `calc(${length}px * var(--grow))`;
 
-/** Half the height of a label, in CSS pixels. */
-const PIN = 15;
+/** Room for a label, in units of the stage. */
+const PIN = { width: 132, height: 30 };
 
-/** Vertical position of a label in CSS pixels: the lower edge of its replica, where the label hides no other text. */
-export function pinHeight({ reach }: Pick<StageLayout["sizes"], "reach">, { y }: Point): number {
-  return y + reach - PIN;
-}
-
-/** The place of a label. A plain disc has its term at the lower edge, so the label is beside it, away from links. */
-function pinStyle({ size, sizes }: StageLayout, place: Point) {
-  if (sizes.detail !== "plain") return { left: grown(place.x), top: grown(pinHeight(sizes, place)) };
-  const side = place.x > size.width / 2 + 1 ? 1 : -1;
-  return {
-    left: grown(place.x + side * sizes.reach * 0.65),
-    top: grown(place.y - sizes.reach * 0.85),
-    translate: side === 1 ? "0 -50%" : "-100% -50%",
-  };
+/** The labels that have room beside their replicas, off the plates of faults. The list of answers has the same texts. */
+export function placedPins(layout: StageLayout, pins: readonly Pin[]) {
+  const others = layout.replicas.flatMap(({ plate }) => plate ?? []);
+  return pins.flatMap((pin) => {
+    const place = layout.replicas.find(({ replicaId }) => replicaId === pin.replica);
+    const room = place && roomBeside(layout, place, PIN, others);
+    if (room === undefined) return [];
+    others.push(room);
+    return [{ ...pin, room }];
+  });
 }
 
 /** The replica or client to look at: the scene's, or after a wrong guess one that shows why the guess was wrong. */
@@ -69,7 +65,7 @@ function ringAround({ replicas, clients, sizes }: StageLayout, member: Address |
   if (replica !== undefined) return { x: replica.x, y: replica.y, width: size, height: size };
   const pill = clients.find(({ clientId }) => clientId === member)?.pill;
   if (pill === undefined) return undefined;
-  return { x: pill.x, y: pill.y, width: pill.width + 2 * AROUND_SHOP, height: pill.height + 2 * AROUND_SHOP };
+  return { ...centreOf(pill), width: pill.width + 2 * AROUND_SHOP, height: pill.height + 2 * AROUND_SHOP };
 }
 
 /** The marks of a lesson on the stage. Screen readers skip them, because the text of the lesson says the same. */
@@ -89,21 +85,16 @@ export default function CoursePins({ layout }: { readonly layout: StageLayout })
           style={{ left: grown(ring.x), top: grown(ring.y), width: grown(ring.width), height: grown(ring.height) }}
         />
       )}
-      {pinsOf(play).map(({ replica, say, isRight }) => {
-        const place = layout.replicas.find(({ replicaId }) => replicaId === replica);
-        // A phone has no space for labels beside the replicas. The list of answers contains the same texts.
-        if (place === undefined || (layout.sizes.isPhone && layout.sizes.detail === "plain")) return null;
-        return (
-          <span
-            key={replica}
-            className="course-pin inverts medium strong unbroken ink box"
-            data-right={isRight ? "" : undefined}
-            style={pinStyle(layout, place)}
-          >
-            {say}
-          </span>
-        );
-      })}
+      {placedPins(layout, pinsOf(play)).map(({ replica, say, isRight, room }) => (
+        <span
+          key={replica}
+          className="course-pin inverts medium strong unbroken ink box"
+          data-right={isRight ? "" : undefined}
+          style={{ left: grown(centreOf(room).x), top: grown(centreOf(room).y) }}
+        >
+          {say}
+        </span>
+      ))}
     </div>
   );
 }

@@ -2,9 +2,8 @@
  * The card of a replica: words, a row of cells, and in the whole picture two more lines. The layout gives it a box, and
  * the browser lays out what is inside.
  */
-import type { CardPlace } from "../../layout/cards.ts";
-import type { Point } from "../../layout/geometry.ts";
-import type { StageSize, StageSizes } from "../../layout/stageSizes.ts";
+import type { CardPlace } from "../../layout/belongings.ts";
+import { LOG_CELLS, type StageSizes } from "../../layout/stageSizes.ts";
 import { append, appendNode, show, write, writeAll, writeBox, writeStyle, writeText } from "./svg.ts";
 import { type Word, wordLine } from "./wordLine.ts";
 
@@ -21,11 +20,6 @@ interface Cells {
   readonly resize: (sizes: StageSizes) => void;
 }
 
-/** Width of the lower lines of a short card, which open over the stage. The style sheet has the same number. */
-const LOWER = 206;
-/** Free space in CSS pixels between these lines and the edge of the stage. */
-const EDGE = 4;
-
 /** Adds a card to `parent`. `makeCells` adds the row of cells to its drawing. */
 export function cardNode<Row extends Cells>(parent: Element, makeCells: (drawing: Element) => Row) {
   // Screen readers get the name of the replica, which has the same facts in a sentence.
@@ -39,27 +33,15 @@ export function cardNode<Row extends Cells>(parent: Element, makeCells: (drawing
   const note = wordLine(lower, "stage-note");
   const row = wordLine(lower, "stage-row");
 
-  /** Positions the card. `middle` is the centre of its replica, from which all positions are measured. */
-  const place = (card: CardPlace, sizes: StageSizes, middle: Point, stage: StageSize) => {
-    const { x, y, width, height, side, detail, covered } = card;
-    writeBox(element, { x: x - middle.x, y: y - middle.y, width, height });
-    const isPlain = detail === "plain";
-    const align = side === "left" ? "end" : side === "right" || detail !== "mini" ? "start" : "middle";
-    writeAll(element, { "data-detail": detail, "data-align": align, "data-side": side, "data-covered": covered });
-    show(element, sizes.hasStrip || !isPlain);
-    show(log, sizes.hasStrip);
-    resize(sizes, 0);
-    if (detail !== "short") return;
-    const wanted = align === "end" ? x + width - LOWER : x;
-    writeBox(lower, { x: Math.max(EDGE, Math.min(wanted, stage.width - LOWER - EDGE)) - x });
-  };
-
-  /** Sets the size of the cells. A row that is wider than the card begins `shift` units right of its usual place. */
-  const resize = (sizes: StageSizes, shift: number, isLarge = false) => {
+  const place = ({ owner, side, align, ...box }: CardPlace, sizes: StageSizes) => {
+    const { detail, shows, isTerse, cellWidth, cellHeight } = sizes;
+    // All places in a replica are measured from its centre.
+    writeBox(element, { ...box, x: box.x - owner.x, y: box.y - owner.y });
+    writeAll(element, { "data-detail": detail, "data-shows": shows, "data-align": align, "data-side": side });
+    write(element, "data-terse", isTerse ? "" : undefined);
+    writeStyle(element, "--log", `${LOG_CELLS * cellWidth}px`);
+    writeStyle(drawing, "height", `${cellHeight}px`);
     cells.resize(sizes);
-    write(element, "data-large", isLarge ? "" : undefined);
-    writeStyle(drawing, "height", `${sizes.cellHeight}px`);
-    writeStyle(log, "margin-left", shift === 0 ? "" : `${shift}px`);
   };
 
   /** Makes room for the row of cells. */
@@ -73,5 +55,5 @@ export function cardNode<Row extends Cells>(parent: Element, makeCells: (drawing
     show(lower, isOpen);
   };
 
-  return { element, drawing, cells, place, resize, widen, say };
+  return { element, drawing, cells, place, widen, say };
 }

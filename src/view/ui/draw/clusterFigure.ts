@@ -1,30 +1,27 @@
 /**
- * The whole stage: links and walls as SVG, above them clients and replicas as elements of the page, and messages on a
- * canvas above all. `draw` is called for every frame, and changes only what is different. The layout is computed again only when the size, the replicas, the
- * clients or the groups change.
+ * The whole stage: links and walls as SVG, above them labels, clients and replicas as elements of the page, and messages
+ * on a canvas above all. `draw` is called for every frame, and changes only what is different. The layout is computed
+ * again only when the size, the replicas, the clients or the groups change.
  */
 import { type Address, type ClientId, isClient, type ReplicaId, replicaIds } from "../../../base/ids.ts";
 import type { FlightFrame, Frame } from "../../../model/protocol/frame.ts";
-import { isCrowd } from "../../layout/clientColumns.ts";
-import type { ClientPlace } from "../../layout/clientPlaces.ts";
 import { flightPlace, isUnderWay } from "../../layout/flights.ts";
 import type { Point } from "../../layout/geometry.ts";
-import { readableRates } from "../../layout/linkLabels.ts";
+import { type LinkPlace, readableRates } from "../../layout/linkLabels.ts";
 import { type LinkState, linkLabel, linkState } from "../../layout/linkQuality.ts";
-import { type LinkPlace, linkName, type StageLayout, stageLayout } from "../../layout/stageLayout.ts";
+import { layoutKey, shownMembers } from "../../layout/stageCast.ts";
+import { type ClientPlace, linkName, type StageLayout, stageLayout } from "../../layout/stageLayout.ts";
 import type { StageScope, StageSize } from "../../layout/stageSizes.ts";
-import { layoutKey, shownMembers } from "../../layout/standing.ts";
 import { Traffic } from "../../layout/traffic.ts";
-import { wallScript } from "../../layout/wallScript.ts";
 import type { Selection } from "../../store/viewStore.ts";
 import type { Trace } from "../../words/story.ts";
 import { clientFigure, clientStory } from "./clientFigure.ts";
 import { FigureSet } from "./figureSet.ts";
 import { FlightCanvas } from "./flightCanvas.ts";
 import { linkFigure } from "./linkFigure.ts";
+import { machineFaultsOf } from "./machineFaults.ts";
 import type { Palette } from "./palette.ts";
 import { regionFigure } from "./regionFigure.ts";
-import { canEnlargeLogs } from "./replicaFigure.ts";
 import { ReplicaFigures } from "./replicaFigures.ts";
 import { leaderIn } from "./replicaStory.ts";
 import { append, appendNode, write } from "./svg.ts";
@@ -43,8 +40,6 @@ export interface StageInterest {
   readonly scope: StageScope;
   /** True when the logs show what the story says. The plain picture then draws them larger. */
   readonly readsLogs: boolean;
-  /** True when there are no texts or counters on the stage. */
-  readonly isBare?: boolean;
   /** Past events that the story still mentions, such as a cut that has ended. */
   readonly trace?: Trace | undefined;
   /** The client whose shop window is open. */
@@ -94,18 +89,19 @@ export class ClusterFigure {
     const svg = append(surface, "svg", "stage-drawing");
     const nodes = appendNode(surface, "div", "stage-nodes");
     const group = (label: string) => appendNode(nodes, "div", "", { role: "group", "aria-label": label });
+    // Screen readers get the words of links and regions with their drawings.
+    const labels = appendNode(nodes, "div", "", { "aria-hidden": "true" });
     this.#surface = surface;
     this.#svg = svg;
-    this.#regions = regionFigure(svg);
+    this.#regions = regionFigure(svg, labels);
     this.#wait = waitFigure(svg);
     const links = append(svg, "g", "", { role: "group", "aria-label": "Links" });
     this.#links = new FigureSet(
       ({ from, to }) => linkName(from, to),
-      ({ from, to }) => linkFigure(links, from, to),
+      ({ from, to }) => linkFigure(links, labels, from, to),
     );
     this.#healed = wallFigure(svg, `${hatchId}-healed`, true);
     this.#wall = wallFigure(svg, hatchId);
-    this.#regions.addNames();
     const clients = group("Clients");
     this.#clients = new FigureSet(
       ({ clientId }) => clientId,
@@ -155,19 +151,19 @@ export class ClusterFigure {
     this.#flights.draw(frame, layout, { ...view, tooQuick, chosen: interest.message ?? selected });
   }
 
-  #layoutFor(frame: Frame, view: StageView, { scope, watched, trace, isBare }: StageInterest): StageLayout {
-    const hasGameDay = frame.gameDay !== undefined;
-    const cast = { ...shownMembers(frame, scope, watched), healed: trace?.cut, isBare, hasGameDay };
-    const isCut = cast.groups.length > 0 || cast.healed !== undefined;
-    // If the script could not be loaded, the next frame tries again.
-    if (isCut && wallScript.loaded === undefined) void wallScript.load().catch(() => undefined);
-    const key = `${layoutKey(view.size, cast)} ${view.isTouch} ${isCut && wallScript.loaded !== undefined}`;
+  #layoutFor(frame: Frame, view: StageView, { scope, watched, trace, readsLogs }: StageInterest): StageLayout {
+    const faulty = frame.replicas.flatMap((replica) =>
+      machineFaultsOf(replica).length > 0 ? [replica.replicaId] : [],
+    );
+    const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty };
+    const cast = { ...shownMembers(frame, scope, watched), ...told };
+    const key = `${layoutKey(view.size, cast)} ${view.isTouch}`;
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
     const layout = stageLayout(view.size, cast);
     this.#layoutKey = key;
     this.#layout = layout;
     write(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);
-    write(this.#surface, "data-crowd", isCrowd(layout.clients) ? "" : undefined);
+    write(this.#surface, "data-crowd", layout.isCrowd ? "" : undefined);
     this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
     this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout.sizes));
     this.#regions.draw(layout.regions);
@@ -234,17 +230,15 @@ export class ClusterFigure {
   #drawReplicas(
     frame: Frame,
     layout: StageLayout,
-    { selection, hovered, focusStops, readsLogs, trace }: StageInterest,
+    { selection, hovered, focusStops, trace }: StageInterest,
     { isStill, realNow }: StageView,
     isUnhurried: boolean,
   ): void {
     const selected = selection?.kind === "replica" ? selection.replicaId : 0;
-    const readsLog = readsLogs && canEnlargeLogs(layout);
     this.#replicas.draw(frame, layout, (replicaId) => ({
       isSelected: replicaId === selected,
       isOpen: replicaId === selected || hovered === replicaId,
       isFocusStop: replicaId === focusStops.replica,
-      readsLog,
       gone: trace?.gone?.from === replicaId ? trace.gone.count : 0,
       glides: isUnhurried && !isStill,
       realNow,

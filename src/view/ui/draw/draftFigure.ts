@@ -2,10 +2,10 @@
  * The line of a partition while a person draws it: solid where it was drawn, dashed up to the edges, with its groups as
  * text.
  */
-import { direction, type Point, rayToEdge } from "../../layout/geometry.ts";
+import { direction, type Point, rayToEdge, within } from "../../layout/geometry.ts";
 import type { LineCut } from "../../layout/partitionLine.ts";
 import type { StageSize } from "../../layout/stageSizes.ts";
-import { append, show, translate, write, writeAll, writeText } from "./svg.ts";
+import { append, appendNode, show, write, writeAll, writeBox, writeStyle, writeText } from "./svg.ts";
 
 /** A line from `a` to `b` that a person is drawing. */
 export interface LineDraft {
@@ -20,12 +20,11 @@ export function draftFigure(surface: HTMLElement) {
   const element = append(surface, "svg", "stage-drawing stage-draft", { "aria-hidden": "true", display: "none" });
   const rest = append(element, "path", "faint", { "stroke-width": 3, "stroke-dasharray": "2 6" });
   const line = append(element, "path");
-  const words = append(element, "g");
-  const box = append(words, "rect", "", { y: -15, height: 30, rx: 6 });
-  const text = append(words, "text", "strong medium centred");
+  const nodes = appendNode(surface, "div", "stage-nodes", { "aria-hidden": "true" });
+  const words = appendNode(nodes, "span", "stage-label stage-draft-words strong medium", { hidden: "" });
 
   const draw = (draft: LineDraft | undefined, size: StageSize) => {
-    show(element, draft !== undefined);
+    for (const part of [element, words]) show(part, draft !== undefined);
     if (draft === undefined) return;
     write(element, "viewBox", `0 0 ${size.width} ${size.height}`);
     const { a, b, cut } = draft;
@@ -34,13 +33,17 @@ export function draftFigure(surface: HTMLElement) {
     const behind = rayToEdge(b, direction(a, b), stage);
     writeAll(line, { d: `M${a.x} ${a.y}L${b.x} ${b.y}`, "stroke-width": cut === undefined ? 3 : 5 });
     write(rest, "d", `M${before.x} ${before.y}L${a.x} ${a.y}M${b.x} ${b.y}L${behind.x} ${behind.y}`);
-    const label = cut?.words ?? "draw across a link";
-    const width = label.length * 7.6 + 24;
-    writeText(text, label);
-    const x = Math.min(Math.max(b.x, width / 2 + 8), size.width - width / 2 - 8);
-    write(words, "transform", translate(x, b.y > 70 ? b.y - 30 : b.y + 34));
-    writeAll(box, { x: -width / 2, width });
+    writeText(words, cut?.words ?? "draw across a link");
+    // The words move over the pointer from their beginning to their end, and so stay on the stage however long they are.
+    const x = within(0, b.x, size.width);
+    writeBox(words, { x, y: b.y > 70 ? b.y - 30 : b.y + 34 });
+    writeStyle(words, "translate", `${(-100 * x) / size.width}% -50%`);
   };
 
-  return { draw, remove: () => element.remove() };
+  const remove = () => {
+    element.remove();
+    nodes.remove();
+  };
+
+  return { draw, remove };
 }

@@ -5,7 +5,6 @@
  */
 import { isClient } from "../../../base/ids.ts";
 import type { FlightFrame, Frame } from "../../../model/protocol/frame.ts";
-import { isCrowd } from "../../layout/clientColumns.ts";
 import { burstShare, type FlightPlace, flightPlace, isUnderWay } from "../../layout/flights.ts";
 import type { Point } from "../../layout/geometry.ts";
 import type { LinkPath } from "../../layout/linkPaths.ts";
@@ -19,8 +18,8 @@ import { fitCanvas } from "./surface.ts";
 import { flightHue } from "./writerHues.ts";
 
 /** The picture in which messages move: the stage, or the row of one shard. */
-export interface FlightField extends Pick<StageLayout, "size" | "clients" | "links" | "wall" | "pathBetween"> {
-  readonly sizes: Pick<StageSizes, "isPhone" | "messageScale">;
+export interface FlightField extends Pick<StageLayout, "size" | "isCrowd" | "links" | "wall" | "pathBetween"> {
+  readonly sizes: Pick<StageSizes, "isTerse" | "messageScale">;
 }
 
 interface FlightOptions {
@@ -130,7 +129,7 @@ export class FlightCanvas {
     options: FlightOptions,
   ): void {
     const { palette } = options;
-    const isHidden = isCrowd(layout.clients);
+    const isHidden = layout.isCrowd;
     const drawnWays = new Set(layout.links.map((link) => linkName(link.from, link.to)));
     const all: PlacedFlight[] = [];
     for (const flight of flights) {
@@ -154,7 +153,7 @@ export class FlightCanvas {
     const { sentAt, deliverAt } = captioned.flight;
     // The text is on the longer part of the path; over the nearer replica it would be unreadable.
     const isLate = frame.virtualNow - sentAt > (deliverAt - sentAt) / 2;
-    const isLeft = layout.sizes.isPhone ? x > layout.size.width / 2 + 40 : isLate === heading.x > 0;
+    const isLeft = layout.sizes.isTerse ? x > layout.size.width / 2 + 40 : isLate === heading.x > 0;
     context.textAlign = isLeft ? "right" : "left";
     label(context, caption.text, x + (isLeft ? -18 : 18), y, palette);
   }

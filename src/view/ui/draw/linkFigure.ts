@@ -5,13 +5,13 @@
 import { type Address, isClient, nameOf } from "../../../base/ids.ts";
 import { micros } from "../../../base/units.ts";
 import { direction, moved, type Point } from "../../layout/geometry.ts";
+import type { LinkPlace } from "../../layout/linkLabels.ts";
 import { headingOn, type LinkPath, pointOn, reversed } from "../../layout/linkPaths.ts";
 import { type LinkState, linkDashes, linkLabel, linkStyle, linkWords } from "../../layout/linkQuality.ts";
-import type { LinkPlace } from "../../layout/stageLayout.ts";
 import { trafficWidth } from "../../layout/traffic.ts";
 import { distanceWords } from "../../store/format.ts";
 import { MENU_BUTTON } from "./figureSet.ts";
-import { append, show, translate, write, writeAll, writeStyle, writeText } from "./svg.ts";
+import { append, appendNode, show, write, writeAll, writeBox, writeStyle, writeText } from "./svg.ts";
 
 /** The displayed state of a link. */
 interface LinkView {
@@ -32,13 +32,14 @@ const LANE = 5;
 const BAR = { half: 8, apart: 4 };
 const DOTS = "1.5 5";
 
-/** Adds to `parent` the link between two replicas, or between a client and a replica. */
-export function linkFigure(parent: Element, from: Address, to: Address) {
+/** Adds the link between two replicas, or between a client and a replica: its lines to `parent`, its label to `labels`. */
+export function linkFigure(parent: Element, labels: Element, from: Address, to: Address) {
+  const ofClient = { "data-of-client": isClient(from) ? "" : undefined };
   const element = append(parent, "g", "stage-link", {
     ...MENU_BUTTON,
     "data-from": from,
     "data-to": to,
-    "data-of-client": isClient(from) ? "" : undefined,
+    ...ofClient,
   });
   const hit = append(element, "path", "stage-link-hit");
   const focus = append(element, "path", "stage-focus");
@@ -48,9 +49,7 @@ export function linkFigure(parent: Element, from: Address, to: Address) {
     bars: append(element, "path", "", { "stroke-width": 3.5 }),
     arrow: append(element, "path", "faint", { "stroke-width": 2 }),
   };
-  const label = append(element, "g", "stage-link-label quiet strong");
-  const labelBox = append(label, "rect", "stage-box", { y: -11, height: 22 });
-  const labelText = append(label, "text", "centred");
+  const label = appendNode(labels, "span", "stage-label stage-link-label quiet strong", { hidden: "", ...ofClient });
   const [one, other] = [nameOf(from), nameOf(to)];
   let at: LinkPlace | undefined;
   let distance = "";
@@ -62,7 +61,7 @@ export function linkFigure(parent: Element, from: Address, to: Address) {
     drawn = "";
     writeAll(hit, { d: pathData(next.path), "stroke-width": isTouch ? 30 : 18 });
     write(focus, "d", pathData(next.path));
-    write(label, "transform", translate(next.labelAt.x, next.labelAt.y));
+    writeBox(label, next.labelAt);
   };
 
   const draw = (view: LinkView) => {
@@ -90,12 +89,15 @@ export function linkFigure(parent: Element, from: Address, to: Address) {
     const text = wrong || (at.tellsGap === true ? distance : "") || rate;
     show(label, text !== "");
     write(label, "data-kind", wrong === "" ? "count" : "state");
-    writeText(labelText, text);
-    const width = text.length * 7.3 + 12;
-    writeAll(labelBox, { x: -width / 2, width });
+    writeText(label, text);
   };
 
-  return { place, draw, remove: () => element.remove() };
+  const remove = () => {
+    element.remove();
+    label.remove();
+  };
+
+  return { place, draw, remove };
 }
 
 /** A text that is the same for equal pictures of a link. */

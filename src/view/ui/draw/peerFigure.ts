@@ -1,6 +1,6 @@
 /** A replica in a cluster without a leader: its disc shows what it lacks, its card the items that were written last. */
 import type { ReplicaPlace } from "../../layout/stageLayout.ts";
-import type { StageSize, StageSizes } from "../../layout/stageSizes.ts";
+import type { StageSizes } from "../../layout/stageSizes.ts";
 import { cardNode } from "./cardNode.ts";
 import { Dwell } from "./dwell.ts";
 import { itemRow } from "./itemRow.ts";
@@ -15,18 +15,17 @@ export function peerFigure(parent: Element, replicaId: number) {
   const card = cardNode(body.element, itemRow);
   const gapDwell = new Dwell();
   const writeDwell = new Dwell();
-  let at: { readonly replica: ReplicaPlace; readonly sizes: StageSizes } | undefined;
+  let sizes: StageSizes | undefined;
 
-  const place = (replica: ReplicaPlace, sizes: StageSizes, stage: StageSize) => {
-    at = { replica, sizes };
-    body.place(replica, sizes, stage);
-    card.place(replica.card, sizes, replica, stage);
+  const place = (replica: ReplicaPlace, next: StageSizes) => {
+    sizes = next;
+    body.place(replica, next);
+    card.place(replica.card, next);
   };
 
   /** Draws the replica. `marked` is the id of the item that has a frame on every replica. */
   const draw = (story: PeerStory, marked: string | undefined, attention: Attention) => {
-    if (at === undefined) return;
-    const { sizes, replica } = at;
+    if (sizes === undefined) return;
     const { realNow, isUnhurried, glides, isOpen } = attention;
     const isBehind = gapDwell.isSettled(story.lacks > 0, realNow, isUnhurried);
     const isUnsettled = writeDwell.isSettled(story.isUnsettled, realNow, isUnhurried);
@@ -42,14 +41,11 @@ export function peerFigure(parent: Element, replicaId: number) {
     const copies = isUnsettled ? story.copies : undefined;
     if (!body.wordsWait(`${words} ${copies?.held}`, attention)) {
       card.widen(story.cells.length * sizes.cellWidth);
-      const { detail } = replica.card;
+      const { detail, isTerse, hasNote } = sizes;
       const isFull = detail === "full";
+      const hasLower = isFull || (detail === "short" && isOpen);
       if (detail === "plain") card.say(plainPeerWords(story), false);
-      else
-        card.say(
-          wholePeerWords(story, { words, copies, isTerse: sizes.isPhone, isFull, hasNote: sizes.hasNote || !isFull }),
-          isFull || (detail === "short" && isOpen && !sizes.isPhone),
-        );
+      else card.say(wholePeerWords(story, { words, copies, isTerse, isFull, hasNote }), hasLower);
     }
     body.draw(story, attention);
   };

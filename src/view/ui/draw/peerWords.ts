@@ -16,7 +16,7 @@ interface WholeFacts {
   /** The text beside the name. */
   readonly words: string;
   readonly copies: Copies | undefined;
-  /** True on a phone, where there is only room for a name and one short word. */
+  /** True when the card has room for a name and one short word only. */
   readonly isTerse: boolean;
   readonly isFull: boolean;
   /** True when the card has a line for the number of vectors and the kept writes. */

@@ -31,9 +31,9 @@ export class ReplicaFigures {
     if (layout !== this.#layout || hasPeers !== this.#hasPeers) {
       this.#layout = layout;
       this.#hasPeers = hasPeers;
-      const { replicas, sizes, size } = layout;
-      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, sizes, size));
-      this.#peers.placeAll(hasPeers ? replicas : [], (figure, at) => figure.place(at, sizes, size));
+      const { replicas, sizes } = layout;
+      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, sizes));
+      this.#peers.placeAll(hasPeers ? replicas : [], (figure, at) => figure.place(at, sizes));
     }
     if (hasPeers) this.#drawPeers(frame, attentionOf);
     else this.#drawFollowers(frame, attentionOf);

@@ -3,7 +3,7 @@
  * drawings, all words are text.
  */
 import type { ReplicaPlace } from "../../layout/stageLayout.ts";
-import type { StageSize, StageSizes } from "../../layout/stageSizes.ts";
+import type { StageSizes } from "../../layout/stageSizes.ts";
 import { plural } from "../../store/format.ts";
 import { MENU_BUTTON } from "./figureSet.ts";
 import { FAULT_SIGNS, type MachineFault } from "./machineFaults.ts";
@@ -15,8 +15,6 @@ export interface Attention {
   /** True when the card shows everything, because a person looks at it more closely. */
   readonly isOpen: boolean;
   readonly isFocusStop: boolean;
-  /** True when the story is about the log of this replica. */
-  readonly readsLog: boolean;
   /** Number of lost changes that only this replica had; 0 when the story is about something else. */
   readonly gone: number;
   readonly glides: boolean;
@@ -48,10 +46,10 @@ export function replicaNode<Glyph extends { readonly resize: (sizes: StageSizes)
   let namedAt = Number.NEGATIVE_INFINITY;
   let worded: { at: number; key: string } | undefined;
 
-  const place = (at: ReplicaPlace, sizes: StageSizes, stage: StageSize): void => {
+  const place = (at: ReplicaPlace, sizes: StageSizes): void => {
     writeBox(element, { x: at.x, y: at.y });
     writeStyle(element, "--touch", `${Math.round(at.touch)}px`);
-    plate.place(at, sizes, stage);
+    plate.place(at);
     worded = undefined;
     glyph.resize(sizes);
   };
@@ -84,11 +82,8 @@ export function replicaNode<Glyph extends { readonly resize: (sizes: StageSizes)
   return { element, glyph, place, wordsWait, draw, remove: () => element.remove() };
 }
 
-/** Limit of faults that the plate of a full card names; others name one. Further faults are counted. */
-const MOST_NAMED = 2;
-/** Height of a plate, and its distance from the disc, where the ring with the countdown stays visible. */
-const PLATE = 24;
-const GAP = 3;
+/** Least widths of the room for a plate that names one fault, and two. Further faults are counted. */
+const NAMES = [100, 300];
 
 /** Adds the plate with the faults of a replica, as a sign and a text. */
 function faultPlate(parent: Element) {
@@ -96,32 +91,25 @@ function faultPlate(parent: Element) {
   const element = appendNode(room, "div", "stage-fault box strong", { hidden: "" });
   const sign = append(append(element, "svg", "", { viewBox: "-9 -9 18 18" }), "path", "", { "stroke-width": 2 });
   const label = appendNode(element, "span", "");
-  let most = 1;
-  let hasWords = true;
+  let most = 0;
 
-  /** Positions the plate on the side of the disc that faces the middle of the stage, or opposite a log below it. */
-  const place = ({ x, y, card }: ReplicaPlace, sizes: StageSizes, stage: StageSize) => {
-    const isAbove = y >= stage.height / 2 || (card.detail === "plain" && card.side === "below");
-    // On the top replica of a low stage the plate covers the edge of the disc rather than leave the stage.
-    const away = isAbove ? Math.min(sizes.reach + GAP, y - PLATE - 2) : sizes.reach + GAP;
-    writeBox(room, { x: -sizes.reach, y: isAbove ? -away - PLATE : away, width: 2 * sizes.reach });
-    // A card stands on the outer side of its disc, so a long plate extends inwards.
-    const outwards = Math.sign(Math.round(x - stage.width / 2)) || Number(card.detail === "plain");
-    write(room, "data-extends", outwards > 0 ? "left" : outwards < 0 ? "right" : undefined);
-    most = sizes.detail === "full" ? MOST_NAMED : 1;
-    hasWords = sizes.hasFaultWords;
+  const place = ({ x, y, plate }: ReplicaPlace) => {
+    if (plate === undefined) return;
+    writeBox(room, { ...plate, x: plate.x - x, y: plate.y - y });
+    write(room, "data-align", plate.align);
+    most = NAMES.filter((width) => plate.width >= width).length;
   };
 
-  /** Draws the faults. With `isOpen` they have a text even on a small stage, which otherwise shows only a sign. */
+  /** Draws the faults. With `isOpen` they have a text even where there is only room for a sign. */
   const draw = (faults: readonly MachineFault[], isOpen: boolean) => {
     const [first] = faults;
     show(element, first !== undefined);
     if (first === undefined) return;
-    const named = faults.slice(0, most).map(({ words }) => words);
+    const named = faults.slice(0, Math.max(1, most)).map(({ words }) => words);
     const more = faults.length - named.length;
     write(sign, "d", FAULT_SIGNS[first.kind]);
-    const words = (more > 0 ? [...named, plural(more, "more fault")] : named).join(", ");
-    writeText(label, hasWords || isOpen ? words : "");
+    writeText(label, (more > 0 ? [...named, plural(more, "more fault")] : named).join(", "));
+    show(label, most > 0 || isOpen);
   };
 
   return { place, draw };

@@ -9,6 +9,8 @@ import { repeated, type Word, type WordSigns } from "./wordLine.ts";
 export interface Arrears {
   readonly lag: string;
   readonly queueDepth: number;
+  /** True when the card has room for one short word only. */
+  readonly isTerse: boolean;
 }
 
 interface PlainFacts extends Arrears {
@@ -16,24 +18,28 @@ interface PlainFacts extends Arrears {
   readonly missing: number;
   /** Number of lost changes that only this replica had. */
   readonly gone: number;
-  readonly isPhone: boolean;
+  /** True when the card has a line of its own for these. */
+  readonly hasGoneLine: boolean;
 }
 
 /** The plain picture names the state of a replica and its problems. */
-export function plainWords(story: ReplicaStory, { queueDepth, missing, gone, isPhone }: PlainFacts): CardWords {
+export function plainWords(story: ReplicaStory, facts: PlainFacts): CardWords {
+  const { queueDepth, missing, gone, hasGoneLine, isTerse } = facts;
   const hasQueue = queueDepth > 0 && missing > 0;
-  const depth = hasQueue && queueDepth > missing && !isPhone ? `queue ${count(queueDepth)}` : "";
+  const depth = hasQueue && queueDepth > missing && !isTerse ? `queue ${count(queueDepth)}` : "";
   const late = hasQueue && story.late !== "" ? `lag ${story.late}` : "";
+  const isGoneTold = gone > 0 && !hasGoneLine;
+  const loss = isGoneTold ? goneWord(story.name, gone, true) : { text: story.lossWords, look: "lost" };
   return {
     title: [
-      // On a phone there is only room for one of them.
-      { text: isPhone && story.lossWords !== "" ? "" : stateOf(story) },
-      { text: story.lossWords, look: "lost" },
+      // A loss is told even where there is room for one word only.
+      { text: (isTerse || isGoneTold) && loss.text !== "" ? "" : stateOf(story) },
+      loss,
       { text: late, look: "late small" },
       { text: depth, look: "faint small" },
     ],
-    cells: hasQueue ? (depth === "" ? "queue" : "") : isPhone ? "" : "log",
-    note: gone === 0 ? [] : [goneWord(story.name, gone, isPhone)],
+    cells: hasQueue ? (depth === "" ? "queue" : "") : "log",
+    note: hasGoneLine ? [goneWord(story.name, gone, false)] : [],
     row: [],
   };
 }
@@ -51,12 +57,12 @@ const MOST_GONE = 9;
 const SOME_GONE = 6;
 
 /** Lost changes that only this server had: a crossed-out square for each, and a text. */
-function goneWord(name: string, gone: number, isPhone: boolean): Word {
-  const shown = isPhone ? 1 : gone > MOST_GONE ? SOME_GONE : gone;
+function goneWord(name: string, gone: number, isShort: boolean): Word {
+  const shown = isShort ? 1 : gone > MOST_GONE ? SOME_GONE : gone;
   const square = (x: number) => `M${x + 1} 1h12v12h-12zl12 12m-12 0l12-12`;
   const these = gone === 1 ? "this" : gone > MOST_GONE ? `these and ${gone - SOME_GONE} more` : "these";
   return {
-    text: isPhone ? `× ${gone} gone` : `only ${name} had ${these}`,
+    text: isShort ? `× ${gone} gone` : `only ${name} had ${these}`,
     look: "lost strong small",
     signs: signs("cross", 14 * shown, 14, "", repeated(square, 14, 0, shown)),
   };
@@ -65,8 +71,6 @@ function goneWord(name: string, gone: number, isPhone: boolean): Word {
 interface WholeFacts extends Arrears {
   /** True when the card has lines for everything, and false when its title tells the lag. */
   readonly isFull: boolean;
-  /** True on a phone, where there is only room for a name and one short word. */
-  readonly isTerse: boolean;
   /** True when the card has a line for the commit index and the number of vectors, not only for problems. */
   readonly hasNote: boolean;
 }

@@ -137,15 +137,15 @@ function foldPath(x: number, height: number): string {
 function drawMarks(
   view: StripView,
   cells: StripCells,
-  { cellHeight, isPhone, detail }: StageSizes,
+  { cellHeight, isTerse, detail }: StageSizes,
   marks: Marks,
 ): void {
   write(marks.fold, "d", cells.folds.map((x) => foldPath(x, cellHeight)).join(""));
   const isPlain = detail === "plain";
   const committed = isPlain ? undefined : edgeOf(view.indices, cells, view.commitIndex);
-  const overhang = isPhone ? 2 : 4;
+  const overhang = isTerse ? 2 : 4;
   write(marks.commit, "d", committed === undefined ? "" : `M${committed} ${-overhang}V${cellHeight + overhang}`);
-  const applied = isPlain || isPhone ? undefined : middleOf(view.indices, cells, view.lastApplied);
+  const applied = isPlain || isTerse ? undefined : middleOf(view.indices, cells, view.lastApplied);
   write(marks.applied, "d", applied === undefined ? "" : `M${applied} ${cellHeight + 4}l6 8h-12Z`);
   const doomed = view.cells.flatMap((cell, at) => (cell.doomed ? [cells.lefts[at] ?? 0] : []));
   const [first, last = 0] = [doomed[0], doomed.at(-1)];

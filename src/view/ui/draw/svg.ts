@@ -3,6 +3,8 @@ import type { Box } from "../../layout/geometry.ts";
 
 const SVG = "http://www.w3.org/2000/svg";
 
+type Loose<Whole> = { readonly [Key in keyof Whole]?: Whole[Key] | undefined };
+
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /** Adds a new SVG element after the other children of `parent`. */
@@ -53,9 +55,9 @@ export function writeStyle(element: HTMLElement | SVGElement, name: string, valu
 }
 
 /** Sets place and size of an element, in units of the stage; what is not given follows from the style sheet. */
-export function writeBox(element: HTMLElement, { x, y, width, height }: Partial<Box>): void {
+export function writeBox(element: HTMLElement, { x, y, width, height }: Loose<Box>): void {
   for (const [name, value] of Object.entries({ left: x, top: y, width, height }))
-    if (value !== undefined) writeStyle(element, name, `${Math.round(value * 10) / 10}px`);
+    writeStyle(element, name, value === undefined ? "" : `${Math.round(value * 10) / 10}px`);
 }
 
 export function writeText(element: Element, text: string): void {

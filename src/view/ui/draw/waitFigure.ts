@@ -1,16 +1,14 @@
 /** The arc around the leader on a map of regions, which shows how long a write waits for its copies. */
-import { lateScript } from "../../../base/lateScripts.ts";
 import { micros } from "../../../base/units.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
+import { waitArc } from "../../layout/waitArc.ts";
 import { distanceWords } from "../../store/format.ts";
 import { leaderIn } from "./replicaStory.ts";
 import { append, show, write, writeAll, writeText } from "./svg.ts";
 
-/** The code for the arc. It is loaded late, because few clusters have a map of regions. */
-const arcScript = lateScript(() => import("../../layout/waitArc.ts"));
-
-const LABEL = { wide: 136, phone: 62 };
+/** Room for the words at the arc, and for its time alone. */
+const LABEL = { long: 136, terse: 62 };
 
 /** Adds to `parent` the arc for the time of a write. Links and replicas are added later, and so are above it. */
 export function waitFigure(parent: Element) {
@@ -20,24 +18,21 @@ export function waitFigure(parent: Element) {
   let shown: { readonly layout: StageLayout; readonly key: string } | undefined;
 
   const draw = (layout: StageLayout, frame: Frame) => {
-    const leader = layout.scale === undefined ? undefined : leaderIn(frame);
+    const leader = layout.mapScale === undefined ? undefined : leaderIn(frame);
     const { mode, writeQuorum } = frame.config.cluster;
-    const { loaded: script } = arcScript;
-    // A script that could not be loaded is requested again with the next frame.
-    if (leader !== undefined && script === undefined) void arcScript.load().catch(() => undefined);
-    const key = `${leader} ${mode} ${writeQuorum} ${script !== undefined}`;
+    const key = `${leader} ${mode} ${writeQuorum}`;
     if (shown?.layout === layout && shown.key === key) return;
     shown = { layout, key };
-    const { isPhone } = layout.sizes;
-    const room = isPhone ? LABEL.phone : LABEL.wide;
-    const arc = leader === undefined ? undefined : script?.waitArc(layout, frame.config, leader, room);
+    const { isTerse } = layout.sizes;
+    const room = isTerse ? LABEL.terse : LABEL.long;
+    const arc = leader === undefined ? undefined : waitArc(layout, frame.config, leader, room);
     show(element, arc !== undefined);
     if (arc === undefined) return;
     const { from, to, radius, label, copies, waits } = arc;
     write(line, "d", `M${from.x} ${from.y}A${radius} ${radius} 0 0 1 ${to.x} ${to.y}`);
     writeAll(text, { x: label.x, y: label.y });
     const price = distanceWords(micros(waits));
-    writeText(text, isPhone ? price : `W ${copies} waits ${price}`);
+    writeText(text, isTerse ? price : `W ${copies} waits ${price}`);
   };
   return { draw };
 }

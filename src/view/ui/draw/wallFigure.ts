@@ -1,12 +1,15 @@
 /** The wall of a partition: a hatched band with two edges, or short pieces when the groups are interleaved. */
-import type { Wall } from "../../layout/wall.ts";
+import { WALL_EDGES, type Wall } from "../../layout/wall.ts";
 import { append, show, writeAll, writeStyle } from "./svg.ts";
 
 /** Adds the wall of a cut to `parent`, a faint one if the cut `isHealed`. `hatchId` is the id for its hatching. */
 export function wallFigure(parent: Element, hatchId: string, isHealed = false) {
   const pattern = append(append(parent, "defs"), "pattern", "", {
-    ...{ id: hatchId, patternUnits: "userSpaceOnUse", patternTransform: "rotate(45)" },
-    ...{ width: 6, height: 6 },
+    id: hatchId,
+    patternUnits: "userSpaceOnUse",
+    patternTransform: "rotate(45)",
+    width: 6,
+    height: 6,
   });
   append(pattern, "rect", "", { width: 2.2, height: 6 });
   const element = append(parent, "g", "stage-wall", { opacity: isHealed ? 0.3 : undefined });
@@ -25,7 +28,7 @@ export function wallFigure(parent: Element, hatchId: string, isHealed = false) {
     );
     const d = `M${paths.join("M")}`;
     for (const [at, part] of [...solid, hatch].entries())
-      writeAll(part, { d, "stroke-width": at === 0 && !isHealed ? width + 3 : width });
+      writeAll(part, { d, "stroke-width": at === 0 && !isHealed ? width + WALL_EDGES : width });
   };
 
   return { draw };

@@ -15,12 +15,11 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
   const services = useServices();
   const conflict = useView(freshConflict);
   const cluster = useView(({ config }) => config?.cluster);
-  const { size, sizes, replicas, clients } = layout;
+  const { replicas, taken } = layout;
   const [a, b] = conflict?.texts.map(({ writer }) => replicas.find(({ replicaId }) => replicaId === writer)) ?? [];
   if (conflict === undefined || cluster === undefined || a === undefined || b === undefined) return null;
-  const around = { size, sizes, places: replicas, cards: replicas.map(({ card }) => card), clients };
   const [first, rest] = markWords(conflict);
-  const place = placeTag([[along(a, b, 0.2), along(a, b, 0.8)]], around);
+  const place = placeTag([[along(a, b, 0.2), along(a, b, 0.8)]], taken);
   if (place === undefined) return null;
   const { style, hasSentence, hasWord } = tagAt(place);
   return (

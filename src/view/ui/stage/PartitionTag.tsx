@@ -5,6 +5,8 @@ import { giveCommand } from "../../page/giveCommand.ts";
 import { duration, names } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
 import { isFramed } from "../framed.ts";
+import { useMedia } from "../useMedia.ts";
+import { PHONE } from "../windows.ts";
 import { tagAt } from "./tagStyle.ts";
 
 /** The tag on the wall of a partition, with a button that ends the partition. */
@@ -14,10 +16,11 @@ export function PartitionTag({ layout }: { readonly layout: StageLayout | undefi
   // The time is rounded to tenths of a second, because the tag is a text and not a clock.
   const age = useView(({ virtualNow }) => Math.floor((virtualNow - (partitionedAt ?? 0)) / 100_000) * 100_000);
   const groups = useView((state) => state.groups);
-  const tag = layout?.wall?.tag;
+  const isPhone = useMedia(PHONE);
+  const tag = layout?.tag;
   if (layout === undefined || tag === undefined || partitionedAt === undefined) return null;
   // On a phone, the plain picture needs the room, and the button below it ends the partition.
-  if (layout.sizes.isPhone && layout.sizes.detail === "plain" && !isFramed()) return null;
+  if (isPhone && layout.sizes.detail === "plain" && !isFramed()) return null;
   const sides = groups.map((group) => names(group)).join(" from ");
   const { style, hasSentence, hasWord } = tagAt(tag);
   // A duration below a second is not shown, because it is not interesting yet.

@@ -1,32 +1,39 @@
-// The faults of a replica are written beside its disc: the ring that runs out there stays whole, and the mark of a guess stands behind it.
+// The faults of a replica are written beside its disc: the ring that runs out there stays whole, and the mark of a guess stands beside both.
 import { expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
-import { stageSizes } from "../../../../src/view/layout/stageSizes.ts";
-import { pinHeight } from "../../../../src/view/ui/course/CoursePins.tsx";
+import { replicaIds } from "../../../../src/base/ids.ts";
+import { distanceToBox, sharedArea } from "../../../../src/view/layout/geometry.ts";
+import { stageLayout } from "../../../../src/view/layout/stageLayout.ts";
+import { placedPins } from "../../../../src/view/ui/course/CoursePins.tsx";
 import { replicaNode } from "../../../../src/view/ui/draw/replicaNode.ts";
-import { r1 } from "../../../support/frameBuilders.ts";
-
-/** Half a pin of a course, with its border, and half a plate, as the style sheet has it. */
-const HALF_PIN = 15;
-const HALF_PLATE = 12;
+import { castOf } from "../../../support/stages.ts";
 
 it.each([
   { width: 1040, height: 520, replicas: 3 },
   { width: 887, height: 605, replicas: 5 },
   { width: 390, height: 420, replicas: 3 },
-])("on a stage of $width by $height with $replicas replicas", ({ width, height, replicas }) => {
-  const size = { width, height };
-  const sizes = stageSizes(size, replicas);
-  const surface = document.createElement("div");
-  const node = replicaNode(surface, r1, () => ({ resize: () => undefined }));
-  for (const y of [0.2 * height, 0.75 * height]) {
-    const card = { ...{ x: 0, y, width: 0, height: 0 }, side: "right", detail: sizes.detail } as const;
-    node.place({ replicaId: r1, x: 0.7 * width, y, card, touch: 22 }, sizes, size);
-    const room = present(surface.querySelector<HTMLElement>(".stage-fault-room"), "the place of the plate");
+])("on a stage of $width by $height with $replicas replicas", ({ width, height, replicas: count }) => {
+  const layout = stageLayout({ width, height }, { ...castOf(count, 3, "plain"), faulty: replicaIds(count) });
+  const { replicas, clients, sizes } = layout;
+  const pins = placedPins(
+    layout,
+    [1, 2].map((replica) => ({ replica, say: "your guess", isRight: false })),
+  );
+  if (width > 600) expect(pins).toHaveLength(2);
+  const plates = replicas.map((replica) => {
+    const surface = document.createElement("div");
+    replicaNode(surface, replica.replicaId, () => ({ resize: () => undefined })).place(replica, sizes);
+    const { style } = present(surface.querySelector<HTMLElement>(".stage-fault-room"), "the room for the plate");
+    const [x = 0, y = 0, across = 0, down = 0] = [style.left, style.top, style.width, style.height].map(
+      Number.parseFloat,
+    );
     // Places inside a replica begin at its centre.
-    const middle = Number.parseFloat(room.style.top) + HALF_PLATE;
-    expect(Math.abs(middle) - HALF_PLATE).toBeGreaterThan(sizes.reach);
-    const pin = pinHeight(sizes, { x: 0.7 * width, y });
-    expect(Math.abs(pin - y - middle)).toBeGreaterThan(HALF_PLATE + HALF_PIN);
+    return { x: replica.x + x, y: replica.y + y, width: across, height: down };
+  });
+  const signs = [...plates, ...pins.map(({ room }) => room)];
+  const standing = [...replicas.map(({ card }) => card), ...clients.map(({ pill }) => pill)];
+  for (const [at, sign] of signs.entries()) {
+    for (const replica of replicas) expect(distanceToBox(replica, sign)).toBeGreaterThan(sizes.reach);
+    for (const other of [...signs.slice(at + 1), ...standing]) expect(sharedArea(sign, other)).toBe(0);
   }
 });

@@ -171,9 +171,9 @@ describe("links and clients", () => {
     const flights = Array.from({ length: 8 }, () => aFlight(r1, r2, 0.5));
     const { emit } = await renderApp({ frame: aFrame({ flights, playing: true, playbackRate: 1 }) });
     await emit();
-    expect(within(figure(/link r1 to r2/)).getByText(/^\d+\/s$/)).toBeInTheDocument();
+    expect(screen.getByText(/^\d+\/s$/, { selector: ".stage-link-label" })).toBeVisible();
     await emit({ playing: false });
-    expect(within(figure(/link r1 to r2/)).queryByText(/\/s$/)).not.toBeInTheDocument();
+    expect(screen.queryByText(/\/s$/, { selector: ".stage-link-label" })).not.toBeInTheDocument();
   });
 
   it("tells what became of a client's last operation", async () => {

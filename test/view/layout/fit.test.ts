@@ -1,0 +1,146 @@
+// One rule finds a place for everything on any stage: nothing lies on anything, and nothing is given up without need.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { replicaId, replicaIds } from "../../../src/base/ids.ts";
+import { millis } from "../../../src/base/units.ts";
+import { distance, distanceToBox, inflated, linesBetween, sharedArea } from "../../../src/view/layout/geometry.ts";
+import { lengthOf } from "../../../src/view/layout/linkPaths.ts";
+import { stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { cases } from "../../support/cases.ts";
+import { castOf, STAGES, stageFaults } from "../../support/stages.ts";
+
+const DESK = { width: 998, height: 754 };
+const PHONE = { width: 390, height: 430 };
+const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+it.each(COUNTS)("%i replicas, their cards and their clients lie on nothing, and are whole on the stage", (count) => {
+  const all = STAGES.flatMap((stage) =>
+    [0, 3, 12].flatMap((clients) => (["plain", "all", "window"] as const).map((scope) => ({ stage, clients, scope }))),
+  );
+  // Every commit tries each thirteenth case, and other ones for each number of replicas.
+  const every = cases(1, 13);
+  const faults = all
+    .filter((_, at) => at % every === count % every)
+    .flatMap(({ stage, clients, scope }) => {
+      const layout = stageLayout(stage, castOf(count, clients, scope));
+      expect(layout.replicas).toHaveLength(count);
+      return stageFaults(layout).map(
+        (fault) => `${stage.width}x${stage.height}, ${clients} clients, ${scope}: ${fault}`,
+      );
+    });
+  expect(faults).toEqual([]);
+});
+
+it("the search for faults finds things on one another, off the stage and under a wall", () => {
+  const layout = stageLayout(DESK, castOf(3, 1, "plain"));
+  const first = present(layout.replicas[0], "r1");
+  const client = present(layout.clients[0], "c1");
+  const { x, y } = first.card;
+  expect(stageFaults({ ...layout, clients: [{ ...client, pill: first.card }] })).toEqual([
+    `card of r1 on client ${client.clientId}`,
+  ]);
+  expect(stageFaults({ ...layout, size: { ...DESK, height: 500 } })).toContain("r2 off the stage");
+  const wall = { lines: [[first, { x: x + 5, y: y + 5 }]], marks: [], width: 8 };
+  expect(stageFaults({ ...layout, wall })).toEqual(["wall on card of r1", "wall on r1"]);
+});
+
+describe("the ring", () => {
+  it("has r1 on top and goes clockwise", () => {
+    const { replicas } = stageLayout(DESK, castOf(5));
+    expect(replicas.map(({ x }) => Math.sign(x - DESK.width / 2))).toEqual([0, 1, 1, -1, -1]);
+    const heights = replicas.slice(0, 3).map(({ y }) => y);
+    expect(heights).toEqual(heights.toSorted((a, b) => a - b));
+  });
+
+  it.each([2, 3, 4, 5])("of %i has links on which a message can be followed", (count) => {
+    for (const stage of [DESK, PHONE]) {
+      const { links, sizes } = stageLayout(stage, castOf(count, 0, "plain"));
+      for (const { path } of links)
+        expect(lengthOf(path) + 2 * sizes.linkGap).toBeGreaterThanOrEqual(134 * sizes.scale);
+    }
+  });
+});
+
+describe("words and clients", () => {
+  it.each(COUNTS)("all stay with %i replicas, on a desk and on a phone", (count) => {
+    for (const stage of [DESK, PHONE]) {
+      for (const scope of ["plain", "all"] as const) {
+        const { sizes, clients, isCrowd } = stageLayout(stage, castOf(count, 3, scope));
+        expect({ shows: sizes.shows, clients: clients.length, isCrowd }).toEqual({
+          shows: "words",
+          clients: 3,
+          isCrowd: false,
+        });
+        if (stage === DESK) expect(sizes.isTerse).toBe(false);
+      }
+    }
+  });
+
+  it("get fewer in the order: long words, all words, clients", () => {
+    const shown = [1, 0.4, 0.2].map((share) => {
+      const { sizes, clients } = stageLayout({ width: 1_100 * share, height: 800 * share }, castOf(7, 3, "plain"));
+      return [sizes.isTerse, sizes.shows === "words", clients.length];
+    });
+    expect(shown).toEqual([
+      [false, true, 3],
+      [true, true, 3],
+      [true, false, 0],
+    ]);
+  });
+
+  it.each([3, 9])("35 clients stand in columns beside %i replicas", (count) => {
+    for (const stage of [DESK, PHONE, { width: 683, height: 249 }]) {
+      const layout = stageLayout(stage, castOf(count, 35));
+      expect([layout.isCrowd, layout.clients.length, stageFaults(layout)]).toEqual([true, 35, []]);
+    }
+  });
+});
+
+describe("the story of the plain picture", () => {
+  it.each([3, 5])(
+    "gets larger logs and a line for lost changes, and moves none of %i replicas or their clients",
+    (count) => {
+      for (const stage of [DESK, { width: 870, height: 574 }]) {
+        const cast = castOf(count, 3, "plain");
+        const usual = stageLayout(stage, cast);
+        for (const loser of replicaIds(count)) {
+          const told = stageLayout(stage, { ...cast, readsLogs: true, loser });
+          expect(stageFaults(told)).toEqual([]);
+          expect(told.sizes.cellHeight, `${stage.width}: r${loser}`).toBeGreaterThan(usual.sizes.cellHeight);
+          expect(told.clients).toEqual(usual.clients);
+          expect(told.replicas.map(({ x, y }) => [x, y])).toEqual(usual.replicas.map(({ x, y }) => [x, y]));
+          const taller = told.replicas.filter(({ card }) => card.height > told.sizes.card.height);
+          expect(taller.map((replica) => replica.replicaId)).toEqual([loser]);
+        }
+      }
+    },
+  );
+});
+
+it.each([PHONE, { width: 360, height: 245 }])(
+  "a finger touches at least 24 px and never two things, $width x $height",
+  (stage) => {
+    for (const count of cases(9, 4) === 9 ? COUNTS : [1, 3, 5, 9]) {
+      const { replicas, clients } = stageLayout(stage, castOf(count));
+      for (const { touch } of replicas) expect(2 * touch).toBeGreaterThanOrEqual(24);
+      for (const { a, b } of linesBetween(replicas)) expect(distance(a, b) - a.touch - b.touch).toBeGreaterThan(-0.001);
+      const touched = clients.map(({ pill, touch }) => inflated(pill, touch));
+      for (const [at, box] of touched.entries()) {
+        expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(24);
+        for (const other of touched.slice(at + 1)) expect(sharedArea(box, other)).toBe(0);
+        for (const replica of replicas)
+          expect(distanceToBox(replica, box)).toBeGreaterThanOrEqual(replica.touch - 0.001);
+      }
+    }
+  },
+);
+
+it("a stage that is much too low, as while a window changes its size, still has every replica", () => {
+  const regions = [
+    { name: "Ireland", replicas: replicaIds(2) },
+    { name: "Sydney", replicas: [replicaId(3)] },
+  ];
+  const gaps = [{ between: [0, 1], roundTrip: millis(254) }] as const;
+  for (const height of [60, 1])
+    expect(stageLayout({ width: 422, height }, { ...castOf(3), regions, gaps }).replicas).toHaveLength(3);
+});
