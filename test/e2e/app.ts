@@ -145,6 +145,13 @@ export async function resize(page: Page, width: number, height: number): Promise
     .toBe(true);
 }
 
+/** Keeps a presentation in its window: one that fills the screen cannot be given another size. Call it before `goto`. */
+export async function stayInWindow(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    Element.prototype.requestFullscreen = async () => undefined;
+  });
+}
+
 /** Real speed: a virtual second takes a second. */
 export async function goLive(page: Page): Promise<void> {
   const real = page.getByRole("button", { name: "real", exact: true });

@@ -1,9 +1,9 @@
 // From a small phone to a projector: nothing is cut, out of reach or on something else, in the states that people look at.
 import type { Page } from "@playwright/test";
-import { cases } from "../support/cases.ts";
-import { clock, pause, replica, resize, virtualSecondsPass } from "./app.ts";
+import { cases, everyCase } from "../support/cases.ts";
+import { clock, counter, pause, replica, resize, stayInWindow, virtualSecondsPass, wall } from "./app.ts";
 import { expect, test } from "./page.ts";
-import { pageFaults } from "./pageFaults.ts";
+import { AROUND, pageFaults } from "./pageFaults.ts";
 
 /** Those with the least room in each direction come first: every commit tries them. */
 const WINDOWS = (
@@ -60,21 +60,175 @@ test("every window shows all of its words, and nothing on anything else", async 
   }
 });
 
-/** Goes to the instant at which a lesson ends, and stands there. */
-async function endOf(page: Page, lesson: string, instant: string): Promise<void> {
-  await page.goto(`./?scenario=${lesson}`);
-  await expect(page.getByRole("complementary", { name: "Lesson" })).toBeVisible();
-  // It plays by itself once it is open.
-  await virtualSecondsPass(page, 0.05);
-  await pause(page);
+/** Goes to an instant of a paused run, by keys, which work in every window. */
+async function standAt(page: Page, instant: string): Promise<void> {
   await page.keyboard.press("j");
-  await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.type(instant);
+  await page.getByRole("textbox", { name: "Go to the instant" }).fill(instant);
   await page.keyboard.press("Enter");
   await expect(clock(page)).toHaveText(instant);
 }
 
-/** Its tag stands under the headline, however many lines that has. */
+/** Opens a scenario, and pauses it. */
+async function openScenario(page: Page, query: string): Promise<void> {
+  await page.goto(`./?scenario=${query}`);
+  await expect(page.getByRole("complementary", { name: "Lesson" })).toBeVisible();
+  // It plays by itself once it is open.
+  await virtualSecondsPass(page, 0.01);
+  await pause(page);
+}
+
+type Size = readonly [width: number, height: number];
+
+/** One window of each kind, and in the long run also the smallest and the largest ones. */
+const OF_EACH_KIND: readonly Size[] = (
+  [
+    [390, 844],
+    [844, 390],
+    [1_280, 720],
+    [320, 256],
+    [640, 280],
+    [820, 1_180],
+    [2_560, 1_440],
+  ] as const
+).slice(0, cases(7, 3));
+
+const DESK: Size = [1_280, 720];
+
+/** Returns a function that looks for faults in each window. The stage must have one place in all calls of it. */
+function inspector(page: Page, parts?: string): (state: string) => Promise<void> {
+  const places = new Map<string, unknown>();
+  return async (state) => {
+    for (const [width, height] of OF_EACH_KIND) {
+      const window = `${width}x${height}`;
+      await resize(page, width, height);
+      expect.soft(await pageFaults(page, parts), `${window}, ${state}`).toEqual([]);
+      const place = await page.getByRole("region", { name: "Stage" }).boundingBox();
+      expect.soft(place?.height, `${window}, ${state}: the height of the stage`).toBeGreaterThanOrEqual(160);
+      // A page that has to scroll is as high as its words.
+      if (await page.evaluate(() => document.documentElement.scrollHeight > innerHeight)) continue;
+      if (!places.has(window)) places.set(window, place);
+      expect.soft(place, `${window}, ${state}: the place of the stage`).toEqual(places.get(window));
+    }
+    await resize(page, ...DESK);
+  };
+}
+
+/** A run with a cut, lost writes, faults of machines, and at last so many crashes that no election ends. */
+function everyState(replicas: number, mode: "async" | "leaderless") {
+  const [first, ...others] = Array.from({ length: replicas }, (_, at) => `r${at + 1}`);
+  return {
+    format: "replicascope-scenario",
+    version: 1,
+    title: "Every state of the stage",
+    view: { at: "1s", speed: 0.05 },
+    cluster: { replicas, mode, ...(mode === "async" ? { leader: first } : {}) },
+    workload: { clients: 3, writesPerSecond: 10, searchesPerSecond: 2 },
+    actions: [
+      {
+        at: "2s",
+        do: "partition",
+        groups: [
+          [first, "c1"],
+          [...others, "c2", "c3"],
+        ],
+        for: "2s",
+      },
+      { at: "5.1s", do: "slow", replica: "r1", factor: 10, for: "0.8s" },
+      { at: "5.1s", do: "clock", replica: "r2", offset: "2s", for: "0.8s" },
+      { at: "5.1s", do: "pause", replica: "r3", for: "0.8s" },
+      ...others.slice(-Math.ceil(replicas / 2)).map((replica) => ({ at: "6s", do: "crash", replica })),
+      { at: "6s", do: "crash", replica: first, for: "0.1s" },
+    ],
+  };
+}
+
+/** The states of that run: name, instant, and the sign that it has come. */
+const STATES: readonly (readonly [string, string, (page: Page) => Promise<void>])[] = [
+  ["running", "1.900 s", (page) => expect(replica(page, "r1", "leader")).toBeVisible()],
+  ["cut", "3.900 s", (page) => expect(wall(page)).toBeVisible()],
+  ["lost", "5.000 s", (page) => expect.poll(() => counter(page, "lost")).toBeGreaterThan(0)],
+  ["faults", "5.800 s", (page) => expect(replica(page, "r3", ".*paused")).toBeVisible()],
+  ["votes", "7.500 s", (page) => expect(replica(page, "r\\d", ".*candidate").first()).toBeVisible()],
+];
+
+for (const replicas of [3, 5, 9]) {
+  for (const show of ["", "&show=all"]) {
+    const name = `${replicas} replicas${show === "" ? "" : " with everything shown"}`;
+
+    test(`${name} have room in every state`, { tag: name === "9 replicas" ? [] : "@long" }, async ({ page }) => {
+      await page.route("**/states.json", (route) => route.fulfill({ json: everyState(replicas, "async") }));
+      await openScenario(page, `states.json${show}`);
+      const inspect = inspector(page, AROUND);
+      for (const [state, instant, hasCome] of STATES) {
+        await standAt(page, instant);
+        await hasCome(page);
+        await inspect(state);
+      }
+      await startGameDay(page);
+      await inspect("game day");
+    });
+
+    test(`${name} have room without a leader`, { tag: "@long" }, async ({ page }) => {
+      await page.route("**/states.json", (route) => route.fulfill({ json: everyState(replicas, "leaderless") }));
+      await openScenario(page, `states.json${show}`);
+      const inspect = inspector(page, AROUND);
+      for (const [, instant] of STATES) {
+        await standAt(page, instant);
+        await inspect(instant);
+      }
+    });
+  }
+}
+
+test("a notice leaves the stage in its place, and the window of a shop has room beside it", async ({ page }) => {
+  await page.goto("./");
+  await expect(clock(page)).toBeVisible();
+  await pause(page);
+  const inspect = inspector(page);
+  await inspect("as it opens");
+  await page.keyboard.press("k");
+  await expect(replica(page, "r1", "down")).toBeVisible();
+  await page.keyboard.press("r");
+  // A notice stays while it has the focus.
+  await page.getByRole("button", { name: "Dismiss this message" }).focus();
+  await inspect("notice");
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("/");
+  await expect(
+    page
+      .getByRole("region", { name: /’s customer$/ })
+      .getByRole("listitem")
+      .first(),
+  ).toBeVisible();
+  await inspector(page)("shop");
+});
+
+test("a lesson has room with its answers and its outcome, in front of a class too", async ({ page }) => {
+  await stayInWindow(page);
+  await page.goto("./?lesson=who-can-save");
+  const lesson = page.getByRole("region", { name: "Lesson" });
+  const answers = lesson.getByRole("group", { name: /^Which shops/ });
+  const [alone, presented] = [inspector(page), inspector(page)];
+  const inspectBoth = async (state: string) => {
+    await alone(state);
+    await page.keyboard.press("f");
+    await expect(page.getByRole("region", { name: "Presentation" })).toBeVisible();
+    await presented(`${state}, presented`);
+    await page.keyboard.press("Escape");
+    await expect(lesson).toBeVisible();
+  };
+  const onwards = lesson.getByRole("button", { name: /^(Next|Skip to the .*)$/ });
+  while (!(await answers.isVisible())) {
+    await expect(onwards.or(answers).first()).toBeVisible();
+    await page.keyboard.press("Enter");
+  }
+  await inspectBoth("answers");
+  if (!everyCase) return;
+  await page.keyboard.press("1");
+  await expect(lesson.getByText(/, your guess/).first()).toBeVisible();
+  await inspectBoth("outcome");
+});
+
 async function startGameDay(page: Page): Promise<void> {
   await page.keyboard.press("g");
   await page.getByRole("dialog").getByRole("button", { name: "Start" }).click();
@@ -101,7 +255,8 @@ test("the end of a lesson is whole in every window, with all that it lost and sa
     ["two-am", "30.000 s"],
     ["figure-8", "6.000 s"],
   ] as const) {
-    await endOf(page, lesson, instant);
+    await openScenario(page, lesson);
+    await standAt(page, instant);
     await startGameDay(page);
     for (const [width, height] of WINDOWS) {
       await resize(page, width, height);
@@ -140,6 +295,9 @@ test("the search for faults finds each kind", async ({ page }) => {
     <p class="part" style="position: absolute; top: 200px; margin: 0">One</p>
     <p class="part" style="position: absolute; top: 205px; margin: 0">Two</p>
     <p class="part" style="position: absolute; top: 300px; margin: 0">Alone</p>
+    <div style="position: absolute; top: 280px; height: 18px; overflow: auto">
+      <p>First</p><p class="part">Scrolled away</p>
+    </div>
     <p class="chip" style="position: absolute; top: 400px; width: 50px">Two lines</p>
     <p class="chip" style="position: absolute; top: 500px; width: 50px">Three lines, alas</p>
     <button style="position: absolute; top: 600px; left: 0">Below</button>

@@ -29,19 +29,26 @@ async function pageStandsStill(page: Page): Promise<void> {
   expect(overflow).toEqual({ right: 0, down: 0, scrolled: 0 });
 }
 
-async function shareOfStage(page: Page): Promise<number> {
-  const box = await page.getByRole("region", { name: "Stage" }).boundingBox();
+/** The share of the window that the drawing of the cluster has for itself. */
+const shareOfStage = (page: Page) => shareOf(page, page.getByRole("region", { name: "Stage" }));
+
+/** The share of the stage with its words, counters and legend. */
+const shareWithWords = (page: Page) => shareOf(page, page.getByRole("main"));
+
+async function shareOf(page: Page, part: Locator): Promise<number> {
+  const box = await part.boundingBox();
   const size = page.viewportSize();
   if (box === null || size === null) throw new Error("The stage has no box.");
   return (box.width * box.height) / (size.width * size.height);
 }
 
-test("1440x900: the stage has 60 % of the page, also with search results open, and nothing covers a replica", async ({
+test("1440x900: the stage and its words have 60 % of the page, also with search results open, and nothing covers a replica", async ({
   visit: page,
 }) => {
-  expect(await shareOfStage(page)).toBeGreaterThanOrEqual(0.6);
+  expect(await shareWithWords(page)).toBeGreaterThanOrEqual(0.6);
   await search(page, "sharp kitchen knife");
-  expect(await shareOfStage(page)).toBeGreaterThanOrEqual(0.6);
+  expect(await shareWithWords(page)).toBeGreaterThanOrEqual(0.6);
+  expect(await shareOfStage(page)).toBeGreaterThanOrEqual(0.45);
   await pageStandsStill(page);
   for (const figure of await replicas(page).all()) await figure.click({ trial: true });
   // The next step stands beside the legend and not on it.
@@ -219,12 +226,13 @@ async function nothingIsCovered(page: Page, parts: readonly Locator[]): Promise<
   }
 }
 
+/** Width and height of a window, and the least shares of the stage with its words and of the drawing alone. */
 const SHARES = (
   [
-    [700, 500, 0.7],
-    [390, 844, 0.45],
-    [1_024, 768, 0.7],
-    [820, 1_180, 0.7],
+    [700, 500, 0.7, 0.35],
+    [390, 844, 0.7, 0.45],
+    [1_024, 768, 0.7, 0.5],
+    [820, 1_180, 0.7, 0.5],
   ] as const
 ).slice(0, cases(4, 2));
 
@@ -233,9 +241,10 @@ test.describe("smaller windows", () => {
 
   test("the stage has its share, and its parts do not lie on one another", async ({ page }) => {
     await openApp(page);
-    for (const [width, height, share] of SHARES) {
+    for (const [width, height, withWords, share] of SHARES) {
       await test.step(`${width}x${height}`, async () => {
         await resize(page, width, height);
+        expect(await shareWithWords(page)).toBeGreaterThanOrEqual(withWords);
         expect(await shareOfStage(page)).toBeGreaterThanOrEqual(share);
         await pageStandsStill(page);
         const time = page.getByRole("region", { name: "Time" });

@@ -2,8 +2,8 @@
 // something else, parts that lie on one another, chips of three lines. What can be scrolled to is neither cut nor out of reach.
 import type { Page } from "@playwright/test";
 
-/** Parts of which no two may lie on one another. */
-const PARTS = [
+/** The stage as a whole, and the parts of the page around it. */
+export const AROUND = [
   ".app-stage > :is(.stage, .shards, .spacetime, .map, .rules, .customer, .shards-customer)",
   ".course",
   ".present",
@@ -13,17 +13,21 @@ const PARTS = [
   ".bar-warning",
   ".stage-legend li",
   ".stage-notes .box",
-  ".steps-told",
-  ".steps-next",
+  ".steps > * > *",
   ".counters-lost",
+  ".game-day",
+  ".time-transport",
+].join(", ");
+
+/** Parts of which no two may lie on one another: those, and the figures on the stage. */
+const PARTS = [
+  AROUND,
   ".stage-body",
   ".stage-client",
   ".stage-fault",
   ".stage-card .stage-words > span",
   ".stage-strip",
   ".stage-items",
-  ".game-day",
-  ".time-transport",
 ].join(", ");
 
 /** Parts that are read at a glance: two lines at most. */

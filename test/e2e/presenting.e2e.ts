@@ -1,7 +1,7 @@
 // A lecture in front of a class: one chapter by keyboard alone, with the lecturer's own window open. The two windows always agree.
 
 import type { Locator, Page } from "@playwright/test";
-import { clock, openApp, replica, resize } from "./app.ts";
+import { clock, openApp, replica, resize, stayInWindow } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 import { pageFaults } from "./pageFaults.ts";
@@ -108,6 +108,7 @@ test("a chapter is presented by keyboard alone, and both windows agree", async (
 });
 
 test("all that a class can try is whole on every projector", async ({ page }) => {
+  await stayInWindow(page);
   await page.goto("./?lesson=just-saved&present=1");
   await next(page);
   await page.keyboard.press("x");
@@ -203,6 +204,7 @@ test("without a lesson every press goes to the next turn, and Escape brings the 
 test("in a small window a question is in sight with its answers, and beside it the logs that it is about", {
   tag: "@long",
 }, async ({ page }) => {
+  await stayInWindow(page);
   await page.goto("./?lesson=one-write&present=1");
   while ((await next(page)) === "Next") await page.keyboard.press("PageDown");
   for (const [width, height] of [

@@ -1,8 +1,20 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { withWindows } from "../../src/build/namedWindows.ts";
+import { screenGrowth } from "../../src/view/ui/screenGrowth.ts";
 import { LOW, PHONE, WINDOWS } from "../../src/view/ui/windows.ts";
 
 declare const happyDOM: { setViewport(size: { width: number; height: number }): void };
+
+it.each([
+  [390, 844, 1],
+  [1_440, 900, 1],
+  [1_920, 600, 1],
+  [1_920, 1_080, 1.4],
+  [2_560, 1_440, 1.85],
+  [3_840, 2_160, 2],
+])("a page of %i x %i grows by %f", (width, height, growth) => {
+  expect(screenGrowth(width, height)).toBe(growth);
+});
 
 describe("the three windows", () => {
   const before = { width: innerWidth, height: innerHeight };
