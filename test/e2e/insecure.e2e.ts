@@ -58,7 +58,8 @@ test("over plain http runs are kept over a reload and saved, and text is copied"
 
   await page.reload();
   await expect(replica(page, name, "down")).toBeVisible();
-  // What is still being answered would fail the next test.
+  // The page would go on asking for its late parts, and what is still being answered would fail the next test.
+  await page.goto("about:blank");
   await page.unrouteAll({ behavior: "wait" });
   expect(mishaps.filter((mishap) => !mishap.includes(LAPTOP))).toEqual([]);
   mishaps.length = 0;
