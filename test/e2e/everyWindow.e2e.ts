@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test";
 import { cases, everyCase } from "../support/cases.ts";
 import { clock, counter, pause, replica, resize, stayInWindow, virtualSecondsPass, wall } from "./app.ts";
 import { expect, test } from "./page.ts";
-import { AROUND, pageFaults } from "./pageFaults.ts";
+import { pageFaults } from "./pageFaults.ts";
 
 /** Those with the least room in each direction come first: every commit tries them. */
 const WINDOWS = (
@@ -30,7 +30,7 @@ async function chooseOneCopy(page: Page): Promise<void> {
 
 test("every window shows all of its words, and nothing on anything else", async ({ visit: page }) => {
   await pause(page);
-  for (const theme of ["light", "dark"]) {
+  for (const theme of ["light", "dark"].slice(0, cases(2, 1))) {
     await page.emulateMedia({ colorScheme: theme === "dark" ? "dark" : "light" });
     await expect(page.locator("html")).toHaveAttribute("data-theme", theme);
     for (const [width, height] of WINDOWS) {
@@ -95,13 +95,13 @@ const OF_EACH_KIND: readonly Size[] = (
 const DESK: Size = [1_280, 720];
 
 /** Returns a function that looks for faults in each window. The stage must have one place in all calls of it. */
-function inspector(page: Page, parts?: string): (state: string) => Promise<void> {
+function inspector(page: Page): (state: string) => Promise<void> {
   const places = new Map<string, unknown>();
   return async (state) => {
     for (const [width, height] of OF_EACH_KIND) {
       const window = `${width}x${height}`;
       await resize(page, width, height);
-      expect.soft(await pageFaults(page, parts), `${window}, ${state}`).toEqual([]);
+      expect.soft(await pageFaults(page), `${window}, ${state}`).toEqual([]);
       const place = await page.getByRole("region", { name: "Stage" }).boundingBox();
       expect.soft(place?.height, `${window}, ${state}: the height of the stage`).toBeGreaterThanOrEqual(160);
       // A page that has to scroll is as high as its words.
@@ -151,6 +151,9 @@ const STATES: readonly (readonly [string, string, (page: Page) => Promise<void>]
   ["votes", "7.500 s", (page) => expect(replica(page, "r\\d", ".*candidate").first()).toBeVisible()],
 ];
 
+/** Every commit looks at the states that need the most room. */
+const TRIED = STATES.filter(([state]) => everyCase || state === "cut" || state === "votes");
+
 for (const replicas of [3, 5, 9]) {
   for (const show of ["", "&show=all"]) {
     const name = `${replicas} replicas${show === "" ? "" : " with everything shown"}`;
@@ -158,12 +161,13 @@ for (const replicas of [3, 5, 9]) {
     test(`${name} have room in every state`, { tag: name === "9 replicas" ? [] : "@long" }, async ({ page }) => {
       await page.route("**/states.json", (route) => route.fulfill({ json: everyState(replicas, "async") }));
       await openScenario(page, `states.json${show}`);
-      const inspect = inspector(page, AROUND);
-      for (const [state, instant, hasCome] of STATES) {
+      const inspect = inspector(page);
+      for (const [state, instant, hasCome] of TRIED) {
         await standAt(page, instant);
         await hasCome(page);
         await inspect(state);
       }
+      if (!everyCase) return;
       await startGameDay(page);
       await inspect("game day");
     });
@@ -171,7 +175,7 @@ for (const replicas of [3, 5, 9]) {
     test(`${name} have room without a leader`, { tag: "@long" }, async ({ page }) => {
       await page.route("**/states.json", (route) => route.fulfill({ json: everyState(replicas, "leaderless") }));
       await openScenario(page, `states.json${show}`);
-      const inspect = inspector(page, AROUND);
+      const inspect = inspector(page);
       for (const [, instant] of STATES) {
         await standAt(page, instant);
         await inspect(instant);

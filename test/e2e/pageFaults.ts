@@ -3,7 +3,7 @@
 import type { Page } from "@playwright/test";
 
 /** The stage as a whole, and the parts of the page around it. */
-export const AROUND = [
+const AROUND = [
   ".app-stage > :is(.stage, .shards, .spacetime, .map, .rules, .customer, .shards-customer)",
   ".course",
   ".present",
