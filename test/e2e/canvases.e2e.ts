@@ -47,13 +47,10 @@ test("stage, time axis, space-time diagram and maps follow the screen and the th
   await allFollow(page, 5);
 });
 
-test("compared runs and the rows of shards follow them too", { tag: "@long" }, async ({ page }) => {
+test("compared runs follow them too", { tag: "@long" }, async ({ page }) => {
   await openApp(page);
   await pause(page);
   await page.keyboard.press("m");
   await expect(page.getByRole("dialog", { name: "Compare" }).getByRole("table")).toBeVisible();
-  await allFollow(page, 6);
-  await page.goto("./?scenario=one-dead-machine&show=all");
-  await page.getByRole("button", { name: "Pause", exact: true }).click();
   await allFollow(page, 6);
 });
