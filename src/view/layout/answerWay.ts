@@ -42,7 +42,8 @@ export function answerWay(layout: StageLayout, server: ReplicaId, isBeside: bool
   const [ux, uy] = [dx / length, dy / length];
   const side = (sign: number) =>
     `${round(foot.x - HEAD * (ux + sign * uy))} ${round(foot.y - HEAD * (uy - sign * ux))}`;
-  const isRight = foot.x + LABEL_WIDTH < size.width;
+  // The label is on the side towards which the arrow points, if it has room there.
+  const isRight = dx < 0 ? foot.x < LABEL_WIDTH : foot.x + LABEL_WIDTH < size.width;
   return {
     line: `M${own.x} ${round(top)}L${round(foot.x - 2 * ux)} ${round(foot.y - 2 * uy)}`,
     head: `M${side(1)}L${round(foot.x)} ${foot.y}L${side(-1)}`,

@@ -7,8 +7,8 @@ import type { StageSize } from "./stageSizes.ts";
 export const CROWD = 9;
 
 /** Width that a column takes of the stage, and that of the clients in it. */
-export const COLUMN = 46;
-const WIDTH = 36;
+export const COLUMN = 50;
+const WIDTH = 42;
 /** Largest distance from one client to the next, and the share of it that a client covers. */
 const STEP = 30;
 const COVERED = 0.85;

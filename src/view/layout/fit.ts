@@ -25,8 +25,8 @@ import { CLIENT_WORDS, type Form, LINE, SCOPES, type StageSize, type StageSizes,
 /** Replicas stand on a map of their regions, on a ring, or in a row, where only neighbours have a link that is drawn. */
 type Shape = "map" | "ring" | "row";
 
-/** Clients stand beside their replicas, in columns, or are left out. */
-type Seating = "beside" | "columns" | "none";
+/** Clients stand beside a ring that leaves room for them, wherever they find some, in columns, or are left out. */
+type Seating = "beside" | "between" | "columns" | "none";
 
 interface Plan {
   readonly form: Form;
@@ -44,7 +44,7 @@ export interface Fit extends Standing, Pick<Plan, "shape" | "seating"> {
 
 /** Factors for the worth of a plan. A ring in place of a map, for one, has to make everything three times as large. */
 const WORTH = {
-  tight: 0.85,
+  tight: 0.85, between: 0.8,
   cramped: 0.7,
   row: 0.8,
   noMap: 0.35,
@@ -104,7 +104,7 @@ function placedBy(
     const bare = { field, sizes, stands, links, cards: [], shops: [], spacing, regions, shape, seating, mapScale };
     const carded = withCards(bare, () => sizes.card);
     if (carded === undefined) continue;
-    if (seating !== "beside") return carded;
+    if (seating === "columns" || seating === "none") return carded;
     // On a map, cards may stand in the only way that is left for a client. Then the clients choose first.
     const shopsFirst = () => {
       const seated = shape === "map" ? withShops(bare, members) : undefined;
@@ -138,12 +138,13 @@ function arrangementsFor(members: StageMembers): readonly (readonly [Shape, Seat
   const without = ["ring", "none", isOverWindow ? WORTH.noClientsOverWindow : WORTH.noClients] as const;
   if (clients.length >= CROWD) return [["ring", "columns", 1], without, ...inRow];
   const isMapped = gaps.length > 0 && regions.flatMap(({ replicas }) => replicas).length === replicaCount;
-  if (isOverWindow) return [["ring", "beside", 1], without, ...inRow];
+  if (isOverWindow) return [["ring", "beside", 1], ["ring", "between", WORTH.between], without, ...inRow];
   const share = isMapped ? WORTH.noMap : 1;
   return [
-    ...(isMapped ? ([["map", "beside", 1]] as const) : []),
-    ...(replicaCount === 2 ? ([["row", "beside", share * WORTH.row]] as const) : []),
+    ...(isMapped ? ([["map", "between", 1]] as const) : []),
+    ...(replicaCount === 2 ? ([["row", "between", share * WORTH.row]] as const) : []),
     ["ring", "beside", share],
+    ["ring", "between", share * WORTH.between],
     ["ring", "columns", share * WORTH.columns],
     ["ring", "none", share * WORTH.noClients],
   ];
@@ -163,8 +164,9 @@ function innerFields(field: Box, sizes: StageSizes, shape: Shape, seating: Seati
   const shop = reach + Math.max(shopLine(sizes) + pill.width, hasClientWords ? CLIENT_WORDS.width + cardGap : 0);
   const beside = reach + cardGap + card.width;
   const stacked = reach + cardGap + card.height;
-  const wide = seating === "beside" ? [Math.max(shop, beside), shop] : [];
-  const sides = new Set([...wide, beside, reach + card.width / 2, Math.max(reach, card.width / 2), reach]);
+  const wide = [Math.max(shop, beside), shop];
+  const narrow = [beside, reach + card.width / 2, Math.max(reach, card.width / 2), reach];
+  const sides = new Set(seating === "beside" ? wide : shape === "ring" ? narrow : [...wide, ...narrow]);
   // A plain log gets larger when it is to be read, and a line longer when changes are lost.
   const spare = detail === "plain" && !isTerse && shape !== "row" ? [2 * LINE] : [];
   const below = [...spare, 0].map((more) => [reach, stacked + more] as const);

@@ -84,7 +84,7 @@ export function wholeWords(story: ReplicaStory, facts: WholeFacts): CardWords {
   return {
     title: [
       { text: story.name, look: "stage-name" },
-      { text: isLate ? "" : isTerse ? terseState(story) : story.roleWords, look: "quiet small" },
+      { text: isLate ? "" : titleState(story, facts), look: "quiet small" },
       { text: isLate ? lag : "", look: "stage-badge" },
       { text: waiting, look: "quiet strong small" },
     ],
@@ -94,8 +94,11 @@ export function wholeWords(story: ReplicaStory, facts: WholeFacts): CardWords {
   };
 }
 
-function terseState(story: ReplicaStory): string {
-  if (story.votes !== undefined) return `${story.votes.held} of ${story.votes.needed} votes`;
+/** The state beside the name. A card without a line for the votes of a candidate counts them here. */
+function titleState(story: ReplicaStory, { isFull, isTerse }: WholeFacts): string {
+  const { votes } = story;
+  if (votes !== undefined && !isFull) return `${votes.held} of ${votes.needed}${isTerse ? "" : " votes"}`;
+  if (!isTerse) return story.roleWords;
   if (story.shape === "dead") return "down";
   return story.roleWords === "leader, stale" ? "stale" : "";
 }
