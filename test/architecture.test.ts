@@ -161,12 +161,13 @@ const debts: readonly Debt[] = [
   },
 ];
 
-/** Debt: files that still ask for a size of their own. Empty is the goal. */
+/** Debt: files that still ask for a size of their own, each with the reason. Empty is the goal. */
 const sizeDebts: readonly string[] = [
+  // A frame in another site has any shape, and puts its words where it has more room.
   "embed/embed.css",
+  // These ask how many letters their own cell holds, which depends on the panels that are open and not on the window.
   "notices/notices.css",
   "present/present.css",
-  "stage/FigureMenu.tsx",
   "stage/legend.css",
 ].map(inUi);
 

@@ -50,7 +50,7 @@ export interface ShopPlace {
 }
 
 /** All that has its place on a stage so far. */
-export interface Standing {
+export interface Arranged {
   /** The part of the stage that things may use. */
   readonly field: Box;
   readonly sizes: StageSizes;
@@ -82,7 +82,7 @@ function outwardsOf({ x }: Point, field: Box): 1 | -1 {
 export function spotsAround(
   at: Point,
   { width, height }: StageSize,
-  { field, sizes: { reach, cardGap } }: Pick<Standing, "field" | "sizes">,
+  { field, sizes: { reach, cardGap } }: Pick<Arranged, "field" | "sizes">,
   lead = width,
 ): readonly Spot[] {
   const away = reach + cardGap;
@@ -126,7 +126,7 @@ export function boxesOf({ pill, label }: Pick<ShopPlace, "pill" | "label">): rea
 }
 
 /** True when a thing of `owner` may have this box. With `isOnLinks`, the links of `owner` may run under it. */
-function isFreeFor(owner: Stand, box: Box, standing: Standing, isOnLinks: boolean): boolean {
+function isFreeFor(owner: Stand, box: Box, standing: Arranged, isOnLinks: boolean): boolean {
   const { field, sizes, stands, links, cards, shops } = standing;
   const airTo = (other: Stand) => (other === owner ? CLOSE : sizes.air);
   const wide = inflated(box, standing.spacing === "cramped" ? 1 : sizes.air);
@@ -146,7 +146,7 @@ function isFreeFor(owner: Stand, box: Box, standing: Standing, isOnLinks: boolea
 }
 
 /** The first free place for the card of `owner`; undefined without one. */
-export function cardPlace(owner: Stand, size: StageSize, standing: Standing): CardPlace | undefined {
+export function cardPlace(owner: Stand, size: StageSize, standing: Arranged): CardPlace | undefined {
   const { shows, isTerse, cellWidth } = standing.sizes;
   if (shows === "nothing") return { ...boxAt(owner, size), side: "below", align: "middle", owner };
   const spots = spotsAround(owner, size, standing, isTerse ? size.width : LOG_CELLS * cellWidth);
@@ -169,7 +169,7 @@ const WAYS = [0, 20, -20, 40, -40, 60, -60, 90, -90, 120, -120, 150, -150]
 const SIGN = 8;
 
 /** The first free place for a client beside `owner`; undefined without one. */
-export function shopPlace(clientId: ClientId, owner: Stand, standing: Standing): ShopPlace | undefined {
+export function shopPlace(clientId: ClientId, owner: Stand, standing: Arranged): ShopPlace | undefined {
   const { field, sizes } = standing;
   const centre = centreOf(field);
   const out = outwardsOf(owner, field);
@@ -204,7 +204,7 @@ function labelOf(pill: Box, owner: Point): Box {
   return { x, y: centre.y < owner.y - 1 ? pill.y - SIGN - height : pill.y + pill.height + 2, width, height };
 }
 
-function isFreeShop(shop: ShopPlace, standing: Standing): boolean {
+function isFreeShop(shop: ShopPlace, standing: Arranged): boolean {
   const { sizes, stands, links, cards, shops, regions } = standing;
   const { owner } = shop;
   const line = lineOf(shop);

@@ -6,11 +6,11 @@
 import { present } from "../../base/assert.ts";
 import { replicaIds } from "../../base/ids.ts";
 import {
+  type Arranged,
   type CardPlace,
   cardPlace,
   type ShopPlace,
   type Stand,
-  type Standing,
   shopLine,
   shopPlace,
 } from "./belongings.ts";
@@ -32,19 +32,20 @@ interface Plan {
   readonly form: Form;
   readonly shape: Shape;
   readonly seating: Seating;
-  readonly spacing: Standing["spacing"];
+  readonly spacing: Arranged["spacing"];
   readonly worth: number;
 }
 
 /** The places of everything while the network is whole. Clients in columns have none yet. */
-export interface Fit extends Standing, Pick<Plan, "shape" | "seating"> {
+export interface StageFit extends Arranged, Pick<Plan, "shape" | "seating"> {
   /** Units for each microsecond of round trip on a map of regions; undefined without a map. */
   readonly mapScale: number | undefined;
 }
 
 /** Factors for the worth of a plan. A ring in place of a map, for one, has to make everything three times as large. */
 const WORTH = {
-  tight: 0.85, between: 0.8,
+  tight: 0.85,
+  between: 0.8,
   cramped: 0.7,
   row: 0.8,
   noMap: 0.35,
@@ -61,10 +62,10 @@ const FEW = 5;
 const LINK = { few: 135, many: 44 };
 
 /** The places of the members on a stage of this size. */
-export function bestFit(size: StageSize, members: StageMembers): Fit {
+export function bestFit(size: StageSize, members: StageMembers): StageFit {
   const { replicaCount, scope = "all" } = members;
   const largest = SCOPES[scope].largest * Math.sqrt(3 / Math.max(3, replicaCount));
-  let best: { readonly fit: Fit; readonly worth: number } | undefined;
+  let best: { readonly fit: StageFit; readonly worth: number } | undefined;
   for (const plan of plansFor(members)) {
     // Scales are counted in steps down from the largest, and searched by halves. Most searches end with their first try:
     // the best plan has room at its largest scale, and another plan none at the smallest that would be of use.
@@ -89,11 +90,11 @@ function placedBy(
   members: StageMembers,
   { shape, seating, spacing }: Plan,
   sizes: StageSizes,
-): Fit | undefined {
+): StageFit | undefined {
   const field = fieldOf(size, sizes, seating);
   const regions = members.gaps?.length ? (members.regions ?? []).map(({ replicas }) => replicas) : [];
   const inners = innerFields(field, sizes, shape, seating);
-  const figures: Pick<Fit, "stands" | "mapScale">[] =
+  const figures: Pick<StageFit, "stands" | "mapScale">[] =
     shape === "map"
       ? [...regionMaps(size, members.regions ?? [], members.gaps ?? [], sizes, inners)]
       : inners.flatMap((inner) => inLine(inner, field, shape, sizes, members));
@@ -205,7 +206,7 @@ function hasRoomForLinks(
   { reach, scale, air, isTerse }: StageSizes,
   isRing: boolean,
 ): boolean {
-  const shortest = 2 * reach + Math.max(2 * air, scale * (isRing && places.length <= FEW ? LINK.few : LINK.many));
+  const shortest = 2 * reach + Math.max(2 * air, scale * (places.length <= (isRing ? FEW : 2) ? LINK.few : LINK.many));
   // With little room the link between the two neighbours of a replica may bend around it.
   const clear = isTerse && places.length > FEW ? 0.7 * reach : reach + air;
   return places.every((place, slot) => {
@@ -216,7 +217,7 @@ function hasRoomForLinks(
 }
 
 /** The places with new cards of these sizes, while replicas and clients stay; undefined when a card has no room. */
-export function withCards(from: Fit, sizeOf: (stand: Stand) => StageSize): Fit | undefined {
+export function withCards(from: StageFit, sizeOf: (stand: Stand) => StageSize): StageFit | undefined {
   const cards: CardPlace[] = [];
   const placed = { ...from, cards };
   for (const stand of from.stands) {
@@ -227,7 +228,7 @@ export function withCards(from: Fit, sizeOf: (stand: Stand) => StageSize): Fit |
   return placed;
 }
 
-function withShops(from: Fit, { clients }: StageMembers): Fit | undefined {
+function withShops(from: StageFit, { clients }: StageMembers): StageFit | undefined {
   const shops: ShopPlace[] = [];
   const placed = { ...from, shops };
   for (const { clientId, home } of clients) {

@@ -12,7 +12,7 @@ import {
 import type { StageSize } from "./stageSizes.ts";
 
 /** The things that a label must not cover, and the links, which it should not. */
-export interface Taken {
+export interface Occupied {
   readonly size: StageSize;
   readonly discs: readonly Circle[];
   readonly boxes: readonly Box[];
@@ -24,12 +24,12 @@ export interface Taken {
 const AIR = 2;
 const WALL_SPACE = 9;
 
-export function withBoxes(taken: Taken, boxes: readonly (Box | undefined)[]): Taken {
+export function withBoxes(taken: Occupied, boxes: readonly (Box | undefined)[]): Occupied {
   return { ...taken, boxes: [...taken.boxes, ...boxes.filter((box) => box !== undefined)] };
 }
 
 /** True when a label in this box is on the stage, and covers nothing but links. */
-export function isFree(box: Box, { size, discs, boxes, walls }: Taken): boolean {
+export function isFree(box: Box, { size, discs, boxes, walls }: Occupied): boolean {
   const wide = inflated(box, WALL_SPACE);
   return (
     encloses({ x: 0, y: 0, width: size.width, height: size.height }, inflated(box, AIR)) &&
@@ -39,12 +39,12 @@ export function isFree(box: Box, { size, discs, boxes, walls }: Taken): boolean 
   );
 }
 
-export function linksUnder(box: Box, { links }: Taken): number {
+export function linksUnder(box: Box, { links }: Occupied): number {
   return links.filter((link) => segmentMeetsBox(link, box)).length;
 }
 
 /** The free box that covers the fewest links, the first of several; undefined when none is free. */
-export function bestFree<Place extends Box>(boxes: readonly Place[], taken: Taken): Place | undefined {
+export function bestFree<Place extends Box>(boxes: readonly Place[], taken: Occupied): Place | undefined {
   let [best, fewest]: [Place | undefined, number] = [undefined, Number.POSITIVE_INFINITY];
   for (const box of boxes) {
     const covered = isFree(box, taken) ? linksUnder(box, taken) : fewest;

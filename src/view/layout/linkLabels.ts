@@ -1,7 +1,7 @@
 /** Places for the labels of links, which show a delay or a distance: beside the link, where no message passes. */
 import type { Address } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { bestFree, linksUnder, type Taken, withBoxes } from "./freeRoom.ts";
+import { bestFree, linksUnder, type Occupied, withBoxes } from "./freeRoom.ts";
 import { type Box, boxAt, centreOf, direction, moved, type Point, sharedArea } from "./geometry.ts";
 import { type DrawnLink, type LinkPath, lengthOf, pointOn } from "./linkPaths.ts";
 import type { StageMembers } from "./stageCast.ts";
@@ -33,12 +33,13 @@ export function labelBox(centre: Point): Box {
 }
 
 /** The free place for the label of a link that is nearest to it; undefined without one. */
-function labelOf(path: LinkPath, taken: Taken): Box | undefined {
+function labelOf(path: LinkPath, taken: Occupied): Box | undefined {
   const { x, y } = direction(path.a, path.b);
   const aside = (Math.abs(y) * LABEL.width + Math.abs(x) * LABEL.height) / 2 + 5;
-  for (const further of FURTHER) {
+  // The last places that are tried are on the link itself.
+  for (const away of [...FURTHER.map((further) => aside + further), 0]) {
     const spots = SHARES.flatMap((share) =>
-      [1, -1].map((side) => labelBox(moved(pointOn(path, share), { x: -y, y: x }, side * (aside + further)))),
+      [1, -1].map((side) => labelBox(moved(pointOn(path, share), { x: -y, y: x }, side * away))),
     );
     const box = bestFree(spots, taken);
     if (box !== undefined) return box;
@@ -47,7 +48,7 @@ function labelOf(path: LinkPath, taken: Taken): Box | undefined {
 }
 
 /** The links with their labels. The shortest link between two regions with room for a label shows their round trip. */
-export function withLabels(links: readonly DrawnLink[], members: StageMembers, around: Taken): readonly LinkPlace[] {
+export function withLabels(links: readonly DrawnLink[], members: StageMembers, around: Occupied): readonly LinkPlace[] {
   const distant = new Map<DrawnLink, Pick<LinkPlace, "gap"> & Partial<LinkPlace>>();
   let taken = around;
   for (const { between, roundTrip: gap } of members.gaps ?? []) {

@@ -1,8 +1,8 @@
 /** Regions as areas behind their replicas. The areas include the replicas' cards if they do not overlap then. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Region } from "../../model/protocol/config.ts";
-import type { Standing } from "./belongings.ts";
-import { bestFree, type Taken, withBoxes } from "./freeRoom.ts";
+import type { Arranged } from "./belongings.ts";
+import { bestFree, type Occupied, withBoxes } from "./freeRoom.ts";
 import {
   type Box,
   boxAt,
@@ -52,7 +52,7 @@ export function ringOrder(ids: readonly ReplicaId[], regions: readonly Region[])
 }
 
 /** The outline and the name of each region that has replicas on the stage. */
-export function placeRegions(regions: readonly Region[], standing: Standing, around: Taken): readonly RegionPlace[] {
+export function placeRegions(regions: readonly Region[], standing: Arranged, around: Occupied): readonly RegionPlace[] {
   const named = regions.filter(({ replicas }) => replicas.some((id) => id <= standing.stands.length));
   const roomy = named.map((region) => outlineOf(region, standing, around.size));
   const areApart = roomy.every((one, at) => roomy.slice(at + 1).every((other) => !overlap(one, other)));
@@ -69,7 +69,7 @@ export function placeRegions(regions: readonly Region[], standing: Standing, aro
 }
 
 /** The distance from glyph to outline that keeps regions apart: less than half of the narrowest gap. */
-function narrowRoom({ stands, sizes }: Standing): number {
+function narrowRoom({ stands, sizes }: Arranged): number {
   const gaps = linesBetween(stands).map(({ a, b }) => distance(a, b) - 2 * sizes.reach);
   return within(2, Math.min(...gaps) / 2 - 4, ROOM.glyph);
 }
@@ -77,7 +77,7 @@ function narrowRoom({ stands, sizes }: Standing): number {
 /** The outline around glyphs and cards; with `narrow`, at that distance around the glyphs alone. */
 function outlineOf(
   { replicas }: Region,
-  { cards, sizes }: Standing,
+  { cards, sizes }: Arranged,
   size: StageSize,
   narrow?: number,
 ): readonly Point[] {
@@ -99,7 +99,7 @@ function overlap(one: readonly Point[], other: readonly Point[]): boolean {
 }
 
 /** The room for a name on the outline, rather far from the middle of the stage, where messages run. */
-function labelOn(outline: readonly Point[], taken: Taken): Box | undefined {
+function labelOn(outline: readonly Point[], taken: Occupied): Box | undefined {
   const [inside, own] = [centroid(taken.discs), centroid(outline)];
   const spots = pointsOn(outline).toSorted((a, b) => distance(b, inside) - distance(a, inside));
   const centres = OFF.flatMap((off) => spots.map((spot) => moved(spot, direction(own, spot), off)));

@@ -2,21 +2,21 @@
 import { present } from "../../base/assert.ts";
 import { type ShopPlace, type Stand, shopPlace } from "./belongings.ts";
 import { placeInColumns } from "./clientColumns.ts";
-import type { Fit } from "./fit.ts";
+import type { StageFit } from "./fit.ts";
 import { distance } from "./geometry.ts";
 import { groupOf } from "./groups.ts";
 import type { ClientHome, StageCast } from "./stageCast.ts";
 import type { StageSize } from "./stageSizes.ts";
 
 /** The replicas on the side of a client, the nearest to its home first; only its home when the client is alone. */
-function hostsOf({ clientId, home }: ClientHome, { stands }: Fit, groups: StageCast["groups"]): readonly Stand[] {
+function hostsOf({ clientId, home }: ClientHome, { stands }: StageFit, groups: StageCast["groups"]): readonly Stand[] {
   const from = present(stands[home - 1], "the home of a client");
   const own = stands.filter(({ replicaId }) => groupOf(groups, replicaId) === groupOf(groups, clientId));
   return own.length === 0 || own.includes(from) ? [from] : own.sort((a, b) => distance(from, a) - distance(from, b));
 }
 
 /** The places of the clients. A client without room on its own side stays at home, where its line is cut. */
-export function seated(size: StageSize, fit: Fit, { clients, groups }: StageCast): readonly ShopPlace[] {
+export function seated(size: StageSize, fit: StageFit, { clients, groups }: StageCast): readonly ShopPlace[] {
   if (fit.seating === "columns") {
     const seatOf = (client: ClientHome) => ({
       clientId: client.clientId,

@@ -1,8 +1,8 @@
 /** The layout of the stage, the picture of replicas and links. It depends on size, replicas and groups, not on time. */
 import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
 import { boxesOf, type CardPlace, type Spot, type Stand, spotsAround } from "./belongings.ts";
-import { bestFit, type Fit, withCards } from "./fit.ts";
-import { bestFree, isFree, type Taken, withBoxes } from "./freeRoom.ts";
+import { bestFit, type StageFit, withCards } from "./fit.ts";
+import { bestFree, isFree, type Occupied, withBoxes } from "./freeRoom.ts";
 import {
   type Box,
   boxAt,
@@ -47,7 +47,7 @@ export interface ClientPlace {
 }
 
 /** The places of everything on the stage, in its units. */
-export interface StageLayout extends Pick<Fit, "field" | "sizes" | "mapScale"> {
+export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScale"> {
   readonly size: StageSize;
   readonly replicas: readonly ReplicaPlace[];
   readonly clients: readonly ClientPlace[];
@@ -61,13 +61,13 @@ export interface StageLayout extends Pick<Fit, "field" | "sizes" | "mapScale"> {
   readonly healed: Wall | undefined;
   readonly regions: readonly RegionPlace[];
   /** All that is always drawn, for those who look for room on the stage. */
-  readonly taken: Taken;
+  readonly taken: Occupied;
   /** The path of messages between two replicas or clients; undefined when one of them is not on the stage. */
   readonly pathBetween: (from: Address, to: Address) => LinkPath | undefined;
 }
 
 /** The last result of {@link bestFit}, which takes most of the time and stays when the network is cut. */
-let last: { readonly key: string; readonly fit: Fit } | undefined;
+let last: { readonly key: string; readonly fit: StageFit } | undefined;
 
 /** The layout for the replicas and clients in `cast`. */
 export function stageLayout(size: StageSize, cast: StageCast): StageLayout {
@@ -79,7 +79,7 @@ export function stageLayout(size: StageSize, cast: StageCast): StageLayout {
   const isCrowd = placed.seating === "columns";
   const isOverWindow = sizes.scope === "window";
   const bare = linksOf(placed, pathsOf(placed, []));
-  const standing: Taken = {
+  const standing: Occupied = {
     size,
     discs: stands.map(({ x, y }) => ({ x, y, radius: sizes.reach })),
     boxes: [...cards, ...shops.flatMap(boxesOf)],
@@ -134,7 +134,7 @@ const LOSSES = [
 ];
 
 /** The places with the larger cards that the story of the plain picture asks for, as far as they have room. */
-function withStory(usual: Fit, { readsLogs, loser }: StageCast): Fit {
+function withStory(usual: StageFit, { readsLogs, loser }: StageCast): StageFit {
   const isTold = readsLogs === true || loser !== undefined;
   if (!isTold || usual.sizes.detail !== "plain" || usual.sizes.isTerse) return usual;
   const large = WIDER.map((wider) => withLargeLogs(usual.sizes, wider)).filter(
@@ -156,10 +156,10 @@ function withStory(usual: Fit, { readsLogs, loser }: StageCast): Fit {
 
 /** The links that are drawn. In a row only neighbours have one, for the others would run through replicas. */
 function linksOf(
-  { links, stands, shops, shape, sizes }: Fit,
+  { links, stands, shops, shape, sizes }: StageFit,
   pathBetween: StageLayout["pathBetween"],
 ): readonly DrawnLink[] {
-  const isDirect = (link: Fit["links"][number]) =>
+  const isDirect = (link: StageFit["links"][number]) =>
     stands.every((stand) => stand === link.a || stand === link.b || distanceToSegment(stand, link) > sizes.reach);
   const ends = [
     ...links.filter((link) => shape !== "row" || isDirect(link)).map(({ a, b }) => [a.replicaId, b.replicaId] as const),
@@ -172,7 +172,7 @@ function linksOf(
 }
 
 /** Returns a function for the path between two figures. It computes each path once, when it is needed. */
-function pathsOf({ stands, shops, sizes }: Fit, walls: readonly Segment[]): StageLayout["pathBetween"] {
+function pathsOf({ stands, shops, sizes }: StageFit, walls: readonly Segment[]): StageLayout["pathBetween"] {
   const discs = new Map<Address, Circle>(
     stands.map(({ replicaId, x, y }) => [replicaId, { x, y, radius: sizes.reach }]),
   );
@@ -203,15 +203,15 @@ const PLATES = [320, 240, 170, 110, 32];
 const PLATE_HEIGHT = 24;
 
 /** Room for the plate of a replica. Without any, its sign covers the edge of the glyph. */
-function plateOf(owner: Stand, placed: Fit, taken: Taken): Spot {
+function plateOf(owner: Stand, placed: StageFit, taken: Occupied): Spot {
   const spots = PLATES.flatMap((width) => spotsAround(owner, { width, height: PLATE_HEIGHT }, placed));
   const onEdge = boxAt({ x: owner.x + placed.sizes.reach, y: owner.y }, { width: PLATE_HEIGHT, height: PLATE_HEIGHT });
   return spots.find((spot) => isFree(spot, taken)) ?? { ...onEdge, side: "beside", align: "middle" };
 }
 
-function replicasOf(placed: Fit, { faulty = [] }: StageCast, around: Taken): readonly ReplicaPlace[] {
+function replicasOf(placed: StageFit, { faulty = [] }: StageCast, around: Occupied): readonly ReplicaPlace[] {
   const { stands, cards, shops, sizes } = placed;
-  let taken: Taken = { ...around, walls: [] };
+  let taken: Occupied = { ...around, walls: [] };
   return cards.map((card) => {
     const { owner } = card;
     const plate = faulty.includes(owner.replicaId) ? plateOf(owner, placed, taken) : undefined;
@@ -225,7 +225,7 @@ function replicasOf(placed: Fit, { faulty = [] }: StageCast, around: Taken): rea
   });
 }
 
-function clientsOf({ shops }: Fit, replicas: readonly ReplicaPlace[]): readonly ClientPlace[] {
+function clientsOf({ shops }: StageFit, replicas: readonly ReplicaPlace[]): readonly ClientPlace[] {
   return shops.map(({ clientId, owner, pill, label }) => {
     const room = Math.min(
       ...shops.flatMap((other) => (other.pill === pill ? [] : [gapBetween(pill, other.pill) / 2])),

@@ -4,8 +4,8 @@
  */
 import type { Address } from "../../base/ids.ts";
 import { boxesOf, type ShopPlace } from "./belongings.ts";
-import type { Fit } from "./fit.ts";
-import type { Taken } from "./freeRoom.ts";
+import type { StageFit } from "./fit.ts";
+import type { Occupied } from "./freeRoom.ts";
 import {
   type Box,
   cornersOf,
@@ -46,9 +46,9 @@ const SHARES = [0.5, 0.44, 0.56, 0.38, 0.62];
 /** The wall between the `groups` of a partition; undefined when it cuts none of the `links`. */
 export function wallBetween(
   groups: readonly (readonly Address[])[],
-  fit: Fit,
+  fit: StageFit,
   links: readonly DrawnLink[],
-  taken: Taken,
+  taken: Occupied,
 ): Wall | undefined {
   const sideOf = (address: Address) => groupOf(groups, address);
   // The lines of clients in columns are not drawn.
@@ -68,10 +68,10 @@ export function wallBetween(
 /** A wall through the links `between` the sides and past all that stay `whole`; undefined where there is no such line. */
 function bandBetween(
   sideOf: (address: Address) => number,
-  fit: Fit,
+  fit: StageFit,
   between: readonly DrawnLink[],
   whole: readonly DrawnLink[],
-  { size }: Taken,
+  { size }: Occupied,
   widest: number,
 ): Omit<Wall, "marks"> | undefined {
   const ways = whole.map(({ to, path }) => ({ side: sideOf(to), pieces: straightPieces(path) }));
@@ -108,7 +108,7 @@ function meet(some: readonly Segment[], others: readonly Segment[]): boolean {
 }
 
 /** A short wall at right angles to a link; none where it would touch something. */
-function markAcross({ path }: DrawnLink, width: number, { discs, boxes }: Taken): readonly (readonly Point[])[] {
+function markAcross({ path }: DrawnLink, width: number, { discs, boxes }: Occupied): readonly (readonly Point[])[] {
   const half = (width + WALL_EDGES) / 2;
   const marks = MARKS.flatMap((length) =>
     SHARES.map((share): Segment => {

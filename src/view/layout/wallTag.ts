@@ -1,5 +1,5 @@
 /** A tag on a line, such as the wall of a partition. With less room it is smaller, and without any it is left out. */
-import { bestFree, type Taken } from "./freeRoom.ts";
+import { bestFree, type Occupied } from "./freeRoom.ts";
 import { type Box, boxAt, type Point, pointsAlong, within } from "./geometry.ts";
 
 /** Sizes of a tag: with a sentence, with a word or two, and with the verb alone. */
@@ -15,7 +15,7 @@ const BESIDE = [0, -26, 26];
 const EDGE = 4;
 
 /** The box of a tag, on or beside the `lines`; without lines at a side of the stage. It may cover a wall. */
-export function placeTag(lines: readonly (readonly Point[])[], taken: Taken): Box | undefined {
+export function placeTag(lines: readonly (readonly Point[])[], taken: Occupied): Box | undefined {
   const { width, height } = taken.size;
   const sides = [0, width].map((x) => [0, height].map((y) => ({ x, y })));
   const on = (lines.length === 0 ? sides : lines).flatMap((line) => pointsAlong(line, STEP)).sort((a, b) => a.x - b.x);

@@ -5,7 +5,7 @@ import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { millis } from "../../../src/base/units.ts";
 import { distance, distanceToBox, inflated, linesBetween, sharedArea } from "../../../src/view/layout/geometry.ts";
 import { lengthOf } from "../../../src/view/layout/linkPaths.ts";
-import { stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { type StageLayout, stageLayout } from "../../../src/view/layout/stageLayout.ts";
 import { cases } from "../../support/cases.ts";
 import { castOf, STAGES, stageFaults } from "../../support/stages.ts";
 
@@ -96,25 +96,24 @@ describe("words and clients", () => {
   });
 });
 
-describe("the story of the plain picture", () => {
-  it.each([3, 5])(
-    "gets larger logs and a line for lost changes, and moves none of %i replicas or their clients",
-    (count) => {
-      for (const stage of [DESK, { width: 870, height: 574 }]) {
-        const cast = castOf(count, 3, "plain");
-        const usual = stageLayout(stage, cast);
-        for (const loser of replicaIds(count)) {
-          const told = stageLayout(stage, { ...cast, readsLogs: true, loser });
-          expect(stageFaults(told)).toEqual([]);
-          expect(told.sizes.cellHeight, `${stage.width}: r${loser}`).toBeGreaterThan(usual.sizes.cellHeight);
-          expect(told.clients).toEqual(usual.clients);
-          expect(told.replicas.map(({ x, y }) => [x, y])).toEqual(usual.replicas.map(({ x, y }) => [x, y]));
-          const taller = told.replicas.filter(({ card }) => card.height > told.sizes.card.height);
-          expect(taller.map((replica) => replica.replicaId)).toEqual([loser]);
-        }
-      }
-    },
-  );
+describe.each([3, 5])("the story of the plain picture with %i replicas", (count) => {
+  const cast = castOf(count, 3, "plain");
+  const standsOf = ({ replicas, clients }: StageLayout) => [replicas.map(({ x, y }) => [x, y]), clients];
+
+  it.each([DESK, { width: 870, height: 574 }])("gets larger logs on $width x $height, and nothing moves", (stage) => {
+    const [usual, told] = [stageLayout(stage, cast), stageLayout(stage, { ...cast, readsLogs: true })];
+    expect(told.sizes.cellHeight).toBeGreaterThan(usual.sizes.cellHeight);
+    expect([stageFaults(told), standsOf(told)]).toEqual([[], standsOf(usual)]);
+  });
+
+  it.each([DESK, { width: 870, height: 574 }])("gets room for lost changes on $width x $height", (stage) => {
+    for (const loser of replicaIds(count)) {
+      const told = stageLayout(stage, { ...cast, readsLogs: true, loser });
+      const taller = told.replicas.filter(({ card }) => card.height > told.sizes.card.height);
+      expect(taller.map((replica) => replica.replicaId)).toEqual([loser]);
+      expect([stageFaults(told), standsOf(told)]).toEqual([[], standsOf(stageLayout(stage, cast))]);
+    }
+  });
 });
 
 it.each([PHONE, { width: 360, height: 245 }])(

@@ -77,7 +77,7 @@ interface WholeFacts extends Arrears {
 
 /** The whole picture has all numbers of a replica. */
 export function wholeWords(story: ReplicaStory, facts: WholeFacts): CardWords {
-  const { lag, queueDepth, isFull, isTerse, hasNote } = facts;
+  const { lag, queueDepth, isFull, hasNote } = facts;
   const isLate = !isFull && lag !== "";
   const waiting = isLate && queueDepth > 0 ? `${story.owedByDead ? "□" : "■"} ${count(queueDepth)}` : "";
   const isNoted = hasNote || story.note.kind !== "plain";

@@ -10,6 +10,7 @@ import { useServices, useView } from "../appContext.ts";
 import type { FigureTarget } from "../behaviours/figureKeys.ts";
 import { FirstItem } from "../controls/FirstItem.tsx";
 import { useMedia } from "../useMedia.ts";
+import { NARROW_WINDOW } from "../windows.ts";
 import { clientEntries, linkEntries } from "./linkEntries.ts";
 import type { MenuEntry, MenuGroup } from "./menuEntry.ts";
 import { messageEntries } from "./messageEntries.ts";
@@ -82,7 +83,7 @@ interface EntryListProps extends Omit<FigureMenuProps, "target"> {
 
 /** A list of menu entries in groups. */
 export function EntryList({ name, entries, element, anchor: beside, isByKey, isOpen, onClose }: EntryListProps) {
-  const isPhone = useMedia("(max-width: 600px)");
+  const isPhone = useMedia(NARROW_WINDOW);
   const anchor = isPhone ? FOOT_OF_PAGE : beside;
   return (
     <Menu.Root open={isOpen} onOpenChange={(open) => !open && onClose()} modal={false}>
