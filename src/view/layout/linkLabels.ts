@@ -21,6 +21,12 @@ interface LabelledLink {
   readonly hasRateRoom: boolean;
 }
 
+interface Distances {
+  readonly distant: ReadonlyMap<DrawnLink, Partial<LinkPlace>>;
+  /** All that is on the stage, with the labels of the distances. */
+  readonly taken: Occupied;
+}
+
 /** Room for a label like "70.5 ms". */
 const LABEL = { width: 62, height: 20 };
 /** Shares of a link's length at which its label is tried, and additional distances from the link. */
@@ -47,9 +53,9 @@ function labelOf(path: LinkPath, taken: Occupied): Box | undefined {
   return undefined;
 }
 
-/** The links with their labels. The shortest link between two regions with room for a label shows their round trip. */
-export function withLabels(links: readonly DrawnLink[], members: StageMembers, around: Occupied): readonly LinkPlace[] {
-  const distant = new Map<DrawnLink, Pick<LinkPlace, "gap"> & Partial<LinkPlace>>();
+/** The round trips of the links between regions. The shortest link with room for a label shows that of its two regions. */
+export function distancesOf(links: readonly DrawnLink[], members: StageMembers, around: Occupied): Distances {
+  const distant = new Map<DrawnLink, Partial<LinkPlace>>();
   let taken = around;
   for (const { between, roundTrip: gap } of members.gaps ?? []) {
     const ends = between.map((at) => new Set<Address>(members.regions?.[at]?.replicas));
@@ -62,6 +68,11 @@ export function withLabels(links: readonly DrawnLink[], members: StageMembers, a
     }
     taken = withBoxes(taken, [told]);
   }
+  return { distant, taken };
+}
+
+/** The links with their labels, which keep off all that is `taken`. */
+export function withLabels(links: readonly DrawnLink[], { distant, taken }: Distances): readonly LinkPlace[] {
   return links.map((link) => {
     const box = labelOf(link.path, taken);
     const labelAt = box === undefined ? pointOn(link.path, 0.5) : centreOf(box);

@@ -37,6 +37,8 @@ const ROOM = { glyph: 16, card: 10 };
 const STEP = 8;
 /** Widths of the room for a name, the best first. A name that is longer than its room is shortened. */
 const NAME_ROOMS = [140, 104, 76, 60];
+/** Wider rooms, which are tried first for a name of more letters than this. */
+const LONG_NAME = { letters: 14, rooms: [320, 240, 180] };
 /** Distances from the outline, outwards and inwards, at which a name still belongs to its region. */
 const OFF = [0, 13, -13];
 
@@ -62,7 +64,7 @@ export function placeRegions(regions: readonly Region[], standing: Arranged, aro
   let taken = around;
   return named.map(({ name, replicas }, at) => {
     const outline = outlines[at] ?? [];
-    const label = labelOn(outline, taken);
+    const label = labelOn(outline, name, taken);
     taken = withBoxes(taken, [label]);
     return { name, replicas, outline, label };
   });
@@ -99,11 +101,11 @@ function overlap(one: readonly Point[], other: readonly Point[]): boolean {
 }
 
 /** The room for a name on the outline, rather far from the middle of the stage, where messages run. */
-function labelOn(outline: readonly Point[], taken: Occupied): Box | undefined {
+function labelOn(outline: readonly Point[], name: string, taken: Occupied): Box | undefined {
   const [inside, own] = [centroid(taken.discs), centroid(outline)];
   const spots = pointsOn(outline).toSorted((a, b) => distance(b, inside) - distance(a, inside));
   const centres = OFF.flatMap((off) => spots.map((spot) => moved(spot, direction(own, spot), off)));
-  for (const width of NAME_ROOMS) {
+  for (const width of [...(name.length > LONG_NAME.letters ? LONG_NAME.rooms : []), ...NAME_ROOMS]) {
     const box = bestFree(
       centres.map((centre) => boxAt(centre, { width, height: 22 })),
       taken,

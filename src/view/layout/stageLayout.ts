@@ -16,7 +16,7 @@ import {
   segmentsOf,
   within,
 } from "./geometry.ts";
-import { type LinkPlace, labelBox, withLabels } from "./linkLabels.ts";
+import { distancesOf, type LinkPlace, withLabels } from "./linkLabels.ts";
 import { type DrawnLink, type LinkPath, linkPath, reversed, straightPieces, withFirstWall } from "./linkPaths.ts";
 import { placeRegions, type RegionPlace } from "./regions.ts";
 import { seated } from "./seats.ts";
@@ -93,17 +93,19 @@ export function stageLayout(size: StageSize, cast: StageCast): StageLayout {
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
   const pathBetween = pathsOf(placed, lines);
-  const regions = placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, walled);
+  const drawn = linksOf(placed, pathBetween);
+  const distances = distancesOf(drawn, cast, walled);
+  const regions = placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, distances.taken);
   const named = withBoxes(
-    walled,
+    distances.taken,
     regions.map(({ label }) => label),
   );
-  const links = withLabels(linksOf(placed, pathBetween), cast, named);
+  const replicas = replicasOf(placed, cast, named);
   const taken = withBoxes(
     named,
-    links.map(({ tellsGap, labelAt }) => (tellsGap ? labelBox(labelAt) : undefined)),
+    replicas.map(({ plate }) => plate),
   );
-  const replicas = replicasOf(placed, cast, taken);
+  const links = withLabels(drawn, { ...distances, taken });
   const clients = clientsOf(placed, replicas);
   return {
     size,
@@ -140,6 +142,8 @@ function withStory(usual: StageFit, { readsLogs, loser }: StageCast): StageFit {
   const large = WIDER.map((wider) => withLargeLogs(usual.sizes, wider)).filter(
     ({ cellWidth }) => cellWidth >= READABLE,
   );
+  // For the time of the story a link may run under a card, but not on a map.
+  const spacing = usual.shape === "map" ? usual.spacing : "tight";
   for (const sizes of [...(readsLogs === true ? large : []), usual.sizes]) {
     const { card } = sizes;
     const longer = LOSSES.map(({ width, height }) => ({
@@ -147,7 +151,7 @@ function withStory(usual: StageFit, { readsLogs, loser }: StageCast): StageFit {
       height: card.height + height,
     }));
     for (const size of loser === undefined ? [card] : longer) {
-      const told = withCards({ ...usual, sizes }, ({ replicaId }) => (replicaId === loser ? size : card));
+      const told = withCards({ ...usual, sizes, spacing }, ({ replicaId }) => (replicaId === loser ? size : card));
       if (told !== undefined) return told;
     }
   }
@@ -199,7 +203,7 @@ function pathsOf({ stands, shops, sizes }: StageFit, walls: readonly Segment[]):
 const TOUCH = { replica: 22, client: 8 };
 
 /** Widths of the room for a plate, down to that for a sign alone. */
-const PLATES = [320, 240, 170, 110, 32];
+const PLATES = [320, 240, 170, 32];
 const PLATE_HEIGHT = 24;
 
 /** Room for the plate of a replica. Without any, its sign covers the edge of the glyph. */

@@ -43,7 +43,7 @@ const FINE = 5;
 const MARKS = [46, 30, 20];
 const SHARES = [0.5, 0.44, 0.56, 0.38, 0.62];
 
-/** The wall between the `groups` of a partition; undefined when it cuts none of the `links`. */
+/** The wall between the `groups` of a partition; undefined when it cuts none of the `links`, drawn or not. */
 export function wallBetween(
   groups: readonly (readonly Address[])[],
   fit: StageFit,
@@ -54,8 +54,9 @@ export function wallBetween(
   // The lines of clients in columns are not drawn.
   const isOfShop = ({ from }: DrawnLink) => fit.shops.some(({ clientId }) => clientId === from);
   const drawn = fit.seating === "columns" ? links.filter((link) => !isOfShop(link)) : links;
-  const cut = drawn.filter(({ from, to }) => sideOf(from) !== sideOf(to));
-  if (cut.length === 0) return undefined;
+  const isCut = ({ from, to }: DrawnLink) => sideOf(from) !== sideOf(to);
+  if (!links.some(isCut)) return undefined;
+  const cut = drawn.filter(isCut);
   const width = within(5, 11 * fit.sizes.scale, 14);
   const between = cut.filter((link) => !isOfShop(link));
   const whole = drawn.filter((link) => !between.includes(link));

@@ -110,7 +110,8 @@ describe.each([3, 5])("the story of the plain picture with %i replicas", (count)
     for (const loser of replicaIds(count)) {
       const told = stageLayout(stage, { ...cast, readsLogs: true, loser });
       const taller = told.replicas.filter(({ card }) => card.height > told.sizes.card.height);
-      expect(taller.map((replica) => replica.replicaId)).toEqual([loser]);
+      // Five replicas fill the smaller stage. A card without room for a line counts the changes in its title.
+      if (stage === DESK || count === 3) expect(taller.map((replica) => replica.replicaId)).toEqual([loser]);
       expect([stageFaults(told), standsOf(told)]).toEqual([[], standsOf(stageLayout(stage, cast))]);
     }
   });
@@ -134,12 +135,12 @@ it.each([PHONE, { width: 360, height: 245 }])(
   },
 );
 
-it("a stage that is much too low, as while a window changes its size, still has every replica", () => {
+it("a stage that is much too low, as while a window changes its size, still has every replica, and with 60 px every client", () => {
   const regions = [
     { name: "Ireland", replicas: replicaIds(2) },
     { name: "Sydney", replicas: [replicaId(3)] },
   ];
   const gaps = [{ between: [0, 1], roundTrip: millis(254) }] as const;
-  for (const height of [60, 1])
-    expect(stageLayout({ width: 422, height }, { ...castOf(3), regions, gaps }).replicas).toHaveLength(3);
+  const on = (height: number) => stageLayout({ width: 422, height }, { ...castOf(3), regions, gaps });
+  expect([on(60).replicas.length, on(60).clients.length, on(1).replicas.length]).toEqual([3, 3, 3]);
 });

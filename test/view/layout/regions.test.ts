@@ -8,6 +8,7 @@ import {
   contains,
   distanceToBox,
   encloses,
+  hullOf,
   inflated,
   isWithin,
   segmentsCross,
@@ -134,5 +135,17 @@ describe("the order around the ring", () => {
 
   it("puts members of a region behind one another, and leaves out nobody", () => {
     expect(ringOrder(replicaIds(6), [region("a", 1, 4), region("b", 2, 6)])).toEqual([1, 4, 2, 6, 3, 5].map(replicaId));
+  });
+});
+
+describe("the hull", () => {
+  it("is the corners of a square, whatever lies inside", () => {
+    const corners = [
+      { x: 0, y: 0 },
+      { x: 4, y: 0 },
+      { x: 4, y: 4 },
+      { x: 0, y: 4 },
+    ];
+    expect(new Set(hullOf([...corners, { x: 2, y: 2 }, { x: 1, y: 3 }]))).toEqual(new Set(corners));
   });
 });

@@ -36,7 +36,9 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])("every cut of %i replicas in two is one wall t
       const layout = stageLayout(stage, cut);
       expect(placesOf(layout)).toEqual(placesOf(whole));
       const found = [...stageFaults(layout), ...linksWronglyCut(layout, cut)];
-      if (layout.wall?.lines.length === 0 && count > 2) found.push("short walls");
+      // Two replicas in a row have one link, and one short wall across it.
+      const isRow = count === 2 && whole.replicas[0]?.y === whole.replicas[1]?.y;
+      if (layout.wall?.lines.length === 0 && !isRow) found.push("short walls");
       faults.push(...found.map((fault) => `${stage.width}x${stage.height}, ${scope}, ${side} alone: ${fault}`));
     }
   }
@@ -99,6 +101,13 @@ describe("a client that a partition separates from its home", () => {
         );
       }
     }
+  });
+
+  it("has the tag of the cut even in a column, where its line is not drawn", () => {
+    const cast = castOf(3, 12);
+    expect(
+      stageLayout(DESK, { ...cast, groups: [cast.clients.slice(0, 1).map(({ clientId }) => clientId)] }).tag,
+    ).toBeDefined();
   });
 
   it("stays, with a short wall on its line, when no replica is on its side", () => {

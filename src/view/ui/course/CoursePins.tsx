@@ -1,7 +1,7 @@
 /** Marks of a lesson on the stage: a ring around the replica or client to look at, and labels after an answer. */
 import type { Address } from "../../../base/ids.ts";
 import { reasonOf } from "../../../data/scenarios/answers.ts";
-import { centreOf } from "../../layout/geometry.ts";
+import { type Box, centreOf } from "../../layout/geometry.ts";
 import { roomBeside, type StageLayout } from "../../layout/stageLayout.ts";
 import { answerOf, type CoursePlay, playOf, sceneOf, sceneQuestion } from "../../store/course.ts";
 import { useView } from "../appContext.ts";
@@ -30,9 +30,9 @@ const grown = (length: number) => `calc(${length}px * var(--grow))`;
 /** Room for a label, in units of the stage. */
 const PIN = { width: 132, height: 30 };
 
-/** The labels that have room beside their replicas, off the plates of faults. The list of answers has the same texts. */
+/** The labels that have room beside their replicas. The list of answers has the same texts. */
 export function placedPins(layout: StageLayout, pins: readonly Pin[]) {
-  const others = layout.replicas.flatMap(({ plate }) => plate ?? []);
+  const others: Box[] = [];
   return pins.flatMap((pin) => {
     const place = layout.replicas.find(({ replicaId }) => replicaId === pin.replica);
     const room = place && roomBeside(layout, place, PIN, others);

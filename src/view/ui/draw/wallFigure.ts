@@ -26,7 +26,7 @@ export function wallFigure(parent: Element, hatchId: string, isHealed = false) {
     const paths = [...lines, ...marks].map((line) =>
       line.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join("L"),
     );
-    const d = `M${paths.join("M")}`;
+    const d = paths.map((path) => `M${path}`).join("");
     for (const [at, part] of [...solid, hatch].entries())
       writeAll(part, { d, "stroke-width": at === 0 && !isHealed ? width + WALL_EDGES : width });
   };

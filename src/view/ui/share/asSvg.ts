@@ -55,10 +55,16 @@ export function asSvg(
       return;
     }
     const inner = style.overflowY === "clip" ? [...clips, seen] : clips;
+    const first = shapes.length;
     for (const child of element.childNodes) {
       if (child instanceof Element) add(child, inner);
       else if (child.textContent !== null && child.textContent.trim() !== "") addText(child, style, inner);
     }
+    if (style.textOverflow !== "ellipsis" || element.scrollWidth <= element.clientWidth) return;
+    // A text that the page shortens ends at its box: an inner drawing hides what lies outside of it.
+    const frame = svgElement("svg", { ...box, viewBox: `${box.x} ${box.y} ${box.width} ${box.height}` });
+    frame.append(...shapes.splice(first));
+    shapes.push(frame);
   };
   const addText = (node: ChildNode, style: CSSStyleDeclaration, clips: readonly DOMRect[]) => {
     const range = document.createRange();

@@ -1,7 +1,7 @@
 /** Place and size of a tag on the stage, and the amount of words for which it has room. */
 import type { Box } from "../../layout/geometry.ts";
 
-/** Widths in CSS pixels from which a tag has room for a sentence, and for a word or two. */
+/** Widths in units of the stage from which a tag has room for a sentence, and for a word or two. */
 const SENTENCE = 200;
 const WORD = 110;
 
