@@ -38,6 +38,8 @@ export interface Spot extends Box {
 
 export interface CardPlace extends Spot {
   readonly owner: Stand;
+  /** Place of the lines that a short card opens on request: below or above it, and whole on the stage. */
+  readonly lower: Box;
 }
 
 /** A client beside a replica. */
@@ -145,14 +147,24 @@ function isFreeFor(owner: Stand, box: Box, standing: Arranged, isOnLinks: boolea
   );
 }
 
+/** Room for the two lines that a short card opens. */
+const LOWER = { width: 206, height: 58 };
+
+function asCard(spot: Spot, owner: Stand, field: Box): CardPlace {
+  const below = spot.y + spot.height + CLOSE;
+  const y = below + LOWER.height <= field.y + field.height ? below : spot.y - CLOSE - LOWER.height;
+  return { ...spot, owner, lower: { ...LOWER, x: within(field.x, spot.x, field.x + field.width - LOWER.width), y } };
+}
+
 /** The first free place for the card of `owner`; undefined without one. */
 export function cardPlace(owner: Stand, size: StageSize, standing: Arranged): CardPlace | undefined {
   const { shows, isTerse, cellWidth } = standing.sizes;
-  if (shows === "nothing") return { ...boxAt(owner, size), side: "below", align: "middle", owner };
+  if (shows === "nothing")
+    return asCard({ ...boxAt(owner, size), side: "below", align: "middle" }, owner, standing.field);
   const spots = spotsAround(owner, size, standing, isTerse ? size.width : LOG_CELLS * cellWidth);
   const first = (isOnLinks: boolean) => spots.find((spot) => isFreeFor(owner, spot, standing, isOnLinks));
   const spot = first(false) ?? (standing.spacing === "tight" ? first(true) : undefined);
-  return spot && { ...spot, owner };
+  return spot && asCard(spot, owner, standing.field);
 }
 
 /** The usual length of the line between a client and its replica. */

@@ -33,10 +33,11 @@ export function cardNode<Row extends Cells>(parent: Element, makeCells: (drawing
   const note = wordLine(lower, "stage-note");
   const row = wordLine(lower, "stage-row");
 
-  const place = ({ owner, side, align, ...box }: CardPlace, sizes: StageSizes) => {
+  const place = ({ owner, side, align, lower: opened, ...box }: CardPlace, sizes: StageSizes) => {
     const { detail, shows, isTerse, cellWidth, cellHeight } = sizes;
     // All places in a replica are measured from its centre.
     writeBox(element, { ...box, x: box.x - owner.x, y: box.y - owner.y });
+    writeBox(lower, detail === "short" ? { x: opened.x - box.x, y: opened.y - box.y, width: opened.width } : {});
     writeAll(element, { "data-detail": detail, "data-shows": shows, "data-align": align, "data-side": side });
     write(element, "data-terse", isTerse ? "" : undefined);
     writeStyle(element, "--log", `${LOG_CELLS * cellWidth}px`);
