@@ -10,8 +10,8 @@ const { cluster } = aConfig(3, { mode: "leaderless" });
 
 /** What is filled in which colour, from left to right. */
 function marksOf(writes: readonly WriteSample[]): readonly { readonly fill: string; readonly left: number }[] {
-  const terms = ["purple", "mint", "blue"].map((fill) => ({ fill, on: "white", edge: fill }));
-  const picture = { ...pictureOf({ ...NO_HISTORY, now: seconds(6), writes }), ink: { ...PLAIN_INK, terms } };
+  const hue = ["black", "purple", "mint", "blue"];
+  const picture = { ...pictureOf({ ...NO_HISTORY, now: seconds(6), writes }), ink: { ...PLAIN_INK, hue } };
   const marks: { fill: string; left: number }[] = [];
   const context = {
     ...{ fillStyle: "", strokeStyle: "", lineWidth: 1 },
