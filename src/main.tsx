@@ -109,7 +109,8 @@ async function loadAhead(): Promise<void> {
   await waited(KEEPING);
   await untilThere(async () => {
     await idle();
-    if (!(await loadLateScripts()) || !(await keepReserve())) throw new Error("Some scripts are missing.");
+    const loaded = [await loadLateScripts(), await keepReserve()];
+    if (loaded.includes(false)) throw new Error("Some scripts are missing.");
   });
   // The browser's developer tools show this mark, and tests wait for it.
   performance.mark("scripts loaded ahead");

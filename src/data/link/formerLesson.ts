@@ -6,10 +6,18 @@ import { withoutMarks } from "../scenarios/script.ts";
 /** The first model version whose documents mark the commands that belong to a lesson's script. */
 const FIRST_WITH_MARKS = 4;
 
-/** The commands as texts, without the numbers of faults, which older documents lack. */
+/**
+ * The commands as texts, without the numbers of faults, which older documents lack. Their writes and searches are
+ * embedded in another way, and are known by their time, their client and their item.
+ */
 function textsOf(inputs: RunInputs): readonly string[] {
   const commands = withoutMarks(inputs).commands.map(({ starts: _, ends: __, ...timed }) => timed);
-  return actionsOf(commands, inputs.config).map((action) => JSON.stringify(action));
+  const actions = actionsOf(commands, inputs.config);
+  return commands.map(({ at, command }, position) => {
+    if (command.kind === "search") return `${at} search ${command.client}`;
+    if (command.kind === "write") return `${at} ${command.draft.kind} ${command.client} ${command.draft.id}`;
+    return JSON.stringify(actions[position]);
+  });
 }
 
 /** Marks the commands of the lesson's script in an older document. All other commands were a person's own. */

@@ -48,6 +48,19 @@ describe("a lesson that the released version kept", () => {
     expect(acted.commands).toEqual([...before, own, next, ...later]);
   });
 
+  it("has its searches in the script, though they were embedded in another way and had no words", () => {
+    const lesson = allBuiltIns().find(({ name }) => name === "read-your-writes");
+    if (lesson === undefined) throw new Error("There is no such lesson");
+    const commands = lesson.inputs.commands.map((timed): TimedCommand => {
+      if (timed.command.kind !== "search") return timed;
+      const { text: _, values, ...search } = timed.command;
+      return { ...timed, command: { ...search, values: values.toReversed() } };
+    });
+    expect(commands).not.toEqual(lesson.inputs.commands);
+    const read = kept({ ...lesson.inputs, commands }, lesson.name);
+    expect(read.commands.filter(({ script }) => script !== true)).toEqual([]);
+  });
+
   it("is marked only where a lesson is named, and where documents had no marks yet", () => {
     const [lesson] = allBuiltIns();
     if (lesson === undefined) throw new Error("There is no lesson");

@@ -2,6 +2,8 @@
 import type { KeptScene, RunContent } from "../../../data/link/content.ts";
 import { beginningOf } from "../../../data/scenarios/scenesFile.ts";
 import { scriptAlone } from "../../../data/scenarios/script.ts";
+import { keptWords } from "../../../model/protocol/commands.ts";
+import type { RunInputs } from "../../../model/protocol/session.ts";
 import { beginCourse, type CoursePlay, playOf } from "../../store/course.ts";
 import type { Lesson } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -49,6 +51,21 @@ function withinOf({ within }: RunContent): Pick<Lesson, "within"> {
   return "problem" in lesson ? {} : { within: { lesson, left: playLeft(lesson, within.scene) } };
 }
 
+/** The searches of a kept chapter with their words. Versions before model 6 kept none, and took them from the chapter. */
+function withWords(inputs: RunInputs, name: string | undefined): RunInputs {
+  const today = name === undefined ? undefined : chapterLesson(name);
+  if (today === undefined || "problem" in today) return inputs;
+  const commands = inputs.commands.map((timed) => {
+    const { at, command } = timed;
+    if (command.kind !== "search" || command.text !== undefined) return timed;
+    const [text] = today.inputs.commands.flatMap(({ at: then, command: known }) =>
+      then === at && known.kind === "search" && known.client === command.client ? [known.text] : [],
+    );
+    return { ...timed, command: { ...command, ...keptWords(text) } };
+  });
+  return { ...inputs, commands };
+}
+
 /** The lesson that was saved with a run; undefined when there is none. */
 export function lessonLeftIn(content: RunContent): LessonLeft | undefined {
   const { chapter, scene, inputs } = content;
@@ -58,7 +75,7 @@ export function lessonLeftIn(content: RunContent): LessonLeft | undefined {
     name: content.lesson ?? title,
     title,
     about: facts.question,
-    inputs: scriptAlone(inputs),
+    inputs: withWords(scriptAlone(inputs), content.lesson),
     at: beginningOf(chapter),
     speed: 1,
     chapter,
