@@ -37,6 +37,8 @@ test("every window shows all of its words, and nothing on anything else", async 
       const found = async (state: string) => {
         expect.soft(await pageFaults(page), `${width}x${height}, ${theme}, ${state}`).toEqual([]);
       };
+      // In another window the pointer would rest on another button, and open its tip.
+      await page.mouse.move(0, 0);
       await resize(page, width, height);
       await found("as it opens");
       // The last button of the row is out of sight where the row is wider than the window.

@@ -90,10 +90,10 @@ const BRIEF_ROWS: AxisRows = {
 const SHARD_BANDS = 75;
 
 /** The axis of a whole store of shards: marks, a thin band of terms for each shard, and a ruler if there is room. */
-export function shardRows(scale: BriefScale | "full" = "none", growth = 1): AxisRows {
+export function shardRows(scale: BriefScale | "full" = "none"): AxisRows {
   if (scale === "none") return BRIEF_ROWS;
-  const more = scale === "full" ? SHARD_BANDS * growth - BRIEF_ROWS.band.height : scale === "lag" ? BRIEF_LANE : 0;
-  const band = { ...BRIEF_ROWS.band, height: Math.round(BRIEF_ROWS.band.height + more) };
+  const more = scale === "full" ? SHARD_BANDS - BRIEF_ROWS.band.height : scale === "lag" ? BRIEF_LANE : 0;
+  const band = { ...BRIEF_ROWS.band, height: BRIEF_ROWS.band.height + more };
   const top = band.top + band.height + 2;
   return { ...BRIEF_ROWS, band, ruler: { top, height: RULER }, height: top + RULER };
 }
@@ -108,4 +108,15 @@ export function briefRows(scale: BriefScale = "none", hasLag = false): AxisRows 
   const top = lag.top + lag.height + 1;
   const rows = { ...BRIEF_ROWS, ruler: { top, height: RULER }, height: top + RULER };
   return scale === "lag" && hasLag ? { ...rows, lag } : rows;
+}
+
+/** The rows of a short axis, or of one of shards, for text that is `growth` times as large as usual. */
+export function grownRows(rows: AxisRows, growth: number): AxisRows {
+  const grown = ({ top, height }: AxisRow): AxisRow => {
+    const from = Math.round(top * growth);
+    return { top: from, height: Math.round((top + height) * growth) - from };
+  };
+  const { marks, band, lag, ruler, height } = rows;
+  const others = { ...(lag && { lag: grown(lag) }), ...(ruler && { ruler: grown(ruler) }) };
+  return { ...rows, ...others, marks: grown(marks), band: grown(band), height: Math.round(height * growth) };
 }

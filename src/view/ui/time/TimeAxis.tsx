@@ -1,7 +1,15 @@
 import { type RefObject, useCallback, useEffect, useMemo, useRef, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
-import { type BriefScale, briefRows, fullRows, LANES, shardRows, shownLanes } from "../../layout/timeRows.ts";
+import {
+  type BriefScale,
+  briefRows,
+  fullRows,
+  grownRows,
+  LANES,
+  shardRows,
+  shownLanes,
+} from "../../layout/timeRows.ts";
 import { kindOfRun } from "../../store/kindOfRun.ts";
 import { barFiguresOf } from "../../store/signs.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -52,8 +60,8 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
   const hairlineLabel = useRef<HTMLDivElement>(null);
   const growth = useGrowth(plot);
   const rows = useMemo(() => {
-    if (isOfShards) return isBrief ? shardRows(scale) : shardRows("full", growth);
-    return isBrief ? briefRows(scale, hasLag) : fullRows(lanes, growth);
+    if (isOfShards) return grownRows(shardRows(isBrief ? scale : "full"), growth);
+    return isBrief ? grownRows(briefRows(scale, hasLag), growth) : fullRows(lanes, growth);
   }, [isBrief, isOfShards, scale, hasLag, lanes, growth]);
 
   useEffect(() => {
