@@ -108,8 +108,10 @@ function inspector(page: Page): (state: string) => Promise<void> {
       expect.soft(place?.height, `${window}, ${state}: the height of the stage`).toBeGreaterThanOrEqual(160);
       // A page that has to scroll is as high as its words.
       if (await page.evaluate(() => document.documentElement.scrollHeight > innerHeight)) continue;
-      if (!places.has(window)) places.set(window, place);
-      expect.soft(place, `${window}, ${state}: the place of the stage`).toEqual(places.get(window));
+      // The time panel opens the lane of recall by itself when that falls, and takes its room from the stage.
+      const key = `${window} ${await page.locator(".time-label").count()}`;
+      if (!places.has(key)) places.set(key, place);
+      expect.soft(place, `${window}, ${state}: the place of the stage`).toEqual(places.get(key));
     }
     await resize(page, ...DESK);
   };

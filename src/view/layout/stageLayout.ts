@@ -243,13 +243,20 @@ function clientsOf({ shops }: StageFit, replicas: readonly ReplicaPlace[]): read
 
 /** Distances from a glyph at which room beside it is looked for. */
 const FURTHER = [4, 20, 40];
+/** Factor by which such room is nearer to its replica than to any other: between two it would speak of both. */
+const OWN = 1.4;
 
 /** Room of this size beside a replica, rather above it, and off the `others`; undefined without room. */
 export function roomBeside(layout: StageLayout, at: Stand, size: StageSize, others: readonly Box[]): Spot | undefined {
   const taken = withBoxes({ ...layout.taken, walls: [] }, others);
   const spotsAt = (further: number) =>
     spotsAround(at, size, { ...layout, sizes: { ...layout.sizes, cardGap: further } }).toSorted((a, b) => a.y - b.y);
-  return FURTHER.map((further) => bestFree(spotsAt(further), taken)).find((spot) => spot !== undefined);
+  const isOwn = (spot: Spot) =>
+    layout.replicas.every(
+      (other) =>
+        other.replicaId === at.replicaId || OWN * distance(at, centreOf(spot)) < distance(other, centreOf(spot)),
+    );
+  return FURTHER.map((further) => bestFree(spotsAt(further).filter(isOwn), taken)).find((spot) => spot !== undefined);
 }
 
 /** The key of the link between two replicas or clients, which is the same for both directions. */

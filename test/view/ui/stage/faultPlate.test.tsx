@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { replicaIds } from "../../../../src/base/ids.ts";
-import { distanceToBox, sharedArea } from "../../../../src/view/layout/geometry.ts";
+import { centreOf, distance, distanceToBox, sharedArea } from "../../../../src/view/layout/geometry.ts";
 import { stageLayout } from "../../../../src/view/layout/stageLayout.ts";
 import { placedPins } from "../../../../src/view/ui/course/CoursePins.tsx";
 import { replicaNode } from "../../../../src/view/ui/draw/replicaNode.ts";
@@ -20,6 +20,13 @@ it.each([
     [1, 2].map((replica) => ({ replica, say: "your guess", isRight: false })),
   );
   if (width > 600) expect(pins).toHaveLength(2);
+  for (const { replica, room } of pins) {
+    const [nearest, next] = replicas
+      .map((one) => ({ ...one, far: distance(one, centreOf(room)) }))
+      .sort((a, b) => a.far - b.far);
+    expect(nearest?.replicaId).toBe(replica);
+    expect(next?.far).toBeGreaterThan(1.3 * (nearest?.far ?? 0));
+  }
   const plates = replicas.map((replica) => {
     const surface = document.createElement("div");
     replicaNode(surface, replica.replicaId, () => ({ resize: () => undefined })).place(replica, sizes);
