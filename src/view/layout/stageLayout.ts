@@ -12,6 +12,8 @@ import {
   distanceToBox,
   distanceToSegment,
   gapBetween,
+  type Point,
+  pointsAround,
   type Segment,
   segmentsOf,
   within,
@@ -202,15 +204,18 @@ function pathsOf({ stands, shops, sizes }: StageFit, walls: readonly Segment[]):
 /** Least radius of a replica's touch target, and the widest margin of a client's, where they have room. */
 const TOUCH = { replica: 22, client: 8 };
 
-/** Widths of the room for a plate, down to that for a sign alone. */
-const PLATES = [320, 240, 170, 32];
 const PLATE_HEIGHT = 24;
+const SIGN = { width: 32, height: PLATE_HEIGHT };
+/** Widths of the room for a plate, down to that for a sign alone. */
+const PLATES = [320, 240, 170, SIGN.width];
 
-/** Room for the plate of a replica. Without any, its sign covers the edge of the glyph. */
+/** Room for the plate of a replica. A sign alone may stand anywhere near the glyph, and without any room on its edge. */
 function plateOf(owner: Stand, placed: StageFit, taken: Occupied): Spot {
   const spots = PLATES.flatMap((width) => spotsAround(owner, { width, height: PLATE_HEIGHT }, placed));
-  const onEdge = boxAt({ x: owner.x + placed.sizes.reach, y: owner.y }, { width: PLATE_HEIGHT, height: PLATE_HEIGHT });
-  return spots.find((spot) => isFree(spot, taken)) ?? { ...onEdge, side: "beside", align: "middle" };
+  const signAt = (centre: Point): Spot => ({ ...boxAt(centre, SIGN), side: "beside", align: "middle" });
+  const { reach } = placed.sizes;
+  const near = [20, 28, 36].flatMap((away) => pointsAround(owner, reach + away, 8).map(signAt));
+  return [...spots, ...near].find((spot) => isFree(spot, taken)) ?? signAt({ x: owner.x + reach, y: owner.y });
 }
 
 function replicasOf(placed: StageFit, { faulty = [] }: StageCast, around: Occupied): readonly ReplicaPlace[] {
