@@ -94,6 +94,7 @@ const viewTests = {
     environmentOptions: { happyDOM: { width: 1_440, height: 900 } },
     // As above; each test begins with an empty page.
     isolate: false,
+    maxWorkers: ALL_CORES,
     execArgv: ROOMY_HEAP,
     include: ["test/view/**/*.test.tsx"],
     exclude: [...notForEveryRun, "test/**/*.browser.test.tsx"],

@@ -52,8 +52,7 @@ const phasesOfCommit = (): readonly Phase[] => [
     build,
     script("types", "typecheck"),
     script("lint", "lint"),
-    // A second worker would load the whole page once more.
-    vitest("view", ["--project=view", "--maxWorkers=1"]),
+    vitest("view", ["--project=view"]),
     vitest("unit", ["--project=unit"]),
   ],
   [playwright([])],

@@ -16,7 +16,7 @@ import {
 } from "./belongings.ts";
 import { COLUMN } from "./clientColumns.ts";
 import { type Box, distance, distanceToSegment, linesBetween, type Point } from "./geometry.ts";
-import { FEW, type Plan, plansFor, type Seating, type Shape } from "./plans.ts";
+import { FEW, plansFor, type Seating, type StagePlan, type StageShape } from "./plans.ts";
 import { regionMaps } from "./regionMap.ts";
 import { ringOrder } from "./regions.ts";
 import { ringPlaces, rowPlaces } from "./ring.ts";
@@ -24,7 +24,7 @@ import type { StageMembers } from "./stageCast.ts";
 import { CLIENT_WORDS, LINE, SCOPES, type StageSize, type StageSizes, stageSizes } from "./stageSizes.ts";
 
 /** The places of everything while the network is whole. Clients in columns have none yet. */
-export interface StageFit extends Arranged, Pick<Plan, "shape" | "seating"> {
+export interface StageFit extends Arranged, Pick<StagePlan, "shape" | "seating"> {
   /** Units for each microsecond of round trip on a map of regions; undefined without a map. */
   readonly mapScale: number | undefined;
 }
@@ -62,7 +62,7 @@ export function bestFit(size: StageSize, members: StageMembers): StageFit {
 function placedBy(
   size: StageSize,
   members: StageMembers,
-  { shape, seating, spacing }: Plan,
+  { shape, seating, spacing }: StagePlan,
   sizes: StageSizes,
 ): StageFit | undefined {
   const field = fieldOf(size, sizes, seating);
@@ -100,7 +100,7 @@ function fieldOf({ width, height }: StageSize, { scale, scope }: StageSizes, sea
 }
 
 /** Boxes for the centres of the replicas. They leave room around them for more or less: the most comfortable is first. */
-function innerFields(field: Box, sizes: StageSizes, shape: Shape, seating: Seating): readonly Box[] {
+function innerFields(field: Box, sizes: StageSizes, shape: StageShape, seating: Seating): readonly Box[] {
   const { reach, card, cardGap, pill, detail, isTerse, hasClientWords } = sizes;
   const shop = reach + Math.max(shopLine(sizes) + pill.width, hasClientWords ? CLIENT_WORDS.width + cardGap : 0);
   const beside = reach + cardGap + card.width;
@@ -127,7 +127,13 @@ function innerFields(field: Box, sizes: StageSizes, shape: Shape, seating: Seati
 }
 
 /** The replicas on a ring or in a row in `inner`, in the order of their ids; nothing where their links have no room. */
-function inLine(inner: Box, field: Box, shape: Shape, sizes: StageSizes, { replicaCount, regions = [] }: StageMembers) {
+function inLine(
+  inner: Box,
+  field: Box,
+  shape: StageShape,
+  sizes: StageSizes,
+  { replicaCount, regions = [] }: StageMembers,
+) {
   // A flat ring makes the links of a low stage longer.
   const widest = Math.max(1.35, (0.8 * field.width) / field.height);
   const isRing = shape === "ring";

@@ -5,14 +5,14 @@ import type { StageMembers } from "./stageCast.ts";
 import { type Form, SCOPES } from "./stageSizes.ts";
 
 /** Replicas stand on a map of their regions, on a ring, or in a row, where only neighbours have a link that is drawn. */
-export type Shape = "map" | "ring" | "row";
+export type StageShape = "map" | "ring" | "row";
 
 /** Clients stand beside a ring that leaves room for them, wherever they find some, in columns, or are left out. */
 export type Seating = "beside" | "between" | "columns" | "none";
 
-export interface Plan {
+export interface StagePlan {
   readonly form: Form;
-  readonly shape: Shape;
+  readonly shape: StageShape;
   readonly seating: Seating;
   readonly spacing: Arranged["spacing"];
   readonly worth: number;
@@ -34,10 +34,10 @@ const WORTH = {
 export const FEW = 5;
 
 /** All plans for the members, the best first. */
-export function plansFor(members: StageMembers): readonly Plan[] {
+export function plansFor(members: StageMembers): readonly StagePlan[] {
   const plans = SCOPES[members.scope ?? "all"].forms.flatMap((form) =>
-    arrangementsFor(members).flatMap(([shape, seating, share]): readonly Plan[] => {
-      const plan: Plan = { form, shape, seating, spacing: "airy", worth: form.worth * share };
+    arrangementsFor(members).flatMap(([shape, seating, share]): readonly StagePlan[] => {
+      const plan: StagePlan = { form, shape, seating, spacing: "airy", worth: form.worth * share };
       if (shape === "map") return [plan, { ...plan, spacing: "cramped", worth: plan.worth * WORTH.cramped }];
       if (form.isTerse) return [{ ...plan, spacing: "tight" }];
       return members.replicaCount > FEW
@@ -48,7 +48,7 @@ export function plansFor(members: StageMembers): readonly Plan[] {
   return plans.sort((a, b) => b.worth - a.worth);
 }
 
-function arrangementsFor(members: StageMembers): readonly (readonly [Shape, Seating, worth: number])[] {
+function arrangementsFor(members: StageMembers): readonly (readonly [StageShape, Seating, worth: number])[] {
   const { replicaCount, clients, regions = [], gaps = [], scope } = members;
   const isOverWindow = scope === "window";
   const inRow = isOverWindow ? ([["row", "none", WORTH.row * WORTH.noClientsOverWindow]] as const) : [];
