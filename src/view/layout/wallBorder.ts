@@ -36,7 +36,7 @@ export interface Border {
 /** The border within `frame`. Its points are `step` apart, and it keeps `airy` away from all sites where it can. */
 export function borderBetween(own: readonly Site[], frame: Box, step: number, airy: number): Border {
   const far = cornersOf(inflated(frame, 4 * (frame.width + frame.height)));
-  // Of two sites that are nearly the same the triangulation drops one, and its search for the nearest may then never end.
+  // The triangulation drops one of two sites that are nearly the same, and its search for the nearest may then never end.
   const whole = own.map(({ x, y, side }): Site => ({ x: Math.round(x), y: Math.round(y), side }));
   const distinct = new Map(whole.map((site) => [`${site.x} ${site.y}`, site]));
   const sites = [...distinct.values(), ...far.map((corner): Site => ({ ...corner, side: OUTSIDE }))];
