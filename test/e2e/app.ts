@@ -1,7 +1,11 @@
 // The vocabulary of the end-to-end tests: what a person sees and does, found by role and accessible name. Nothing here sleeps; it waits
-// for what is meant. Faults strike at an instant that the wall clock decides, so tests ask for what holds in every history.
+// for what is meant. A run that plays is at an instant that the wall clock decides, so a test of it asks only for what holds from
+// then on in every history. All other tests let the run stand, give their commands at known instants, and go on with `standAt`.
 
 import { expect, type Locator, type Page, type Worker } from "@playwright/test";
+import { linkFragment } from "../../src/data/link/link.ts";
+import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
+import { SLOW_RATE } from "../../src/view/layout/timeSpeed.ts";
 import { ONE_STEP } from "../support/patience.ts";
 
 /** Opens the page and waits for the first picture of the running cluster. */
@@ -10,27 +14,50 @@ export async function openApp(page: Page): Promise<void> {
   await expect(clock(page)).toHaveText(/^\d+\.\d{3} s$/);
 }
 
-/** Begins the run anew on a page that is open: it plays in slow motion, as when it was opened. */
+/** The link of the usual run at its opening, paused. */
+const STILL = linkFragment({
+  inputs: defaultInputs(),
+  place: { at: OPENING, events: undefined, hash: undefined },
+  speed: SLOW_RATE,
+  playing: false,
+  lesson: undefined,
+  panel: "search",
+  picture: undefined,
+  branch: undefined,
+  branches: [],
+});
+
+/** Opens the page with the usual run, which stands at 5.000 s. */
+export async function openStill(page: Page, address = "./?show=all"): Promise<void> {
+  await page.goto(`${address}#${STILL}`);
+  await hasOpenedStill(page);
+}
+
+/** Opens the usual run on a page that is open, by its link. The run stands at 5.000 s. */
 export async function beginAnew(page: Page): Promise<void> {
   // Neither a dialog nor a field has the keyboard.
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toHaveCount(0);
-  await page.getByRole("heading", { name: "Replicascope" }).click();
-  const play = page.getByRole("button", { name: "Play", exact: true });
-  const playing = page.getByRole("button", { name: "Pause", exact: true });
-  // Behind a dialog that is just closing there are no buttons yet.
-  await expect(play.or(playing)).toBeVisible();
-  if (await playing.isVisible()) await pause(page);
-  const before = await virtualNow(page);
-  await page.keyboard.press("r");
-  // The new run begins at 5 s. Where that pause came late it plays on from there, and only its earlier time tells it.
-  const isNew = (now: number) => now === 5 || now < before;
-  await expect.poll(async () => isNew(await virtualNow(page)), { intervals: [50] }).toBe(true);
-  await page.getByRole("button", { name: "slow", exact: true }).click();
-  // A pause that came as the former run was being left does not hold for this one.
-  await expect(play.or(playing)).toBeVisible();
-  if (await play.isVisible()) await play.click();
-  await expect(playing).toBeVisible();
+  await page.evaluate((link) => location.assign(`#${link}`), STILL);
+  // The page listens a moment after it has started, and then takes the link out of its address.
+  await page.waitForFunction(() => location.hash === "" || !dispatchEvent(new HashChangeEvent("hashchange")));
+  await hasOpenedStill(page);
+}
+
+async function hasOpenedStill(page: Page): Promise<void> {
+  const notice = page.getByRole("group", { name: "Message" }).filter({ hasText: "The shared run, at 5.000 s." });
+  await notice.getByRole("button", { name: "Dismiss this message" }).click();
+  await page.mouse.move(0, 0);
+  await expect(clock(page)).toHaveText("5.000 s");
+  await expect(playButton(page)).toBeVisible();
+}
+
+function playButton(page: Page): Locator {
+  return page.getByRole("button", { name: "Play", exact: true });
+}
+
+function pauseButton(page: Page): Locator {
+  return page.getByRole("button", { name: "Pause", exact: true });
 }
 
 /** The clock of the run. */
@@ -49,6 +76,12 @@ export async function goTo(page: Page, instant: string): Promise<void> {
   const field = page.getByRole("textbox", { name: "Go to the instant" });
   await field.fill(instant.replace(" s", ""));
   await field.press("Enter");
+}
+
+/** Takes the run to an instant in seconds, where it stands. */
+export async function standAt(page: Page, instant: number): Promise<void> {
+  await goTo(page, instant.toFixed(3));
+  await expect(clock(page)).toHaveText(`${instant.toFixed(3)} s`);
 }
 
 /** Waits until `seconds` of virtual time have passed. */
@@ -159,10 +192,23 @@ export async function goLive(page: Page): Promise<void> {
   await expect(real).toHaveAttribute("aria-pressed", "true");
 }
 
-/** Stops the run with the key; everything on the page stands still afterwards. */
+/** Lets a run play that stands. */
+export async function play(page: Page): Promise<void> {
+  await playButton(page).click();
+  await expect(pauseButton(page)).toBeVisible();
+}
+
+/** Stops a run that plays with the key; everything on the page stands still afterwards. */
 export async function pause(page: Page): Promise<void> {
+  // A run that has just been opened stands for a moment before it plays.
+  await expect(pauseButton(page)).toBeVisible();
   await page.keyboard.press("Space");
-  await expect(page.getByRole("button", { name: "Play" })).toBeVisible();
+  await expect(playButton(page)).toBeVisible();
+}
+
+/** Waits for the next picture that the page draws. */
+async function nextPicture(page: Page): Promise<void> {
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(done)));
 }
 
 /** What a paused page shows once the last picture of the way to its instant has come: its clock and run hash. */
@@ -174,12 +220,13 @@ export async function standing(page: Page): Promise<{ readonly instant: string; 
     .poll(
       async () => {
         const before = shown;
+        await nextPicture(page);
         shown = await read();
         same = shown.hash === before.hash && shown.instant === before.instant ? same + 1 : 0;
         return same;
       },
-      // A busy page may show nothing new for a moment, though it is still on its way.
-      { intervals: [150] },
+      // Pictures are counted and not time: a busy page may show nothing new for a while, though it is still on its way.
+      { intervals: [0] },
     )
     .toBeGreaterThan(2);
   return shown;

@@ -2,7 +2,8 @@
 // (a breach of the content security policy among them), exceptions, answers of 400 and above, requests that leave the site.
 
 import { type BrowserContext, test as base, expect, type Page } from "@playwright/test";
-import { beginAnew, openApp } from "./app.ts";
+import { NOTICE_STAYS } from "../../src/view/store/interfaceState.ts";
+import { beginAnew, openStill, play } from "./app.ts";
 
 export { expect };
 
@@ -19,9 +20,13 @@ interface Fixtures {
   readonly mishaps: string[];
   /**
    * The page of all tests of a file that ask for it, for those that look at one thing each: to open it costs more than most of them. Its
-   * run begins anew with each test, playing in slow motion; panels stay as the last test left them.
+   * run begins anew with each test and stands at 5.000 s. Fields, theme and window stay as the last test left them.
    */
+  readonly still: Page;
+  /** That page with its run playing in slow motion. */
   readonly visit: Page;
+  /** An empty page in another browser, which knows nothing of this one. */
+  readonly elsewhere: Page;
 }
 
 interface OfWorker {
@@ -36,8 +41,12 @@ class Visits {
     return this.#open?.file === file ? this.#open.page : undefined;
   }
 
-  async keep(file: string, page: Page): Promise<void> {
-    await this.end();
+  /** Closes the page of another file than `file`, which would go on using the processor. */
+  async leaveFor(file: string): Promise<void> {
+    if (this.#open?.file !== file) await this.end();
+  }
+
+  keep(file: string, page: Page): void {
     this.#open = { file, page };
   }
 
@@ -63,8 +72,9 @@ export const test = base.extend<Fixtures, OfWorker>({
     { auto: true },
   ],
   mishaps: async ({ watch }, use) => use(watch.mishaps),
-  page: async ({ context, page, loadsAhead, watch }, use) => {
-    await spareTheProcessor(context, loadsAhead);
+  page: async ({ context, page, loadsAhead, visits, watch }, use, { file }) => {
+    await visits.leaveFor(file);
+    await prepare(context, loadsAhead);
     watch.over(page);
     await use(page);
   },
@@ -76,16 +86,29 @@ export const test = base.extend<Fixtures, OfWorker>({
     },
     { scope: "worker" },
   ],
-  visit: async ({ browser, visits, watch }, use, { file }) => {
+  still: async ({ browser, visits, watch }, use, { file }) => {
+    await visits.leaveFor(file);
     const open = visits.of(file);
     const page = open ?? (await (await browser.newContext()).newPage());
     watch.over(page);
     if (open === undefined) {
-      await spareTheProcessor(page.context(), false);
-      await visits.keep(file, page);
-      await openApp(page);
+      await prepare(page.context(), false);
+      visits.keep(file, page);
+      await openStill(page);
     } else await beginAnew(page);
     await use(page);
+  },
+  visit: async ({ still }, use) => {
+    await play(still);
+    await use(still);
+  },
+  elsewhere: async ({ browser, watch }, use) => {
+    const context = await browser.newContext();
+    await prepare(context, false);
+    const page = await context.newPage();
+    watch.over(page);
+    await use(page);
+    await context.close();
   },
 });
 
@@ -102,9 +125,17 @@ function noteMishaps(page: Page, baseURL: string | undefined, note: (mishap: str
   });
 }
 
-async function spareTheProcessor(context: BrowserContext, loadsAhead: boolean): Promise<void> {
+async function prepare(context: BrowserContext, loadsAhead: boolean): Promise<void> {
+  await context.addInitScript(holdNotices, NOTICE_STAYS);
   await context.addInitScript(drawLess);
   if (!loadsAhead) await context.addInitScript(neverBeIdle);
+}
+
+/** A notice stays until it is dismissed or replaced: on a slow machine it would go by itself before a test has read it. */
+function holdNotices(stay: number): void {
+  window.setTimeout = new Proxy(window.setTimeout, {
+    apply: (wait, _, given) => (given[1] === stay ? 0 : Reflect.apply(wait, window, given)),
+  });
 }
 
 /** Without a graphics card drawing takes more of the processor than all else on the page: ten pictures a second are enough for a test. */

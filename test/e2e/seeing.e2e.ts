@@ -6,7 +6,7 @@ import {
   cutNetwork,
   fillProduct,
   goLive,
-  goTo,
+  headline,
   lanternUmbrella,
   openApp,
   openPanel,
@@ -14,7 +14,8 @@ import {
   receipt,
   replica,
   search,
-  standing,
+  standAt,
+  wall,
 } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
@@ -29,33 +30,35 @@ async function openShop(page: Page): Promise<Locator> {
 /** Asynchronous, with the leader and its client on one side: what is written there no other replica has. */
 async function cutTheLeaderOff(page: Page): Promise<void> {
   await page.getByRole("button", { name: /^Async/ }).click();
+  await expect(headline(page)).toContainText("before others have a copy");
   await cutNetwork(page, "Leader and its shops");
+  await expect(wall(page)).toBeVisible();
 }
 
-async function writeUmbrella(page: Page): Promise<void> {
+test("a write behind the wall: the others miss it, and the recall says so, then and looking back", async ({
+  still: page,
+}) => {
+  await cutTheLeaderOff(page);
+  await standAt(page, 5.01);
   const panel = await openPanel(page, "Write");
   await fillProduct(panel, lanternUmbrella);
   await panel.getByRole("button", { name: "Write it" }).click();
-  await expect(receipt(page, "c1 puts Lighthouse umbrella")).toContainText("1 of 3 copies");
-}
-
-test("a write behind the wall: the others miss it, and the recall says so, live and looking back", async ({
-  visit: page,
-}) => {
-  await goLive(page);
-  await cutTheLeaderOff(page);
-  await writeUmbrella(page);
+  const written = receipt(page, "c1 puts Lighthouse umbrella");
+  await expect(written).toBeVisible();
+  await standAt(page, 5.1);
+  await expect(written).toContainText("1 of 3 copies");
   const table = await search(page, "lantern for zeppelin spotters");
-  // Once another leads, the write is lost: red. Until then it is missing: amber.
+  // Until another leads, the write is missing: amber.
   const row = table.getByRole("row", { name: /^1 Lighthouse umbrella/ });
-  await expect(row).toHaveAccessibleName(/ 1 .*(missing|lost).*(missing|lost)/);
-  await expect(table.getByRole("row", { name: /^recall@5 [45]\/5 [0-4]\/5 [0-4]\/5$/ })).toBeVisible();
+  await expect(row).toHaveAccessibleName(/ 1 .*missing.*missing/);
+  const recall = table.getByRole("row", { name: /^recall@5/ });
+  await expect(recall).toHaveAccessibleName("recall@5 5/5 4/5 4/5");
   const lines = page.getByRole("list", { name: "What differs" });
-  await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: .*\d (missing|lost)/);
-  // The field has the keyboard: Space would be a letter.
-  await page.getByRole("button", { name: "Pause" }).press("Enter");
-  await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
-  await standing(page);
+  await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: 1 missing/);
+  // Then it is lost: red.
+  await standAt(page, 7);
+  await expect(row).toHaveAccessibleName(/ 1 .*lost.*lost/);
+  await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: .*1 lost/);
   const told = await lines.getByRole("listitem").allInnerTexts();
 
   await page.getByRole("spinbutton", { name: /Neighbours to ask for/ }).fill("50");
@@ -66,16 +69,15 @@ test("a write behind the wall: the others miss it, and the recall says so, live 
   await page.getByRole("button", { name: "Answers as wide as the page" }).click();
   const dialog = page.getByRole("dialog", { name: /^Every replica’s answer/ });
   await expect(dialog.getByRole("row", { name: /^1 Lighthouse umbrella/ })).toBeVisible();
-  await axeFindsNothing(page, "wide answers");
+  await axeFindsNothing(page, "wide answers", { within: "[role=dialog]" });
   await page.keyboard.press("Escape");
 
   // Before the write nobody missed it; back at the end the table is as it was.
   await page.getByRole("spinbutton", { name: /Neighbours to ask for/ }).fill("5");
   await expect(lines.getByRole("listitem")).toHaveText(told);
-  const { instant } = await standing(page);
-  await goTo(page, "5.2");
+  await standAt(page, 5.005);
   await expect(table.getByRole("row", { name: /Lighthouse umbrella/ })).toHaveCount(0);
-  await goTo(page, instant);
+  await standAt(page, 7);
   await expect(lines.getByRole("listitem")).toHaveText(told);
 });
 

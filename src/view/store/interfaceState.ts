@@ -173,6 +173,9 @@ export interface Notice {
   readonly stays: boolean;
 }
 
+/** Real time in milliseconds after which a notice disappears. */
+export const NOTICE_STAYS = 8_000;
+
 /** A run in the state in which it was left, for undo and redo. */
 export interface SavedRun {
   readonly inputs: RunInputs;

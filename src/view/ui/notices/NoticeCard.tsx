@@ -2,11 +2,9 @@
 import { X } from "lucide-react";
 import { useEffect, useState } from "react";
 import { endScript, redoRun, undoRun } from "../../page/runChanges.ts";
+import { NOTICE_STAYS } from "../../store/interfaceState.ts";
 import { useServices, useView } from "../appContext.ts";
 import { useRootMark } from "../rootMark.ts";
-
-/** Real time in milliseconds after which a message disappears. */
-const STAY = 8_000;
 
 const offered = {
   undo: { name: "Undo", act: undoRun },
@@ -30,7 +28,7 @@ export function NoticeCard() {
     // The browser reports no event when a message disappears below the pointer.
     if (notice === undefined) setRead(false);
     if (notice === undefined || notice.stays || isRead) return undefined;
-    const timer = setTimeout(dismiss, STAY);
+    const timer = setTimeout(dismiss, NOTICE_STAYS);
     return () => clearTimeout(timer);
   }, [notice, isRead, dismiss]);
   if (notice === undefined) return null;
