@@ -1,29 +1,29 @@
 /** Lets the browser store the page for use without a network, and tells people about new versions. */
 import { isOtherVersion, rememberVersion } from "../storage/lastVersion.ts";
-import type { ViewStore } from "../store/viewStore.ts";
+import type { ViewState, ViewStore } from "../store/viewStore.ts";
 
 const NEWS = "A newer version is there. This tab keeps its own until you load it again.";
 const TAKEN = "This is a newer Replicascope than at your last visit.";
 
-/** Calls `say` immediately, or after the end of a lesson or presentation that is open now. */
-function tell(store: ViewStore, say: () => void): void {
-  const isLesson = () => store.getState().lesson !== undefined || store.getState().presents;
-  if (isLesson()) {
-    const stop = store.subscribe(() => {
-      if (isLesson()) return;
-      stop();
-      say();
-    });
-  } else {
-    say();
-  }
+/**
+ * Calls `say`, which shows `text`, once no lesson, presentation or other notice is open. If another notice replaces the
+ * text, as the one at the end of a lesson does, the text comes back after it.
+ */
+function tell(store: ViewStore, text: string, say: () => void): void {
+  const look = ({ notice, lesson, presents }: ViewState, before?: ViewState) => {
+    if (notice !== undefined) return;
+    if (before?.notice?.text === text) stop();
+    else if (lesson === undefined && !presents) say();
+  };
+  const stop = store.subscribe(look);
+  look(store.getState());
 }
 
 /** Shows a notice once when this tab has started with a newer version than on the last visit. */
 function tellTaken(store: ViewStore): void {
   const remember = () => rememberVersion(import.meta.url);
   if (isOtherVersion(import.meta.url)) {
-    tell(store, () => {
+    tell(store, TAKEN, () => {
       store.getState().notify(TAKEN);
       remember();
     });
@@ -41,7 +41,7 @@ export async function keepOffline(store: ViewStore): Promise<void> {
   // that version is a newer one.
   serviceWorker.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
     if (Array.isArray(data) && !data.includes(import.meta.url)) {
-      tell(store, () => store.getState().notifyToStay(NEWS));
+      tell(store, NEWS, () => store.getState().notifyToStay(NEWS));
     }
   });
   try {

@@ -65,3 +65,19 @@ it("a tab keeps saying that a newer version is there", async () => {
   worker.dispatchEvent(new MessageEvent("message", { data: [other] }));
   expect(store.getState().notice).toMatchObject({ text: expect.stringMatching(/^A newer version/), stays: true });
 });
+
+it("the news comes back after the notice that ends a lesson, until it is dismissed", async () => {
+  const store = await openTab({ presents: true });
+  const { notify, dismissNotice } = store.getState();
+  worker.dispatchEvent(new MessageEvent("message", { data: [other] }));
+  store.setState({ presents: false });
+  notify("This is the plain cluster.", "undo");
+  expect(said(store)).toBe("This is the plain cluster.");
+  dismissNotice();
+  expect(said(store)).toMatch(/^A newer version/);
+  dismissNotice();
+  expect(said(store)).toBeUndefined();
+  notify("Run hash copied.");
+  dismissNotice();
+  expect(said(store)).toBeUndefined();
+});
