@@ -12,6 +12,7 @@ import { offline } from "./src/build/offline.ts";
 import { filesOf } from "./src/build/scriptFiles.ts";
 import { singleFile } from "./src/build/singleFile.ts";
 import { WINDOWS } from "./src/view/ui/windows.ts";
+import { bundledWorker } from "./test/support/bundledWorker.ts";
 import { browserFlags, findQuickestBrowser } from "./test/support/findBrowser.ts";
 import { PATIENCE, WAIT } from "./test/support/patience.ts";
 
@@ -109,7 +110,8 @@ const viewTests = {
 
 const browserTests = {
   extends: true as const,
-  // Each worker asks for hundreds of scripts, and need not ask the server again.
+  plugins: [bundledWorker],
+  // Each worker asks for the same script, and each file for many of the same, which the server need not send again.
   server: { headers: { "Cache-Control": "max-age=600" } },
   // All that the tests reach, or a cold first run finds it late and reloads the page in mid-test.
   optimizeDeps: {

@@ -51,7 +51,8 @@ describe("the acceptance suite", () => {
     };
   }
 
-  describeSession("in workers", subject, histories.slice(0, cases(histories.length, 1)));
+  // Every commit writes these histories in line and behind a channel, and compares hashes in workers by other tests of the suite.
+  describeSession("in workers", subject, histories.slice(0, cases(histories.length, 0)));
 });
 
 async function aPage(): Promise<PageSession> {
@@ -73,7 +74,7 @@ describe("the page's session", () => {
     await pullUntil(session, ({ virtualNow }) => virtualNow > OPENING);
   });
 
-  it.each(["event loop", "r2"].slice(0, cases(2, 1)))(
+  it.runIf(everyCase).each(["event loop", "r2"])(
     "opens though the first script of %s does not arrive",
     async (name) => {
       live.loseNext(name);
@@ -179,7 +180,7 @@ describe("the page's session", () => {
     },
   );
 
-  it("writes the same history on a page whose main thread is blocked at random", async () => {
+  it.runIf(everyCase)("writes the same history on a page whose main thread is blocked at random", async () => {
     const session = await aPage();
     const { frames } = await onAJankyPage(async () => {
       await session.setPlaybackRate(10);

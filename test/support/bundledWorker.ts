@@ -1,0 +1,30 @@
+// The script of the host's workers in one piece, for tests in a browser. From the dev server each of the many workers that those
+// tests start would load hundreds of modules.
+
+import { build, type Plugin } from "vite";
+
+const WORKER = /\/src\/host\/workers\/runWorker\.ts(?=\?worker_file)/;
+
+
+export const bundledWorker: Plugin = {
+  name: "replicascope:bundled-worker",
+  enforce: "pre",
+  async load(id) {
+    if (!WORKER.test(id)) return undefined;
+    const built = await build({
+      configFile: false,
+      logLevel: "warn",
+      build: {
+        write: false,
+        minify: false,
+        target: "es2022",
+        lib: { entry: id.replace(/\?.*/, ""), formats: ["es"] },
+        rolldownOptions: { output: { codeSplitting: false } },
+      },
+    });
+    const [script] = [built].flat().flatMap((result) => ("output" in result ? result.output : []));
+    if (script?.type !== "chunk") throw new Error("The worker's script was not built.");
+    for (const file of script.moduleIds) this.addWatchFile(file);
+    return { code: script.code, map: { mappings: "" }, moduleType: "js" };
+  },
+};
