@@ -3,10 +3,11 @@
 // then on in every history. All other tests let the run stand, give their commands at known instants, and go on with `standAt`.
 
 import { expect, type Locator, type Page, type Worker } from "@playwright/test";
+import type { Micros } from "../../src/base/units.ts";
 import { linkFragment } from "../../src/data/link/link.ts";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
+import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { SLOW_RATE } from "../../src/view/layout/timeSpeed.ts";
-import { ONE_STEP } from "../support/patience.ts";
 
 /** Opens the page and waits for the first picture of the running cluster. */
 export async function openApp(page: Page): Promise<void> {
@@ -14,18 +15,22 @@ export async function openApp(page: Page): Promise<void> {
   await expect(clock(page)).toHaveText(/^\d+\.\d{3} s$/);
 }
 
-/** The link of the usual run at its opening, paused. */
-const STILL = linkFragment({
-  inputs: defaultInputs(),
-  place: { at: OPENING, events: undefined, hash: undefined },
-  speed: SLOW_RATE,
-  playing: false,
-  lesson: undefined,
-  panel: "search",
-  picture: undefined,
-  branch: undefined,
-  branches: [],
-});
+/** The part of a link behind "#" for a run that stands at `at`. */
+export function stillLink(inputs: RunInputs, at: Micros, lesson?: string): string {
+  return linkFragment({
+    inputs,
+    place: { at, events: undefined, hash: undefined },
+    speed: SLOW_RATE,
+    playing: false,
+    lesson,
+    panel: "search",
+    picture: undefined,
+    branch: undefined,
+    branches: [],
+  });
+}
+
+const STILL = stillLink(defaultInputs(), OPENING);
 
 /** Opens the page with the usual run, which stands at 5.000 s. */
 export async function openStill(page: Page, address = "./?show=all"): Promise<void> {
@@ -45,8 +50,7 @@ export async function beginAnew(page: Page): Promise<void> {
 }
 
 async function hasOpenedStill(page: Page): Promise<void> {
-  const notice = page.getByRole("group", { name: "Message" }).filter({ hasText: "The shared run, at 5.000 s." });
-  await notice.getByRole("button", { name: "Dismiss this message" }).click();
+  await dismiss(page, "The shared run, at 5.000 s.");
   await page.mouse.move(0, 0);
   await expect(clock(page)).toHaveText("5.000 s");
   await expect(playButton(page)).toBeVisible();
@@ -58,6 +62,12 @@ function playButton(page: Page): Locator {
 
 function pauseButton(page: Page): Locator {
   return page.getByRole("button", { name: "Pause", exact: true });
+}
+
+/** Closes the notice that says `words`. */
+export async function dismiss(page: Page, words: string): Promise<void> {
+  const notice = page.getByRole("group", { name: "Message" }).filter({ hasText: words });
+  await notice.getByRole("button", { name: "Dismiss this message" }).click();
 }
 
 /** The clock of the run. */
@@ -78,7 +88,7 @@ export async function goTo(page: Page, instant: string): Promise<void> {
   await field.press("Enter");
 }
 
-/** Takes the run to an instant in seconds, where it stands. */
+/** Takes the run to an instant in seconds of its first minute, where it stands. */
 export async function standAt(page: Page, instant: number): Promise<void> {
   await goTo(page, instant.toFixed(3));
   await expect(clock(page)).toHaveText(`${instant.toFixed(3)} s`);
@@ -336,12 +346,27 @@ export async function search(page: Page, words: string): Promise<Locator> {
   return answers(page);
 }
 
-/** Steps event by event until a link of the stage carries something. */
+/**
+ * Presses `key` if a lesson is still on its way to a stop. Look and press are one step of the page: a press that came after the run had
+ * arrived by itself would leave that stop.
+ */
+export async function skipAhead(page: Page, key: "Enter" | "PageDown"): Promise<void> {
+  await page.evaluate((pressed) => {
+    const buttons = [...document.querySelectorAll("button")];
+    if (!buttons.some(({ textContent }) => /^Skip (ahead|to the )/.test(textContent ?? ""))) return;
+    document.activeElement?.dispatchEvent(
+      new KeyboardEvent("keydown", { key: pressed, bubbles: true, cancelable: true }),
+    );
+  }, key);
+}
+
+/** Steps event by event until a link of the stage carries something, and the picture shows the last step. */
 export async function stepUntilUnderWay(page: Page, link: Locator): Promise<void> {
-  await expect(async () => {
+  for (let { hash } = await standing(page); (await link.getAttribute("data-carries")) === null; ) {
     await page.keyboard.press(".");
-    await expect(link).toHaveAttribute("data-carries", "", ONE_STEP);
-  }).toPass();
+    await expect.poll(() => runHash(page), { intervals: [50] }).not.toBe(hash);
+    ({ hash } = await standing(page));
+  }
 }
 
 /** Where on the page a message stands on `link`: found as a person does, by what the pointer says. */
@@ -363,4 +388,39 @@ export async function messageOn(page: Page, link: Locator): Promise<{ readonly x
     if ((await stage.getAttribute("data-on-message")) !== null) return { x, y };
   }
   throw new Error("No message is under the pointer anywhere on the link.");
+}
+
+/** What the autosaves of this origin hold: how much was done, where they stand, and the run in the scenario format. */
+export function kept(
+  page: Page,
+): Promise<readonly { readonly actions: number; readonly at: number; readonly text: string }[]> {
+  return page.evaluate(
+    () =>
+      new Promise((resolve, reject) => {
+        const opening = indexedDB.open("replicascope");
+        opening.onerror = () => reject(opening.error);
+        opening.onsuccess = () => {
+          const database = opening.result;
+          if (!database.objectStoreNames.contains("runs")) return resolve([]);
+          const reading = database.transaction("runs").objectStore("runs").getAll();
+          reading.onsuccess = () => {
+            database.close();
+            resolve(reading.result);
+          };
+          return undefined;
+        };
+      }),
+  );
+}
+
+/** Waits until the run as it stands, paused, is kept. */
+export async function isKept(page: Page, actions: number): Promise<void> {
+  await expect
+    .poll(async () => {
+      const at = Math.round(Number.parseFloat(await clock(page).innerText()) * 1_000);
+      return (await kept(page)).some(
+        (run) => run.actions === actions && Math.round(run.at / 1_000) === at && !run.text.includes('"playing":'),
+      );
+    })
+    .toBe(true);
 }

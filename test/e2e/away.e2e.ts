@@ -1,7 +1,7 @@
 // The server goes away while the page is open: the network of the room, or a newer version in place of the scripts.
 
 import type { Page } from "@playwright/test";
-import { clock, goLive, isLoadedAhead, openApp, openPanel, replica, virtualSecondsPass, workersAre } from "./app.ts";
+import { clock, isLoadedAhead, leader, openApp, openPanel, openStill, replica, standAt, workersAre } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 test.use({ loadsAhead: true });
@@ -29,10 +29,9 @@ test("without a network everything opens that the page has, and killed replicas 
   page,
   mishaps,
 }) => {
-  await openApp(page);
+  await openStill(page);
   await isLoadedAhead(page);
   await serverIsGone(page);
-  await goLive(page);
 
   const settings = await openPanel(page, "Settings");
   await expect(settings.getByRole("combobox", { name: "Replicas" })).toBeVisible();
@@ -48,7 +47,8 @@ test("without a network everything opens that the page has, and killed replicas 
     await page.getByRole("menuitem", { name: "Restart" }).click();
     await expect(replica(page, name, /(follower|leader|candidate)/)).toBeVisible();
   }
-  await virtualSecondsPass(page, 1);
+  await standAt(page, 6);
+  await expect(leader(page)).toHaveCount(1);
   await expect(page.getByRole("alert")).toHaveCount(0);
 
   await page.keyboard.press("v");
@@ -63,10 +63,9 @@ test("without a network everything opens that the page has, and killed replicas 
   mishaps.length = 0;
 });
 
-test("a panel whose script is missing says so in its place, and comes as soon as it can be had", async ({
-  page,
-  mishaps,
-}) => {
+test("a panel whose script is missing says so in its place, and comes as soon as it can be had", {
+  tag: "@long",
+}, async ({ page, mishaps }) => {
   const letThrough = await loseParts(page);
   await openApp(page);
   await page.getByRole("tab", { name: "Settings" }).click();

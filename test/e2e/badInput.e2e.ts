@@ -1,7 +1,7 @@
 // What cannot be understood is answered beside its field, and the run goes on untouched.
 
 import type { Locator, Page } from "@playwright/test";
-import { clock, openApp, openPanel } from "./app.ts";
+import { clock, openPanel } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 async function goesOn(page: Page): Promise<void> {
@@ -16,8 +16,9 @@ async function isRefused(field: Locator, text: string, message: RegExp): Promise
   await expect(field).toHaveAccessibleDescription(message);
 }
 
-test("settings: a latency below zero, a loss above all, words for a number", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+test("settings: a latency below zero, a loss above all, words for a number", { tag: "@long" }, async ({
+  visit: page,
+}) => {
   const settings = await openPanel(page, "Settings");
   const network = settings.getByRole("region", { name: "Network, one way" });
   const latency = network.getByRole("textbox", { name: "Latency" });
@@ -31,8 +32,7 @@ test("settings: a latency below zero, a loss above all, words for a number", { t
   await expect(latency).toHaveAttribute("aria-invalid", "false");
 });
 
-test("settings: a seed that is none", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+test("settings: a seed that is none", { tag: "@long" }, async ({ visit: page }) => {
   const settings = await openPanel(page, "Settings");
   const seed = settings.getByRole("textbox", { name: "Seed" });
   await seed.fill("seven");
@@ -43,9 +43,8 @@ test("settings: a seed that is none", { tag: "@long" }, async ({ page }) => {
 });
 
 test("write: an empty name, no category, a price in words, a name without a letter", { tag: "@long" }, async ({
-  page,
+  visit: page,
 }) => {
-  await openApp(page);
   const panel = await openPanel(page, "Write");
   const write = panel.getByRole("button", { name: "Write it" });
   await write.click();
@@ -60,8 +59,7 @@ test("write: an empty name, no category, a price in words, a name without a lett
   await goesOn(page);
 });
 
-test("partition: everyone on one side cuts nothing, and says so", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+test("partition: everyone on one side cuts nothing, and says so", { tag: "@long" }, async ({ visit: page }) => {
   await page.keyboard.press("p");
   const dialog = page.getByRole("dialog", { name: "Cut the network" });
   for (const name of ["r1", "shop 1"]) await dialog.getByRole("radio", { name: `${name} on side B` }).check();

@@ -1,7 +1,7 @@
 // Every canvas is painted again when the window moves to another screen and when the theme changes, also while time stands still.
 
 import type { Page } from "@playwright/test";
-import { openApp, pause } from "./app.ts";
+import { openStill } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 /** The visible canvases: pixels for each CSS pixel, and the picture, which is undefined for an empty one. */
@@ -38,8 +38,7 @@ async function allFollow(page: Page, least: number): Promise<void> {
 }
 
 test("stage, time axis, space-time diagram and maps follow the screen and the theme", async ({ page }) => {
-  await openApp(page);
-  await pause(page);
+  await openStill(page);
   await page.getByRole("button", { name: "Space-time diagram" }).click();
   await allFollow(page, 3);
   await page.keyboard.press("v");
@@ -48,8 +47,7 @@ test("stage, time axis, space-time diagram and maps follow the screen and the th
 });
 
 test("compared runs follow them too", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
-  await pause(page);
+  await openStill(page);
   await page.keyboard.press("m");
   await expect(page.getByRole("dialog", { name: "Compare" }).getByRole("table")).toBeVisible();
   await allFollow(page, 6);

@@ -4,14 +4,14 @@ import type { Locator, Page } from "@playwright/test";
 import {
   chooseVerb,
   clock,
-  goLive,
   isLoadedAhead,
   leader,
-  openApp,
+  openStill,
   replica,
   runHash,
+  standAt,
+  standing,
   told,
-  virtualNow,
   workersAre,
 } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
@@ -39,7 +39,7 @@ async function row(page: Page, measure: string): Promise<readonly number[]> {
 test("a site goes dark in every mode: asynchronous loses writes, quorum none, synchronous is slowest", {
   tag: "@long",
 }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   await isLoadedAhead(page);
   const workers = page.workers().length;
   await page.getByRole("button", { name: "Compare the modes from here" }).click();
@@ -71,16 +71,15 @@ test("a site goes dark in every mode: asynchronous loses writes, quorum none, sy
 test("a leader that was killed is compared from the beginning; the open run is as it was", { tag: "@long" }, async ({
   page,
 }) => {
-  await openApp(page);
-  await goLive(page);
+  await openStill(page);
+  await standAt(page, 6);
   const first = await told(leader(page));
   await chooseVerb(page, leader(page), /^Kill/);
   await workersAre(page, 2);
   await expect(replica(page, first.name, /down/)).toBeVisible();
+  await standAt(page, 7);
   await expect(leader(page)).toHaveCount(1);
-  await page.keyboard.press("Space");
-  await expect(page.getByRole("button", { name: "Play" })).toBeVisible();
-  const [hash, at] = [await runHash(page), await virtualNow(page)];
+  const { hash, instant } = await standing(page);
 
   await page.keyboard.press("m");
   const dialog = dialogOf(page);
@@ -105,14 +104,14 @@ test("a leader that was killed is compared from the beginning; the open run is a
   await page.keyboard.press("Escape");
   await expect(dialog).toHaveCount(0);
   expect(await runHash(page)).toBe(hash);
-  await expect(clock(page)).toHaveText(`${at.toFixed(3)} s`);
+  await expect(clock(page)).toHaveText(instant);
 });
 
 test("a class sees the runs play, each with its count, and then a table that is read from afar", {
   tag: "@long",
 }, async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await openApp(page);
+  await openStill(page);
   await page.keyboard.press("m");
   const dialog = dialogOf(page);
   await dialog.getByRole("combobox", { name: "And then" }).selectOption("the leader is cut off with a shop, then dies");
@@ -130,7 +129,7 @@ test("a class sees the runs play, each with its count, and then a table that is 
 });
 
 test("axe finds nothing in the comparison", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   await page.keyboard.press("m");
   await dialogOf(page)
     .getByRole("combobox", { name: "And then" })

@@ -3,6 +3,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { chapterNames } from "../../src/data/course/course.ts";
 import { ONE_TRY } from "../support/patience.ts";
+import { skipAhead } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 
@@ -17,7 +18,7 @@ async function stop(page: Page): Promise<"say" | "ask" | "end"> {
   const end = band(page).getByText("The end", { exact: true });
   const way = band(page).getByRole("button", { name: /^Skip to the / });
   await expect(next.or(skip).or(end).or(way)).toBeVisible();
-  if (await way.isVisible()) await page.keyboard.press("Enter");
+  await skipAhead(page, "Enter");
   await expect(next.or(skip).or(end)).toBeVisible();
   if (await skip.isVisible()) return "ask";
   return (await end.isVisible()) ? "end" : "say";
@@ -194,9 +195,9 @@ test.describe("on a phone", () => {
   });
 });
 
-test("every answer of a question is in sight in each window and pressed there, and the stage is there too", async ({
-  page,
-}) => {
+test("every answer of a question is in sight in each window and pressed there, and the stage is there too", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto("./?lesson=who-can-save");
   while ((await stop(page)) === "say") await page.keyboard.press("Enter");
   const answers = band(page)

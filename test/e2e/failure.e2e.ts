@@ -1,7 +1,7 @@
 // An exception inside a replica's worker: provoked in the worker itself, as the browser's console could do it.
 
 import type { Page } from "@playwright/test";
-import { clock, openApp, workerOf, workersAre } from "./app.ts";
+import { clock, openApp, openStill, workerOf, workersAre } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 /** The banner names replica, time and seed; the page lives; the restart brings a whole cluster back. */
@@ -20,8 +20,8 @@ async function isToldAndMended(page: Page, name: string, message: string): Promi
   await expect(clock(page)).not.toHaveText(now);
 }
 
-test("in a replica's step: the run stops, is told and can be restarted", async ({ page }) => {
-  await openApp(page);
+test("in a replica's step: the run stops, is told and can be restarted", { tag: "@long" }, async ({ page }) => {
+  await openStill(page);
   const worker = await workerOf(page, "r2");
   await worker.evaluate(() => {
     // The replica draws its next election timeout with it.
@@ -29,13 +29,14 @@ test("in a replica's step: the run stops, is told and can be restarted", async (
       throw new Error("provoked in the step");
     };
   });
+  await page.keyboard.press("Space");
   await isToldAndMended(page, "r2", "provoked in the step");
 });
 
 test("outside any step: the worker's error event stops the run, is told and can be restarted", {
   tag: "@long",
 }, async ({ page, mishaps }) => {
-  await openApp(page);
+  await openStill(page);
   const worker = await workerOf(page, "r3");
   await worker.evaluate(() => {
     setTimeout(() => {

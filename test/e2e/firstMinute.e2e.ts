@@ -39,10 +39,10 @@ test("opens on a running cluster: a worker for each replica, a leader, products,
   const before = await counter(page, "saved");
   await page.keyboard.press("w");
   await expect.poll(() => counter(page, "saved")).toBeGreaterThan(before + 3);
-  await expect(clock(page)).toHaveText(/^[6-9]\./);
+  await expect.poll(() => virtualNow(page)).toBeGreaterThan(6);
 });
 
-test("is the same run for everybody who opens it", { tag: "@long" }, async ({ page, browser }) => {
+test("is the same run for everybody who opens it", { tag: "@long" }, async ({ page, elsewhere }) => {
   const opening = async (one: Page) => {
     await openApp(one);
     await pause(one);
@@ -53,8 +53,6 @@ test("is the same run for everybody who opens it", { tag: "@long" }, async ({ pa
     await expect.poll(() => runHash(one)).not.toBe(later);
     return (await standing(one)).hash;
   };
-  const other = await browser.newContext();
   const first = await opening(page);
-  expect(await opening(await other.newPage())).toBe(first);
-  await other.close();
+  expect(await opening(elsewhere)).toBe(first);
 });

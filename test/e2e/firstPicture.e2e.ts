@@ -45,7 +45,7 @@ for (const [width, height] of [
   [390, 844],
 ] as const) {
   test(`stands where the page of ${width} x ${height} will have it`, {
-    tag: width === 1_440 || width === 390 ? [] : "@long",
+    tag: width === 1_440 ? [] : "@long",
   }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     const letThrough = await openPicture(page);

@@ -1,7 +1,7 @@
 // A teacher's laptop serves the class over plain http: the browser calls that no secure context and hides parts of itself.
 
 import type { Page } from "@playwright/test";
-import { clock, leader, openApp, openPanel, replica, told } from "./app.ts";
+import { isKept, leader, openApp, openPanel, openStill, replica, told } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 const LAPTOP = "http://laptop.test/";
@@ -25,9 +25,7 @@ test("over plain http runs are kept over a reload and saved, and text is copied"
   mishaps,
 }) => {
   await serveAsLaptop(page, baseURL);
-  await page.goto(`${LAPTOP}?show=all`);
-  // The first picture has no keys: they come with the page around it.
-  await expect(clock(page)).toBeVisible();
+  await openStill(page, `${LAPTOP}?show=all`);
   expect(await page.evaluate(() => ({ isSecureContext, ids: "randomUUID" in crypto }))).toEqual({
     isSecureContext: false,
     ids: false,
@@ -56,6 +54,7 @@ test("over plain http runs are kept over a reload and saved, and text is copied"
   await field.press("ControlOrMeta+v");
   await expect(field).toHaveValue(link);
 
+  await isKept(page, 1);
   await page.reload();
   await expect(replica(page, name, "down")).toBeVisible();
   // The page would go on asking for its late parts, and what is still being answered would fail the next test.

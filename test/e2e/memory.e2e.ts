@@ -2,7 +2,7 @@
 
 import type { CDPSession, Page } from "@playwright/test";
 import { cases } from "../support/cases.ts";
-import { isLoadedAhead, openApp, pause } from "./app.ts";
+import { isLoadedAhead, openStill } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 test.use({ loadsAhead: true });
@@ -47,10 +47,9 @@ async function settled(left: () => Promise<readonly number[]>): Promise<readonly
 }
 
 test("a closed comparison leaves no port, no worker and no proxy behind", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   // The worker in reserve starts when the page has time; it stays.
   await isLoadedAhead(page);
-  await pause(page);
   await compareAndClose(page);
   const session = await page.context().newCDPSession(page);
   const left = async () => [await alive(session, "MessagePort"), await alive(session, "Worker")];

@@ -4,7 +4,7 @@ import type { Server } from "node:http";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import { pageFiles, pageServer } from "../../src/lab/pageServer.ts";
-import { clock, search, workersAre } from "./app.ts";
+import { clock, dismiss, search, workersAre } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 test.use({ loadsAhead: true });
@@ -93,6 +93,7 @@ test("a newer version is told of after the lesson, and taken when the page is lo
   await expect.poll(() => page.evaluate(isKept)).toBe(true);
   await expect(news).toHaveCount(0);
   await leave.click();
+  await dismiss(page, "This is the plain cluster.");
   await expect(news).toBeVisible();
   const first = () => page.locator("script[type=module]").getAttribute("src");
   expect(await first()).not.toContain("newer");

@@ -3,7 +3,7 @@
 
 import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
-import { leader, openApp, pause } from "./app.ts";
+import { leader, openStill } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 
@@ -37,9 +37,8 @@ test("a lesson is made by keyboard, tried, taken along, and opened again", { tag
   page,
   context,
 }) => {
-  await openApp(page);
+  await openStill(page);
   await expect(leader(page)).toBeVisible();
-  await pause(page);
   await page.keyboard.press("a");
   await expect(editor(page).getByRole("textbox", { name: "Sentence", exact: true })).toBeFocused();
   await page.keyboard.type(SAYS);

@@ -15,16 +15,16 @@ import {
   onCard,
   openApp,
   openPanel,
-  pause,
+  openStill,
   replica,
   replicas,
+  runHash,
+  standAt,
   standing,
   virtualSecondsPass,
 } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
-
-test.use({ loadsAhead: true });
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -75,7 +75,7 @@ async function share(page: Page): Promise<{ readonly address: string; readonly h
 test("a JSON lines file becomes a run on every replica, is searched by item, and starts anew to the same hash", async ({
   page,
 }) => {
-  await openApp(page);
+  await openStill(page);
   await load(page, jsonLines);
   for (const name of ["r1", "r2", "r3"])
     await expect.poll(() => onCard(replica(page, name), "vectors")).toBeGreaterThan(80);
@@ -91,21 +91,18 @@ test("a JSON lines file becomes a run on every replica, is searched by item, and
   await expect(page.getByText(/^similar to 東京 \d+$/)).toBeVisible();
   await page.getByRole("button", { name: "Ask something else" }).click();
   await expect(page.getByText(/a model that is not here/)).toBeVisible();
-  await pause(page);
+  const { hash } = await standing(page);
+  await standAt(page, 5.5);
+  await expect.poll(() => runHash(page)).not.toBe(hash);
   await page.keyboard.press("r");
   await expect(clock(page)).toHaveText("5.000 s");
-  const { hash } = await standing(page);
-  await page.keyboard.press("Space");
-  await virtualSecondsPass(page, 0.02);
-  await pause(page);
-  await page.keyboard.press("r");
-  await expect.poll(async () => (await standing(page)).hash).toBe(hash);
+  await expect.poll(() => runHash(page)).toBe(hash);
 });
 
 test("a NumPy file is loaded beside its run being watched; its run is left for the products and brought back", {
   tag: "@long",
 }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   await load(page, numpy);
   await expect.poll(() => onCard(replica(page, "r1"), "vectors")).toBeGreaterThan(260);
   await searchLike(page, "17");
@@ -118,40 +115,44 @@ test("a NumPy file is loaded beside its run being watched; its run is left for t
   await expect(settings.getByLabel("Data set").locator("option:checked")).toHaveText("vectors.npy");
 });
 
-test("a damaged file says what is wrong in one sentence, and the run goes on untouched", { tag: "@long" }, async ({
-  page,
-}) => {
-  await openApp(page);
-  await isLoadedAhead(page);
-  const workers = page.workers().length;
-  const dialog = await openDialog(page);
-  await choose(dialog, { ...numpy, buffer: numpy.buffer.subarray(0, 1_000) });
-  await expect(dialog.getByRole("status").filter({ hasText: /byte \d+/ })).toBeVisible();
-  await choose(dialog, { ...jsonLines, buffer: Buffer.from(`${ownJsonLines(5)}\n{"id":"x","embedding":[1,null]}`) });
-  await expect(dialog.getByText(/^Row 6: number 2 of the vector is null/)).toBeVisible();
-  await page.keyboard.press("Escape");
-  await expect(dialog).toHaveCount(0);
-  await virtualSecondsPass(page, 0.02);
-  await expect(replicas(page)).toHaveCount(3);
-  expect(await onCard(replica(page, "r1"), "vectors")).toBeGreaterThan(230);
-  expect(page.workers()).toHaveLength(workers);
-});
+test.describe("with the worker in reserve", () => {
+  test.use({ loadsAhead: true });
 
-test("reading is cancelled, whatever it is doing", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
-  await isLoadedAhead(page);
-  const workers = page.workers().length;
-  const dialog = await openDialog(page);
-  // A reader that never comes to its end, as some damaged files have it: its script does not arrive.
-  await page.route(/runWorker/, () => undefined);
-  await choose(dialog, jsonLines);
-  await expect(dialog.getByText("Reading items.jsonl …")).toBeVisible();
-  await dialog.getByRole("button", { name: "Cancel" }).click();
-  await expect(dialog.getByText("Choose a file …")).toBeVisible();
-  await expect.poll(() => page.workers().length).toBe(workers);
-  await page.unroute(/runWorker/);
-  await choose(dialog, jsonLines);
-  await expect(dialog.getByRole("button", { name: "Start the run" })).toBeVisible();
+  test("a damaged file says what is wrong in one sentence, and the run goes on untouched", { tag: "@long" }, async ({
+    page,
+  }) => {
+    await openApp(page);
+    await isLoadedAhead(page);
+    const workers = page.workers().length;
+    const dialog = await openDialog(page);
+    await choose(dialog, { ...numpy, buffer: numpy.buffer.subarray(0, 1_000) });
+    await expect(dialog.getByRole("status").filter({ hasText: /byte \d+/ })).toBeVisible();
+    await choose(dialog, { ...jsonLines, buffer: Buffer.from(`${ownJsonLines(5)}\n{"id":"x","embedding":[1,null]}`) });
+    await expect(dialog.getByText(/^Row 6: number 2 of the vector is null/)).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(dialog).toHaveCount(0);
+    await virtualSecondsPass(page, 0.02);
+    await expect(replicas(page)).toHaveCount(3);
+    expect(await onCard(replica(page, "r1"), "vectors")).toBeGreaterThan(230);
+    expect(page.workers()).toHaveLength(workers);
+  });
+
+  test("reading is cancelled, whatever it is doing", { tag: "@long" }, async ({ page }) => {
+    await openApp(page);
+    await isLoadedAhead(page);
+    const workers = page.workers().length;
+    const dialog = await openDialog(page);
+    // A reader that never comes to its end, as some damaged files have it: its script does not arrive.
+    await page.route(/runWorker/, () => undefined);
+    await choose(dialog, jsonLines);
+    await expect(dialog.getByText("Reading items.jsonl …")).toBeVisible();
+    await dialog.getByRole("button", { name: "Cancel" }).click();
+    await expect(dialog.getByText("Choose a file …")).toBeVisible();
+    await expect.poll(() => page.workers().length).toBe(workers);
+    await page.unroute(/runWorker/);
+    await choose(dialog, jsonLines);
+    await expect(dialog.getByRole("button", { name: "Start the run" })).toBeVisible();
+  });
 });
 
 test("a file is dropped on the page, or asked for in its address", { tag: "@long" }, async ({ page }) => {
@@ -181,14 +182,13 @@ test("a file is dropped on the page, or asked for in its address", { tag: "@long
 
 test("a link of such a run asks for the file, refuses another, and goes on to the same hash, as the command line does", {
   tag: "@long",
-}, async ({ page, browser }) => {
-  await openApp(page);
+}, async ({ page, elsewhere: other }) => {
+  await openStill(page);
   await load(page, jsonLines);
   await searchLike(page, "row-31");
-  await pause(page);
+  await standAt(page, 5.5);
   const { address, hash } = await share(page);
   expect(address.length).toBeLessThan(1_200);
-  const other = await (await browser.newContext()).newPage();
   await other.goto(address);
   const dialog = other.getByRole("dialog", { name: "One file is missing" });
   await expect(dialog.getByText("This link was made with items.jsonl (9.6 kB). Open it here to go on.")).toBeVisible();
@@ -199,7 +199,6 @@ test("a link of such a run asks for the file, refuses another, and goes on to th
   await choose(dialog, jsonLines);
   await expect(other.getByText(/The run hash is the same as where it was made/)).toBeVisible();
   await expect.poll(async () => (await standing(other)).hash).toBe(hash);
-  await other.context().close();
 
   await page.getByRole("button", { name: "Share this moment" }).click();
   const downloading = page.waitForEvent("download");
@@ -215,25 +214,25 @@ test("a link of such a run asks for the file, refuses another, and goes on to th
   expect(JSON.parse(report).runHash).toBe(hash);
 });
 
-test("a link whose file is not at hand is left for the usual run", { tag: "@long" }, async ({ page, browser }) => {
-  await openApp(page);
+test("a link whose file is not at hand is left for the usual run", { tag: "@long" }, async ({
+  page,
+  elsewhere: other,
+}) => {
+  await openStill(page);
   await load(page, jsonLines);
-  await pause(page);
   const { address } = await share(page);
-  const other = await (await browser.newContext()).newPage();
   await other.goto(address);
   await expect(other.getByRole("dialog", { name: "One file is missing" })).toBeVisible();
   await other.keyboard.press("Escape");
   await other.keyboard.press("i");
   await expect.poll(() => onCard(replica(other, "r1"), "vectors")).toBeGreaterThan(230);
   await virtualSecondsPass(other, 0.02);
-  await other.context().close();
 });
 
 test("a reload finds such a run again, its vectors too", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   await load(page, jsonLines);
-  await pause(page);
+  await standAt(page, 5.5);
   const { hash, instant } = await standing(page);
   // It is kept about once a second: wait until it is kept as it stands.
   const milliseconds = Math.round(Number.parseFloat(instant) * 1_000);
@@ -267,7 +266,7 @@ test("a reload finds such a run again, its vectors too", { tag: "@long" }, async
 });
 
 test("axe finds nothing in the dialog", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   const dialog = await openDialog(page);
   const dialogIsRight = (state: string) => axeFindsNothing(page, state, { within: "[role=dialog]" });
   await dialogIsRight("no file yet");

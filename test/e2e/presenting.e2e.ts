@@ -1,7 +1,7 @@
 // A lecture in front of a class: one chapter by keyboard alone, with the lecturer's own window open. The two windows always agree.
 
 import type { Locator, Page } from "@playwright/test";
-import { clock, openApp, replica, resize, stayInWindow } from "./app.ts";
+import { clock, openStill, replica, resize, skipAhead, stayInWindow } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 import { pageFaults } from "./pageFaults.ts";
@@ -17,7 +17,7 @@ async function next(page: Page): Promise<string> {
   const way = show(page).getByRole("button", { name: "Skip ahead" });
   const stop = show(page).getByRole("button", { name: /^(Next|Reveal|Next chapter)$/ });
   await expect(way.or(stop)).toBeVisible();
-  if (await way.isVisible()) await page.keyboard.press("PageDown");
+  await skipAhead(page, "PageDown");
   await expect(stop).toBeVisible();
   return await stop.innerText();
 }
@@ -107,7 +107,7 @@ test("a chapter is presented by keyboard alone, and both windows agree", async (
   await expect(own.getByText("The class sees no presentation.")).toBeVisible();
 });
 
-test("all that a class can try is whole on every projector", async ({ page }) => {
+test("all that a class can try is whole on every projector", { tag: "@long" }, async ({ page }) => {
   await stayInWindow(page);
   await page.goto("./?lesson=just-saved&present=1");
   await next(page);
@@ -168,7 +168,7 @@ test("a class’s window that is loaded again or closed goes on at its question,
 test("without a lesson every press goes to the next turn, and Escape brings the page back as it was", {
   tag: "@long",
 }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   await page.keyboard.press("d");
   const diagram = page.getByRole("region", { name: "Space-time diagram" });
   await expect(diagram).toBeVisible();

@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
-import { cutNetwork, goLive, openApp, pause, standing, virtualSecondsPass, wall } from "./app.ts";
+import { cutNetwork, openStill, standAt, standing, wall } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 /** The label of the lane, "Recall r1 93.1 %". */
@@ -21,8 +21,7 @@ async function recallNow(page: Page): Promise<number> {
 test("who is cut off finds less and less: the lane, the table and the file say so, and healing mends it", {
   tag: "@long",
 }, async ({ page }) => {
-  await openApp(page);
-  await goLive(page);
+  await openStill(page);
   await page.getByRole("button", { name: "Lanes and values" }).click();
   await page.getByRole("menuitemcheckbox", { name: "Search recall" }).click();
   await page.keyboard.press("Escape");
@@ -30,11 +29,11 @@ test("who is cut off finds less and less: the lane, the table and the file say s
 
   await page.getByRole("button", { name: /^Async/ }).click();
   await cutNetwork(page, "Leader alone");
-  await virtualSecondsPass(page, 6);
+  await expect(wall(page)).toBeVisible();
+  await standAt(page, 15);
   await expect.poll(() => recallNow(page)).toBeLessThan(98);
   await expect(recall(page)).toContainText(/r\d/);
 
-  await pause(page);
   await standing(page);
   const least = await recallNow(page);
   await page.getByRole("button", { name: "Lanes and values" }).click();
@@ -54,7 +53,8 @@ test("who is cut off finds less and less: the lane, the table and the file say s
   await expect(table.getByRole("row").last()).toContainText(`${least} %`);
   await page.keyboard.press("Escape");
 
-  await page.keyboard.press("Space");
   await wall(page).click();
+  await expect(wall(page)).toHaveCount(0);
+  await standAt(page, 20);
   await expect.poll(() => recallNow(page)).toBeGreaterThan(least);
 });

@@ -1,10 +1,10 @@
 // Replicas on three continents: placed in the settings, drawn as a map, and led from another region: from the beginning, or from now on.
 
-import { chooseVerb, openApp, openPanel, pause, replica, virtualNow } from "./app.ts";
+import { chooseVerb, openPanel, openStill, replica, virtualNow } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 test("places replicas in three regions and lets another one lead", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   const settings = await openPanel(page, "Settings");
   await settings.getByRole("button", { name: "Place the replicas …" }).click();
   const dialog = page.getByRole("dialog", { name: "Regions" });
@@ -14,7 +14,6 @@ test("places replicas in three regions and lets another one lead", { tag: "@long
   await expect(replica(page, "r1", "leader")).toBeVisible();
   await expect(page.getByText("W 2 waits 70.5 ms")).toBeVisible();
 
-  await pause(page);
   const before = await virtualNow(page);
   await chooseVerb(page, replica(page, "r3", "follower"), "The same run, led from Singapore");
   await expect(replica(page, "r3", "leader")).toBeVisible();

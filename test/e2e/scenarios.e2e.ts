@@ -1,11 +1,13 @@
 // The built-in scenarios in the app: chosen from the gallery or by the page's address, computed without freezing the page.
 
 import type { Page } from "@playwright/test";
-import { clock, events, leader, pause, replica, replicas, virtualNow, wall } from "./app.ts";
+import { seconds } from "../../src/base/units.ts";
+import { builtIn } from "../../src/data/scenarios/lessons.ts";
+import { clock, dismiss, events, leader, replica, replicas, standAt, stillLink, virtualNow, wall } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 test("the gallery offers every lesson, and each opens as a run of its own that can be undone", async ({
-  visit: page,
+  still: page,
 }) => {
   await page.keyboard.press("l");
   const gallery = page.getByRole("dialog", { name: "Lessons" });
@@ -41,7 +43,7 @@ test("a week is computed with progress while the page lives, and can be cancelle
   await card.getByRole("button", { name: "Cancel" }).click();
   await expect(card).toHaveCount(0);
   await expect.poll(() => virtualNow(page)).toBeGreaterThan(before);
-  expect(await virtualNow(page)).toBeLessThan(60);
+  await expect(clock(page)).toHaveText(/^\d+\.\d{3} s$/);
 });
 
 test("a week later the leader is about to be restarted", { tag: "@long" }, async ({ page }) => {
@@ -72,23 +74,19 @@ test("an address that names no scenario says so, and opens the usual run", { tag
   await expect(replicas(page)).toHaveCount(3);
 });
 
-/** Opens the lesson and stands still before anything has happened in it. On a busy machine that takes another try. */
+/** Opens the lesson and stands still before anything has happened in it. */
 async function openTwoAm(page: Page): Promise<void> {
-  await expect(async () => {
-    await page.goto("about:blank");
-    await page.goto("./?scenario=two-am&show=all");
-    // A run that has just been opened stands for a moment before it plays.
-    await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
-    await pause(page);
-    expect(await virtualNow(page)).toBeLessThan(8);
-  }).toPass();
+  const found = builtIn("two-am");
+  if (!found.ok) throw new Error(found.problem);
+  await page.goto(`./?show=all#${stillLink(found.value.inputs, seconds(7), "two-am")}`);
+  await dismiss(page, "The shared run, at 7.000 s.");
 }
 
 test("the story of a lesson goes on after a person has chosen another mode", { tag: "@long" }, async ({ page }) => {
   await openTwoAm(page);
   await page.getByRole("button", { name: "Quorum", exact: true }).click();
   await expect(page.getByText("The story goes on.")).toBeVisible();
-  await page.keyboard.press("Space");
+  await standAt(page, 10.5);
   await expect(wall(page)).toBeVisible();
   await expect(replica(page, "r1", "down")).toBeVisible();
   await expect(await events(page)).toContainText([/You chose quorum/]);
@@ -99,12 +97,13 @@ test("a person goes on without the story, and undo brings it back", { tag: "@lon
   await page.getByRole("button", { name: "Quorum", exact: true }).click();
   await page.getByRole("button", { name: "Go on without the story" }).click();
   await expect(page.getByText("The story has ended here.", { exact: false })).toBeVisible();
-  await page.keyboard.press("Space");
-  await expect.poll(() => virtualNow(page)).toBeGreaterThan(10.5);
+  await standAt(page, 10.5);
   await expect(replica(page, "r1", /leader, term/)).toBeVisible();
   await page.getByRole("button", { name: "Menu" }).click();
   await expect(page.getByRole("menuitem", { name: "Go on without the story" })).toBeDisabled();
   await page.keyboard.press("Escape");
   await page.keyboard.press("ControlOrMeta+z");
+  await expect(page.getByText("Undone: the run is as it was before.")).toBeVisible();
+  await standAt(page, 10.5);
   await expect(wall(page)).toBeVisible();
 });

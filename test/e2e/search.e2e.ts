@@ -5,13 +5,13 @@ import {
   answers,
   chooseVerb,
   clock,
-  goLive,
   openApp,
   openPanel,
+  openStill,
   replica,
   search,
+  standAt,
   startOtherRun,
-  virtualSecondsPass,
 } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
@@ -29,7 +29,9 @@ function underCounters(): readonly string[] {
   return words.filter(isUnder).map(({ textContent }) => textContent ?? "");
 }
 
-test("shows on the first screen what a customer sees, and the truth once a server is cut off", async ({ page }) => {
+test("shows on the first screen what a customer sees, and the truth once a server is cut off", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto("./");
   await page.getByRole("button", { name: /^client c2/ }).click();
   const shop = page.getByRole("region", { name: "Shop 2’s customer" });
@@ -55,7 +57,7 @@ test("shows on the first screen what a customer sees, and the truth once a serve
 test("answers a question in words, one column per replica, and goes on from an item", { tag: "@long" }, async ({
   page,
 }) => {
-  await openApp(page);
+  await openStill(page);
   await page.keyboard.press("/");
   await expect(page.getByRole("textbox", { name: "Search products in words" })).toBeFocused();
   await page.keyboard.type("warm jacket for rain");
@@ -77,15 +79,15 @@ test("answers a question in words, one column per replica, and goes on from an i
 test("shows a dead replica's column as down, and what it missed after its restart", { tag: "@long" }, async ({
   page,
 }) => {
-  await openApp(page);
-  await goLive(page);
+  await openStill(page);
   const table = await search(page, "waterproof trail running shoe");
   await chooseVerb(page, replica(page, "r3"), /^Kill/);
   await expect(table.getByRole("columnheader", { name: "r3 down" })).toBeVisible();
   await expect(table.getByRole("cell", { name: "down" }).first()).toBeAttached();
-  await virtualSecondsPass(page, 1);
+  await standAt(page, 6);
   await chooseVerb(page, replica(page, "r3", "down"), "Restart");
   await expect(table.getByRole("columnheader", { name: "r3", exact: true })).toBeVisible();
+  await standAt(page, 8);
   await expect(table.getByRole("row", { name: /^recall@5 5\/5 5\/5 5\/5$/ })).toBeVisible();
 });
 
@@ -104,7 +106,7 @@ test("says beside the field why a question cannot be asked", { tag: "@long" }, a
 test("colours: another run after one sentence, and tomato's neighbours look like tomato", { tag: "@long" }, async ({
   page,
 }) => {
-  await openApp(page);
+  await openStill(page);
   await startOtherRun(page, "Data set", "Colours");
   const table = await search(page, "tomato");
   const rows = table.getByRole("rowgroup").nth(1).getByRole("row");

@@ -1,7 +1,7 @@
 // The approximate index: turned on, narrowed, and seen to miss what exact search finds; its way on the map; undone again.
 
 import type { Page } from "@playwright/test";
-import { openApp, pause, standing, virtualSecondsPass } from "./app.ts";
+import { openStill, standAt } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 
@@ -28,7 +28,7 @@ async function setNumber(page: Page, label: string, value: number): Promise<void
 test("an index that looks less far finds less, replicas with the same items disagree, and exact search mends it", {
   tag: "@long",
 }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   await page.getByRole("tab", { name: "Settings" }).click();
   await section(page).getByRole("button", { name: "HNSW" }).click();
   await expect.poll(() => leastRecall(page)).toBeGreaterThan(0.99);
@@ -58,18 +58,14 @@ test("an index that looks less far finds less, replicas with the same items disa
 });
 
 test("one replica alone may have it, and undo takes that back", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
-  await pause(page);
+  await openStill(page);
   await page.getByRole("tab", { name: "Settings" }).click();
   await section(page).getByRole("button", { name: "HNSW" }).click();
   for (const name of ["r1", "r3"]) {
     await section(page).getByRole("button", { name, pressed: true }).click();
     await expect(section(page).getByRole("button", { name, pressed: false })).toBeVisible();
   }
-  await page.keyboard.press("Space");
-  await virtualSecondsPass(page, 0.1);
-  await pause(page);
-  await standing(page);
+  await standAt(page, 5.1);
   const nodes = section(page).getByRole("table").locator("td:nth-of-type(2)");
   await expect(nodes).toHaveText(["exact", /^\d+( \/ \d+)+/, "exact"]);
 

@@ -10,7 +10,7 @@ import {
   lanternUmbrella,
   openApp,
   openPanel,
-  pause,
+  openStill,
   receipt,
   replica,
   search,
@@ -59,7 +59,6 @@ test("a write behind the wall: the others miss it, and the recall says so, then 
   await standAt(page, 7);
   await expect(row).toHaveAccessibleName(/ 1 .*lost.*lost/);
   await expect(lines.getByRole("listitem").nth(1)).toHaveText(/^r2: .*1 lost/);
-  const told = await lines.getByRole("listitem").allInnerTexts();
 
   await page.getByRole("spinbutton", { name: /Neighbours to ask for/ }).fill("50");
   await expect(table.getByRole("row", { name: /^recall@50/ })).toBeVisible();
@@ -74,7 +73,8 @@ test("a write behind the wall: the others miss it, and the recall says so, then 
 
   // Before the write nobody missed it; back at the end the table is as it was.
   await page.getByRole("spinbutton", { name: /Neighbours to ask for/ }).fill("5");
-  await expect(lines.getByRole("listitem")).toHaveText(told);
+  await expect(recall).toHaveAccessibleName("recall@5 5/5 4/5 4/5");
+  const told = await lines.getByRole("listitem").allInnerTexts();
   await standAt(page, 5.005);
   await expect(table.getByRole("row", { name: /Lighthouse umbrella/ })).toHaveCount(0);
   await standAt(page, 7);
@@ -99,9 +99,8 @@ test("a client asks for real under a quorum policy, and the page says who took p
 });
 
 test("the shop window, answered by a stale replica, still recommends what was deleted", { tag: "@long" }, async ({
-  visit: page,
+  still: page,
 }) => {
-  await goLive(page);
   const shop = await openShop(page);
   const shelf = shop.getByRole("list", { name: "You might also like" });
   await expect(shop.getByText(/^Right\. r1 recommends what it should\.$/)).toBeVisible();
@@ -115,6 +114,8 @@ test("the shop window, answered by a stale replica, still recommends what was de
   const option = await items.getByRole("option", { name: first }).first().getAttribute("value");
   await items.selectOption(option);
   await panel.getByRole("button", { name: "Delete it" }).click();
+  await expect(receipt(page, "c1 deletes")).toBeVisible();
+  await standAt(page, 5.1);
   await expect(receipt(page, "c1 deletes")).toContainText("acknowledged");
 
   await openShop(page);
@@ -125,32 +126,23 @@ test("the shop window, answered by a stale replica, still recommends what was de
   await axeFindsNothing(page, "shop");
 
   await page.keyboard.press("k");
-  // Whoever led may be another by now: one of them is down, and its shelf says so.
-  const from = shop.getByRole("combobox", { name: "From" });
-  const down = shop.getByText(/^Empty\. r\d is down: the shelf stays empty\.$/);
-  await expect(async () => {
-    for (const name of ["r1", "r2", "r3"]) {
-      await from.selectOption(`${name} alone`);
-      if (await down.isVisible()) break;
-    }
-    await expect(down).toBeVisible();
-  }).toPass();
+  await shop.getByRole("combobox", { name: "From" }).selectOption("r1 alone");
+  await expect(shop.getByText("Empty. r1 is down: the shelf stays empty.")).toBeVisible();
   await axeFindsNothing(page, "a shop whose replica is down");
 });
 
 test("the map: who is behind, by keyboard and by list", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
-  await goLive(page);
+  await openStill(page);
   await page.keyboard.press("v");
   const map = page.getByRole("region", { name: "Map of what the replicas hold" });
   await expect(map.getByRole("button", { name: /^r1 leads term 1/ })).toBeVisible();
   await expect(map.getByRole("img", { name: /^Map of r3: \d+ held/ })).toBeVisible();
 
   await cutTheLeaderOff(page);
+  await standAt(page, 9);
   await expect(map.getByText("cut off from each other")).toBeVisible();
   await expect(map.getByRole("button", { name: /^r1 .*(lacks|differs in|lost) \d+/ })).toBeVisible();
   await expect(map.getByRole("button", { name: /^r2 .*(lacks|differs in|lost) \d+/ })).toBeVisible();
-  await pause(page);
 
   const large = map.getByRole("application", { name: "Large map" });
   await large.focus();
@@ -178,7 +170,7 @@ test("the map: who is behind, by keyboard and by list", { tag: "@long" }, async 
 test.describe("390x844", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test("map and shop have room on a phone", async ({ page }) => {
+  test("map and shop have room on a phone", { tag: "@long" }, async ({ page }) => {
     await openApp(page);
     await page.getByRole("button", { name: "Menu" }).click();
     await page.getByRole("menuitem", { name: "Show or hide the map of the embeddings" }).click();

@@ -5,17 +5,31 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
-import { clock, leader, openApp, pause, replica, runHash, standing, told, virtualSecondsPass } from "./app.ts";
+import {
+  clock,
+  isKept,
+  kept,
+  leader,
+  openStill,
+  pause,
+  replica,
+  runHash,
+  standAt,
+  standing,
+  told,
+  virtualNow,
+  virtualSecondsPass,
+} from "./app.ts";
 import { expect, test } from "./page.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-/** Kills the leader and lets the story go on for a moment. */
+/** Kills the leader of a run that stands, and takes the run a moment further. */
 async function makeHistory(page: Page): Promise<string> {
   const { name } = await told(leader(page));
   await page.keyboard.press("k");
   await expect(replica(page, name, "down")).toBeVisible();
-  await virtualSecondsPass(page, 0.05);
+  await standAt(page, (await virtualNow(page)) + 0.05);
   return name;
 }
 
@@ -36,43 +50,10 @@ async function share(page: Page): Promise<Shared> {
   return { address, hash, at };
 }
 
-/** What the autosaves of this origin hold: how much was done, where they stand, and the run in the scenario format. */
-function kept(
-  page: Page,
-): Promise<readonly { readonly actions: number; readonly at: number; readonly text: string }[]> {
-  return page.evaluate(
-    () =>
-      new Promise((resolve, reject) => {
-        const opening = indexedDB.open("replicascope");
-        opening.onerror = () => reject(opening.error);
-        opening.onsuccess = () => {
-          const database = opening.result;
-          if (!database.objectStoreNames.contains("runs")) return resolve([]);
-          const reading = database.transaction("runs").objectStore("runs").getAll();
-          reading.onsuccess = () => {
-            database.close();
-            resolve(reading.result);
-          };
-          return undefined;
-        };
-      }),
-  );
-}
-
-/** Waits until the run as it stands, paused, is kept. */
-async function isKept(page: Page, actions: number): Promise<void> {
-  await expect
-    .poll(async () => {
-      const at = Math.round(Number.parseFloat(await clock(page).innerText()) * 1_000);
-      return (await kept(page)).some(
-        (run) => run.actions === actions && Math.round(run.at / 1_000) === at && !run.text.includes('"playing":'),
-      );
-    })
-    .toBe(true);
-}
-
-test("a link opens at the very moment, with the same run hash, in another browser", async ({ page, browser }) => {
-  await openApp(page);
+test("a link opens at the very moment, with the same run hash, in another browser", async ({
+  still: page,
+  elsewhere,
+}) => {
   const victim = await makeHistory(page);
   const { address, hash, at } = await share(page);
   expect(address).toMatch(/#run=1\./);
@@ -88,22 +69,18 @@ test("a link opens at the very moment, with the same run hash, in another browse
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toHaveCount(1);
 
-  const elsewhere = await (await browser.newContext()).newPage();
   await elsewhere.goto(address);
   await expect(elsewhere.getByText("The run hash is the same as where it was made.")).toBeVisible();
   await expect(clock(elsewhere)).toHaveText(at);
   await expect(replica(elsewhere, victim, "down")).toBeVisible();
-  expect(await runHash(elsewhere)).toBe(hash);
+  await expect.poll(() => runHash(elsewhere)).toBe(hash);
   expect(elsewhere.url()).not.toContain("#run");
   await elsewhere.keyboard.press("Space");
   await virtualSecondsPass(elsewhere, 0.05);
-  await elsewhere.context().close();
 });
 
-test("a reload finds the run again, where it stood", async ({ page }) => {
-  await openApp(page);
+test("a reload finds the run again, where it stood", async ({ still: page }) => {
   const victim = await makeHistory(page);
-  await pause(page);
   await standing(page);
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
   await isKept(page, 1);
@@ -117,7 +94,6 @@ test("a reload finds the run again, where it stood", async ({ page }) => {
 /** Has a story of its own at rest and kept; tells how to recognise it. */
 async function restingStory(page: Page) {
   const victim = await makeHistory(page);
-  await pause(page);
   await standing(page);
   await isKept(page, 1);
   return { victim, at: await clock(page).innerText(), hash: await runHash(page) };
@@ -134,6 +110,8 @@ test("back in the browser returns to the run as it was, though its address asks 
 }) => {
   await page.goto("./?seed=7");
   await expect(leader(page)).toBeVisible();
+  await pause(page);
+  await standing(page);
   const story = await restingStory(page);
   await page.goto("./?seed=8");
   await expect(leader(page)).toBeVisible();
@@ -145,11 +123,10 @@ test("back in the browser returns to the run as it was, though its address asks 
 test("back from a link that was pasted into the address returns to the run before, forward to that of the link", {
   tag: "@long",
 }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   const { address } = await share(page);
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toHaveCount(0);
-  await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
   const story = await restingStory(page);
   await page.evaluate((link) => location.assign(link), address);
   await expect(replica(page, story.victim, "down")).toHaveCount(0);
@@ -167,14 +144,11 @@ function withOtherLetter(address: string, at: number): string {
 test("a damaged link says so, the usual run opens, and the run that was kept can be continued", {
   tag: "@long",
 }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   const victim = await makeHistory(page);
   const { address } = await share(page);
   await page.keyboard.press("Escape");
-  // The run stood still for the dialog, and goes on behind it. Until the dialog is gone the keyboard is its own.
   await expect(page.getByRole("dialog")).toHaveCount(0);
-  await expect(page.getByRole("button", { name: "Pause", exact: true })).toBeVisible();
-  await pause(page);
   await standing(page);
   await isKept(page, 1);
   // Another page in between: only the fragment of the same address would not load anything.
@@ -193,10 +167,11 @@ test("a damaged link says so, the usual run opens, and the run that was kept can
 test("a link that is pasted over the open page opens, and undo brings the open run back", { tag: "@long" }, async ({
   page,
 }) => {
-  await openApp(page);
+  await openStill(page);
   const victim = await makeHistory(page);
   const { address, hash } = await share(page);
   await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.keyboard.press("r");
   await expect(replica(page, victim, "leader")).toBeVisible();
   // The page listens once what keeps runs is there.
@@ -205,7 +180,7 @@ test("a link that is pasted over the open page opens, and undo brings the open r
     location.hash = hashPart;
   }, new URL(address).hash);
   await expect(page.getByText("The run hash is the same as where it was made.")).toBeVisible();
-  expect(await runHash(page)).toBe(hash);
+  await expect.poll(() => runHash(page)).toBe(hash);
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(replica(page, victim, "leader")).toBeVisible();
 });
@@ -213,7 +188,7 @@ test("a link that is pasted over the open page opens, and undo brings the open r
 test("the file runs without a browser to the same hash, and opens again when it is dropped", { tag: "@long" }, async ({
   page,
 }) => {
-  await openApp(page);
+  await openStill(page);
   const victim = await makeHistory(page);
   const { hash, at } = await share(page);
   const downloading = page.waitForEvent("download");
@@ -226,6 +201,7 @@ test("the file runs without a browser to the same hash, and opens again when it 
   expect(JSON.parse(report)).toMatchObject({ runHash: hash });
 
   await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.keyboard.press("r");
   await expect(replica(page, victim, "leader")).toBeVisible();
   await expect.poll(async () => (await kept(page)).length).toBeGreaterThan(0);
@@ -251,7 +227,7 @@ async function drop(page: Page, text: string, name: string): Promise<void> {
   );
 }
 
-test("the stage is a picture, as drawing and as pixels", async ({ visit: page }) => {
+test("the stage is a picture, as drawing and as pixels", async ({ still: page }) => {
   await share(page);
   const pictures: Record<string, Buffer> = {};
   for (const kind of ["SVG", "PNG"]) {
@@ -269,7 +245,35 @@ test("the stage is a picture, as drawing and as pixels", async ({ visit: page })
   expect(pictures.PNG?.length).toBeGreaterThan(20_000);
 });
 
-test("a run is saved under a name, renamed, opened and deleted", async ({ visit: page }) => {
+test("the space-time diagram is saved as a picture, and the run as a log for ShiViz", async ({ still: page }) => {
+  await page.keyboard.press("d");
+  const diagram = page.getByRole("region", { name: "Space-time diagram" });
+  await expect(diagram.getByRole("slider", { name: "Window of the space-time diagram" })).toHaveAttribute(
+    "aria-valuetext",
+    /from \d+\.\d+ s to \d+\.\d+ s/,
+  );
+  await diagram.getByRole("button", { name: "Export" }).click();
+  const saved = async (name: string) => {
+    const [file] = await Promise.all([
+      page.waitForEvent("download"),
+      diagram.getByRole("button", { name, exact: true }).click(),
+    ]);
+    return { name: file.suggestedFilename(), content: readFileSync(await file.path()) };
+  };
+  const svg = await saved("SVG");
+  expect(svg.name).toMatch(/^replicascope-space-time-.*\.svg$/);
+  expect(svg.content.toString()).toMatch(/^<svg[\s\S]*>r1<\/text>[\s\S]*<\/svg>\s*$/);
+  expect(svg.content.toString()).toMatch(
+    /Quorum, W = 2 and R = 2 of 3; R is off, reads: any replica, at [\d.]+ s<\/text>/,
+  );
+  const png = await saved("PNG");
+  expect(png.content.subarray(1, 4).toString()).toBe("PNG");
+  const log = await saved("ShiViz log");
+  expect(log.content.toString()).toMatch(/^r\d \{"r\d":1\}\n0\.\d+ s /);
+  await expect(page.getByText(/Give ShiViz this expression/)).toBeVisible();
+});
+
+test("a run is saved under a name, renamed, opened and deleted", async ({ still: page }) => {
   const victim = await makeHistory(page);
   await page.keyboard.press("o");
   const dialog = page.getByRole("dialog", { name: "Runs" });
@@ -280,6 +284,7 @@ test("a run is saved under a name, renamed, opened and deleted", async ({ visit:
   await dialog.getByRole("button", { name: "Rename", exact: true }).click();
   await expect(dialog.getByText("For Tuesday")).toBeVisible();
   await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.keyboard.press("r");
   await expect(replica(page, victim, "leader")).toBeVisible();
   await page.keyboard.press("o");

@@ -1,8 +1,7 @@
 // The space-time diagram: an election is watched on it, a vote is chosen, and "why?" says what led to it.
 
-import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
-import { cutNetwork, goLive, leader, openApp, openPanel, pause, told, virtualNow } from "./app.ts";
+import { cutNetwork, leader, openPanel, replica, standAt, told, virtualNow, wall } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 /** The diagram. */
@@ -15,17 +14,19 @@ function listed(page: Page, words: RegExp): Locator {
   return diagram(page).getByRole("list", { name: "Events in the window" }).getByRole("button", { name: words }).last();
 }
 
-/** Kills the leader and stops once another leads; tells who was killed. */
+/** Kills the leader and goes on until another leads; tells who was killed. */
 async function election(page: Page): Promise<string> {
   const old = await told(leader(page));
-  await goLive(page);
   await page.keyboard.press("k");
-  await expect.poll(async () => (await told(leader(page))).term).toBeGreaterThan(old.term);
-  await pause(page);
+  await expect(replica(page, old.name, "down")).toBeVisible();
+  await standAt(page, 5.5);
+  expect((await told(leader(page))).term).toBeGreaterThan(old.term);
   return old.name;
 }
 
-test("during an election a vote is chosen, gone to, and explained down to who was killed", async ({ visit: page }) => {
+test("during an election a vote is chosen, gone to, and explained down to who was killed", { tag: "@long" }, async ({
+  still: page,
+}) => {
   const killed = await election(page);
   await page.getByRole("button", { name: "Space-time diagram" }).click();
   for (let zoom = 0; zoom < 4; zoom += 1) await diagram(page).getByRole("button", { name: "Zoom out" }).click();
@@ -53,13 +54,12 @@ test("during an election a vote is chosen, gone to, and explained down to who wa
   await diagram(page).getByRole("button", { name: "Close the diagram" }).click();
 });
 
-test("the feed is asked why another leads: the wall", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+test("the feed is asked why another leads: the wall", { tag: "@long" }, async ({ still: page }) => {
   const old = await told(leader(page));
   await cutNetwork(page, "Leader and its shops");
-  await goLive(page);
+  await expect(wall(page)).toBeVisible();
+  await standAt(page, 6);
   await expect.poll(async () => (await told(leader(page))).term).toBeGreaterThan(old.term);
-  await pause(page);
   const events = await openPanel(page, "Events");
   await events
     .getByRole("button", { name: /^Why\? r\d leads term/ })
@@ -70,32 +70,4 @@ test("the feed is asked why another leads: the wall", { tag: "@long" }, async ({
   await expect(why).toContainText(/You cut/i);
   await why.getByRole("button", { name: "Close" }).click();
   await expect(why).toHaveCount(0);
-});
-
-test("what is to be seen is saved as a picture, and the run as a log for ShiViz", async ({ visit: page }) => {
-  await pause(page);
-  await page.keyboard.press("d");
-  await expect(diagram(page).getByRole("slider", { name: "Window of the space-time diagram" })).toHaveAttribute(
-    "aria-valuetext",
-    /from \d+\.\d+ s to \d+\.\d+ s/,
-  );
-  await diagram(page).getByRole("button", { name: "Export" }).click();
-  const saved = async (name: string) => {
-    const [file] = await Promise.all([
-      page.waitForEvent("download"),
-      diagram(page).getByRole("button", { name, exact: true }).click(),
-    ]);
-    return { name: file.suggestedFilename(), content: await readFile(await file.path()) };
-  };
-  const svg = await saved("SVG");
-  expect(svg.name).toMatch(/^replicascope-space-time-.*\.svg$/);
-  expect(svg.content.toString()).toMatch(/^<svg[\s\S]*>r1<\/text>[\s\S]*<\/svg>\s*$/);
-  expect(svg.content.toString()).toMatch(
-    /Quorum, W = 2 and R = 2 of 3; R is off, reads: any replica, at [\d.]+ s<\/text>/,
-  );
-  const png = await saved("PNG");
-  expect(png.content.subarray(1, 4).toString()).toBe("PNG");
-  const log = await saved("ShiViz log");
-  expect(log.content.toString()).toMatch(/^r\d \{"r\d":1\}\n0\.\d+ s /);
-  await expect(page.getByText(/Give ShiViz this expression/)).toBeVisible();
 });

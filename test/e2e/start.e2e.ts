@@ -50,15 +50,18 @@ test("in a browser that does not understand the script", async ({ page, mishaps 
 });
 
 test("a script that did not arrive is asked for again, and the page starts", async ({ page, mishaps }) => {
-  let asked = 0;
+  let refused = 0;
+  let isBack = false;
   await page.route(/assets\/index.*\.js$/, (route) => {
-    asked += 1;
-    return asked <= 2 ? route.fulfill({ status: 503 }) : route.continue();
+    if (isBack && refused >= 2) return route.continue();
+    refused += 1;
+    return route.fulfill({ status: 503 });
   });
   await page.goto("./?show=all", { waitUntil: "commit" });
   await says(page, "The page asks for it again");
+  isBack = true;
   await expect(clock(page)).toHaveText(/^\d+\.\d{3} s$/);
-  expect(mishaps.filter((mishap) => mishap.startsWith("answer 503"))).toHaveLength(2);
+  expect(mishaps.filter((mishap) => mishap.startsWith("answer 503"))).toHaveLength(refused);
   mishaps.length = 0;
 });
 

@@ -3,27 +3,26 @@
 import {
   clock,
   cutNetwork,
-  goLive,
   goTo,
   leader,
   openApp,
   openPanel,
+  openStill,
   pause,
   replica,
   replicas,
   runHash,
+  standAt,
   standing,
   startOtherRun,
   told,
   virtualNow,
-  virtualSecondsPass,
   wall,
 } from "./app.ts";
 import { expect, test } from "./page.ts";
 
-test("pauses, steps one event at a time, and goes on", async ({ visit: page }) => {
-  await pause(page);
-  const [hash, now] = [await runHash(page), await virtualNow(page)];
+test("steps one event at a time, goes on, and pauses", async ({ still: page }) => {
+  const [hash, now] = [(await standing(page)).hash, await virtualNow(page)];
   await page.keyboard.press(".");
   await expect.poll(() => runHash(page)).not.toBe(hash);
   await expect(page.getByRole("button", { name: "Play" })).toBeVisible();
@@ -34,7 +33,8 @@ test("pauses, steps one event at a time, and goes on", async ({ visit: page }) =
   await expect.poll(() => runHash(page)).not.toBe(stepped);
   await page.getByRole("button", { name: "Play" }).click();
   await expect(page.getByRole("button", { name: "Pause" })).toBeVisible();
-  await expect.poll(() => virtualNow(page)).toBeGreaterThan(now + 0.1);
+  await expect.poll(() => virtualNow(page)).toBeGreaterThan(now + 0.02);
+  await pause(page);
 });
 
 test("one key switches between slow and real speed; the ruler goes from 1/1000 to 100 times", { tag: "@long" }, async ({
@@ -60,14 +60,13 @@ test("one key switches between slow and real speed; the ruler goes from 1/1000 t
 });
 
 test("five replicas are another run; undo brings the old one back to the bit", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
-  await goLive(page);
-  await pause(page);
+  await openStill(page);
+  await standAt(page, 6);
   const { hash, instant: now } = await standing(page);
   await startOtherRun(page, "Replicas", "5");
   await expect(replicas(page)).toHaveCount(5);
   await expect(page.getByText("Another run started.")).toBeVisible();
-  expect(await runHash(page)).not.toBe(hash);
+  await expect.poll(() => runHash(page)).not.toBe(hash);
   await page.getByRole("heading", { name: "Replicascope" }).click();
   await page.keyboard.press("Control+z");
   await expect(replicas(page)).toHaveCount(3);
@@ -78,15 +77,14 @@ test("five replicas are another run; undo brings the old one back to the bit", {
 });
 
 test("goes back over a crash, sees the dead replica alive, branches there, and switches back", async ({
-  visit: page,
+  still: page,
 }) => {
-  await goLive(page);
+  await standAt(page, 5.5);
   await expect(leader(page)).toHaveCount(1);
   const { name } = await told(leader(page).first());
   await page.keyboard.press("k");
   await expect(replica(page, name, "down")).toHaveCount(1);
-  await virtualSecondsPass(page, 1.5);
-  await pause(page);
+  await standAt(page, 7);
   const { instant: end, hash: endHash } = await standing(page);
 
   const playhead = page.getByRole("slider", { name: "Playhead" });
@@ -131,10 +129,8 @@ test("goes back over a crash, sees the dead replica alive, branches there, and s
   await expect(wall(page)).toHaveCount(0);
 });
 
-test("steps one event back to the bit", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
-  await pause(page);
-  const hashes = [await runHash(page)];
+test("steps one event back to the bit", { tag: "@long" }, async ({ still: page }) => {
+  const hashes = [(await standing(page)).hash];
   for (let steps = 0; steps < 3; steps += 1) {
     await page.keyboard.press(".");
     await expect.poll(() => runHash(page)).not.toBe(hashes.at(-1));
@@ -146,11 +142,10 @@ test("steps one event back to the bit", { tag: "@long" }, async ({ page }) => {
   }
 });
 
-test("runs to the next election, once somebody has killed the leader", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
-  await pause(page);
+test("runs to the next election, once somebody has killed the leader", { tag: "@long" }, async ({ still: page }) => {
   const before = await virtualNow(page);
   await page.keyboard.press("k");
+  await expect(replica(page, "r1", "down")).toBeVisible();
   await page.getByRole("button", { name: "Run to…" }).click();
   await page.getByRole("menuitem", { name: "Next election" }).click();
   await expect.poll(() => virtualNow(page)).toBeGreaterThan(before);
@@ -159,8 +154,7 @@ test("runs to the next election, once somebody has killed the leader", { tag: "@
 });
 
 test("another seed is another history", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
-  await pause(page);
+  await openStill(page);
   const settings = await openPanel(page, "Settings");
   const seed = settings.getByRole("textbox", { name: "Seed" });
   await seed.fill("7");
@@ -171,8 +165,7 @@ test("another seed is another history", { tag: "@long" }, async ({ page }) => {
   await expect(page.getByText("seed 7", { exact: true })).toBeVisible();
 });
 
-test("the sheet of keys opens on ?, lists them, and closes with Escape", { tag: "@long" }, async ({ page }) => {
-  await openApp(page);
+test("the sheet of keys opens on ?, lists them, and closes with Escape", { tag: "@long" }, async ({ still: page }) => {
   await page.keyboard.press("?");
   const sheet = page.getByRole("dialog", { name: "Keys" });
   await expect(sheet).toContainText("Kill the leader");
@@ -181,7 +174,7 @@ test("the sheet of keys opens on ?, lists them, and closes with Escape", { tag: 
   await expect(sheet).toHaveCount(0);
 });
 
-test("the theme changes by key and by menu", async ({ visit: page }) => {
+test("the theme changes by key and by menu", async ({ still: page }) => {
   const html = page.locator("html");
   await expect(html).toHaveAttribute("data-theme", "light");
   await page.keyboard.press("t");

@@ -1,20 +1,20 @@
 // Verdicts: what broke is named, shown again at the event that broke it, and the run comes back as it was.
 
-import { clock, goTo, openApp, openPanel, replica, runHash, standing } from "./app.ts";
+import { clock, openPanel, openStill, pause, replica, runHash, standAt, standing } from "./app.ts";
 import { expect, test } from "./page.ts";
 
 /** Opens a lesson by the page's address, and waits until all that it loses is lost. */
 async function losses(page: import("@playwright/test").Page): Promise<void> {
   await page.goto("./?scenario=two-am&show=all");
-  await expect(clock(page)).toHaveText(/^\d+\.\d{3} s$/);
+  await pause(page);
   // Until r1 has followed the new leader, most of the writes are still in its log.
-  await goTo(page, "15.5");
+  await standAt(page, 15.5);
   await expect(page.getByRole("button", { name: /: 40 acknowledged writes lost\. Show all verdicts/ })).toBeVisible();
 }
 
-test("a loss that nobody promised to prevent is counted, named and shown again; the run comes back with its hash", async ({
-  page,
-}) => {
+test("a loss that nobody promised to prevent is counted, named and shown again; the run comes back with its hash", {
+  tag: "@long",
+}, async ({ page }) => {
   await losses(page);
   const { instant, hash } = await standing(page);
   const chip = page.getByRole("button", { name: /Show all verdicts/ });
@@ -49,7 +49,7 @@ test("a loss that nobody promised to prevent is counted, named and shown again; 
 test("the dialog says for every verdict whether it is promised, and the table who promises what", {
   tag: "@long",
 }, async ({ page }) => {
-  await openApp(page);
+  await openStill(page);
   await page.getByRole("button", { name: /Show all verdicts/ }).click();
   const dialog = page.getByRole("dialog", { name: "What this cluster promises" });
   await expect(dialog.getByRole("listitem")).toHaveCount(13);

@@ -8,6 +8,3 @@ export const WAIT = PATIENCE / 2;
 
 /** For one of several tries, each of which may fail. */
 export const ONE_TRY = { timeout: 3_000 };
-
-/** The same, where a try is a step of the run and most of them fail. */
-export const ONE_STEP = { timeout: 250 };
