@@ -5,7 +5,6 @@ import { build, type Plugin } from "vite";
 
 const WORKER = /\/src\/host\/workers\/runWorker\.ts(?=\?worker_file)/;
 
-
 export const bundledWorker: Plugin = {
   name: "replicascope:bundled-worker",
   enforce: "pre",
