@@ -176,8 +176,8 @@ export class FlightCanvas {
     context.setTransform(1, 0, 0, 1, 0, 0);
     const sprite = this.#sprites.of(one, place.heading, hasWholeTail, { palette, scale, resolution });
     if (sprite !== undefined) {
-      const left = Math.round(place.x * resolution) - sprite.reach;
-      context.drawImage(sprite.image, left, Math.round(place.y * resolution) - sprite.reach);
+      const left = Math.round(place.x * resolution) - sprite.centre.x;
+      context.drawImage(sprite.image, left, Math.round(place.y * resolution) - sprite.centre.y);
     }
     context.setTransform(resolution, 0, 0, resolution, 0, 0);
     if (flight.entries <= mostUncounted(flight.shape)) return;

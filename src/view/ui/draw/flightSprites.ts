@@ -31,10 +31,10 @@ interface SpriteStyle {
   readonly resolution: number;
 }
 
-/** A square picture. `reach` is the distance from its centre to each edge, in pixels of the screen. */
+/** A picture, and the place of the message's centre in it, in pixels of the screen. */
 interface FlightSprite {
   readonly image: HTMLCanvasElement;
-  readonly reach: number;
+  readonly centre: Point;
 }
 
 /** Distance in CSS pixels from the centre of a message to the start of its tail. */
@@ -104,18 +104,22 @@ export class FlightSprites {
     const half = halfOf(hued.flight, scale);
     const tail = withTail ? TAIL.length * scale : 0;
     // The corners of a shape extend beyond its nominal size by a third at most, and by the width of its outline.
-    const reach = Math.ceil((half * 1.35 + LINE_WIDTH * scale + tail + 1) * resolution);
+    const body = half * 1.35 + LINE_WIDTH * scale + 1;
+    const heading = { x: Math.cos(angle), y: Math.sin(angle) };
+    // Empty pixels take time to copy too, so the picture is longer only on the side of the tail.
+    const reach = (behind: number) => Math.ceil(Math.max(body, behind * (half + tail) + TAIL.width) * resolution);
+    const centre = { x: reach(heading.x), y: reach(heading.y) };
     const image = this.#owner.createElement("canvas");
-    image.width = 2 * reach;
-    image.height = 2 * reach;
+    image.width = centre.x + reach(-heading.x);
+    image.height = centre.y + reach(-heading.y);
     const context = image.getContext("2d");
     if (context === null) return undefined;
-    context.setTransform(resolution, 0, 0, resolution, reach, reach);
+    context.setTransform(resolution, 0, 0, resolution, centre.x, centre.y);
     context.lineCap = "round";
     context.lineJoin = "round";
-    if (withTail) strokeTail(context, { x: Math.cos(angle), y: Math.sin(angle) }, half, tail, hued, palette);
+    if (withTail) strokeTail(context, heading, half, tail, hued, palette);
     this.#drawShape(context, hued, angle, palette, scale);
-    return { image, reach };
+    return { image, centre };
   }
 
   #drawShape(

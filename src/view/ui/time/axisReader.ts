@@ -5,6 +5,7 @@ import { bucketLength } from "../../layout/timeBuckets.ts";
 import type { AxisRows } from "../../layout/timeRows.ts";
 import { instantAt } from "../../layout/timeWindow.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { show } from "../draw/svg.ts";
 import { type AxisPlace, readingX } from "./axisGestures.ts";
 import { axisKindOf } from "./axisKinds.ts";
 import type { AxisStore } from "./axisStore.ts";
@@ -167,7 +168,7 @@ export class AxisReader {
   #showCard(): void {
     const { markLabel, place } = this.#parts;
     const card = this.#markCard ?? this.#laneCard;
-    markLabel.hidden = card === undefined;
+    show(markLabel, card !== undefined);
     if (card === undefined) return;
     markLabel.replaceChildren(...card.lines.map(lineElement));
     const furthest = Math.max(LABEL_MARGIN, place().width - LABEL_MARGIN);

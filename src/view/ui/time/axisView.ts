@@ -13,6 +13,7 @@ import { sentenceOf } from "../../store/words.ts";
 import { actionById } from "../actions.ts";
 import type { AppServices } from "../appContext.ts";
 import { fitCanvas, Surface } from "../draw/surface.ts";
+import { show } from "../draw/svg.ts";
 import { performAction } from "../performAction.ts";
 import { type AxisPlace, type AxisTravel, attachAxisGestures, readingX } from "./axisGestures.ts";
 import { axisKindOf } from "./axisKinds.ts";
@@ -220,7 +221,7 @@ export class AxisView {
     const target = rows.ruler === undefined ? rows.height : rows.marks.height;
     this.#marks.draw({ marks, window, width, row: rows.marks, target, fact });
     elements.playhead.style.transform = `translateX(${Math.min(width, playheadX)}px)`;
-    elements.playhead.hidden = playheadX < 0 || playheadX > width + 1;
+    show(elements.playhead, playheadX >= 0 && playheadX <= width + 1);
     this.#drawHairline(place);
   };
 
@@ -259,7 +260,7 @@ export class AxisView {
   #drawHairline(place: AxisPlace): void {
     const { hairline, hairlineLabel, surface } = this.#parts.elements;
     const x = readingX(this.#parts.axis, place);
-    hairline.hidden = x === undefined;
+    show(hairline, x !== undefined);
     if (x === undefined) return;
     hairline.style.transform = `translateX(${x}px)`;
     const at = this.#reader.instant ?? place.playhead;
