@@ -6,9 +6,11 @@
  *     npm run bench -- headless      one part: headless, memory, comlink, page, search, hnsw, map, link
  *     npm run bench -- against DIR   the speed of headless runs beside that of another checkout
  *     npm run bench -- loading DIST...   the cost of a visit, for each folder with a built page
+ *     npm run bench -- frames DIST...    the processor time of a frame, for each folder with a built page
  */
 import { against } from "./against.ts";
 import { comlink } from "./comlink.ts";
+import { frames } from "./frames.ts";
 import { headless } from "./headless.ts";
 import { hnsw } from "./hnsw.ts";
 import { link } from "./link.ts";
@@ -39,11 +41,12 @@ const ofFolders =
     : new Map([
         ["against", () => against(other)],
         ["loading", () => loading(folders)],
+        ["frames", () => frames(folders)],
       ]).get(first ?? "");
 const asked = ofFolders === undefined ? given : [];
 const unknown = asked.filter((name) => !(name in parts));
 if (unknown.length > 0) {
-  const known = [...Object.keys(parts), "against DIR", "loading DIST..."];
+  const known = [...Object.keys(parts), "against DIR", "loading DIST...", "frames DIST..."];
   console.error(`There is no bench part ${unknown.join(", ")}; there are ${known.join(", ")}.`);
   process.exit(2);
 }

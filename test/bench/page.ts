@@ -105,7 +105,7 @@ interface Smoothness {
 }
 
 /** Processor time, not the wall's: what else the machine does meanwhile is not the page's. */
-async function taskSeconds(page: Page): Promise<() => Promise<number>> {
+export async function taskSeconds(page: Page): Promise<() => Promise<number>> {
   const session = await page.context().newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
   return async () => {
