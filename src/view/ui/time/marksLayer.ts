@@ -4,6 +4,7 @@ import { clusterMarks, type MarkCluster } from "../../layout/timeMarks.ts";
 import type { AxisRow } from "../../layout/timeRows.ts";
 import { type TimeWindow, xOf } from "../../layout/timeWindow.ts";
 import type { LaneMark } from "../../store/viewStore.ts";
+import { show } from "../draw/svg.ts";
 import { MARK_SHAPES, MARK_WORDS } from "./markShapes.ts";
 
 /** Shortest distance between two marks, in CSS pixels. Marks that are closer together form a group. */
@@ -11,6 +12,9 @@ const REACH = 11;
 
 /** Estimated width of the widest letter in a label, in CSS pixels. */
 const LETTER = 8;
+
+/** Distance in CSS pixels between the centre of a mark and its word. */
+const BESIDE = 9;
 
 /** Limit of events that the label of a group of marks describes. The label has only the number of further events. */
 const SPELLED_OUT = 4;
@@ -41,6 +45,13 @@ interface MarksPicture {
 
 type Cluster = MarkCluster<LaneMark>;
 
+/** The word of a mark, with its ends in CSS pixels along the axis at the time when the marks were grouped. */
+interface MarkWord {
+  readonly element: SVGTextElement | null;
+  readonly left: number;
+  readonly right: number;
+}
+
 /**
  * The marks of the time axis as elements that can have the focus, drawn with d3. They are grouped again only after a
  * mark was added or after a zoom; otherwise all of them move together. The Tab key reaches one mark, and arrow keys go
@@ -51,6 +62,7 @@ export class MarksLayer {
   readonly #callbacks: MarksCallbacks;
   #joined: { key: string; marks: readonly LaneMark[]; start: number } | undefined;
   #clusters: readonly Cluster[] = [];
+  #words: MarkWord[] = [];
   #picture: MarksPicture | undefined;
   #shown: Cluster | undefined;
 
@@ -74,6 +86,10 @@ export class MarksLayer {
     if (this.#clusters.length === 0) return;
     const shift = ((this.#joined.start - window.start) / window.span) * width;
     this.#svg.style("transform", `translateX(${shift.toFixed(2)}px)`);
+    // A word that an end of the axis would cut is left out.
+    for (const { element, left, right } of this.#words) {
+      if (element !== null) show(element, left + shift >= 0 && right + shift <= width);
+    }
   }
 
   destroy(): void {
@@ -90,6 +106,7 @@ export class MarksLayer {
     );
     this.#clusters = clusterMarks(near, (REACH / width) * window.span, (mark) => MARK_SHAPES[mark.kind].rank);
     const places = this.#clusters.map((cluster) => xOf(window, width, cluster.chief.at));
+    this.#words = [];
     const focused = this.#svg.selectAll<SVGGElement, Cluster>("g").filter(isFocused).data()[0];
     this.#svg
       .selectAll<SVGGElement, Cluster>("g")
@@ -106,7 +123,7 @@ export class MarksLayer {
         if (element === undefined) return;
         const room = (places[at + 1] ?? Number.POSITIVE_INFINITY) - (places[at] ?? 0);
         const before = (places[at] ?? 0) - (places[at - 1] ?? Number.NEGATIVE_INFINITY);
-        shape(select(element), cluster, { before, after: room, toEnd: width - (places[at] ?? 0) });
+        this.#words.push(shape(select(element), cluster, { x: places[at] ?? 0, before, after: room, width }));
         hitArea(select(element), { left: Math.min(before / 2, 22), right: Math.min(room / 2, 22), row, target });
       });
   }
@@ -179,36 +196,42 @@ function hasFocus(element: Element): boolean {
   return element === document.activeElement;
 }
 
-/** Distances in CSS pixels from a mark to its neighbours and to the end of the axis. */
+/** The place of a mark, the distances to its neighbours and the width of the axis, in CSS pixels. */
 interface MarkRoom {
+  readonly x: number;
   readonly before: number;
   readonly after: number;
-  readonly toEnd: number;
+  readonly width: number;
 }
 
+/** Draws the sign and the word of a mark. */
 function shape(
   element: D3Selection<SVGGElement, Cluster, null, undefined>,
   { chief, marks }: Cluster,
-  { before, after, toEnd }: MarkRoom,
-) {
+  { x, before, after, width }: MarkRoom,
+): MarkWord {
   const { filled, stroked, cross } = MARK_SHAPES[chief.kind];
   const alike = marks.filter((mark) => mark.kind === chief.kind).length;
   const count = alike > 1 && after > 34 ? `×${alike}` : "";
   const word = chief.label ?? MARK_WORDS[chief.kind];
   const needed = 24 + LETTER * (word.length + count.length + 1);
   // If the word would extend beyond the end of the axis, it is on the left of its mark.
-  const isLeft = toEnd < needed;
+  const isLeft = width - x < needed;
   const hasRoom = (isLeft ? before - needed : after) > needed;
   element
     .select(".time-mark-shape")
     .attr("d", filled ?? stroked ?? "")
     .classed("is-stroked", stroked !== undefined);
   element.select(".time-mark-cross").attr("d", cross ?? "");
-  element
-    .select(".time-mark-text")
-    .attr("x", isLeft ? -9 : 9)
+  const words = hasRoom ? `${word}${count === "" ? "" : ` ${count}`}` : count;
+  const text = element
+    .select<SVGTextElement>(".time-mark-text")
+    .attr("x", isLeft ? -BESIDE : BESIDE)
     .attr("text-anchor", isLeft ? "end" : "start")
-    .text(hasRoom ? `${word}${count === "" ? "" : ` ${count}`}` : count);
+    .text(words);
+  const length = LETTER * (words.length + 1);
+  const left = isLeft ? x - BESIDE - length : x + BESIDE;
+  return { element: text.node(), left, right: left + length };
 }
 
 interface HitArea {

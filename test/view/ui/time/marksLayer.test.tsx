@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import { millis } from "../../../../src/base/units.ts";
+import type { LaneMark } from "../../../../src/view/store/runFacts.ts";
+import { MarksLayer } from "../../../../src/view/ui/time/marksLayer.ts";
+import { r1 } from "../../../support/frames.ts";
+
+const at = millis(1_000);
+const marks: readonly LaneMark[] = [
+  {
+    at,
+    kind: "lost",
+    label: "a word",
+    event: {
+      at,
+      sequence: 1,
+      source: "world",
+      fact: { kind: "commandDone", command: { kind: "crash", replicaId: r1 } },
+    },
+  },
+];
+
+it("leaves out the word of a mark that an end of the axis would cut", () => {
+  const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
+  const nothing = () => undefined;
+  const layer = new MarksLayer(svg, {
+    label: nothing,
+    read: nothing,
+    choose: nothing,
+    leave: nothing,
+    words: () => "",
+  });
+  // One millisecond is one pixel.
+  const hasWordWith = (markAt: number) => {
+    const window = { start: millis(1_000 - markAt), span: millis(500) };
+    layer.draw({ marks, window, width: 500, row: { top: 0, height: 16 }, target: 16, fact: 1 });
+    return svg.querySelector("text")?.getAttribute("display") !== "none";
+  };
+  expect([200, 0, -20, 200, 480].map(hasWordWith)).toEqual([true, true, false, true, false]);
+  expect(svg.textContent).toBe("a word");
+});
