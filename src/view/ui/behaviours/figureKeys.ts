@@ -77,9 +77,13 @@ export function figureKeys({ surface, onOpen, onFocus, onHover, messageAt }: Fig
   return { destroy: () => ending.abort() };
 }
 
-function figureOf(event: Event): FigureElement | undefined {
-  const found = event.target instanceof Element ? event.target.closest<FigureElement>(FIGURES) : null;
-  return found ?? undefined;
+function figureOf({ target }: Event): FigureElement | undefined {
+  if (!(target instanceof Element)) return undefined;
+  const label = target.closest<HTMLElement>(".stage-link-label");
+  if (label === null) return target.closest<FigureElement>(FIGURES) ?? undefined;
+  // The label of a link is a text outside of the link's drawing, with the same ends.
+  const link = `.stage-link[data-from="${label.dataset.from}"][data-to="${label.dataset.to}"]`;
+  return label.closest(".stage-figure")?.querySelector<FigureElement>(link) ?? undefined;
 }
 
 function replicaOf(element: FigureElement | undefined): ReplicaId | undefined {

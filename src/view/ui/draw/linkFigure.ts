@@ -34,13 +34,8 @@ const DOTS = "1.5 5";
 
 /** Adds the link between two replicas, or between a client and a replica: its lines to `parent`, its label to `labels`. */
 export function linkFigure(parent: Element, labels: Element, from: Address, to: Address) {
-  const ofClient = { "data-of-client": isClient(from) ? "" : undefined };
-  const element = append(parent, "g", "stage-link", {
-    ...MENU_BUTTON,
-    "data-from": from,
-    "data-to": to,
-    ...ofClient,
-  });
+  const ends = { "data-from": from, "data-to": to, "data-of-client": isClient(from) ? "" : undefined };
+  const element = append(parent, "g", "stage-link", { ...MENU_BUTTON, ...ends });
   const hit = append(element, "path", "stage-link-hit");
   const focus = append(element, "path", "stage-focus");
   const parts = {
@@ -49,7 +44,7 @@ export function linkFigure(parent: Element, labels: Element, from: Address, to: 
     bars: append(element, "path", "", { "stroke-width": 3.5 }),
     arrow: append(element, "path", "faint", { "stroke-width": 2 }),
   };
-  const label = appendNode(labels, "span", "stage-label stage-link-label quiet strong", { hidden: "", ...ofClient });
+  const label = appendNode(labels, "span", "stage-label stage-link-label quiet strong", { hidden: "", ...ends });
   const [one, other] = [nameOf(from), nameOf(to)];
   let at: LinkPlace | undefined;
   let distance = "";

@@ -161,6 +161,13 @@ describe("links and clients", () => {
     expect(figure(/^link r1 to r3, healthy$/)).toHaveAttribute("data-style", "healthy");
   });
 
+  it("opens the menu of a link by its label", async () => {
+    const { user } = await renderApp({ frame: aFrame({ cuts: [{ from: r2, to: r3 }] }) });
+    await user.click(screen.getByText(/./, { selector: ".stage-link-label" }));
+    expect(await screen.findByRole("menuitem", { name: "Cut r3 → r2" })).toBeVisible();
+    expect(figure(/^link r2 to r3/)).toHaveAttribute("aria-expanded", "true");
+  });
+
   it("darkens only the links that carry something", async () => {
     await renderApp({ frame: healthyTrio });
     expect(figure(/link r1 to r2/)).toHaveAttribute("data-carries");
