@@ -168,7 +168,6 @@ const sizeDebts: readonly string[] = [
   // These ask how many letters their own cell holds, which depends on the panels that are open and not on the window.
   "notices/notices.css",
   "present/present.css",
-  "stage/legend.css",
 ].map(inUi);
 
 /** Names that two files export, with the reason. */

@@ -30,6 +30,7 @@ import "../../src/view/ui/panels/search/AskAsClient.tsx";
 import "../../src/view/ui/panels/shop/ShopPanel.tsx";
 import "../../src/view/ui/panels/write/WritePanel.tsx";
 import "../../src/view/ui/stage/FigureMenu.tsx";
+import "../../src/view/ui/stage/LegendPopup.tsx";
 import "../../src/view/ui/notices/tellTurns.ts";
 import "../../src/view/ui/time/BranchPopup.tsx";
 import "../../src/view/ui/time/BreakMenu.tsx";

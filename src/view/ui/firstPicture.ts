@@ -75,7 +75,7 @@ export function firstPicture(root: HTMLElement, frames: FrameSource): FirstPictu
   field.inert = true;
   const words = openingWords();
   // The legend is empty, but has its row.
-  const cells = block("div", "app-stage", words, field, ...(all ? [block("ul", "stage-legend")] : []));
+  const cells = block("div", "app-stage", words, field, ...(all ? [block("div", "stage-legend")] : []));
   cells.dataset.picture = "stage";
   const stage = block("div", "app-middle", cells);
   const note = block("p", "first-picture-note", "The cluster runs. Its controls are still being loaded.");

@@ -1,9 +1,20 @@
 /** The legend of the stage. It explains only shapes that are visible now or were visible a moment ago. */
-import { type ReactNode, useEffect, useState } from "react";
+import { List } from "lucide-react";
+import {
+  createContext,
+  type ReactNode,
+  type RefObject,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from "react";
 import { keepIfEqual } from "../../../base/equality.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
 import { useServices } from "../appContext.ts";
+import { PopupButton, type PopupProps, popup } from "../controls/PopupButton.tsx";
 import { ENVELOPE_SIZE, envelopePaths } from "../draw/envelope.ts";
 import { cellPaths } from "../draw/itemShapes.ts";
 import { burstPath, SHAPES } from "../draw/messageShapes.ts";
@@ -84,8 +95,8 @@ const MARKS: Readonly<Record<Exclude<LegendMark, PeerMark>, { readonly name: str
 /** Real time in milliseconds between two updates of the legend. */
 const INTERVAL = 500;
 
-/** The legend at the bottom of the stage. `tooQuick` is true while links show numbers instead of single messages. */
-export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
+/** The entries for the present frame. `tooQuick` is true while links show numbers instead of single messages. */
+function useLegendUse(tooQuick: () => boolean): LegendUse {
   const { frames } = useServices();
   const [use, setUse] = useState<LegendUse>({ shapes: [], marks: [], hue: 1, leftOut: "" });
   useEffect(() => {
@@ -103,28 +114,83 @@ export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
       setUse((before) => keepIfEqual(before, next));
     });
   }, [frames, tooQuick]);
+  return use;
+}
+
+/** The entries of the legend as items of a list, the most important first. Only the first `shown` are visible. */
+function Entries({ use, shown = Number.POSITIVE_INFINITY }: { readonly use: LegendUse; readonly shown?: number }) {
+  const shapes = use.shapes.map(({ shape, hue }) => ({
+    key: `shape ${shape}`,
+    icon: <MessageIcon shape={shape} hue={hue} />,
+    name: SHAPES[shape].name,
+  }));
+  const marks = use.marks.map((mark) => {
+    const { name, sign } = isPeerMark(mark)
+      ? { name: PEER_MARK_NAMES[mark], sign: peerSign(mark, use.hue) }
+      : MARKS[mark];
+    const icon = (
+      <Icon half={11} hue={use.hue}>
+        {sign}
+      </Icon>
+    );
+    return { key: mark, icon, name: mark === "folded" ? `left out: ${use.leftOut}` : name };
+  });
+  // Shapes are often new. But without a leader, the rows of items need more explanation than they do.
+  const entries = use.marks.some(isPeerMark) ? [...marks, ...shapes] : [...shapes, ...marks];
+  return entries.map(({ key, icon, name }, at) => (
+    <li key={key} className="unbroken" data-away={at < shown ? undefined : ""}>
+      {icon}
+      {name}
+    </li>
+  ));
+}
+
+/** The number of entries at the end of `list` that reach beyond it, as the browser has laid them out. */
+function useLeftOver(list: RefObject<HTMLElement | null>, use: LegendUse): number {
+  const [leftOver, setLeftOver] = useState(0);
+  useLayoutEffect(() => {
+    const { current: element } = list;
+    if (element === null) return undefined;
+    const measure = () => {
+      const room = element.getBoundingClientRect();
+      const boxes = [...element.children].map((entry) => entry.getBoundingClientRect());
+      const first = boxes.findIndex(({ right, bottom }) => right > room.right + 1 || bottom > room.bottom + 1);
+      setLeftOver(first < 0 ? 0 : use.shapes.length + use.marks.length - first);
+    };
+    measure();
+    const sizes = new ResizeObserver(measure);
+    for (const one of [element, ...element.children]) sizes.observe(one);
+    return () => sizes.disconnect();
+  }, [list, use]);
+  return leftOver;
+}
+
+const LegendPopup = popup("The whole legend", () => import("./LegendPopup.tsx"));
+
+/** The entries for the popup, to which its button gives only its own state. */
+const LegendContext = createContext<ReactNode>(null);
+
+function WholeLegend(props: PopupProps) {
+  return <LegendPopup {...props} entries={useContext(LegendContext)} />;
+}
+
+/** The legend at the bottom of the stage. Its button counts the entries that have no room, and shows all. */
+export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
+  const use = useLegendUse(tooQuick);
+  const list = useRef<HTMLUListElement>(null);
+  const leftOver = useLeftOver(list, use);
+  const name = leftOver > 0 ? `+${leftOver}: whole legend` : "Whole legend";
   return (
-    <ul className="stage-legend small quiet" aria-label="Legend">
-      {use.shapes.map(({ shape, hue }) => (
-        <li key={shape} className="unbroken">
-          <MessageIcon shape={shape} hue={hue} />
-          {SHAPES[shape].name}
-        </li>
-      ))}
-      {use.marks.map((mark) => {
-        const { name, sign } = isPeerMark(mark)
-          ? { name: PEER_MARK_NAMES[mark], sign: peerSign(mark, use.hue) }
-          : MARKS[mark];
-        return (
-          <li key={mark} className="unbroken">
-            <Icon half={11} hue={use.hue}>
-              {sign}
-            </Icon>
-            {mark === "folded" ? `left out: ${use.leftOut}` : name}
-          </li>
-        );
-      })}
-    </ul>
+    <div className="stage-legend small quiet">
+      <LegendContext value={<Entries use={use} />}>
+        <PopupButton className="button fixed" kind="icon" name={name} opens="dialog" popup={WholeLegend}>
+          {leftOver > 0 ? `+${leftOver}` : <List size={16} aria-hidden="true" />}
+        </PopupButton>
+      </LegendContext>
+      <ul className="stage-entries" aria-label="Legend" ref={list}>
+        <Entries use={use} shown={use.shapes.length + use.marks.length - leftOver} />
+      </ul>
+    </div>
   );
 }
 

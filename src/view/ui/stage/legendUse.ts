@@ -52,9 +52,6 @@ export interface LegendUse {
  */
 const MEMORY = { virtual: 2_000_000, real: 4_000_000 };
 
-/** Largest number of entries in the legend, so that they fit into two rows. */
-const MOST = 9;
-
 /**
  * The order of the legend: messages of elections, then those of replication with rare ones first, then those of
  * clients.
@@ -85,30 +82,20 @@ export function legendEntriesOf(
     return at !== undefined && at <= frame.virtualNow && frame.virtualNow - at <= memory;
   };
   const shows = tooQuick && frame.playing ? [] : ORDER.filter(isRecent);
-  const shapesOf = (most: number, known?: MessageShape) => {
-    const named = shows.filter((shape) => shape !== known).slice(0, most);
-    return named.map((shape) => ({ shape, hue: seen.get(shape)?.hue ?? 0 }));
-  };
+  const shapes = shows.map((shape) => ({ shape, hue: seen.get(shape)?.hue ?? 0 }));
   if (frame.written !== undefined) {
-    // Without a leader, marks get their places in the legend before the shapes of messages, because the rows of items
-    // need more explanation.
-    const marks = [...(tooQuick && frame.playing ? (["traffic"] as const) : []), ...peerMarksOf(frame)].slice(0, MOST);
+    const marks = [...(tooQuick && frame.playing ? (["traffic"] as const) : []), ...peerMarksOf(frame)];
     // An envelope is explained only once.
-    const known = marks.includes("kept") ? "letter" : undefined;
-    return { shapes: shapesOf(MOST - marks.length, known), marks, hue: unsettledHue(frame), leftOut: "" };
+    const others = shapes.filter(({ shape }) => shape !== "letter" || !marks.includes("kept"));
+    return { shapes: others, marks, hue: unsettledHue(frame), leftOut: "" };
   }
   const cells = frame.replicas.flatMap(({ strip }) => strip);
   const newest = cells.reduce((newer, { term }) => Math.max(newer, term), 0);
   const marks = marksOf(frame, tooQuick && frame.playing);
-  // Shapes come first, because they are often new. Then follow marks of problems, then those of the log itself.
-  return {
-    shapes: shapesOf(MOST),
-    marks: marks.slice(0, Math.max(0, MOST - shows.length)),
-    hue: hueOf(newest) || 1,
-    leftOut: leftOutWords(frame.stripIndices),
-  };
+  return { shapes, marks, hue: hueOf(newest) || 1, leftOut: leftOutWords(frame.stripIndices) };
 }
 
+/** The marks of problems, then those of the log itself. */
 function marksOf(frame: Frame, tooQuick: boolean): readonly LegendMark[] {
   const { replicas } = frame;
   const hasLeader = replicas.some((replica) => replica.alive && replica.status.role === "leader");
