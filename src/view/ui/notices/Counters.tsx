@@ -1,5 +1,6 @@
 /** Counters on the stage for saved and lost writes. Wrong and empty answers are counted once there are some. */
 import { Check, X } from "lucide-react";
+import { useLayoutEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { nameOf } from "../../../base/ids.ts";
 import { count, list } from "../../store/format.ts";
@@ -79,12 +80,37 @@ function Lost() {
   );
 }
 
+/** Marks `cell` as tight while its counters have no room in their usual form. Returns a function that ends this. */
+function keepCountersInside(cell: HTMLElement): () => void {
+  const measure = () => {
+    cell.toggleAttribute("data-tight", false);
+    const room = cell.getBoundingClientRect();
+    const last = cell.lastElementChild?.getBoundingClientRect() ?? room;
+    cell.toggleAttribute("data-tight", last.right > room.right + 1 || last.bottom > room.bottom + 1);
+  };
+  // Fitting changes sizes too, which an observer of sizes must leave to the next frame.
+  const sizes = new ResizeObserver(() => requestAnimationFrame(measure));
+  const watch = () => {
+    for (const element of [cell, ...cell.children]) sizes.observe(element);
+    measure();
+  };
+  const counters = new MutationObserver(watch);
+  counters.observe(cell, { childList: true });
+  watch();
+  return () => {
+    sizes.disconnect();
+    counters.disconnect();
+  };
+}
+
 /** The counters at the upper right of the stage. `isWrong` adds a mark that the search result beside them is wrong. */
 export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean }) {
   const isWhole = useView((state) => lossCounts(state).total === 0);
   const values = useView(useShallow((state) => COUNTERS.map(({ value }) => value(state))));
+  const cell = useRef<HTMLElement>(null);
+  useLayoutEffect(() => (cell.current === null ? undefined : keepCountersInside(cell.current)), []);
   return (
-    <section className="counters line to-right" aria-label="Saved and lost so far">
+    <section className="counters line to-right" aria-label="Saved and lost so far" ref={cell}>
       {COUNTERS.map(({ name, note, meaning }, at) => {
         const value = values[at];
         if (value === undefined) return null;

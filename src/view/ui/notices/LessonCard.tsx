@@ -24,18 +24,20 @@ export function LessonCard() {
           <span className={isOpen ? undefined : "one-line"}>{lesson.title}</span>
           {isOpen ? <ChevronDown size={16} aria-hidden="true" /> : <ChevronUp size={16} aria-hidden="true" />}
         </button>
-        <button type="button" className="button fixed" onClick={() => void leaveLessons(services)}>
-          Back to your cluster
-        </button>
-        <button
-          type="button"
-          className="button fixed"
-          data-kind="icon"
-          aria-label="Put this note away"
-          onClick={() => store.setState({ hidesLesson: true })}
-        >
-          <X size={16} aria-hidden="true" />
-        </button>
+        <div className="lesson-buttons row">
+          <button type="button" className="button" onClick={() => void leaveLessons(services)}>
+            Back to your cluster
+          </button>
+          <button
+            type="button"
+            className="button fixed"
+            data-kind="icon"
+            aria-label="Put this note away"
+            onClick={() => store.setState({ hidesLesson: true })}
+          >
+            <X size={16} aria-hidden="true" />
+          </button>
+        </div>
       </div>
       {isOpen ? (
         <p className="lesson-about quiet scroller pad-x-1" id="lesson-about">

@@ -1,14 +1,31 @@
 /** Makes the words around the stage smaller where their cell has no room for them, so that the stage need not give way. */
 
-/** Factors for the size of the words, which steps.css reads as `--fit`. Words that fit with none of them scroll. */
+/** Factors for the size of the words, which steps.css reads as `--fit`. */
 const FITS = [0.92, 0.84, 0.76, 0.68, 0.6];
 
-function fit(cell: HTMLElement): void {
+/** The words that a cell can do without, which steps.css reads as `data-without`. */
+const LEFT_OUT = ["", "question", "question reason"];
+
+function hasRoom(cell: HTMLElement): boolean {
+  return cell.scrollHeight <= cell.clientHeight && cell.scrollWidth <= cell.clientWidth;
+}
+
+/** Takes the largest size with which the words have room. Returns false if there is none. */
+function shrink(cell: HTMLElement): boolean {
   cell.style.removeProperty("--fit");
-  if (getComputedStyle(cell).overflowY !== "auto") return;
+  if (getComputedStyle(cell).overflowY !== "auto") return true;
   for (const factor of FITS) {
-    if (cell.scrollHeight <= cell.clientHeight) return;
+    if (hasRoom(cell)) return true;
     cell.style.setProperty("--fit", String(factor));
+  }
+  return hasRoom(cell);
+}
+
+/** A cell that has no room in any size leaves words out, in the order of `LEFT_OUT`. If that is not enough, it scrolls. */
+function fit(cell: HTMLElement): void {
+  for (const words of LEFT_OUT) {
+    cell.dataset.without = words;
+    if (shrink(cell)) return;
   }
 }
 
