@@ -1,7 +1,7 @@
 // From a small phone to a projector: nothing is cut, out of reach or on something else, in the states that people look at.
 import type { Page } from "@playwright/test";
 import { cases, everyCase } from "../support/cases.ts";
-import { clock, counter, pause, replica, resize, stayInWindow, virtualSecondsPass, wall } from "./app.ts";
+import { clock, counter, openPanel, pause, replica, resize, stayInWindow, wall } from "./app.ts";
 import { expect, test } from "./page.ts";
 import { pageFaults } from "./pageFaults.ts";
 
@@ -19,7 +19,7 @@ const WINDOWS = (
     [1_366, 768],
     [1_440, 900],
   ] as const
-).slice(0, cases(10, 4));
+).slice(0, cases(10, 2));
 
 async function chooseOneCopy(page: Page): Promise<void> {
   const fewer = page.getByRole("button", { name: "Decrease W" });
@@ -28,8 +28,7 @@ async function chooseOneCopy(page: Page): Promise<void> {
   await expect(page.locator(".bar-warning", { hasText: /^W is below a majority/ })).toBeInViewport({ ratio: 1 });
 }
 
-test("every window shows all of its words, and nothing on anything else", async ({ visit: page }) => {
-  await pause(page);
+test("every window shows all of its words, and nothing on anything else", async ({ still: page }) => {
   for (const theme of ["light", "dark"].slice(0, cases(2, 1))) {
     await page.emulateMedia({ colorScheme: theme === "dark" ? "dark" : "light" });
     await expect(page.locator("html")).toHaveAttribute("data-theme", theme);
@@ -74,27 +73,17 @@ async function standAt(page: Page, instant: string): Promise<void> {
 async function openScenario(page: Page, query: string): Promise<void> {
   await page.goto(`./?scenario=${query}`);
   await expect(page.getByRole("complementary", { name: "Lesson" })).toBeVisible();
-  // It plays by itself once it is open.
-  await virtualSecondsPass(page, 0.01);
   await pause(page);
 }
 
 type Size = readonly [width: number, height: number];
 
-/** One window of each kind, and in the long run also the smallest and the largest ones. */
-const OF_EACH_KIND: readonly Size[] = (
-  [
-    [390, 844],
-    [844, 390],
-    [1_280, 720],
-    [320, 256],
-    [640, 280],
-    [820, 1_180],
-    [2_560, 1_440],
-  ] as const
-).slice(0, cases(7, 3));
-
 const DESK: Size = [1_280, 720];
+
+/** In the long run the smallest and the largest windows, and always one of each kind. A test goes on in the last. */
+const OF_EACH_KIND: readonly Size[] = (
+  [[320, 256], [640, 280], [820, 1_180], [2_560, 1_440], [390, 844], [844, 390], DESK] as const
+).slice(-cases(7, 3));
 
 /** Returns a function that looks for faults in each window. The stage must have one place in all calls of it. */
 function inspector(page: Page): (state: string) => Promise<void> {
@@ -113,7 +102,6 @@ function inspector(page: Page): (state: string) => Promise<void> {
       if (!places.has(key)) places.set(key, place);
       expect.soft(place, `${window}, ${state}: the place of the stage`).toEqual(places.get(key));
     }
-    await resize(page, ...DESK);
   };
 }
 
@@ -155,8 +143,8 @@ const STATES: readonly (readonly [string, string, (page: Page) => Promise<void>]
   ["votes", "7.500 s", (page) => expect(replica(page, "r\\d", ".*candidate").first()).toBeVisible()],
 ];
 
-/** Every commit looks at the states that need the most room. */
-const TRIED = STATES.filter(([state]) => everyCase || state === "cut" || state === "votes");
+/** Every commit looks at the state that needs the most room. */
+const TRIED = STATES.filter(([state]) => everyCase || state === "cut");
 
 for (const replicas of [3, 5, 9]) {
   for (const show of ["", "&show=all"]) {
@@ -211,6 +199,39 @@ test("a notice leaves the stage in its place, and the window of a shop has room 
   await inspector(page)("shop");
 });
 
+test("counters, card and next step have room beside the side panel and over the window of a shop", {
+  tag: "@long",
+}, async ({ page }) => {
+  await page.route("**/states.json", (route) => route.fulfill({ json: everyState(5, "async") }));
+  for (const [show, opened] of [
+    ["&show=all", page.getByRole("tab", { name: "Search" })],
+    [
+      "",
+      page
+        .getByRole("region", { name: /’s customer$/ })
+        .getByRole("listitem")
+        .first(),
+    ],
+  ] as const) {
+    await page.setViewportSize({ width: 901, height: 700 });
+    await openScenario(page, `states.json${show}`);
+    await standAt(page, "5.000 s");
+    await page.keyboard.press("/");
+    await expect(opened).toBeVisible();
+    // None of these windows has room to spare for the side panel, so it stays as the person left it.
+    for (const [width, height] of [
+      [901, 700],
+      [700, 600],
+      [640, 570],
+      [844, 390],
+    ] as const) {
+      await resize(page, width, height);
+      await expect(opened).toBeVisible();
+      expect.soft(await pageFaults(page), `${width}x${height}${show}`).toEqual([]);
+    }
+  }
+});
+
 test("a lesson has room with its answers and its outcome, in front of a class too", async ({ page }) => {
   await stayInWindow(page);
   await page.goto("./?lesson=who-can-save");
@@ -243,8 +264,7 @@ async function startGameDay(page: Page): Promise<void> {
   await expect(page.getByRole("button", { name: /^Stop game day/ })).toBeVisible();
 }
 
-test("the tag of a game day is on nothing, beside the side panel of a small window too", async ({ visit: page }) => {
-  await pause(page);
+test("the tag of a game day is on nothing, beside the side panel of a small window too", async ({ still: page }) => {
   await startGameDay(page);
   await resize(page, 844, 390);
   expect.soft(await pageFaults(page), "844x390").toEqual([]);
@@ -274,9 +294,10 @@ test("the end of a lesson is whole in every window, with all that it lost and sa
 });
 
 test("on a large screen the smallest type of the stage has 18 px, and a lane is 40 px high", async ({
-  visit: page,
+  still: page,
 }) => {
   await resize(page, 1_920, 1_080);
+  expect(await pageFaults(page)).toEqual([]);
   const sizes = await page.locator(".app-stage").evaluate((stage) => {
     const texts = [...stage.querySelectorAll("text, p, li, span, dt, dd")].filter(
       (one) => one.checkVisibility({ visibilityProperty: true }) && (one.textContent ?? "").trim() !== "",
@@ -295,6 +316,28 @@ test("on a large screen the smallest type of the stage has 18 px, and a lane is 
   expect(lane?.height).toBeGreaterThanOrEqual(40);
 });
 
+test("the legend counts the entries that have no room, and its button shows all", async ({ still: page }) => {
+  await resize(page, 640, 570);
+  await openPanel(page, "Search");
+  const button = page.getByRole("button", { name: /^\+\d+: whole legend$/ });
+  await button.click();
+  const whole = page.getByRole("dialog", { name: "Whole legend" }).getByRole("listitem");
+  await expect(whole.last()).toBeInViewport({ ratio: 1 });
+  const seen = page.getByRole("list", { name: "Legend" }).getByRole("listitem");
+  await expect(async () => {
+    expect(await button.innerText()).toBe(`+${(await whole.count()) - (await seen.count())}`);
+  }).toPass();
+});
+
+test("no container of size queries is around the figures, where it would make each frame dear", async ({
+  still: page,
+}) => {
+  const containers = await page
+    .locator(":has(.stage-nodes)")
+    .evaluateAll((around) => around.map((one) => getComputedStyle(one).containerType));
+  expect(new Set(containers)).toEqual(new Set(["normal"]));
+});
+
 test("the search for faults finds each kind", async ({ page }) => {
   await page.setContent(`
     <div class="frame" style="width: 60px; overflow: hidden; white-space: nowrap">a sentence that is much too long</div>
@@ -309,12 +352,14 @@ test("the search for faults finds each kind", async ({ page }) => {
     <p class="chip" style="position: absolute; top: 400px; width: 50px">Two lines</p>
     <p class="chip" style="position: absolute; top: 500px; width: 50px">Three lines, alas</p>
     <button style="position: absolute; top: 600px; left: 0">Below</button>
-    <div style="position: absolute; top: 595px; left: 0; width: 50px; height: 12px">Above</div>`);
+    <div style="position: absolute; top: 595px; left: 0; width: 50px; height: 12px">Above</div>
+    <div class="card" style="position: absolute; top: 700px; width: 20px"><button>Wide</button></div>`);
   expect(await pageFaults(page, ".part", ".chip")).toEqual([
     'cut by frame: frame "a sentence that is much too long"',
     'cut by the window: BUTTON "Away"',
     'out of reach, by the window: BUTTON "Away"',
     'under DIV "Above": BUTTON "Below"',
+    'BUTTON "Wide" sticks out of card "Wide"',
     'part "One" and part "Two" lie on one another',
     '3 lines: chip "Three lines, alas"',
   ]);

@@ -1,20 +1,19 @@
 // Sizes, themes and what axe says, in the states that people look at.
 
 import type { Locator, Page } from "@playwright/test";
-import { cases } from "../support/cases.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import {
   answers,
   cutNetwork,
-  goLive,
   headline,
   leader,
   openApp,
   openPanel,
-  pause,
   replica,
   replicas,
   resize,
   search,
+  standAt,
   wall,
 } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
@@ -43,7 +42,7 @@ async function shareOf(page: Page, part: Locator): Promise<number> {
 }
 
 test("1440x900: the stage and its words have 60 % of the page, also with search results open, and nothing covers a replica", async ({
-  visit: page,
+  still: page,
 }) => {
   expect(await shareWithWords(page)).toBeGreaterThanOrEqual(0.6);
   await search(page, "sharp kitchen knife");
@@ -56,8 +55,7 @@ test("1440x900: the stage and its words have 60 % of the page, also with search 
   expect(overlap(await boxOf(next), await boxOf(page.getByRole("list", { name: "Legend" })))).toBe(false);
 });
 
-test("axe finds nothing on the stage and in every panel", async ({ visit: page }) => {
-  await pause(page);
+test("axe finds nothing on the stage and in every panel", async ({ still: page }) => {
   await search(page, "warm jacket for rain");
   await axeFindsNothing(page, "search results");
   for (const name of ["Write", "Events", "Settings"] as const) {
@@ -66,8 +64,7 @@ test("axe finds nothing on the stage and in every panel", async ({ visit: page }
   }
 });
 
-test("axe finds nothing in menus and dialogs", async ({ visit: page }) => {
-  await pause(page);
+test("axe finds nothing in menus and dialogs", async ({ still: page }) => {
   await leader(page).click();
   await expect(page.getByRole("menu")).toBeVisible();
   await axeFindsNothing(page, "menu of verbs");
@@ -86,18 +83,18 @@ test("axe finds nothing in menus and dialogs", async ({ visit: page }) => {
   await axeFindsNothing(page, "dialog of the partition");
 });
 
-test("axe finds nothing while a partition dooms writes, and once they are lost", async ({ visit: page }) => {
-  await goLive(page);
+test("axe finds nothing while a partition dooms writes, and once they are lost", { tag: "@long" }, async ({
+  still: page,
+}) => {
   await page.getByRole("button", { name: /^Async/ }).click();
   await cutNetwork(page, "Leader and its shops");
+  await standAt(page, 10);
   await expect(page.getByRole("button", { name: /acknowledged writes will be rolled back/ })).toBeVisible();
-  await pause(page);
   await search(page, "warm jacket for rain");
   await axeFindsNothing(page, "partition with doomed writes");
   await wall(page).click();
-  await page.getByRole("button", { name: "Play" }).click();
+  await standAt(page, 13);
   await expect(page.getByRole("status", { name: /acknowledged writes? lost$/ })).toBeVisible();
-  await page.getByRole("button", { name: "Pause" }).click();
   await axeFindsNothing(page, "lost writes");
 });
 
@@ -160,6 +157,7 @@ test.describe("390x844, a phone", () => {
     await page.getByRole("menuitem", { name: "Restart" }).tap();
     await expect(page.getByRole("button", { name: /^replica r1, follower of/ })).toBeVisible();
 
+    if (!everyCase) return;
     await page.keyboard.press("r");
     await expect(replica(page, "r1", "leader, term 1")).toBeVisible();
     await test.step("mode, search and the taller panel work with a thumb", () => modeAndSearch(page));
@@ -237,10 +235,7 @@ const SHARES = (
 ).slice(0, cases(4, 2));
 
 test.describe("smaller windows", () => {
-  test.use({ viewport: { width: 700, height: 500 } });
-
-  test("the stage has its share, and its parts do not lie on one another", async ({ page }) => {
-    await openApp(page);
+  test("the stage has its share, and its parts do not lie on one another", async ({ still: page }) => {
     for (const [width, height, withWords, share] of SHARES) {
       await test.step(`${width}x${height}`, async () => {
         await resize(page, width, height);

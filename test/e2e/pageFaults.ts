@@ -1,5 +1,6 @@
 // What is wrong with the layout of a page, found in the page itself: text that is cut, controls that cannot be reached or lie under
-// something else, parts that lie on one another, chips of three lines. What can be scrolled to is neither cut nor out of reach.
+// something else, parts that lie on one another, chips of three lines, controls that stick out of their frame.
+// What can be scrolled to is neither cut nor out of reach.
 import type { Page } from "@playwright/test";
 
 /** The stage as a whole, and the parts of the page around it. */
@@ -10,8 +11,10 @@ const AROUND = [
   ".headline-sentence",
   ".headline-reason",
   ".counters-item",
+  ".counters-name",
   ".bar-warning",
   ".stage-legend li",
+  ".stage-legend button",
   ".stage-notes .box",
   ".steps > * > *",
   ".counters-lost",
@@ -33,10 +36,16 @@ const PARTS = [
 /** Parts that are read at a glance: two lines at most. */
 const CHIPS = ".bar button, .bar-warning, .lesson button, .stage-tag, .game-day, .stage-legend li";
 
+/** Controls that are whole inside their frames, without scrolling. */
+const FRAMED = ".card button, .counters button, .steps-button";
+const FRAMES = ".card, .counters, .steps, .steps-next";
+
 /** One line for every fault; none where the page is as it should be. */
 export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<readonly string[]> {
-  const selectors = { parts, chips };
-  return page.evaluate((selector) => {
+  const selectors = { parts, chips, framed: FRAMED, frames: FRAMES };
+  return page.evaluate(async (selector) => {
+    // Words and counters are fitted to a new size with the next picture.
+    await new Promise(requestAnimationFrame);
     /** Rounded edges and the room around letters. */
     const SLACK = 3;
     interface Box {
@@ -45,9 +54,9 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
       readonly right: number;
       readonly bottom: number;
     }
-    /** Words on a card and entries of the legend that have no room wrap into a line that is not seen. */
+    /** Words on a card that have no room wrap into a line that is not seen. */
     const hasFallenAway = (element: Element) => {
-      const word = element.closest(".stage-words > span, .stage-log-name > span, .stage-legend li");
+      const word = element.closest(".stage-words > span, .stage-log-name > span");
       const line = word?.parentElement;
       if (!word || !line) return false;
       return word.getBoundingClientRect().top >= line.getBoundingClientRect().bottom - SLACK;
@@ -62,11 +71,6 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
         if (style.clipPath === "inset(50%)" || style.fontSize === "0px") return true;
       }
       return false;
-    };
-    /** Marks of the time axis are drawn beyond its ends, for when it moves. */
-    const isAhead = (element: Element, box: Box) => {
-      const axis = element.closest(".time-marks")?.getBoundingClientRect();
-      return axis !== undefined && (box.right <= axis.left || box.left >= axis.right);
     };
     /** What clips `box`, from the element `first` outwards, where nothing can be scrolled. */
     const hidden = (first: Element | null, box: Box): string | undefined => {
@@ -121,6 +125,11 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
       }
       return undefined;
     };
+    const sticksOut = (control: Element, frame: Element) => {
+      const [box, room] = [control.getBoundingClientRect(), frame.getBoundingClientRect()];
+      const beyond = [room.left - box.left, box.right - room.right, room.top - box.top, box.bottom - room.bottom];
+      return Math.max(...beyond) > SLACK;
+    };
     const nameOf = (element: Element) =>
       `${element.getAttribute("class") ?? element.tagName} "${(element.textContent ?? "").trim().slice(0, 40)}"`;
 
@@ -139,7 +148,6 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
       if (box.width < 1) continue;
       if (box.top >= (element.closest(".if-room")?.getBoundingClientRect().bottom ?? Infinity) - SLACK) continue;
       const by = hidden(element, box);
-      if (by !== undefined && isAhead(element, box)) continue;
       if (by !== undefined) faults.push(`cut by ${by}: ${nameOf(element)}`);
     }
     for (const control of document.querySelectorAll("button, a, input, select, textarea, [role^=menuitem]")) {
@@ -148,6 +156,17 @@ export function pageFaults(page: Page, parts = PARTS, chips = CHIPS): Promise<re
       if (by !== undefined) faults.push(`out of reach, by ${by}: ${nameOf(control)}`);
       const over = covering(control);
       if (over !== undefined) faults.push(`under ${over}: ${nameOf(control)}`);
+    }
+    for (const control of document.querySelectorAll(selector.framed)) {
+      if (!isShown(control)) continue;
+      for (
+        let frame = control.closest(selector.frames);
+        frame;
+        frame = frame.parentElement?.closest(selector.frames) ?? null
+      ) {
+        const hasBox = getComputedStyle(frame).display !== "contents";
+        if (hasBox && sticksOut(control, frame)) faults.push(`${nameOf(control)} sticks out of ${nameOf(frame)}`);
+      }
     }
     const shown = [...document.querySelectorAll(selector.parts)].filter(
       (part) => isShown(part) && !isForReadersOnly(part),
