@@ -162,8 +162,16 @@ describe("links and clients", () => {
   });
 
   it("opens the menu of a link by its label", async () => {
-    const { user } = await renderApp({ frame: aFrame({ cuts: [{ from: r2, to: r3 }] }) });
-    await user.click(screen.getByText(/./, { selector: ".stage-link-label" }));
+    const { network } = aConfig(3);
+    const quality = {
+      latency: { kind: "constant", value: millis(10) },
+      loss: 0.3,
+      duplication: 0,
+      reordering: 0,
+    } as const;
+    const config = { ...aConfig(3), network: { ...network, overrides: [{ from: r2, to: r3, quality }] } };
+    const { user } = await renderApp({ frame: aFrame({ config }) });
+    await user.click(screen.getByText(/30/, { selector: ".stage-link-label" }));
     expect(await screen.findByRole("menuitem", { name: "Cut r3 → r2" })).toBeVisible();
     expect(figure(/^link r2 to r3/)).toHaveAttribute("aria-expanded", "true");
   });
