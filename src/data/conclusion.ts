@@ -87,16 +87,16 @@ function against(
 }
 
 /**
- * Claims that no reason tells: speeds in which the runs ahead are better, and measures in which others are. Losses have
- * their own words: who acknowledges nothing loses nothing either.
+ * Claims that no reason tells: measures in which other runs are better than those ahead, and of the remaining speeds
+ * those in which others are worse. Losses have their own words: who acknowledges nothing loses nothing either.
  */
 function sides({ ahead, reasons }: Contest, runs: readonly RunOutcome[]) {
   const others = runs.filter((run) => !ahead.includes(run));
   const untold = WEIGHTS.filter((weight) => weight !== LOSSES && reasons.every((reason) => reason.weight !== weight));
   const compared = untold.map((weight) => ({ weight, ...against(ahead, others, weight, runs) }));
   return {
-    gains: compared.flatMap(({ weight, own, worse }) =>
-      weight.isCost && worse.length > 0 ? [claimWords(own, worse, weight)] : [],
+    gains: compared.flatMap(({ weight, own, better, worse }) =>
+      weight.isCost && better.length === 0 && worse.length > 0 ? [claimWords(own, worse, weight)] : [],
     ),
     prices: compared.flatMap(({ weight, own, better }) => (better.length > 0 ? [claimWords(own, better, weight)] : [])),
   };

@@ -136,6 +136,18 @@ describe("the conclusion", () => {
     );
   });
 
+  it("names a latency between those of two others as the price, and not as a gain too", () => {
+    const runs = runsOf(MODES, [
+      { lost: 10, clientWriteP50: 25 },
+      {},
+      { unavailable: seconds(12), clientWriteP50: 80 },
+    ]);
+    expect(conclusionOf(runs)).toBe(
+      "Quorum comes out ahead in this span, with 0 acknowledged writes lost (Asynchronous 10), 0.00 s in which nobody could save " +
+        "(Synchronous 12.00 s); the price is writes in 49.0 ms at p50 (Asynchronous 25.0 ms).",
+    );
+  });
+
   it("says of the quickest that it can lose writes, though it lost none here", () => {
     expect(conclusionOf(runsOf(MODES, [{ clientWriteP50: 25 }]))).toBe(
       "Asynchronous comes out ahead in this span, with writes in 25.0 ms at p50 (Quorum 49.0 ms, Synchronous 49.0 ms); " +
