@@ -98,7 +98,9 @@ export function chooseCopies(store: RoutedStore, id: ClientId, shards: readonly 
   const { routing } = config.shards;
   const open = routing === "leastBusy" ? openAt(store, id) : new Map<MachineId, number>();
   for (const shard of shards) {
-    const client = present(store.clusters[shard]?.clients[clientSlotOf(id)], "a client of a shard");
+    const client = present(store.clusters[shard], "a shard").clients[clientSlotOf(id)];
+    // A command may name a client that does not exist. The shards refuse it, and say why.
+    if (client === undefined) return;
     const { home, readsAt = home } = client;
     const copies = routing === "next" ? [] : promptCopies(client, now, config.workload);
     if (routing === "nearest" && !copies.includes(home)) {

@@ -53,6 +53,18 @@ describe("a write by nearness", () => {
   });
 });
 
+describe("a search by a client that does not exist", () => {
+  it("is refused with a reason, and the run goes on", () => {
+    const run = new StoreRun(storeConfig(1), tinyDataset);
+    const reasons: string[] = [];
+    run.store.onIgnored = (_, { message }) => reasons.push(message);
+    run.command({ kind: "search", client: clientId(50), values: Float32Array.of(1, 0), k: 3 });
+    expect(reasons).toEqual(["There is no c50 in this cluster."]);
+    expect(run.store.state.router.open).toEqual([]);
+    expect(run.runUntil(seconds(1))).toBe(true);
+  });
+});
+
 describe("the number of shards that a search asks", () => {
   it("is told of where a script's step is left out, or cannot be", () => {
     const run = new StoreRun(storeConfig(1, { by: "nearness" }), tinyDataset);
