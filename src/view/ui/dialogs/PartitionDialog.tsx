@@ -81,7 +81,7 @@ interface SideTableProps {
 function SideTable({ members, sides, onChange }: SideTableProps) {
   const offered = offeredSides(sides, members.replicas.length);
   return (
-    <table className="facts">
+    <table className="facts wide">
       <caption className="only-read">The side of every server and shop</caption>
       <thead>
         <tr>
@@ -137,7 +137,9 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
           </button>
         ))}
       </fieldset>
-      <SideTable members={members} sides={sides} onChange={setSides} />
+      <div className="scrolls">
+        <SideTable members={members} sides={sides} onChange={setSides} />
+      </div>
     </CutFrame>
   );
 }
