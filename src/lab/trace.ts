@@ -41,7 +41,9 @@ export function traceTo(sink: LineSink): Observer {
 function answerFields({ client, askedAt, outcome, neighbours, missing, recall, parts }: MergedAnswer): object {
   return {
     replica: nameOf(client),
-    ...{ askedAt, outcome, recall },
+    askedAt,
+    outcome,
+    recall,
     neighbours: neighbours.map(({ id, score, shard, fault }) => ({ id, score, shard: shardName(shard), fault })),
     missing: missing?.map((lacked) => ({ ...lacked, shard: shardName(lacked.shard) })),
     silent: parts.flatMap(({ shard, outcome: own }) => (own === "silent" ? [shardName(shard)] : [])),

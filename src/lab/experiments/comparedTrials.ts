@@ -32,8 +32,16 @@ export function comparedTrial(scenario: ScenarioRun): Trial {
     unavailableWorstShard: report.unavailableSecondsWorstShard ?? null,
   };
   return {
-    ...{ acknowledged, lost, missing, unknown, failed, skipped },
-    ...{ answers: reads.served, searches: reads.searches, stale: reads.stale, unavailable: report.unavailableSeconds },
+    acknowledged,
+    lost,
+    missing,
+    unknown,
+    failed,
+    skipped,
+    answers: reads.served,
+    searches: reads.searches,
+    stale: reads.stale,
+    unavailable: report.unavailableSeconds,
     ...Object.fromEntries(Object.entries(perhaps).flatMap(([key, value]) => (value === null ? [] : [[key, value]]))),
     clientWrites: spreadOf(latencies.writesFrom(0)),
     clientReads: spreadOf(waits),

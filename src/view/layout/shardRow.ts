@@ -48,7 +48,8 @@ export function pathInRow(row: RowPlaces, from: ReplicaId, to: ReplicaId): LinkP
   if (start === undefined || end === undefined || start < 0 || end < 0 || start === end) return undefined;
   const radius = fieldSide(row) * GLYPH_SHARE;
   const discAt = (column: number): Circle => ({
-    ...{ x: ((column + 0.5) * size.width) / columnCount, y: size.height / 2 },
+    x: ((column + 0.5) * size.width) / columnCount,
+    y: size.height / 2,
     radius,
   });
   const [one, other] = [discAt(start), discAt(end)];

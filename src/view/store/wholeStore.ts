@@ -73,12 +73,10 @@ export function copiesOfShard({ shards }: StoreFrame, shard: number): readonly R
     queueDepth: 0,
     doomedCount: 0,
     keeps: [],
-    ...{
-      vectorCount: status.vectorCount,
-      conditions: status.conditions,
-      quarantined: status.quarantined,
-      handsOverTo: status.handsOverTo,
-    },
+    vectorCount: status.vectorCount,
+    conditions: status.conditions,
+    quarantined: status.quarantined,
+    handsOverTo: status.handsOverTo,
     disk: { lies: false, damaged: false },
   }));
 }

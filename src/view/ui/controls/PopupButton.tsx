@@ -76,7 +76,7 @@ export function PopupButton({ className, kind, name, opens, popup: Popup, childr
       >
         {children}
       </button>
-      {wasOpened ? <Popup {...{ isOpen, byKey, early }} anchor={button} onOpen={setOpen} /> : null}
+      {wasOpened ? <Popup isOpen={isOpen} byKey={byKey} early={early} anchor={button} onOpen={setOpen} /> : null}
     </>
   );
 }

@@ -33,8 +33,14 @@ interface CurveFieldProps {
 
 /** Movement of a handle for each key, as a share of the field's height. */
 const STEPS: Readonly<Record<string, number>> = {
-  ...{ ArrowUp: 0.05, ArrowRight: 0.05, ArrowDown: -0.05, ArrowLeft: -0.05 },
-  ...{ PageUp: 0.25, PageDown: -0.25, Home: -1, End: 1 },
+  ArrowUp: 0.05,
+  ArrowRight: 0.05,
+  ArrowDown: -0.05,
+  ArrowLeft: -0.05,
+  PageUp: 0.25,
+  PageDown: -0.25,
+  Home: -1,
+  End: 1,
 };
 
 /** The place of the pointer in the field, as shares of its width and height. */

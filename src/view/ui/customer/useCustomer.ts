@@ -60,7 +60,11 @@ export function customerFacts(
   const waits = !isInstead && own?.alive === true && policy?.waits === "yes";
   const answer = own?.alive === true && !waits ? customerAnswer(comparison, own) : undefined;
   return {
-    ...{ shop, server, isInstead, waits, answer },
+    shop,
+    server,
+    isInstead,
+    waits,
+    answer,
     behind: comparison.answers.find(({ replicaId }) => replicaId === server)?.behind,
     better: answer?.isWrong === false ? undefined : betterThan(comparison, server, facts.replicas),
   };

@@ -31,8 +31,15 @@ function MapScreen({ scene }: { readonly scene: MapScene }) {
   return (
     <section className="map cover" aria-label="Map of what the replicas hold" data-listed={showsList ? "" : undefined}>
       {isTold ? <LessonMapWords /> : <MapWords scene={scene} />}
-      <MapSurface {...{ scene, look, map, onMap }} digits="1 to 9 choose a server." key={String(isTold)} />
-      <NearestNames {...{ scene, isTold }} asked={look.asked} isOwn />
+      <MapSurface
+        scene={scene}
+        look={look}
+        map={map}
+        onMap={onMap}
+        digits="1 to 9 choose a server."
+        key={String(isTold)}
+      />
+      <NearestNames scene={scene} isTold={isTold} asked={look.asked} isOwn />
       {isTold ? null : (
         <>
           <MapTools scene={scene} map={map} />

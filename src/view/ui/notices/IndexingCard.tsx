@@ -29,7 +29,9 @@ export default function IndexingCard() {
       name="Building search indexes"
       lead="Indexing"
       measure="Items that are indexed"
-      {...{ words, done, total }}
+      words={words}
+      done={done}
+      total={total}
     >
       {isOpening ? null : (
         <button type="button" className="button" onClick={() => void giveUp(services, canCancel)}>

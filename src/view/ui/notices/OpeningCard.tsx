@@ -49,7 +49,9 @@ export function OpeningCard() {
       name="Computing a run"
       lead="Computing"
       measure="Share that is computed"
-      {...{ words, done: reached, total: end }}
+      words={words}
+      done={reached}
+      total={end}
     >
       <button
         type="button"

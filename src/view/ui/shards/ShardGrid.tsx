@@ -207,7 +207,12 @@ export default function ShardGrid() {
           {store.shards.map((frame, shard) => (
             <ShardRow
               key={shardName(shard)}
-              {...{ shard, frame, machines, answer, death, plan }}
+              shard={shard}
+              frame={frame}
+              machines={machines}
+              answer={answer}
+              death={death}
+              plan={plan}
               moves={moves.filter((move) => move.shard === shard)}
             />
           ))}

@@ -125,7 +125,9 @@ export function ShardRow({ shard, frame, machines, answer, death, plan, moves }:
           <td key={id} data-supposed={isGoing ? "" : undefined}>
             {column === 0 ? (
               <Way
-                {...{ columns, machines, moves }}
+                columns={columns}
+                machines={machines}
+                moves={moves}
                 hue={isUnled ? "settled" : term === undefined ? undefined : hueOf(term)}
               />
             ) : null}

@@ -60,14 +60,27 @@ export default function FigureMenu({ target, isOpen, onClose }: FigureMenuProps)
   useView(
     useShallow(({ replicas, cuts, config, clients, playing }) => ({
       states: replicas.map(menuStateOf).join(),
-      ...{ cuts, config, clients, playing },
+      cuts,
+      config,
+      clients,
+      playing,
     })),
   );
   const { selection, element, at } = target;
   const entries = menuFor(selection, store.getState(), frames.latest);
   const anchor = useMemo(() => anchorOf(target), [target]);
   const name = selectionName(selection);
-  return <EntryList {...{ name, entries, element, anchor, isOpen, onClose }} isByKey={at === undefined} />;
+  return (
+    <EntryList
+      name={name}
+      entries={entries}
+      element={element}
+      anchor={anchor}
+      isOpen={isOpen}
+      onClose={onClose}
+      isByKey={at === undefined}
+    />
+  );
 }
 
 interface EntryListProps extends Omit<FigureMenuProps, "target"> {

@@ -72,9 +72,9 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
   const digits = isNear && !isTold ? "1 to 9 say how many shards a search asks." : "";
   return (
     <section className="map cover" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
-      <StoreMapWords {...{ scene, search, isNear, isTold }} />
-      <MapSurface {...{ scene, look, map, onMap, digits }} key={String(isTold)} />
-      <NearestNames {...{ scene, isOwn }} asked={(model) => look.asked(model, shown)} isTold={false} />
+      <StoreMapWords scene={scene} search={search} isNear={isNear} isTold={isTold} />
+      <MapSurface scene={scene} look={look} map={map} onMap={onMap} digits={digits} key={String(isTold)} />
+      <NearestNames scene={scene} isOwn={isOwn} asked={(model) => look.asked(model, shown)} isTold={false} />
       <MapTools scene={scene} map={map} />
       {isTold ? null : (
         <>
@@ -84,8 +84,8 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
           </div>
         </>
       )}
-      <StoreMapFoot {...{ scene, search, isNear }} />
-      <StoreMapList {...{ scene, search }} shards={config?.count ?? 0} />
+      <StoreMapFoot scene={scene} search={search} isNear={isNear} />
+      <StoreMapList scene={scene} search={search} shards={config?.count ?? 0} />
     </section>
   );
 }

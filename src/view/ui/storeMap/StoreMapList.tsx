@@ -80,11 +80,11 @@ export function StoreMapList({ scene, search, shards }: StoreMapListProps) {
             <ul className="pad-x-4">
               {search?.nearest.map((near) =>
                 near.shard === shard ? (
-                  <ItemRow key={near.id} {...{ scene }} id={near.id} state={resultWords(near, search)} />
+                  <ItemRow key={near.id} scene={scene} id={near.id} state={resultWords(near, search)} />
                 ) : null,
               )}
               {lost.slice(0, MOST_NAMED).map((position) => (
-                <ItemRow key={`lost ${position}`} {...{ scene }} id={model.ids[position] ?? ""} state="lost" />
+                <ItemRow key={`lost ${position}`} scene={scene} id={model.ids[position] ?? ""} state="lost" />
               ))}
             </ul>
           </li>
