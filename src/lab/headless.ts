@@ -59,7 +59,7 @@ export interface Finished {
 }
 
 /** The parts of the run's monitor that a report needs: the verdicts, but nothing that only the page shows. */
-export const REPORTED: Readers = { verdicts: true, customers: false, view: false };
+const REPORTED: Readers = { verdicts: true, customers: false, view: false };
 
 /** An instant before the first event. An observer that joins a run here also sees the events at virtual time 0. */
 const BEFORE_EVERYTHING = micros(-1);
@@ -160,7 +160,7 @@ function measureStore(
 }
 
 /** Adds the observers that measure a run, and `others`. Returns a function that makes the report at the run's end. */
-export function measureRun(scenario: ScenarioRun, run: Run, others: readonly Observer[]): () => Finished {
+function measureRun(scenario: ScenarioRun, run: Run, others: readonly Observer[]): () => Finished {
   return run instanceof StoreRun ? measureStore(scenario, run, others) : measure(scenario, run, others);
 }
 

@@ -1,9 +1,10 @@
 // The table of promises: docs and code agree, and the cells that a person would look up first are what the design says.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { promisesText, promiseTables } from "../../src/data/promises.ts";
+import { promiseTables } from "../../src/data/promises.ts";
 import { DEFAULT_RULES } from "../../src/model/protocol/config.ts";
 import { JUDGED } from "../../src/model/protocol/verdict.ts";
+import { promisesText } from "../generate/promisesPage.ts";
 
 const tables = promiseTables();
 

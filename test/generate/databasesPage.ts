@@ -1,9 +1,9 @@
 import { replicaIds } from "../../src/base/ids.ts";
 import { DATABASES, linesFor, type SettingLine } from "../../src/data/databases/inDatabases.ts";
 import { type Database, LAST_READ } from "../../src/data/databases/wording.ts";
-import { wrapped } from "../../src/data/wrapped.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER, type ReadPolicy } from "../../src/model/protocol/config.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
+import { wrapped } from "./wrapped.ts";
 
 const ids = replicaIds(5);
 

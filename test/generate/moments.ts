@@ -6,7 +6,6 @@ import { chapterFile, chapterNames } from "../../src/data/course/course.ts";
 import type { LessonMoment, MomentGrid, MomentLink, MomentReplica } from "../../src/data/course/moment.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { checkScenario, compileScenario } from "../../src/data/scenarios/scenario.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { Replay } from "../../src/model/history/replay.ts";
 import { planScenes } from "../../src/model/history/scenePlan.ts";
@@ -15,6 +14,7 @@ import type { Frame, ReplicaFrame } from "../../src/model/protocol/frame.ts";
 import { meanLatency } from "../../src/model/protocol/latency.ts";
 import type { ShardedStore } from "../../src/model/shards/store.ts";
 import { StoreRun } from "../../src/model/shards/storeRun.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 
 /** Smallest latency of a link, in milliseconds, that a picture shows. */
 const SLOW = 20;

@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import { faultWords, isWrong, searchTable } from "../../src/view/store/searchTable.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 
 it.each([7, 47])("healthy replicas that are ahead have unconfirmed rows and whole recall, seed %i", async (seed) => {
   const session = new HostedSession({ host: new InlineHost(), datasetByName });

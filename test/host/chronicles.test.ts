@@ -5,10 +5,10 @@ import { replicaId } from "../../src/base/ids.ts";
 import { micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { ClusterEvent } from "../../src/model/protocol/events.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 
 const LIMIT = 100_000;
 

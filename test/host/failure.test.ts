@@ -5,11 +5,11 @@ import { type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { PortHost, type PortSupply, type SuppliedPort } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { FIRST_SEED } from "../../src/model/protocol/config.ts";
 import type { Work, WorkOutcome } from "../../src/model/protocol/work.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 import { ChannelSupply, type Relay } from "./channels.ts";
 import { pullUntil } from "./session.contract.ts";
 

@@ -5,8 +5,8 @@ import { after, millis } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
 import { FrameKeeper, FrameSender, type SlowPart } from "../../src/host/frameLine.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 
 const slowParts: readonly SlowPart[] = ["config", "groups", "cuts", "receipts", "verdicts", "leaderships"];
 

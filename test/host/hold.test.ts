@@ -3,8 +3,8 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { after, micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 
 const STOP = after(OPENING, millis(1_234));
 

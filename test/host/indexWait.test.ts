@@ -2,7 +2,6 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { micros, seconds } from "../../src/base/units.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import type { Looks } from "../../src/host/replicaHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { isFarBehind } from "../../src/model/cluster/indexes.ts";
@@ -14,6 +13,7 @@ import type { ReplicaState } from "../../src/model/replica/state.ts";
 import { dropOtherGraphs } from "../../src/model/vector/graphs.ts";
 import { cases, everyCase } from "../support/cases.ts";
 import { clusteredData } from "../support/clusters.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 
 const data = clusteredData(9, 8, 1_650);
 const index: SearchIndexConfig = { kind: "hnsw", m: 8, efConstruction: 64, ef: 16, replicas: "all" };

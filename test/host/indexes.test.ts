@@ -4,7 +4,6 @@ import { present } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { micros, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { installFastestKernel } from "../../src/host/kernel.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import type { ReplicaHost } from "../../src/host/replicaHost.ts";
@@ -22,6 +21,7 @@ import { dropOtherGraphs, graphsInMemory } from "../../src/model/vector/graphs.t
 import { installKernels, scalarKernel } from "../../src/model/vector/kernel.ts";
 import { cases, everyCase } from "../support/cases.ts";
 import { clusteredItems } from "../support/clusters.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 import { monitored } from "../support/monitored.ts";
 import { storeConfig } from "../support/stores.ts";
 import { tinyDataset } from "../support/tinyDataset.ts";

@@ -1,7 +1,7 @@
 // The acceptance suite of sessions over replicas in the calling thread.
 import { datasetByName } from "../../src/data/dataset.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 import { describeSession } from "./session.contract.ts";
 
 describeSession("in the calling thread", ({ lookahead }) => {

@@ -3,11 +3,11 @@ import { expect, it, onTestFinished } from "vitest";
 import { clientIds } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { contentFor, datasetByName } from "../../src/data/dataset.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { defaultRun, MODEL_VERSION, type ShopEmbedding } from "../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 import { ChannelSupply } from "./channels.ts";
 
 it.each<ShopEmbedding>(["letters", "meaning"])(

@@ -6,7 +6,6 @@ import { clientIds, replicaId } from "../../src/base/ids.ts";
 import { micros, seconds, ZERO } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
@@ -14,6 +13,7 @@ import type { TimedCommand } from "../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { cases } from "../support/cases.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 import { ChannelSupply } from "./channels.ts";
 import { pullUntil } from "./session.contract.ts";
 

@@ -3,9 +3,9 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { after, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import type { RealClock } from "../../src/host/realClock.ts";
 import { HostedSession } from "../../src/host/session.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 
 /** A clock that a test moves by hand. */
 class HandClock implements RealClock {

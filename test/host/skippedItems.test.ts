@@ -3,10 +3,10 @@ import { expect, it } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { defaultRun, MODEL_VERSION, type SearchIndexConfig } from "../../src/model/protocol/config.ts";
 import { isSkipped } from "../../src/view/store/searchTable.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 
 const index: SearchIndexConfig = { kind: "hnsw", m: 4, efConstruction: 16, ef: 5, replicas: [replicaId(2)] };
 const base = defaultRun(47);

@@ -2,7 +2,6 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { replicaId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { HostShard } from "../../src/host/shardHosts.ts";
@@ -10,6 +9,7 @@ import { replay } from "../../src/model/history/replay.ts";
 import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { cases } from "../support/cases.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 import { storeConfig } from "../support/stores.ts";
 import { tinyDataset } from "../support/tinyDataset.ts";
 import { ChannelSupply } from "./channels.ts";

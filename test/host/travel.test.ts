@@ -5,11 +5,11 @@ import { replicaId } from "../../src/base/ids.ts";
 import { after, micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
 import { SOUGHT } from "../../src/model/protocol/session.ts";
+import { InlineHost } from "../support/inlineHost.ts";
 
 const r1 = replicaId(1);
 const dataset = datasetByName("products");

@@ -3,12 +3,12 @@ import { onTestFinished } from "vitest";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { frameApplier } from "../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../src/view/store/frameCollector.ts";
 import { FrameSource } from "../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
+import { InlineHost } from "./inlineHost.ts";
 import { measureHere, planHere } from "./planHere.ts";
 import { readHere } from "./readHere.ts";
 

@@ -4,9 +4,9 @@ import type { Micros } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import type { RunContent } from "../../src/data/link/content.ts";
 import { documentText, readDocument } from "../../src/data/link/document.ts";
-import { InlineHost } from "../../src/host/inlineHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
+import { InlineHost } from "./inlineHost.ts";
 
 /** A paused session with this run at `to`. */
 export async function opened(inputs: RunInputs, to: Micros) {

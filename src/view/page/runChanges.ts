@@ -29,7 +29,7 @@ import type { AppServices } from "./services.ts";
  * Opens a saved run at the present speed, unless it has one of its own; if `begins`, at its lesson's speed. Returns false
  * if a person cancelled that.
  */
-export async function openAs({ session, store }: AppServices, run: SavedRun, begins: boolean): Promise<boolean> {
+async function openAs({ session, store }: AppServices, run: SavedRun, begins: boolean): Promise<boolean> {
   const { failure, lookBack, lesson, ...now } = store.getState();
   const isBehindLesson = lesson !== undefined && run.lesson === undefined;
   const { rate, playing } = (isBehindLesson || begins || run.rate !== undefined ? run.watched : undefined) ?? {

@@ -12,9 +12,9 @@ function isProgress(value: unknown): value is CourseProgress {
 }
 
 /** The finished chapters; empty when the browser stores nothing, or when the stored text is invalid. */
-export function chaptersDone(storage: Pick<Storage, "getItem"> | undefined = storageHere()): CourseProgress {
+export function chaptersDone(): CourseProgress {
   try {
-    const known: unknown = JSON.parse(storage?.getItem(KEY) ?? "{}");
+    const known: unknown = JSON.parse(storageHere()?.getItem(KEY) ?? "{}");
     return isProgress(known) ? known : {};
   } catch {
     return {};
@@ -25,13 +25,10 @@ export function chaptersDone(storage: Pick<Storage, "getItem"> | undefined = sto
  * Remembers that the chapter `name` was finished, with the `guesses` of the person. Returns true if the browser has
  * stored it.
  */
-export function noteChapter(
-  name: string,
-  guesses: readonly string[],
-  storage: Pick<Storage, "getItem" | "setItem"> | undefined = storageHere(),
-): boolean {
+export function noteChapter(name: string, guesses: readonly string[]): boolean {
+  const storage = storageHere();
   try {
-    storage?.setItem(KEY, JSON.stringify({ ...chaptersDone(storage), [name]: guesses }));
+    storage?.setItem(KEY, JSON.stringify({ ...chaptersDone(), [name]: guesses }));
     return storage !== undefined;
   } catch {
     return false;

@@ -1,8 +1,6 @@
 /** Remembers the version of the page that this browser opened last, by the address of the page's first script. */
 import { storageHere } from "./storageHere.ts";
 
-type VersionStorage = Pick<Storage, "getItem" | "setItem">;
-
 /** The key contains the page's folder, because another folder on the same host may have another version. */
 function keyOf(script: string): string {
   return `replicascope-version ${new URL(".", script).pathname}`;
@@ -12,15 +10,15 @@ function keyOf(script: string): string {
  * True if this browser last opened another version of the page. `script` is the address of the page's first script,
  * which is different in each version. False on a first visit.
  */
-export function isOtherVersion(script: string, storage: VersionStorage | undefined = storageHere()): boolean {
-  const last = storage?.getItem(keyOf(script)) ?? script;
+export function isOtherVersion(script: string): boolean {
+  const last = storageHere()?.getItem(keyOf(script)) ?? script;
   return last !== script;
 }
 
 /** Remembers this version of the page, by the address of its first `script`. */
-export function rememberVersion(script: string, storage: VersionStorage | undefined = storageHere()): void {
+export function rememberVersion(script: string): void {
   try {
-    storage?.setItem(keyOf(script), script);
+    storageHere()?.setItem(keyOf(script), script);
   } catch (error) {
     console.warn("This browser does not keep which version of the page was here.", error);
   }

@@ -6,20 +6,14 @@ const PREFIX = "replicascope-lecture-";
 /** Key for the id of a lecture in the state of an entry in the browser's history. */
 const MARK = "replicascope-lecture";
 
-type LectureStorage = Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">;
-
 /** The stored state of a lecture as text; undefined when there is none. */
-export function lectureText(id: string, storage: LectureStorage | undefined = storageHere()): string | undefined {
-  return storage?.getItem(PREFIX + id) ?? undefined;
+export function lectureText(id: string): string | undefined {
+  return storageHere()?.getItem(PREFIX + id) ?? undefined;
 }
 
 /** Stores the state of a lecture as `text`, and removes lectures that are over. True if the browser has stored it. */
-export function storeLecture(
-  id: string,
-  text: string,
-  isOver: (text: string) => boolean,
-  storage: LectureStorage | undefined = storageHere(),
-): boolean {
+export function storeLecture(id: string, text: string, isOver: (text: string) => boolean): boolean {
+  const storage = storageHere();
   if (storage === undefined) return false;
   try {
     const keys = Array.from({ length: storage.length }, (_, at) => storage.key(at) ?? "");
@@ -34,7 +28,8 @@ export function storeLecture(
 }
 
 /** The id of the lecture in this entry of the browser's history; undefined if there was none, or if it was ended. */
-export function markedLecture(state: unknown = globalThis.history?.state): string | undefined {
+export function markedLecture(): string | undefined {
+  const state: unknown = globalThis.history?.state;
   if (typeof state !== "object" || state === null || !(MARK in state)) return undefined;
   const id = state[MARK];
   return typeof id === "string" ? id : undefined;

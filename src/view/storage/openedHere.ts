@@ -14,26 +14,25 @@ export interface Opened {
 /** The open parts of the page on a first visit. */
 const NOTHING: Opened = { all: false, panel: false, foot: false, keys: true };
 
-type OpenedStorage = Pick<Storage, "getItem" | "setItem">;
-
 /** The parts of the page that were open at the last visit. The stored text lists their names. */
-export function openedHere(storage: OpenedStorage | undefined = storageHere()): Opened {
-  const text = storage?.getItem(KEY) ?? undefined;
+export function openedHere(): Opened {
+  const text = storageHere()?.getItem(KEY) ?? undefined;
   if (text === undefined) return NOTHING;
   const on = new Set(text.split(" "));
   return { all: on.has("all"), panel: on.has("panel"), foot: on.has("foot"), keys: on.has("keys") };
 }
 
 /** True if this browser has stored open parts, or if it can store nothing: else every visit would seem the first. */
-export function hasOpened(storage: OpenedStorage | undefined = storageHere()): boolean {
+export function hasOpened(): boolean {
+  const storage = storageHere();
   return storage === undefined || storage.getItem(KEY) !== null;
 }
 
 /** Stores which parts of the page are open. If the browser refuses, the next visit looks like the first one. */
-export function storeOpened(now: Opened, storage: OpenedStorage | undefined = storageHere()): void {
+export function storeOpened(now: Opened): void {
   try {
     const on = Object.entries(now).flatMap(([name, isOn]) => (isOn ? [name] : []));
-    storage?.setItem(KEY, on.join(" "));
+    storageHere()?.setItem(KEY, on.join(" "));
   } catch (error) {
     console.warn("This browser does not keep what is open on the page.", error);
   }

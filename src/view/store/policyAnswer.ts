@@ -36,8 +36,6 @@ export function answeringWords(cluster: ClusterConfig): string {
 /** The replica that would answer a client's search now, or the reason why no replica would. */
 export interface PolicyAnswer {
   readonly replicaId: ReplicaId | undefined;
-  /** All replicas that take part, even if only one of them answers. */
-  readonly took: readonly ReplicaId[];
   readonly reason: string;
   /** "yes" when the client has to wait for more recent data; "perhaps" when messages on their way decide that. */
   readonly waits: "no" | "perhaps" | "yes";
@@ -68,7 +66,7 @@ function serves({ alive, status }: ReplicaFrame): boolean {
 }
 
 function nobody(reason: string): PolicyAnswer {
-  return { replicaId: undefined, took: [], reason, waits: "no" };
+  return { replicaId: undefined, reason, waits: "no" };
 }
 
 /** The replica that the client asks now, or the reason why that replica gives no answer. */
@@ -108,10 +106,8 @@ function atLeader(facts: PolicyFacts, client: ClientFrame, confirmed: boolean): 
       `${name} reaches ${followers.length} of the ${needed} that must confirm that it leads, so it does not answer.`,
     );
   }
-  const took = confirmed ? followers.map(({ replicaId }) => replicaId) : [leader.replicaId];
   return {
     replicaId: leader.replicaId,
-    took,
     reason: `${name} answers, since it leads term ${leader.status.currentTerm}.`,
     waits: "no",
   };
@@ -156,7 +152,7 @@ function furthestOf({ config }: PolicyFacts, took: Took, answering: number): Pol
         : `${name} asks all, and the first ${readQuorum} answers count: if those are of ${names(ids)}, ${furthest}.`;
   const mayWait = rules.quorumReadWaits && took.some((replica) => hasMore(replica, best));
   const wait = mayWait ? " A log among them holds more than that, so they wait until one has applied it." : "";
-  return { replicaId: best.replicaId, took: ids, reason: `${who}${wait}`, waits: mayWait ? "perhaps" : "no" };
+  return { replicaId: best.replicaId, reason: `${who}${wait}`, waits: mayWait ? "perhaps" : "no" };
 }
 
 /** The answer without a leader: the newest version of each item in the first R answers. */
@@ -169,7 +165,7 @@ function newestOfAll({ config }: PolicyFacts, took: Took): PolicyAnswer {
       ? `${name} answers by itself: one answer is enough.`
       : `${name} asks all, and puts the first ${readQuorum} answers together: of each item the newest version counts.`;
   // The contributions of the other replicas are not known yet.
-  return { replicaId, took: took.map((one) => one.replicaId), reason, waits: readQuorum === 1 ? "no" : "perhaps" };
+  return { replicaId, reason, waits: readQuorum === 1 ? "no" : "perhaps" };
 }
 
 /** True when the log of `replica` has entries that `best` has not applied. */
@@ -197,7 +193,7 @@ function byPolicy(facts: PolicyFacts, client: ClientFrame): PolicyAnswer {
   const place = found.replicaId === client.home ? `${me} stands beside ${name}` : whyElsewhere(facts, client, name);
   const wait = waitWords(facts, found, client);
   const reason = wait === undefined ? `${place}, and ${POLICY_WORDS[readPolicy]}.` : `${place}. ${wait}`;
-  return { replicaId: found.replicaId, took: [found.replicaId], reason, waits: wait === undefined ? "no" : "yes" };
+  return { replicaId: found.replicaId, reason, waits: wait === undefined ? "no" : "yes" };
 }
 
 /** The reason why a client has to wait for `replica`; undefined when it answers immediately. */

@@ -4,16 +4,15 @@
 export const FIRST_LESSON = "first lesson";
 
 /** Remembers a key until the page is ready. A digit joins the letter before it: C opens a list, 5 chooses from it. */
-export function noteEarly(key: string, root: HTMLElement = document.documentElement): void {
+export function noteEarly(key: string): void {
+  const root = document.documentElement;
   const { pressed = "" } = root.dataset;
   root.dataset.pressed = /^[a-z]$/.test(pressed) && /^\d$/.test(key) ? pressed + key : key;
 }
 
 /** Returns and removes the remembered key if `isMine` returns true for it. Otherwise another handler can take it. */
-export function takeEarly(
-  isMine: (pressed: string) => boolean,
-  root: HTMLElement = document.documentElement,
-): string | undefined {
+export function takeEarly(isMine: (pressed: string) => boolean): string | undefined {
+  const root = document.documentElement;
   const { pressed } = root.dataset;
   if (pressed === undefined || !isMine(pressed)) return undefined;
   delete root.dataset.pressed;

@@ -34,7 +34,7 @@ export function isTaken(target: EventTarget | null, key: string, reachedByPointe
  * Lets the space bar play or pause the run after a click, although the clicked button still has the focus. The release
  * of the key is suppressed as well, because some browsers press the button then.
  */
-function listenToSpace(services: AppServices, target: Window, isByPointer: () => boolean, signal: AbortSignal): void {
+function listenToSpace(services: AppServices, isByPointer: () => boolean, signal: AbortSignal): void {
   let isHeld = false;
   const onDown = (event: KeyboardEvent) => {
     const { target: focused } = event;
@@ -50,12 +50,12 @@ function listenToSpace(services: AppServices, target: Window, isByPointer: () =>
     if (isHeld && event.key === " ") event.preventDefault();
     isHeld = false;
   };
-  target.addEventListener("keydown", onDown, { capture: true, signal });
-  target.addEventListener("keyup", onUp, { capture: true, signal });
+  window.addEventListener("keydown", onDown, { capture: true, signal });
+  window.addEventListener("keyup", onUp, { capture: true, signal });
 }
 
 /** Handles keyboard shortcuts until the returned function is called. */
-function listenToKeys(services: AppServices, target: Window = window): () => void {
+function listenToKeys(services: AppServices): () => void {
   let reachedByPointer = false;
   const onPointer = () => {
     reachedByPointer = true;
@@ -74,9 +74,9 @@ function listenToKeys(services: AppServices, target: Window = window): () => voi
   };
   const ending = new AbortController();
   const { signal } = ending;
-  listenToSpace(services, target, () => reachedByPointer, signal);
-  target.addEventListener("pointerdown", onPointer, { capture: true, signal });
-  target.addEventListener("keydown", onKey, { signal });
+  listenToSpace(services, () => reachedByPointer, signal);
+  window.addEventListener("pointerdown", onPointer, { capture: true, signal });
+  window.addEventListener("keydown", onKey, { signal });
   return () => ending.abort();
 }
 

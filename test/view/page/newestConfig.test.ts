@@ -2,12 +2,12 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { defaultInputs, OPENING } from "../../../src/host/firstRun.ts";
-import { InlineHost } from "../../../src/host/inlineHost.ts";
 import { HostedSession } from "../../../src/host/session.ts";
 import { changeNewest } from "../../../src/view/page/newestConfig.ts";
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import type { AppServices } from "../../../src/view/ui/appContext.ts";
+import { InlineHost } from "../../support/inlineHost.ts";
 import { measureHere, planHere } from "../../support/planHere.ts";
 
 async function aPage() {

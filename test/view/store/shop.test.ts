@@ -232,7 +232,7 @@ describe("who answers by the read policy", () => {
   });
 
   it("is the leader, or nobody where the client reaches none", () => {
-    expect(policyAnswer(withPolicy("leader"), c1)).toMatchObject({ replicaId: leader, took: [leader] });
+    expect(policyAnswer(withPolicy("leader"), c1)).toMatchObject({ replicaId: leader, waits: "no" });
     const nobody = policyAnswer(withPolicy("leader", { replicas: dead(healthyTrio, leader) }), c1);
     expect(nobody).toMatchObject({ replicaId: undefined, reason: "c1 reaches no leader, so nobody answers." });
   });
@@ -262,12 +262,15 @@ describe("who answers by the read policy", () => {
     // c1 stands beside r1: r1 and r2 are the first two, and r2 is ahead.
     const answer = policyAnswer(withPolicy("quorum", { replicas: with2Ahead }), c1);
     expect(home).toBe(r1);
-    expect(answer).toMatchObject({ took: [r1, r2], replicaId: r2, waits: "no" });
+    expect(answer).toMatchObject({ replicaId: r2, waits: "no" });
     expect(answer.reason).toBe(
       "r1 asks all, and the first 2 answers count: if those are of r1 and r2, r2 has applied furthest of them.",
     );
     const cuts = cutsBetween([[home, c1], [r1, r2, r3].filter((id) => id !== home)]);
-    expect(policyAnswer(withPolicy("quorum", { cuts }), c1)).toMatchObject({ replicaId: undefined, took: [] });
+    expect(policyAnswer(withPolicy("quorum", { cuts }), c1)).toMatchObject({
+      replicaId: undefined,
+      reason: "r1 reaches 1 of the 2 replicas that must answer, so nobody does.",
+    });
   });
 
   it("waits in a quorum for what stands in a log and is applied nowhere", () => {

@@ -4,7 +4,8 @@
  * Repeats the stored line on `surface` as a press and a movement, and as a release if the person has finished it. The
  * line is removed, so that nothing repeats it again.
  */
-export function drawEarlyLine(surface: HTMLElement, root: HTMLElement = document.documentElement): void {
+export function drawEarlyLine(surface: HTMLElement): void {
+  const root = document.documentElement;
   const { drawn } = root.dataset;
   if (drawn === undefined) return;
   delete root.dataset.drawn;

@@ -92,7 +92,7 @@ function replicaOf(element: FigureElement | undefined): ReplicaId | undefined {
 }
 
 /** The replica, link or client that belongs to an element of the stage. */
-export function selectionOf(element: FigureElement): Selection {
+function selectionOf(element: FigureElement): Selection {
   const replica = replicaOf(element);
   if (replica !== undefined) return { kind: "replica", replicaId: replica };
   const client = element.getAttribute("data-client");

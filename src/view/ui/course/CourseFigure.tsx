@@ -9,7 +9,7 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { useView } from "../appContext.ts";
 
 /** The present value of the number that a scene is about, as text; empty when there is none. */
-export function figureWords(state: ViewState, { of, replica }: SceneFigure): string {
+function figureWords(state: ViewState, { of, replica }: SceneFigure): string {
   const { counters, replicas, lanes } = state;
   const measured = replicas.filter(({ replicaId }) => replica === undefined || replicaId === replica);
   switch (of) {

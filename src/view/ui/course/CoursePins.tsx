@@ -16,7 +16,7 @@ interface Pin {
 }
 
 /** The labels on the guessed and the right replica after an answer. Earlier, a whole class would see the guess. */
-export function pinsOf(play: CoursePlay): readonly Pin[] {
+function pinsOf(play: CoursePlay): readonly Pin[] {
   const [question, truth] = [sceneQuestion(play), answerOf(play)];
   if (play.step !== "answered" || question?.kind !== "pick" || truth === undefined) return [];
   const guess = play.guesses[play.at];

@@ -49,10 +49,7 @@ function curveOf({ guesses, at }: CoursePlay): readonly number[] | undefined {
 }
 
 /** Changes the curve that a person is drawing as an answer. */
-export function changeDrawnCurve(
-  { store }: AppServices,
-  change: (points: readonly number[]) => readonly number[],
-): void {
+function changeDrawnCurve({ store }: AppServices, change: (points: readonly number[]) => readonly number[]): void {
   const play = playOf(store.getState());
   if (play !== undefined) store.setState({ course: sketched(play, change(pointsOf(curveOf(play)))) });
 }

@@ -32,7 +32,7 @@ interface Row {
 }
 
 /** The products that the replica `server` found, followed by those that it missed. */
-export function foundRows({ truth, answers, standing }: SearchComparison, server: ReplicaId): readonly Row[] {
+function foundRows({ truth, answers, standing }: SearchComparison, server: ReplicaId): readonly Row[] {
   const found = answers.find(({ replicaId }) => replicaId === server)?.neighbours ?? [];
   const known = new Map(truth.map((neighbour) => [neighbour.id, neighbour]));
   const priceOf = ({ item: { payload } }: JudgedNeighbour) =>

@@ -24,7 +24,7 @@ function guessOf(services: AppServices, digit: number): number | undefined {
 }
 
 /** Makes the keys of lessons work until the returned function is called. */
-export function listenToCourseKeys(services: AppServices, target: Window = window): () => void {
+export function listenToCourseKeys(services: AppServices): () => void {
   const onKey = (event: KeyboardEvent) => {
     const focused = event.target instanceof Element ? event.target : undefined;
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -48,6 +48,6 @@ export function listenToCourseKeys(services: AppServices, target: Window = windo
       take(() => guess !== undefined && giveAnswer(services, guess));
     }
   };
-  target.addEventListener("keydown", onKey, true);
-  return () => target.removeEventListener("keydown", onKey, true);
+  window.addEventListener("keydown", onKey, true);
+  return () => window.removeEventListener("keydown", onKey, true);
 }

@@ -19,7 +19,7 @@ function isOnControl({ target }: Event): boolean {
 }
 
 /** Handles the keyboard and the mouse wheel of a page in a frame, until the returned function is called. */
-export function listenInFrame(services: AppServices, target: Window = window): () => void {
+export function listenInFrame(services: AppServices): () => void {
   let isClicked = false;
   const onPointer = () => {
     isClicked = true;
@@ -48,10 +48,10 @@ export function listenInFrame(services: AppServices, target: Window = window): (
   };
   const ending = new AbortController();
   const { signal } = ending;
-  target.addEventListener("pointerdown", onPointer, { capture: true, signal });
-  target.addEventListener("blur", onBlur, { signal });
-  target.addEventListener("wheel", onWheel, { capture: true, passive: true, signal });
-  target.addEventListener("keydown", onKeyDown, { capture: true, signal });
-  target.addEventListener("keydown", onKey, { signal });
+  window.addEventListener("pointerdown", onPointer, { capture: true, signal });
+  window.addEventListener("blur", onBlur, { signal });
+  window.addEventListener("wheel", onWheel, { capture: true, passive: true, signal });
+  window.addEventListener("keydown", onKeyDown, { capture: true, signal });
+  window.addEventListener("keydown", onKey, { signal });
   return () => ending.abort();
 }

@@ -7,7 +7,7 @@ import { SmallMap } from "./SmallMap.tsx";
 import { useDigits } from "./useDigits.ts";
 
 /** The replicas in each part of a cut network; a single part when nothing is cut. */
-export function networkParts(
+function networkParts(
   replicas: readonly ReplicaSummary[],
   groups: readonly (readonly Address[])[],
 ): readonly (readonly ReplicaSummary[])[] {

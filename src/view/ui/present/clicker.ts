@@ -62,10 +62,7 @@ function isTaken(focused: Element | undefined, key: string, reachedByPointer: bo
 }
 
 /** Handles the keys of a lecture until the returned function is called. */
-export function listenToClicker(
-  { isBlack, onPress, hasSingleKeys = () => true, onKey }: ClickerOptions,
-  target: Window = window,
-): () => void {
+export function listenToClicker({ isBlack, onPress, hasSingleKeys = () => true, onKey }: ClickerOptions): () => void {
   let reachedByPointer = false;
   const onPointer = () => {
     reachedByPointer = true;
@@ -99,10 +96,10 @@ export function listenToClicker(
     event.preventDefault();
     event.stopImmediatePropagation();
   };
-  target.addEventListener("pointerdown", onPointer, true);
-  target.addEventListener("keydown", onDown, true);
+  window.addEventListener("pointerdown", onPointer, true);
+  window.addEventListener("keydown", onDown, true);
   return () => {
-    target.removeEventListener("pointerdown", onPointer, true);
-    target.removeEventListener("keydown", onDown, true);
+    window.removeEventListener("pointerdown", onPointer, true);
+    window.removeEventListener("keydown", onDown, true);
   };
 }

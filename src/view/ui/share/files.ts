@@ -144,8 +144,8 @@ export async function openFile(services: AppServices, file: File): Promise<void>
 }
 
 /** Opens files that a person drops anywhere on the page, until the returned function is called. */
-export function listenToDrops(services: AppServices, target: Window = window): () => void {
-  const root = target.document.documentElement;
+export function listenToDrops(services: AppServices): () => void {
+  const root = document.documentElement;
   const hasFiles = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes("Files") === true;
   const over = (event: DragEvent) => {
     if (!hasFiles(event)) return;
@@ -164,8 +164,8 @@ export function listenToDrops(services: AppServices, target: Window = window): (
   };
   const ending = new AbortController();
   const { signal } = ending;
-  target.addEventListener("dragover", over, { signal });
-  target.addEventListener("dragleave", leave, { signal });
-  target.addEventListener("drop", drop, { signal });
+  window.addEventListener("dragover", over, { signal });
+  window.addEventListener("dragleave", leave, { signal });
+  window.addEventListener("drop", drop, { signal });
   return () => ending.abort();
 }

@@ -46,14 +46,17 @@ function forgetFragment({ pathname, search }: OpeningAddress): void {
   history.replaceState(history.state, "", `${pathname}${search}`);
 }
 
-/** Opens the run of the link in the address. With `isNew`, undo can restore the run that was open. */
-async function openFragment(services: AppServices, address: OpeningAddress, isNew: boolean): Promise<boolean> {
+/** Opens the run of the link in the address. */
+async function openFragment(services: AppServices, address: OpeningAddress): Promise<boolean> {
   const fragment = fragmentIn(address);
   forgetFragment(address);
-  return openLink(services, fragment, isNew);
+  return openLink(services, fragment, false);
 }
 
-/** Opens the run or lesson of a link. Returns false if that fails, or if the run needs vectors first. */
+/**
+ * Opens the run or lesson of a link. With `isNew`, undo can restore the run that was open. Returns false if that fails,
+ * or if the run needs vectors first.
+ */
 async function openLink(services: AppServices, fragment: string, isNew: boolean): Promise<boolean> {
   const read = linkIn(fragment);
   const again = async () => {
@@ -193,7 +196,7 @@ async function openAsked(services: AppServices, address: OpeningAddress): Promis
   if (kind === "former") return continueFormer(services, formerAutosave() ?? "");
   if (!isFramed(address.search)) void keeperOf(services, kind === "lecture").catch(() => undefined);
   if (kind === "lecture") return goOnPresenting(services);
-  if (kind === "link") await openFragment(services, address, false);
+  if (kind === "link") await openFragment(services, address);
   else if (kind === "query") await openFromAddress(services, address.search);
 }
 

@@ -1,13 +1,13 @@
-/** Replicas in the calling thread, for tests. Every other host must give the same answers. */
-import { present } from "../base/assert.ts";
-import { nameOf, type ReplicaId } from "../base/ids.ts";
-import type { AnyReplica, StartOrder } from "../model/cluster/machines.ts";
-import type { ClusterConfig } from "../model/protocol/config.ts";
-import type { Disk } from "../model/protocol/log.ts";
-import type { ReplicaStatus } from "../model/protocol/step.ts";
-import type { Work, WorkOutcome } from "../model/protocol/work.ts";
-import type { Looks, ReplicaHost } from "./replicaHost.ts";
-import { ReplicaMachine } from "./replicaMachine.ts";
+/** Replicas in the calling thread. Every other host must give the same answers. */
+import { present } from "../../src/base/assert.ts";
+import { nameOf, type ReplicaId } from "../../src/base/ids.ts";
+import type { Looks, ReplicaHost } from "../../src/host/replicaHost.ts";
+import { ReplicaMachine } from "../../src/host/replicaMachine.ts";
+import type { AnyReplica, StartOrder } from "../../src/model/cluster/machines.ts";
+import type { ClusterConfig } from "../../src/model/protocol/config.ts";
+import type { Disk } from "../../src/model/protocol/log.ts";
+import type { ReplicaStatus } from "../../src/model/protocol/step.ts";
+import type { Work, WorkOutcome } from "../../src/model/protocol/work.ts";
 
 // The methods are async so that an exception of a replica arrives as a rejection, as it does from a worker.
 export class InlineHost implements ReplicaHost {
