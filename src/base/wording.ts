@@ -13,3 +13,8 @@ export function list(words: readonly string[], joint = "and"): string {
 export function percent(share: number): string {
   return `${Number((share * 100).toFixed(2))} %`;
 }
+
+/** The text with a capital letter at its beginning. Names such as r1 and c2 stay in lower case. */
+export function withCapital(words: string): string {
+  return /^[rc]\d/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1);
+}

@@ -1,6 +1,6 @@
 /** The concluding sentence of a comparison: who came out ahead, by which numbers, and what they are worse at. */
 import { majorityOf } from "../base/ids.ts";
-import { count, list } from "../base/wording.ts";
+import { count, list, withCapital } from "../base/wording.ts";
 import type { ComparedSettings } from "../model/protocol/comparison.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../model/protocol/config.ts";
 import { requiredCopies } from "../model/protocol/inForce.ts";
@@ -187,6 +187,5 @@ export function conclusion(runs: readonly RunOutcome[], where: string): string {
     return `${[verdict, ...faster, ...price, ...doubted, ...end].join("; ")}.`;
   }
   const [verdict = `No difference between ${namesOf(ahead)} counts ${where}`] = doubted;
-  const whole = [verdict, ...speeds(runs), ...end].join("; ");
-  return `${whole.slice(0, 1).toUpperCase()}${whole.slice(1)}.`;
+  return `${[withCapital(verdict), ...speeds(runs), ...end].join("; ")}.`;
 }

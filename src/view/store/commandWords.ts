@@ -2,6 +2,7 @@
 import { type Address, nameOf, type ReplicaId } from "../../base/ids.ts";
 import { formatClock } from "../../base/instants.ts";
 import { type Micros, micros, toMillis } from "../../base/units.ts";
+import { withCapital } from "../../base/wording.ts";
 import type { Command, GameDay, GameDayFault, PersonalCommand } from "../../model/protocol/commands.ts";
 import type {
   ClusterKind,
@@ -348,6 +349,5 @@ export function commandSentence(command: Command, at: Micros, context: WordConte
 /** The name of a change for the list of branches: "Killed r3, leader of term 2, at 7.000 s". */
 export function commandName(command: PersonalCommand, at: Micros, context: WordContext): string {
   const words = command.kind === "nextMessage" ? "Meddled with a message" : commandSentence(command, at, context);
-  const bare = words.replace(/^You /, "");
-  return `${bare.charAt(0).toUpperCase()}${bare.slice(1)}, at ${formatClock(at)}`;
+  return `${withCapital(words.replace(/^You /, ""))}, at ${formatClock(at)}`;
 }

@@ -1,9 +1,11 @@
 /** An explanation for a cluster without a leader. Each step has a sentence, because independent events act together. */
+
+import { withCapital } from "../../base/wording.ts";
 import type { Reason } from "../../model/protocol/chronicle.ts";
 import { list } from "./format.ts";
 import { itemWords } from "./itemWords.ts";
 import { isPeerClaim } from "./peerWhyWords.ts";
-import { capitalised, claimWords, inside, lostWords } from "./whyWords.ts";
+import { claimWords, inside, lostWords } from "./whyWords.ts";
 import type { WordContext } from "./words.ts";
 
 /**
@@ -52,7 +54,7 @@ function standsAlone({ claim }: Reason): boolean {
 export function orderedParagraph(root: Reason, context: WordContext): string {
   const asked = askedWords(root, context);
   const [first, ...others] = root.because.filter(isKnown).flatMap((reason) => sentencesOf(reason, context));
-  if (first === undefined) return `${capitalised(asked)}.`;
+  if (first === undefined) return `${withCapital(asked)}.`;
   const sentences = standsAlone(root) ? [asked, first, ...others] : [`${asked}, because ${inside(first)}`, ...others];
-  return `${[...new Set(sentences)].map(capitalised).join(". ")}.`;
+  return `${[...new Set(sentences)].map(withCapital).join(". ")}.`;
 }

@@ -3,12 +3,13 @@
  * only once. A cause is named briefly before it is explained: "because r2 and r5 voted for it; they voted because …".
  */
 import { nameOf, type ReplicaId, type Term } from "../../base/ids.ts";
+import { withCapital } from "../../base/wording.ts";
 import type { Claim, Explanation, Reason } from "../../model/protocol/chronicle.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import { duration, list, names } from "./format.ts";
 import { itemNameOnly, itemWords, writtenName } from "./itemWords.ts";
 import { isToldInOrder, orderedParagraph } from "./peerWhyParagraph.ts";
-import { capitalised, claimWords, inside, lostWords } from "./whyWords.ts";
+import { claimWords, inside, lostWords } from "./whyWords.ts";
 import { versionWordsIn, type WordContext } from "./words.ts";
 
 /** Limit of clauses that explain an earlier clause. */
@@ -241,9 +242,9 @@ class Paragraph {
   of(root: Reason): string {
     this.#told.add(keyOf(root));
     const groups = this.#newsOf(root.because);
-    if (groups.length === 0) return `${capitalised(claimWords(root.claim, this.#context))}.`;
+    if (groups.length === 0) return `${withCapital(claimWords(root.claim, this.#context))}.`;
     const subject = clause(root, { context: this.#context, names: this.#names, goesOn: true });
-    this.#sentences.push(capitalised(`${subject}, because ${this.#because(groups, root)}`));
+    this.#sentences.push(withCapital(`${subject}, because ${this.#because(groups, root)}`));
     for (const group of groups) this.#explain(group, groups.length === 1);
     return `${this.#sentences.join(". ")}.`;
   }
@@ -283,7 +284,7 @@ class Paragraph {
     const words = `${again(group, isNext)} because ${this.#because(groups, group[0])}`;
     const last = this.#sentences.at(-1) ?? "";
     if (isNext && !last.includes("; ")) this.#sentences.splice(-1, 1, `${last}; ${words}`);
-    else this.#sentences.push(capitalised(words));
+    else this.#sentences.push(withCapital(words));
     for (const next of groups) this.#explain(next, groups.length === 1);
   }
 }

@@ -153,8 +153,3 @@ export function inside(sentence: string): string {
     ? `${sentence.charAt(0).toLowerCase()}${sentence.slice(1)}`
     : sentence;
 }
-
-/** The sentence with a capital letter at its beginning. Names such as r1 stay in lower case. */
-export function capitalised(sentence: string): string {
-  return /^[rc]\d/.test(sentence) ? sentence : `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}`;
-}

@@ -37,10 +37,7 @@ export function changes(value: number, saved: "saved" | "" = ""): string {
   return `${count(value)}${saved === "" ? "" : " saved"} ${value === 1 ? "change" : "changes"}`;
 }
 
-/** The text with a capital letter at its beginning. Names of servers such as r1 stay in lower case. */
-export function withCapital(words: string): string {
-  return /^r\d/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1);
-}
+export { withCapital } from "../../base/wording.ts";
 
 /** The names of replicas as a list: "r1, r2 and r3". */
 export function namesOf(replicas: readonly ReplicaSummary[]): string {

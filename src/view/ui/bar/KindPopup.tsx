@@ -9,6 +9,7 @@ import { MODE_TITLES } from "../../store/kindOfRun.ts";
 import { KINDS, kindWords } from "../../words/kinds.ts";
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import type { PopupProps } from "../controls/PopupButton.tsx";
 import { performAction } from "../performAction.ts";
 import { dotsWidth, KindDots } from "./KindDots.tsx";
@@ -149,15 +150,9 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
               <QuorumNote cluster={cluster} />
             </div>
             <div className="row gap-4 wrap pad-y-2 pad-x-4">
-              <button type="button" className="link-button" onClick={() => open("compare")}>
-                Compare them on this run
-              </button>
-              <button type="button" className="link-button" onClick={() => open("databases")}>
-                In your database
-              </button>
-              <button type="button" className="link-button" onClick={() => open("worth")}>
-                What sharding is worth
-              </button>
+              <LinkButton onPress={() => open("compare")}>Compare them on this run</LinkButton>
+              <LinkButton onPress={() => open("databases")}>In your database</LinkButton>
+              <LinkButton onPress={() => open("worth")}>What sharding is worth</LinkButton>
             </div>
           </Popover.Popup>
         </Popover.Positioner>

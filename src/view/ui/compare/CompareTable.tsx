@@ -4,22 +4,15 @@ import { formatClock } from "../../../base/instants.ts";
 import type { ComparedSpan } from "../../../model/protocol/comparison.ts";
 import { kindOfCluster } from "../../../model/protocol/config.ts";
 import { copyToClipboard } from "../controls/clipboard.ts";
+import { download } from "../controls/download.ts";
 import { COMPARED_KINDS } from "./comparedKinds.ts";
 import { tableAsCsv, tableAsMarkdown } from "./exportTable.ts";
 import { LineSample } from "./LineSample.tsx";
 import { type ComparedMeasure, MEASURE_NOTES, MEASURES } from "./measures.ts";
 import { type NamedColumn, type NamedRun, runsIn } from "./runNames.ts";
 
-/** Real milliseconds for which a saved file has an address, because the browser reads it some time after the click. */
-const KEPT = 10_000;
-
 function saveText(name: string, type: string, text: string): void {
-  const address = URL.createObjectURL(new Blob([text], { type: `${type};charset=utf-8` }));
-  const link = document.createElement("a");
-  link.href = address;
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(address), KEPT);
+  download(name, new Blob([text], { type: `${type};charset=utf-8` }));
 }
 
 interface CompareTableProps {

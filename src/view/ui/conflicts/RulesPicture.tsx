@@ -14,6 +14,8 @@ import { list } from "../../store/format.ts";
 import { happenedTo, indexWords, RULES } from "../../words/ruleOutcomes.ts";
 import { nounOf, sideNames } from "../../words/twoTexts.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
+import { IconButton } from "../controls/IconButton.tsx";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
 import { writerHue } from "../draw/writerHues.ts";
 import { isTaken } from "../keyboard.ts";
@@ -95,10 +97,7 @@ function Invitation({ isCut, hasEnded }: { readonly isCut: boolean; readonly has
   return (
     <p className="pad-y-1 large quiet">
       The network is still cut. Choose what stays, then{" "}
-      <button type="button" className="link-button" onClick={() => void giveCommand(services, { kind: "heal" })}>
-        heal it
-      </button>
-      .
+      <LinkButton onPress={() => giveCommand(services, { kind: "heal" })}>heal it</LinkButton>.
     </p>
   );
 }
@@ -211,15 +210,13 @@ export default function RulesPicture() {
           )}
         </div>
         {compared === undefined ? null : <Texts compared={compared} />}
-        <button
-          type="button"
-          className="button rules-close"
-          data-kind="icon"
-          aria-label="Back to the stage"
+        <IconButton
+          className="rules-close"
+          name="Back to the stage"
+          Icon={X}
+          size={20}
           onClick={() => showPicture("stage")}
-        >
-          <X size={20} aria-hidden="true" />
-        </button>
+        />
       </header>
       {compared === undefined || config === undefined ? null : <Columns compared={compared} config={config} />}
     </section>

@@ -4,13 +4,15 @@ import type { ComponentProps } from "react";
 interface IconButtonProps extends Omit<ComponentProps<"button">, "type" | "children"> {
   readonly name: string;
   readonly Icon: LucideIcon;
+  /** Side of the icon in CSS pixels. */
+  readonly size?: number;
 }
 
 /** A button with an icon in place of its name, which only screen readers read. */
-export function IconButton({ name, Icon, className = "", ...others }: IconButtonProps) {
+export function IconButton({ name, Icon, size = 18, className = "", ...others }: IconButtonProps) {
   return (
     <button type="button" className={`button ${className}`} data-kind="icon" aria-label={name} {...others}>
-      <Icon size={18} aria-hidden="true" />
+      <Icon size={size} aria-hidden="true" />
     </button>
   );
 }

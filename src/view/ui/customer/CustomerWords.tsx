@@ -3,6 +3,7 @@ import { isSame } from "../../../base/equality.ts";
 import { comparingAnswers } from "../../words/steps.ts";
 import { actionById } from "../actions.ts";
 import { useServices } from "../appContext.ts";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import { StageCounters } from "../notices/Counters.tsx";
 import { performAction } from "../performAction.ts";
 import { Steps, StorySteps } from "../steps/Steps.tsx";
@@ -13,10 +14,7 @@ function AllServers() {
   const services = useServices();
   return (
     <p className="steps-note">
-      or{" "}
-      <button type="button" className="link-button" onClick={() => void performAction(actionById("answers"), services)}>
-        see all servers
-      </button>
+      or <LinkButton onPress={() => performAction(actionById("answers"), services)}>see all servers</LinkButton>
     </p>
   );
 }

@@ -1,9 +1,7 @@
-import { useRef } from "react";
-import { isSame } from "../../../base/equality.ts";
 import { customerStory } from "../../words/customer.ts";
 import { storyScene } from "../../words/scene.ts";
 import type { Story } from "../../words/shape.ts";
-import { useView } from "../appContext.ts";
+import { useEqualView } from "../appContext.ts";
 import { useCustomer } from "./useCustomer.ts";
 
 /**
@@ -12,12 +10,9 @@ import { useCustomer } from "./useCustomer.ts";
  */
 export function useCustomerStory(): Story | undefined {
   const watching = useCustomer();
-  const told = useRef<Story>(undefined);
-  return useView((state) => {
+  return useEqualView((state) => {
     const { config } = state;
     if (watching === undefined || config === undefined) return undefined;
-    const now = customerStory(storyScene(state, config), watching);
-    if (told.current === undefined || !isSame(told.current, now)) told.current = now;
-    return told.current;
+    return customerStory(storyScene(state, config), watching);
   });
 }

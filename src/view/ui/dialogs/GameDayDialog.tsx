@@ -4,6 +4,7 @@ import type { GameDay, GameDayFault } from "../../../model/protocol/commands.ts"
 import { inSeconds, LIMITS } from "../../../model/protocol/limits.ts";
 import { gameDayFaultWords } from "../../store/commandWords.ts";
 import { duration, plural } from "../../store/format.ts";
+import { withCapital } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
@@ -24,11 +25,7 @@ function faultOf(kind: FaultKind): GameDayFault {
   return kind === "slow" ? { kind, factor: SLOW_FACTOR } : { kind };
 }
 
-function capital(words: string): string {
-  return `${words.charAt(0).toUpperCase()}${words.slice(1)}`;
-}
-
-const choices = kinds.map((value) => ({ value, label: capital(gameDayFaultWords(faultOf(value))) }));
+const choices = kinds.map((value) => ({ value, label: withCapital(gameDayFaultWords(faultOf(value))) }));
 
 /** The first suggestion: a crash every ten seconds for four seconds. Three replicas can elect a leader in between. */
 const USUAL: GameDay = { fault: CRASH, every: seconds(10), lasts: seconds(4) };
@@ -40,7 +37,7 @@ function GoingOn({ onEnd }: { readonly onEnd: () => void }) {
   return (
     <div className="row wrap apart" role="status">
       <p>
-        {capital(gameDayFaultWords(plan.fault))} every {duration(plan.every)}, for {duration(plan.lasts)}:{" "}
+        {withCapital(gameDayFaultWords(plan.fault))} every {duration(plan.every)}, for {duration(plan.lasts)}:{" "}
         {plural(struck, "fault")} so far.
       </p>
       <button type="button" className="button" onClick={onEnd}>

@@ -10,6 +10,7 @@ import { useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { download } from "../controls/download.ts";
 import { FieldProblem } from "../controls/Field.tsx";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
 import { addressOf, LinkField } from "../share/LinkField.tsx";
 import { ButtonActions } from "./ButtonActions.tsx";
@@ -200,9 +201,7 @@ function Editor({ lesson, onChange, onClose }: LessonProps & { readonly onClose:
             Try it
           </button>
           <TakeAlong lesson={lesson} />
-          <button type="button" className="link-button" onClick={begin}>
-            Begin another lesson
-          </button>
+          <LinkButton onPress={begin}>Begin another lesson</LinkButton>
         </div>
       )}
     </DialogFrame>

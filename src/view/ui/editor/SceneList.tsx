@@ -5,6 +5,7 @@ import { answerWords } from "../../../data/scenarios/answers.ts";
 import type { PlannedScene, Scene } from "../../../model/protocol/scene.ts";
 import { type OwnLesson, withoutScene, withSceneMoved } from "../../store/ownLesson.ts";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
+import { IconButton } from "../controls/IconButton.tsx";
 import { pressable } from "../controls/pressable.ts";
 
 interface SceneListProps {
@@ -44,24 +45,18 @@ export function SceneList({ lesson, plan, onChange }: SceneListProps) {
               </span>
               <span className="one-line">{scene.say === "" ? "no sentence yet" : scene.say}</span>
             </button>
-            <button
-              type="button"
-              className="button"
-              data-kind="icon"
-              aria-label={`Play scene ${number} earlier`}
+            <IconButton
+              name={`Play scene ${number} earlier`}
+              Icon={ArrowUp}
+              size={16}
               {...pressable(place > 0, () => onChange(withSceneMoved(lesson, place, -1)))}
-            >
-              <ArrowUp size={16} aria-hidden="true" />
-            </button>
-            <button
-              type="button"
-              className="button"
-              data-kind="icon"
-              aria-label={`Play scene ${number} later`}
+            />
+            <IconButton
+              name={`Play scene ${number} later`}
+              Icon={ArrowDown}
+              size={16}
               {...pressable(number < lesson.scenes.length, () => onChange(withSceneMoved(lesson, place, 1)))}
-            >
-              <ArrowDown size={16} aria-hidden="true" />
-            </button>
+            />
             <DeleteButton what={`scene ${number}`} onDelete={() => remove(place)} />
           </li>
         );

@@ -28,12 +28,6 @@ import { BackToShards, ShardHeadline } from "../shards/ShardWords.tsx";
 import StoreMap from "../storeMap/StoreMap.tsx";
 import { listenInFrame } from "./frameKeys.ts";
 
-function OpenDialog() {
-  const isOpen = useView((state) => state.dialog !== undefined);
-  const close = useView((state) => state.closeDialog);
-  return isOpen ? <Dialogs onClose={close} /> : null;
-}
-
 /** True while a lesson is played on the map. */
 function isOnMap(state: ViewState): boolean {
   const play = playOf(state);
@@ -79,6 +73,7 @@ export default function Embedded() {
   const isMap = useView(({ picture }) => picture === "map");
   const isStore = useView(({ store }) => store !== undefined);
   const isOfShards = useView(showsShards);
+  const closeDialog = useView((state) => state.closeDialog);
   useRootMark("computing", useView(isComputed) ? "" : undefined);
   const [whole] = useState(() => wholeAddress(location.href));
   useTheme();
@@ -110,7 +105,7 @@ export default function Embedded() {
           </a>
         </section>
       </section>
-      <OpenDialog />
+      <Dialogs onClose={closeDialog} />
       <LiveRegion />
     </div>
   );

@@ -1,6 +1,6 @@
 /** The map of a cluster. React renders containers and texts; {@link LargeMap} and the small maps draw. */
 import "./map.css";
-import { useCallback, useMemo, useState } from "react";
+import { useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { playOf } from "../../store/course.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -19,7 +19,6 @@ import { useMapScene } from "./useMapScene.ts";
 
 function MapScreen({ scene }: { readonly scene: MapScene }) {
   const [map, setMap] = useState<LargeMap>();
-  const onMap = useCallback((made: LargeMap | undefined) => setMap(made), []);
   const look = useMemo(() => lookOfCopies(scene), [scene]);
   const showsList = useStore(scene.store, (state) => state.showsList);
   // A lesson has its own explanation of the map.
@@ -35,7 +34,7 @@ function MapScreen({ scene }: { readonly scene: MapScene }) {
         scene={scene}
         look={look}
         map={map}
-        onMap={onMap}
+        onMap={setMap}
         digits="1 to 9 choose a server."
         key={String(isTold)}
       />

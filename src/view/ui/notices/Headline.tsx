@@ -23,7 +23,7 @@ export function StoryHeadline({ story }: { readonly story: Story }) {
       </p>
       {question === undefined ? null : <p className="strong">{question}</p>}
       {step === undefined ? null : <StepButton step={step} className="button" />}
-      {note === undefined ? null : <p className="headline-note">{note}</p>}
+      {note === undefined ? null : <p>{note}</p>}
     </div>
   );
 }

@@ -22,7 +22,7 @@ export function LookBackBanner() {
   if (lookBack === undefined) return null;
   const { verdict, at, from } = lookBack;
   return (
-    <section className="look-back row box wrap apart gap-4 pad-y-1 pad-x-4" aria-labelledby="look-back-title">
+    <section className="row box wrap apart gap-4 pad-y-1 pad-x-4" aria-labelledby="look-back-title">
       <div className="spreads">
         <h2 id="look-back-title">
           {isHere ? "Standing at" : "Shown again from"} {formatClock(at)}, right after what broke “

@@ -7,7 +7,7 @@ import { useServices, useView } from "../appContext.ts";
 interface ProgressCardProps {
   /** A name such as "Computing a run". Screen readers announce only this, not each step of the progress. */
   readonly name: string;
-  /** The first word of the visible text, which is left out where there is little room. */
+  /** The first word of the visible text. */
   readonly lead: string;
   readonly words: string;
   readonly done: number;
@@ -27,8 +27,7 @@ export function ProgressCard({ name, lead, words, done, total, measure, children
       </p>
       <div className="grow">
         <p aria-hidden="true">
-          <span className="card-lead">{lead} </span>
-          {words}
+          {lead} {words}
         </p>
         <progress className="wide block" max={Math.max(1, total)} value={done} aria-label={measure} />
       </div>

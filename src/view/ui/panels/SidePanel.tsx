@@ -8,6 +8,7 @@ import { Boundary } from "../controls/Boundary.tsx";
 import { moveFocus } from "../controls/moveFocus.ts";
 import { part } from "../controls/part.tsx";
 import "./panels.css";
+import { IconButton } from "../controls/IconButton.tsx";
 import { SearchPanel } from "./search/SearchPanel.tsx";
 
 /** Panels whose code is loaded when they are opened. The page starts with the search panel. */
@@ -90,25 +91,15 @@ export function SidePanel({ isTall, onTall }: SidePanelProps) {
               </button>
             ))}
           </div>
-          <button
-            type="button"
-            className="button panel-tall"
-            data-kind="icon"
-            aria-label="Taller panel"
+          <IconButton
+            className="panel-tall"
+            name="Taller panel"
+            Icon={isTall ? ChevronDown : ChevronUp}
+            size={20}
             aria-pressed={isTall}
             onClick={() => onTall(!isTall)}
-          >
-            {isTall ? <ChevronDown size={20} aria-hidden="true" /> : <ChevronUp size={20} aria-hidden="true" />}
-          </button>
-          <button
-            type="button"
-            className="button"
-            data-kind="icon"
-            aria-label="Close the panel"
-            onClick={() => setSheetOpen(false)}
-          >
-            <X size={20} aria-hidden="true" />
-          </button>
+          />
+          <IconButton name="Close the panel" Icon={X} size={20} onClick={() => setSheetOpen(false)} />
         </div>
         <div
           key={`${isOfShards} ${chosen}`}

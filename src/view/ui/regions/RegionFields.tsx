@@ -1,5 +1,6 @@
 import { Plus, X } from "lucide-react";
 import { MAX_INTERFACE_REPLICAS } from "../../../model/protocol/config.ts";
+import { IconButton } from "../controls/IconButton.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
 import { Section } from "../controls/Section.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
@@ -52,15 +53,7 @@ function Row({ draft, onChange, at, row }: RowProps) {
         onChoose={(replicas) => onChange(withRow(draft, at, { ...row, replicas: Number(replicas) }))}
       />
       {draft.rows.length === 1 ? null : (
-        <button
-          type="button"
-          className="button"
-          data-kind="icon"
-          aria-label={`Remove ${row.name}`}
-          onClick={() => onChange(withoutRow(draft, at))}
-        >
-          <X size={18} aria-hidden="true" />
-        </button>
+        <IconButton name={`Remove ${row.name}`} Icon={X} onClick={() => onChange(withoutRow(draft, at))} />
       )}
     </li>
   );

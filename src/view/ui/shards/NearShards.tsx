@@ -6,6 +6,7 @@ import { giveCommand } from "../../page/giveCommand.ts";
 import { probeSentence } from "../../words/storeSearch.ts";
 import { useServices, useView } from "../appContext.ts";
 import { followPointer } from "../controls/followPointer.ts";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import { Segmented } from "../controls/Segmented.tsx";
 
 const CURVE = { width: 280, height: 130, left: 34, right: 10, top: 10, bottom: 22 } as const;
@@ -96,13 +97,11 @@ export function NearShards() {
         </>
       ) : null}
       {isOnMap ? null : (
-        <button type="button" className="link-button" onClick={() => services.store.getState().showPicture("map")}>
-          Show all products on a map
-        </button>
+        <LinkButton onPress={() => services.store.getState().showPicture("map")}>Show all products on a map</LinkButton>
       )}
-      <button type="button" className="link-button" onClick={() => void changeSharding(services)}>
+      <LinkButton onPress={() => changeSharding(services)}>
         {isNear ? "Deal products by their names again" : "Let products live with their neighbours"}
-      </button>
+      </LinkButton>
     </div>
   );
 }

@@ -6,6 +6,7 @@ import { nprobeWords } from "../../store/commandWords.ts";
 import { answeredWords, FAULT_WORDS } from "../../words/storeSearch.ts";
 import { shopName, withCapital } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import { SearchField } from "../panels/search/SearchField.tsx";
 import { NearShards } from "./NearShards.tsx";
 import { RoutingField } from "./RoutingField.tsx";
@@ -67,16 +68,13 @@ export default function ShardSearch() {
       {own !== undefined ? (
         <p className="pad-y-3">
           “{own.label}”{" "}
-          <button type="button" className="link-button" onClick={() => store.setState({ storeSearch: undefined })}>
+          <LinkButton onPress={() => store.setState({ storeSearch: undefined })}>
             Show the shops’ searches again
-          </button>
+          </LinkButton>
         </p>
       ) : example === undefined ? null : (
         <p className="rows quiet starts pad-y-2">
-          A shop asks {asked}. Try{" "}
-          <button type="button" className="link-button" onClick={() => void askWords(services, example)}>
-            {example}
-          </button>
+          A shop asks {asked}. Try <LinkButton onPress={() => askWords(services, example)}>{example}</LinkButton>
         </p>
       )}
       {answer === undefined ? <p className="rows quiet starts pad-y-2">No answer yet.</p> : <Found answer={answer} />}

@@ -1,23 +1,11 @@
 /** The story beside the picture of all shards, or beside a single shard on the stage. */
-import { useRef } from "react";
-import { isSame } from "../../../base/equality.ts";
 import { showShard } from "../../page/shards.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import { storyInStore } from "../../words/storeStory.ts";
 import type { Story } from "../../words/story.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useEqualView, useServices, useView } from "../appContext.ts";
 import { StoryHeadline } from "../notices/Headline.tsx";
 import { StorySteps, WhatNext } from "../steps/Steps.tsx";
-
-/** The story of a store of shards. The same object is returned until its texts change. */
-function useStory(): Story | undefined {
-  const told = useRef<Story>(undefined);
-  return useView((state) => {
-    const now = storyInStore(state);
-    if (!isSame(told.current, now)) told.current = now;
-    return told.current;
-  });
-}
 
 /** Announces the story to screen readers, because the feed contains only the events of one shard. */
 function Spoken({ story }: { readonly story: Story }) {
@@ -31,7 +19,7 @@ function Spoken({ story }: { readonly story: Story }) {
 
 /** The story of the store, with the buttons for the next steps. */
 export function ShardWords() {
-  const story = useStory();
+  const story = useEqualView(storyInStore);
   const endsSteps = useView((state) => state.endsSteps && showsShards(state));
   if (story === undefined) return null;
   return (
@@ -54,7 +42,7 @@ export function BackToShards() {
 
 /** The story of the store for a page that another site embeds. */
 export function ShardHeadline() {
-  const story = useStory();
+  const story = useEqualView(storyInStore);
   if (story === undefined) return null;
   return (
     <>

@@ -2,6 +2,7 @@ import { Dialog } from "@base-ui/react/dialog";
 import { Maximize, X } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { InputField } from "../controls/InputField.tsx";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import { fillScreen, leaveScreen, listenToScreen } from "../present/start.ts";
 import { type LinkCode, linkCode, MOST_LETTERS } from "./linkCode.ts";
 import { isReachable, pageAt, pageHere, type Target } from "./place.ts";
@@ -149,11 +150,7 @@ export function PhoneCode({ page, onPage, target }: PhoneCodeProps) {
     <div className="rows">
       <Code code={code} address={address} takesFocus={isTyped} />
       <p className="note">The code opens {target.opens}.</p>
-      {isTyped ? (
-        <button type="button" className="link-button" onClick={() => onPage(pageHere())}>
-          Type another address
-        </button>
-      ) : null}
+      {isTyped ? <LinkButton onPress={() => onPage(pageHere())}>Type another address</LinkButton> : null}
     </div>
   );
 }

@@ -9,6 +9,7 @@ import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 import { FileButton } from "../controls/FileButton.tsx";
+import { IconButton } from "../controls/IconButton.tsx";
 import { InputField } from "../controls/InputField.tsx";
 import { NameForm } from "../controls/NameForm.tsx";
 import { openFile } from "./files.ts";
@@ -110,15 +111,7 @@ function RunItem({ run, onOpen, change }: RunItemProps) {
           <Play size={16} aria-hidden="true" />
           Open
         </button>
-        <button
-          type="button"
-          className="button"
-          data-kind="icon"
-          aria-label={`Rename ${run.name}`}
-          onClick={() => setNaming(!isNaming)}
-        >
-          <Pencil size={16} aria-hidden="true" />
-        </button>
+        <IconButton name={`Rename ${run.name}`} Icon={Pencil} size={16} onClick={() => setNaming(!isNaming)} />
         <DeleteButton what={run.name} onDelete={() => void change((keeper) => keeper.runs.delete(run.id))} />
       </div>
     </li>

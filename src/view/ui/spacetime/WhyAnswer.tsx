@@ -5,6 +5,7 @@ import type { Explanation, Reason } from "../../../model/protocol/chronicle.ts";
 import { paragraphOf } from "../../store/whyParagraph.ts";
 import { claimWords } from "../../store/whyWords.ts";
 import type { WordContext } from "../../store/words.ts";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import type { WhyOutcome } from "./spacetimeStore.ts";
 
 interface StepProps {
@@ -69,9 +70,7 @@ function ExplanationText({
           {lookedBack.goesOn ? (
             <>
               {" "}
-              <button type="button" className="link-button" onClick={() => onFurther(lookedBack.to)}>
-                Look further back
-              </button>
+              <LinkButton onPress={() => onFurther(lookedBack.to)}>Look further back</LinkButton>
             </>
           ) : (
             " Further back there is too much to look through."

@@ -10,12 +10,11 @@ import { settingsWords } from "../../store/settingsWords.ts";
 import type { AppServices } from "../appContext.ts";
 import { download } from "../controls/download.ts";
 import { refuseNoise } from "../draw/canvasNoise.ts";
+import { pngOf } from "../share/png.ts";
 import { TYPEFACE_RULE } from "../share/typeface.ts";
 import { eventWords } from "./eventWords.ts";
 import { heightWith, type PictureFoot, type SvgPicture, svgText } from "./svgPicture.ts";
 
-/** Resolution of a PNG file in pixels for each CSS pixel, which is high enough for a slide. */
-const PNG_SCALE = 2;
 /** Limit of events in one request to the session. */
 const PART = 10_000;
 /** Number of events up to which ShiViz can draw a log well. */
@@ -54,21 +53,8 @@ export function saveSvg(picture: SvgPicture, services: AppServices): void {
 export async function savePng(picture: SvgPicture, services: AppServices): Promise<void> {
   refuseNoise();
   const foot = footOf(picture, services);
-  const address = URL.createObjectURL(new Blob([svgText(picture, foot)], { type: "image/svg+xml" }));
-  try {
-    const image = new Image();
-    image.src = address;
-    await image.decode();
-    const canvas = document.createElement("canvas");
-    canvas.width = picture.size.width * PNG_SCALE;
-    canvas.height = heightWith(picture, foot) * PNG_SCALE;
-    canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
-    const png = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, "image/png"));
-    if (png === null) throw new Error("the browser could not make a PNG");
-    download(`${nameOfPart(picture)}.png`, png);
-  } finally {
-    URL.revokeObjectURL(address);
-  }
+  const png = await pngOf(svgText(picture, foot), picture.size.width, heightWith(picture, foot));
+  download(`${nameOfPart(picture)}.png`, png);
 }
 
 /** The log of the whole run as texts. Events are requested in parts, so that never all of them are in memory. */

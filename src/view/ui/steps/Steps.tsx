@@ -1,25 +1,13 @@
 /** The story on the stage: what happened, why, the next question, and a button that answers the question. */
 import "./steps.css";
-import { type ReactNode, useRef } from "react";
-import { isSame } from "../../../base/equality.ts";
+import { type ReactNode } from "react";
 import { takeStep } from "../../page/steps.ts";
-import type { ViewState } from "../../store/viewStore.ts";
 import { type Story, storyOf } from "../../words/story.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useEqualView, useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { FirstLesson } from "../course/FirstLesson.tsx";
 import { keyLabel } from "../performAction.ts";
 import { keepWordsFitted } from "./fitWords.ts";
-
-/** The story of the run. The same object is returned until its texts change. */
-function useStory(): Story {
-  const told = useRef<Story>(undefined);
-  return useView((state: ViewState) => {
-    const now = storyOf(state);
-    if (told.current === undefined || !isSame(told.current, now)) told.current = now;
-    return told.current;
-  });
-}
 
 /** A note for people who know a former version of the page, which showed more. */
 function ShowsLess() {
@@ -86,7 +74,7 @@ export function StorySteps({ story, below, instead }: StoryStepsProps) {
 
 /** The story of the run and its next step. */
 export function Steps() {
-  const story = useStory();
+  const story = useEqualView(storyOf);
   const isFresh = useView(({ undoRuns, lesson }) => undoRuns.length === 0 && lesson === undefined);
   const saysLess = useView((state) => state.saysLess && !state.showsAll);
   const endsSteps = useView((state) => state.endsSteps);

@@ -2,7 +2,7 @@
  * The map of all shards. Where items live with their neighbours, each shard is a region, and the map shows which
  * regions the last search asked.
  */
-import { useCallback, useEffect, useMemo, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { hasOpenQuestion, playOf } from "../../store/course.ts";
@@ -46,7 +46,6 @@ function MapOrders() {
 
 function StoreScreen({ scene }: { readonly scene: MapScene }) {
   const [map, setMap] = useState<LargeMap>();
-  const onMap = useCallback((made: LargeMap | undefined) => setMap(made), []);
   const look = useMemo(() => new StoreLook(scene), [scene]);
   const showsList = useStore(scene.store, (state) => state.showsList);
   useStore(scene.store, (state) => state.version);
@@ -73,7 +72,7 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
   return (
     <section className="map cover" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
       <StoreMapWords scene={scene} search={search} isNear={isNear} isTold={isTold} />
-      <MapSurface scene={scene} look={look} map={map} onMap={onMap} digits={digits} key={String(isTold)} />
+      <MapSurface scene={scene} look={look} map={map} onMap={setMap} digits={digits} key={String(isTold)} />
       <NearestNames scene={scene} isOwn={isOwn} asked={(model) => look.asked(model, shown)} isTold={false} />
       <MapTools scene={scene} map={map} />
       {isTold ? null : (

@@ -6,6 +6,7 @@ import { isTaught } from "../../store/course.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import { useView } from "../appContext.ts";
 import { ActionButton, useAction } from "../controls/ActionButton.tsx";
+import { IconButton } from "../controls/IconButton.tsx";
 import { pressable } from "../controls/pressable.ts";
 import { useCrowding } from "../controls/useCrowding.ts";
 import { useMedia } from "../useMedia.ts";
@@ -75,19 +76,15 @@ export function FootToggle() {
   const isOpen = useView((state) => state.footOpen);
   const setFootOpen = useView((state) => state.setFootOpen);
   const name = isOpen ? "Show less of time" : "Show everything about time";
-  const Sign = isOpen ? ChevronDown : ChevronUp;
   return (
-    <button
-      type="button"
-      className="button fixed"
-      data-kind="icon"
+    <IconButton
+      className="fixed"
+      name={name}
+      Icon={isOpen ? ChevronDown : ChevronUp}
       aria-expanded={isOpen}
-      aria-label={name}
       title={name}
       onClick={() => setFootOpen(!isOpen)}
-    >
-      <Sign size={18} aria-hidden="true" />
-    </button>
+    />
   );
 }
 

@@ -40,8 +40,8 @@ export function lagLane(picture: AxisPicture, row: AxisRow): StandingLane {
   });
 }
 
-/** The lane of queues: for every replica, the number of the leader's entries that it has not confirmed yet. */
-export function queueLane(picture: AxisPicture, row: AxisRow): StandingLane {
+/** A lane of numbers of things that wait. */
+function countLane(picture: AxisPicture, row: AxisRow, rowOf: LaneStyle["rowOf"]): StandingLane {
   return laneOf(picture, row, {
     area: picture.ink.lineStrong,
     areaAlpha: 0.75,
@@ -49,21 +49,18 @@ export function queueLane(picture: AxisPicture, row: AxisRow): StandingLane {
     hasSteps: true,
     topOf: queueTop,
     topText: String,
-    rowOf: ({ queueDepth }) => queueDepth,
+    rowOf,
   });
+}
+
+/** The lane of queues: for every replica, the number of the leader's entries that it has not confirmed yet. */
+export function queueLane(picture: AxisPicture, row: AxisRow): StandingLane {
+  return countLane(picture, row, ({ queueDepth }) => queueDepth);
 }
 
 /** The lane of hints: for each replica, the number of writes that other replicas keep until it answers again. */
 export function keptLane(picture: AxisPicture, row: AxisRow): StandingLane {
-  return laneOf(picture, row, {
-    area: picture.ink.lineStrong,
-    areaAlpha: 0.75,
-    line: undefined,
-    hasSteps: true,
-    topOf: queueTop,
-    topText: String,
-    rowOf: ({ kept }) => kept ?? [],
-  });
+  return countLane(picture, row, ({ kept }) => kept ?? []);
 }
 
 /** A lane with a line for each replica, and a filled area below the highest of them. */

@@ -1,6 +1,7 @@
 import { Maximize2 } from "lucide-react";
 import { useState } from "react";
 import { useServices, useView } from "../../appContext.ts";
+import { IconButton } from "../../controls/IconButton.tsx";
 
 /** Largest number of neighbours that a person can ask for. */
 export const MOST_ASKED = 50;
@@ -61,17 +62,15 @@ export function SearchControls({ wide = false }: SearchControlsProps) {
         differences only
       </label>
       {wide ? null : (
-        <button
-          type="button"
-          className="button last"
-          data-kind="icon"
+        <IconButton
+          className="last"
+          name="Answers as wide as the page"
+          Icon={Maximize2}
+          size={16}
           aria-haspopup="dialog"
-          aria-label="Answers as wide as the page"
           title="Wide view"
           onClick={() => openDialog({ kind: "answers" })}
-        >
-          <Maximize2 size={16} aria-hidden="true" />
-        </button>
+        />
       )}
     </div>
   );

@@ -5,6 +5,7 @@ import { askWords, similarityOf, suggestionsFor } from "../../../page/questions.
 import { NO_QUESTION } from "../../../store/interfaceState.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { IconButton } from "../../controls/IconButton.tsx";
+import { LinkButton } from "../../controls/LinkButton.tsx";
 import { part } from "../../controls/part.tsx";
 import { SearchField } from "./SearchField.tsx";
 import "./search.css";
@@ -25,9 +26,7 @@ function Suggestions({ dataset }: { readonly dataset: DatasetName }) {
       <ul className="rows">
         {suggestionsFor(dataset).map((text) => (
           <li key={text}>
-            <button type="button" className="link-button" onClick={() => void askWords(services, text)}>
-              {text}
-            </button>
+            <LinkButton onPress={() => askWords(services, text)}>{text}</LinkButton>
           </li>
         ))}
       </ul>

@@ -83,7 +83,7 @@ export function ReceiptList() {
       {receipts.length === 0 ? (
         <p className="note">None yet. Each of your writes gets one here, and it fills as replicas confirm.</p>
       ) : (
-        <ol className="receipts rows gap-3">
+        <ol className="rows gap-3">
           {newestFirst.map((receipt, at) => (
             <ReceiptRow key={receipt.requestId} receipt={receipt} ref={at === 0 ? newest : undefined} />
           ))}
