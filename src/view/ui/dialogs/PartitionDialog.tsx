@@ -137,7 +137,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
           </button>
         ))}
       </fieldset>
-      <div className="scrolls">
+      <div className="dialog-rows scrolls">
         <SideTable members={members} sides={sides} onChange={setSides} />
       </div>
     </CutFrame>
