@@ -1,6 +1,6 @@
 /** The story on the stage: what happened, why, the next question, and a button that answers the question. */
 import "./steps.css";
-import { type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { takeStep } from "../../page/steps.ts";
 import { type Story, storyOf } from "../../words/story.ts";
 import { useEqualView, useServices, useView } from "../appContext.ts";
