@@ -72,8 +72,14 @@ async function standAt(page: Page, instant: string): Promise<void> {
 /** Opens a scenario, and pauses it. */
 async function openScenario(page: Page, query: string): Promise<void> {
   await page.goto(`./?scenario=${query}`);
-  await expect(page.getByRole("complementary", { name: "Lesson" })).toBeVisible();
+  const card = page.getByRole("complementary", { name: "Lesson" });
+  const dismiss = page.getByRole("button", { name: "Dismiss this message" });
+  // A notice that the scenario runs has the place of its card.
+  await expect(card.or(dismiss)).toBeVisible();
   await pause(page);
+  if (await dismiss.isVisible()) await dismiss.click();
+  await page.mouse.move(0, 0);
+  await expect(card).toBeVisible();
 }
 
 type Size = readonly [width: number, height: number];
