@@ -219,9 +219,10 @@ test("counters, card and next step have room beside the side panel and over the 
         .first(),
     ],
   ] as const) {
-    await page.setViewportSize({ width: 901, height: 700 });
     await openScenario(page, `states.json${show}`);
     await standAt(page, "5.000 s");
+    await resize(page, 901, 700);
+    await expect(opened).toBeHidden();
     await page.keyboard.press("/");
     await expect(opened).toBeVisible();
     // None of these windows has room to spare for the side panel, so it stays as the person left it.
@@ -235,6 +236,7 @@ test("counters, card and next step have room beside the side panel and over the 
       await expect(opened).toBeVisible();
       expect.soft(await pageFaults(page), `${width}x${height}${show}`).toEqual([]);
     }
+    await page.setViewportSize({ width: DESK[0], height: DESK[1] });
   }
 });
 
