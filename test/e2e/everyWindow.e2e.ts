@@ -182,7 +182,9 @@ for (const replicas of [3, 5, 9]) {
   }
 }
 
-test("a notice leaves the stage in its place, and the window of a shop has room beside it", async ({ page }) => {
+test("a notice leaves the stage in its place, and the window of a shop has room beside it", { tag: "@long" }, async ({
+  page,
+}) => {
   await page.goto("./");
   await expect(clock(page)).toBeVisible();
   await pause(page);

@@ -1,7 +1,7 @@
 // Sizes, themes and what axe says, in the states that people look at.
 
 import type { Locator, Page } from "@playwright/test";
-import { cases, everyCase } from "../support/cases.ts";
+import { cases } from "../support/cases.ts";
 import {
   answers,
   cutNetwork,
@@ -64,7 +64,7 @@ test("axe finds nothing on the stage and in every panel", async ({ still: page }
   }
 });
 
-test("axe finds nothing in menus and dialogs", async ({ still: page }) => {
+test("axe finds nothing in menus and dialogs", { tag: "@long" }, async ({ still: page }) => {
   await leader(page).click();
   await expect(page.getByRole("menu")).toBeVisible();
   await axeFindsNothing(page, "menu of verbs");
@@ -142,12 +142,16 @@ test.describe("1024x768", () => {
 test.describe("390x844, a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("stage, sheet and transport fit; the Break menu kills the leader", async ({ page }) => {
+  test("stage, sheet and transport fit", async ({ page }) => {
     await openApp(page);
     await pageStandsStill(page);
     await expect(leader(page)).toBeInViewport();
     await expect(page.getByRole("button", { name: "Pause" })).toBeInViewport();
     await axeFindsNothing(page, "phone");
+  });
+
+  test("the Break menu kills the leader", { tag: "@long" }, async ({ page }) => {
+    await openApp(page);
     await page.getByRole("button", { name: /^1\/20 speed/ }).tap();
     await page.getByRole("button", { name: "Break" }).tap();
     await page.getByRole("menuitem", { name: "Kill the leader" }).tap();
@@ -157,7 +161,6 @@ test.describe("390x844, a phone", () => {
     await page.getByRole("menuitem", { name: "Restart" }).tap();
     await expect(page.getByRole("button", { name: /^replica r1, follower of/ })).toBeVisible();
 
-    if (!everyCase) return;
     await page.keyboard.press("r");
     await expect(replica(page, "r1", "leader, term 1")).toBeVisible();
     await test.step("mode, search and the taller panel work with a thumb", () => modeAndSearch(page));
