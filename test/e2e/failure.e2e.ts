@@ -6,6 +6,8 @@ import { expect, test } from "./page.ts";
 
 /** The banner names replica, time and seed; the page lives; the restart brings a whole cluster back. */
 async function isToldAndMended(page: Page, name: string, message: string): Promise<void> {
+  // The event loop notices a failure when it next calls that replica.
+  await page.keyboard.press("Space");
   const banner = page.getByRole("alert");
   await expect(banner).toContainText(`Replica ${name} failed at virtual 5.`);
   await expect(banner).toContainText(message);
@@ -29,7 +31,6 @@ test("in a replica's step: the run stops, is told and can be restarted", { tag: 
       throw new Error("provoked in the step");
     };
   });
-  await page.keyboard.press("Space");
   await isToldAndMended(page, "r2", "provoked in the step");
 });
 

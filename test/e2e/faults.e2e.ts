@@ -243,7 +243,7 @@ test("a game day kills a replica again and again, is seen on the stage, and ends
   await dialog.getByRole("button", { name: "Start" }).click();
   const tag = page.getByRole("button", { name: /^Stop game day, \d+ so far: kill a replica every 2\.0 s/ });
   await expect(tag).toBeVisible();
-  await standAt(page, 9.9);
+  await standAt(page, 8.9);
   await expect(page.getByRole("button", { name: /^Stop game day, 2 so far/ })).toBeVisible();
   await workersAre(page, 3);
   await tag.click();

@@ -1,7 +1,7 @@
 // A lecture in front of a class: one chapter by keyboard alone, with the lecturer's own window open. The two windows always agree.
 
 import type { Locator, Page } from "@playwright/test";
-import { clock, openStill, replica, resize, skipAhead, stayInWindow } from "./app.ts";
+import { clock, openApp, replica, resize, skipAhead, stayInWindow } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 import { pageFaults } from "./pageFaults.ts";
@@ -168,7 +168,7 @@ test("a class’s window that is loaded again or closed goes on at its question,
 test("without a lesson every press goes to the next turn, and Escape brings the page back as it was", {
   tag: "@long",
 }, async ({ page }) => {
-  await openStill(page);
+  await openApp(page);
   await page.keyboard.press("d");
   const diagram = page.getByRole("region", { name: "Space-time diagram" });
   await expect(diagram).toBeVisible();

@@ -86,8 +86,9 @@ test("the story of a lesson goes on after a person has chosen another mode", { t
   await openTwoAm(page);
   await page.getByRole("button", { name: "Quorum", exact: true }).click();
   await expect(page.getByText("The story goes on.")).toBeVisible();
-  await standAt(page, 10.5);
+  await standAt(page, 9);
   await expect(wall(page)).toBeVisible();
+  await standAt(page, 10.5);
   await expect(replica(page, "r1", "down")).toBeVisible();
   await expect(await events(page)).toContainText([/You chose quorum/]);
 });
@@ -104,6 +105,6 @@ test("a person goes on without the story, and undo brings it back", { tag: "@lon
   await page.keyboard.press("Escape");
   await page.keyboard.press("ControlOrMeta+z");
   await expect(page.getByText("Undone: the run is as it was before.")).toBeVisible();
-  await standAt(page, 10.5);
+  await standAt(page, 9);
   await expect(wall(page)).toBeVisible();
 });

@@ -1,7 +1,7 @@
 // The approximate index: turned on, narrowed, and seen to miss what exact search finds; its way on the map; undone again.
 
 import type { Page } from "@playwright/test";
-import { openStill, standAt } from "./app.ts";
+import { openApp, openStill, standAt } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 
@@ -28,7 +28,8 @@ async function setNumber(page: Page, label: string, value: number): Promise<void
 test("an index that looks less far finds less, replicas with the same items disagree, and exact search mends it", {
   tag: "@long",
 }, async ({ page }) => {
-  await openStill(page);
+  // Replicas take new numbers while the run plays.
+  await openApp(page);
   await page.getByRole("tab", { name: "Settings" }).click();
   await section(page).getByRole("button", { name: "HNSW" }).click();
   await expect.poll(() => leastRecall(page)).toBeGreaterThan(0.99);

@@ -6,7 +6,6 @@ import {
   cutNetwork,
   fillProduct,
   goLive,
-  headline,
   lanternUmbrella,
   openApp,
   openPanel,
@@ -30,15 +29,15 @@ async function openShop(page: Page): Promise<Locator> {
 /** Asynchronous, with the leader and its client on one side: what is written there no other replica has. */
 async function cutTheLeaderOff(page: Page): Promise<void> {
   await page.getByRole("button", { name: /^Async/ }).click();
-  await expect(headline(page)).toContainText("before others have a copy");
+  await expect(page.getByRole("button", { name: /^Async/ })).toHaveAttribute("aria-pressed", "true");
   await cutNetwork(page, "Leader and its shops");
-  await expect(wall(page)).toBeVisible();
 }
 
 test("a write behind the wall: the others miss it, and the recall says so, then and looking back", async ({
   still: page,
 }) => {
   await cutTheLeaderOff(page);
+  await expect(wall(page)).toBeVisible();
   await standAt(page, 5.01);
   const panel = await openPanel(page, "Write");
   await fillProduct(panel, lanternUmbrella);
@@ -139,8 +138,8 @@ test("the map: who is behind, by keyboard and by list", { tag: "@long" }, async 
   await expect(map.getByRole("img", { name: /^Map of r3: \d+ held/ })).toBeVisible();
 
   await cutTheLeaderOff(page);
-  await standAt(page, 9);
   await expect(map.getByText("cut off from each other")).toBeVisible();
+  await standAt(page, 9);
   await expect(map.getByRole("button", { name: /^r1 .*(lacks|differs in|lost) \d+/ })).toBeVisible();
   await expect(map.getByRole("button", { name: /^r2 .*(lacks|differs in|lost) \d+/ })).toBeVisible();
 

@@ -130,6 +130,7 @@ test("goes back over a crash, sees the dead replica alive, branches there, and s
 });
 
 test("steps one event back to the bit", { tag: "@long" }, async ({ still: page }) => {
+  await standAt(page, 5.05);
   const hashes = [(await standing(page)).hash];
   for (let steps = 0; steps < 3; steps += 1) {
     await page.keyboard.press(".");
