@@ -61,21 +61,30 @@ const keptAssets: Plugin = {
 
 const notForEveryRun = ["test/long/**", "test/e2e/**", "test/bench/**", "node_modules/**"];
 
-// As many as the machine has: nothing here measures time.
-const ALL_CORES = "100%";
-
-// Runs make many objects that live for a moment: with more room for the young ones, fewer have to be copied.
-const ROOMY_HEAP = ["--max-semi-space-size=64"];
+const inNode = {
+  // The files of one worker share what they import, and none changes it: a third of the time goes otherwise into loading it anew.
+  isolate: false,
+  // Nothing here measures time.
+  maxWorkers: "100%",
+  // Node loads the modules, through test/support/nodeHooks.js.
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  execArgv: [
+    `--import=${new URL("test/support/registerHooks.js", import.meta.url)}`,
+    "--enable-source-maps",
+    // Runs make many objects that live for a moment: with more room for the young ones, fewer have to be copied.
+    "--max-semi-space-size=64",
+    // Every core has its worker. Threads that help to collect, or compile one function into many others, only take time from them.
+    "--single-threaded-gc",
+    "--no-turbo-inlining",
+  ],
+};
 
 const unitTests = {
   extends: true as const,
   test: {
     name: "unit",
     environment: "node",
-    // The files of one worker share what they import, and none changes it: a third of the time goes otherwise into loading it anew.
-    isolate: false,
-    maxWorkers: ALL_CORES,
-    execArgv: ROOMY_HEAP,
+    ...inNode,
     setupFiles: [
       "test/support/waits.ts",
       "test/support/sameSeed.ts",
@@ -92,11 +101,8 @@ const viewTests = {
   test: {
     name: "view",
     environment: "happy-dom",
-    environmentOptions: { happyDOM: { width: 1_440, height: 900 } },
-    // As above; each test begins with an empty page.
-    isolate: false,
-    maxWorkers: ALL_CORES,
-    execArgv: ROOMY_HEAP,
+    environmentOptions: { happyDOM: { width: 1_440, height: 900, settings: { disableComputedStyleRendering: true } } },
+    ...inNode,
     include: ["test/view/**/*.test.tsx"],
     exclude: [...notForEveryRun, "test/**/*.browser.test.tsx"],
     setupFiles: [

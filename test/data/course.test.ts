@@ -2,7 +2,7 @@
 // the sentence after it relies on is so.
 import { describe, expect, it } from "vitest";
 import { replicaIds } from "../../src/base/ids.ts";
-import { chapterFile, chapterNames, thirdPart } from "../../src/data/course/course.ts";
+import { chapterFile, chapterNames } from "../../src/data/course/course.ts";
 import { textbookTerms } from "../../src/data/course/textbookTerms.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { answerWords, guessWords, isRight, reasonOf } from "../../src/data/scenarios/answers.ts";
@@ -21,20 +21,15 @@ function chapter(name: string, seed?: number, change: (file: object) => object =
   return made.value;
 }
 
-/** A chapter whose run lasts for a week. */
-const LONGEST = "week-asleep";
-
 const trials = new Map<string, ReturnType<typeof tryLesson>>();
 
 /** The lesson tried with its own seed and with some others: once, as its runs take nearly all the time here. */
 function tried(name: string): ReturnType<typeof tryLesson> {
   const before = trials.get(name);
   if (before !== undefined) return before;
-  // Every commit tries the runs that people see. A store of six shards takes six times as long, and a week takes longer still.
-  const [all, few] = name.startsWith("again/")
-    ? [5, 0]
-    : [TRIED_SEEDS.length, thirdPart.includes(name) || name === LONGEST ? 0 : 1];
-  const others = TRIED_SEEDS.slice(0, cases(all, few)).map((seed) => chapter(name, seed));
+  // Every commit tries the runs that people see.
+  const all = name.startsWith("again/") ? 5 : TRIED_SEEDS.length;
+  const others = TRIED_SEEDS.slice(0, cases(all, 0)).map((seed) => chapter(name, seed));
   const trial = tryLesson(chapter(name), others);
   trials.set(name, trial);
   return trial;

@@ -57,7 +57,7 @@ describe("the kernel with SIMD", () => {
         // Large in one way at a time: it is the shape that could go wrong, not the amount.
         expectSameBits(from, numbers, Math.min(rows, Math.floor(200_000 / numbers) + 1));
       }),
-      { numRuns: cases(40, 12) },
+      { numRuns: cases(40, 6) },
     );
     expectSameBits(1, 1_024, 1_000);
     expectSameBits(2, 7, 5_000);
@@ -85,7 +85,7 @@ describe("the kernel with SIMD", () => {
         }
         pair.expectAgreed(query, 1_000);
       }),
-      { numRuns: cases(20, 6) },
+      { numRuns: cases(20, 3) },
     );
   });
 

@@ -73,7 +73,7 @@ describe("a long opening", () => {
 
   it("ends in the same history as in one go", async () => {
     const session = await aSession();
-    const at = seconds(cases(900, 60));
+    const at = seconds(cases(900, 20));
     expect(await session.open(busy, at)).toBe(true);
     const { runHash } = await session.ask("hashNow");
     expect(runHash).toBe(replay(busy, datasetByName("products"), at).hash());

@@ -4,6 +4,7 @@
  */
 import { act, render } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
+import type { ReactNode } from "react";
 import { compareApi } from "../../src/host/compare.ts";
 import type { OpenComparison } from "../../src/model/protocol/comparison.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
@@ -12,7 +13,7 @@ import { FrameCollector } from "../../src/view/store/frameCollector.ts";
 import { FrameSource } from "../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
 import { App } from "../../src/view/ui/App.tsx";
-import type { AppServices } from "../../src/view/ui/appContext.ts";
+import { AppContext, type AppServices } from "../../src/view/ui/appContext.ts";
 // What the page loads when it is opened is there at once, so that a test waits for what it is about.
 import "../../src/view/ui/bar/KindPopup.tsx";
 import "../../src/view/ui/bar/MenuPopup.tsx";
@@ -37,13 +38,24 @@ import "../../src/view/ui/time/BreakMenu.tsx";
 import "../../src/view/ui/time/LaneMenu.tsx";
 import "../../src/view/ui/time/RunToMenu.tsx";
 import "../../src/view/ui/time/ValuesDialog.tsx";
+import { Stage } from "../../src/view/ui/stage/Stage.tsx";
 import { type FakeParts, FakeSession } from "./fakeSession.ts";
 import { measureHere, planHere } from "./planHere.ts";
 import { readHere } from "./readHere.ts";
 
+/** The comparisons whose columns nobody has changed, by their order: most tests ask for the same one. */
+const comparisons = new Map<string, ReturnType<typeof compareApi>>();
+
 /** Runs are compared by the model itself, in this thread, which does something else between two slices. */
 const compareHere: OpenComparison = (order) => {
-  const { advance, choose, pictures } = compareApi(order);
+  const key = JSON.stringify(order);
+  const api = comparisons.get(key) ?? compareApi(order);
+  comparisons.set(key, api);
+  const { advance, pictures } = api;
+  const choose: typeof api.choose = (columns) => {
+    comparisons.delete(key);
+    return api.choose(columns);
+  };
   const pause = () => new Promise((resolve) => setTimeout(resolve));
   return { advance: () => pause().then(advance), choose, pictures, close: () => undefined };
 };
@@ -53,7 +65,12 @@ interface AppParts
     Partial<Pick<AppServices, "openComparison" | "planScenes" | "measureStores" | "readElsewhere">> {
   /** Whether the page shows everything, as after the key I, or begins as at a first visit. */
   readonly shows?: "all" | "plain";
+  /** The one part that a test is about, in the place of the page: the stage alone costs a fifth. */
+  readonly only?: ReactNode;
 }
+
+/** Renders the stage alone, for tests of its picture. */
+export const renderStage = (parts: AppParts = {}) => renderApp({ ...parts, only: <Stage /> });
 
 /** Renders the page and shows it the fake's frame. */
 export async function renderApp(parts: AppParts = {}) {
@@ -80,7 +97,9 @@ export async function renderApp(parts: AppParts = {}) {
     });
   const user = userEvent.setup();
   localStorage.clear();
-  render(<App services={services} />);
+  render(
+    parts.only === undefined ? <App services={services} /> : <AppContext value={services}>{parts.only}</AppContext>,
+  );
   if (parts.shows !== "plain") act(() => services.store.getState().showAll(true));
   await emit();
   return { user, session, store: services.store, services, emit };

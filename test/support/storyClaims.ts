@@ -20,6 +20,7 @@ import { buildFrame } from "../../src/model/watch/frame.ts";
 import { frameApplier } from "../../src/view/store/applyFrame.ts";
 import { createViewStore, type ViewState } from "../../src/view/store/viewStore.ts";
 import { type Step, type Story, storyOf } from "../../src/view/words/story.ts";
+import { cases } from "./cases.ts";
 import { ClusterTruth, Holders, idIn, idsIn, Needs, numberIn, type Saved } from "./clusterTruth.ts";
 import { monitored } from "./monitored.ts";
 import { tinyDataset } from "./tinyDataset.ts";
@@ -273,7 +274,10 @@ function nextCommands(rng: RngState, story: Story, reading: Reading): readonly P
 /** A kind of run, and the seeds that are read: together they meet every situation. */
 export type Read = readonly [reading: Reading, ...seeds: readonly number[]];
 
-/** Seeds of which a run is read besides while a situation was not met: another story makes other runs. */
+/**
+ * Seeds of which a run is read besides while a situation was not met: another story makes other runs. Each of them takes as long as all
+ * that are named, so name the seed that meets it. The long run always reads the first three.
+ */
 const MORE_SEEDS = 8;
 
 /** Reads these runs. Returns what was said that is false, and which of `situations` none has come to. */
@@ -289,7 +293,7 @@ export function readAll(
     missed = missed.filter((situation) => ![...found.met].some((met) => situation.test(met)));
   };
   for (const [place, [reading, ...seeds]] of reads.entries()) for (const seed of seeds) read(place, reading, seed);
-  for (let seed = 1; seed <= MORE_SEEDS && missed.length > 0; seed += 1) {
+  for (let seed = 1; seed <= MORE_SEEDS && (missed.length > 0 || seed <= cases(3, 0)); seed += 1) {
     for (const [place, [reading, ...seeds]] of reads.entries()) if (!seeds.includes(seed)) read(place, reading, seed);
   }
   return { wrong, missed };

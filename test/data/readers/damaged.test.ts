@@ -138,7 +138,7 @@ describe("in every format", () => {
           else expect(read.problem.message).toMatch(/^\S.*[.?]$/);
         },
       ),
-      { numRuns: cases(2_000, 150) },
+      { numRuns: cases(2_000, 50) },
     );
   });
 });

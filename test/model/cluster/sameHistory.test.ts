@@ -46,7 +46,7 @@ function straight(config: RunConfig, commands: readonly TimedCommand[], stepping
 }
 
 describe("one history", () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8].slice(0, cases(8, 3)))("by events and by windows, seed %d under trouble", (seed) => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8].slice(0, cases(8, 2)))("by events and by windows, seed %d under trouble", (seed) => {
     const count = seed % 2 === 0 ? 3 : 5;
     const runs = (["event", "window"] as const).map((stepping) =>
       straight(configOf(seed, count), troubleOf(seed, count), stepping, seconds(6)),

@@ -13,6 +13,7 @@ import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import type { Verdict } from "../../../src/model/protocol/verdict.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
+import { cases } from "../../support/cases.ts";
 import { monitored } from "../../support/monitored.ts";
 
 function inputsOf(file: unknown): { readonly inputs: RunInputs; readonly until: Micros } {
@@ -48,11 +49,13 @@ function momentOf({ at, sequence }: Verdict) {
   return { at: present(at, "when it broke"), sequence: present(sequence, "the fact that told of it") };
 }
 
-describe.each([
+const BREAKING = [
+  ["forgotten-vote", forgottenVote],
   ["two-am", twoAm],
   ["split-brain", splitBrain],
-  ["forgotten-vote", forgottenVote],
-])("the first break of each verdict in %s", (_name, file) => {
+] as const;
+
+describe.each(BREAKING.slice(0, cases(3, 1)))("the first break of each verdict in %s", (_name, file) => {
   const scenario = inputsOf(file);
   const { inputs } = scenario;
   const dataset = datasetByName(inputs.config.workload.dataset);
@@ -78,6 +81,7 @@ describe.each([
   });
 
   it("is followed by the same history", () => {
+    const straight = replay(inputs, dataset, scenario.until).hash();
     for (const verdict of broken) {
       const run = replay(inputs, dataset, momentOf(verdict));
       for (const timed of inputs.commands.slice(run.state.commands.length)) {
@@ -85,7 +89,7 @@ describe.each([
         run.take(timed);
       }
       run.runUntil(scenario.until);
-      expect(run.hash()).toBe(told.hashes.at(-1) && replay(inputs, dataset, scenario.until).hash());
+      expect(run.hash()).toBe(straight);
     }
   });
 });

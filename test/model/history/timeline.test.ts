@@ -21,16 +21,19 @@ import { cases, everyCase } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 
 const dataset = datasetByName("products");
-const SPACING = 700;
-const END = seconds(40);
+const SPACING = cases(700, 210);
+/** The instants below are shares of this: every commit has a shorter run, with checkpoints that are as many. */
+const END = seconds(cases(40, 12));
 const modes: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous"];
+
+const share = (ofTheRun: number): Micros => micros(Math.round(END * ofTheRun));
 
 function inputsOf(seed: number): RunInputs {
   const config = defaultRun(seed);
   return {
     modelVersion: MODEL_VERSION,
     config: { ...config, workload: { ...DEFAULT_WORKLOAD, writesPerSecond: 20, readsPerSecond: 10 } },
-    commands: chaosCommands(seed, { replicaCount: 3, clients: 3, until: seconds(35), modes }),
+    commands: chaosCommands(seed, { replicaCount: 3, clients: 3, until: share(0.875), modes }),
   };
 }
 
@@ -87,7 +90,7 @@ describe("a timeline", () => {
     const room = travelled(inputs, END).size.bytes / 2;
     const timeline = new Timeline(inputs, dataset, SPACING, undefined, room);
     travel(timeline, END);
-    const way = timeline.replayTo(seconds(15));
+    const way = timeline.replayTo(share(0.375));
     way.advance(() => {
       timeline.look(way.run, way.to);
       return false;
@@ -122,7 +125,7 @@ describe("a timeline", () => {
   it("takes one to any moment of a run with trouble as if one had gone straight", () => {
     const moment = fc.oneof(
       fc.integer({ min: 0, max: END }).map((at): Destination => micros(at)),
-      fc.integer({ min: 0, max: 12_000 }).map((event): Destination => ({ event })),
+      fc.integer({ min: 0, max: cases(12_000, 3_600) }).map((event): Destination => ({ event })),
     );
     const journey = fc.array(moment, { minLength: 1, maxLength: 4 });
     const property = fc.property(fc.integer({ min: 1, max: 1_000 }), journey, (seed, moments) => {
@@ -136,7 +139,7 @@ describe("a timeline", () => {
   it("goes on from a moment in the past to the same end", () => {
     const inputs = inputsOf(7);
     const timeline = travelled(inputs, END);
-    const { run } = timeline.replayTo(seconds(21));
+    const { run } = timeline.replayTo(share(0.525));
     const way = new Replay(inputs, dataset, END, run);
     way.advance();
     expect(seen(way.run)).toEqual(seen(replay(inputs, dataset, END)));
@@ -146,13 +149,13 @@ describe("a timeline", () => {
     const inputs = inputsOf(3);
     const timeline = travelled(inputs, END);
     const before = timeline.size.checkpoints;
-    const at = seconds(20);
+    const at = share(0.5);
     const commands = [...inputs.commands.filter((timed) => timed.at <= at), { at, command: { kind: "heal" } as const }];
     const branch = { ...inputs, commands };
     timeline.follow(branch);
     expect(timeline.size.checkpoints).toBeGreaterThan(0);
     expect(timeline.size.checkpoints).toBeLessThan(before);
-    for (const to of [seconds(19), seconds(30), END]) {
+    for (const to of [share(0.475), share(0.75), END]) {
       expect(seen(arrive(timeline, to))).toEqual(seen(replay(branch, dataset, to)));
     }
   });
@@ -161,7 +164,7 @@ describe("a timeline", () => {
 /** Commands that have a prefix of those of `inputs` in common, and then their own. */
 function branchOf(inputs: RunInputs, at: Micros, seed: number): RunInputs {
   const shared = inputs.commands.filter((timed) => timed.at < at);
-  const own = chaosCommands(seed, { replicaCount: 3, clients: 3, until: seconds(35), modes });
+  const own = chaosCommands(seed, { replicaCount: 3, clients: 3, until: share(0.875), modes });
   return { ...inputs, commands: [...shared, ...own.filter((timed) => timed.at >= at)] };
 }
 
@@ -200,17 +203,17 @@ describe("a timeline of branches", () => {
 
   it("goes on from where they part, and finds its way back to what lies behind that", () => {
     const trunk = inputsOf(4);
-    const bough = branchOf(trunk, seconds(30), 77);
+    const bough = branchOf(trunk, share(0.75), 77);
     const timeline = travelled(trunk, END);
     const whole = timeline.size.checkpoints;
     const other = timeline.toward(bough);
-    const { run } = other.replayTo(seconds(34));
-    expect(run.state.now).toBeGreaterThan(seconds(20));
-    expect(run.state.now).toBeLessThanOrEqual(seconds(30));
+    const { run } = other.replayTo(share(0.85));
+    expect(run.state.now).toBeGreaterThan(share(0.5));
+    expect(run.state.now).toBeLessThanOrEqual(share(0.75));
     expect(other.size.checkpoints).toBeLessThan(whole);
     const back = other.toward(trunk);
     expect(back.size.checkpoints).toBe(whole);
-    expect(back.replayTo(END).run.state.now).toBeGreaterThan(seconds(34));
+    expect(back.replayTo(END).run.state.now).toBeGreaterThan(share(0.85));
   });
 });
 
@@ -240,7 +243,7 @@ function walk(root: object, path: string, visit: (value: object, path: string) =
 
 describe("a copy of a run", () => {
   it("has nothing in common with it that could change", () => {
-    const run = replay(inputsOf(5), dataset, seconds(30));
+    const run = replay(inputsOf(5), dataset, share(0.75));
     const copy = copyRun(run, dataset);
     expect(
       sharedState({ state: run.state, replicas: run.replicas }, { state: copy.state, replicas: copy.replicas }),
@@ -254,15 +257,15 @@ describe("a copy of a run", () => {
 
   it("goes on by itself, and so does the run", () => {
     const inputs = inputsOf(9);
-    const straight = seen(replay(inputs, dataset, seconds(20)));
-    const way = new Replay(inputs, dataset, seconds(20));
+    const straight = seen(replay(inputs, dataset, share(0.5)));
+    const way = new Replay(inputs, dataset, share(0.5));
     let copy: Run | undefined;
     way.advance(() => {
       if (copy === undefined && way.run.state.counters.eventsProcessed === 4_321) copy = copyRun(way.run, dataset);
       return false;
     });
     expect(seen(way.run)).toEqual(straight);
-    const second = new Replay(inputs, dataset, seconds(20), copy);
+    const second = new Replay(inputs, dataset, share(0.5), copy);
     second.advance();
     expect(seen(second.run)).toEqual(straight);
   });

@@ -226,7 +226,7 @@ describe("machines that join, leave and die at random", () => {
 
   it("lose nothing that was acknowledged, and never have two copies of a shard", () => {
     let [arrived, calledOff] = [0, 0];
-    for (let seed = 1; seed <= cases(3_000, 100); seed += 1) {
+    for (let seed = 1; seed <= cases(3_000, 40); seed += 1) {
       const mode = MODES[seed % MODES.length] ?? "quorum";
       const cluster = { ...DEFAULT_CLUSTER, mode, diskSync: millis(seed % 3) };
       const workload = { writesPerSecond: 30, searchesPerSecond: 2 };
@@ -246,7 +246,7 @@ describe("machines that join, leave and die at random", () => {
       arrived += news.filter(({ what }) => what === "arrived").length;
       calledOff += news.filter(({ what }) => what === "calledOff").length;
     }
-    expect(arrived).toBeGreaterThan(300);
-    expect(calledOff).toBeGreaterThan(20);
+    expect(arrived).toBeGreaterThan(cases(300, 120));
+    expect(calledOff).toBeGreaterThan(cases(20, 8));
   });
 });

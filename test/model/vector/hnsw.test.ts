@@ -8,7 +8,7 @@ import { Graph, type GraphShape, type Visit } from "../../../src/model/vector/hn
 import { type Insertion, levelOf, newJournal, recordInJournal } from "../../../src/model/vector/journal.ts";
 import { type Kernel, scalarKernel } from "../../../src/model/vector/kernel.ts";
 import { ItemMatrix } from "../../../src/model/vector/matrix.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { clusteredItems, itemsOf } from "../../support/clusters.ts";
 import { graphFingerprint, KNOWN_GRAPH } from "../../support/graphs.ts";
 import { embeddings } from "../../support/vectors.ts";
@@ -99,7 +99,7 @@ describe("a graph", () => {
     expect(found[0]).toBeLessThan(found[2] ?? 0);
   });
 
-  it("has a hard time with vectors that are spread evenly in many dimensions", () => {
+  it.runIf(everyCase)("has a hard time with vectors that are spread evenly in many dimensions", () => {
     const even = journalOf(itemsOf(embeddings(5, 96, 3_000)));
     const queries = journalOf(itemsOf(embeddings(6, 96, 40)));
     const share = recall(graphOf(even), even, queries, 32);

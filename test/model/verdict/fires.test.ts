@@ -15,9 +15,9 @@ import { runSeed } from "../../support/sweep.ts";
 
 const [r1, r2, r3, r4, r5] = [replicaId(1), replicaId(2), replicaId(3), replicaId(4), replicaId(5)];
 
-/** The first violation of `verdict` among 60 seeds of trouble with `rule` off; seeds 1 to 27 find no stale leader. */
-function firstViolation(verdict: CheckedVerdict, rule: keyof Rules): Violation | undefined {
-  for (let seed = 28; seed < 88; seed += 1) {
+/** The first violation of `verdict` among 60 seeds of trouble with `rule` off. `from` is a seed that has found one. */
+function firstViolation(verdict: CheckedVerdict, rule: keyof Rules, from: number): Violation | undefined {
+  for (let seed = from; seed < from + 60; seed += 1) {
     const rules = { [rule]: false };
     const outcome = runSeed(seed, { cluster: {}, rules, promised: [], keepsWrites: false, within: seconds(1) });
     const violation = outcome.watched.safety.violations.get(verdict);
@@ -26,6 +26,8 @@ function firstViolation(verdict: CheckedVerdict, rule: keyof Rules): Violation |
   return undefined;
 }
 
+const FINDING = { keepVoteForTerm: 39, logUpToDateCheck: 29, logConsistencyCheck: 33, rejectStaleTerms: 40 };
+
 describe("in real runs with a rule switched off", () => {
   it.each([
     { verdict: "ElectionSafety", rule: "keepVoteForTerm", what: /^r\d leads term \d+, and so did r\d\.$/ },
@@ -33,7 +35,7 @@ describe("in real runs with a rule switched off", () => {
     { verdict: "LogMatching", rule: "logConsistencyCheck", what: /^r\d and r\d share entry \d+ of term \d+, but not/ },
     { verdict: "StateMachineSafety", rule: "rejectStaleTerms", what: /^r\d applied another entry at \d+ than r\d had/ },
   ] as const)("$verdict fires without $rule", ({ verdict, rule, what }) => {
-    const violation = firstViolation(verdict, rule);
+    const violation = firstViolation(verdict, rule, FINDING[rule]);
     expect(violation?.verdict).toBe(verdict);
     expect(violation?.what).toMatch(what);
     expect(violation?.at).toBeGreaterThan(0);

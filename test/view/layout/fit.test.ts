@@ -17,8 +17,8 @@ it.each(COUNTS)("%i replicas, their cards and their clients lie on nothing, and 
   const all = STAGES.flatMap((stage) =>
     [0, 3, 12].flatMap((clients) => (["plain", "all", "window"] as const).map((scope) => ({ stage, clients, scope }))),
   );
-  // Every commit tries each thirteenth case, and other ones for each number of replicas.
-  const every = cases(1, 13);
+  // Every commit tries one case in 29, and other ones for each number of replicas.
+  const every = cases(1, 29);
   const faults = all
     .filter((_, at) => at % every === count % every)
     .flatMap(({ stage, clients, scope }) => {

@@ -68,10 +68,10 @@ function byGap({ links }: StageLayout): readonly (readonly LinkPlace[])[] {
   return [...gaps].map((gap) => links.filter((link) => link.gap === gap));
 }
 
-describe.each(stages)("the map of regions on $name", (stage) => {
+describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) => {
   it("draws every way between single replicas as long as it takes", () => {
     const rng = rngStream(stage.width, 1);
-    for (let round = 0; round < cases(60, 6); round += 1) {
+    for (let round = 0; round < cases(60, 4); round += 1) {
       const [a, b] = [nextBetween(rng, 100, 200), nextBetween(rng, 100, 200)];
       const cast = castOf({ counts: [1, 1, 1], trips: [a, b, nextBetween(rng, 100, Math.min(200, a + b))] });
       const layout = stageLayout(stage, cast);

@@ -23,8 +23,8 @@ function placesOf({ replicas, clients }: StageLayout) {
 
 it.each([2, 3, 4, 5, 6, 7, 8, 9])("every cut of %i replicas in two is one wall that touches nothing", (count) => {
   const all = STAGES.flatMap((stage) => (["plain", "all"] as const).map((scope) => ({ stage, scope })));
-  // Every commit tries a seventh of the stages, other ones for each number of replicas, and three cuts on each.
-  const every = cases(1, 7);
+  // Every commit tries a thirteenth of the stages, other ones for each number of replicas, and three cuts on each.
+  const every = cases(1, 13);
   const faults: string[] = [];
   for (const [turn, { stage, scope }] of all.filter((_, at) => at % every === count % every).entries()) {
     const cast = castOf(count, 3, scope);
@@ -159,7 +159,7 @@ it.each([1, 2, 3, 5, 7, 9])(
   "nothing lies on anything with %i replicas, whatever the regions and the cut are",
   (count) => {
     const rng = rngStream(count, 1);
-    for (let round = 0; round < cases(100, 4); round += 1) {
+    for (let round = 0; round < cases(100, 2); round += 1) {
       const stage = present(STAGES[nextBelow(rng, STAGES.length)], "a stage");
       const cast = anyCast(rng, count);
       const layout = stageLayout(stage, cast);

@@ -5,7 +5,7 @@ import { createViewStore, type ViewStore } from "../../../src/view/store/viewSto
 import { keepOffline } from "../../../src/view/ui/keepOffline.ts";
 
 /** The first script of this version, and that of another one in the same folder. */
-const script = import.meta.url.replace("/test/view/ui/keepOffline.test.tsx", "/src/view/ui/keepOffline.ts");
+const script = import.meta.url.replace(/\/test\/view\/ui\/keepOffline\.test\.tsx.*/, "/src/view/ui/keepOffline.ts");
 const other = new URL("other.js", script).href;
 
 const TAKEN = "This is a newer Replicascope than at your last visit.";

@@ -110,11 +110,11 @@ const forgetful: Reading = {
 };
 
 const READS: readonly Read[] = [
-  [forgetful, 1],
+  [forgetful, 2],
   [readingOf(3), 1],
   [readingOf(5), 1],
   [{ ...readingOf(3), setting: slowing, only: ["slow", "setLink"] }, 1],
-  [inRegions, 5, 6],
+  [inRegions, 5],
   [reembedding, 5],
 ];
 

@@ -25,14 +25,14 @@ import {
   r2,
   r3,
 } from "../../../support/frames.ts";
-import { renderApp } from "../../../support/renderApp.tsx";
+import { renderApp, renderStage } from "../../../support/renderApp.tsx";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });
 const inside = (element: Element, selector: string) => present(element.querySelector(selector), selector);
 
 describe("the stage", () => {
   it("moves with the pictures on the way to a step, and not only with the step", async () => {
-    const { services } = await renderApp({ frame: electionOfFive });
+    const { services } = await renderStage({ frame: electionOfFive });
     const left = () => {
       const arc = inside(figure(/replica r5/), ".stage-countdown");
       return Number.parseFloat(arc.getAttribute("stroke-dasharray") ?? "");
@@ -48,7 +48,7 @@ describe("the stage", () => {
 
 describe("a replica on the stage", () => {
   it("is a button whose name tells role, term and lag", async () => {
-    await renderApp({ frame: electionOfFive });
+    await renderStage({ frame: electionOfFive });
     expect(figure(/^replica r1, down, term 4$/)).toBeInTheDocument();
     expect(figure(/^replica r3, candidate, term 5, 2 of 3 votes$/)).toBeInTheDocument();
     expect(figure(/^replica r5, follower of r1, term 4, lag 348 ms$/)).toBeInTheDocument();
@@ -56,7 +56,7 @@ describe("a replica on the stage", () => {
   });
 
   it("has a shape, a letter and a number for its role and term, not colour alone", async () => {
-    await renderApp({ frame: electionOfFive });
+    await renderStage({ frame: electionOfFive });
     const glyph = (name: RegExp) => inside(figure(name), ".stage-glyph");
     expect(glyph(/replica r3/)).toHaveAttribute("data-shape", "candidate");
     expect(inside(glyph(/replica r3/), ".stage-glyph-name")).toHaveTextContent("r3");
@@ -68,7 +68,7 @@ describe("a replica on the stage", () => {
   });
 
   it("shows how much of its election timeout is left, in ink at the end", async () => {
-    await renderApp({ frame: electionOfFive });
+    await renderStage({ frame: electionOfFive });
     const arc = inside(figure(/replica r5/), ".stage-countdown");
     expect(Number.parseFloat(arc.getAttribute("stroke-dasharray") ?? "")).toBeCloseTo(0.16, 2);
     expect(arc).toHaveAttribute("data-last");
@@ -77,14 +77,14 @@ describe("a replica on the stage", () => {
   });
 
   it("calls the leader of an older term stale and counts what it will lose", async () => {
-    await renderApp({ frame: partitionOfFive });
+    await renderStage({ frame: partitionOfFive });
     const stale = figure(/^replica r1, leader, stale, term 4, 7 acknowledged writes will be rolled back$/);
     expect(within(stale).getByText("7 acknowledged, to roll back")).toBeInTheDocument();
     expect(figure(/^replica r4, leader, term 5$/)).toBeInTheDocument();
   });
 
   it("shows its queue as pips, hollow once the leader that owed it is dead, and a count above twenty", async () => {
-    const { emit } = await renderApp({ frame: electionOfFive });
+    const { emit } = await renderStage({ frame: electionOfFive });
     const boxes = (look: string) =>
       (inside(figure(/replica r5/), `.stage-pips .${look}`).getAttribute("d") ?? "").split("M").length - 1;
     expect([boxes("hollow"), boxes("filled")]).toEqual([4, 0]);
@@ -99,13 +99,13 @@ describe("a replica on the stage", () => {
     const status = leading([r2, r3], {
       progress: [aProgress(r2, { state: "snapshot", snapshotSent: 60, snapshotTotal: 240 }), aProgress(r3)],
     });
-    await renderApp({ frame: aFrame({ replicas: [aReplica(r1, { status }), aReplica(r2), aReplica(r3)] }) });
+    await renderStage({ frame: aFrame({ replicas: [aReplica(r1, { status }), aReplica(r2), aReplica(r3)] }) });
     expect(within(figure(/replica r2/)).getByText("snapshot, 60 of 240")).toBeInTheDocument();
   });
 
   it("does not flash a lag that nobody could see at live speed", async () => {
     const lagging = aReplica(r2, { lag: millis(12), lagEntries: 1, queueDepth: 1 });
-    await renderApp({
+    await renderStage({
       frame: aFrame({ playing: true, playbackRate: 1, replicas: [aReplica(r1, { status: leading([r2]) }), lagging] }),
     });
     expect(within(figure(/replica r2/)).queryByText(/^lag/)).not.toBeInTheDocument();
@@ -114,7 +114,7 @@ describe("a replica on the stage", () => {
 
 describe("a log strip", () => {
   it("fills what is committed, leaves hollow what is only appended, and dots what another replica has", async () => {
-    await renderApp({ frame: electionOfFive });
+    await renderStage({ frame: electionOfFive });
     const states = (name: RegExp) =>
       [...figure(name).querySelectorAll(".stage-cell")].map((cell) => cell.getAttribute("data-state"));
     expect(states(/replica r1/).slice(6)).toEqual(["committed", "appended", "appended", "empty"]);
@@ -129,7 +129,7 @@ describe("a log strip", () => {
   });
 
   it("opens each term with its number", async () => {
-    await renderApp({ frame: electionOfFive });
+    await renderStage({ frame: electionOfFive });
     const digits = [...figure(/replica r2/).querySelectorAll(".stage-cell-digit")]
       .filter((digit) => digit.getAttribute("display") !== "none")
       .map((digit) => digit.textContent);
@@ -137,7 +137,7 @@ describe("a log strip", () => {
   });
 
   it("strikes what was acknowledged and will be lost", async () => {
-    await renderApp({ frame: partitionOfFive });
+    await renderStage({ frame: partitionOfFive });
     const struck = [...figure(/replica r1/).querySelectorAll(".stage-cell-strike")].filter(
       (strike) => strike.getAttribute("display") !== "none",
     );
@@ -155,7 +155,7 @@ describe("links and clients", () => {
       reordering: 0,
     } as const;
     const config = { ...aConfig(3), network: { ...network, overrides: [{ from: r1, to: r2, quality: slow }] } };
-    await renderApp({ frame: aFrame({ config, cuts: [{ from: r2, to: r3 }] }) });
+    await renderStage({ frame: aFrame({ config, cuts: [{ from: r2, to: r3 }] }) });
     expect(figure(/^link r1 to r2, slow, 63 ms one way$/)).toHaveAttribute("data-style", "slow");
     expect(figure(/^link r2 to r3, cut from r2$/)).toHaveAttribute("data-style", "cutForth");
     expect(figure(/^link r1 to r3, healthy$/)).toHaveAttribute("data-style", "healthy");
@@ -177,14 +177,14 @@ describe("links and clients", () => {
   });
 
   it("darkens only the links that carry something", async () => {
-    await renderApp({ frame: healthyTrio });
+    await renderStage({ frame: healthyTrio });
     expect(figure(/link r1 to r2/)).toHaveAttribute("data-carries");
     expect(figure(/link r2 to r3/)).not.toHaveAttribute("data-carries");
   });
 
   it("shows a count instead of messages once they are too quick to follow", async () => {
     const flights = Array.from({ length: 8 }, () => aFlight(r1, r2, 0.5));
-    const { emit } = await renderApp({ frame: aFrame({ flights, playing: true, playbackRate: 1 }) });
+    const { emit } = await renderStage({ frame: aFrame({ flights, playing: true, playbackRate: 1 }) });
     await emit();
     expect(screen.getByText(/^\d+\/s$/, { selector: ".stage-link-label" })).toBeVisible();
     await emit({ playing: false });
@@ -194,7 +194,7 @@ describe("links and clients", () => {
   it("tells what became of a client's last operation", async () => {
     const asked = (outcome: "unknown" | "empty" | "acknowledged") =>
       aFrame({ clients: [aClient(c1, r1, { open: 1, last: anOperation(r1, { outcome }) })] });
-    const { emit } = await renderApp({ frame: asked("acknowledged") });
+    const { emit } = await renderStage({ frame: asked("acknowledged") });
     expect(figure(/^client c1, 1 open, put p-318: acknowledged in 26 ms$/)).toBeInTheDocument();
     await emit({ clients: asked("unknown").clients });
     expect(figure(/^client c1, 1 open, put p-318: no answer in 2.0 s: unknown$/)).toBeInTheDocument();
@@ -205,7 +205,7 @@ describe("links and clients", () => {
   it("says that a client still waits for its save, though a search was answered since", async () => {
     const openWrite = anOperation(r1, { outcome: "open", endedAt: undefined });
     const last = anOperation(r1, { what: "search", id: "", outcome: "answered" });
-    await renderApp({ frame: aFrame({ clients: [aClient(c1, r1, { open: 1, openWrite, last })] }) });
+    await renderStage({ frame: aFrame({ clients: [aClient(c1, r1, { open: 1, openWrite, last })] }) });
     expect(figure(/^client c1, 1 open, put p-318: waits for r1$/)).toBeInTheDocument();
   });
 });
@@ -287,7 +287,7 @@ describe("the keyboard", () => {
   });
 
   it("walks around the ring with the arrow keys, one stop of Tab for all replicas", async () => {
-    const { user } = await renderApp({ frame: healthyTrio });
+    const { user } = await renderStage({ frame: healthyTrio });
     act(() => figure(/replica r1/).focus());
     await user.keyboard("{ArrowLeft}");
     expect(figure(/replica r3/)).toHaveFocus();
@@ -320,7 +320,7 @@ describe("a partition", () => {
   }
 
   it("is ordered by a line across the links: everybody on either side of it, clients too", async () => {
-    const { session } = await renderApp({ frame: { ...healthyTrio, clients: [] } });
+    const { session } = await renderStage({ frame: { ...healthyTrio, clients: [] } });
     drawLine([60, 330], [1080, 330], () => {
       expect(screen.getByText("r1 | r2 r3")).toBeInTheDocument();
       expect(figure(/link r1 to r2/)).toHaveAttribute("data-threatened");
@@ -330,7 +330,7 @@ describe("a partition", () => {
   });
 
   it("is not ordered when Escape is pressed, nor by a line past everybody", async () => {
-    const { session } = await renderApp({ frame: { ...healthyTrio, clients: [] } });
+    const { session } = await renderStage({ frame: { ...healthyTrio, clients: [] } });
     drawLine([60, 330], [1080, 330], () => fireEvent.keyDown(window, { key: "Escape" }));
     drawLine([20, 640], [1100, 640], () => {});
     expect(session.commands).toEqual([]);
@@ -339,7 +339,7 @@ describe("a partition", () => {
   it("has a tag with its age and a button that heals it", async () => {
     const groups = [[r1], [r2, r3]];
     const frame = aFrame({ groups, partitionedAt: seconds(0.8), cuts: cutsBetween(groups) });
-    const { user, session } = await renderApp({ frame });
+    const { user, session } = await renderStage({ frame });
     await user.click(figure(/^Heal network cut, 4.2 s: r1 from r2 and r3$/));
     expect(session.commands).toEqual([{ kind: "heal" }]);
     expect(figure(/link r1 to r2, cut by the partition/)).toHaveAttribute("data-style", "walled");
@@ -347,7 +347,7 @@ describe("a partition", () => {
 
   it("has no age on its tag within the first second", async () => {
     const groups = [[r1], [r2, r3]];
-    await renderApp({ frame: aFrame({ groups, partitionedAt: seconds(4.5), cuts: cutsBetween(groups) }) });
+    await renderStage({ frame: aFrame({ groups, partitionedAt: seconds(4.5), cuts: cutsBetween(groups) }) });
     expect(figure(/^Heal network cut: r1 from r2 and r3$/)).toHaveTextContent(/^heal network cut$/);
   });
 });
@@ -375,7 +375,7 @@ describe("what is wrong with a machine", () => {
       ill({ clockOffset: seconds(-1), clockDrift: 0.2 }),
     ],
   ])("is a sign and words on the glyph, and told in the name: %s", async (words, told, frame) => {
-    await renderApp({ frame });
+    await renderStage({ frame });
     const sick = figure(new RegExp(`^replica r2, follower of r1, term 1, ${told}$`));
     const plate = inside(sick, ".stage-fault");
     expect(plate).not.toHaveAttribute("hidden");
@@ -385,12 +385,12 @@ describe("what is wrong with a machine", () => {
   });
 
   it("is named twice and then counted", async () => {
-    await renderApp({ frame: ill({ paused: true, slowFactor: 3, refusesWrites: true }) });
+    await renderStage({ frame: ill({ paused: true, slowFactor: 3, refusesWrites: true }) });
     expect(inside(figure(/^replica r2/), ".stage-fault")).toHaveTextContent("paused, refuses writes, 1 more fault");
   });
 
   it("names a fast clock before what else is wrong, since an election follows from it", async () => {
-    await renderApp({ frame: ill({ refusesWrites: true, clockDrift: 1 }) });
+    await renderStage({ frame: ill({ refusesWrites: true, clockDrift: 1 }) });
     expect(inside(figure(/^replica r2/), ".stage-fault")).toHaveTextContent(/^clock twice as fast/);
   });
 });
@@ -401,14 +401,14 @@ describe("a candidate that lags", () => {
       lag: millis(1_200),
       status: { role: "candidate", currentTerm: term(2), leaderId: undefined, votedFor: r2, votes: [r2] },
     });
-    await renderApp({ frame: aFrame({ replicas: [aReplica(r1), candidate, aReplica(r3)] }) });
+    await renderStage({ frame: aFrame({ replicas: [aReplica(r1), candidate, aReplica(r3)] }) });
     expect(inside(figure(/^replica r2, candidate/), ".stage-row")).toHaveTextContent("lag 1.2 s1 of 2votes");
   });
 });
 
 describe("the legend", () => {
   it("keeps what was seen a moment ago, so that it can be read", async () => {
-    const { emit } = await renderApp({ frame: healthyTrio });
+    const { emit } = await renderStage({ frame: healthyTrio });
     const legend = within(screen.getByRole("list", { name: "Legend" }));
     const { virtualNow } = healthyTrio;
     await emit({ flights: [], virtualNow: micros(virtualNow + 500_000) });
@@ -418,7 +418,7 @@ describe("the legend", () => {
   });
 
   it("explains the shapes in use, and no others", async () => {
-    await renderApp({ frame: healthyTrio });
+    await renderStage({ frame: healthyTrio });
     const legend = within(screen.getByRole("list", { name: "Legend" }));
     expect(legend.getByText("entries")).toBeInTheDocument();
     expect(legend.getByText("accepted")).toBeInTheDocument();
@@ -428,7 +428,7 @@ describe("the legend", () => {
 
 describe("another run", () => {
   it("may have more replicas", async () => {
-    const { emit } = await renderApp({ frame: healthyTrio });
+    const { emit } = await renderStage({ frame: healthyTrio });
     await emit({ ...electionOfFive, runId: 2 });
     expect(screen.getAllByRole("button", { name: /^replica r/ })).toHaveLength(5);
     await emit({
