@@ -73,9 +73,8 @@ const inNode = {
     "--enable-source-maps",
     // Runs make many objects that live for a moment: with more room for the young ones, fewer have to be copied.
     "--max-semi-space-size=64",
-    // Every core has its worker. Threads that help to collect, or compile one function into many others, only take time from them.
+    // Every core has its worker. Threads that help to collect only take time from the others.
     "--single-threaded-gc",
-    "--no-turbo-inlining",
   ],
 };
 

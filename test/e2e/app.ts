@@ -390,7 +390,7 @@ export async function messageOn(page: Page, link: Locator): Promise<{ readonly x
   throw new Error("No message is under the pointer anywhere on the link.");
 }
 
-/** What the autosaves of this origin hold: how much was done, where they stand, and the run in the scenario format. */
+/** The autosaves of this origin: how much was done, where they stand, and the run in the scenario format. */
 export function kept(
   page: Page,
 ): Promise<readonly { readonly actions: number; readonly at: number; readonly text: string }[]> {

@@ -1,7 +1,6 @@
 // What each built-in scenario claims, asserted by running it. Those of hours and weeks are in test/long.
 import { describe, expect, it } from "vitest";
 import { builtInNames, builtInScenario } from "../../src/data/scenarios/builtIns.ts";
-import { everyCase } from "../support/cases.ts";
 import { scenarioOf, tell } from "./scenarioRun.ts";
 
 // Seconds on a quiet machine; a machine that does ten other things must not fail them.
@@ -56,7 +55,7 @@ describe("slow-replica", () => {
 });
 
 describe("write-ceiling", () => {
-  it.runIf(everyCase)("serves more reads with more replicas, never more writes", () => {
+  it("serves more reads with more replicas, never more writes", () => {
     const [three, five, seven] = [3, 5, 7].map(
       (replicas) => tell("write-ceiling", { cluster: { replicas } }, 6).report,
     );

@@ -1,3 +1,4 @@
+// @ts-check
 // Node loads the tests and the source by itself, and these hooks give it what Vite would. Vitest's own loader reaches each imported name
 // through a getter, which makes runs of the model a third slower. The hooks are JavaScript, as nothing compiles them.
 

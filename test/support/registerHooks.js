@@ -1,3 +1,4 @@
+// @ts-check
 // Each process of tests begins here: vite.config.ts names this file.
 
 import { register } from "node:module";

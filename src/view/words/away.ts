@@ -1,5 +1,7 @@
 /** Stories about servers that are down, paused or cut off while a leader continues without them. */
+
 import { nameOf } from "../../base/ids.ts";
+import { withCapital } from "../../base/wording.ts";
 import type { Leadership } from "../../model/protocol/frame.ts";
 import { isConnected } from "../store/clusterShape.ts";
 import { list } from "../store/format.ts";
@@ -21,7 +23,6 @@ import {
   shopsBeside,
   statesOf,
   stillWaiting,
-  withCapital,
 } from "./wording.ts";
 
 interface Away {

@@ -1,5 +1,7 @@
 /** Stories for a cluster in which all servers work and reach each other. They suggest something to try next. */
+
 import { nameOf } from "../../base/ids.ts";
+import { withCapital } from "../../base/wording.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { requiredCopies } from "../../model/protocol/inForce.ts";
 import { nearestCopies, roundTrip } from "../../model/protocol/roundTrips.ts";
@@ -28,7 +30,6 @@ import {
   servers,
   shopsBeside,
   shopsOf,
-  withCapital,
 } from "./wording.ts";
 
 /** A question with a button that cuts off the leader, and a note about the shops that are cut off with it. */

@@ -1,11 +1,13 @@
 /** Stories while no server leads, because too many servers are away or because an election is not over. */
+
+import { withCapital } from "../../base/wording.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { remedyFor } from "./remedy.ts";
 import { awaited, type StoryScene } from "./scene.ts";
 import type { Story } from "./shape.ts";
 import { isAwake, reachOf, type Situation } from "./situation.ts";
 import { forcing, starting } from "./steps.ts";
-import { fittingSentence, isOrAre, namesOf, numberWord, servers, withCapital } from "./wording.ts";
+import { fittingSentence, isOrAre, namesOf, numberWord, servers } from "./wording.ts";
 
 const canVote = (replica: ReplicaSummary): boolean => isAwake(replica) && !replica.quarantined;
 

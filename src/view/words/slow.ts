@@ -1,5 +1,6 @@
 /** Stories about servers and links that work, but more slowly than usual. */
 import { type Address, nameOf, replicaIds } from "../../base/ids.ts";
+import { withCapital } from "../../base/wording.ts";
 import { roundTrip } from "../../model/protocol/roundTrips.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { everybodySaves } from "./peerSituation.ts";
@@ -7,7 +8,7 @@ import type { StoryScene } from "./scene.ts";
 import type { Story } from "./shape.ts";
 import { copiesOf, neededBy, type Situation, situationOf } from "./situation.ts";
 import { quickening } from "./steps.ts";
-import { isOrAre, namesOf, numberWord, servers, shopsBeside, withCapital } from "./wording.ts";
+import { isOrAre, namesOf, numberWord, servers, shopsBeside } from "./wording.ts";
 
 function isSlow({ alive, conditions }: ReplicaSummary): boolean {
   return alive && conditions.slowFactor > 1;

@@ -1,8 +1,10 @@
 /** Describes a search on the map of a store: the shards that it asks, and the items that it finds and misses. */
+
+import { withCapital } from "../../base/wording.ts";
 import { type LackedItem, type LivingItem, type MergedAnswer, shardName } from "../../model/protocol/shards.ts";
 import { list } from "../store/format.ts";
 import { answeredWords, FAULT_WORDS } from "./storeSearch.ts";
-import { numberWord, withCapital } from "./wording.ts";
+import { numberWord } from "./wording.ts";
 
 /** One of the items that are truly nearest to the question of a search. */
 interface NearItem extends LivingItem {

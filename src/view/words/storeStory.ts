@@ -1,5 +1,6 @@
 /** Stories about a store of shards: what happened to its machines, which shards cannot save, and what to try next. */
 import type { ReplicaId } from "../../base/ids.ts";
+import { withCapital } from "../../base/wording.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../model/protocol/shards.ts";
@@ -23,7 +24,7 @@ import {
   storeSceneOf,
 } from "./storeScene.ts";
 import { COMPUTING, isComputed } from "./story.ts";
-import { fittingSentence, isOrAre, numberWord, withCapital } from "./wording.ts";
+import { fittingSentence, isOrAre, numberWord } from "./wording.ts";
 
 type Copy = StoreFrame["shards"][number]["copies"][number];
 

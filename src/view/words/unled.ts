@@ -1,5 +1,7 @@
 /** Stories about a cluster without a leader: whether writes get enough copies, and how servers get what they lack. */
+
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import { withCapital } from "../../base/wording.ts";
 import { countsOwnRegion, leaderlessOf } from "../../model/protocol/inForce.ts";
 import { HINT_AFTER } from "../../model/protocol/leaderless.ts";
 import { list } from "../store/format.ts";
@@ -29,17 +31,7 @@ import {
   settingClock,
 } from "./steps.ts";
 import { conflictReason, conflictSentence, freshConflict, isDecided } from "./twoTexts.ts";
-import {
-  changes,
-  copies,
-  fittingSentence,
-  namesOf,
-  numberWord,
-  servers,
-  shopsBeside,
-  statesOf,
-  withCapital,
-} from "./wording.ts";
+import { changes, copies, fittingSentence, namesOf, numberWord, servers, shopsBeside, statesOf } from "./wording.ts";
 
 /** The absent servers in words such as "r2 is down and r3 is cut off", and the first of them. */
 interface Absence {

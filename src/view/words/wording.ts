@@ -37,8 +37,6 @@ export function changes(value: number, saved: "saved" | "" = ""): string {
   return `${count(value)}${saved === "" ? "" : " saved"} ${value === 1 ? "change" : "changes"}`;
 }
 
-export { withCapital } from "../../base/wording.ts";
-
 /** The names of replicas as a list: "r1, r2 and r3". */
 export function namesOf(replicas: readonly ReplicaSummary[]): string {
   return names(replicas.map(({ replicaId }) => replicaId));

@@ -1,11 +1,12 @@
 /** The results of a comparison in a sentence each: lost changes, the present faults, and all measures weighed. */
 import { type Address, isClient } from "../../../base/ids.ts";
 import { between, type Micros, toMillis, toSeconds } from "../../../base/units.ts";
+import { withCapital } from "../../../base/wording.ts";
 import { conclusion, riskOf } from "../../../data/conclusion.ts";
 import type { ComparedRun, ComparisonOrder, PerColumn } from "../../../model/protocol/comparison.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { count, list, names } from "../../store/format.ts";
-import { changes, isOrAre, servers, withCapital } from "../../words/wording.ts";
+import { changes, isOrAre, servers } from "../../words/wording.ts";
 import type { NamedRun } from "./runNames.ts";
 
 /** A sentence about lost changes, such as "Asynchronous lost 4 saved changes, the others none." */

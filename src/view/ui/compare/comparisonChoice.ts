@@ -1,12 +1,13 @@
 /** Converts the choices of a person to a request for a comparison. */
 import { type ClientId, nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { after, earlier, later, type Micros, micros, seconds, toSeconds, ZERO } from "../../../base/units.ts";
+import { withCapital } from "../../../base/wording.ts";
 import { killOf, type TimedCommand } from "../../../model/protocol/commands.ts";
 import type { ComparedSettings, ComparisonOrder } from "../../../model/protocol/comparison.ts";
 import { type ClusterConfig, kindOfCluster } from "../../../model/protocol/config.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import type { Branch, BranchName } from "../../store/viewStore.ts";
-import { numberWord, servers, withCapital } from "../../words/wording.ts";
+import { numberWord, servers } from "../../words/wording.ts";
 import { COMPARED_KINDS, type Trouble, type TroubleChoice } from "./comparedKinds.ts";
 
 /** The compared runs: several modes from the playhead on, several modes from the beginning, or two branches. */

@@ -1,12 +1,13 @@
 /** The window of a shop beside a cluster: the products that one customer sees, with notes where the answer is wrong. */
 import { nameOf } from "../../../base/ids.ts";
+import { withCapital } from "../../../base/wording.ts";
 import type { Version } from "../../../model/protocol/item.ts";
 import { similarTo } from "../../page/questions.ts";
 import type { SeenProduct } from "../../store/customerAnswer.ts";
 import { plural } from "../../store/format.ts";
 import type { Watching } from "../../words/customer.ts";
 import { noteOf, valueShown } from "../../words/customerNotes.ts";
-import { shopName, withCapital } from "../../words/wording.ts";
+import { shopName } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
 import { hueOf } from "../draw/hues.ts";
 import { writerHue } from "../draw/writerHues.ts";

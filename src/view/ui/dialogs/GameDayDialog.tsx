@@ -1,10 +1,10 @@
 import { useState } from "react";
 import { seconds, toSeconds } from "../../../base/units.ts";
+import { withCapital } from "../../../base/wording.ts";
 import type { GameDay, GameDayFault } from "../../../model/protocol/commands.ts";
 import { inSeconds, LIMITS } from "../../../model/protocol/limits.ts";
 import { gameDayFaultWords } from "../../store/commandWords.ts";
 import { duration, plural } from "../../store/format.ts";
-import { withCapital } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";

@@ -3,13 +3,14 @@
  */
 import { slotOf } from "../../../base/ids.ts";
 import { between } from "../../../base/units.ts";
+import { withCapital } from "../../../base/wording.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import { type MergedAnswer, machineAt, machineName } from "../../../model/protocol/shards.ts";
 import { nprobeWords } from "../../store/commandWords.ts";
 import { hasOpenQuestion } from "../../store/course.ts";
 import { duration } from "../../store/format.ts";
 import { answeredWords } from "../../words/storeSearch.ts";
-import { shopName, withCapital } from "../../words/wording.ts";
+import { shopName } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
 
 /** The head of the column for the last search: the shop or the question, and the result. */

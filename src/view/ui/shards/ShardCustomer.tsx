@@ -1,6 +1,7 @@
 /** The window of a shop in a store of shards: the products that a customer sees, with what is wrong about each. */
 
 import { formatClock } from "../../../base/instants.ts";
+import { withCapital } from "../../../base/wording.ts";
 import { itemNames, payloadOf } from "../../../data/itemNames.ts";
 import { type MergedAnswer, shardName } from "../../../model/protocol/shards.ts";
 import { shownDataset } from "../../page/questions.ts";
@@ -9,7 +10,7 @@ import { nprobeWords } from "../../store/commandWords.ts";
 import { plural } from "../../store/format.ts";
 import { valueShown } from "../../words/customerNotes.ts";
 import { answeredWords, FAULT_WORDS } from "../../words/storeSearch.ts";
-import { shopName, withCapital } from "../../words/wording.ts";
+import { shopName } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
 import { CustomerFrame } from "../customer/CustomerFrame.tsx";
 import { ProductCard } from "../customer/ProductCard.tsx";

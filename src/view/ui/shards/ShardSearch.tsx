@@ -1,10 +1,12 @@
 /** The search panel for all shards: the question of a shop, the results from each shard, and what is missing. */
+
+import { withCapital } from "../../../base/wording.ts";
 import { itemNames } from "../../../data/itemNames.ts";
 import { type MergedAnswer, shardName } from "../../../model/protocol/shards.ts";
 import { askWords, shownDataset, suggestionsFor } from "../../page/questions.ts";
 import { nprobeWords } from "../../store/commandWords.ts";
 import { answeredWords, FAULT_WORDS } from "../../words/storeSearch.ts";
-import { shopName, withCapital } from "../../words/wording.ts";
+import { shopName } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { SearchField } from "../panels/search/SearchField.tsx";

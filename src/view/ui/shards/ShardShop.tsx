@@ -1,9 +1,10 @@
 /** The shop panel for all shards: a summary of all answers to customers, and a list of the last searches. */
 import { formatClock } from "../../../base/instants.ts";
+import { withCapital } from "../../../base/wording.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards.ts";
 import { nprobeWords } from "../../store/commandWords.ts";
 import { worthWords } from "../../words/storeSearch.ts";
-import { shopName, withCapital } from "../../words/wording.ts";
+import { shopName } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
 import { ServedFigures } from "../panels/shop/Served.tsx";
 

@@ -21,12 +21,13 @@ function shrink(cell: HTMLElement): boolean {
   return hasRoom(cell);
 }
 
-/** A cell that has no room in any size leaves words out, in the order of `LEFT_OUT`. If that is not enough, it scrolls. */
+/** A cell that has no room in any size leaves words out, in the order of `LEFT_OUT`. If that is not enough, it has all and scrolls. */
 function fit(cell: HTMLElement): void {
   for (const words of LEFT_OUT) {
     cell.dataset.without = words;
     if (shrink(cell)) return;
   }
+  cell.dataset.without = "";
 }
 
 /**

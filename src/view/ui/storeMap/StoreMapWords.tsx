@@ -1,7 +1,8 @@
 /** The texts at the top of the map of a store: the result of the search, and a field for another one. */
 import { useStore } from "zustand";
+import { withCapital } from "../../../base/wording.ts";
 import { type SearchOnMap, searchTitle } from "../../words/storeMap.ts";
-import { shopName, withCapital } from "../../words/wording.ts";
+import { shopName } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
 import { droppedIn } from "../map/askedOnMap.ts";
 import { MapHead, MapHint } from "../map/MapWords.tsx";
