@@ -8,6 +8,7 @@ import { linkFragment } from "../../src/data/link/link.ts";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { SLOW_RATE } from "../../src/view/layout/timeSpeed.ts";
+import { autosaveOfEntry } from "../../src/view/storage/tab.ts";
 
 /** Opens the page and waits for the first picture of the running cluster. */
 export async function openApp(page: Page): Promise<void> {
@@ -393,7 +394,7 @@ export async function messageOn(page: Page, link: Locator): Promise<{ readonly x
 /** The autosaves of this origin: how much was done, where they stand, and the run in the scenario format. */
 export function kept(
   page: Page,
-): Promise<readonly { readonly actions: number; readonly at: number; readonly text: string }[]> {
+): Promise<readonly { readonly id: string; readonly actions: number; readonly at: number; readonly text: string }[]> {
   return page.evaluate(
     () =>
       new Promise((resolve, reject) => {
@@ -413,13 +414,18 @@ export function kept(
   );
 }
 
-/** Waits until the run as it stands, paused, is kept. */
+/** Waits until the run as it stands, paused, is in the autosave of this tab. An earlier test may have left its like in another one. */
 export async function isKept(page: Page, actions: number): Promise<void> {
   await expect
     .poll(async () => {
       const at = Math.round(Number.parseFloat(await clock(page).innerText()) * 1_000);
+      const own = autosaveOfEntry(await page.evaluate((): unknown => history.state));
       return (await kept(page)).some(
-        (run) => run.actions === actions && Math.round(run.at / 1_000) === at && !run.text.includes('"playing":'),
+        (run) =>
+          run.id === own &&
+          run.actions === actions &&
+          Math.round(run.at / 1_000) === at &&
+          !run.text.includes('"playing":'),
       );
     })
     .toBe(true);
