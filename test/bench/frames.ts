@@ -28,7 +28,7 @@ async function frameCost(page: Page, address: string): Promise<number> {
   await page.route("**/busy.json", (route) => route.fulfill({ json: BUSY }));
   page.setDefaultTimeout(0);
   await page.goto(`${wholePage(address)}&scenario=busy.json`);
-  await page.getByRole("group", { name: "Cluster of 9 replicas" }).waitFor();
+  await page.getByRole("group", { name: "Cluster of 9 servers" }).waitFor();
   await page.getByRole("button", { name: "Pause", exact: true }).waitFor();
   // The first frames compile the code and draw the pictures of messages.
   await frameTimes(page, 2_000);

@@ -19,7 +19,7 @@ const DRAG = 4_000;
 
 async function openMap(page: Page, address: string): Promise<void> {
   await page.goto(wholePage(address));
-  await page.waitForSelector('[aria-label^="replica "][aria-label*=", leader, term"]');
+  await page.waitForSelector('[aria-label^="server "][aria-label*=", leader, term"]');
   await page.getByRole("button", { name: "Menu" }).click();
   await page.getByRole("menuitem", { name: "Load your own vectors…" }).click();
   const buffer = Buffer.from(ownNumpy(ROWS, DIMENSION));

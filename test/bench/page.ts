@@ -11,7 +11,7 @@ import { builtApp } from "./servers.ts";
 import { frameTimes, wholePage, withPage } from "./visit.ts";
 
 const RUNS = 5;
-const leaderFigure = '[aria-label^="replica "][aria-label*=", leader, term"]';
+const leaderFigure = '[aria-label^="server "][aria-label*=", leader, term"]';
 
 /** Milliseconds from the navigation to the frame after the one in which a leader first stood on the stage. */
 async function timeToLeader(page: Page, address: string): Promise<number> {
@@ -84,7 +84,7 @@ async function setUpNine(page: Page): Promise<void> {
   const settings = page.getByRole("tabpanel", { name: "Settings" });
   await settings.getByRole("combobox", { name: "Replicas" }).selectOption("9");
   await page.getByRole("dialog").getByRole("button", { name: "Start it" }).click();
-  await page.getByRole("group", { name: "Cluster of 9 replicas" }).waitFor();
+  await page.getByRole("group", { name: "Cluster of 9 servers" }).waitFor();
   for (const [name, value] of busy) {
     await settings.getByRole("textbox", { name }).first().fill(value);
     await page.waitForTimeout(SETTLED);

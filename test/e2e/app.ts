@@ -104,12 +104,12 @@ export async function virtualSecondsPass(page: Page, seconds: number): Promise<v
 /** The figure of a replica on the stage, in the state that `words` describe, "leader" or /^follower/. */
 export function replica(page: Page, name: string, words: string | RegExp = ""): Locator {
   const state = typeof words === "string" ? words : words.source;
-  return page.getByRole("button", { name: new RegExp(`^replica ${name}, ${state}`) });
+  return page.getByRole("button", { name: new RegExp(`^server ${name}, ${state}`) });
 }
 
 /** All replicas on the stage. */
 export function replicas(page: Page): Locator {
-  return page.getByRole("button", { name: /^replica r\d/ });
+  return page.getByRole("button", { name: /^server r\d/ });
 }
 
 /** The leader of the newest term. */
@@ -126,7 +126,7 @@ export interface Told {
 /** Reads name and term of one figure. */
 export async function told(figure: Locator): Promise<Told> {
   const label = (await figure.getAttribute("aria-label")) ?? "";
-  const match = /^replica (r\d).*term (\d+)/.exec(label);
+  const match = /^server (r\d).*term (\d+)/.exec(label);
   if (match === null) throw new Error(`Not the name of a replica: "${label}"`);
   return { name: match[1] ?? "", term: Number(match[2]) };
 }

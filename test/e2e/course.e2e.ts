@@ -143,9 +143,9 @@ test("nothing on the page goes past an open question", async ({ page }) => {
     await expect(page.getByRole("dialog")).toHaveCount(0);
     await expect(clock).toHaveText(held);
   }
-  await page.getByRole("button", { name: /^replica r2/ }).click();
+  await page.getByRole("button", { name: /^server r2/ }).click();
   // Enter goes on now, as after any other answer.
-  await expect(page.getByRole("button", { name: /^replica r2/ })).not.toBeFocused();
+  await expect(page.getByRole("button", { name: /^server r2/ })).not.toBeFocused();
   await expect(band(page).getByRole("button", { name: "Just watch" })).toHaveCount(0);
   expect(await stop(page)).toBe("say");
   await expect(band(page).getByText("r2, your guess")).toBeVisible();

@@ -17,7 +17,7 @@ async function openAround(page: Page, address: string): Promise<FrameLocator> {
 }
 
 function leaderIn(frame: FrameLocator) {
-  return frame.getByRole("button", { name: /^replica r\d, leader, term/ });
+  return frame.getByRole("button", { name: /^server r\d, leader, term/ });
 }
 
 /** What a browser does that keeps the storage of a site from frames in the pages of others. */
@@ -46,11 +46,11 @@ test("the wheel over the frame scrolls the page around it, and keys are taken on
   await page.keyboard.press("Space");
   await page.keyboard.press("k");
   await expect(frame.getByRole("button", { name: "Pause" })).toBeVisible();
-  await expect(frame.getByRole("button", { name: /^replica r\d, down/ })).toHaveCount(0);
+  await expect(frame.getByRole("button", { name: /^server r\d, down/ })).toHaveCount(0);
 
   await frame.locator("body").click({ position: { x: 400, y: 50 } });
   await page.keyboard.press("k");
-  await expect(frame.getByRole("button", { name: /^replica r\d, down/ })).toBeVisible();
+  await expect(frame.getByRole("button", { name: /^server r\d, down/ })).toBeVisible();
   await page.keyboard.press("Space");
   await expect(frame.getByRole("button", { name: "Play" })).toBeVisible();
 });
@@ -93,7 +93,7 @@ test("a link's run is in the frame each time, and opens whole at the same moment
 test("axe finds nothing in the frame", { tag: "@long" }, async ({ page }) => {
   await page.setViewportSize({ width: 800, height: 450 });
   await page.goto("./?embed=1");
-  await expect(page.getByRole("button", { name: /^replica r\d, leader/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^server r\d, leader/ })).toBeVisible();
   await axeFindsNothing(page, "the frame");
   await page.goto("./?embed=1&lesson=who-leads");
   await page.getByRole("button", NEXT).click();

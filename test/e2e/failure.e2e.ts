@@ -61,7 +61,7 @@ test("a worker's script that cannot be loaded is told as a failure, not as a spi
   });
   await openApp(page);
   await page.keyboard.press("k");
-  await page.getByRole("button", { name: /^replica r1, down/ }).click();
+  await page.getByRole("button", { name: /^server r1, down/ }).click();
   await page.getByRole("menuitem", { name: "Restart" }).click();
   await expect(page.getByRole("alert")).toContainText("Replica r1 failed");
   mishaps.length = 0;

@@ -225,11 +225,11 @@ test("a paused and a slow replica say so on the stage, and what was paused for a
   await machine.getByRole("textbox", { name: "Times as slow" }).fill("4");
   await machine.getByRole("button", { name: "Pause for that long" }).click();
   await page.keyboard.press("Escape");
-  await expect(page.getByRole("button", { name: /^replica r3, .*paused, 4 times as slow/ })).toContainText(
+  await expect(page.getByRole("button", { name: /^server r3, .*paused, 4 times as slow/ })).toContainText(
     "paused, slow ×4",
   );
   await standAt(page, 15);
-  await expect(page.getByRole("button", { name: /^replica r3, (?!.*paused).*4 times as slow/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^server r3, (?!.*paused).*4 times as slow/ })).toBeVisible();
   await expect((await events(page)).filter({ hasText: "r3 goes on: its pause is over" })).toHaveCount(1);
 });
 

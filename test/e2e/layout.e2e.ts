@@ -155,11 +155,11 @@ test.describe("390x844, a phone", () => {
     await page.getByRole("button", { name: /^1\/20 speed/ }).tap();
     await page.getByRole("button", { name: "Break" }).tap();
     await page.getByRole("menuitem", { name: "Kill the leader" }).tap();
-    await expect(page.getByRole("button", { name: /^replica r1, down/ })).toBeVisible();
+    await expect(page.getByRole("button", { name: /^server r1, down/ })).toBeVisible();
     await expect(leader(page)).toHaveCount(1);
-    await page.getByRole("button", { name: /^replica r1, down/ }).tap();
+    await page.getByRole("button", { name: /^server r1, down/ }).tap();
     await page.getByRole("menuitem", { name: "Restart" }).tap();
-    await expect(page.getByRole("button", { name: /^replica r1, follower of/ })).toBeVisible();
+    await expect(page.getByRole("button", { name: /^server r1, follower of/ })).toBeVisible();
 
     await page.keyboard.press("r");
     await expect(replica(page, "r1", "leader, term 1")).toBeVisible();

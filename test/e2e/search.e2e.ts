@@ -33,7 +33,7 @@ test("shows on the first screen what a customer sees, and the truth once a serve
   tag: "@long",
 }, async ({ page }) => {
   await page.goto("./");
-  await page.getByRole("button", { name: /^client c2/ }).click();
+  await page.getByRole("button", { name: /^shop 2/ }).click();
   const shop = page.getByRole("region", { name: "Shop 2’s customer" });
   await expect(shop.getByRole("listitem")).toHaveCount(5);
   const words = page.getByRole("region", { name: "What happens" });

@@ -5,7 +5,7 @@ const path = require("node:path");
 const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 const button = (p, name) => p.getByRole("button", { name, exact: true });
 const clock = (p) => p.getByRole("timer", { name: "Virtual time" });
-const replicas = (p) => p.getByRole("button", { name: /^replica r\d/ }).count();
+const replicas = (p) => p.getByRole("button", { name: /^server r\d/ }).count();
 const play = (p) => button(p, "Play");
 const lesson = (p) => p.getByRole("region", { name: "Lesson", exact: true });
 const presentation = (p) => p.getByRole("region", { name: "Presentation" });

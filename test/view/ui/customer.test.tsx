@@ -199,7 +199,7 @@ describe("the window of a shop", () => {
 
   it("opens where a shop is pressed, without taking the focus into its field", async () => {
     const { user } = await renderApp({ frame: healthyTrio, shows: "plain", comparison: twoOnTheirWay() });
-    await user.click(screen.getByRole("button", { name: /^client c3/ }));
+    await user.click(screen.getByRole("button", { name: /^shop 3/ }));
     const shop = within(await screen.findByRole("region", { name: "Shop 3’s customer" }));
     expect(shop.getByRole("textbox")).not.toHaveFocus();
     expect(screen.queryByRole("menu")).toBeNull();

@@ -46,7 +46,7 @@ describe("the verbs of a replica", () => {
 
   it.each(cases)("%j", async (verbs, command) => {
     const app = await renderApp({ frame: healthyTrio });
-    await choose(app, /^replica r2/, ...verbs);
+    await choose(app, /^server r2/, ...verbs);
     expect(app.session.commands).toEqual([command]);
   });
 
@@ -54,9 +54,9 @@ describe("the verbs of a replica", () => {
     const ill = { conditions: { ...HEALTHY, paused: true, refusesWrites: true } };
     const frame = aFrame({ replicas: [aReplica(r1, { status: leading([r2]) }), aReplica(r2, { status: ill })] });
     const app = await renderApp({ frame });
-    await choose(app, /^replica r2/, "Resume");
-    await choose(app, /^replica r2/, "Accept writes");
-    await choose(app, /^replica r2/, "Slow down…", "Full speed");
+    await choose(app, /^server r2/, "Resume");
+    await choose(app, /^server r2/, "Accept writes");
+    await choose(app, /^server r2/, "Slow down…", "Full speed");
     expect(app.session.commands).toEqual([
       { kind: "resume", replicaId: r2 },
       { kind: "acceptWrites", replicaId: r2 },
@@ -66,7 +66,7 @@ describe("the verbs of a replica", () => {
 
   it("lead to a dialog with all of it in numbers, each applied as it is typed", async () => {
     const app = await renderApp({ frame: healthyTrio });
-    await choose(app, /^replica r2/, "All of it in numbers…");
+    await choose(app, /^server r2/, "All of it in numbers…");
     const dialog = within(await screen.findByRole("dialog", { name: "The machine of r2" }));
     const type = async (name: string, text: string) => {
       const field = dialog.getByRole("textbox", { name });
@@ -274,7 +274,7 @@ describe("game day", () => {
 describe("a client", () => {
   it("searches on its own account, as the read policy says", async () => {
     const app = await renderApp({ frame: healthyTrio });
-    await choose(app, /^client c1/, "Search: waterproof trail running shoe");
+    await choose(app, /^shop 1/, "Search: waterproof trail running shoe");
     expect(app.session.commands).toMatchObject([{ kind: "search", client: c1, k: 5 }]);
     const [command] = app.session.commands;
     expect(command?.kind === "search" ? command.values.length : 0).toBe(256);
@@ -282,7 +282,7 @@ describe("a client", () => {
 
   it("has a link of its own, tuned from its menu", async () => {
     const app = await renderApp({ frame: healthyTrio });
-    await choose(app, /^client c1/, /^Latency, loss to r1/);
+    await choose(app, /^shop 1/, /^Latency, loss to r1/);
     expect(app.store.getState().selection).toEqual({ kind: "link", from: c1, to: r1 });
     await act(async () => {});
     expect(await screen.findByRole("region", { name: "One link" })).toBeVisible();

@@ -52,7 +52,7 @@ describe("a menu opened by key", () => {
 
   it("of a replica says on its figure that it is open", async () => {
     const { user } = await renderApp();
-    const figure = screen.getByRole("button", { name: /^replica r3/ });
+    const figure = screen.getByRole("button", { name: /^server r3/ });
     expect(figure).toHaveAttribute("aria-expanded", "false");
     act(() => figure.focus());
     await user.keyboard("{Enter}");

@@ -102,12 +102,12 @@ export class ClusterFigure {
     );
     this.#healed = wallFigure(svg, `${hatchId}-healed`, true);
     this.#wall = wallFigure(svg, hatchId);
-    const clients = group("Clients");
+    const clients = group("Shops");
     this.#clients = new FigureSet(
       ({ clientId }) => clientId,
       ({ clientId }) => clientFigure(clients, clientId),
     );
-    this.#replicas = new ReplicaFigures(group("Replicas"));
+    this.#replicas = new ReplicaFigures(group("Servers"));
     this.#flights = new FlightCanvas(canvas);
   }
 

@@ -170,7 +170,7 @@ function accessibleName(
   { ranges, standings, hints }: PeerFrame,
   scene: PeerScene,
 ): string {
-  const parts = [`replica ${story.name}`];
+  const parts = [`server ${story.name}`];
   if (story.isDown) parts.push("down");
   if (isCutOff) parts.push("cut off");
   parts.push(story.lacks === 0 ? "lacks nothing" : `lacks the newest version of ${plural(story.lacks, "item")}`);

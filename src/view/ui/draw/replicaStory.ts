@@ -185,7 +185,7 @@ function accessibleName(
   faults: readonly MachineFault[],
   leftOut: string,
 ): string {
-  const parts = [`replica ${name}`, roleWords, `term ${replica.status.currentTerm}`];
+  const parts = [`server ${name}`, roleWords, `term ${replica.status.currentTerm}`];
   if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
   if (lag !== "") parts.push(`lag ${lag}`);
   parts.push(...faults.map(({ spoken }) => spoken));

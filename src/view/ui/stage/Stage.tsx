@@ -116,7 +116,7 @@ export function Stage() {
               ref={surface}
               role="group"
               tabIndex={-1}
-              aria-label={`Cluster of ${replicaCount} replicas`}
+              aria-label={`Cluster of ${replicaCount} servers`}
             />
             <canvas className="stage-flights" ref={canvas} />
             <PartitionTag layout={layout} />

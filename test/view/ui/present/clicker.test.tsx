@@ -15,9 +15,9 @@ it("arrow keys walk from a replica to the next one, and Page Down still goes on 
   await user.keyboard("{ArrowRight}");
   expect(presses).toEqual(["next"]);
 
-  act(() => screen.getByRole("button", { name: /^replica r1/ }).focus());
+  act(() => screen.getByRole("button", { name: /^server r1/ }).focus());
   await user.keyboard("{ArrowRight}");
-  expect(screen.getByRole("button", { name: /^replica r2/ })).toHaveFocus();
+  expect(screen.getByRole("button", { name: /^server r2/ })).toHaveFocus();
   expect(presses).toEqual(["next"]);
   await user.keyboard("{PageDown}");
   expect(presses).toEqual(["next", "next"]);

@@ -34,7 +34,7 @@ describe("the stage", () => {
   it("moves with the pictures on the way to a step, and not only with the step", async () => {
     const { services } = await renderStage({ frame: electionOfFive });
     const left = () => {
-      const arc = inside(figure(/replica r5/), ".stage-countdown");
+      const arc = inside(figure(/server r5/), ".stage-countdown");
       return Number.parseFloat(arc.getAttribute("stroke-dasharray") ?? "");
     };
     const before = left();
@@ -49,50 +49,50 @@ describe("the stage", () => {
 describe("a replica on the stage", () => {
   it("is a button whose name tells role, term and lag", async () => {
     await renderStage({ frame: electionOfFive });
-    expect(figure(/^replica r1, down, term 4$/)).toBeInTheDocument();
-    expect(figure(/^replica r3, candidate, term 5, 2 of 3 votes$/)).toBeInTheDocument();
-    expect(figure(/^replica r5, follower of r1, term 4, lag 348 ms$/)).toBeInTheDocument();
-    expect(figure(/^replica r2, follower, voted r3, term 5$/)).toBeInTheDocument();
+    expect(figure(/^server r1, down, term 4$/)).toBeInTheDocument();
+    expect(figure(/^server r3, candidate, term 5, 2 of 3 votes$/)).toBeInTheDocument();
+    expect(figure(/^server r5, follower of r1, term 4, lag 348 ms$/)).toBeInTheDocument();
+    expect(figure(/^server r2, follower, voted r3, term 5$/)).toBeInTheDocument();
   });
 
   it("has a shape, a letter and a number for its role and term, not colour alone", async () => {
     await renderStage({ frame: electionOfFive });
     const glyph = (name: RegExp) => inside(figure(name), ".stage-glyph");
-    expect(glyph(/replica r3/)).toHaveAttribute("data-shape", "candidate");
-    expect(inside(glyph(/replica r3/), ".stage-glyph-name")).toHaveTextContent("r3");
-    expect(inside(glyph(/replica r3/), ".stage-term")).toHaveTextContent("5");
-    expect(glyph(/replica r1/)).toHaveAttribute("data-shape", "dead");
-    expect(glyph(/replica r2/)).toHaveAttribute("data-hue", "5");
-    const disc = inside(glyph(/replica r2/), ".stage-body").getAttribute("d");
-    expect(inside(glyph(/replica r3/), ".stage-body").getAttribute("d")).not.toBe(disc);
+    expect(glyph(/server r3/)).toHaveAttribute("data-shape", "candidate");
+    expect(inside(glyph(/server r3/), ".stage-glyph-name")).toHaveTextContent("r3");
+    expect(inside(glyph(/server r3/), ".stage-term")).toHaveTextContent("5");
+    expect(glyph(/server r1/)).toHaveAttribute("data-shape", "dead");
+    expect(glyph(/server r2/)).toHaveAttribute("data-hue", "5");
+    const disc = inside(glyph(/server r2/), ".stage-body").getAttribute("d");
+    expect(inside(glyph(/server r3/), ".stage-body").getAttribute("d")).not.toBe(disc);
   });
 
   it("shows how much of its election timeout is left, in ink at the end", async () => {
     await renderStage({ frame: electionOfFive });
-    const arc = inside(figure(/replica r5/), ".stage-countdown");
+    const arc = inside(figure(/server r5/), ".stage-countdown");
     expect(Number.parseFloat(arc.getAttribute("stroke-dasharray") ?? "")).toBeCloseTo(0.16, 2);
     expect(arc).toHaveAttribute("data-last");
-    expect(inside(figure(/replica r2/), ".stage-countdown")).not.toHaveAttribute("data-last");
-    expect(inside(figure(/replica r1/), ".stage-countdown")).toHaveAttribute("display", "none");
+    expect(inside(figure(/server r2/), ".stage-countdown")).not.toHaveAttribute("data-last");
+    expect(inside(figure(/server r1/), ".stage-countdown")).toHaveAttribute("display", "none");
   });
 
   it("calls the leader of an older term stale and counts what it will lose", async () => {
     await renderStage({ frame: partitionOfFive });
-    const stale = figure(/^replica r1, leader, stale, term 4, 7 acknowledged writes will be rolled back$/);
+    const stale = figure(/^server r1, leader, stale, term 4, 7 acknowledged writes will be rolled back$/);
     expect(within(stale).getByText("7 acknowledged, to roll back")).toBeInTheDocument();
-    expect(figure(/^replica r4, leader, term 5$/)).toBeInTheDocument();
+    expect(figure(/^server r4, leader, term 5$/)).toBeInTheDocument();
   });
 
   it("shows its queue as pips, hollow once the leader that owed it is dead, and a count above twenty", async () => {
     const { emit } = await renderStage({ frame: electionOfFive });
     const boxes = (look: string) =>
-      (inside(figure(/replica r5/), `.stage-pips .${look}`).getAttribute("d") ?? "").split("M").length - 1;
+      (inside(figure(/server r5/), `.stage-pips .${look}`).getAttribute("d") ?? "").split("M").length - 1;
     expect([boxes("hollow"), boxes("filled")]).toEqual([4, 0]);
     const [first, ...others] = electionOfFive.replicas;
     const last = present(others.pop(), "r5");
     await emit({ replicas: [present(first, "r1"), ...others, { ...last, queueDepth: 27 }] });
     expect(boxes("hollow")).toBe(1);
-    expect(within(figure(/replica r5/)).getByText("27 owed")).toBeInTheDocument();
+    expect(within(figure(/server r5/)).getByText("27 owed")).toBeInTheDocument();
   });
 
   it("shows how far a snapshot has come", async () => {
@@ -100,7 +100,7 @@ describe("a replica on the stage", () => {
       progress: [aProgress(r2, { state: "snapshot", snapshotSent: 60, snapshotTotal: 240 }), aProgress(r3)],
     });
     await renderStage({ frame: aFrame({ replicas: [aReplica(r1, { status }), aReplica(r2), aReplica(r3)] }) });
-    expect(within(figure(/replica r2/)).getByText("snapshot, 60 of 240")).toBeInTheDocument();
+    expect(within(figure(/server r2/)).getByText("snapshot, 60 of 240")).toBeInTheDocument();
   });
 
   it("does not flash a lag that nobody could see at live speed", async () => {
@@ -108,7 +108,7 @@ describe("a replica on the stage", () => {
     await renderStage({
       frame: aFrame({ playing: true, playbackRate: 1, replicas: [aReplica(r1, { status: leading([r2]) }), lagging] }),
     });
-    expect(within(figure(/replica r2/)).queryByText(/^lag/)).not.toBeInTheDocument();
+    expect(within(figure(/server r2/)).queryByText(/^lag/)).not.toBeInTheDocument();
   });
 });
 
@@ -117,8 +117,8 @@ describe("a log strip", () => {
     await renderStage({ frame: electionOfFive });
     const states = (name: RegExp) =>
       [...figure(name).querySelectorAll(".stage-cell")].map((cell) => cell.getAttribute("data-state"));
-    expect(states(/replica r1/).slice(6)).toEqual(["committed", "appended", "appended", "empty"]);
-    expect(states(/replica r5/).slice(4)).toEqual([
+    expect(states(/server r1/).slice(6)).toEqual(["committed", "appended", "appended", "empty"]);
+    expect(states(/server r5/).slice(4)).toEqual([
       "committed",
       "elsewhere",
       "elsewhere",
@@ -130,7 +130,7 @@ describe("a log strip", () => {
 
   it("opens each term with its number", async () => {
     await renderStage({ frame: electionOfFive });
-    const digits = [...figure(/replica r2/).querySelectorAll(".stage-cell-digit")]
+    const digits = [...figure(/server r2/).querySelectorAll(".stage-cell-digit")]
       .filter((digit) => digit.getAttribute("display") !== "none")
       .map((digit) => digit.textContent);
     expect(digits).toEqual(["3", "4"]);
@@ -138,7 +138,7 @@ describe("a log strip", () => {
 
   it("strikes what was acknowledged and will be lost", async () => {
     await renderStage({ frame: partitionOfFive });
-    const struck = [...figure(/replica r1/).querySelectorAll(".stage-cell-strike")].filter(
+    const struck = [...figure(/server r1/).querySelectorAll(".stage-cell-strike")].filter(
       (strike) => strike.getAttribute("display") !== "none",
     );
     expect(struck).toHaveLength(7);
@@ -195,34 +195,34 @@ describe("links and clients", () => {
     const asked = (outcome: "unknown" | "empty" | "acknowledged") =>
       aFrame({ clients: [aClient(c1, r1, { open: 1, last: anOperation(r1, { outcome }) })] });
     const { emit } = await renderStage({ frame: asked("acknowledged") });
-    expect(figure(/^client c1, 1 open, put p-318: acknowledged in 26 ms$/)).toBeInTheDocument();
+    expect(figure(/^shop 1 \(c1\), 1 open, put p-318: acknowledged in 26 ms$/)).toBeInTheDocument();
     await emit({ clients: asked("unknown").clients });
-    expect(figure(/^client c1, 1 open, put p-318: no answer in 2.0 s: unknown$/)).toBeInTheDocument();
+    expect(figure(/^shop 1 \(c1\), 1 open, put p-318: no answer in 2.0 s: unknown$/)).toBeInTheDocument();
     await emit({ clients: asked("empty").clients });
-    expect(figure(/client c1.*found nothing$/)).toBeInTheDocument();
+    expect(figure(/shop 1.*found nothing$/)).toBeInTheDocument();
   });
 
   it("says that a client still waits for its save, though a search was answered since", async () => {
     const openWrite = anOperation(r1, { outcome: "open", endedAt: undefined });
     const last = anOperation(r1, { what: "search", id: "", outcome: "answered" });
     await renderStage({ frame: aFrame({ clients: [aClient(c1, r1, { open: 1, openWrite, last })] }) });
-    expect(figure(/^client c1, 1 open, put p-318: waits for r1$/)).toBeInTheDocument();
+    expect(figure(/^shop 1 \(c1\), 1 open, put p-318: waits for r1$/)).toBeInTheDocument();
   });
 });
 
 describe("the verbs", () => {
   it("isolates the replica chosen on the stage", async () => {
     const { user, session } = await renderApp({ frame: healthyTrio });
-    await user.click(figure(/replica r2, follower/));
+    await user.click(figure(/server r2, follower/));
     await user.click(await screen.findByRole("menuitem", { name: "Isolate" }));
     expect(session.commands).toEqual([{ kind: "isolate", replicaId: r2 }]);
   });
 
   it("kills a live replica and restarts a dead one", async () => {
     const { user, session } = await renderApp({ frame: electionOfFive });
-    await user.click(figure(/replica r1, down/));
+    await user.click(figure(/server r1, down/));
     await user.click(await screen.findByRole("menuitem", { name: "Restart" }));
-    await user.click(figure(/replica r2/));
+    await user.click(figure(/server r2/));
     await user.click(await screen.findByRole("menuitem", { name: /^Kill/ }));
     expect(session.commands).toEqual([
       { kind: "restart", replicaId: r1 },
@@ -232,7 +232,7 @@ describe("the verbs", () => {
 
   it("opens from the keyboard, and gives the focus back", async () => {
     const { user } = await renderApp({ frame: healthyTrio });
-    const replica = figure(/replica r3/);
+    const replica = figure(/server r3/);
     act(() => replica.focus());
     await user.keyboard("{Enter}");
     expect(await screen.findByRole("menu", { name: "Actions for r3" })).toBeInTheDocument();
@@ -269,7 +269,7 @@ describe("the verbs", () => {
 
   it("leads from a client to the write panel", async () => {
     const { user, store } = await renderApp({ frame: healthyTrio });
-    await user.click(figure(/^client c1/));
+    await user.click(figure(/^shop 1/));
     await user.click(await screen.findByRole("menuitem", { name: "Write…" }));
     expect(store.getState().panel).toBe("write");
     expect(store.getState().selection).toEqual({ kind: "client", clientId: c1 });
@@ -280,7 +280,7 @@ describe("the keyboard", () => {
   it("goes to a replica with its digit, and on to its verbs with Enter", async () => {
     const { user, store } = await renderApp({ frame: healthyTrio });
     await user.keyboard("2");
-    expect(figure(/^replica r2/)).toHaveFocus();
+    expect(figure(/^server r2/)).toHaveFocus();
     expect(store.getState().selection).toEqual({ kind: "replica", replicaId: r2 });
     await user.keyboard("{Enter}");
     expect(await screen.findByRole("menu", { name: "Actions for r2" })).toBeInTheDocument();
@@ -288,20 +288,20 @@ describe("the keyboard", () => {
 
   it("walks around the ring with the arrow keys, one stop of Tab for all replicas", async () => {
     const { user } = await renderStage({ frame: healthyTrio });
-    act(() => figure(/replica r1/).focus());
+    act(() => figure(/server r1/).focus());
     await user.keyboard("{ArrowLeft}");
-    expect(figure(/replica r3/)).toHaveFocus();
+    expect(figure(/server r3/)).toHaveFocus();
     await user.keyboard("{ArrowRight}{ArrowRight}");
-    expect(figure(/replica r2/)).toHaveFocus();
-    expect(figure(/replica r2/)).toHaveAttribute("tabindex", "0");
-    expect(figure(/replica r1/)).toHaveAttribute("tabindex", "-1");
+    expect(figure(/server r2/)).toHaveFocus();
+    expect(figure(/server r2/)).toHaveAttribute("tabindex", "0");
+    expect(figure(/server r1/)).toHaveAttribute("tabindex", "-1");
   });
 });
 
 describe("a partition", () => {
   /** Draws a line in the stage's own coordinates; without layout they are the page's. */
   function drawLine(from: readonly [number, number], to: readonly [number, number], end: () => void) {
-    const stage = screen.getByRole("group", { name: "Cluster of 3 replicas" });
+    const stage = screen.getByRole("group", { name: "Cluster of 3 servers" });
     const send = (
       kind: "mouseDown" | "mouseMove" | "mouseUp",
       target: Element | Window,
@@ -376,22 +376,22 @@ describe("what is wrong with a machine", () => {
     ],
   ])("is a sign and words on the glyph, and told in the name: %s", async (words, told, frame) => {
     await renderStage({ frame });
-    const sick = figure(new RegExp(`^replica r2, follower of r1, term 1, ${told}$`));
+    const sick = figure(new RegExp(`^server r2, follower of r1, term 1, ${told}$`));
     const plate = inside(sick, ".stage-fault");
     expect(plate).not.toHaveAttribute("hidden");
     expect(plate).toHaveTextContent(words);
     expect(inside(plate, "path").getAttribute("d")).toMatch(/^M/);
-    expect(inside(figure(/^replica r1/), ".stage-fault")).toHaveAttribute("hidden");
+    expect(inside(figure(/^server r1/), ".stage-fault")).toHaveAttribute("hidden");
   });
 
   it("is named twice and then counted", async () => {
     await renderStage({ frame: ill({ paused: true, slowFactor: 3, refusesWrites: true }) });
-    expect(inside(figure(/^replica r2/), ".stage-fault")).toHaveTextContent("paused, refuses writes, 1 more fault");
+    expect(inside(figure(/^server r2/), ".stage-fault")).toHaveTextContent("paused, refuses writes, 1 more fault");
   });
 
   it("names a fast clock before what else is wrong, since an election follows from it", async () => {
     await renderStage({ frame: ill({ refusesWrites: true, clockDrift: 1 }) });
-    expect(inside(figure(/^replica r2/), ".stage-fault")).toHaveTextContent(/^clock twice as fast/);
+    expect(inside(figure(/^server r2/), ".stage-fault")).toHaveTextContent(/^clock twice as fast/);
   });
 });
 
@@ -402,7 +402,7 @@ describe("a candidate that lags", () => {
       status: { role: "candidate", currentTerm: term(2), leaderId: undefined, votedFor: r2, votes: [r2] },
     });
     await renderStage({ frame: aFrame({ replicas: [aReplica(r1), candidate, aReplica(r3)] }) });
-    expect(inside(figure(/^replica r2, candidate/), ".stage-row")).toHaveTextContent("lag 1.2 s1 of 2votes");
+    expect(inside(figure(/^server r2, candidate/), ".stage-row")).toHaveTextContent("lag 1.2 s1 of 2votes");
   });
 });
 
@@ -430,7 +430,7 @@ describe("another run", () => {
   it("may have more replicas", async () => {
     const { emit } = await renderStage({ frame: healthyTrio });
     await emit({ ...electionOfFive, runId: 2 });
-    expect(screen.getAllByRole("button", { name: /^replica r/ })).toHaveLength(5);
+    expect(screen.getAllByRole("button", { name: /^server r/ })).toHaveLength(5);
     await emit({
       ...aFrame({
         replicas: [
@@ -443,7 +443,7 @@ describe("another run", () => {
       }),
       runId: 3,
     });
-    expect(screen.getAllByRole("button", { name: /^replica r/ })).toHaveLength(1);
-    expect(inside(figure(/replica r1/), ".stage-glyph")).toHaveAttribute("data-hue", "1");
+    expect(screen.getAllByRole("button", { name: /^server r/ })).toHaveLength(1);
+    expect(inside(figure(/server r1/), ".stage-glyph")).toHaveAttribute("data-hue", "1");
   });
 });
