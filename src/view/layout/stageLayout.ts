@@ -18,6 +18,7 @@ import {
   segmentsOf,
   within,
 } from "./geometry.ts";
+import { groupOf } from "./groups.ts";
 import { distancesOf, type LinkPlace, withLabels } from "./linkLabels.ts";
 import { type DrawnLink, type LinkPath, linkPath, reversed, straightPieces, withFirstWall } from "./linkPaths.ts";
 import { placeRegions, type RegionPlace } from "./regions.ts";
@@ -80,7 +81,7 @@ export function stageLayout(size: StageSize, cast: StageCast): StageLayout {
   const { field, sizes, mapScale, stands, cards, shops } = placed;
   const isCrowd = placed.seating === "columns";
   const isOverWindow = sizes.scope === "window";
-  const bare = linksOf(placed, pathsOf(placed, []));
+  const bare = linksOf(placed, pathsOf(placed, [], []));
   const standing: Occupied = {
     size,
     discs: stands.map(({ x, y }) => ({ x, y, radius: sizes.reach })),
@@ -94,7 +95,7 @@ export function stageLayout(size: StageSize, cast: StageCast): StageLayout {
   const tag = wall === undefined || isOverWindow ? undefined : placeTag(wall.lines, standing);
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
-  const pathBetween = pathsOf(placed, lines);
+  const pathBetween = pathsOf(placed, lines, cast.groups);
   const drawn = linksOf(placed, pathBetween);
   const distances = distancesOf(drawn, cast, walled);
   const regions = placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, distances.taken);
@@ -178,7 +179,11 @@ function linksOf(
 }
 
 /** Returns a function for the path between two figures. It computes each path once, when it is needed. */
-function pathsOf({ stands, shops, sizes }: StageFit, walls: readonly Segment[]): StageLayout["pathBetween"] {
+function pathsOf(
+  { stands, shops, sizes, seating }: StageFit,
+  walls: readonly Segment[],
+  groups: StageCast["groups"],
+): StageLayout["pathBetween"] {
   const discs = new Map<Address, Circle>(
     stands.map(({ replicaId, x, y }) => [replicaId, { x, y, radius: sizes.reach }]),
   );
@@ -196,7 +201,9 @@ function pathsOf({ stands, shops, sizes }: StageFit, walls: readonly Segment[]):
     const [a, b] = [ends.get(first), ends.get(second)];
     if (a === undefined || b === undefined || a === b) return undefined;
     const others = [...discs.values()].flatMap((disc) => (disc === a || disc === b ? [] : [{ ...disc, radius }]));
-    const path = withFirstWall(linkPath(a, b, others, sizes.linkGap), walls);
+    // A client in a column has no line, so the wall may cross the way to a replica of its own side. It stops nothing there.
+    const passes = seating === "columns" && isClient(first) && groupOf(groups, from) === groupOf(groups, to);
+    const path = withFirstWall(linkPath(a, b, others, sizes.linkGap), passes ? [] : walls);
     return known.set(`${first}-${second}`, path).set(`${second}-${first}`, reversed(path)).get(name);
   };
 }

@@ -27,6 +27,9 @@ const votes = fc.record({
   talkingSince: fc.option(fc.nat(), { nil: undefined }),
 });
 
+/** The key of a question: a lesson's name and the number of a scene. */
+const question = fc.tuple(fc.string(), fc.nat(9)).map(([name, scene]) => `${name} ${scene}`);
+
 /** A plan in which every question has its answer. */
 function begunOf({ chapter }: ChapterLesson): CoursePlay {
   const answer = { reveal: ZERO, value: 0, curve: [], provided: [] };
@@ -50,7 +53,7 @@ const place = fc
 
 it("keeps the scene, the clocks and both counts", () => {
   fc.assert(
-    fc.property(place, fc.dictionary(fc.string(), votes), fc.nat(), ({ course, lesson }, counted, began) => {
+    fc.property(place, fc.dictionary(question, votes), fc.nat(), ({ course, lesson }, counted, began) => {
       const presenting: Presenting = {
         lecture: id,
         isBlack: false,
