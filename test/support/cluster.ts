@@ -154,9 +154,9 @@ export class StoryCluster {
   /** What became of the write of `name` that a person asked for last. */
   receipt(name: string): Pick<Receipt, "outcome" | "redirects" | "version" | "requestId"> {
     const { members } = this.watched.run.state;
-    const { receipts, lineage } = monitorOf(this.watched.run.state);
+    const { receipts, truth } = monitorOf(this.watched.run.state);
     const found = receipts.findLast(({ write }) => write.operation.id === name);
-    return receiptFrame(members, lineage, present(found, `a receipt for ${name}`));
+    return receiptFrame(members, truth.lineage, present(found, `a receipt for ${name}`));
   }
 
   /** Facts of one kind that clients reported. */

@@ -8,7 +8,7 @@ import { countsOwnRegion, leaderlessOf } from "../protocol/inForce.ts";
 import type { VerdictName } from "../protocol/verdict.ts";
 
 /** Reasons, in words, why past faults end some of these promises; empty if there was no such fault. */
-type PeerWithdrawals = Readonly<Record<"storage" | "clocks" | "absence", string>>;
+type PeerWithdrawals = Readonly<Record<"storage" | "clocks" | "absence" | "blindness", string>>;
 
 /** Additional time for a comparison of two replicas' items: for messages, and for writing received items to disk. */
 const COMPARING_SLACK = seconds(2);
@@ -75,7 +75,7 @@ function wrongStamps(cluster: ClusterConfig, clocks: string): string {
 
 /** The reason why a cluster without a leader does not promise `name`; empty if it does. */
 export function whyNotPromisedByPeers(name: VerdictName, cluster: ClusterConfig, withdrawn: PeerWithdrawals): string {
-  const { storage, clocks, absence } = withdrawn;
+  const { storage, clocks, absence, blindness } = withdrawn;
   const { readRepair } = leaderlessOf(cluster);
   const forgetful = cluster.rules.persistLog ? "" : "the rule persistLog is off";
   const kept = firstOf(storage, forgetful, wrongStamps(cluster, clocks));
@@ -98,7 +98,7 @@ export function whyNotPromisedByPeers(name: VerdictName, cluster: ClusterConfig,
       return allOf(firstOf(narrowWithin(cluster), unread(cluster)), kept) || repaired;
     case "DeletedStaysDeleted":
       // Each replica forgets deletes by its own clock, whichever clock made the stamp.
-      return firstOf(kept, clocks, unread(cluster), shortMemory(cluster), absence);
+      return firstOf(kept, clocks, unread(cluster), shortMemory(cluster), absence, blindness);
     case "Convergence":
       return leaderlessOf(cluster).antiEntropy ? "" : "replicas do not compare what they hold";
     default:

@@ -30,6 +30,8 @@ export interface Withdrawals {
   clocks: string;
   /** A replica was away for longer than a delete is remembered; only in a cluster without a leader. */
   absence: string;
+  /** The rule for conflicts has changed, and not every replica has the earlier deletes; only without a leader. */
+  blindness: string;
   /** For each verdict, the rule that is or was off and can break it for ever, as a reason in words. */
   readonly rules: Map<VerdictName, string>;
 }
@@ -38,7 +40,7 @@ export type FaultKind = Exclude<keyof Withdrawals, "rules">;
 
 /** The withdrawals of a run without faults: no promise has ended. */
 export function noWithdrawals(): Withdrawals {
-  return { elections: "", storage: "", logs: "", clocks: "", absence: "", rules: new Map() };
+  return { elections: "", storage: "", logs: "", clocks: "", absence: "", blindness: "", rules: new Map() };
 }
 
 /**

@@ -193,7 +193,7 @@ export function buildFrame(state: ClusterState, playback: Playback): Frame {
     receipts: monitor.receipts
       .slice(-RECEIPTS_SHOWN)
       .reverse()
-      .map((receipt) => receiptFrame(state.members, monitor.lineage, receipt)),
+      .map((receipt) => receiptFrame(state.members, monitor.truth.lineage, receipt)),
     searches: askedSearches(monitor.searches),
     verdicts: monitor.judged(state, losses),
     leaderships: monitor.leaderships.slice(),

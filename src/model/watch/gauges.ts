@@ -36,7 +36,7 @@ function whenSaved({ from, to }: GaugeSpan, tell: (saved: Saved, client: ClientI
 /** Number of replicas that have the first write of the span on disk when its client hears that it is acknowledged. */
 function copies(state: ClusterState, span: GaugeSpan): LookingGauge {
   let held: number | null = null;
-  const { lineage } = monitorOf(state);
+  const { lineage } = monitorOf(state).truth;
   const observer = whenSaved(span, ({ version, operation: { id } }) => {
     held ??= state.members.filter(({ disk }) => hasWrite(lineage, disk, id, version)).length;
   });

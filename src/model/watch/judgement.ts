@@ -8,7 +8,6 @@ import type { ClusterConfig } from "../protocol/config.ts";
 import { indexSettingsOf } from "../protocol/inForce.ts";
 import { isFromStart, type Neighbour, type Version } from "../protocol/item.ts";
 import type { StoreAnswer } from "../protocol/messages.ts";
-import type { Lineage } from "../verdict/lineage.ts";
 import { isReplacedBy } from "./acknowledged.ts";
 import { type Held, hasPlaceFor, unconfirmedIn } from "./ahead.ts";
 import { type Acknowledged, type ItemTruth, orderToTruth } from "./itemTruth.ts";
@@ -33,7 +32,6 @@ export function truthNow({ truth, peers }: Acknowledged, id: string): StoodAt | 
 /** Data that tells which writes a replica had applied when it gave an answer. */
 export interface AnswererState {
   readonly truth: Acknowledged;
-  readonly lineage: Lineage;
 }
 
 /** The replica that gave an answer, and how far that replica was. */
@@ -71,11 +69,11 @@ export function isStale({ outdated, ghosts, missing }: JudgedAnswer): boolean {
 }
 
 /** State of an acknowledged item on the replica that answered, by the last write that this replica had applied. */
-function heldThen({ truth, lineage }: AnswererState, { appliedTo }: GivenBy, { id, version }: Neighbour): Held {
+function heldThen({ truth }: AnswererState, { appliedTo }: GivenBy, { id, version }: Neighbour): Held {
   // Without a leader, an answer combines several replicas, and any of them may have had a newer write.
   if (truth.peers !== undefined) return hasNewer(truth.peers, id, version) ? "ahead" : "lacking";
   if (isReplacedBy(truth, id, version, appliedTo)) return "ahead";
-  return lineage.contains(appliedTo, version) ? "held" : "lacking";
+  return truth.lineage.contains(appliedTo, version) ? "held" : "lacking";
 }
 
 /** Judges an answer to a search, in a cluster with these settings. `neighbours` are the items found, best first. */

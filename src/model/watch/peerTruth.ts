@@ -22,6 +22,8 @@ interface FollowedWrite {
   /** NEVER while the client has not heard that the write is acknowledged. */
   endedAt: Micros;
   acknowledged: AcknowledgedWrite | undefined;
+  /** True for a delete once a disk has forgotten the item's deletes. */
+  isForgotten: boolean;
 }
 
 /** A write that another one has followed. */
@@ -66,10 +68,15 @@ export function noteSeen(
   if (beganAt === undefined) return;
   const known = writes.get(id) ?? [];
   if (known.some((write) => compareVersions(write.version, version) === 0)) return;
-  known.push({ version, item, beganAt, endedAt: NEVER, acknowledged: undefined });
+  known.push({ version, item, beganAt, endedAt: NEVER, acknowledged: undefined, isForgotten: false });
   known.sort((a, b) => compareVersions(a.version, b.version));
   if (known.length > MOST_REMEMBERED) known.shift();
   writes.set(id, known);
+}
+
+/** Notes that a disk holds nothing of the item `id` any more: it has forgotten a delete. */
+export function noteForgotten({ writes }: PeerTruth, id: string): void {
+  for (const write of writes.get(id) ?? []) write.isForgotten ||= write.item === undefined;
 }
 
 /** Updates the hints that `keeper` keeps for others. Returns the ids of the items whose hints it has removed. */
@@ -211,8 +218,9 @@ export function writesAbsentFrom(truth: PeerTruth, members: Seen["members"], id:
   // Any write on a disk stands for those that began before it had ended, also if another one has followed it.
   const standsUntil = Math.max(...held.map((version) => endOfWrite(truth, id, version)));
   const isDeletedBy = (version: Version) => (other: FollowedWrite) =>
-    other.item === undefined && other.acknowledged?.lost !== true && compareVersions(other.version, version) > 0;
-  // A write that overlapped a newer delete has gone with it. A delete that does not hold is found elsewhere.
+    other.isForgotten && compareVersions(other.version, version) > 0;
+  // A write that overlapped a newer delete has gone with it, also where only some disks have forgotten that delete. A
+  // delete that does not hold is found elsewhere.
   return open.flatMap(({ acknowledged, version, beganAt }) =>
     standsUntil >= beganAt || known.some(isDeletedBy(version)) ? [] : (acknowledged ?? []),
   );

@@ -36,6 +36,8 @@ export interface PeerJudging {
   highestStamp: Micros;
   /** Smallest number of copies that an acknowledged write may have: the least W since all replicas had everything. */
   leastCopies: number;
+  /** True if the last write has won at some time since all replicas had everything: such writes name no earlier one. */
+  hasBlindWrites: boolean;
   /** Clients' reads and writes in each region; empty as long as quorums have always counted all replicas. */
   regions: readonly RegionSessions[];
   /** True if quorums counted only replicas of the coordinator's region at the last check. */
@@ -58,6 +60,7 @@ export function newPeerJudging(cluster: ClusterConfig): PeerJudging {
     isRegional,
     highestStamp: ZERO,
     leastCopies: cluster.writeQuorum,
+    hasBlindWrites: writesBlindly(cluster),
     awaySince: new Map(),
     cameBack: new Set(),
     calmSince: ZERO,
@@ -73,6 +76,26 @@ export function noteQuorums(judging: PeerJudging, cluster: ClusterConfig): void 
   const copies = isRegional && !judging.isRegional ? 0 : cluster.writeQuorum;
   judging.leastCopies = Math.min(judging.leastCopies, copies);
   judging.isRegional = isRegional;
+  judging.hasBlindWrites ||= writesBlindly(cluster);
+}
+
+function writesBlindly(cluster: ClusterConfig): boolean {
+  return leaderlessOf(cluster).conflictRule === "lastWrite";
+}
+
+/** Notes that all replicas have everything, so that earlier settings matter no more. Returns true if any did. */
+export function noteSettled(judging: PeerJudging, cluster: ClusterConfig): boolean {
+  const { leastCopies, hasBlindWrites } = judging;
+  judging.leastCopies = cluster.writeQuorum;
+  judging.hasBlindWrites = writesBlindly(cluster);
+  return leastCopies !== judging.leastCopies || hasBlindWrites !== judging.hasBlindWrites;
+}
+
+/** The reason why a delete may stand beside the versions that it had replaced; empty if none may. */
+export function blindDeletes({ hasBlindWrites }: PeerJudging, cluster: ClusterConfig): string {
+  return hasBlindWrites && !writesBlindly(cluster)
+    ? "deletes from the time when the last write won replace nothing"
+    : "";
 }
 
 /** The configuration with the smallest number of copies of any write as its W, since reads can rely on no more. */

@@ -18,7 +18,14 @@ import { Sessions } from "../verdict/sessions.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { type Health, newHealth, noteCircumstances, noteCommand, noteTerms } from "./health.ts";
 import { MONITORED } from "./kinds.ts";
-import { endCalmPeriod, noteQuorums, type PeerJudging, withFewestCopies, wrongClocks } from "./peerVerdicts.ts";
+import {
+  blindDeletes,
+  endCalmPeriod,
+  noteQuorums,
+  type PeerJudging,
+  withFewestCopies,
+  wrongClocks,
+} from "./peerVerdicts.ts";
 import { newStanding, noteReason, type VerdictStanding } from "./standings.ts";
 
 /** The checkers of a run, and the state of every verdict. */
@@ -104,6 +111,7 @@ export function judgeStart(verdicts: Verdicts, seen: Seen): void {
 /** Updates the promise of every verdict. Call this after anything that promises depend on has changed. */
 export function updatePromises(verdicts: Verdicts, { cluster, network }: RunConfig, now: Micros): void {
   noteRules(verdicts.withdrawals, cluster.rules);
+  if (verdicts.peers !== undefined) verdicts.withdrawals.blindness = blindDeletes(verdicts.peers, cluster);
   const judged = verdicts.peers === undefined ? cluster : withFewestCopies(cluster, verdicts.peers);
   if (verdicts.peers?.isRegional === true) {
     for (const name of WITHIN_REGIONS) if (!verdicts.standings.has(name)) verdicts.standings.set(name, newStanding());

@@ -149,7 +149,7 @@ describe("what would have prevented it", () => {
     },
   );
 
-  const calm = { storage: "", clocks: "", absence: "" };
+  const calm = { storage: "", clocks: "", absence: "", blindness: "" };
   const settings = [
     [3, 3],
     [4, 2],

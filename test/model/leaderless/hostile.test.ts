@@ -29,6 +29,8 @@ describe("a cluster without a leader in random settings", () => {
     [1299, "holds what was done under narrower quorums against no later read"],
     [2145, "loses nothing with a delete that was forgotten in its time"],
     [1126, "lacks nothing that no replica has"],
+    [5128, "loses no write that overlapped a delete which is forgotten and undone"],
+    [6271, "promises nothing of a delete that spreads while the rule for conflicts changes"],
   ])("seed %i: %s", (seed) => {
     expect(wrongAfter(seed)).toEqual([]);
   });

@@ -100,7 +100,9 @@ describe("quorums of the own region", () => {
   it("are those of all replicas where there are no regions, and promise as much", () => {
     const leaderless = { ...DEFAULT_LEADERLESS, quorumOf: "region" } as const;
     const cluster = { ...DEFAULT_CLUSTER, mode: "leaderless", regions: [], leaderless } as const;
-    expect(whyNotPromisedByPeers("FreshReads", cluster, { storage: "", clocks: "", absence: "" })).toBe("");
+    expect(whyNotPromisedByPeers("FreshReads", cluster, { storage: "", clocks: "", absence: "", blindness: "" })).toBe(
+      "",
+    );
   });
 
   it("promise nothing of earlier writes that all replicas counted for, until all have them", () => {

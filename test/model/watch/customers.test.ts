@@ -12,6 +12,7 @@ import type { Customers } from "../../../src/model/protocol/frame.ts";
 import { compareVersions, type Neighbour, type Version } from "../../../src/model/protocol/item.ts";
 import type { Entry } from "../../../src/model/protocol/log.ts";
 import type { Question } from "../../../src/model/protocol/messages.ts";
+import { termAt } from "../../../src/model/replica/log.ts";
 import { embeddingOf } from "../../../src/model/vector/embedding.ts";
 import { nearestOf } from "../../../src/model/vector/nearest.ts";
 import { monitorOf, PAGE } from "../../../src/model/watch/monitor.ts";
@@ -38,6 +39,8 @@ class SlowJudge {
   /** Every write that a disk has held. */
   readonly #writes: Entry[] = [];
   readonly #seen = new Set<Entry>();
+  /** The term of the entry before each entry, by that one's term and index. */
+  readonly #termBefore = new Map<string, number>();
   right = 0;
   wrong = 0;
   outdated = 0;
@@ -56,9 +59,10 @@ class SlowJudge {
 
   readonly observer: Observer = {
     replica: (id) => {
-      const entries = this.#state.members[id - 1]?.disk.entries ?? [];
-      for (const entry of entries.slice(-100)) {
+      const { disk } = present(this.#state.members[id - 1], "a replica");
+      for (const entry of disk.entries.slice(-100)) {
         if (this.#seen.has(entry)) continue;
+        this.#termBefore.set(`${entry.term} ${entry.index}`, present(termAt(disk, entry.index - 1), "a term"));
         this.#seen.add(entry);
         this.#writes.push(entry);
       }
@@ -110,9 +114,16 @@ class SlowJudge {
     return this.#writes.some(({ operation, term, index }) => {
       if (operation.kind === "noop" || operation.id !== id) return false;
       const written = { term, logIndex: index };
-      const isApplied = compareVersions(written, appliedTo) <= 0;
-      return stood !== undefined && isApplied && compareVersions(written, stood) > 0;
+      return stood !== undefined && compareVersions(written, stood) > 0 && this.#leadsTo(written, appliedTo);
     });
+  }
+
+  /** True if the log that ends with `end` has `written`; walks back entry by entry. */
+  #leadsTo(written: Version, end: Version): boolean {
+    let term: number | undefined = end.term;
+    for (let index: number = end.logIndex; index > written.logIndex; index -= 1)
+      term = this.#termBefore.get(`${term} ${index}`);
+    return written.logIndex <= end.logIndex && term === written.term;
   }
 
   #judgeRead({ id, versions, deleted }: Known, answered: Version | undefined, appliedTo: Version): void {

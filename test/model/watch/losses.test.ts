@@ -183,6 +183,11 @@ describe("losses to wrong clocks", () => {
     expect(runs.filter(({ counted, reported }) => counted !== reported)).toEqual([]);
     expect(runs.filter(({ counted }) => counted > 0).length).toBeGreaterThan(runs.length / 2);
   });
+
+  it("include a write below the stamp of a delete that no disk has any more", () => {
+    const { counted, reported } = lossesByTheDocs(92);
+    expect(reported).toBe(counted);
+  });
 });
 
 describe("clocks that differ by some milliseconds", () => {
