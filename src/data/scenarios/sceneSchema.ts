@@ -215,7 +215,7 @@ export const scene = fields({
   say: prose,
   look: maybe(server),
   /** A picture that the page shows instead of the servers and their links. */
-  picture: z.optional(z.literal("map")),
+  picture: z.optional(oneOf(["map", "twoSearches"])),
   item: z.optional(words),
   speed: usually(numberWithin(0.001, 100), 1),
   /** The number that this scene is about, shown in large digits. */

@@ -363,6 +363,8 @@ export interface ShardFrame {
   readonly leader: ReplicaId | undefined;
   readonly leaderships: readonly Leadership[];
   readonly counters: Counters;
+  /** Number of writes to this shard that were acknowledged in the last second. */
+  readonly savedLately: number;
   /** Number of acknowledged writes of this shard that will be lost, as in {@link Frame}. */
   readonly doomedWrites: number;
   /** The results for all properties that have broken in this shard, promised or not. */
@@ -378,6 +380,8 @@ export interface StoreFrame {
     readonly id: MachineId;
     /** Share of the time that the machine was busy in the last seconds, from 0 to 1; 0 if work takes no time. */
     readonly busy: number;
+    /** Number of messages that wait until the machine has done its earlier work. */
+    readonly waiting: number;
     readonly isUp: boolean;
     /** True if the machine is being removed: its copies move to other machines. */
     readonly isLeaving: boolean;
@@ -400,5 +404,7 @@ export interface StoreFrame {
   readonly commands: readonly TimedCommand[];
   /** Searches that have ended, the newest last. */
   readonly answers: readonly MergedAnswer[];
+  /** The last search that lacked a shard, however long ago; undefined if none has. */
+  readonly lastLacking: MergedAnswer | undefined;
   readonly served: StoreService;
 }

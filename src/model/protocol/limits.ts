@@ -35,6 +35,7 @@ export const LIMITS = {
   /** Share by which a clock is fast, or slow if it is below zero. */
   clockDrift: { min: -0.5, max: 1 },
   stalenessBound: { min: millis(1), max: YEAR },
+  askAgain: { min: millis(0), max: YEAR },
   antiEntropyInterval: { min: millis(10), max: YEAR },
   tombstoneGrace: { min: millis(100), max: YEAR },
   gameDayEvery: { min: millis(100), max: YEAR },

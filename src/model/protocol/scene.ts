@@ -124,8 +124,8 @@ export interface Scene {
   readonly say: string;
   /** The replica to which the scene draws attention. */
   readonly look?: ReplicaId | undefined;
-  /** The picture that is shown instead of the cluster. */
-  readonly picture?: "map" | undefined;
+  /** The picture that is shown instead of the cluster. "twoSearches": the shards, with an earlier search beside the last. */
+  readonly picture?: "map" | "twoSearches" | undefined;
   /** The id of the item that the map points at. */
   readonly item?: string | undefined;
   /** Speed until this scene's answer, or until the next scene, in virtual seconds per second of real time. */

@@ -1,6 +1,7 @@
 /** The parts of a frame that are about the whole store. The rest of the frame is about the one shard that is shown. */
 import { present } from "../../base/assert.ts";
 import { type Address, isClient } from "../../base/ids.ts";
+import { between, seconds } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { isCutBetween } from "../network/network.ts";
@@ -12,7 +13,7 @@ import { lossesOf } from "../watch/losses.ts";
 import { monitorOf } from "../watch/monitor.ts";
 import { isPaused } from "./machines.ts";
 import { shownMoves } from "./moves.ts";
-import { effortAt } from "./processors.ts";
+import { effortAt, waitingAt } from "./processors.ts";
 import type { ShardedStore } from "./store.ts";
 import { worstVerdict } from "./verdicts.ts";
 
@@ -47,6 +48,7 @@ function shardFrame(
     leader: liveLeader(cluster)?.id,
     leaderships: monitor.leaderships.slice(),
     counters: { ...cluster.counters, acknowledgedWritesLost: monitor.lostWrites },
+    savedLately: (state.savedAt[shard] ?? []).filter((at) => between(at, state.now) <= seconds(1)).length,
     doomedWrites: losses.doomed.size,
     broken: verdicts.filter(({ count }) => count > 0),
   };
@@ -101,7 +103,9 @@ export function storeParts(
       machines: machines.map((machine) => {
         const { id, processor, isUp, isLeaving, conditions } = machine;
         const { lately: busy } = effortAt(processor, now, isUp);
-        return { id, busy, isUp, isLeaving, isPaused: isPaused(machine, now), slowFactor: conditions.slowFactor };
+        const { slowFactor } = conditions;
+        const waiting = waitingAt(processor, now);
+        return { id, busy, waiting, isUp, isLeaving, isPaused: isPaused(machine, now), slowFactor };
       }),
       lastMachine,
       moves: shownMoves(store.state),
@@ -112,6 +116,7 @@ export function storeParts(
       groups: network.groups,
       commands: commands.filter(({ command }) => !UNMARKED.has(command.kind)),
       answers: answers.slice(-ANSWERS_SHOWN),
+      lastLacking: store.state.lastLacking,
       served,
     },
   };

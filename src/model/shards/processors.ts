@@ -79,6 +79,11 @@ export function presentWorkLeft({ load }: Processor, at: Micros): Micros {
   return next === undefined || next.beganAt >= at ? ZERO : timeLeft(next, at);
 }
 
+/** Number of messages that have arrived at the instant `at`, and wait until the machine gets to them. */
+export function waitingAt({ load }: Processor, at: Micros): number {
+  return load.filter(({ arrivedAt, beganAt }) => arrivedAt < at && beganAt > at).length;
+}
+
 /** Removes the record of work that no event from the instant `at` on can ask about. */
 export function forgetLoad({ load }: Processor, at: Micros): void {
   while (load[1] !== undefined && load[1].arrivedAt < at && present(load[0], "the oldest work").busyUntil <= at) {

@@ -72,7 +72,11 @@ export interface StoreState extends MachinesState {
   readonly aims: { readonly rng: RngState; readonly found: Map<number, MachineId> };
   /** Searches that have ended, the newest last. */
   readonly answers: MergedAnswer[];
+  /** The last search that lacked a shard. */
+  lastLacking: MergedAnswer | undefined;
   served: StoreService;
+  /** For each shard, the instants at which its clients heard "saved", at least those of the last second. */
+  readonly savedAt: readonly Micros[][];
 }
 
 /** A store of shards with its clusters, one for each shard. */
@@ -110,7 +114,9 @@ export function createStore(config: StoreConfig, dataset: DatasetContent): Store
     routing: newRouting(seed),
     aims: { rng: rngStream(seed, Stream.faults), found: new Map() },
     answers: [],
+    lastLacking: undefined,
     served: { right: 0, wrong: 0, partial: 0, none: 0 },
+    savedAt: table.map(() => []),
   };
 }
 

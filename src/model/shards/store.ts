@@ -89,9 +89,9 @@ export class ShardedStore implements WholeStore {
   get nextSecondAt(): Micros {
     const { config, now, table } = this.state;
     const { askAgainAfter } = config.workload;
-    if (table.length === 1 || askAgainAfter === ZERO) return NEVER;
-    // Clients may not have sent the questions of this instant yet.
-    let next = after(now, askAgainAfter);
+    if (table.length === 1) return NEVER;
+    // Clients may not have sent the questions of this instant yet. Open ones keep their time if the setting changes.
+    let next = askAgainAfter === ZERO ? NEVER : after(now, askAgainAfter);
     for (const { clients } of this.clusters) {
       for (const { open } of clients) for (const { againAt } of open) next = earlier(next, againAt);
     }
@@ -176,6 +176,7 @@ export class ShardedStore implements WholeStore {
       feedAnswer(hash, question, answer.neighbours);
       if (question.k === undefined) continue;
       answers.push(answer);
+      if (answer.outcome === "partial" || answer.outcome === "none") this.state.lastLacking = answer;
       this.state.served = countAnswer(this.state.served, answer);
       if (answers.length > ANSWERS_KEPT) answers.shift();
       this.onAnswer?.(answer);

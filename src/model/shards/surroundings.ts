@@ -1,7 +1,7 @@
 /** Connects a shard with the machines that it shares with other shards, and with its clients' routers. */
 import { present } from "../../base/assert.ts";
 import { type ClientId, isClient, type ReplicaId, slotOf } from "../../base/ids.ts";
-import { between, ZERO } from "../../base/units.ts";
+import { between, type Micros, seconds, ZERO } from "../../base/units.ts";
 import { memberOf } from "../cluster/absorb.ts";
 import type { Surroundings } from "../cluster/observer.ts";
 import type { ClusterState } from "../cluster/state.ts";
@@ -66,7 +66,7 @@ function reached(state: StoreState, shard: number, cluster: ClusterState, flight
 
 /** Handles an event of a client in one shard: the shard's part in a question may have begun or ended. */
 function hear(
-  { router, routing, table }: StoreState,
+  { router, routing, table, savedAt }: StoreState,
   shard: number,
   { monitor: observing, config, counters }: ClusterState,
   id: ClientId,
@@ -111,6 +111,7 @@ function hear(
         break;
       }
       case "writeAcknowledged":
+        noteSaved(present(savedAt[shard], "the saves of a shard"), at);
         if (monitor !== undefined) noteTruthChanging(router, shard, monitor, event.operation.id);
         end(partOf(router, shard, event.requestId), "answered");
         break;
@@ -124,6 +125,12 @@ function hear(
       default:
     }
   }
+}
+
+/** Adds the instant of a save to those of its shard, and forgets those that are more than a second older. */
+function noteSaved(instants: Micros[], at: Micros): void {
+  instants.push(at);
+  while (between(instants[0] ?? at, at) > seconds(1)) instants.shift();
 }
 
 /** Keeps an item's newest acknowledged version for all open searches, because a newer one is being acknowledged. */

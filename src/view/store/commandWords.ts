@@ -339,6 +339,10 @@ export function commandSentence(command: Command, at: Micros, context: WordConte
       return `A search now asks ${nprobeWords(command.nprobe)}`;
     case "setRouting":
       return `Of each shard, a client now asks ${ROUTING_WORDS[command.routing]}`;
+    case "setAskAgain":
+      return command.askAgainAfter === 0
+        ? "A client now asks no second copy"
+        : `A client now asks a second copy after ${duration(command.askAgainAfter)}`;
     case "setLeaderless":
       return `From now on ${leaderlessValue(command.settings)}`;
     case "setGameDay":

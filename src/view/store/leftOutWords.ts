@@ -40,6 +40,10 @@ function wholeWords(setting: Setting): SetWords | undefined {
       return { thing: "the shards that a search asks", value: nprobeWords(setting.nprobe) };
     case "setRouting":
       return { thing: "the copy that is asked", value: ROUTING_WORDS[setting.routing] };
+    case "setAskAgain": {
+      const value = setting.askAgainAfter === 0 ? "never" : `after ${duration(setting.askAgainAfter)}`;
+      return { thing: "asking a second copy", value };
+    }
     case "setLeaderless":
       return { thing: "how replicas are kept alike", value: leaderlessValue(setting.settings) };
     case "setGameDay": {

@@ -18,6 +18,7 @@ const OF_STORES: ReadonlySet<TimedCommand["command"]["kind"]> = new Set([
   "removeMachine",
   "setNprobe",
   "setRouting",
+  "setAskAgain",
 ]);
 
 /** The commands that the new run repeats: all up to `at`, and later ones of the script. */

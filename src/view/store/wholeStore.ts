@@ -22,11 +22,13 @@ export interface MachineSummary {
   readonly slowFactor: number;
   /** Share of the last seconds that the machine was busy, from 0 to 1. */
   readonly busy: number;
+  /** Number of messages that wait until the machine has done its earlier work. */
+  readonly waiting: number;
 }
 
 /** The machines of a store of shards, with the shards that each of them holds and leads. */
 export function machinesOf({ machines, shards }: StoreFrame): readonly MachineSummary[] {
-  return machines.map(({ id, isUp, isLeaving, isPaused, slowFactor, busy }) => {
+  return machines.map(({ id, isUp, isLeaving, isPaused, slowFactor, busy, waiting }) => {
     const here = shards.flatMap(({ copies, leader }, shard) => {
       const at = copies.findIndex(({ machine }) => machine === id);
       const copy = copies[at];
@@ -41,6 +43,7 @@ export function machinesOf({ machines, shards }: StoreFrame): readonly MachineSu
       isPaused,
       slowFactor,
       busy,
+      waiting,
     };
   });
 }

@@ -1,8 +1,8 @@
 // Commands that a store takes for all of its shards, and what it says where it takes them not.
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
-import { clientId } from "../../../src/base/ids.ts";
-import { seconds } from "../../../src/base/units.ts";
+import { clientId, replicaId } from "../../../src/base/ids.ts";
+import { type Micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { impossibleProblem } from "../../../src/model/cluster/impossible.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
@@ -105,5 +105,22 @@ describe("the copy of a shard that clients ask", () => {
     expect(asked.size).toBe(3);
     const { shards: _, ...alone } = storeConfig(1);
     expect(impossibleProblem(alone, { kind: "setRouting", routing: "random" })?.field).toBe("routing");
+  });
+
+  it("lets clients ask a second copy from some instant on, and remembers the last search that lacked a shard", () => {
+    const lacking = (askAgainAfter: Micros) => {
+      const run = new StoreRun(storeConfig(1, {}, { workload: { askAgainAfter: ZERO } }), tinyDataset);
+      run.runUntil(seconds(1));
+      run.command({ kind: "setAskAgain", askAgainAfter });
+      run.command({ kind: "crash", replicaId: replicaId(4) });
+      run.runUntil(seconds(6));
+      run.hash();
+      expect(run.store.state.answers.at(-1)?.outcome).toBe("whole");
+      return run.store.state.lastLacking?.outcome;
+    };
+    expect(lacking(ZERO)).toBe("partial");
+    expect(lacking(millis(60))).toBeUndefined();
+    const { shards: _, ...alone } = storeConfig(1);
+    expect(impossibleProblem(alone, { kind: "setAskAgain", askAgainAfter: ZERO })?.field).toBe("askAgainAfter");
   });
 });
