@@ -4,6 +4,7 @@ import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import type { Supposed } from "../store/interfaceState.ts";
+import type { ReplicaSummary } from "../store/runFacts.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { copiesOfShard, cutsInShard, type MachineSummary, machinesOf, storeSides } from "../store/wholeStore.ts";
 import { somebodySaves } from "./peerSituation.ts";
@@ -43,7 +44,8 @@ const SAVING: Readonly<Record<ClusterKind, SavingOfKind>> = {
   leaderless: { isSaving: somebodySaves, willSave: () => false },
 };
 
-function isSaving(situation: Situation): boolean {
+/** True when a write to a shard can succeed now. */
+export function isSaving(situation: Situation): boolean {
   return SAVING[kindOfCluster(situation.config)].isSaving(situation);
 }
 
@@ -52,15 +54,19 @@ export function couldElect(situation: Situation): boolean {
   return SAVING[kindOfCluster(situation.config)].willSave(situation);
 }
 
+/** `copy` as it would be after it had won the next election of its shard. */
+export function asNextLeader({ facts }: Situation, copy: ReplicaSummary): ReplicaSummary {
+  return { ...copy, role: "leader", term: term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1) };
+}
+
 function canElect(situation: Situation): boolean {
-  const { alive, majority, facts } = situation;
-  const next = term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1);
+  const { alive, majority } = situation;
   const voters = alive.filter((replica) => isAwake(replica) && !replica.quarantined);
   return voters.some((one) => {
     const reached = reachOf(situation, one);
     const others = voters.filter(({ replicaId }) => reached.includes(replicaId));
     const isLed = others.some(({ role }) => role === "leader");
-    return !isLed && others.length >= majority && canSave(situation, { ...one, role: "leader", term: next });
+    return !isLed && others.length >= majority && canSave(situation, asNextLeader(situation, one));
   });
 }
 

@@ -62,6 +62,18 @@ describe("a store of shards", () => {
     expect(screen.getByRole("heading", { name: "m4 is down. All shards go on." })).toBeVisible();
   });
 
+  it("says of each shard and copy that cannot save so, although it has a leader", async () => {
+    const run = storeWith(4);
+    run.command({ kind: "crash", replicaId: replicaId(5) });
+    run.runUntil(seconds(4));
+    await renderApp({ frame: pictureOfStore(run), shows: "plain" });
+    const table = within(await grid());
+    const stuck = table.getAllByRole("rowheader", { name: /cannot save/ }).map(({ textContent }) => textContent);
+    expect(stuck).toEqual(["Ccannot save: 1 of 3", "Dcannot save: 1 of 3"]);
+    expect(table.getAllByRole("cell", { name: /alone$/ })).toHaveLength(2);
+    expect(table.getByRole("columnheader", { name: "m3" })).toBeVisible();
+  });
+
   it("says that N counts the copies of a shard, not the machines", async () => {
     const { emit } = await renderApp({ frame: pictureOfStore(storeWith()), shows: "plain" });
     await emit({ config: { ...storeConfig(1), cluster: { ...storeConfig(1).cluster, mode: "asynchronous" } } });

@@ -45,7 +45,6 @@ export function CopyGlyph({ shard, slot, isAsked, slide }: CopyGlyphProps) {
         countdown: isWaiting ? countdownOf(copy, virtualNow) : undefined,
       });
       if (isPeer) figure.element.dataset.hue = "settled";
-      element.toggleAttribute("data-paused", alive && status.conditions.paused);
     };
     if (frames.latest !== undefined) draw(frames.latest);
     const stop = frames.subscribe(draw);

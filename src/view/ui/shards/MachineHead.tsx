@@ -1,6 +1,6 @@
 /** The head of a column in the picture of all shards: a machine with its state, and a menu of actions. */
 import { useRef, useState } from "react";
-import { machineName } from "../../../model/protocol/shards.ts";
+import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import { percent } from "../../store/format.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
 import type { MachineSummary } from "../../store/wholeStore.ts";
@@ -8,25 +8,30 @@ import { canLeave } from "../../words/storePlan.ts";
 import { useServices, useView } from "../appContext.ts";
 import { EntryList } from "../stage/FigureMenu.tsx";
 import { entriesOfMachine } from "./machineEntries.ts";
+import { Pile } from "./Work.tsx";
 
-function stateWords(
-  { isUp, isLeaving, isPaused, slowFactor, leads, shards }: MachineSummary,
-  isCutOff: boolean,
-): string {
+/** The reason why a machine cannot do its work; undefined if it can. */
+function troubleWords({ isUp, isPaused, slowFactor }: MachineSummary, isCutOff: boolean): string | undefined {
   if (!isUp) return "down";
-  if (isLeaving) return "leaving";
   if (isPaused) return "paused";
   if (isCutOff) return "cut off";
-  if (slowFactor !== 1) return "slow";
+  return slowFactor > 1 ? "slow" : undefined;
+}
+
+function stateWords({ isLeaving, leads, shards }: MachineSummary): string {
+  if (isLeaving) return "leaving";
   if (shards.length === 0) return "empty";
-  return leads.length === 0 ? "" : `leads ${leads.length}`;
+  if (leads.length === 0) return "";
+  return `leads ${leads.length > 2 ? leads.length : leads.map(shardName).join(", ")}`;
 }
 
 interface MachineHeadProps {
   readonly machine: MachineSummary;
   readonly isCutOff: boolean;
-  /** True if work takes time in this store: then the head says how busy the machine is. */
-  readonly showsWork: boolean;
+  /** True if a lesson asks about the death of this machine, which comes next. */
+  readonly isDying: boolean;
+  /** Number of waiting messages for which a square stands; undefined if work takes no time in this store. */
+  readonly square: number | undefined;
   readonly supposed: Supposed | undefined;
 }
 
@@ -34,7 +39,7 @@ interface MachineHeadProps {
  * The head of a machine's column. A press opens the menu of the machine. While a person considers that another machine
  * dies or leaves, a press considers the same for this one.
  */
-export function MachineHead({ machine, isCutOff, showsWork, supposed }: MachineHeadProps) {
+export function MachineHead({ machine, isCutOff, isDying, square, supposed }: MachineHeadProps) {
   const { store } = useServices();
   const button = useRef<HTMLButtonElement>(null);
   const [opened, setOpened] = useState<"pointer" | "key">();
@@ -45,7 +50,8 @@ export function MachineHead({ machine, isCutOff, showsWork, supposed }: MachineH
   const isChoice = fate !== undefined && fate.machine !== machine.id && machine.isUp && machine.shards.length > 0;
   const isSupposed = fate?.machine === machine.id;
   const { current: element } = button;
-  const state = stateWords(machine, isCutOff);
+  const trouble = isDying ? "dies" : troubleWords(machine, isCutOff);
+  const state = isSupposed ? `if it ${fate.what}` : stateWords(machine);
   // A narrow table has no room for what the frame of a column or the ring of a copy shows.
   const isSeen = isSupposed || state.startsWith("leads");
   const press = (isByKey: boolean) => {
@@ -65,14 +71,21 @@ export function MachineHead({ machine, isCutOff, showsWork, supposed }: MachineH
         onClick={({ detail }) => press(detail === 0)}
       >
         <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>{name}</strong>{" "}
-        <span className={`${isSupposed || !machine.isUp ? "strong" : "quiet"} ${isSeen ? "if-room" : ""}`}>
-          {isSupposed ? `if it ${fate.what}` : state}
-        </span>
-        {showsWork ? (
-          <span className="quiet block">
+        {trouble === undefined || isSupposed ? (
+          <span className={`shards-line ${isSupposed ? "strong" : "quiet"} ${isSeen ? "if-room" : "block"}`}>
+            {state}
+          </span>
+        ) : (
+          <span className="shards-line block">
+            <span className="flagged">{trouble}</span>
+          </span>
+        )}
+        {square === undefined ? null : (
+          <span className="shards-line quiet if-room">
             {machine.isUp ? ` ${percent(Math.round(machine.busy * 100) / 100)} busy` : ""}
           </span>
-        ) : null}
+        )}
+        {square === undefined ? null : <Pile waiting={machine.waiting} size={square} />}
       </button>
       {opened === undefined || element === null ? null : (
         <EntryList

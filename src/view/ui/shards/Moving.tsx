@@ -1,23 +1,31 @@
 /** Copies that move along their row to another machine, or would after a considered change. */
 import type { CSSProperties } from "react";
-import type { CopyMove, MachineId, Placement } from "../../../model/protocol/shards.ts";
+import type { StoreFrame } from "../../../model/protocol/frame.ts";
+import type { CopyMove, MachineId, MoveNews, Placement } from "../../../model/protocol/shards.ts";
 import { moveWords } from "../../words/storeMoves.ts";
 import type { MachinePlan } from "../../words/storePlan.ts";
 import { useView } from "../appContext.ts";
 
+/** The moves that have ended since the last thing that was done to the store. They stay marked until the next one. */
+export function latestMoves({ arrived, commands }: StoreFrame): readonly MoveNews[] {
+  const since = commands.at(-1)?.at ?? 0;
+  return arrived.filter(({ at }) => at > since);
+}
+
 interface WayProps {
-  readonly move: CopyMove;
+  readonly move: CopyMove | MoveNews;
   readonly machines: readonly MachineId[];
 }
 
-/** The line between the former and the new machine of a copy, with a mark for the progress of its move. */
+/** The line between the former and the new machine of a copy, with a mark for the progress while it moves. */
 export function MoveWay({ move, machines }: WayProps) {
   const [from, to] = [machines.indexOf(move.from), machines.indexOf(move.to)];
   if (from < 0 || to < 0) return null;
-  const places = { "--from": Math.min(from, to), "--to": Math.max(from, to), "--at": from + (to - from) * move.done };
+  const done = "done" in move ? move.done : 1;
+  const places = { "--from": Math.min(from, to), "--to": Math.max(from, to), "--at": from + (to - from) * done };
   return (
     <span className="shards-move" style={places as CSSProperties}>
-      <span />
+      {"done" in move ? <span /> : null}
     </span>
   );
 }
@@ -48,7 +56,7 @@ const PLACEMENTS = ["emptiest", "ring", "modulo"] as const;
 export function HowMuchMoves({ plan, placement }: { readonly plan: MachinePlan; readonly placement: Placement }) {
   const { moved, copies } = plan;
   return (
-    <dl className="shards-moved gap-4 rows">
+    <dl className="shards-bars gap-4 rows">
       {PLACEMENTS.map((way) => (
         <div key={way} data-own={way === placement ? "" : undefined}>
           <dt className={way === placement ? "strong ink" : "quiet"}>{PLACEMENT_WORDS[way]}</dt>

@@ -34,6 +34,22 @@ export function SearchHead({ answer }: { readonly answer: MergedAnswer | undefin
   );
 }
 
+/** The head of one of two searches that stand side by side: its time, and the number of shards that answered. */
+export function ComparedHead({ when, answer }: { readonly when: string; readonly answer: MergedAnswer }) {
+  const { parts, askedAt, endedAt } = answer;
+  const heard = parts.filter(({ outcome }) => outcome === "answered").length;
+  return (
+    <>
+      <strong className="block">
+        {when}: <span className="unbroken">{duration(between(askedAt, endedAt))}</span>
+      </strong>{" "}
+      <span className={heard < parts.length ? "late strong" : "quiet"}>
+        {heard} of {parts.length} <span className="shards-more">shards</span>
+      </span>
+    </>
+  );
+}
+
 /** Largest number of results that are drawn as dots; more results are a number. */
 const MOST_DOTS = 3;
 
@@ -45,7 +61,7 @@ interface DotsProps {
 
 function Dots({ count, sign, words }: DotsProps) {
   return (
-    <span className="shards-found unbroken medium">
+    <span className="shards-found unbroken">
       <span aria-hidden="true">{count > MOST_DOTS ? `${count} ${sign}` : sign.repeat(count)}</span>
       <span className="only-read">{count === 0 ? "" : `, ${count} ${words}`}</span>
     </span>
@@ -54,7 +70,9 @@ function Dots({ count, sign, words }: DotsProps) {
 
 interface SearchPartProps extends Pick<ShardFrame, "copies"> {
   readonly shard: number;
-  readonly answer: MergedAnswer | undefined;
+  readonly answer: MergedAnswer;
+  /** The time for which a bar of the full width stands, in microseconds. */
+  readonly longest: number;
 }
 
 /**
@@ -77,10 +95,9 @@ function NotAsked({ shard, answer }: { readonly shard: number; readonly answer: 
  * The part of one shard in the last search. The bar is amber until a second copy was asked, or to its end if no copy
  * answered. Dots are results.
  */
-export function SearchPart({ shard, copies, answer }: SearchPartProps) {
+export function SearchPart({ shard, copies, answer, longest }: SearchPartProps) {
   const arrived = useView(({ store }) => store?.arrived);
-  const part = answer?.parts.find((one) => one.shard === shard);
-  if (answer === undefined) return null;
+  const part = answer.parts.find((one) => one.shard === shard);
   if (part === undefined) return <NotAsked shard={shard} answer={answer} />;
   const { askedAt, endedAt } = answer;
   const whole = Math.max(1, between(askedAt, endedAt));
@@ -96,7 +113,7 @@ export function SearchPart({ shard, copies, answer }: SearchPartProps) {
   return (
     <div className="row">
       <div className="grow narrow">
-        <span className="shards-track line gap-0" aria-hidden="true">
+        <span className="shards-track line gap-0" style={{ width: `${(100 * whole) / longest}%` }} aria-hidden="true">
           <span style={{ width: `${(100 * waited) / whole}%` }} data-waited="" />
           <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
         </span>

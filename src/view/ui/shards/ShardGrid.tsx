@@ -1,27 +1,25 @@
 /** The picture of all shards, a table for screen readers too: a row is a shard, a column a machine. */
 import "./shards.css";
-import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from "react";
-import { type MachineId, machineName, shardName } from "../../../model/protocol/shards.ts";
+import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from "react";
+import type { StoreFrame } from "../../../model/protocol/frame.ts";
+import { type MachineId, type MergedAnswer, machineName, shardName } from "../../../model/protocol/shards.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
-import { isAsking, isTaught, playOf } from "../../store/course.ts";
-import type { Supposed } from "../../store/interfaceState.ts";
-import { kindWordsOf } from "../../store/kindWords.ts";
 import { machinesOf, storeSides, withClients } from "../../store/wholeStore.ts";
-import { canJoin, machinePlanOf } from "../../words/storePlan.ts";
-import { deathOf } from "../../words/storeScene.ts";
-import { actionById } from "../actions.ts";
+import { type MachinePlan, machinePlanOf } from "../../words/storePlan.ts";
+import { type Death, deathOf } from "../../words/storeScene.ts";
+import { troublesOf } from "../../words/storeTrouble.ts";
 import { useServices, useView } from "../appContext.ts";
 import { useOneStop } from "../controls/useOneStop.ts";
-import { lookOf } from "../course/CoursePins.tsx";
-import { isFramed } from "../framed.ts";
-import { keyLabel, performAction } from "../performAction.ts";
+import { GridFoot } from "./GridFoot.tsx";
 import { MachineHead } from "./MachineHead.tsx";
-import { supposing } from "./machineEntries.ts";
+import { HowMuchMoves, latestMoves } from "./Moving.tsx";
 import { RowMessages } from "./rowMessages.ts";
-import { SearchHead } from "./SearchPart.tsx";
+import { ComparedHead, SearchHead, SearchPart } from "./SearchPart.tsx";
 import { ShardRow } from "./ShardRow.tsx";
-import { SecondDeath } from "./Supposed.tsx";
-import { useShownAnswer } from "./useShownAnswer.ts";
+import { FateText, SecondDeath } from "./Supposed.tsx";
+import { useLessonMarks } from "./useLessonMarks.ts";
+import { ownSearch, useShownAnswer } from "./useShownAnswer.ts";
+import { SavesKeptUp, squareSize } from "./Work.tsx";
 
 /** Moves the focus with the arrow keys: up and down between the names of shards, left and right between machines. */
 function moveInGrid(event: KeyboardEvent<HTMLElement>): void {
@@ -65,42 +63,6 @@ function CutHere({ after }: { readonly after: MachineId }) {
   );
 }
 
-interface FootProps {
-  readonly supposed: Supposed["what"] | undefined;
-  readonly hasRoom: boolean;
-}
-
-function Foot({ supposed, hasRoom }: FootProps) {
-  const services = useServices();
-  const { copySign } = useView(kindWordsOf);
-  const suppose = actionById("suppose");
-  // During lessons and presentations the key means something else, and on an embedded page it does nothing.
-  const hasKey = useView((state) => !(isFramed() || state.presents || isTaught(state)));
-  const join = supposing(supposed === "joins" ? undefined : { what: "joins" });
-  return (
-    <div className="shards-foot row gap-4 wrap quiet fine pad-y-1">
-      <button
-        type="button"
-        className="button"
-        aria-pressed={supposed === "dies"}
-        onClick={() => void performAction(suppose, services)}
-      >
-        What if one dies? {hasKey ? <kbd>{keyLabel(suppose?.key ?? "")}</kbd> : null}
-      </button>
-      {hasRoom ? (
-        <button type="button" className="button" aria-pressed={supposed === "joins"} onClick={() => join(services)}>
-          What if one joins?
-        </button>
-      ) : null}
-      <ul className="line gap-4 wrap" aria-hidden="true">
-        <li data-sign={copySign.sign}>{copySign.words}</li>
-        {supposed === undefined ? <li data-sign="asked">asked by this search</li> : null}
-        {supposed === "dies" || supposed === "leaves" ? <li>press another machine</li> : null}
-      </ul>
-    </div>
-  );
-}
-
 function useMessages(field: React.RefObject<HTMLElement | null>, isThere: boolean): void {
   const { frames } = useServices();
   useEffect(() => {
@@ -110,14 +72,67 @@ function useMessages(field: React.RefObject<HTMLElement | null>, isThere: boolea
   }, [field, frames, isThere]);
 }
 
+/** A column at the right of the machines: its head, and a cell for each shard or a single one for all of them. */
+type Aside = { readonly name: string; readonly head: ReactNode } & (
+  | { readonly cell: (shard: number) => ReactNode }
+  | { readonly whole: ReactNode }
+);
+
+function titled(title: string, more = ""): ReactNode {
+  return (
+    <>
+      <strong className="one-line block">{title}</strong> <span className="quiet">{more}</span>
+    </>
+  );
+}
+
+function deathAside({ machine, fates }: Death): Aside {
+  const cell = (shard: number) => <FateText fate={fates[shard]} />;
+  return { name: "death", head: titled(`If ${machineName(machine)} dies`), cell };
+}
+
+function planAside({ config }: StoreFrame, plan: MachinePlan): Aside {
+  const whole = <HowMuchMoves plan={plan} placement={config.placement} />;
+  return { name: "plan", head: titled("How much moves?", `copies of ${plan.copies}`), whole };
+}
+
+function savesAside({ shards }: StoreFrame, asked: number): Aside {
+  const saved = shards.reduce((sum, { savedLately }) => sum + savedLately, 0);
+  return { name: "saves", head: titled("Saves a second"), whole: <SavesKeptUp asked={asked} saved={saved} /> };
+}
+
+/** A column for each search. Two searches are an earlier and the newest one, and have a common scale. */
+function searchAsides({ shards }: StoreFrame, answers: readonly MergedAnswer[]): readonly Aside[] {
+  if (answers.length === 0) return [{ name: "Now", head: <SearchHead answer={undefined} />, cell: () => null }];
+  const longest = Math.max(1, ...answers.map(({ askedAt, endedAt }) => endedAt - askedAt));
+  return answers.map((answer, at) => {
+    const name = at < answers.length - 1 ? "Before" : "Now";
+    return {
+      name,
+      head: answers.length === 1 ? <SearchHead answer={answer} /> : <ComparedHead when={name} answer={answer} />,
+      cell: (shard) => (
+        <SearchPart shard={shard} copies={shards[shard]?.copies ?? []} answer={answer} longest={longest} />
+      ),
+    };
+  });
+}
+
+function asideCell(aside: Aside, shard: number, rows: number): ReactNode {
+  if ("whole" in aside && shard > 0) return null;
+  return (
+    <td key={aside.name} className="shards-part" rowSpan={"whole" in aside ? rows : undefined}>
+      {"whole" in aside ? aside.whole : aside.cell(shard)}
+    </td>
+  );
+}
+
 export default function ShardGrid() {
   const services = useServices();
   const store = useView((state) => state.store);
   const config = useView((state) => state.config);
   const supposed = useView((state) => state.supposed);
-  const isHidden = useView(isAsking);
-  const play = useView(playOf);
-  const looked = play && lookOf(play);
+  const { isHidden, dying, lookedAt, hasTwoSearches } = useLessonMarks();
+  const isSearching = useView((state) => ownSearch(state) !== undefined);
   const answer = useShownAnswer();
   const field = useRef<HTMLElement>(null);
   const table = useRef<HTMLTableElement>(null);
@@ -137,12 +152,20 @@ export default function ShardGrid() {
     () => (store === undefined || config === undefined ? undefined : deathOf(store, config.cluster, supposed)),
     [store, config, supposed],
   );
-  if (store === undefined) return null;
+  if (store === undefined || config === undefined) return null;
   const standing = machinesOf(store);
   const machines = [...standing.map(({ id }) => id), ...(plan?.joins === true ? [plan.machine] : [])];
   const moves = plan?.moves ?? (isHidden ? [] : store.moves);
   const isSupposing = death !== undefined || plan !== undefined;
   const showsWork = standing.some(({ busy }) => busy > 0);
+  const troubles = isHidden ? undefined : troublesOf(store, config.cluster);
+  const moved = isHidden || isSupposing ? [] : latestMoves(store);
+  const before = hasTwoSearches && store.lastLacking?.number !== answer?.number ? store.lastLacking : undefined;
+  const answers = isSupposing || answer === undefined ? [] : [before ?? [], answer].flat();
+  const { writesPerSecond, searchesPerSecond } = config.workload;
+  const onlySaves = answer === undefined && !isSearching && searchesPerSecond === 0 && writesPerSecond > 0;
+  const single = (death && deathAside(death)) ?? (plan && planAside(store, plan));
+  const asides = single ? [single] : onlySaves ? [savesAside(store, writesPerSecond)] : searchAsides(store, answers);
   const sides = storeSides(store);
   const sideOf = (id: MachineId) => sides.findIndex((side) => side.includes(id));
   return (
@@ -152,9 +175,10 @@ export default function ShardGrid() {
       aria-label="Shards and machines"
       data-supposing={death === undefined ? undefined : ""}
       data-working={showsWork ? "" : undefined}
+      data-asides={asides.length}
       onKeyDown={moveInGrid}
     >
-      <table ref={table} className="shards-table small wide relative">
+      <table ref={table} className="shards-table wide relative">
         <caption className="only-read">
           A row is a shard, a column a machine. Arrow keys go from shard to shard and from machine to machine.
         </caption>
@@ -171,13 +195,17 @@ export default function ShardGrid() {
                   className="shards-column"
                   data-down={isUp ? undefined : ""}
                   data-supposed={(death ?? plan)?.machine === id ? "" : undefined}
-                  data-looked={looked === id ? play?.step : undefined}
+                  data-looked={lookedAt(id)}
                   data-wall={next !== undefined && sideOf(id) !== sideOf(next) ? "" : undefined}
                 >
                   <MachineHead
-                    machine={machine}
+                    machine={{
+                      ...machine,
+                      leads: machine.leads.filter((shard) => troubles?.[shard]?.why === undefined),
+                    }}
                     isCutOff={sideOf(id) > 0}
-                    showsWork={showsWork}
+                    isDying={dying.includes(id)}
+                    square={showsWork ? squareSize(store) : undefined}
                     supposed={isSupposing ? supposed : undefined}
                   />
                   {next === undefined || sides.length > 1 ? null : <CutHere after={id} />}
@@ -189,18 +217,11 @@ export default function ShardGrid() {
                 <strong className="large bold block unbroken">new</strong> <span className="if-room">if it joins</span>
               </th>
             ) : null}
-            <th scope="col" className="shards-part">
-              {death !== undefined ? (
-                <strong className="one-line block">If {machineName(death.machine)} dies</strong>
-              ) : plan !== undefined ? (
-                <>
-                  <strong className="one-line block">How much moves?</strong>{" "}
-                  <span className="quiet">copies of {plan.copies}</span>
-                </>
-              ) : (
-                <SearchHead answer={answer} />
-              )}
-            </th>
+            {asides.map(({ name, head }) => (
+              <th key={name} scope="col" className="shards-part">
+                {head}
+              </th>
+            ))}
           </tr>
         </thead>
         <tbody>
@@ -210,11 +231,15 @@ export default function ShardGrid() {
               shard={shard}
               frame={frame}
               machines={machines}
-              answer={answer}
-              death={death}
-              plan={plan}
+              answer={answers.at(-1)}
+              trouble={troubles?.[shard]}
+              supposedDead={death?.machine}
+              isPlanned={plan !== undefined}
               moves={moves.filter((move) => move.shard === shard)}
-            />
+              moved={moved.filter((move) => move.shard === shard)}
+            >
+              {asides.map((aside) => asideCell(aside, shard, rows))}
+            </ShardRow>
           ))}
         </tbody>
         {death === undefined ? null : (
@@ -223,7 +248,7 @@ export default function ShardGrid() {
           </tfoot>
         )}
       </table>
-      <Foot supposed={isSupposing ? supposed?.what : undefined} hasRoom={canJoin(store)} />
+      <GridFoot store={store} supposed={isSupposing ? supposed?.what : undefined} answers={answers} />
     </section>
   );
 }

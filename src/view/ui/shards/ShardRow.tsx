@@ -1,24 +1,27 @@
-/** The row of one shard: its name, its copies below their machines, and its part of the last search. */
-import { type CSSProperties, type MouseEvent, useState } from "react";
+/** The row of one shard: its name, its state, and its copies below their machines. */
+import { type CSSProperties, type MouseEvent, type ReactNode, useState } from "react";
 import { isSame } from "../../../base/equality.ts";
 import { slotOf } from "../../../base/ids.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
-import { type CopyMove, type MachineId, type MergedAnswer, shardName } from "../../../model/protocol/shards.ts";
+import {
+  type CopyMove,
+  type MachineId,
+  type MergedAnswer,
+  type MoveNews,
+  machineName,
+  shardName,
+} from "../../../model/protocol/shards.ts";
 import { showShard } from "../../page/shards.ts";
 import { plural } from "../../store/format.ts";
 import { termOfShard } from "../../store/wholeStore.ts";
-import type { MachinePlan } from "../../words/storePlan.ts";
-import type { Death } from "../../words/storeScene.ts";
-import { useServices, useView } from "../appContext.ts";
+import type { ShardTrouble } from "../../words/storeTrouble.ts";
+import { useServices } from "../appContext.ts";
 import { hueOf } from "../draw/hues.ts";
 import { CopyGlyph } from "./CopyGlyph.tsx";
-import { Arriving, HowMuchMoves, MoveWay } from "./Moving.tsx";
-import { SearchPart } from "./SearchPart.tsx";
-import { FateText } from "./Supposed.tsx";
+import { Arriving, MoveWay } from "./Moving.tsx";
 
 function copyWords({ alive, status }: ShardFrame["copies"][number], isLeader: boolean): string {
   if (!alive) return "down";
-  if (status.conditions.paused) return "paused";
   if (status.role === "peer") return `${plural(status.vectorCount, "item")}`;
   const role = isLeader
     ? "leads"
@@ -30,18 +33,21 @@ function copyWords({ alive, status }: ShardFrame["copies"][number], isLeader: bo
   return `${role}, term ${status.currentTerm}`;
 }
 
-interface WayProps extends Pick<RowProps, "machines" | "moves"> {
+interface WayProps extends Pick<RowProps, "machines" | "moves" | "moved"> {
   readonly columns: readonly number[];
   readonly hue: number | "settled" | undefined;
 }
 
 /** The line between the first and the last copy, along which messages (`rowMessages.ts`) and copies move. */
-function Way({ columns, hue, machines, moves }: WayProps) {
+function Way({ columns, hue, machines, moves, moved }: WayProps) {
   const ends = { "--first": Math.min(...columns), "--last": Math.max(...columns) } as CSSProperties;
   return (
     <span className="shards-way tall" data-hue={hue} style={ends} aria-hidden="true">
       {moves.map((move) => (
         <MoveWay key={move.copy} move={move} machines={machines} />
+      ))}
+      {moved.map((move) => (
+        <MoveWay key={`${move.copy} ${move.at}`} move={move} machines={machines} />
       ))}
       <canvas />
     </span>
@@ -53,10 +59,18 @@ interface RowProps {
   readonly frame: ShardFrame;
   readonly machines: readonly MachineId[];
   readonly answer: MergedAnswer | undefined;
-  readonly death: Death | undefined;
-  readonly plan: MachinePlan | undefined;
+  /** Undefined while a question of a lesson hides the state of all shards. */
+  readonly trouble: ShardTrouble | undefined;
+  /** The machine whose death a person is considering. */
+  readonly supposedDead: MachineId | undefined;
+  /** True if `moves` are those of a considered change. */
+  readonly isPlanned: boolean;
   /** Copies of this shard that are moving, or would move after a considered change. */
   readonly moves: readonly CopyMove[];
+  /** Copies of this shard that have just moved. */
+  readonly moved: readonly MoveNews[];
+  /** The cells at the right of the machines. */
+  readonly children: ReactNode;
 }
 
 /** For each copy, the number of columns to its former machine, from which it glides to the present one. */
@@ -72,29 +86,54 @@ function useSlides(copies: ShardFrame["copies"], machines: RowProps["machines"])
   return slides;
 }
 
-export function ShardRow({ shard, frame, machines, answer, death, plan, moves }: RowProps) {
+/** The two lines beside the name of a shard: its items and its term, or the reason why it cannot save. */
+function ShardState({ frame, trouble }: Pick<RowProps, "frame" | "trouble">) {
+  if (trouble?.why !== undefined) {
+    return (
+      <span className="shards-stuck flagged unbroken">
+        <span className="block">cannot save:</span> {trouble.why}
+      </span>
+    );
+  }
+  const running = frame.copies.filter(({ alive }) => alive);
+  const items = Math.max(0, ...(running.length > 0 ? running : frame.copies).map(({ status }) => status.vectorCount));
+  const term = trouble && termOfShard(frame);
+  return (
+    <span className="shards-state if-room quiet">
+      <span>
+        <span className="block">{plural(items, "item")}</span> {term === undefined ? "" : `term ${term}`}
+      </span>
+    </span>
+  );
+}
+
+/** The colour of a row's line; undefined without a leader, unless that would answer a question. */
+function hueOfRow({ frame, trouble }: Pick<RowProps, "frame" | "trouble">): WayProps["hue"] {
+  if (trouble?.why !== undefined) return undefined;
+  if (frame.copies.some(({ status }) => status.role === "peer")) return "settled";
+  return hueOf(termOfShard(frame) ?? Math.max(...frame.copies.map(({ status }) => status.currentTerm)));
+}
+
+export function ShardRow(row: RowProps) {
+  const { shard, frame, machines, answer, trouble, supposedDead, isPlanned, moves, moved, children } = row;
   const services = useServices();
   const { copies, leader } = frame;
-  const isUnled = copies.some(({ status }) => status.role === "peer");
-  const running = copies.filter(({ alive }) => alive);
-  const items = Math.max(0, ...(running.length > 0 ? running : copies).map(({ status }) => status.vectorCount));
-  const term = termOfShard(frame);
-  const state = isUnled ? "" : term === undefined ? "no leader" : `term ${term}`;
   const open = () => void showShard(services, shard);
   const onClick = ({ target }: MouseEvent) => {
     if (target instanceof Element && target.closest("button") === null) open();
   };
   const part = answer?.parts.find((one) => one.shard === shard);
   const asked = new Set(part?.asked.map(({ copy }) => slotOf(copy)));
-  const isSupposing = death !== undefined || plan !== undefined;
-  const isUnasked = answer !== undefined && part === undefined && !isSupposing;
   const slides = useSlides(copies, machines);
-  const rows = useView(({ store }) => store?.shards.length ?? 1);
-  const placement = useView(({ store }) => store?.config.placement ?? "emptiest");
   const columns = copies.map(({ machine }) => machines.indexOf(machine));
   return (
     // The whole row reacts to the pointer. For the keyboard there is a button in it.
-    <tr className="shards-row" data-unasked={isUnasked ? "" : undefined} onClick={onClick}>
+    <tr
+      className="shards-row"
+      data-unasked={answer !== undefined && part === undefined ? "" : undefined}
+      data-stuck={trouble?.why === undefined ? undefined : ""}
+      onClick={onClick}
+    >
       <th scope="row">
         <div className="row gap-1">
           <button
@@ -107,54 +146,39 @@ export function ShardRow({ shard, frame, machines, answer, death, plan, moves }:
           >
             {shardName(shard)}
           </button>
-          <span className="shards-state if-room quiet">
-            <span>
-              <span className="block">{plural(items, "item")}</span>{" "}
-              <span className={state === "no leader" ? "late strong" : undefined}>{state}</span>
-            </span>
-          </span>
+          <ShardState frame={frame} trouble={trouble} />
         </div>
       </th>
       {machines.map((id, column) => {
         const slot = columns.indexOf(column);
         const copy = copies[slot];
-        const isAsked = asked.has(slot) && !isSupposing;
-        const isGoing = death?.machine === id || moves.some(({ from }) => plan !== undefined && from === id);
+        const isGoing = supposedDead === id || (isPlanned && moves.some(({ from }) => from === id));
         const coming = moves.find(({ to }) => to === id);
+        const came = moved.findLast(({ to }) => to === id);
+        const caption = trouble?.copies[slot] ?? (came && `from ${machineName(came.from)}`);
+        const isLeft = copy === undefined && coming === undefined && moved.some(({ from }) => from === id);
         return (
-          <td key={id} data-supposed={isGoing ? "" : undefined}>
+          <td key={id} data-supposed={isGoing ? "" : undefined} data-idle={trouble?.copies[slot] && ""}>
             {column === 0 ? (
-              <Way
-                columns={columns}
-                machines={machines}
-                moves={moves}
-                hue={isUnled ? "settled" : term === undefined ? undefined : hueOf(term)}
-              />
+              <Way columns={columns} machines={machines} moves={moves} moved={moved} hue={hueOfRow(row)} />
             ) : null}
-            {coming === undefined ? null : <Arriving move={coming} isPlanned={plan !== undefined} />}
+            {coming === undefined ? null : <Arriving move={coming} isPlanned={isPlanned} />}
+            {isLeft ? <span className="shards-left centre rows cover" /> : null}
             {copy === undefined ? null : (
               <>
-                <CopyGlyph shard={shard} slot={slot} isAsked={isAsked} slide={slides[slot] ?? 0} />
+                <CopyGlyph shard={shard} slot={slot} isAsked={asked.has(slot)} slide={slides[slot] ?? 0} />
                 <span className="only-read">
                   {copyWords(copy, leader !== undefined && slotOf(leader) === slot)}
-                  {isAsked ? ", asked by this search" : ""}
+                  {asked.has(slot) ? ", asked by this search" : ""}
+                  {caption === undefined ? "" : ", "}
                 </span>
+                {caption === undefined ? null : <span className="shards-caption flagged unbroken">{caption}</span>}
               </>
             )}
           </td>
         );
       })}
-      {plan !== undefined && shard > 0 ? null : (
-        <td className="shards-part" rowSpan={plan === undefined ? undefined : rows}>
-          {plan !== undefined ? (
-            <HowMuchMoves plan={plan} placement={placement} />
-          ) : death !== undefined ? (
-            <FateText fate={death.fates[shard]} />
-          ) : (
-            <SearchPart shard={shard} copies={copies} answer={answer} />
-          )}
-        </td>
-      )}
+      {children}
     </tr>
   );
 }

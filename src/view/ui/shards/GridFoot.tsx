@@ -1,0 +1,87 @@
+/** The line below the picture of all shards: buttons that show a change beforehand, and the signs that are in use. */
+import type { StoreFrame } from "../../../model/protocol/frame.ts";
+import type { MergedAnswer } from "../../../model/protocol/shards.ts";
+import { hasOpenQuestion, isTaught, playOf } from "../../store/course.ts";
+import type { Supposed } from "../../store/interfaceState.ts";
+import { kindWordsOf } from "../../store/kindWords.ts";
+import { canJoin } from "../../words/storePlan.ts";
+import { lackingWords } from "../../words/storeSearch.ts";
+import { actionById } from "../actions.ts";
+import { useServices, useView } from "../appContext.ts";
+import { isFramed } from "../framed.ts";
+import { keyLabel, performAction } from "../performAction.ts";
+import { supposing } from "./machineEntries.ts";
+import { squareSize } from "./Work.tsx";
+
+interface FootProps {
+  readonly store: StoreFrame;
+  readonly supposed: Supposed["what"] | undefined;
+  /** The searches that stand beside the shards. */
+  readonly answers: readonly MergedAnswer[];
+}
+
+function Buttons({ store, supposed }: Omit<FootProps, "answers">) {
+  const services = useServices();
+  const suppose = actionById("suppose");
+  // During lessons and presentations the key means something else, and on an embedded page it does nothing.
+  const hasKey = useView((state) => !(isFramed() || state.presents || isTaught(state)));
+  const join = supposing(supposed === "joins" ? undefined : { what: "joins" });
+  return (
+    <>
+      <button
+        type="button"
+        className="button"
+        aria-pressed={supposed === "dies"}
+        onClick={() => void performAction(suppose, services)}
+      >
+        What if one dies? {hasKey ? <kbd>{keyLabel(suppose?.key ?? "")}</kbd> : null}
+      </button>
+      {canJoin(store) ? (
+        <button type="button" className="button" aria-pressed={supposed === "joins"} onClick={() => join(services)}>
+          What if one joins?
+        </button>
+      ) : null}
+    </>
+  );
+}
+
+function hasWaited({ parts }: MergedAnswer): boolean {
+  return parts.some(({ outcome, asked }) => outcome !== "answered" || asked.length > 1);
+}
+
+function hasMissed({ missing = [] }: MergedAnswer): boolean {
+  return missing.some(({ why }) => why === "notAsked");
+}
+
+export function GridFoot({ store, supposed, answers }: FootProps) {
+  const { copySign } = useView(kindWordsOf);
+  const isOpen = useView(hasOpenQuestion);
+  // A lesson in front of a class has its own way to ask what if, and needs the room.
+  const hasButtons = useView((state) => !(state.presents && playOf(state) !== undefined));
+  const size = squareSize(store);
+  const lacking = answers.length === 1 && answers[0]?.outcome !== "whole" ? lackingWords(store.answers) : "";
+  const signs = [
+    [copySign.sign, copySign.words, true],
+    ["asked", "was asked", answers.length > 0],
+    ["found", "product found", answers.length > 0],
+    ["missed", "near, and missed", !isOpen && answers.some(hasMissed)],
+    ["waited", "waited in vain", answers.some(hasWaited)],
+    ["pile", size === 1 ? "a message waits" : `${size} messages wait`, store.machines.some(({ busy }) => busy > 0)],
+  ] as const;
+  return (
+    <div className="shards-foot row wrap quiet pad-y-1">
+      {hasButtons ? <Buttons store={store} supposed={supposed} /> : null}
+      <ul className="line gap-4 wrap" aria-hidden="true">
+        {signs.map(([sign, words, isUsed]) =>
+          isUsed ? (
+            <li key={sign} data-sign={sign}>
+              {words}
+            </li>
+          ) : null,
+        )}
+        {supposed === "dies" || supposed === "leaves" ? <li>press another machine</li> : null}
+      </ul>
+      {lacking === "" ? null : <p className="flagged">{lacking}</p>}
+    </div>
+  );
+}
