@@ -1,8 +1,9 @@
 /** Tests a lesson for `sim --scenes`: prints its texts and questions with the run's answers, and tries other seeds. */
 import { type Micros, toSeconds } from "../base/units.ts";
 import { datasetByName } from "../data/dataset.ts";
-import { afterWords, answerWords, faultsOf, isSameAnswer } from "../data/scenarios/answers.ts";
+import { afterWords, answerWords, faultsOf, isSameAnswer, sayFaults, sayWords } from "../data/scenarios/answers.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
+import { type ToldRun, trialRun } from "../data/scenarios/trial.ts";
 import { planScenes } from "../model/history/scenePlan.ts";
 import { MODEL_VERSION } from "../model/protocol/config.ts";
 import type { PlannedScene, Scene, SceneAnswer, SceneQuestion } from "../model/protocol/scene.ts";
@@ -12,9 +13,12 @@ import "../model/shards/storeRun.ts";
 /** Seeds with which a lesson is tested, besides its own. */
 export const TRIED_SEEDS: readonly number[] = Array.from({ length: 20 }, (_, at) => at + 1);
 
-function planOf({ config, commands, scenes, until }: Scenario): readonly PlannedScene[] {
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
-  return planScenes(inputs, datasetByName(config.workload.dataset), scenes, until);
+function runOf({ config, commands, scenes, until }: Scenario): ToldRun {
+  return { inputs: { modelVersion: MODEL_VERSION, config, commands }, scenes, until };
+}
+
+function planOf({ inputs, scenes, until }: ToldRun): readonly PlannedScene[] {
+  return planScenes(inputs, datasetByName(inputs.config.workload.dataset), scenes, until);
 }
 
 function momentWords(at: Micros | undefined): string {
@@ -31,9 +35,42 @@ function questionLines(question: SceneQuestion, answer: SceneAnswer | undefined)
 }
 
 /** Sentences about one scene's faults in one run, such as a question without a right answer. */
-function faultsIn({ ask }: Scene, planned: PlannedScene | undefined): readonly string[] {
+function faultsIn(scene: Scene, planned: PlannedScene | undefined): readonly string[] {
   if (planned?.at === undefined) return ["its time never comes"];
-  return ask === undefined ? [] : faultsOf(ask, planned.answer);
+  return [...sayFaults(scene, planned), ...(scene.ask === undefined ? [] : faultsOf(scene.ask, planned.answer))];
+}
+
+/** The outcome of each change that tries out a wrong guess about the scene's question, with its faults. */
+function trialsIn(run: ToldRun, scene: Scene, planned: PlannedScene | undefined) {
+  // Several guesses may share one change.
+  const trials = new Map(scene.ask?.wrong?.map(({ trial }) => [JSON.stringify(trial), trial]));
+  return [...trials.values()].flatMap((trial) => {
+    const changed = trial && planned?.at !== undefined ? trialRun(run, scene, planned.at, trial) : undefined;
+    const outcome = changed?.scenes.at(-1);
+    if (trial === undefined || changed === undefined || outcome === undefined) return [];
+    const found = planOf(changed).at(-1);
+    return {
+      line: `    Try “${trial.say}”. ${momentWords(found?.at)}: ${sayWords(outcome, found)}`,
+      faults: faultsIn(outcome, found).map((fault) => `in “${trial.say}” ${fault}`),
+    };
+  });
+}
+
+/** The plan of a lesson in one run, and for each scene its lines and its faults. */
+function played(lesson: Scenario) {
+  const run = runOf(lesson);
+  const plan = planOf(run);
+  const scenes = run.scenes.map((scene, at) => {
+    const planned = plan[at];
+    const trials = trialsIn(run, scene, planned);
+    const lines = [
+      `${at + 1}. ${momentWords(planned?.at)}: ${sayWords(scene, planned)}`,
+      ...(scene.ask === undefined ? [] : questionLines(scene.ask, planned?.answer)),
+      ...trials.map(({ line }) => line),
+    ];
+    return { scene, lines, faults: [...faultsIn(scene, planned), ...trials.flatMap(({ faults }) => faults)] };
+  });
+  return { plan, scenes };
 }
 
 /** A sentence if another seed answers the scene's question differently than the lesson's own seed; empty if not. */
@@ -45,24 +82,16 @@ function changeOf({ ask }: Scene, own: SceneAnswer | undefined, other: SceneAnsw
 
 /** Tests a lesson. `plan` and `lines` are its scenes with its own seed, `faults` sentences about problems with any of the seeds. */
 export function tryLesson(own: Scenario, others: readonly Scenario[]) {
-  const plan = planOf(own);
-  const lines: string[] = [];
-  const faults: string[] = [];
-  for (const [at, scene] of own.scenes.entries()) {
-    const { say, ask } = scene;
-    const planned = plan[at];
-    lines.push(`${at + 1}. ${momentWords(planned?.at)}: ${say}`, ...(ask ? questionLines(ask, planned?.answer) : []));
-    faults.push(...faultsIn(scene, planned).map((fault) => `scene ${at + 1}: ${fault}`));
-  }
+  const { plan, scenes } = played(own);
+  const faults = scenes.flatMap((one, at) => one.faults.map((fault) => `scene ${at + 1}: ${fault}`));
   for (const other of others) {
     const { seed } = other.config;
     if (seed === own.config.seed) continue;
-    const otherPlan = planOf(other);
-    for (const [at, scene] of other.scenes.entries()) {
-      const planned = otherPlan[at];
-      const found = [...faultsIn(scene, planned), ...changeOf(scene, plan[at]?.answer, planned?.answer)];
+    const tried = played(other);
+    for (const [at, one] of tried.scenes.entries()) {
+      const found = [...one.faults, ...changeOf(one.scene, plan[at]?.answer, tried.plan[at]?.answer)];
       faults.push(...found.map((fault) => `scene ${at + 1}, seed ${seed}: ${fault}`));
     }
   }
-  return { plan, lines, faults };
+  return { plan, lines: scenes.flatMap(({ lines }) => lines), faults };
 }

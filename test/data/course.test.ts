@@ -92,7 +92,9 @@ const ALL = chapterNames.flatMap((name) => [name, `again/${name}`]);
 function fewGuesses({ config }: Scenario, question: SceneQuestion): readonly number[] {
   if (question.kind === "choose") return question.choices.map((_, at) => at);
   if (question.kind === "pick") return [0, ...replicaIds(config.cluster.replicaCount)];
-  return question.kind === "number" ? [question.scale.low, question.scale.high] : [];
+  if (question.kind !== "number") return [];
+  const { low, high } = question.scale;
+  return Array.from({ length: high - low + 1 }, (_, at) => low + at);
 }
 
 describe("whoever guesses wrong", () => {
@@ -116,6 +118,26 @@ describe("whoever guesses wrong", () => {
 });
 
 describe("the trial", () => {
+  const faultsWith = (name: string, part: string, other: string) => {
+    const change = (file: object) => JSON.parse(JSON.stringify(file).replace(part, other));
+    return tryLesson(chapter(name, undefined, change), [chapter(name, 2, change)]).faults;
+  };
+
+  it("finds a scene whose sentence is false", () => {
+    const fault = "“saved” is 0, outside what is provided";
+    expect(faultsWith("one-write", '{"of":"saved"},"is":0', '{"of":"saved"},"is":1')).toEqual([
+      `scene 2: ${fault}`,
+      `scene 2, seed 2: ${fault}`,
+    ]);
+  });
+
+  it("finds a change that does not have the outcome that its sentence tells", () => {
+    expect(faultsWith("far-copy", '"mode":"sync"', '"mode":"quorum"')).toEqual([
+      expect.stringMatching(/^scene 2: in “make it wait for r3 too” “time” is \d\d ms, outside/),
+      expect.stringMatching(/^scene 2, seed 2: in “make it wait for r3 too”/),
+    ]);
+  });
+
   it("finds a tempting answer that is right, and a condition that is false", () => {
     const change = (file: object) => {
       const text = JSON.stringify(file);

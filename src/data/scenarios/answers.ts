@@ -4,6 +4,9 @@ import type {
   GuessReason,
   Measure,
   NumberRange,
+  PlannedScene,
+  Provided,
+  Scene,
   SceneAnswer,
   SceneQuestion,
 } from "../../model/protocol/scene.ts";
@@ -88,12 +91,38 @@ export function answerWords(question: SceneQuestion, answer: SceneAnswer): strin
   return valueWords(question.measure, answer.value);
 }
 
+/** The conditions of a sentence, each with its number in one run. */
+function measured(conditions: readonly Provided[] = [], values: readonly number[] = []) {
+  return conditions.map(({ name, measure, is }, at) => {
+    const value = values[at] ?? Number.NaN;
+    return { name, words: valueWords(measure, value), holds: isInRange(value, is) };
+  });
+}
+
+function filledIn(text: string, numbers: readonly { readonly name: string; readonly words: string }[]): string {
+  return text.replaceAll(/\{([^{}]*)\}/g, (braces, name) => numbers.find((one) => one.name === name)?.words ?? braces);
+}
+
+/** One sentence for the author about each condition that is false. */
+function unmet(conditions: ReturnType<typeof measured>): readonly string[] {
+  return conditions.flatMap(({ name, words, holds }) =>
+    holds ? [] : [`“${name}” is ${words}, outside what is provided`],
+  );
+}
+
+/** The sentence of a scene, with the numbers of the run. */
+export function sayWords({ say, provided }: Scene, planned: PlannedScene | undefined): string {
+  return filledIn(say, measured(provided, planned?.provided));
+}
+
+/** The reasons why the sentence of a scene is false in one run, in words for the author; empty if it is true. */
+export function sayFaults({ provided }: Scene, planned: PlannedScene | undefined): readonly string[] {
+  return unmet(measured(provided, planned?.provided));
+}
+
 function withNumbers(text: string, question: SceneQuestion, answer: SceneAnswer): string {
-  const numbers = new Map([["answer", answerWords(question, answer)]]);
-  for (const [at, { name, measure }] of question.provided.entries()) {
-    numbers.set(name, valueWords(measure, answer.provided[at] ?? Number.NaN));
-  }
-  return text.replaceAll(/\{([^{}]*)\}/g, (braces, name: string) => numbers.get(name) ?? braces);
+  const own = { name: "answer", words: answerWords(question, answer) };
+  return filledIn(text, [own, ...measured(question.provided, answer.provided)]);
 }
 
 /** The sentence that follows the answer, with the numbers of the run. */
@@ -127,7 +156,7 @@ export function temptingWords(question: SceneQuestion): string {
 export function isExplained(question: SceneQuestion, answer: SceneAnswer): boolean {
   if (Number.isNaN(answer.value)) return false;
   if (question.kind === "choose" && trueChoices(question.choices, answer).length !== 1) return false;
-  return question.provided.every(({ is }, at) => isInRange(answer.provided[at] ?? Number.NaN, is));
+  return measured(question.provided, answer.provided).every(({ holds }) => holds);
 }
 
 /** The problems of a lesson's question in one run, in words for the author; empty if there are none. */
@@ -140,9 +169,5 @@ export function faultsOf(question: SceneQuestion, answer: SceneAnswer | undefine
     if (right !== 1) faults.push(`${right} choices are true of ${valueWords(question.measure, answer.value)}`);
   }
   if (isRight(question, answer, question.tempting)) faults.push("the tempting answer is right");
-  for (const [at, { name, measure, is }] of question.provided.entries()) {
-    const value = answer.provided[at] ?? Number.NaN;
-    if (!isInRange(value, is)) faults.push(`“${name}” is ${valueWords(measure, value)}, outside what is provided`);
-  }
-  return faults;
+  return [...faults, ...unmet(measured(question.provided, answer.provided))];
 }

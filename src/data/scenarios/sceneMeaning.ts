@@ -2,7 +2,7 @@
 import { STORE_MEASURES } from "../../model/protocol/scene.ts";
 import type { ActionFile } from "./actionSchema.ts";
 import { firstWrong, type Path, problemAt, type ScenarioProblem, VALUE, valueAt } from "./problem.ts";
-import type { AskFile, MeasureFile, ReasonFile } from "./sceneSchema.ts";
+import type { AskFile, MeasureFile, ReasonFile, SceneFile } from "./sceneSchema.ts";
 import type { ScenarioFile } from "./schema.ts";
 
 type Problem = ScenarioProblem | undefined;
@@ -88,7 +88,35 @@ function guessProblem(member: MemberProblem, path: Path, ask: AskFile, { guess }
 function unknownName(path: Path, text: string, names: readonly string[]): Problem {
   const unknown = [...text.matchAll(NAMES)].map(([, name = ""]) => name).find((name) => !names.includes(name));
   if (unknown === undefined) return undefined;
-  return problemAt(path, `names {${unknown}}, which is neither "answer" nor in "provided": ${VALUE}`, text);
+  const known = names.includes("answer") ? 'neither "answer" nor' : "not";
+  return problemAt(path, `names {${unknown}}, which is ${known} in "provided": ${VALUE}`, text);
+}
+
+/** Every measure of a scene, with its path. */
+function measuresIn(path: Path, { provided, ask }: SceneFile): readonly (readonly [Path, MeasureFile])[] {
+  const among = (place: Path, conditions: SceneFile["provided"] = {}) =>
+    Object.entries(conditions).map(
+      ([name, { measure }]) => [[...place, "provided", name, "measure"], measure] as const,
+    );
+  if (ask === undefined) return among(path, provided);
+  return [
+    ...among(path, provided),
+    [[...path, "ask", "measure"], ask.measure],
+    ...among([...path, "ask"], ask.provided),
+    ...(ask.wrong ?? []).flatMap((reason, at) => among([...path, "ask", "wrong", at, "try"], reason.try?.provided)),
+  ];
+}
+
+function trialProblem(action: ActionProblem, path: Path, trial: ReasonFile["try"]): Problem {
+  if (trial === undefined) return undefined;
+  const { after, until, provided } = trial;
+  if (after === undefined && (until ?? provided) !== undefined) {
+    return problemAt([...path, "after"], 'is missing: "until" and "provided" are about this sentence');
+  }
+  return (
+    unknownName([...path, "after"], after ?? "", Object.keys(provided ?? {})) ??
+    buttonProblemAt(action, [...path, "do"], trial.do)
+  );
 }
 
 function askProblem(member: MemberProblem, action: ActionProblem, path: Path, ask: AskFile): Problem {
@@ -98,7 +126,7 @@ function askProblem(member: MemberProblem, action: ActionProblem, path: Path, as
   const names = ["answer", ...Object.keys(ask.provided ?? {})];
   let found =
     unknownName([...path, "after"], ask.after, names) ??
-    measureProblem(member, [...path, "measure"], ask.measure) ??
+    member([...path, "look"], ask.look) ??
     answerProblem(member, path, ask);
   for (const [at, reason] of (ask.wrong ?? []).entries()) {
     const place = [...path, "wrong", at];
@@ -107,10 +135,7 @@ function askProblem(member: MemberProblem, action: ActionProblem, path: Path, as
       unknownName([...place, "fact"], reason.fact, names) ??
       unknownName([...place, "cost"], reason.cost ?? "", names) ??
       member([...place, "look"], reason.look) ??
-      buttonProblemAt(action, [...place, "try", "do"], reason.try?.do);
-  }
-  for (const [name, { measure }] of Object.entries(ask.provided ?? {})) {
-    found ??= measureProblem(member, [...path, "provided", name, "measure"], measure);
+      trialProblem(action, [...place, "try"], reason.try);
   }
   return found;
 }
@@ -124,18 +149,17 @@ export function scenesProblem(
   if (scenes.length > 0 && lesson === undefined) {
     return problemAt(["lesson"], "is missing: a scenario with scenes says what they are about");
   }
-  const ofScene = firstWrong(scenes, ({ look, figure, ask }, at) => {
+  const ofScene = firstWrong(scenes, (scene, at) => {
+    const { say, provided, look, figure, ask } = scene;
     const path = ["scenes", at];
-    const found = member([...path, "look"], look) ?? member([...path, "figure", "replica"], figure?.replica);
-    if (found !== undefined || ask === undefined) return found;
-    const measures = [
-      [[...path, "ask", "measure"], ask.measure] as const,
-      ...Object.entries(ask.provided ?? {}).map(
-        ([name, { measure }]) => [[...path, "ask", "provided", name, "measure"], measure] as const,
-      ),
-    ];
+    const measures = measuresIn(path, scene);
     return (
-      askProblem(member, action, [...path, "ask"], ask) ??
+      member([...path, "look"], look) ??
+      member([...path, "figure", "replica"], figure?.replica) ??
+      // Braces are plain text in a sentence without conditions.
+      (provided && unknownName([...path, "say"], say, Object.keys(provided))) ??
+      firstWrong(measures, ([where, measure]) => measureProblem(member, where, measure)) ??
+      (ask && askProblem(member, action, [...path, "ask"], ask)) ??
       firstWrong(measures, ([where, measure]) => storeProblem(shards !== undefined, where, measure))
     );
   });

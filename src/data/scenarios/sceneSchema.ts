@@ -94,6 +94,22 @@ const measure = kinds("of", [
   measured("moves", {}),
 ]);
 
+const condition = fields({ measure, is });
+
+/** Conditions under which a sentence is true, by name. */
+const conditions = form(
+  z.record(z.string(), condition.check),
+  (file): readonly Provided[] => Object.entries(file).map(([name, one]) => ({ name, ...condition.read(one) })),
+  (all) => Object.fromEntries(all.map((one) => [one.name, condition.write(one)])),
+);
+
+/** The conditions of a question, whose list is empty where the file has none. */
+const questionConditions = form(
+  z.optional(conditions.check),
+  (file = {}) => conditions.read(file),
+  (all) => (all.length === 0 ? undefined : conditions.write(all)),
+);
+
 /** The actions of a button. A lesson keeps them in the form of the file. */
 const buttonActions = form(manyOf(action.check, 1), (file): FileActions => file, actionsIn);
 
@@ -111,6 +127,16 @@ const choice = form(
   (place) => place + 1,
 );
 
+const trial = fields({
+  say: prose,
+  do: renamed("actions", buttonActions),
+  /** The sentence about the outcome. The names in `provided` are replaced by numbers of the changed run. */
+  after: z.optional(words),
+  /** The instant of the outcome. Absent: that of the question's answer. */
+  until: maybe(time),
+  provided: maybe(conditions),
+});
+
 const reason = fields({
   /**
    * The guesses that get this explanation: the position of a choice (from 1); a replica or "nobody"; a number, or the
@@ -124,7 +150,7 @@ const reason = fields({
   /** The replica or client where the fact can be seen. */
   look: maybe(member),
   /** A button that tries out the guess, starting at the instant of the question. */
-  try: renamed("trial", maybe(fields({ say: prose, do: renamed("actions", buttonActions) }))),
+  try: renamed("trial", maybe(trial)),
 });
 
 type Kind = SceneQuestion["kind"];
@@ -154,14 +180,6 @@ function reasonFor(kind: Kind) {
   );
 }
 
-const condition = fields({ measure, is });
-
-const conditions = form(
-  z.optional(z.record(z.string(), condition.check)),
-  (file = {}): readonly Provided[] => Object.entries(file).map(([name, one]) => ({ name, ...condition.read(one) })),
-  (all) => (all.length === 0 ? undefined : Object.fromEntries(all.map((one) => [one.name, condition.write(one)]))),
-);
-
 function asked<Name extends Kind, Keys extends object>(kind: Name, keys: Keys) {
   return fields({
     kind: z.literal(kind),
@@ -176,8 +194,10 @@ function asked<Name extends Kind, Keys extends object>(kind: Name, keys: Keys) {
     until: time,
     /** The sentence after the answer. `{answer}` and the names in `provided` are replaced by numbers of the run. */
     after: prose,
+    /** The replica or client where the answer can be seen. */
+    look: maybe(member),
     /** Conditions under which the sentence `after` is true, by name. */
-    provided: conditions,
+    provided: questionConditions,
     /** A mode of replication with which the lesson can be repeated afterwards. */
     again: maybe(mode),
     ...keys,
@@ -212,7 +232,10 @@ const ask = kinds("kind", [
 /** One scene: an instant at which the run stops, with a text and perhaps a question. */
 export const scene = fields({
   at: time,
+  /** The sentence at the stop. The names in `provided` are replaced by numbers of the run. */
   say: prose,
+  /** Conditions under which the sentence `say` is true, by name. */
+  provided: maybe(conditions),
   look: maybe(server),
   /** A picture that the page shows instead of the servers and their links. */
   picture: z.optional(oneOf(["map", "twoSearches"])),

@@ -26,16 +26,15 @@ export function lessonPartOf({ title = "", lesson, scenes, ...file }: ScenarioFi
   return { title, facts: lessonForm.read(lesson), scenes: scenes.map(scene.read), until: untilOf(file) };
 }
 
-function ofMachines({ look, ask, ...rest }: SceneFile): SceneFile {
-  const wrong = ask?.wrong?.map((reason) => ({
-    ...reason,
-    ...(reason.look === undefined ? {} : { look: asMachine(reason.look) }),
-  }));
-  return {
-    ...rest,
-    ...(look === undefined ? {} : { look: asMachine(look) }),
-    ...(ask === undefined ? {} : { ask: { ...ask, ...(wrong === undefined ? {} : { wrong }) } }),
-  };
+function lookingAtMachine<Part extends { readonly look?: string | undefined }>(part: Part): Part {
+  return part.look === undefined ? part : { ...part, look: asMachine(part.look) };
+}
+
+function ofMachines(file: SceneFile): SceneFile {
+  const { ask } = file;
+  if (ask === undefined) return lookingAtMachine(file);
+  const wrong = ask.wrong?.map(lookingAtMachine);
+  return { ...lookingAtMachine(file), ask: { ...lookingAtMachine(ask), ...(wrong === undefined ? {} : { wrong }) } };
 }
 
 /** The keys that turn the scenario file of a run into a lesson. `hasShards` is true for a store of shards. */

@@ -2,7 +2,7 @@
  * Finds the instants of a lesson's scenes in one run, and the run's answers to their questions. The run is computed
  * twice: first for the facts that scenes wait for, then with a gauge for every number that is asked for.
  */
-import { after, between, later, type Micros, micros, millis, NEVER, ZERO } from "../../base/units.ts";
+import { after, between, earlier, later, type Micros, micros, millis, NEVER, ZERO } from "../../base/units.ts";
 import type { Run } from "../cluster/run.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import type { ClusterEvent } from "../protocol/events.ts";
@@ -133,26 +133,37 @@ export function planScenes(
 ): readonly PlannedScene[] {
   const clock = clockOf(inputs, dataset, end);
   const tasks: Task[] = [];
-  let behind: Micros = ZERO;
-  const planned = scenes.map((scene) => {
-    const at = clock(scene.at, behind);
-    const { ask } = scene;
-    const reveal = at === undefined || ask === undefined ? undefined : clock(ask.until, at);
-    behind = later(behind, reveal ?? at ?? ZERO);
-    if (at === undefined || ask === undefined || reveal === undefined || reveal < at) return { at, asked: undefined };
-    const task = (measured: Measure, wantsCurve: boolean): Task => {
-      const from = clock(measured.from ?? at, at) ?? NEVER;
-      const to = clock(measured.to ?? reveal, at) ?? ZERO;
-      const readAt = READ_AT_REVEAL.has(measured.of) ? reveal : to;
+  /** Returns a function that orders a measurement, by default from `start` to `stop`. */
+  const measuring =
+    (start: Micros, stop: Micros) =>
+    (measured: Measure, wantsCurve = false): Task => {
+      const from = clock(measured.from ?? start, start) ?? NEVER;
+      const to = clock(measured.to ?? stop, start) ?? ZERO;
+      const readAt = READ_AT_REVEAL.has(measured.of) ? stop : to;
       const made = { measure: measured, span: { from, to }, readAt, wantsCurve, value: Number.NaN, curve: [] };
       if (from <= to) tasks.push(made);
       return made;
     };
+  let behind: Micros = ZERO;
+  const planned = scenes.map((scene) => {
+    const at = clock(scene.at, behind);
+    if (at === undefined) return { at };
+    const before = measuring(earlier(behind, at), at);
+    const said = scene.provided?.map((one) => before(one.measure));
+    const { ask } = scene;
+    const reveal = ask === undefined ? undefined : clock(ask.until, at);
+    behind = later(behind, reveal ?? at);
+    if (ask === undefined || reveal === undefined || reveal < at) return { at, said };
+    const task = measuring(at, reveal);
     const answer = task(ask.measure, ask.kind === "draw");
-    return { at, asked: { reveal, answer, provided: ask.provided.map((one) => task(one.measure, false)) } };
+    return { at, said, asked: { reveal, answer, provided: ask.provided.map((one) => task(one.measure)) } };
   });
   measure(inputs, dataset, newRun(inputs, dataset, MEASURED), tasks);
-  return planned.map(({ at, asked }) => ({ at, answer: asked && answerOf(asked) }));
+  return planned.map(({ at, said, asked }) => ({
+    at,
+    answer: asked && answerOf(asked),
+    ...(said === undefined ? {} : { provided: said.map(({ value }) => value) }),
+  }));
 }
 
 function answerOf({ reveal, answer, provided }: Asked): SceneAnswer {

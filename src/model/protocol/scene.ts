@@ -50,7 +50,7 @@ export interface Choice {
   readonly is: NumberRange;
 }
 
-/** A condition for the sentence after the answer: `measure` lies in `is`. The number replaces `name` in that text. */
+/** A condition for a sentence: `measure` lies in `is`. The number replaces `name` in that text. */
 export interface Provided {
   readonly name: string;
   readonly measure: Measure;
@@ -80,6 +80,18 @@ export type AnswerKind =
 /** Commands that one press of a button gives, all at once. They have the form of actions in a scenario file. */
 export type FileActions = readonly Readonly<Record<string, unknown>>[];
 
+/** A change of the run that tries out a wrong guess, from the instant of the question on. */
+export interface GuessTrial {
+  readonly say: string;
+  readonly actions: FileActions;
+  /** The sentence about the outcome. Without it the changed run is a free one, and does not stop. */
+  readonly after?: string | undefined;
+  /** The instant of the outcome; undefined: that of the question's answer. */
+  readonly until?: SceneTime | undefined;
+  /** Conditions under which `after` is true. */
+  readonly provided?: readonly Provided[] | undefined;
+}
+
 /** The explanation why a guess is wrong, with a way to see it. */
 export interface GuessReason {
   /** The wrong guesses that this reason explains, by number or by position. Every range includes a drawn curve. */
@@ -90,8 +102,7 @@ export interface GuessReason {
   readonly cost: string;
   /** The replica or client at which the fact is visible. */
   readonly look?: Address | undefined;
-  /** Commands that try out the guess, from the instant of the question on. */
-  readonly trial?: { readonly say: string; readonly actions: FileActions } | undefined;
+  readonly trial?: GuessTrial | undefined;
 }
 
 export type SceneQuestion = AnswerKind & {
@@ -106,6 +117,8 @@ export type SceneQuestion = AnswerKind & {
   readonly until: SceneTime;
   /** The sentence after the answer. `{answer}` and the names in `provided` are replaced by their numbers. */
   readonly after: string;
+  /** The replica or client at which the answer is visible. */
+  readonly look?: Address | undefined;
   readonly provided: readonly Provided[];
   /** Another replication mode that is offered after the answer, with the same script. */
   readonly again?: ReplicationMode | undefined;
@@ -121,7 +134,10 @@ export interface SceneFigure {
 
 export interface Scene {
   readonly at: SceneTime;
+  /** The sentence at the stop. The names in `provided` are replaced by their numbers. */
   readonly say: string;
+  /** Conditions under which `say` is true. Their measures cover the time since the previous stop or answer. */
+  readonly provided?: readonly Provided[] | undefined;
   /** The replica to which the scene draws attention. */
   readonly look?: ReplicaId | undefined;
   /** The picture that is shown instead of the cluster. "twoSearches": the shards, with an earlier search beside the last. */
@@ -167,6 +183,8 @@ export interface SceneAnswer {
 export interface PlannedScene {
   readonly at: Micros | undefined;
   readonly answer: SceneAnswer | undefined;
+  /** Values of the scene's own `provided` measures, in their order; absent if it has none. */
+  readonly provided?: readonly number[] | undefined;
 }
 
 /** The part of an `AbortSignal` that tells a computation when its result is no longer wanted. */

@@ -1,6 +1,6 @@
 /** Marks of a lesson on the stage: a ring around the replica or client to look at, and labels after an answer. */
 import type { Address } from "../../../base/ids.ts";
-import { reasonOf } from "../../../data/scenarios/answers.ts";
+import { isExplained, reasonOf } from "../../../data/scenarios/answers.ts";
 import { type Box, centreOf } from "../../layout/geometry.ts";
 import { roomBeside, type StageLayout } from "../../layout/stageLayout.ts";
 import { answerOf, type CoursePlay, playOf, sceneOf, sceneQuestion } from "../../store/course.ts";
@@ -42,12 +42,13 @@ export function placedPins(layout: StageLayout, pins: readonly Pin[]) {
   });
 }
 
-/** The replica or client to look at: the scene's, or after a wrong guess one that shows why the guess was wrong. */
+/** The replica or client to look at: the scene's, then the one that shows the answer, or why a guess was wrong. */
 export function lookOf(play: CoursePlay): Address | undefined {
   const [question, truth] = [sceneQuestion(play), answerOf(play)];
   if (play.step === "said" || play.step === "asking") return sceneOf(play)?.look;
   if (play.step !== "answered" || question === undefined || truth === undefined) return undefined;
-  return reasonOf(question, truth, play.guesses[play.at])?.look;
+  if (!isExplained(question, truth)) return undefined;
+  return reasonOf(question, truth, play.guesses[play.at])?.look ?? question.look;
 }
 
 /** Outer radius of the ring in CSS pixels. With enough space, the ring is between the replica and its name. */

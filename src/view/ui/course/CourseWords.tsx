@@ -5,6 +5,8 @@ import {
   isExplained,
   isRight,
   reasonOf,
+  sayFaults,
+  sayWords,
   temptingWords,
 } from "../../../data/scenarios/answers.ts";
 import {
@@ -40,6 +42,12 @@ function outcomeWords(play: CoursePlay): Words {
   return { title: afterWords(question, truth), more: isMissed ? temptingWords(question) : "" };
 }
 
+/** The sentence of the scene at position `at`, with its numbers; empty where the run does not bear it out. */
+export function sentenceAt({ chapter, plan }: CoursePlay, at: number): string {
+  const scene = chapter.scenes[at];
+  return scene === undefined || sayFaults(scene, plan[at]).length > 0 ? "" : sayWords(scene, plan[at]);
+}
+
 /** The lesson's own text for this step; empty when the author has not written one yet. */
 function writtenWords(play: CoursePlay): Words {
   const [scene, question] = [sceneOf(play), sceneQuestion(play)];
@@ -50,10 +58,11 @@ function writtenWords(play: CoursePlay): Words {
     return { title: play.at === 0 ? play.chapter.facts.question : "The run goes on.", more: "" };
   if (goalOf(play) === undefined)
     return { title: "What comes next in this lesson does not happen in this run.", more: "" };
+  const say = sentenceAt(play, play.at);
   if (question !== undefined && !asks(play))
-    return { title: scene.say, more: "Its question is left out: the outcome never comes in this run." };
-  if (question === undefined || play.step === "said") return { title: scene.say, more: "" };
-  if (play.step === "asking") return { title: question.words, more: scene.say };
+    return { title: say, more: "Its question is left out: the outcome never comes in this run." };
+  if (question === undefined || play.step === "said") return { title: say, more: "" };
+  if (play.step === "asking") return { title: question.words, more: say };
   return play.step === "watching" ? { title: question.words, more: "Watch." } : outcomeWords(play);
 }
 

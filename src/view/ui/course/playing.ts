@@ -2,6 +2,7 @@
 import type { Micros } from "../../../base/units.ts";
 import { guessWords } from "../../../data/scenarios/answers.ts";
 import { inputsDigest } from "../../../data/scenarios/scenarioOf.ts";
+import type { ToldRun } from "../../../data/scenarios/trial.ts";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import type { Guess, PlannedScene } from "../../../model/protocol/scene.ts";
 import { attempt, errorWords } from "../../page/attempt.ts";
@@ -90,6 +91,23 @@ async function whileItOpens({ store }: AppServices, lesson: Lesson, open: () => 
 /** Opens a chapter in place of the open run, which is saved first. `left` is the progress to continue from. */
 export function startChapter(services: AppServices, lesson: Lesson, left?: CourseLeft): Promise<void> {
   return whileItOpens(services, lesson, () => openChapter(services, lesson, left));
+}
+
+/** Plays another run of the open chapter from the instant `at`. Its last scene leads back to the present step. */
+export async function playAside(services: AppServices, { inputs, scenes, until }: ToldRun, at: Micros): Promise<void> {
+  const { lesson } = services.store.getState();
+  const left = playOf(services.store.getState());
+  if (lesson === undefined || left === undefined) return;
+  const chapter = { facts: { ...left.chapter.facts, another: undefined }, scenes, until };
+  // Its own name keeps it apart from the chapter in links, and in the counts of raised hands.
+  await startChapter(services, {
+    ...lesson,
+    name: `${lesson.name}/changed`,
+    inputs,
+    at,
+    chapter,
+    within: { lesson, left },
+  });
 }
 
 /**

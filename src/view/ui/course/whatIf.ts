@@ -2,23 +2,24 @@
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { type Micros, seconds, toSeconds } from "../../../base/units.ts";
 import { commandsOfButton } from "../../../data/scenarios/buttons.ts";
+import { trialRun } from "../../../data/scenarios/trial.ts";
 import { killOf } from "../../../model/protocol/commands.ts";
 import { electionTimeoutOf, waitsForW } from "../../../model/protocol/inForce.ts";
-import type { FileActions, GuessReason } from "../../../model/protocol/scene.ts";
+import type { FileActions, GuessTrial } from "../../../model/protocol/scene.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
 import { attempt } from "../../page/attempt.ts";
 import { chooseMode } from "../../page/changeCluster.ts";
 import { changeConfig, giveCommand, stateNow } from "../../page/giveCommand.ts";
 import { showShard } from "../../page/shards.ts";
 import { replicaToKill } from "../../store/clusterShape.ts";
-import { type CoursePlay, isWhatIf, playOf } from "../../store/course.ts";
+import { type CoursePlay, isWhatIf, playOf, sceneOf } from "../../store/course.ts";
 import type { Lesson, PanelName } from "../../store/interfaceState.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { machineToKill } from "../../store/wholeStore.ts";
 import { KINDS } from "../../words/kinds.ts";
 import type { AppServices } from "../appContext.ts";
-import { startChapter } from "./playing.ts";
+import { playAside, startChapter } from "./playing.ts";
 
 /** A free run, with the interrupted lesson and the progress in it in `within`. */
 export type FreeRun = Lesson & { readonly within: NonNullable<Lesson["within"]>; readonly chapter: undefined };
@@ -95,13 +96,19 @@ export async function askWhatIf(services: AppServices): Promise<void> {
   await begin(services, { speed, about: "" });
 }
 
-/** Starts a free run at the instant of the question, and tries a wrong guess there. */
-export async function tryGuess(
-  services: AppServices,
-  { say, actions }: NonNullable<GuessReason["trial"]>,
-): Promise<void> {
+/**
+ * Tries out a wrong guess from the instant of the question on. A trial with a sentence about its outcome is a short
+ * lesson, which leads back to the answer. Any other is a free run.
+ */
+export async function tryGuess(services: AppServices, trial: GuessTrial): Promise<void> {
+  const { lesson } = services.store.getState();
   const play = playOf(services.store.getState());
-  if (play !== undefined) await begin(services, { ...questionAt(play, play.at), about: say, actions });
+  const scene = play && sceneOf(play);
+  if (lesson === undefined || play === undefined || scene === undefined) return;
+  const { at, speed } = questionAt(play, play.at);
+  const run = trialRun({ inputs: lesson.inputs, until: play.chapter.until }, scene, at, trial);
+  if (run === undefined) await begin(services, { at, speed, about: trial.say, actions: trial.actions });
+  else await playAside(services, run, at);
 }
 
 /** Starts a free run with the first action of the chapter's last suggestion, or with the panel that it mentions. */

@@ -15,7 +15,7 @@ import {
 import type { ViewState } from "../../store/viewStore.ts";
 import { storyInStore } from "../../words/storeStory.ts";
 import { storyOf } from "../../words/story.ts";
-import { stepWords } from "../course/CourseWords.tsx";
+import { sentenceAt, stepWords } from "../course/CourseWords.tsx";
 import { curvePath } from "../course/curve.ts";
 import { whatIfWords } from "../course/WhatIf.tsx";
 import { countableOf } from "./countable.ts";
@@ -80,9 +80,10 @@ const NEXT_WORDS = {
 
 const VOTE_WORDS = { first: "First vote", second: "Vote again", none: "" } as const;
 
-function comingIn({ chapter, at, step }: CoursePlay, name: string | undefined): string {
+function comingIn(play: CoursePlay, name: string | undefined): string {
+  const { chapter, at, step } = play;
   const next = step === "over" ? undefined : chapter.scenes[at + 1];
-  if (next !== undefined) return next.ask === undefined ? next.say : `${next.say} ${next.ask.words}`;
+  if (next !== undefined) return `${sentenceAt(play, at + 1)} ${next.ask?.words ?? ""}`.trim();
   if (step !== "over") return `The end: ${chapter.facts.takeHome}`;
   return chapterAfter(name)?.chapter.facts.question ?? "This was the last chapter.";
 }

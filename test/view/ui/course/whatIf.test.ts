@@ -2,6 +2,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { chapterNames } from "../../../../src/data/course/course.ts";
 import { playOf } from "../../../../src/view/store/course.ts";
+import { stepWords } from "../../../../src/view/ui/course/CourseWords.tsx";
 import { chapterLesson, nameAfter } from "../../../../src/view/ui/course/chapters.ts";
 import { nextName } from "../../../../src/view/ui/course/onwards.ts";
 import { followRun, giveAnswer, goOn, startChapter } from "../../../../src/view/ui/course/playing.ts";
@@ -70,13 +71,41 @@ it("breaks nothing in a question, and everything behind X", async () => {
   await vi.waitFor(() => expect(play(page)).toMatchObject({ step: "answered", guesses: [undefined, 1, undefined] }));
 });
 
-it("tries every guess that a chapter offers to try", async () => {
-  const page = await playedTo("one-write", "asking");
+function trialsOf(page: PictureLessPage) {
   const left = play(page);
-  const trials = left?.chapter.scenes[left.at]?.ask?.wrong?.flatMap(({ trial }) => trial ?? []) ?? [];
+  return left?.chapter.scenes[left.at]?.ask?.wrong?.flatMap(({ trial }) => trial ?? []) ?? [];
+}
+
+it("plays a wrong guess to its outcome, says what has come of it, and leads back to the chapter", async () => {
+  const page = await playedTo("far-copy", "asking");
+  const [asked, [trial]] = [play(page), trialsOf(page)];
+  if (trial === undefined) throw new Error("Nothing can be tried.");
+  const said = (at: number) =>
+    vi.waitFor(() => {
+      const now = play(page);
+      expect(now).toMatchObject({ at, step: "said" });
+      return now && stepWords(now).title;
+    });
+  await tryGuess(page, trial);
+  expect(await said(0)).toBe("Back to the question, with a change: make it wait for r3 too.");
+  goOn(page);
+  goOn(page);
+  expect(await said(1)).toMatch(/^Now the shop waits 18\d ms/);
+  expect(page.store.getState().config?.cluster.mode).toBe("synchronous");
+  goOn(page);
+  await vi.waitFor(() => {
+    expect(play(page)).toMatchObject({ chapter: asked?.chapter, step: "asking" });
+    expect(page.store.getState().config?.cluster.mode).toBe("quorum");
+  });
+});
+
+it("tries a guess in a free run where the lesson says nothing of its outcome", async () => {
+  const page = await playedTo("one-write", "asking");
+  const trials = trialsOf(page);
   expect(trials.length).toBeGreaterThan(0);
-  for (const trial of trials) {
-    await tryGuess(page, trial);
+  for (const { say, actions } of trials) {
+    await tryGuess(page, { say, actions });
+    expect(freeRunOf(page.store.getState())?.about).toBe(say);
     expect(page.store.getState().undoRuns.length).toBeGreaterThan(0);
     expect(page.store.getState().notice).toBeUndefined();
     await backToChapter(page);

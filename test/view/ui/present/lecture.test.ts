@@ -16,7 +16,7 @@ it.each(allChapters())("$name: the scene's sentence stands under its question un
   const answer = { reveal: ZERO, value: 0, curve: [], provided: [] };
   const begun = beginCourse(
     chapter,
-    chapter.scenes.map(() => ({ at: ZERO, answer })),
+    chapter.scenes.map(({ provided }) => ({ at: ZERO, answer, provided: provided?.map(({ is }) => is.low) })),
   );
   for (const [at, { say, ask }] of chapter.scenes.entries()) {
     if (ask === undefined) continue;
@@ -24,7 +24,7 @@ it.each(allChapters())("$name: the scene's sentence stands under its question un
     const state = { ...createViewStore().getState(), lesson, course, presenting };
     const asked = lectureOf(state);
     expect(asked?.title).toBe(ask.words);
-    expect(asked?.more.startsWith(say)).toBe(true);
+    expect(asked?.more.startsWith(say.split("{")[0] ?? say)).toBe(true);
     expect(asked?.notes).toMatch(/Count hands/);
     const votes = { [questionKey(state) ?? ""]: { first: [3, 4], second: undefined, talkingSince: undefined } };
     const counted = lectureOf({ ...state, presenting: { ...presenting, votes } });
