@@ -22,6 +22,7 @@ import { firstPicture } from "./view/ui/firstPicture.ts";
 import { startFrameLoop } from "./view/ui/frameLoop.ts";
 import { keepOffline } from "./view/ui/keepOffline.ts";
 import { growWithScreen } from "./view/ui/screenGrowth.ts";
+import { keepTrueWhenTranslated } from "./view/ui/translation.ts";
 import { untilThere } from "./view/ui/untilThere.ts";
 
 /** Functions with which the page computes something in a worker. */
@@ -168,6 +169,7 @@ async function show(place: HTMLElement, { isUsual, session, goOn }: Beginning): 
 async function start(): Promise<void> {
   const place = present(document.getElementById("root"), "the root element");
   growWithScreen();
+  keepTrueWhenTranslated(document.body);
   const lecture = new URLSearchParams(location.search).get("lecturer");
   // Any run but the usual one needs the whole page at once, so its script is requested here. `show` reports errors.
   if (lecture === null && asksForMore()) page().catch(() => undefined);

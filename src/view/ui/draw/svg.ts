@@ -60,8 +60,13 @@ export function writeBox(element: HTMLElement, { x, y, width, height }: Loose<Bo
     writeStyle(element, name, value === undefined ? "" : `${Math.round(value * 10) / 10}px`);
 }
 
+/** The last text written to each element. The element itself may hold a translation of it. */
+const written = new WeakMap<Element, string>();
+
 export function writeText(element: Element, text: string): void {
-  if (element.textContent !== text) element.textContent = text;
+  if ((written.get(element) ?? element.textContent) === text) return;
+  written.set(element, text);
+  element.textContent = text;
 }
 
 /** Shows or hides an element, also for the pointer and screen readers. */
