@@ -99,6 +99,7 @@
   var drawn;
 
   // A letter that is pressed before the page can hear it waits for the page, and so does a digit after it: C opens a list, 5 chooses.
+  // All letters after "/" are words for the search.
   addEventListener("keydown", (event) => {
     if (!document.querySelector("[data-boot]") || event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === "Escape") {
@@ -107,7 +108,12 @@
     }
     var before = document.documentElement.getAttribute("data-pressed") || "";
     var key = event.key.toLowerCase();
-    if (key.length === 1) {
+    if (before.charAt(0) === "/" && (key === "escape" || key === "backspace")) {
+      document.documentElement.setAttribute("data-pressed", key === "escape" ? "" : before.slice(0, -1) || "/");
+    } else if (before.charAt(0) === "/" && key.length === 1) {
+      event.preventDefault();
+      document.documentElement.setAttribute("data-pressed", before + event.key);
+    } else if (key.length === 1) {
       document.documentElement.setAttribute(
         "data-pressed",
         /^[a-z]$/.test(before) && /\d/.test(key) ? before + key : key,

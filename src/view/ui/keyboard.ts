@@ -4,6 +4,7 @@ import { ACTIONS, actionById } from "./actions.ts";
 import type { AppServices } from "./appContext.ts";
 import { FIRST_LESSON, takeEarly } from "./early.ts";
 import { performAction } from "./performAction.ts";
+import { listenToTyping, typeAhead } from "./typedAhead.ts";
 
 /** The pressed key in the spelling of `Action.key`, such as "Mod+z". It is empty with the Alt key. */
 export function keyOf(event: Pick<KeyboardEvent, "key" | "ctrlKey" | "metaKey" | "shiftKey" | "altKey">): string {
@@ -74,6 +75,7 @@ function listenToKeys(services: AppServices): () => void {
   };
   const ending = new AbortController();
   const { signal } = ending;
+  listenToTyping(services.store, signal);
   listenToSpace(services, () => reachedByPointer, signal);
   window.addEventListener("pointerdown", onPointer, { capture: true, signal });
   window.addEventListener("keydown", onKey, { signal });
@@ -82,9 +84,14 @@ function listenToKeys(services: AppServices): () => void {
 
 /**
  * Performs the action of a key that was pressed before the page was ready. `pressed` can have a digit after the letter,
- * which is passed on to the list that the action opens.
+ * which is passed on to the list that the action opens, or the words for the search after its key.
  */
 export async function performEarly(services: AppServices, pressed: string): Promise<void> {
+  const search = actionById("search");
+  if (pressed[0] === search?.key) {
+    typeAhead(pressed.slice(1));
+    return performAction(search, services);
+  }
   const [first, digit] = pressed.length === 2 ? pressed : [pressed];
   const action = ACTIONS.find(({ key }) => key === first);
   await performAction(action, services);

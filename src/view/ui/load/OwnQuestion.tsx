@@ -3,7 +3,6 @@ import type { DatasetItem, LoadedData } from "../../../model/protocol/dataset.ts
 import { questionLike } from "../../page/questions.ts";
 import { useView } from "../appContext.ts";
 import { FieldProblem } from "../controls/Field.tsx";
-import { useSearchFocus } from "../controls/useSearchFocus.ts";
 import { RowFinder } from "./RowFinder.tsx";
 
 /** The search in a person's own vectors. It is by item, because words cannot be turned into such a vector. */
@@ -11,14 +10,13 @@ export default function OwnQuestion({ data, wanted }: { readonly data: LoadedDat
   const ask = useView((state) => state.ask);
   const isOpen = useView(({ question }) => question.vector !== undefined);
   const problem = useView(({ question }) => question.problem);
-  const holder = useSearchFocus<HTMLDivElement>(wanted);
   const choose = ({ id, drafts }: DatasetItem) => {
     const draft = drafts[0];
     if (draft !== undefined) ask(questionLike({ id, payload: draft.payload, values: draft.embedding }));
   };
   return (
-    <div className="rows" ref={holder}>
-      <RowFinder data={data} label="Search with an item" showsFirst={!isOpen} onChoose={choose} />
+    <div className="rows">
+      <RowFinder data={data} label="Search with an item" showsFirst={!isOpen} wanted={wanted} onChoose={choose} />
       {problem === undefined ? null : <FieldProblem>{problem}</FieldProblem>}
       {isOpen ? null : (
         <>

@@ -2,6 +2,7 @@ import { type KeyboardEvent, useDeferredValue, useId, useMemo, useRef, useState 
 import { type FoundRows, findRows } from "../../../data/findRows.ts";
 import { isInMemory, loadedContent } from "../../../data/loaded.ts";
 import type { DatasetItem, LoadedData } from "../../../model/protocol/dataset.ts";
+import { useSearchFocus } from "../controls/useSearchFocus.ts";
 
 const OFFERED = 8;
 
@@ -10,6 +11,8 @@ interface RowFinderProps {
   readonly label: string;
   /** True to offer rows before anything was typed. */
   readonly showsFirst: boolean;
+  /** Number of times that a person has asked for this field. It takes the focus whenever the number changes. */
+  readonly wanted?: number;
   readonly onChoose: (row: DatasetItem) => void;
 }
 
@@ -24,7 +27,7 @@ function moveInRows(event: KeyboardEvent<HTMLElement>): void {
 }
 
 /** A field that finds rows of the loaded file by a part of their id or text. Enter chooses the best match. */
-export function RowFinder({ data, label, showsFirst, onChoose }: RowFinderProps) {
+export function RowFinder({ data, label, showsFirst, wanted = 0, onChoose }: RowFinderProps) {
   const id = useId();
   const [text, setText] = useState("");
   const typed = useDeferredValue(text);
@@ -34,6 +37,7 @@ export function RowFinder({ data, label, showsFirst, onChoose }: RowFinderProps)
     [data, typed, isAsked],
   );
   const field = useRef<HTMLInputElement>(null);
+  const holder = useSearchFocus<HTMLDivElement>(wanted, (ahead) => setText(ahead.text));
   const choose = (row: DatasetItem, byKey: boolean) => {
     setText("");
     // After a key press the field gets the focus, because the list may disappear. After a click it does not, because it
@@ -47,7 +51,7 @@ export function RowFinder({ data, label, showsFirst, onChoose }: RowFinderProps)
     if (likeliest !== undefined) choose(likeliest, true);
   };
   return (
-    <div role="search" className="rows gap-1 one-column" onKeyDown={moveInRows}>
+    <div ref={holder} role="search" className="rows gap-1 one-column" onKeyDown={moveInRows}>
       <label className="small quiet" htmlFor={id}>
         {label}
       </label>

@@ -60,7 +60,12 @@ function WordField({
     type({ text, isSent: true });
   };
   return (
-    <form ref={useSearchFocus(wanted)} className={`${className} rows one-column`} aria-label={form} onSubmit={submit}>
+    <form
+      ref={useSearchFocus(wanted, type)}
+      className={`${className} rows one-column`}
+      aria-label={form}
+      onSubmit={submit}
+    >
       <div className="ringed row box pad-x-3">
         <Search className="fixed" size="1em" aria-hidden="true" />
         <input
