@@ -1,11 +1,12 @@
 // What lies over the page goes one thing at a time, with Escape and with a phone's Back; and single keys can be switched off.
 import { act, screen, waitFor } from "@testing-library/react";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { ZERO } from "../../../src/base/units.ts";
 import type { ViewState } from "../../../src/view/store/viewStore.ts";
 import { type BackWindow, listenToBack } from "../../../src/view/ui/backButton.ts";
 import { closeTopmost } from "../../../src/view/ui/layers.ts";
 import { sayLess } from "../../../src/view/ui/opened.ts";
+import { r1 } from "../../support/frameBuilders.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 
 /** What is open, the topmost last. */
@@ -63,30 +64,29 @@ it("closes what lies over a presentation before that", async () => {
 });
 
 /** A browser's history, which goes back a moment after it was asked to. */
-function aWindow(): BackWindow & { readonly left: () => boolean; readonly back: () => void } {
+function aWindow() {
   const entries: unknown[] = [{}];
   let listener: (() => void) | undefined;
   let isLeft = false;
-  const back = () => {
-    if (entries.length === 1) isLeft = true;
-    else entries.pop();
+  const go = (by: number) => {
+    if (entries.length + by < 1) isLeft = true;
+    else entries.splice(by);
     listener?.();
   };
-  return {
+  const target: BackWindow = {
     history: {
       get state() {
         return entries.at(-1);
       },
       pushState: (state) => void entries.push(state),
-      back: () => queueMicrotask(back),
+      go: (by = 0) => queueMicrotask(() => go(by)),
     },
     addEventListener: (_: string, heard: unknown) => {
       if (typeof heard === "function") listener = () => heard();
     },
     removeEventListener: () => undefined,
-    left: () => isLeft,
-    back,
   };
+  return { ...target, left: () => isLeft, back: () => go(-1) };
 }
 
 it("closes the topmost thing with Back, and leaves the page when nothing is open", async () => {
@@ -109,6 +109,34 @@ it("closes the topmost thing with Back, and leaves the page when nothing is open
   expect(browser.left()).toBe(false);
   act(() => browser.back());
   expect(browser.left()).toBe(true);
+});
+
+it("has an entry for each open thing before Back, since browsers skip those that come after it", async () => {
+  const { services, store } = await renderApp({ shows: "plain" });
+  const browser = aWindow();
+  listenToBack(services, browser);
+  act(() => store.setState({ footOpen: true, sheetOpen: true }));
+  // Neither takes a press of Back.
+  act(() => store.getState().select({ kind: "replica", replicaId: r1 }));
+  act(() => store.getState().notify("Something."));
+  const added = vi.spyOn(browser.history, "pushState");
+  act(() => browser.back());
+  expect(openIn(store.getState())).toEqual(["foot"]);
+  act(() => browser.back());
+  expect(openIn(store.getState())).toEqual([]);
+  expect(added).not.toHaveBeenCalled();
+  expect(browser.left()).toBe(false);
+});
+
+it("returns with Back from an instant that is shown again", async () => {
+  const { services, store } = await renderApp({ shows: "plain" });
+  const browser = aWindow();
+  listenToBack(services, browser);
+  const lookBack = { verdict: "AcknowledgedWritesKept", at: ZERO, message: "", from: ZERO, wasPlaying: false } as const;
+  act(() => store.setState({ lookBack }));
+  act(() => browser.back());
+  await waitFor(() => expect(store.getState().lookBack).toBeUndefined());
+  expect(browser.left()).toBe(false);
 });
 
 it("has a switch for single keys in the sheet of keys and in the menu", async () => {
