@@ -8,7 +8,8 @@ import { WAIT } from "./patience.ts";
 
 afterEach(cleanup);
 
-configure({ asyncUtilTimeout: WAIT });
+// The live region repeats the story for a moment, at a time that the wall clock decides.
+configure({ asyncUtilTimeout: WAIT, defaultIgnore: "script, style, .only-read[aria-live]" });
 
 // React records a stack for each of the first 10,000 elements of a second, for its warnings: a tenth of the time of these tests.
 // It has no setting for that, only this count. The warnings stay, without their stacks.

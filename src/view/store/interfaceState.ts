@@ -173,6 +173,13 @@ export interface Notice {
   readonly stays: boolean;
 }
 
+/** The words of a story as a person reads them. */
+export interface ShownStory {
+  readonly sentence: string;
+  readonly reason: string;
+  readonly question?: string | undefined;
+}
+
 /** Real time in milliseconds after which a notice disappears. */
 export const NOTICE_STAYS = 8_000;
 
@@ -219,6 +226,8 @@ export interface InterfaceState {
   readonly showsAll: boolean;
   /** True after a person has closed the suggestions for next steps. The page then only says what happens. */
   readonly endsSteps: boolean;
+  /** The story beside the stage, for screen readers and pictures; undefined while the page shows none. */
+  readonly shownStory: ShownStory | undefined;
   /** True while the page tells returning visitors that it now shows less than in former versions. */
   readonly saysLess: boolean;
   /** True when single letters work as keyboard shortcuts. Otherwise only combinations with Ctrl or Cmd work. */
@@ -305,6 +314,7 @@ export const OPENING_PAGE: InterfaceState = {
   footOpen: false,
   showsAll: false,
   endsSteps: false,
+  shownStory: undefined,
   saysLess: false,
   singleKeys: true,
   theme: "system",

@@ -12,9 +12,45 @@ function stillThere(element: Element | undefined): Element | null {
   return element.id === "" ? null : document.getElementById(element.id);
 }
 
+/** The story, or the lesson in its place, and their headings. */
+const GUIDE = ".steps, .course";
+const HEADING = ".steps-sentence, .course-title";
+
 function focusOn(element: Element | null): boolean {
   if (element instanceof HTMLElement || element instanceof SVGElement) element.focus({ preventScroll: true });
   return element !== null && element === document.activeElement;
+}
+
+/** Moves the focus to the button of the story, or else to the heading of the story or lesson. */
+export function focusGuide(): void {
+  if (focusOn(document.querySelector(STEP))) return;
+  const heading = document.querySelector(HEADING);
+  heading?.setAttribute("tabindex", "-1");
+  focusOn(heading);
+}
+
+/**
+ * Keeps the focus at the story or lesson when the pressed button disappears: its heading holds the focus until the story
+ * has a button again. Returns a function that ends this.
+ */
+function keepFocusAtGuide(): () => void {
+  let held: Element | undefined;
+  const changes = new MutationObserver(() => {
+    const { activeElement, body } = document;
+    const isLost = held?.isConnected === false && activeElement === body;
+    if (isLost || activeElement?.matches(".steps-sentence") === true) focusGuide();
+  });
+  const follow = ({ target }: FocusEvent) => {
+    held = target instanceof Element && target.closest(GUIDE) !== null ? target : undefined;
+    const around = held?.closest(".app, .embed");
+    changes.disconnect();
+    if (around) changes.observe(around, { childList: true, subtree: true });
+  };
+  document.addEventListener("focusin", follow);
+  return () => {
+    changes.disconnect();
+    document.removeEventListener("focusin", follow);
+  };
 }
 
 /**
@@ -25,6 +61,7 @@ export function useKeptFocus(place: string): void {
   const last = useRef<Element>(undefined);
   const left = useRef(new Map<string, Element>());
   const shown = useRef(place);
+  useEffect(keepFocusAtGuide, []);
   useEffect(() => {
     const follow = ({ target }: FocusEvent) => {
       if (target instanceof Element) last.current = target;

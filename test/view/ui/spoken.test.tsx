@@ -13,9 +13,11 @@ import { LiveRegion } from "../../../src/view/ui/notices/LiveRegion.tsx";
 import { SpokenAnswers } from "../../../src/view/ui/panels/search/SpokenAnswers.tsx";
 import "../../../src/view/ui/notices/tellTurns.ts";
 import { FakeSession } from "../../support/fakeSession.ts";
-import { c1, r1 } from "../../support/frameBuilders.ts";
+import { c1, r1, r2 } from "../../support/frameBuilders.ts";
 import { measureHere, planHere } from "../../support/planHere.ts";
 import { readHere } from "../../support/readHere.ts";
+import { renderApp } from "../../support/renderApp.tsx";
+import { done } from "../store/someEvents.ts";
 
 function within(store: ViewStore, children: ReactNode) {
   const openComparison = () => {
@@ -99,6 +101,23 @@ describe("the live region", () => {
     const { store, container } = await said();
     act(() => store.setState(change));
     expect(container).toHaveTextContent(/^$/);
+  });
+
+  it("tells the headline and its question, and the events only to those who opened their list", async () => {
+    const { store } = await renderApp({ shows: "plain" });
+    const region = document.querySelector(".only-read[aria-live]");
+    const turn = (replicaId: typeof r1) => {
+      act(() => store.setState(({ feed }) => ({ feed: [...feed, done({ kind: "pause", replicaId })] })));
+      act(() => vi.advanceTimersByTime(2_000));
+    };
+    turn(r1);
+    const parts = [".steps-sentence", ".steps-reason", ".steps-question"];
+    const shown = parts.flatMap((part) => document.querySelector(part)?.firstChild?.textContent ?? []);
+    expect(shown).toHaveLength(3);
+    expect(region?.textContent).toBe(shown.join(" "));
+    act(() => store.getState().setPanel("events"));
+    turn(r2);
+    await waitFor(() => expect(region).toHaveTextContent(/paused r2/));
   });
 
   it("falls silent with the next pause when nothing more turns", async () => {

@@ -6,6 +6,7 @@ import { answerOf, type CoursePlay, canGoOn, isOnItsWay, isWhatIf, playOf, scene
 import { useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
+import { focusGuide } from "../keptFocus.ts";
 import { Answers } from "./Answers.tsx";
 import { CourseFigure } from "./CourseFigure.tsx";
 import { CoursePanel } from "./CoursePanel.tsx";
@@ -163,6 +164,12 @@ function After({ play, isFramed }: { readonly play: CoursePlay; readonly isFrame
 
 function Lesson({ play, canPresent, isFramed }: BandProps & { readonly play: CoursePlay }) {
   const question = play.step === "asking" ? sceneQuestion(play) : undefined;
+  const name = useView(({ lesson }) => lesson?.name);
+  // A lesson begins with the focus, except in a frame, which would take it from the site around.
+  useEffect(() => {
+    if (name !== undefined && isFramed !== true && document.activeElement?.closest("[role=dialog]") === null)
+      focusGuide();
+  }, [name, isFramed]);
   const told = (
     <>
       <CourseWords />

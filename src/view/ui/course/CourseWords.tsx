@@ -87,10 +87,19 @@ export function stepWords(play: CoursePlay): Words {
 /** Number of characters above which a title gets smaller type. */
 const LONG = 56;
 
-/** A title with a second sentence. Screen readers announce every change. */
-export function CourseText({ title, more }: Words) {
+/** A sentence on the person's guess, once the run has answered; otherwise empty. */
+function guessVerdict(play: CoursePlay): string {
+  const [question, truth, guess] = [sceneQuestion(play), answerOf(play), play.guesses[play.at]];
+  if (play.step !== "answered" || question === undefined || truth === undefined || guess === undefined) return "";
+  if (Number.isNaN(truth.value)) return "";
+  return isRight(question, truth, guess) ? "Your guess was right." : "Your guess was wrong.";
+}
+
+/** A title with a second sentence. Screen readers announce every change, after the `verdict` on a guess. */
+export function CourseText({ title, more, verdict = "" }: Words & { readonly verdict?: string }) {
   return (
     <div className="rows" role="status">
+      {verdict === "" ? null : <p className="only-read">{verdict}</p>}
       <h2 className="course-title bold balanced" data-long={title.length > LONG ? "" : undefined}>
         {title}
       </h2>
@@ -102,5 +111,5 @@ export function CourseText({ title, more }: Words) {
 /** The text for the present step of the open chapter. */
 export default function CourseWords() {
   const play = useView(playOf);
-  return play === undefined ? null : <CourseText {...stepWords(play)} />;
+  return play === undefined ? null : <CourseText {...stepWords(play)} verdict={guessVerdict(play)} />;
 }

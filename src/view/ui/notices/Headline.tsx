@@ -2,6 +2,7 @@
 import { takeStep } from "../../page/steps.ts";
 import { type Step, type Story, storyOf } from "../../words/story.ts";
 import { useEqualView, useServices } from "../appContext.ts";
+import { useShownStory } from "../shownStory.ts";
 
 function StepButton({ step: { label, action }, className }: { readonly step: Step; readonly className: string }) {
   const services = useServices();
@@ -15,6 +16,7 @@ function StepButton({ step: { label, action }, className }: { readonly step: Ste
 /** The story of a run as a headline, with a button for the next step. */
 export function StoryHeadline({ story }: { readonly story: Story }) {
   const { sentence, reason, more, question, step, note } = story;
+  useShownStory(story);
   return (
     <div className="headline rows starts grow scroller">
       <h2 className="headline-sentence bold balanced">{sentence}</h2>

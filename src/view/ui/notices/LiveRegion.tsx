@@ -1,6 +1,6 @@
 /**
- * Announces turning points to screen readers, at most every two real seconds. Outdated text is removed, because a
- * screen reader could read it later as if it were still true.
+ * Announces the story and its question to screen readers, at most every two real seconds, and turning points while the
+ * list of events is open. Outdated text is removed, because a screen reader could read it later as if it were true.
  */
 import { useEffect, useState } from "react";
 import type { ReplicaId } from "../../../base/ids.ts";
@@ -10,6 +10,7 @@ import { showsShards } from "../../store/shownShard.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { sentenceOf, weightOf } from "../../store/words.ts";
 import { useServices } from "../appContext.ts";
+import { storyToTell } from "../shownStory.ts";
 import type { OwnRequest } from "./ownNews.ts";
 
 /**
@@ -77,6 +78,17 @@ function isElsewhere(now: ViewState, before: ViewState): boolean {
   return now.question !== before.question || placeOf(now) !== placeOf(before);
 }
 
+/** The story in the words on the page. A presentation announces its own. */
+function storyWords(state: ViewState): string {
+  const story = state.presents ? undefined : storyToTell(state);
+  return story === undefined ? "" : [story.sentence, story.reason, story.question].filter(Boolean).join(" ");
+}
+
+/** True while a person has opened the list of events. The picture of all shards has none. */
+function readsEvents(state: ViewState): boolean {
+  return state.sheetOpen && state.panel === "events" && !showsShards(state);
+}
+
 /** The invisible element with announcements for screen readers. */
 export function LiveRegion() {
   const { store } = useServices();
@@ -85,25 +97,28 @@ export function LiveRegion() {
     let heardTo = store.getState().feed.at(-1)?.sequence ?? -1;
     let place = placeOf(store.getState());
     let asked: OwnRequest = store.getState();
+    let story = storyWords(store.getState());
     const told = new Set<ReplicaId>();
     const timer = setInterval(() => {
       const { feed, receipts, searches } = store.getState();
       const now = placeOf(store.getState());
       const newest = feed.at(-1)?.sequence ?? heardTo;
       const isSame = now === place;
-      // The picture of all shards announces its own events, because the feed contains only those of one shard.
-      const isOneCluster = !showsShards(store.getState());
-      const turns = isSame && isOneCluster ? newsOf(turnsSince(feed, heardTo), told) : [];
+      const turns = isSame && readsEvents(store.getState()) ? newsOf(turnsSince(feed, heardTo), told) : [];
       const [before, after] = [asked, { receipts, searches }];
       place = now;
       heardTo = newest;
       asked = after;
       const hasOwn = isSame && (before.receipts !== receipts || before.searches !== searches);
+      const shown = storyWords(store.getState());
+      const news = shown === story ? "" : shown;
+      story = shown;
+      if (turns.length === 0 && !hasOwn) return setText(news);
       setText("");
-      if (turns.length === 0 && !hasOwn) return;
       const asOf = store.getState();
       void sentencesOf(turns, store.getState, before, after).then((sentences) => {
-        if (sentences.length > 0 && !isElsewhere(store.getState(), asOf)) setText(announcement(sentences));
+        const isValid = sentences.length > 0 && !isElsewhere(store.getState(), asOf);
+        setText(isValid ? `${news} ${announcement(sentences)}`.trim() : news);
       });
     }, PAUSE);
     const leave = store.subscribe((state, previous) => {

@@ -2,32 +2,16 @@
 import { showShard } from "../../page/shards.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import { storyInStore } from "../../words/storeStory.ts";
-import type { Story } from "../../words/story.ts";
 import { useEqualView, useServices, useView } from "../appContext.ts";
 import { StoryHeadline } from "../notices/Headline.tsx";
 import { StorySteps, WhatNext } from "../steps/Steps.tsx";
-
-/** Announces the story to screen readers, because the feed contains only the events of one shard. */
-function Spoken({ story }: { readonly story: Story }) {
-  const isWhole = useView(showsShards);
-  return (
-    <p className="only-read" role="status">
-      {isWhole ? `${story.sentence} ${story.reason}` : ""}
-    </p>
-  );
-}
 
 /** The story of the store, with the buttons for the next steps. */
 export function ShardWords() {
   const story = useEqualView(storyInStore);
   const endsSteps = useView((state) => state.endsSteps && showsShards(state));
   if (story === undefined) return null;
-  return (
-    <>
-      <StorySteps story={story} below={null} instead={endsSteps ? <WhatNext /> : undefined} />
-      <Spoken story={story} />
-    </>
-  );
+  return <StorySteps story={story} below={null} instead={endsSteps ? <WhatNext /> : undefined} />;
 }
 
 /** The button that returns from a single shard to the picture of all shards. */
@@ -44,10 +28,5 @@ export function BackToShards() {
 export function ShardHeadline() {
   const story = useEqualView(storyInStore);
   if (story === undefined) return null;
-  return (
-    <>
-      <StoryHeadline story={story} />
-      <Spoken story={story} />
-    </>
-  );
+  return <StoryHeadline story={story} />;
 }

@@ -17,6 +17,7 @@ import { useServices, useView } from "../appContext.ts";
 import type { FigureTarget } from "../behaviours/figureKeys.ts";
 import { part } from "../controls/part.tsx";
 import { isFramed } from "../framed.ts";
+import { focusGuide } from "../keptFocus.ts";
 import { Legend } from "./Legend.tsx";
 import { PartitionTag } from "./PartitionTag.tsx";
 import { useStageFigure } from "./useStageFigure.ts";
@@ -70,6 +71,7 @@ export function Stage() {
       if (selection.kind === "replica" && asksForReplica(state)) {
         // The next Enter then continues the lesson, and does not open the menu of this replica.
         element.blur();
+        focusGuide();
         void attempt(services, async () =>
           (await import("../course/playing.ts")).giveAnswer(services, selection.replicaId),
         );

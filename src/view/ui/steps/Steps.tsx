@@ -7,6 +7,7 @@ import { useEqualView, useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { FirstLesson } from "../course/FirstLesson.tsx";
 import { keyLabel } from "../performAction.ts";
+import { useShownStory } from "../shownStory.ts";
 import { keepWordsFitted } from "./fitWords.ts";
 
 /** A note for people who know a former version of the page, which showed more. */
@@ -41,6 +42,7 @@ interface StoryStepsProps {
 export function StorySteps({ story, below, instead }: StoryStepsProps) {
   const services = useServices();
   const { sentence, reason, more, question, step, note } = story;
+  useShownStory(instead === undefined ? story : { sentence, reason });
   return (
     <section className="steps" aria-label="What happens" ref={keepWordsFitted}>
       <div className="steps-told">
