@@ -9,6 +9,7 @@ import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { SLOW_RATE } from "../../src/view/layout/timeSpeed.ts";
 import { autosaveOfEntry } from "../../src/view/storage/tab.ts";
+import { LINK_OPENED } from "../../src/view/ui/share/linkInAddress.ts";
 
 /** Opens the page and waits for the first picture of the running cluster. */
 export async function openApp(page: Page): Promise<void> {
@@ -44,9 +45,16 @@ export async function beginAnew(page: Page): Promise<void> {
   // Neither a dialog nor a field has the keyboard.
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toHaveCount(0);
-  await page.evaluate((link) => location.assign(`#${link}`), STILL);
-  // The page listens a moment after it has started, and then takes the link out of its address.
-  await page.waitForFunction(() => location.hash === "" || !dispatchEvent(new HashChangeEvent("hashchange")));
+  await page.evaluate((link) => {
+    // The address may still have this link, and the browser would then go nowhere.
+    history.replaceState(history.state, "", location.pathname + location.search);
+    location.assign(`#${link}`);
+  }, STILL);
+  // The page listens a moment after it has started, and then marks the link as opened.
+  await page.waitForFunction(
+    (mark) => history.state?.[mark] === true || !dispatchEvent(new HashChangeEvent("hashchange")),
+    LINK_OPENED,
+  );
   await hasOpenedStill(page);
 }
 

@@ -197,7 +197,7 @@ test("a link of such a run asks for the file, refuses another, and goes on to th
     dialog.getByText(/is not the file that this run was made with: it is 300 x 32 and not 100 x 6/),
   ).toBeVisible();
   await choose(dialog, jsonLines);
-  await expect(other.getByText(/The run hash is the same as where it was made/)).toBeVisible();
+  await expect(other.getByText(/It is exactly as it was sent to you/)).toBeVisible();
   await expect.poll(async () => (await standing(other)).hash).toBe(hash);
 
   await page.getByRole("button", { name: "Share this moment" }).click();

@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
 import {
+  chooseVerb,
   clock,
   isKept,
   kept,
@@ -70,13 +71,16 @@ test("a link opens at the very moment, with the same run hash, in another browse
   await expect(page.getByRole("dialog")).toHaveCount(1);
 
   await elsewhere.goto(address);
-  await expect(elsewhere.getByText("The run hash is the same as where it was made.")).toBeVisible();
+  await expect(elsewhere.getByText("It is exactly as it was sent to you.")).toBeVisible();
   await expect(clock(elsewhere)).toHaveText(at);
   await expect(replica(elsewhere, victim, "down")).toBeVisible();
   await expect.poll(() => runHash(elsewhere)).toBe(hash);
-  expect(elsewhere.url()).not.toContain("#run");
   await elsewhere.keyboard.press("Space");
   await virtualSecondsPass(elsewhere, 0.05);
+  // The friend can pass the link on, until the run is theirs.
+  expect(elsewhere.url()).toBe(address);
+  await chooseVerb(elsewhere, replica(elsewhere, victim, "down"), "Restart");
+  await expect(elsewhere).not.toHaveURL(/#/);
 });
 
 test("a reload finds the run again, where it stood", async ({ still: page }) => {
@@ -179,7 +183,7 @@ test("a link that is pasted over the open page opens, and undo brings the open r
   await page.evaluate((hashPart) => {
     location.hash = hashPart;
   }, new URL(address).hash);
-  await expect(page.getByText("The run hash is the same as where it was made.")).toBeVisible();
+  await expect(page.getByText("It is exactly as it was sent to you.")).toBeVisible();
   await expect.poll(() => runHash(page)).toBe(hash);
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(replica(page, victim, "leader")).toBeVisible();
@@ -236,6 +240,9 @@ test("the stage is a picture, as drawing and as pixels", async ({ still: page })
     pictures[kind] = readFileSync(await (await downloading).path());
   }
   expect(pictures.SVG?.toString()).toMatch(/^<svg [\s\S]*Replicascope, seed 47, [\s\S]*<\/svg>$/);
+  const sentence = await page.locator(".steps-sentence").innerText();
+  for (const text of [sentence, new URL("./", page.url()).href])
+    expect(pictures.SVG?.toString()).toContain(`>${text}</text>`);
   // Replicas and shops are elements of the page, which become shapes and texts.
   for (const text of ["r1", "term 1", "leader"]) expect(pictures.SVG?.toString()).toContain(`>${text}</text>`);
   // What it shows can be judged without the page, and in the page's letters.

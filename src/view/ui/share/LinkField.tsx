@@ -1,4 +1,4 @@
-import { Check, Copy } from "lucide-react";
+import { Check, Copy, Share2 } from "lucide-react";
 import { type RefObject, useRef, useState } from "react";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { Field } from "../controls/Field.tsx";
@@ -24,12 +24,27 @@ function useCopy(address: string, field: RefObject<HTMLInputElement | null>) {
   return { said, copy };
 }
 
+/** The button that opens the share sheet of the device. If the browser refuses that, `onRefused` is called. */
+function SendButton({ address, onRefused }: { readonly address: string; readonly onRefused: () => void }) {
+  const send = () =>
+    navigator.share({ url: address }).catch((error: unknown) => {
+      const isCancelled = error instanceof DOMException && error.name === "AbortError";
+      if (!isCancelled) onRefused();
+    });
+  return (
+    <button type="button" className="button" data-kind="main" onClick={() => void send()}>
+      <Share2 size={16} aria-hidden="true" />
+      Send…
+    </button>
+  );
+}
+
 interface LinkFieldProps {
   readonly address: string;
   readonly label?: string;
   /** The text below the field. By default it says that the whole run is in the link. */
   readonly note?: string | undefined;
-  /** True for the link that most people need. Its button is highlighted. */
+  /** True for the link that most people need. Its button is highlighted, or it has one for the share sheet. */
   readonly isMain?: boolean;
   /** The word for the copied text in messages. */
   readonly what?: string;
@@ -41,6 +56,7 @@ interface LinkFieldProps {
 export function LinkField({ address, label = "Link", note, isMain = true, what = "link", copies }: LinkFieldProps) {
   const field = useRef<HTMLInputElement>(null);
   const { said, copy } = useCopy(address, field);
+  const canSend = isMain && navigator.canShare?.({ url: address }) === true;
   return (
     <Field label={label}>
       {(control) => (
@@ -57,13 +73,14 @@ export function LinkField({ address, label = "Link", note, isMain = true, what =
             <button
               type="button"
               className="button"
-              data-kind={isMain ? "main" : undefined}
+              data-kind={isMain && !canSend ? "main" : undefined}
               aria-label={copies}
               onClick={() => void copy()}
             >
               {said === "copied" ? <Check size={16} aria-hidden="true" /> : <Copy size={16} aria-hidden="true" />}
               {said === "copied" ? "Copied" : "Copy"}
             </button>
+            {canSend ? <SendButton address={address} onRefused={() => void copy()} /> : null}
           </div>
           <p className="note" role="status">
             {said === "selected"

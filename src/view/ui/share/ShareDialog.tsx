@@ -13,12 +13,13 @@ import { type AppServices, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { download } from "../controls/download.ts";
 import { frameAddress } from "../framed.ts";
+import { storyToTell } from "../shownStory.ts";
 import { fileName, fileText } from "./files.ts";
 import { LinkField } from "./LinkField.tsx";
 import { MOST_LETTERS } from "./linkCode.ts";
 import { PhoneCode } from "./PhoneCode.tsx";
-import { stagePng, stageSvg } from "./picture.ts";
-import { pageHere, targetOf } from "./place.ts";
+import { type Caption, stagePng, stageSvg } from "./picture.ts";
+import { pageHere, queryOf, targetOf } from "./place.ts";
 import { contentAtRest } from "./runContent.ts";
 
 const SIGNS: Readonly<Record<string, string>> = { "&": "&amp;", '"': "&quot;", "<": "&lt;", ">": "&gt;" };
@@ -64,11 +65,11 @@ function VectorNote({ content }: { readonly content: RunContent }) {
   );
 }
 
-function Files({ content }: { readonly content: RunContent }) {
+function Files({ content, page }: { readonly content: RunContent; readonly page: string }) {
   const services = useServices();
   const title = useView((state) => state.lesson?.title) ?? "";
   const { at } = content.place;
-  const caption = captionOf(services, content);
+  const caption = captionOf(services, content, page);
   const offer = (kind: string, make: () => Blob | Promise<Blob>) =>
     void attempt(services, async () => download(fileName(content, at, kind), await make()));
   return (
@@ -97,13 +98,19 @@ function Files({ content }: { readonly content: RunContent }) {
   );
 }
 
-function captionOf({ store }: AppServices, { inputs, place }: RunContent): readonly string[] {
+/** The words below a picture. A page that is a file has no address for others. */
+function captionOf({ store }: AppServices, { inputs, place }: RunContent, page: string): Caption {
   const { lesson, config } = store.getState();
-  return [
-    `Replicascope, seed ${inputs.config.seed}, ${formatClock(place.at)}, run ${place.hash ?? ""}`,
-    ...(config === undefined ? [] : [settingsWords(config.cluster)]),
-    ...(lesson === undefined ? [] : [`“${lesson.title}”`]),
-  ];
+  const story = storyToTell(store.getState());
+  return {
+    headline: story?.sentence ?? lesson?.title ?? "",
+    words: [story?.reason ?? "", page.startsWith("file:") ? "" : `${page}${queryOf(lesson) ?? ""}`],
+    facts: [
+      `Replicascope, seed ${inputs.config.seed}, ${formatClock(place.at)}, run ${place.hash ?? ""}`,
+      config === undefined ? "" : settingsWords(config.cluster),
+      lesson === undefined || story === undefined ? "" : `“${lesson.title}”`,
+    ],
+  };
 }
 
 interface Shared {
@@ -170,7 +177,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
   return (
     <DialogFrame
       title="Share this moment"
-      description={`The link${framed.isLesson ? " to this moment" : ""} opens the run as it stands at ${formatClock(content.place.at)}, with the same run hash. It can go on from there.`}
+      description={`The link${framed.isLesson ? " to this moment" : ""} opens the run exactly as it stands at ${formatClock(content.place.at)}. It can go on from there.`}
       wide
       onClose={onClose}
     >
@@ -190,7 +197,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
           <p className="note">
             Run hash <span className="breaks mono">{content.place.hash}</span>
           </p>
-          <Files content={content} />
+          <Files content={content} page={page} />
           <p className="note">
             The file is a scenario: drop it on this page, or run it without a browser, up to here and to this very hash,
             with <code className="breaks mono">npm run -s sim -- file.json</code>.

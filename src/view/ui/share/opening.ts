@@ -20,6 +20,7 @@ import { goOnPresenting } from "../present/start.ts";
 import { type AskedRun, chapterInAddress, openFromAddress, runInAddress } from "./address.ts";
 import { listenToDrops, unshownProblem } from "./files.ts";
 import { type Keeper, keeperOf, refusalWords } from "./keeper.ts";
+import { dropOutdatedLink, isLinkOpened, whileLinkOpens } from "./linkInAddress.ts";
 import { openStored } from "./openStored.ts";
 import { openContent, openedWords } from "./runContent.ts";
 import "./dropping.css";
@@ -38,19 +39,6 @@ function linkIn(fragment: string): LinkResult {
   return problem === undefined
     ? { ok: true, content: contentFromLink(read.content) }
     : { ok: false, fault: "senseless", problem: `The link cannot be opened: ${problem}` };
-}
-
-/** Removes the link from the address, so that a reload continues the run. A frame has no autosave and keeps it. */
-function forgetFragment({ pathname, search }: OpeningAddress): void {
-  if (isFramed(search)) return;
-  history.replaceState(history.state, "", `${pathname}${search}`);
-}
-
-/** Opens the run of the link in the address. */
-async function openFragment(services: AppServices, address: OpeningAddress): Promise<boolean> {
-  const fragment = fragmentIn(address);
-  forgetFragment(address);
-  return openLink(services, fragment, false);
 }
 
 /**
@@ -78,11 +66,13 @@ async function openLink(services: AppServices, fragment: string, isNew: boolean)
   return true;
 }
 
-async function continueFormer(services: AppServices, former: string): Promise<void> {
+async function continueFormer(services: AppServices, former: string, fragment: string): Promise<void> {
   const keeper = await keeperOf(services, true).catch(() => undefined);
   try {
     const run = await keeper?.runs.get(former);
     if (keeper !== undefined && run !== undefined) await openStored(services, keeper, run, false);
+    // The page was loaded again before the run of its link was saved.
+    else if (fragment !== "") await openLink(services, fragment, false);
   } catch (error) {
     services.store.getState().notify(`The run of before is not back: ${errorWords(error)}`);
     // The former autosave must not be overwritten by that of the run that stays open.
@@ -91,8 +81,10 @@ async function continueFormer(services: AppServices, former: string): Promise<vo
 }
 
 /** The source of the first run; undefined for the standard one. */
-function askingIn(address: OpeningAddress): "link" | "lecture" | "query" | "former" | undefined {
-  if (fragmentIn(address) !== "") return "link";
+type Asking = "link" | "lecture" | "query" | "former" | undefined;
+
+function askingIn(address: OpeningAddress): Asking {
+  if (fragmentIn(address) !== "" && !(isLinkOpened() && autosaveOfEntry() !== undefined)) return "link";
   if (!isFramed(address.search) && leftLecture()?.place != null) return "lecture";
   const former = formerAutosave();
   // A query counts only on the first visit. After a reload or the back button, the autosave of this entry in the
@@ -180,23 +172,24 @@ export async function openFirst(services: AppServices, first: FirstRun, openUsua
   const keeper = isFramed(location.search)
     ? undefined
     : keeperOf(services, first.kind === "former").catch(() => undefined);
-  if (first.kind === "link") forgetFragment(location);
-  if ((await attempt(services, () => goOnWith(services, first))) === true) return;
+  const open = () => attempt(services, () => goOnWith(services, first));
+  if ((await whileLinkOpens(services.store, open)) === true) return;
   if (first.kind === "former") await (await keeper)?.renew();
   await openUsual();
 }
 
 /** Replaces the standard run by that of the address or of this tab's autosave. A notice shows errors. */
 export async function openAtStart(services: AppServices, address: OpeningAddress): Promise<void> {
-  await attempt(services, () => openAsked(services, address));
+  // The source is read before the link is marked as opened.
+  const kind = askingIn(address);
+  await whileLinkOpens(services.store, () => attempt(services, () => openAsked(services, address, kind)));
 }
 
-async function openAsked(services: AppServices, address: OpeningAddress): Promise<void> {
-  const kind = askingIn(address);
-  if (kind === "former") return continueFormer(services, formerAutosave() ?? "");
+async function openAsked(services: AppServices, address: OpeningAddress, kind: Asking): Promise<void> {
+  if (kind === "former") return continueFormer(services, formerAutosave() ?? "", fragmentIn(address));
   if (!isFramed(address.search)) void keeperOf(services, kind === "lecture").catch(() => undefined);
   if (kind === "lecture") return goOnPresenting(services);
-  if (kind === "link") await openFragment(services, address);
+  if (kind === "link") await openLink(services, fragmentIn(address), false);
   else if (kind === "query") await openFromAddress(services, address.search);
 }
 
@@ -204,10 +197,11 @@ async function openAsked(services: AppServices, address: OpeningAddress): Promis
 async function followLink(services: AppServices, keeper: Keeper | undefined): Promise<void> {
   const open = async () => {
     const fragment = fragmentIn(location);
-    if (!fragment.startsWith(LINK_KEY)) return;
-    forgetFragment(location);
-    await keeper?.renew();
-    await openLink(services, fragment, true);
+    if (!fragment.startsWith(LINK_KEY) || isLinkOpened()) return;
+    await whileLinkOpens(services.store, async () => {
+      await keeper?.renew();
+      await openLink(services, fragment, true);
+    });
   };
   await keeper?.autosave();
   await (keeper === undefined ? open() : keeper.whileOpening(open));
@@ -242,7 +236,8 @@ export async function startKeeping(services: AppServices): Promise<void> {
   const turns = new Turns();
   const next = (go: () => Promise<void>) => void turns.take(() => attempt(services, go));
   addEventListener("hashchange", () => {
-    if (fragmentIn(location).startsWith(LINK_KEY)) next(() => followLink(services, keeper));
+    dropOutdatedLink();
+    if (fragmentIn(location).startsWith(LINK_KEY) && !isLinkOpened()) next(() => followLink(services, keeper));
   });
   addEventListener("popstate", () => {
     if (keeper !== undefined && autosaveOfEntry() !== undefined) next(() => returnToEntry(services, keeper));

@@ -172,10 +172,10 @@ function takeView({ store }: AppServices, content: RunContent): void {
 export function openedWords({ inputs, place }: RunContent, { hash }: OpenedRun): string {
   const where = `The shared run, at ${formatClock(place.at)}.`;
   const { modelVersion } = inputs;
-  if (hash === "same") return `${where} The run hash is the same as where it was made.`;
+  if (hash === "same") return `${where} It is exactly as it was sent to you.`;
   if (modelVersion === MODEL_VERSION) {
     if (hash === "unknown") return where;
-    return `${where} Its run hash is not the one of the link: something in it is not as it was shared.`;
+    return `${where} Something in it is not as it was sent to you.`;
   }
   const made = `It was made with an older model (${modelVersion}; this is ${MODEL_VERSION})`;
   if (hash === "unknown") {

@@ -66,7 +66,7 @@ describe("what a page opens with", () => {
     const opened = vi.spyOn(page.session, "open");
     await openFirst(page, first, () => Promise.reject(new Error("the usual run is not asked for")));
     expect((await page.session.ask("hashNow")).runHash).toBe(content.place.hash);
-    expect(page.store.getState().notice?.text).toMatch(/The run hash is the same as where it was made/);
+    expect(page.store.getState().notice?.text).toMatch(/It is exactly as it was sent to you/);
     // No run but that of the link, and nothing to bring back.
     expect(opened.mock.calls.map(([inputs]) => inputs.config)).toEqual([content.inputs.config]);
     expect(page.store.getState().undoRuns).toEqual([]);
@@ -187,7 +187,7 @@ function aHistory() {
       return here().state;
     },
     replaceState: (state: unknown, _: string, url?: string) => {
-      entries[at] = { state, hash: url === undefined ? here().hash : "" };
+      entries[at] = { state, hash: url === undefined ? here().hash : url.replace(/^[^#]*/, "") };
     },
   });
   return {

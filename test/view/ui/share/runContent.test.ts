@@ -100,8 +100,8 @@ describe("a shared run", () => {
   it("says in words how the hashes compare, and names an older model only where that may matter", async () => {
     const { content } = await contentAtRest(await aPage());
     const older = { ...content, inputs: { ...content.inputs, modelVersion: 1 } };
-    expect(openedWords(content, { isOpen: true, hash: "same" })).toContain("the same as where it was made");
-    expect(openedWords(content, { isOpen: true, hash: "other" })).toContain("is not the one of the link");
+    expect(openedWords(content, { isOpen: true, hash: "same" })).toContain("exactly as it was sent");
+    expect(openedWords(content, { isOpen: true, hash: "other" })).toContain("is not as it was sent");
     expect(openedWords(content, { isOpen: true, hash: "unknown" })).toBe("The shared run, at 2.000 s.");
     expect(openedWords(older, { isOpen: true, hash: "same" })).toBe(
       openedWords(content, { isOpen: true, hash: "same" }),
