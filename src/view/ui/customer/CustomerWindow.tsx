@@ -9,7 +9,7 @@ import type { Watching } from "../../words/customer.ts";
 import { noteOf, valueShown } from "../../words/customerNotes.ts";
 import { shopName } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
-import { hueOf } from "../draw/hues.ts";
+import { historyHues } from "../draw/hues.ts";
 import { writerHue } from "../draw/writerHues.ts";
 import { useRootMark } from "../rootMark.ts";
 import { CustomerFrame, NoProducts } from "./CustomerFrame.tsx";
@@ -35,8 +35,14 @@ function spokenWords({ server, answer, waits }: Watching, label: string): string
 function Awaited({ version }: { readonly version: Version }) {
   const cluster = useView(({ config }) => config?.cluster);
   const { stamp, term } = version;
-  const hue = stamp === undefined || cluster === undefined ? hueOf(term) : writerHue(stamp.coordinator, cluster);
+  const ofTerm = useView(({ lanes }) => historyHues(lanes.leaderships)(term));
+  const hue = stamp === undefined || cluster === undefined ? ofTerm : writerHue(stamp.coordinator, cluster);
   return <span className="seen-awaited" style={{ background: `var(--term-${hue})` }} aria-hidden="true" />;
+}
+
+/** A price. An outdated one says who sees it, because two bare prices look like a sale. */
+function Worth({ worth, isOld }: { readonly worth: string; readonly isOld: boolean }) {
+  return isOld ? <span className="flagged">sees {worth}</span> : <span>{worth}</span>;
 }
 
 /** A product in the answer of a replica. `isBare` is true while the answer is shown without marks. */
@@ -52,7 +58,7 @@ function Product({ product, isBare }: { readonly product: SeenProduct; readonly 
       payload={item.payload}
       isShown={isShown}
       mark={mark}
-      worth={isShown && worth !== "" ? <span className={isOldValue ? "flagged" : ""}>{worth}</span> : null}
+      worth={isShown && worth !== "" ? <Worth worth={worth} isOld={isOldValue} /> : null}
       note={
         note && (
           <>

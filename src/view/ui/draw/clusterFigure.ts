@@ -18,6 +18,7 @@ import type { Trace } from "../../words/story.ts";
 import { clientFigure, clientStory } from "./clientFigure.ts";
 import { FigureSet } from "./figureSet.ts";
 import { FlightCanvas } from "./flightCanvas.ts";
+import { stageHues } from "./hues.ts";
 import { linkFigure } from "./linkFigure.ts";
 import { machineFaultsOf } from "./machineFaults.ts";
 import type { Palette } from "./palette.ts";
@@ -148,7 +149,12 @@ export class ClusterFigure {
     this.#drawClients(frame, interest, view.realNow, isUnhurried);
     this.#drawReplicas(frame, layout, interest, view, isUnhurried);
     const selected = interest.selection?.kind === "message" ? interest.selection.flight : undefined;
-    this.#flights.draw(frame, layout, { ...view, tooQuick, chosen: interest.message ?? selected });
+    this.#flights.draw(frame, layout, {
+      ...view,
+      tooQuick,
+      hues: stageHues(frame),
+      chosen: interest.message ?? selected,
+    });
   }
 
   #layoutFor(frame: Frame, view: StageView, { scope, watched, trace, readsLogs }: StageInterest): StageLayout {

@@ -12,6 +12,7 @@ import { linkName, type StageLayout } from "../../layout/stageLayout.ts";
 import type { StageSizes } from "../../layout/stageSizes.ts";
 import { captionOf } from "./caption.ts";
 import { FlightSprites, type HuedFlight, halfOf, strokeTail, TAIL } from "./flightSprites.ts";
+import { hueOf, type TermHues } from "./hues.ts";
 import { burstPath, mostUncounted } from "./messageShapes.ts";
 import type { Palette } from "./palette.ts";
 import { fitCanvas } from "./surface.ts";
@@ -24,6 +25,8 @@ export interface FlightField extends Pick<StageLayout, "size" | "isCrowd" | "lin
 
 interface FlightOptions {
   readonly palette: Palette;
+  /** The colours of the terms. Absent: the usual ones. */
+  readonly hues?: TermHues;
   /** True when messages are too quick to follow. Links then show numbers, and this canvas stays empty. */
   readonly tooQuick: boolean;
   /** True when nothing may be animated. A burst is then a still mark. */
@@ -57,6 +60,7 @@ export class FlightCanvas {
   #isBlank = true;
   #drawn = "";
   #palette: Palette | undefined;
+  #hues: TermHues = hueOf;
   #runId = 0;
 
   constructor(canvas: HTMLCanvasElement) {
@@ -75,6 +79,7 @@ export class FlightCanvas {
     const resized = fitCanvas(this.#canvas, layout.size, resolution);
     if (palette !== this.#palette) this.#drawn = "";
     this.#palette = palette;
+    this.#hues = options.hues ?? hueOf;
     const moved = this.#moveBursts(frame, layout);
     const flights = tooQuick ? [] : frame.flights.filter((flight) => isUnderWay(flight, frame.virtualNow));
     this.#collectBursts(frame, layout, options);
@@ -101,7 +106,7 @@ export class FlightCanvas {
       const path = layout.pathBetween(flight.from, flight.to);
       if (path !== undefined && isSamePoint(path.a, before.a) && isSamePoint(path.b, before.b)) continue;
       if (path === undefined) this.#bursts.delete(id);
-      else this.#bursts.set(id, placed(flight, path, frame));
+      else this.#bursts.set(id, placed(flight, path, frame, this.#hues));
       hasMoved = true;
     }
     return hasMoved;
@@ -117,7 +122,7 @@ export class FlightCanvas {
     for (const flight of tooQuick ? [] : frame.flights) {
       if (this.#bursts.size >= MOST_BURSTS || this.#bursts.has(flight.id) || !isVisible(flight)) continue;
       const path = layout.pathBetween(flight.from, flight.to);
-      if (path !== undefined) this.#bursts.set(flight.id, placed(flight, path, frame));
+      if (path !== undefined) this.#bursts.set(flight.id, placed(flight, path, frame, this.#hues));
     }
   }
 
@@ -136,7 +141,7 @@ export class FlightCanvas {
       const { from, to } = flight;
       const path = layout.pathBetween(from, to);
       if (path === undefined) continue;
-      all.push(placed(flight, path, frame));
+      all.push(placed(flight, path, frame, this.#hues));
       const key = linkName(from, to);
       if (isHidden || drawnWays.has(key) || !(isClient(from) || isClient(to))) continue;
       // When a client talks to a replica that is not beside it, the line between them is drawn only during the message.
@@ -210,8 +215,8 @@ export class FlightCanvas {
   }
 }
 
-function placed(flight: FlightFrame, path: LinkPath, { virtualNow, config }: Frame): PlacedFlight {
-  return { flight, path, hue: flightHue(flight, config.cluster), place: flightPlace(path, flight, virtualNow) };
+function placed(flight: FlightFrame, path: LinkPath, { virtualNow, config }: Frame, hues: TermHues): PlacedFlight {
+  return { flight, path, hue: flightHue(flight, config.cluster, hues), place: flightPlace(path, flight, virtualNow) };
 }
 
 function isSamePoint(one: Point, other: Point): boolean {

@@ -68,11 +68,11 @@ export function glyphFigure(parent: Element) {
     write(name, "y", typeIn(next.disc).nameAt);
   };
 
-  const draw = (story: Pick<ReplicaStory, "shape" | "term" | "name" | "countdown">) => {
+  const draw = (story: Pick<ReplicaStory, "shape" | "term" | "name" | "countdown"> & { readonly hue?: number }) => {
     if (sizes === undefined) return;
     const { disc, diamond, detail } = sizes;
     write(element, "data-shape", story.shape);
-    write(element, "data-hue", hueOf(story.term));
+    write(element, "data-hue", story.hue ?? hueOf(story.term));
     write(body, "d", story.shape === "candidate" ? outlinePath(diamond, DIAMOND) : outlinePath(disc, DISC));
     // The plain picture shows a countdown only after a heartbeat has been missed.
     const isCalm = detail === "plain" && (story.countdown ?? 0) > MISSED;

@@ -1,5 +1,5 @@
 /** The design tokens of the page as values, because a canvas cannot use the style sheet itself. */
-import { HUES } from "./hues.ts";
+import { GREY_HUE } from "./hues.ts";
 
 /** Colours, fonts and sizes at one element in one theme. The colours are named like their tokens in `tokens.css`. */
 export interface Palette {
@@ -40,7 +40,7 @@ export function readPalette(element: Element): Palette {
   const style = getComputedStyle(element);
   const token = (name: string) => style.getPropertyValue(name).trim();
   const colour = (name: string) => token(name) || "grey";
-  const ofTerms = (suffix: string) => Array.from({ length: HUES }, (_, at) => colour(`--term-${at + 1}${suffix}`));
+  const ofTerms = (suffix: string) => Array.from({ length: GREY_HUE }, (_, at) => colour(`--term-${at + 1}${suffix}`));
   const ink = colour("--ink");
   const font = token("--font") || "sans-serif";
   const face = `${LABEL_SIZE * (Number.parseFloat(token("--type")) || 1)}px ${font}`;

@@ -5,6 +5,7 @@ import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { count, duration } from "../../store/format.ts";
 import { lossCounts } from "../../store/losses.ts";
 import { leftOutWords } from "../../store/stripWords.ts";
+import { stageHues, type TermHues } from "./hues.ts";
 import { type MachineFault, machineFaultsOf } from "./machineFaults.ts";
 
 /** The outline that shows the role of a replica. */
@@ -20,6 +21,8 @@ export interface ReplicaStory {
   readonly name: string;
   readonly shape: GlyphShape;
   readonly term: number;
+  /** The colour number of the term. */
+  readonly hue: number;
   readonly roleWords: string;
   /** The share of the replica's election timeout that is left, from 0 to 1; undefined when there is no countdown. */
   readonly countdown: number | undefined;
@@ -37,6 +40,8 @@ export interface ReplicaStory {
   readonly lag: string;
   /** The lag as text if it needs attention, because it is long or cannot end now; otherwise empty. */
   readonly late: string;
+  /** The text in place of the lag while nobody leads and the replica's log lacks nothing; otherwise empty. */
+  readonly unapplied: string;
   readonly faults: readonly MachineFault[];
   readonly accessibleName: string;
 }
@@ -51,6 +56,9 @@ interface Cluster {
   /** Each leader's view of its followers, that of the present leader first. */
   readonly progress: ReplicaFrame["status"]["progress"];
   readonly majority: number;
+  readonly hues: TermHues;
+  /** The replicas whose logs are as new as any, while nobody leads. */
+  readonly complete: readonly ReplicaFrame[];
   /** A text about the entries that the drawn logs leave out; empty when there are none. */
   readonly leftOut: string;
 }
@@ -76,6 +84,12 @@ function lossWordsOf({ doomedCount }: ReplicaFrame, { lost, leader }: Cluster): 
   return leader === undefined ? "" : `${leader} lacks ${count(doomedCount)}`;
 }
 
+function withNewestLog({ replicas }: Frame): readonly ReplicaFrame[] {
+  const isNewer = (one: ReplicaFrame, than: ReplicaFrame) =>
+    (one.lastLogTerm - than.lastLogTerm || one.lastLogIndex - than.lastLogIndex) > 0;
+  return replicas.filter((replica) => !replicas.some((other) => isNewer(other, replica)));
+}
+
 /** Derives the facts about the whole cluster that the texts of every replica use. */
 export function clusterOf(frame: Frame): Cluster {
   const leaders = leadersIn(frame);
@@ -85,6 +99,8 @@ export function clusterOf(frame: Frame): Cluster {
     lost: lossCounts(frame).total,
     progress: leaders.flatMap(({ status }) => status.progress),
     majority: majorityOf(frame.replicas.length),
+    hues: stageHues(frame),
+    complete: leaders.length === 0 ? withNewestLog(frame) : [],
     leftOut: leftOutWords(frame.stripIndices),
   };
 }
@@ -105,7 +121,11 @@ export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow
   const name = nameOf(replica.replicaId);
   const shape = shapeOfRole(replica);
   const roleWords = wordsOf(replica, cluster);
-  const isBehind = replica.alive && replica.lag >= (shape === "leader" ? STUCK : SHORTEST_LAG);
+  // Such a replica lacks no entry, only the word of a leader that its last ones are committed.
+  const isComplete = cluster.complete.includes(replica);
+  const unapplied =
+    isComplete && replica.alive && replica.lagEntries > 0 ? `${count(replica.lagEntries)} not applied` : "";
+  const isBehind = replica.alive && !isComplete && replica.lag >= (shape === "leader" ? STUCK : SHORTEST_LAG);
   const lag = isBehind ? duration(replica.lag) : "";
   const stands = shape === "candidate" && status.role === "candidate";
   const faults = machineFaultsOf(replica);
@@ -114,16 +134,18 @@ export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow
     name,
     shape,
     term: status.currentTerm,
+    hue: cluster.hues(status.currentTerm),
     roleWords,
     countdown: shape === "dead" || shape === "leader" ? undefined : countdownOf(replica, virtualNow),
     note: noteOf(replica, cluster),
     doomed: replica.doomedCount,
     lossWords: lossWordsOf(replica, cluster),
     votes,
-    queueDepth: shape === "leader" || votes !== undefined ? 0 : replica.queueDepth,
+    queueDepth: shape === "leader" || votes !== undefined || isComplete ? 0 : replica.queueDepth,
     owedByDead: cluster.leader === undefined,
     lag,
-    late: replica.lag >= (replica.alive ? LONG_LAG : SHORTEST_LAG) ? duration(replica.lag) : "",
+    unapplied,
+    late: !isComplete && replica.lag >= (replica.alive ? LONG_LAG : SHORTEST_LAG) ? duration(replica.lag) : "",
     faults,
     accessibleName: accessibleName(name, roleWords, replica, lag, votes, faults, cluster.leftOut),
   };

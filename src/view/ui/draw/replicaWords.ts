@@ -1,7 +1,6 @@
 /** The words and signs on the card of a replica in a cluster with a leader. */
 import { count } from "../../store/format.ts";
 import type { CardWords } from "./cardNode.ts";
-import { hueOf } from "./hues.ts";
 import type { ReplicaStory } from "./replicaStory.ts";
 import { repeated, type Word, type WordSigns } from "./wordLine.ts";
 
@@ -116,13 +115,13 @@ const MOST_PIPS = 20;
 
 /** The last line of a full card: lag, queue and votes. */
 function rowOf(story: ReplicaStory, lag: string, queueDepth: number): readonly Word[] {
-  const { votes, owedByDead, term } = story;
+  const { votes, owedByDead, hue, unapplied } = story;
   const badge = { text: lag === "" ? "" : `lag ${lag}`, look: "stage-badge" };
   if (votes !== undefined) {
     const all = Math.max(votes.needed, votes.held);
     const diamond = (x: number) => `M${x + 8} 1l7 7l-7 7l-7-7Z`;
     const held = repeated(diamond, 19, 0, votes.held);
-    const drawn = signs("votes", 19 * all, 16, held, repeated(diamond, 19, votes.held, all - votes.held), hueOf(term));
+    const drawn = signs("votes", 19 * all, 16, held, repeated(diamond, 19, votes.held, all - votes.held), hue);
     // The diamonds show that these are votes, where there is no room for the word.
     return [badge, { text: `${votes.held} of ${votes.needed}`, look: "strong", signs: drawn }, { text: "votes" }];
   }
@@ -131,6 +130,7 @@ function rowOf(story: ReplicaStory, lag: string, queueDepth: number): readonly W
     return [badge, { text: `${count(queueDepth)} ${waits}`, look: "faint", signs: pips(1, owedByDead) }];
   if (queueDepth > 0)
     return [badge, { text: "", look: "quiet", signs: pips(queueDepth, owedByDead) }, { text: waits, look: "faint" }];
+  if (unapplied !== "") return [badge, { text: unapplied, look: "faint" }];
   return [badge, { text: story.shape === "follower" && lag === "" ? "in step" : "", look: "faint" }];
 }
 

@@ -8,7 +8,7 @@ import type { LogIndex } from "../../../base/ids.ts";
 import type { StripCell } from "../../../model/protocol/frame.ts";
 import type { StageSizes } from "../../layout/stageSizes.ts";
 import { edgeOf, middleOf, type StripCells, stripCells } from "../../layout/stripCells.ts";
-import { hueOf } from "./hues.ts";
+import type { TermHues } from "./hues.ts";
 import { append, show, translate, write, writeAll, writeText } from "./svg.ts";
 
 /** The log of one replica, as it is drawn. */
@@ -20,6 +20,7 @@ export interface StripView {
   readonly lastApplied: number;
   /** For each cell, the highest term that some replica has at this index; 0 if none has an entry there. */
   readonly terms: readonly number[];
+  readonly hues: TermHues;
 }
 
 type CellFigure = ReturnType<typeof newCell>;
@@ -116,7 +117,7 @@ function drawCell(
   const isElsewhere = (view.terms[at] ?? 0) > 0;
   const state = term > 0 ? (isCommitted ? "committed" : "appended") : isElsewhere ? "elsewhere" : "empty";
   write(cell.group, "data-state", state);
-  write(cell.group, "data-hue", term > 0 ? hueOf(term) : undefined);
+  write(cell.group, "data-hue", term > 0 ? view.hues(term) : undefined);
   show(cell.strike, doomed);
   // In the plain picture, people count the changes, so the beginning of a term is only a bar. On each side of a cell is
   // some free space, so that dark colours stay separate.

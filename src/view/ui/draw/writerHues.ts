@@ -6,7 +6,7 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { FlightFrame } from "../../../model/protocol/frame.ts";
-import { HUES, hueOf } from "./hues.ts";
+import { HUES, type TermHues } from "./hues.ts";
 
 /** The colour number, 1 to 6, of writes that the replica `writer` took. */
 export function writerHue(writer: ReplicaId, { replicaCount, regions }: ClusterConfig): number {
@@ -16,6 +16,6 @@ export function writerHue(writer: ReplicaId, { replicaCount, regions }: ClusterC
 }
 
 /** The colour number of a message: that of the write that it contains, or else that of its term; 0 for neutral. */
-export function flightHue({ writer, term }: FlightFrame, cluster: ClusterConfig): number {
-  return writer === undefined ? hueOf(term) : writerHue(writer, cluster);
+export function flightHue({ writer, term }: FlightFrame, cluster: ClusterConfig, hues: TermHues): number {
+  return writer === undefined ? hues(term) : writerHue(writer, cluster);
 }

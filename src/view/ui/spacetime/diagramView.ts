@@ -16,6 +16,7 @@ import {
 } from "../../layout/spacetime.ts";
 import { type Direction, type Plan, type Pointed, planOf, pointedAt } from "../../layout/spacetimePlan.ts";
 import type { AppServices } from "../appContext.ts";
+import { historyHues } from "../draw/hues.ts";
 import { blankContext, Surface } from "../draw/surface.ts";
 import { ChronicleFeed } from "./chronicleFeed.ts";
 import { drawingOf, type Emphasis, lineLabels } from "./drawing.ts";
@@ -98,6 +99,11 @@ export class DiagramView {
     this.#parts.services.store.getState().hoverMessage(undefined);
   }
 
+  #drawing(plan: Plan) {
+    const hues = historyHues(this.#parts.services.store.getState().lanes.leaderships);
+    return drawingOf(plan, { ...this.#surface.palette, hues }, this.#emphasis());
+  }
+
   /** The visible part of the diagram, for saving it as a file; undefined before it was first drawn. */
   picture(): SvgPicture | undefined {
     const plan = this.#plan;
@@ -111,7 +117,7 @@ export class DiagramView {
       palette,
       isEven: spacing === "even",
       names: lineLabels(this.#lines(), plan.direction, palette.ink),
-      drawing: drawingOf(plan, palette, this.#emphasis()),
+      drawing: this.#drawing(plan),
       title: `Space-time diagram, ${formatClock(micros(Math.max(0, plan.from)))} to ${formatClock(micros(Math.max(0, plan.to)))}`,
     };
   }
@@ -297,7 +303,7 @@ export class DiagramView {
     const { palette, size } = this.#surface;
     const context = blankContext(canvas, this.#surface);
     if (context !== null) {
-      const drawing = drawingOf(plan, palette, this.#emphasis());
+      const drawing = this.#drawing(plan);
       const isEven = this.#parts.diagram.getState().spacing === "even";
       const frame = { plan, plot, size, now, palette, isEven };
       paintFrame(context, frame, lineLabels(lines, direction, palette.ink), () =>

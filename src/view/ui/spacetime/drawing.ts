@@ -8,7 +8,7 @@ import type { EventId } from "../../../model/protocol/chronicle.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
 import type { Point } from "../../layout/geometry.ts";
 import type { Plan, PlannedArrow, PlannedEvent, PlannedStretch } from "../../layout/spacetimePlan.ts";
-import { hueOf } from "../draw/hues.ts";
+import type { TermHues } from "../draw/hues.ts";
 import { SHAPES } from "../draw/messageShapes.ts";
 import type { Palette } from "../draw/palette.ts";
 import { type Label, labelsApart } from "./labels.ts";
@@ -115,8 +115,13 @@ class Strokes {
   }
 }
 
-function termColour(palette: Palette, term: number | undefined): string {
-  return term === undefined ? palette.ink2 : (palette.edge[hueOf(term)] ?? palette.ink);
+/** The colours of the theme, and the colour number of each term. */
+interface DiagramPalette extends Palette {
+  readonly hues: TermHues;
+}
+
+function termColour(palette: DiagramPalette, term: number | undefined): string {
+  return term === undefined ? palette.ink2 : (palette.edge[palette.hues(term)] ?? palette.ink);
 }
 
 function drawHead(segments: number[], { from, to }: PlannedArrow): void {
@@ -134,7 +139,7 @@ function drawBreak(segments: number[], { x, y }: Point): void {
 function drawArrow(
   strokes: Strokes,
   planned: PlannedArrow,
-  palette: Palette,
+  palette: DiagramPalette,
   how: { opacity: number; isBold: boolean; density: Density },
 ): void {
   const { message, reach } = planned.arrow;
@@ -147,13 +152,13 @@ function drawArrow(
   else if (how.density !== "dense") drawHead(strokes.of(colour, Math.min(2, width + bold), [], how.opacity), planned);
 }
 
-function shapeFigures({ arrow, from, to }: PlannedArrow, palette: Palette): readonly Figure[] {
+function shapeFigures({ arrow, from, to }: PlannedArrow, palette: DiagramPalette): readonly Figure[] {
   const { shape, term } = arrow.message;
   const figure = SHAPES[shape];
   const at = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   const angle = figure.turns ? (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI : 0;
   const edge = figure.neutral ? palette.ink : termColour(palette, term);
-  const fill = figure.neutral || term === undefined ? palette.ink : (palette.hue[hueOf(term)] ?? palette.ink);
+  const fill = figure.neutral || term === undefined ? palette.ink : (palette.hue[palette.hues(term)] ?? palette.ink);
   return figure.parts.map(({ d, paint }) => ({
     d,
     at,
@@ -177,7 +182,7 @@ function drawStretch(
   strokes: Strokes,
   labels: Label[],
   { stretch, from, to }: PlannedStretch,
-  palette: Palette,
+  palette: DiagramPalette,
   isLit: boolean,
 ): void {
   const { state, role, term } = stretch;
@@ -213,7 +218,7 @@ function drawEvent(
   strokes: Strokes,
   figures: Figure[],
   planned: PlannedEvent,
-  palette: Palette,
+  palette: DiagramPalette,
   opacity: number,
   isLit: boolean,
 ): void {
@@ -239,7 +244,7 @@ function hasRoom({ direction }: Plan, { from, to }: PlannedArrow, room: typeof R
 /** The letter and the name beside the arrow of a message. */
 function arrowLabels(
   { arrow, from, to }: PlannedArrow,
-  palette: Palette,
+  palette: DiagramPalette,
   isBold: boolean,
   hasName: boolean,
 ): readonly Label[] {
@@ -290,7 +295,7 @@ class Places {
 }
 
 /** Computes the lines, shapes and labels for the visible part of the space-time diagram. */
-export function drawingOf(plan: Plan, palette: Palette, emphasis: Emphasis): Drawing {
+export function drawingOf(plan: Plan, palette: DiagramPalette, emphasis: Emphasis): Drawing {
   const { past, message, event: lit, replica } = emphasis;
   const strokes = new Strokes();
   const figures: Figure[] = [];

@@ -129,7 +129,7 @@ function Entries({ use, shown = Number.POSITIVE_INFINITY }: { readonly use: Lege
       ? { name: PEER_MARK_NAMES[mark], sign: peerSign(mark, use.hue) }
       : MARKS[mark];
     const icon = (
-      <Icon half={11} hue={use.hue}>
+      <Icon half={11} hue={use.cellHues?.[mark] ?? use.hue}>
         {sign}
       </Icon>
     );

@@ -1,10 +1,10 @@
 /** Finds the shapes and marks in a frame, so that the legend explains only those. */
 import type { Micros } from "../../../base/units.ts";
-import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
+import type { Frame } from "../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
 import { isUnderWay } from "../../layout/flights.ts";
 import { leftOutWords } from "../../store/stripWords.ts";
-import { hueOf } from "../draw/hues.ts";
+import { stageHues } from "../draw/hues.ts";
 import { flightHue } from "../draw/writerHues.ts";
 import { type PeerMark, peerMarksOf, unsettledHue } from "./peerMarks.ts";
 
@@ -39,8 +39,10 @@ interface LegendShape {
 export interface LegendUse {
   readonly shapes: readonly LegendShape[];
   readonly marks: readonly LegendMark[];
-  /** Colour number for the marks, which is that of the newest entry in a log. */
+  /** Colour number for the marks. */
   readonly hue: number;
+  /** Colour numbers for marks that are cells of a log: each has that of most cells which it explains. */
+  readonly cellHues?: Readonly<Partial<Record<LegendMark, number>>>;
   /** A text about the entries that the drawn logs leave out; empty when there are none. */
   readonly leftOut: string;
 }
@@ -67,7 +69,7 @@ const ORDER: readonly MessageShape[] = [
 export function noteShapes(frame: Frame, seen: Map<MessageShape, SeenShape>): void {
   for (const flight of frame.flights)
     if (isUnderWay(flight, frame.virtualNow))
-      seen.set(flight.shape, { at: frame.virtualNow, hue: flightHue(flight, frame.config.cluster) });
+      seen.set(flight.shape, { at: frame.virtualNow, hue: flightHue(flight, frame.config.cluster, stageHues(frame)) });
 }
 
 /** The entries of the legend for a frame. `seen` has the last appearance of each shape. */
@@ -89,10 +91,10 @@ export function legendEntriesOf(
     const others = shapes.filter(({ shape }) => shape !== "letter" || !marks.includes("kept"));
     return { shapes: others, marks, hue: unsettledHue(frame), leftOut: "" };
   }
-  const cells = frame.replicas.flatMap(({ strip }) => strip);
-  const newest = cells.reduce((newer, { term }) => Math.max(newer, term), 0);
+  const hueOfMost = (mark: CellMark) => stageHues(frame)(commonest(termsOfCells(frame, mark)));
+  const cellHues = { committed: hueOfMost("committed"), appended: hueOfMost("appended"), doomed: hueOfMost("doomed") };
   const marks = marksOf(frame, tooQuick && frame.playing);
-  return { shapes, marks, hue: hueOf(newest) || 1, leftOut: leftOutWords(frame.stripIndices) };
+  return { shapes, marks, hue: cellHues.committed || 1, cellHues, leftOut: leftOutWords(frame.stripIndices) };
 }
 
 /** The marks of problems, then those of the log itself. */
@@ -108,12 +110,26 @@ function marksOf(frame: Frame, tooQuick: boolean): readonly LegendMark[] {
   if (replicas.some(({ alive, status, queueDepth }) => alive && status.role === "follower" && queueDepth > 0)) {
     marks.push(hasLeader ? "waiting" : "owed");
   }
-  if (replicas.some((replica) => holds(replica, frame.stripIndices, false))) marks.push("appended");
-  if (replicas.some((replica) => holds(replica, frame.stripIndices, true))) marks.push("committed");
+  if (termsOfCells(frame, "appended").length > 0) marks.push("appended");
+  if (termsOfCells(frame, "committed").length > 0) marks.push("committed");
   marks.push("commit", "applied");
   return marks;
 }
 
-function holds({ strip, status }: ReplicaFrame, indices: readonly number[], committed: boolean): boolean {
-  return strip.some((cell, at) => cell.term > 0 && (indices[at] ?? 0) <= status.commitIndex === committed);
+type CellMark = Extract<LegendMark, "committed" | "appended" | "doomed">;
+
+/** The term of each drawn cell that a mark explains. */
+function termsOfCells({ replicas, stripIndices }: Frame, mark: CellMark): readonly number[] {
+  return replicas.flatMap(({ strip, status }) =>
+    strip.flatMap(({ term, doomed }, at) => {
+      const state = (stripIndices[at] ?? 0) <= status.commitIndex ? "committed" : "appended";
+      return term > 0 && (mark === "doomed" ? doomed : mark === state) ? [term] : [];
+    }),
+  );
+}
+
+/** The term that occurs most often; 0 without any. */
+function commonest(terms: readonly number[]): number {
+  const times = (term: number) => terms.filter((one) => one === term).length;
+  return [...new Set(terms)].sort((a, b) => times(b) - times(a) || b - a)[0] ?? 0;
 }

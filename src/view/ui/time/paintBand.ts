@@ -7,7 +7,7 @@ import type { Leadership } from "../../../model/protocol/frame.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { type BandPiece, piecesBetween } from "../../layout/timeBand.ts";
 import type { AxisRow } from "../../layout/timeRows.ts";
-import { hueOf } from "../draw/hues.ts";
+import { historyHues, hueOf, type TermHues } from "../draw/hues.ts";
 import type { Palette } from "../draw/palette.ts";
 import type { AxisPicture } from "./axisPicture.ts";
 import { textWidth } from "./textWidths.ts";
@@ -19,12 +19,13 @@ const TEXT_MARGIN = 8;
 export function paintBand(context: CanvasRenderingContext2D, picture: AxisPicture, row: AxisRow): void {
   const { window, now, ink } = picture;
   const until = Math.min(now, window.start + window.span);
+  const hues = historyHues(picture.lanes.leaderships);
   for (const piece of piecesBetween(picture.pieces, window.start, until)) {
     const left = Math.max(-2, picture.xOf(piece.from));
     const right = Math.min(picture.xOf(until), picture.xOf(piece.to), picture.width + 2);
     const box = { left, right, top: row.top, height: row.height };
     if (piece.leaderships.length === 0) paintGap(context, ink, box);
-    else paintLeaders(context, ink, piece, box);
+    else paintLeaders(context, ink, hues, piece, box);
   }
 }
 
@@ -86,11 +87,17 @@ function paintGap(context: CanvasRenderingContext2D, ink: Palette, { left, right
   context.setLineDash([]);
 }
 
-function paintLeaders(context: CanvasRenderingContext2D, ink: Palette, piece: BandPiece, box: Box): void {
+function paintLeaders(
+  context: CanvasRenderingContext2D,
+  ink: Palette,
+  hues: TermHues,
+  piece: BandPiece,
+  box: Box,
+): void {
   const height = box.height / piece.leaderships.length;
   for (const [place, { term }] of piece.leaderships.entries()) {
-    const fill = ink.hue[hueOf(term)] ?? ink.ink;
-    const edge = ink.edge[hueOf(term)] ?? ink.ink;
+    const fill = ink.hue[hues(term)] ?? ink.ink;
+    const edge = ink.edge[hues(term)] ?? ink.ink;
     const top = box.top + place * height;
     const width = Math.max(1, box.right - box.left);
     context.fillStyle = fill;
@@ -101,12 +108,18 @@ function paintLeaders(context: CanvasRenderingContext2D, ink: Palette, piece: Ba
     context.strokeRect(box.left + 0.5, top + 0.5, width - 1, height - 1);
   }
   const [only, another] = piece.leaderships;
-  if (only !== undefined && another === undefined) paintName(context, ink, only, box);
+  if (only !== undefined && another === undefined) paintName(context, ink, only, hues(only.term), box);
   else paintNumbers(context, ink, piece.leaderships, box);
 }
 
 /** Writes term and leader in the longest form that fits. It has no verb, because the leader may have changed. */
-function paintName(context: CanvasRenderingContext2D, ink: Palette, leadership: Leadership, box: Box): void {
+function paintName(
+  context: CanvasRenderingContext2D,
+  ink: Palette,
+  leadership: Leadership,
+  hue: number,
+  box: Box,
+): void {
   const left = Math.max(0, box.left);
   const room = box.right - left;
   const leader = nameOf(leadership.replicaId);
@@ -118,7 +131,7 @@ function paintName(context: CanvasRenderingContext2D, ink: Palette, leadership: 
   ].find((one) => textWidth(context, ink, "strong", one) + (one.length > 4 ? 2 * TEXT_MARGIN : 4) <= room);
   if (text === undefined) return;
   const margin = Math.min(TEXT_MARGIN, (room - textWidth(context, ink, "strong", text)) / 2);
-  context.fillStyle = ink.on[hueOf(leadership.term)] ?? ink.ink;
+  context.fillStyle = ink.on[hue] ?? ink.ink;
   context.fillText(text, left + margin, box.top + box.height / 2 + 1);
 }
 

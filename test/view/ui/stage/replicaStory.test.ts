@@ -1,6 +1,6 @@
 // What the stage says of one replica: a lag is told where there is one that a person could name.
 import { expect, it } from "vitest";
-import { replicaId } from "../../../../src/base/ids.ts";
+import { logIndex, replicaId } from "../../../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../../../src/base/units.ts";
 import { clusterOf, replicaStory } from "../../../../src/view/ui/draw/replicaStory.ts";
 import { aFrame, aReplica, leading } from "../../../support/frames.ts";
@@ -20,4 +20,17 @@ it("tells of a follower every lag that does not read as nothing", () => {
 
 it("tells of a leader only that it cannot commit", () => {
   expect(toldLags(seconds(5))).toEqual(["5.0 s", "5.0 s"]);
+});
+
+it("tells no lag while nobody leads of a replica whose log is as long as the dead leader's", () => {
+  const [lag, lastLogIndex] = [seconds(6), logIndex(9)];
+  const replicas = [
+    aReplica(r1, { alive: false, lastLogIndex, status: leading([r2]) }),
+    aReplica(r2, { lag, lagEntries: 1, lastLogIndex }),
+    aReplica(replicaId(3), { lag, lagEntries: 2, lastLogIndex: logIndex(8) }),
+  ];
+  const frame = aFrame({ replicas });
+  const [, whole, short] = replicas.map((replica) => replicaStory(replica, clusterOf(frame), frame.virtualNow));
+  expect(whole).toMatchObject({ lag: "", late: "", unapplied: "1 not applied" });
+  expect(short).toMatchObject({ lag: "6.0 s", late: "6.0 s", unapplied: "" });
 });
