@@ -23,7 +23,7 @@ test("a loss that nobody promised to prevent is counted, named and shown again; 
   );
   await chip.click();
   const dialog = page.getByRole("dialog", { name: "What this cluster promises" });
-  await expect(dialog.getByText(/40 acknowledged products are gone: r1 had them alone/)).toBeVisible();
+  await expect(dialog.getByText(/40 acknowledged writes are gone: only r1 had them/)).toBeVisible();
   await dialog.getByRole("button", { name: "Show me: Acknowledged writes lost" }).click();
   await expect(dialog).toHaveCount(0);
   const back = page.getByRole("button", { name: /^Return to the run/ });

@@ -1,12 +1,12 @@
-/** Sentences about lost acknowledged writes, with the words of the data set for its items. */
+/** Sentences about lost acknowledged writes. A write may add, change or remove an item. */
 import { nameOf, replicaId } from "../../base/ids.ts";
 import { count as countWords, list } from "../../base/wording.ts";
-import { type DatasetName, isLoaded } from "../protocol/dataset.ts";
 
 /** The losses that a sentence is about. */
 interface LossesInWords {
-  readonly dataset: DatasetName;
   readonly count: number;
+  /** Id of the item that the last of the writes removed; undefined if it removed none. */
+  readonly removed?: string | undefined;
   /** Slots of the replicas that have or had any of the writes; empty in a cluster without a leader. */
   readonly holders: ReadonlySet<number>;
   /** True if some of the writes are gone for good; false if all of them are only about to go. */
@@ -20,15 +20,15 @@ function namesOf(slots: readonly number[]): string {
   return list(slots.map((slot) => nameOf(replicaId(slot + 1))));
 }
 
-/** A sentence like "5 acknowledged products are gone: r1 had them alone."; empty without losses. */
-export function lossWords({ dataset, count, holders, isOver, replicas }: LossesInWords): string {
+/** A sentence like "5 acknowledged writes are gone: only r1 had them."; empty without losses. */
+export function lossWords({ count, removed, holders, isOver, replicas }: LossesInWords): string {
   if (count === 0) return "";
-  const thing = isLoaded(dataset) ? "row" : dataset === "colours" ? "colour" : "product";
-  const things = count === 1 ? `1 acknowledged ${thing} is` : `${countWords(count)} acknowledged ${thing}s are`;
+  const one = removed === undefined ? "1 acknowledged write" : `The removal of ${removed}`;
+  const things = count === 1 ? `${one} is` : `${countWords(count)} acknowledged writes are`;
   const gone = `${things} ${isOver ? "gone" : "about to go"}`;
   const them = count === 1 ? "it" : "them";
   const slots = [...holders].sort((a, b) => a - b);
   if (slots.length === 0) return `${gone}.`;
   if (slots.length === replicas) return `${gone}: every replica had ${count === 1 ? "it" : "some of them"}.`;
-  return `${gone}: ${slots.length === 1 ? `${namesOf(slots)} had ${them} alone` : `only ${namesOf(slots)} had ${them}`}.`;
+  return `${gone}: only ${namesOf(slots)} had ${them}.`;
 }

@@ -103,10 +103,12 @@ describe("who had what is lost", () => {
 
   it("is told in one sentence, of all replicas and of one too", () => {
     const words = (slots: readonly number[], count = 5) =>
-      lossWords({ dataset: "products", count, holders: new Set(slots), isOver: true, replicas: 3 });
-    expect(words([0])).toBe("5 acknowledged products are gone: r1 had them alone.");
-    expect(words([1, 0], 1_200)).toBe("1,200 acknowledged products are gone: only r1 and r2 had them.");
-    expect(words([2, 1, 0], 1)).toBe("1 acknowledged product is gone: every replica had it.");
+      lossWords({ count, holders: new Set(slots), isOver: true, replicas: 3 });
+    expect(words([0])).toBe("5 acknowledged writes are gone: only r1 had them.");
+    expect(words([1, 0], 1_200)).toBe("1,200 acknowledged writes are gone: only r1 and r2 had them.");
+    expect(words([2, 1, 0], 1)).toBe("1 acknowledged write is gone: every replica had it.");
+    const removal = { count: 1, removed: "p-259", holders: new Set([1]), isOver: true, replicas: 3 };
+    expect(lossWords(removal)).toBe("The removal of p-259 is gone: only r2 had it.");
     expect(words([], 0)).toBe("");
   });
 });

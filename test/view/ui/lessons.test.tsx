@@ -27,7 +27,7 @@ const lost: Verdict = {
   count: 5,
   at: seconds(3),
   sequence: 77,
-  message: "5 acknowledged products are gone: r1 had them alone.",
+  message: "5 acknowledged writes are gone: only r1 had them.",
 };
 
 describe("the lessons", () => {
