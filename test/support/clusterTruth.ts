@@ -130,6 +130,19 @@ export class ClusterTruth {
     return present(this.#past.needs.atDeathOf(id), "a dead server");
   }
 
+  timesLed(id: ReplicaId): number {
+    return monitorOf(this.run.state).leaderships.filter(({ replicaId }) => replicaId === id).length;
+  }
+
+  /** Whether `id` was chosen after a leader that is dead now, and nobody was killed since. */
+  hasReplacedTheDead(id: ReplicaId): boolean {
+    const [former, own] = monitorOf(this.run.state).leaderships.slice(-2);
+    const isKilledSince = this.run.state.commands.some(
+      ({ at, command }) => command.kind === "crash" && at > (own?.from ?? 0),
+    );
+    return own?.replicaId === id && former !== undefined && !this.isAlive(former.replicaId) && !isKilledSince;
+  }
+
   /** Whether `isIt` holds for the number of copies that one of the lost changes needed when it was saved. */
   wasSavedWith(isIt: (needed: number) => boolean): boolean {
     const gone = [...this.#past.told, ...this.doomed.map(({ version }) => version)];

@@ -175,9 +175,11 @@ export const LED_CLAIMS: readonly Claim[] = [
   [/^Nothing is lost$/, (t) => t.gone === 0],
   [/^(r\d) waits for (\w+) cop(?:y|ies) now$/, (t, [, who = "", many]) => newest(t, who) && isNumber(many, t.required)],
   [
-    /^((?:r\d's(?:, | and )?)+) shops? (?:has|have) to wait$/,
-    (t, [, homes = ""]) =>
-      t.run.state.clients.filter(({ home }) => idsIn(homes).includes(home)).some(({ id }) => !t.shopCanSave(id)),
+    /^(?:Every|((?:r\d's(?:, | and )?)+)) shops? (?:has|have) to wait$/,
+    (t, [, homes]) => {
+      const named = homes === undefined ? t.clients : t.shopsIn(homes);
+      return t.clients.every((id) => (named.includes(id) ? !t.shopCanSave(id) || t.isWaiting(id) : t.shopCanSave(id)));
+    },
   ],
   [/^The others hear nothing from (r\d|it), and (?:soon )?choose a new leader$/, electable],
   [
@@ -259,7 +261,7 @@ export const LED_CLAIMS: readonly Claim[] = [
     (t, { input }) => isAway(t, input, withLeader(t)),
   ],
   [/^Saving goes on$/, saving],
-  [/^(r\d) took over$/, (t, [, who = ""]) => newest(t, who)],
+  [/^(r\d) took over$/, (t, [, who = ""]) => newest(t, who) && t.hasReplacedTheDead(idIn(who))],
   [/^Each saved change had a copy on another server$/, (t) => t.gone === 0],
   [
     /^That was luck: (r\d) said “saved” before (others|most) had a copy$/,
@@ -344,8 +346,11 @@ export const LED_CLAIMS: readonly Claim[] = [
   [/^The slowest one decides how long a shop waits$/, (t) => t.required === t.total],
   [/^What if (?:fewer copies were enough|one of them dies)$/, (t) => t.required === t.total],
   [
-    /^(r\d) is back, and (leads again|gets what it missed)$/,
-    (t, [, who = "", how]) => t.isAlive(idIn(who)) && newest(t, who) === (how === "leads again"),
+    /^(r\d) is back, and (?:leads (again|now)|gets what it missed)$/,
+    (t, [, who = "", when]) =>
+      t.isAlive(idIn(who)) &&
+      newest(t, who) === (when !== undefined) &&
+      (when === undefined || t.timesLed(idIn(who)) > 1 === (when === "again")),
   ],
   [/^The network is whole, and nothing is lost$/, (t) => !t.hasCut && t.gone === 0],
   [/^Only (r\d) takes changes$|^The others keep copies$/, isWhole],

@@ -7,7 +7,7 @@ import { isConnected } from "../store/clusterShape.ts";
 import { list } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { oldAnswer, shortage, whenBack } from "./leaders.ts";
-import { election } from "./past.ts";
+import { election, takesAway } from "./past.ts";
 import { remedyFor } from "./remedy.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
@@ -90,16 +90,19 @@ function isOf({ replicaId, term }: ReplicaSummary): (leadership: Leadership) => 
   return (leadership) => leadership.replicaId === replicaId && leadership.term === term;
 }
 
-/** The story when a new leader has replaced a dead one, and no write is lost. */
+/** The story when the leader was chosen because the one before it died, no server has left since, and no write is lost. */
 function tookOver(
   { situation: { dead, majority }, facts, losses, past }: StoryScene,
   leader: ReplicaSummary,
 ): Story | undefined {
-  const before = dead.find(({ role, term }) => role === "leader" && term < leader.term);
-  if (before === undefined || losses.total > 0) return undefined;
+  const former = facts.lanes.leaderships.findLast(({ term }) => term < leader.term);
+  const before = former && dead.find((one) => one.role === "leader" && isOf(one)(former));
+  if (former === undefined || before === undefined || losses.total > 0) return undefined;
   const won = election(past, leader.replicaId);
+  if (past.done.some(({ command, event }) => takesAway(command) && event.sequence > (won?.sequence ?? 0)))
+    return undefined;
   // The settings may have changed since it died.
-  const { needed = majority } = facts.lanes.leaderships.findLast(isOf(before)) ?? {};
+  const { needed = majority } = former;
   return {
     sentence: `${nameOf(leader.replicaId)} took over. Nothing is lost.`,
     readsLogs: true,

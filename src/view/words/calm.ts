@@ -180,13 +180,15 @@ function nextToTry(scene: StoryScene, leader: ReplicaSummary): Next & Pick<Story
 }
 
 /** A sentence about the last command, if it repaired or changed something; otherwise undefined. */
-function mended({ past, losses, config }: StoryScene, { replicaId }: ReplicaSummary): string | undefined {
+function mended({ past, losses, config, facts }: StoryScene, { replicaId, term }: ReplicaSummary): string | undefined {
   const last = past.done.at(-1)?.command;
   if (last?.kind === "setMode" || last?.kind === "setQuorum") {
     return `${nameOf(replicaId)} waits for ${copies(requiredCopies(config))} now.`;
   }
   if (last?.kind === "restart") {
-    return `${nameOf(last.replicaId)} is back, and ${last.replicaId === replicaId ? "leads again" : "gets what it missed"}.`;
+    const hasLed = facts.lanes.leaderships.some((one) => one.replicaId === replicaId && one.term < term);
+    const leads = hasLed ? "leads again" : "leads now";
+    return `${nameOf(last.replicaId)} is back, and ${last.replicaId === replicaId ? leads : "gets what it missed"}.`;
   }
   return last?.kind === "heal" && losses.total === 0 ? "The network is whole, and nothing is lost." : undefined;
 }

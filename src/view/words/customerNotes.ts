@@ -24,10 +24,10 @@ export function valueShown(payload: ItemPayload): string {
 function changed({ item, now }: SeenProduct): Note {
   if (now === undefined) return { words: "changed since" };
   const [before, after] = [valueShown(item.payload), valueShown(now)];
-  if (after !== before && after !== "") return { words: "now", value: after };
+  if (after !== before && after !== "") return { words: now.kind === "product" ? "it costs" : "it is", value: after };
   return now.name === item.payload.name
     ? { words: "its description has changed since" }
-    : { words: "now called", value: now.name };
+    : { words: "it is called", value: now.name };
 }
 
 function lostChange({ item, now }: SeenProduct): Note {

@@ -106,16 +106,27 @@ function captives({ facts, situation }: StoryScene, leader: ReplicaSummary): rea
   );
 }
 
+/** The shops that reach no leader which can save, or that still wait for an answer from beyond a cut. */
+function waitingShops({ facts, situation }: StoryScene): readonly ClientSummary[] {
+  const saving = situation.leaders.filter((leader) => canSave(situation, leader));
+  return facts.clients.filter(
+    ({ clientId, strandedAt }) =>
+      strandedAt !== undefined || !saving.some(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId)),
+  );
+}
+
 function cutOffWords(scene: StoryScene, leader: ReplicaSummary): string {
   const who = nameOf(leader.replicaId);
   if (canSave(scene.situation, leader)) return `${who} is cut off, and still says “saved”.`;
   const cannot = `${who} is cut off, and cannot say “saved”.`;
-  const shops = captives(scene, leader);
-  if (shops.length === 0 || scene.losses.total > 0) return cannot;
-  return fittingSentence(
-    `Nothing is lost. ${shopsBeside(shops, scene.facts.clients)} ${hasOrHave(shops)} to wait.`,
-    cannot,
-  );
+  if (captives(scene, leader).length === 0 || scene.losses.total > 0) return cannot;
+  const { clients } = scene.facts;
+  const shops = waitingShops(scene);
+  if (shops.length === clients.length) return "Nothing is lost. Every shop has to wait.";
+  // Shops are named by their servers, which is ambiguous where only some of those beside a server wait.
+  const isClear = clients.every((one) => shops.includes(one) || shops.every(({ home }) => home !== one.home));
+  const named = `Nothing is lost. ${shopsBeside(shops, clients)} ${hasOrHave(shops)} to wait.`;
+  return isClear ? fittingSentence(named, cannot) : cannot;
 }
 
 /** The story when the only leader reaches less than a majority of the servers. */

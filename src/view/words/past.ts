@@ -40,6 +40,13 @@ export function isCut({ kind }: Command): boolean {
   return CUTS.has(kind);
 }
 
+const LEAVING: ReadonlySet<Command["kind"]> = new Set([...CUTS, "crash", "pause", "refuseWrites"]);
+
+/** True if the command keeps a server from taking part. */
+export function takesAway({ kind }: Command): boolean {
+  return LEAVING.has(kind);
+}
+
 /** The sides of the last cut once no link is cut any more; undefined if only a single link was cut. */
 export function healedCut({ done }: StoryPast, cuts: readonly unknown[]): readonly (readonly Address[])[] | undefined {
   const last = done.findLast(({ command }) => isCut(command))?.command;

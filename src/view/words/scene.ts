@@ -40,13 +40,13 @@ export function hurryingOver({ facts }: StoryScene, wait = OTHER_SERVER): Step |
 /**
  * A question about a server that is cut off, which is answered once another change is saved, as `note` says. The shop
  * that is next may still wait for an answer from a server that it cannot reach. At a low speed that takes most of a
- * minute, so a button makes the run faster.
+ * minute, so a button makes the run faster. The question is then the one that this button answers.
  */
 export function awaitedChange(scene: StoryScene, question: string, note: string): Next {
   const step = hurryingOver(scene, OTHER_SERVER + 1 / scene.run.workload.writesPerSecond);
   return step === undefined
     ? awaited(scene, question, note)
-    : { question, step, note: "At this speed the next change may take a while." };
+    : { question: "What happens with the next change?", step, note: "At this speed that may take a while." };
 }
 
 /**

@@ -67,7 +67,7 @@ function faultOf(run: InlineRun, server: ReplicaId, product: SeenProduct, best: 
         return isShown && saved?.item === undefined && isOlder;
       case "its delete is lost":
         return isShown && saved?.item === undefined && isLost;
-      case "now called":
+      case "it is called":
       case "its description has changed since":
       case "changed since":
         return isShown && isOlder && !isLost && saved?.item?.payload === now;
@@ -131,7 +131,7 @@ describe("what a customer sees", () => {
       "only an old one here",
       "instead of",
       "was deleted",
-      "now called",
+      "it is called",
       "lost",
       "not sure yet",
     ];

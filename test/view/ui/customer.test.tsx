@@ -127,7 +127,7 @@ describe("the window of a shop", () => {
     ).toEqual([
       "Hearth jacket 199.00 €",
       "Downpour jacket not here yet",
-      "Cloudburst jacket 229.00 € now 205.90 €",
+      "Cloudburst jacket sees 229.00 € it costs 205.90 €",
       "Ember jacket 139.90 € instead of the Downpour jacket",
     ]);
     expect(words().getByRole("heading", { name: "2 changes are still on their way to r2." })).toBeVisible();

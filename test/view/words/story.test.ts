@@ -413,7 +413,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "the leader is cut off and needs a copy",
     aFrame({ ...cutAlone, playing: true, clients: all }),
     [
-      "Nothing is lost. r1's shop has to wait.",
+      "Nothing is lost. Every shop has to wait.",
       "The others hear nothing from r1, and choose a new leader.",
       "Who leads the others now?",
       "Watch them vote.",
@@ -452,9 +452,9 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     [
       "r1 is cut off, and still says “saved”.",
       "r3 leads now, and r1 does not know it.",
-      "What happens when r1 comes back?",
+      "What happens with the next change?",
       "[Go on at real speed]",
-      "At this speed the next change may take a while.",
+      "At this speed that may take a while.",
     ],
   ],
   [
@@ -463,9 +463,9 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     [
       "Nothing is lost. r1's shop has to wait.",
       "A change needs two copies, and r1 has only its own.",
-      "What does a search on r1 find now?",
+      "What happens with the next change?",
       "[Go on at real speed]",
-      "At this speed the next change may take a while.",
+      "At this speed that may take a while.",
     ],
   ],
   [
@@ -532,9 +532,9 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     [
       "r3 is cut off. Saving goes on.",
       "r3's shop cannot reach r1, and has to wait.",
-      "What does a search on r3 find now?",
+      "What happens with the next change?",
       "[Go on at real speed]",
-      "At this speed the next change may take a while.",
+      "At this speed that may take a while.",
     ],
   ],
   [
@@ -663,9 +663,9 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     [
       "r1 is cut off, and its shop cannot save.",
       "A change needs two copies, and r1 gets only its own.",
-      "What does a search on r1 find now?",
+      "What happens with the next change?",
       "[Go on at real speed]",
-      "At this speed the next change may take a while.",
+      "At this speed that may take a while.",
     ],
   ],
   [
@@ -696,7 +696,7 @@ describe("the story", () => {
 
   it("offers real speed at a speed at which the awaited change may take most of a minute", () => {
     const cut = { ...twoTerms(cutAlone), playing: true };
-    const slow = ["[Go on at real speed]", "At this speed the next change may take a while."];
+    const slow = ["[Go on at real speed]", "At this speed that may take a while."];
     expect(told({ ...cut, playbackRate: 0.05 })).toEqual(expect.arrayContaining(slow));
     expect(told({ ...cut, playbackRate: 1 })).toContain("Wait until the others have saved the next product.");
     const old = { ...twoTerms({ ...cutAlone, config: aConfig(3, { mode: "asynchronous" }) }), playing: true };

@@ -120,6 +120,7 @@ const SITUATIONS: readonly RegExp[] = [
   /^r# is cut off, and still says “saved”/,
   /^r# is cut off, and cannot say “saved”/,
   /^Nothing is lost\. r# shops? ha(?:s|ve) to wait/,
+  /^Nothing is lost\. Every shop has to wait/,
   /^r# both lead\. Neither can say “saved”/,
   /^r# leads\. r# does not know it yet/,
   /^r# hands over to r#/,
