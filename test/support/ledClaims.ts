@@ -169,16 +169,16 @@ export const LED_CLAIMS: readonly Claim[] = [
     (t, [, who = ""]) => t.isLeading(idIn(who)) && isCutOff(t, who) && t.saves(idIn(who)),
   ],
   [
-    /^(r\d) is cut off, and cannot say “saved”$/,
+    /^(r\d) (?:is cut off, and )?cannot say “saved”$/,
     (t, [, who = ""]) => t.isLeading(idIn(who)) && isCutOff(t, who) && !t.saves(idIn(who)),
   ],
   [/^Nothing is lost$/, (t) => t.gone === 0],
   [/^(r\d) waits for (\w+) cop(?:y|ies) now$/, (t, [, who = "", many]) => newest(t, who) && isNumber(many, t.required)],
   [
-    /^(?:Every|((?:r\d's(?:, | and )?)+)) shops? (?:has|have) to wait$/,
-    (t, [, homes]) => {
-      const named = homes === undefined ? t.clients : t.shopsIn(homes);
-      return t.clients.every((id) => (named.includes(id) ? !t.shopCanSave(id) || t.isWaiting(id) : t.shopCanSave(id)));
+    /^((?:r\d's(?:, | and )?)+) shops? (?:has|have) to wait$/,
+    (t, [, homes = ""]) => {
+      const named = t.shopsIn(homes);
+      return t.clients.every((id) => (named.includes(id) ? !t.shopCanSave(id) : t.shopCanSave(id) && !t.isWaiting(id)));
     },
   ],
   [/^The others hear nothing from (r\d|it), and (?:soon )?choose a new leader$/, electable],

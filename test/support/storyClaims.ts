@@ -137,6 +137,7 @@ export function wrongStep({ label, action }: Step, truth: ClusterTruth, state: V
       const isTrue = known !== undefined && match != null && known[1](first, match, truth);
       return isTrue ? undefined : `“${label}” orders ${JSON.stringify(first)}`;
     }
+    case "writeTwice":
     case "compareRules":
       return truth.unled ? undefined : `“${label}”, and somebody leads`;
     case "choose":

@@ -122,10 +122,7 @@ export const UNLED_CLAIMS: readonly Claim[] = [
   [/^Both stay$|^All of them stay$/, (t) => settings(t).conflictRule === "siblings"],
   [/^A mix of them stays$/, (t) => settings(t).conflictRule === "mean"],
   [/^The one of the newer model stays$/, (t) => settings(t).conflictRule === "newestModel"],
-  [
-    /^The store takes the later one for an edit of the other$/,
-    (t) => ["lastWrite", "newestModel"].includes(settings(t).conflictRule),
-  ],
+  [/^Only the later one stays$/, (t) => ["lastWrite", "newestModel"].includes(settings(t).conflictRule)],
   // Everybody takes part.
   [/^Every server takes changes$|^Nobody leads$/, (t) => t.dead === 0 && allSave(t)],
   [

@@ -15,6 +15,7 @@ const HEAD = 8;
 const END = 3;
 /** Room for the label. */
 const LABEL_WIDTH = 130;
+const LABEL_HEIGHT = 12;
 /** The arrow's end moves sideways past other replicas in steps of this length, up to a limit, both in CSS pixels. */
 const STEP = 20;
 const FURTHEST = 360;
@@ -47,10 +48,16 @@ export function answerWay(layout: StageLayout, server: ReplicaId, isBeside: bool
   return {
     line: `M${own.x} ${round(top)}L${round(foot.x - 2 * ux)} ${round(foot.y - 2 * uy)}`,
     head: `M${side(1)}L${round(foot.x)} ${foot.y}L${side(-1)}`,
-    label: sizes.isTerse
-      ? undefined
-      : { x: foot.x + (isRight ? 16 : -16), y: end - 16, anchor: isRight ? "start" : "end" },
+    label: sizes.isTerse ? undefined : (labelAt(layout, foot, isRight) ?? labelAt(layout, foot, !isRight)),
   };
+}
+
+/** The label beside the end of the arrow; undefined where it would lie on a card or leave the stage. */
+function labelAt({ replicas, size }: StageLayout, foot: Point, isRight: boolean): AnswerWay["label"] {
+  const a = { x: foot.x + (isRight ? 16 : -16), y: foot.y - 16 };
+  const b = { ...a, x: foot.x + (isRight ? LABEL_WIDTH : -LABEL_WIDTH) };
+  const isTaken = replicas.some(({ card }) => segmentMeetsBox({ a, b }, inflated(card, LABEL_HEIGHT)));
+  return isTaken || b.x < 0 || b.x > size.width ? undefined : { ...a, anchor: isRight ? "start" : "end" };
 }
 
 /** The nearest x at the stage's lower edge that a straight line from `own` reaches without touching another replica. */

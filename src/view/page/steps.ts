@@ -66,6 +66,8 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
       return store.getState().openDialog({ kind: action.dialog });
     case "compareRules":
       return store.getState().showPicture("rules");
+    case "writeTwice":
+      return await (await import("./writeTwice.ts")).writeTwice(services);
     case "showShard":
       return await showShard(services, action.shard);
     case "endScript":

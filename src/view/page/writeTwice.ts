@@ -8,11 +8,10 @@ import type { RunConfig } from "../../model/protocol/config.ts";
 import type { FileActions } from "../../model/protocol/scene.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ClientSummary } from "../store/runFacts.ts";
+import { SHOE } from "../words/shoe.ts";
 import { otherRate, playLive } from "./realSpeed.ts";
 import { retellRun } from "./runChanges.ts";
 import type { AppServices } from "./services.ts";
-
-const SHOE = "shoe-1";
 
 /** Two shops on different sides of a cut, each with a replica beside it. */
 interface Sides {
@@ -32,17 +31,17 @@ function writingSides({ cluster }: RunConfig, clients: readonly ClientSummary[])
 
 /** The run with the cut, both texts and the end of the cut from `at` on. The script continues meanwhile. */
 function withTwoTexts(inputs: RunInputs, at: Micros, { cutOff, shops: [inside, outside] }: Sides): RunInputs {
-  const write = ({ clientId }: ClientSummary, name: string, text: string) => ({
+  const write = ({ clientId }: ClientSummary, { name, text }: (typeof SHOE.texts)[number]) => ({
     do: "write",
     client: nameOf(clientId),
-    id: SHOE,
+    id: SHOE.id,
     name,
     text,
   });
   const actions: readonly (readonly [Micros, FileActions[number]])[] = [
     [ZERO, { do: "partition", groups: [cutOff.map(nameOf)] }],
-    [millis(500), write(outside, "Winter shoe", "warm lined boot for snow")],
-    [millis(1_500), write(inside, "Summer shoe", "light sandal for the beach")],
+    [ZERO, write(outside, SHOE.texts[0])],
+    [millis(1_500), write(inside, SHOE.texts[1])],
     [millis(3_000), { do: "heal" }],
   ];
   const own = actions.flatMap(([wait, action]) =>
@@ -65,7 +64,7 @@ export async function writeTwice(services: AppServices): Promise<void> {
         inputs: withTwoTexts(before, now, sides),
         name: "One shoe, two texts",
         rate: otherRate(services),
-        says: () => "The network is cut for three seconds, and each side writes the same shoe.",
+        says: () => "One shoe is changed on both sides of a cut of three seconds.",
         afterwards: () => {
           showPicture("stage");
           return playLive(services);

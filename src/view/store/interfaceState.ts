@@ -228,6 +228,8 @@ export interface InterfaceState {
   readonly endsSteps: boolean;
   /** The story beside the stage, for screen readers and pictures; undefined while the page shows none. */
   readonly shownStory: ShownStory | undefined;
+  /** The end of the cut for whose two texts a person has seen who finds them. The story then goes on. */
+  readonly seenConflict: Micros | undefined;
   /** True while the page tells returning visitors that it now shows less than in former versions. */
   readonly saysLess: boolean;
   /** True when single letters work as keyboard shortcuts. Otherwise only combinations with Ctrl or Cmd work. */
@@ -315,6 +317,7 @@ export const OPENING_PAGE: InterfaceState = {
   showsAll: false,
   endsSteps: false,
   shownStory: undefined,
+  seenConflict: undefined,
   saysLess: false,
   singleKeys: true,
   theme: "system",

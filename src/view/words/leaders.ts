@@ -106,27 +106,24 @@ function captives({ facts, situation }: StoryScene, leader: ReplicaSummary): rea
   );
 }
 
-/** The shops that reach no leader which can save, or that still wait for an answer from beyond a cut. */
-function waitingShops({ facts, situation }: StoryScene): readonly ClientSummary[] {
+/** True when no shop waits but `shops`, and the names of their servers tell them from all others. */
+function areAllThatWait({ facts, situation }: StoryScene, shops: readonly ClientSummary[]): boolean {
   const saving = situation.leaders.filter((leader) => canSave(situation, leader));
-  return facts.clients.filter(
-    ({ clientId, strandedAt }) =>
-      strandedAt !== undefined || !saving.some(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId)),
-  );
+  return facts.clients.every((one) => {
+    if (shops.includes(one)) return true;
+    const saves = saving.some(({ replicaId }) => isConnected(facts.cuts, one.clientId, replicaId));
+    return saves && one.strandedAt === undefined && shops.every(({ home }) => home !== one.home);
+  });
 }
 
 function cutOffWords(scene: StoryScene, leader: ReplicaSummary): string {
   const who = nameOf(leader.replicaId);
   if (canSave(scene.situation, leader)) return `${who} is cut off, and still says “saved”.`;
-  const cannot = `${who} is cut off, and cannot say “saved”.`;
-  if (captives(scene, leader).length === 0 || scene.losses.total > 0) return cannot;
-  const { clients } = scene.facts;
-  const shops = waitingShops(scene);
-  if (shops.length === clients.length) return "Nothing is lost. Every shop has to wait.";
-  // Shops are named by their servers, which is ambiguous where only some of those beside a server wait.
-  const isClear = clients.every((one) => shops.includes(one) || shops.every(({ home }) => home !== one.home));
-  const named = `Nothing is lost. ${shopsBeside(shops, clients)} ${hasOrHave(shops)} to wait.`;
-  return isClear ? fittingSentence(named, cannot) : cannot;
+  const shops = captives(scene, leader);
+  if (shops.length === 0 || scene.losses.total > 0) return `${who} is cut off, and cannot say “saved”.`;
+  const cannot = `Nothing is lost. ${who} cannot say “saved”.`;
+  const named = `Nothing is lost. ${shopsBeside(shops, scene.facts.clients)} ${hasOrHave(shops)} to wait.`;
+  return areAllThatWait(scene, shops) ? fittingSentence(named, cannot) : cannot;
 }
 
 /** The story when the only leader reaches less than a majority of the servers. */

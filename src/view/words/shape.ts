@@ -28,6 +28,8 @@ export type StoryAction =
   | { readonly kind: "showBreak"; readonly verdict: VerdictName }
   | { readonly kind: "open"; readonly dialog: "verdicts" | "lessons" | "answers" }
   | { readonly kind: "compareRules" }
+  /** Cuts the network for three seconds, while each side writes another text for one shoe. */
+  | { readonly kind: "writeTwice" }
   /** Shows one shard of a store on the stage, or all shards if `shard` is undefined. */
   | { readonly kind: "showShard"; readonly shard: number | undefined }
   | { readonly kind: "endScript" }
@@ -87,6 +89,7 @@ export type StoryFacts = Pick<
   | "searches"
   | "embedding"
   | "conflict"
+  | "seenConflict"
   | "playing"
   | "playbackRate"
   | "gameDay"

@@ -6,6 +6,7 @@ import { leaderlessOf } from "../../model/protocol/inForce.ts";
 import type { ItemPayload } from "../../model/protocol/item.ts";
 import { pastOf } from "./past.ts";
 import type { StoryFacts } from "./shape.ts";
+import { shoeWords } from "./shoe.ts";
 import { numberWord } from "./wording.ts";
 
 /** The conflict that the last cut left. Undefined after any other command than the choice of a rule for conflicts. */
@@ -65,7 +66,7 @@ function staysWords({ texts: [earlier, later], count }: CutConflict, config: Clu
   if (rule === "mean") return "A mix of them stays.";
   return rule === "newestModel" && earlier.model > later.model
     ? "The one of the newer model stays."
-    : "The store takes the later one for an edit of the other.";
+    : "Only the later one stays.";
 }
 
 /** The reason in the story of a conflict: who wrote the texts, and which one remains. */
@@ -76,7 +77,10 @@ export function conflictReason(conflict: CutConflict, config: ClusterConfig): st
   );
   const stays = staysWords(conflict, config);
   const wrote = `${one} and ${other} each wrote one`;
-  const told = [`${wrote}, and did not hear of the other. ${stays}`, `${wrote}. ${stays}`];
+  const [first, second] = conflict.texts.map(({ payload }) => shoeWords(payload));
+  const made =
+    first === undefined || second === undefined ? [] : [`${one} made it ${first}, ${other} ${second}. ${stays}`];
+  const told = [...made, `${wrote}, and did not hear of the other. ${stays}`, `${wrote}. ${stays}`];
   return told.find(({ length }) => length <= 110) ?? `Two sides of the cut each wrote one. ${stays}`;
 }
 

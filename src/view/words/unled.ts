@@ -16,6 +16,7 @@ import { outlooksOf, type ShopOutlook } from "./peerSituation.ts";
 import { remedyFor } from "./remedy.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Story } from "./shape.ts";
+import { guidedEnd, leftOutMode, rewritingShoe, shoeNext } from "./shoe.ts";
 import { isAwake, reachOf, type Situation } from "./situation.ts";
 import { slowStory } from "./slow.ts";
 import {
@@ -234,14 +235,18 @@ function narrow({ config, facts, past }: StoryScene): Story | undefined {
 }
 
 /** Tells whether a server was killed since the cluster has no leader, and whether a cut followed. */
-function triedHere({ events, done }: StoryPast): { readonly hasKilled: boolean; readonly hasCut: boolean } {
-  const told = events.findLast(({ fact }) => fact.kind === "stepLeftOut" && fact.command.step.kind === "setMode");
+function triedHere(past: StoryPast): { readonly hasKilled: boolean; readonly hasCut: boolean } {
+  const { done } = past;
+  const told = leftOutMode(past);
   const death = done.findLast(({ command }) => command.kind === "crash")?.event.sequence;
   if (death === undefined || death < (told?.sequence ?? 0)) return { hasKilled: false, hasCut: false };
   return { hasKilled: true, hasCut: done.some(({ command, event }) => isCut(command) && event.sequence > death) };
 }
 
-function nextToTry({ past, losses, config, situation, facts }: StoryScene): Pick<Story, "question" | "step"> {
+function nextToTry(scene: StoryScene): Pick<Story, "question" | "step"> {
+  const { past, losses, config, situation, facts } = scene;
+  const shoe = shoeNext(scene);
+  if (shoe !== undefined) return shoe;
   const [first] = situation.alive;
   const { hasKilled, hasCut } = triedHere(past);
   if (first !== undefined && !hasKilled) {
@@ -287,10 +292,12 @@ function whole(scene: StoryScene): Story {
 function twoTexts(scene: StoryScene): Story | undefined {
   const { facts, config } = scene;
   const conflict = freshConflict(facts);
-  if (conflict === undefined) return undefined;
+  if (conflict === undefined) return guidedEnd(scene);
+  // The guided story repeats its cut without a leader. The shoe shows better what that does than any product.
+  if (shoeNext(scene) !== undefined && conflict.since === leftOutMode(scene.past)?.at) return undefined;
   const told = { sentence: conflictSentence(conflict), reason: conflictReason(conflict, config) };
-  return isDecided(conflict, facts)
-    ? { ...told, more: comparingRules("Compare the rules"), ...nextToTry(scene) }
+  return facts.seenConflict === conflict.at || isDecided(conflict, facts)
+    ? (guidedEnd(scene) ?? { ...told, more: comparingRules("Compare the rules"), ...nextToTry(scene) })
     : { ...told, question: "Who still finds it?", step: comparingRules() };
 }
 
@@ -301,6 +308,7 @@ export function unledStory(scene: StoryScene): Story {
   const outlooks = outlooksOf(situation);
   return (
     nobodySaves(scene, outlooks) ??
+    rewritingShoe(scene) ??
     lostInAnswer(scene, clockWords(scene)) ??
     aftermath(scene) ??
     reduced(scene, outlooks) ??

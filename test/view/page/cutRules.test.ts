@@ -33,7 +33,7 @@ describe("the rule for the texts of a cut that is over", () => {
     const { session, store } = page;
     expect(storyOf(store.getState())).toMatchObject({
       sentence: "One shoe, two texts.",
-      reason: "Ireland and Virginia each wrote one. The store takes the later one for an edit of the other.",
+      reason: "Ireland made it a winter boot, Virginia a beach sandal. Only the later one stays.",
       question: "Who still finds it?",
     });
     const { inputs: before } = await session.inputs();

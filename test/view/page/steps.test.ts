@@ -43,6 +43,8 @@ async function press(page: PictureLessPage, { step }: Story): Promise<void> {
   if (step === undefined) throw new Error("there is no button");
   await takeStep(page, step.action);
   await session.pause();
+  // The picture of the rules notes that it was seen.
+  if (step.action.kind === "compareRules") store.setState({ seenConflict: store.getState().conflict?.at });
   if (step.action.kind !== "search") return;
   const { question, setComparison } = store.getState();
   if (question.vector === undefined) throw new Error("nothing was asked");
@@ -63,14 +65,16 @@ const WAY: readonly (readonly [sentence: string, button: string])[] = [
   ["r# says “saved” before others have a copy.", "Cut r# off"],
   ["r# is cut off, and still says “saved”.", "Heal the network"],
   ["# are gone: only r# had them.", "Same cut, wait for 2 copies"],
-  ["Nothing is lost. r#'s shop has to wait.", "Search on r#"],
+  ["Nothing is lost. r# cannot say “saved”.", "Search on r#"],
   ["r# answers with old data, and cannot know it.", "Heal the network"],
   ["The network is whole, and nothing is lost.", "Let every server take them"],
-  ["Every server takes changes. Nobody leads.", "Kill r#"],
+  ["Every server takes changes. Nobody leads.", "Change it on both sides"],
+  ["One shoe, two texts.", "See who finds it"],
+  ["That was the story.", "Open the lessons"],
 ];
 
 describe("the buttons of the stories", () => {
-  it("lead from the first sentence to a cluster without a leader, and each step is taken back as one", async () => {
+  it("lead from the first sentence to the end, and each step is taken back as one", async () => {
     const page = await pictureLessPage();
     const { store } = page;
     await standAt(page, seconds(5));
@@ -81,8 +85,9 @@ describe("the buttons of the stories", () => {
     }
     // Two of them opened the run anew: what was left is there still.
     expect(store.getState().branches.map(({ name }) => name)).toEqual(["First run", "The same with 2 copies"]);
-    // Kill, start, at once, cut, heal, same cut, heal, no leader: a search is no deed.
-    expect(store.getState().undoRuns).toHaveLength(8);
+    // Kill, start, at once, cut, heal, same cut, heal, no leader, the shoe: a search is no deed.
+    expect(store.getState().undoRuns).toHaveLength(9);
+    await undoRun(page);
     await undoRun(page);
     await undoRun(page);
     await undoRun(page);

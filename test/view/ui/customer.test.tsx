@@ -108,7 +108,7 @@ describe("the window of a shop", () => {
     expect(words().getByText(/r1/, { selector: ".steps-sentence" })).toBeVisible();
     await user.keyboard("/");
     expect(await screen.findByRole("region", { name: "Shop 1’s customer" })).toBeVisible();
-    expect(await words().findByText("What will r1 miss?")).toBeVisible();
+    expect(await words().findByText("What happens with the next change?")).toBeVisible();
     await user.click(words().getByRole("button", { name: "Go on at real speed" }));
     await waitFor(async () => expect((await session.pull()).playbackRate).toBe(1));
   });

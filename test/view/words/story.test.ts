@@ -151,7 +151,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "the leader was killed and is back",
     aFrame({ events: [killed, started] }),
     [
-      "r1 is back, and leads again.",
+      "r1 is back, and leads now.",
       "r1 tells a shop “saved” once two servers have a copy.",
       "What if r1 did not wait for that?",
       "[Say “saved” at once]",
@@ -413,7 +413,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "the leader is cut off and needs a copy",
     aFrame({ ...cutAlone, playing: true, clients: all }),
     [
-      "Nothing is lost. Every shop has to wait.",
+      "Nothing is lost. r1 cannot say “saved”.",
       "The others hear nothing from r1, and choose a new leader.",
       "Who leads the others now?",
       "Watch them vote.",
@@ -461,7 +461,7 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "two lead, and only the new one gets copies",
     twoTerms({ ...cutAlone }),
     [
-      "Nothing is lost. r1's shop has to wait.",
+      "Nothing is lost. r1 cannot say “saved”.",
       "A change needs two copies, and r1 has only its own.",
       "What happens with the next change?",
       "[Go on at real speed]",

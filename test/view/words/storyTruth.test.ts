@@ -91,7 +91,7 @@ const READS: readonly Read[] = [
   [readingOf(3, "asynchronous", { only: ["partition", "heal", "search"] }), 3],
   // With few writes a new leader takes a while to put others in the place of those that it lacks.
   [{ ...dying, run: { ...dying.run, workload: seldomWriting }, setting: () => asynchronous }, 1, 4],
-  [readingOf(3, "synchronous", { only: ["partition", "heal", "pause"], obeys: 0 }), 1],
+  [readingOf(3, "synchronous", { only: ["partition", "heal", "pause"], obeys: 0 }), 7],
   // What a change needed when a leader died, or when it was saved, is another number by the time that somebody reads of it.
   [readingOf(5, "quorum", { setting: needing, only: ["crash", "restart", "setMode", "setQuorum"], obeys: 0.1 }), 3],
   [readingOf(3, "quorum", { only: ["crash", "pause"], obeys: 0 }), 1, 3],
@@ -120,7 +120,7 @@ const SITUATIONS: readonly RegExp[] = [
   /^r# is cut off, and still says “saved”/,
   /^r# is cut off, and cannot say “saved”/,
   /^Nothing is lost\. r# shops? ha(?:s|ve) to wait/,
-  /^Nothing is lost\. Every shop has to wait/,
+  /^Nothing is lost\. r# cannot say “saved”/,
   /^r# both lead\. Neither can say “saved”/,
   /^r# leads\. r# does not know it yet/,
   /^r# hands over to r#/,

@@ -84,7 +84,7 @@ function SameModel({ compared, onNewer }: { readonly compared: Compared; readonl
           </li>
         ))}
       </ul>
-      <p>{whySameAsLast(conflict)} So the later one stays.</p>
+      <p>{whySameAsLast(conflict)}</p>
       {onNewer === undefined ? null : (
         <button type="button" className="button relative" onClick={onNewer}>
           Give {sides[0]} a newer model
@@ -109,6 +109,8 @@ interface RuleColumnProps {
 export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNewer }: RuleColumnProps) {
   const { conflict, sides, asked } = compared;
   const { rule, own, isMixed } = outcome;
+  // A search that finds the item under no rule has nothing to do with it.
+  const isRelated = conflict.outcomes.some((one) => placeIn(one.own ?? [], conflict.id) !== undefined);
   const isSame = rule === "newestModel" && !decidesByModel(conflict);
   const place = own === undefined ? undefined : placeIn(own, conflict.id);
   return (
@@ -125,13 +127,13 @@ export function RuleColumn({ outcome, number, isChosen, compared, onChoose, onNe
       </h3>
       {isSame ? <SameModel compared={compared} onNewer={onNewer} /> : <Answers outcome={outcome} compared={compared} />}
       <div className="rule-end">
-        {own === undefined || asked === undefined ? null : (
+        {!isRelated || asked === undefined ? null : (
           <p className="small quiet">
             Your search “{asked}”: {place === undefined ? "not found" : `place ${place}`}
           </p>
         )}
         <p className="large strong balanced">
-          {isSame ? "Here it is the same as 1." : outcomeSentence(conflict, outcome, sides)}
+          {isSame ? "So the later one stays." : outcomeSentence(conflict, outcome, sides)}
         </p>
         {isMixed ? <p className="small quiet">It is found by a vector that nobody wrote.</p> : null}
       </div>

@@ -66,7 +66,7 @@ function Texts({ compared: { conflict, sides, hues } }: { readonly compared: Com
             <div>
               <p className="small quiet">{sides[at]} wrote</p>
               <p className="large bold">{payload.name}</p>
-              <p className="two-lines" title={answerRowWords(payload)}>
+              <p className="rules-words" title={answerRowWords(payload)}>
                 {ownWords(payload, payloads)}
               </p>
               <p className="small quiet">
@@ -92,7 +92,10 @@ function Invitation({ isCut, hasEnded }: { readonly isCut: boolean; readonly has
   const services = useServices();
   if (!isCut)
     return (
-      <p className="pad-y-1 large quiet">{hasEnded ? "The cut is over. Choose what stays." : "Choose what stays."}</p>
+      <p className="pad-y-1 large quiet">
+        {hasEnded ? "The cut is over. Choose what stays" : "Choose what stays"}, or{" "}
+        <LinkButton onPress={() => services.store.getState().showPicture("stage")}>go on</LinkButton>.
+      </p>
     );
   return (
     <p className="pad-y-1 large quiet">
@@ -174,7 +177,9 @@ export default function RulesPicture() {
   const conflicts = useConflicts(item);
   const config = useView((state) => state.config);
   const isCut = useView(({ cuts }) => cuts.length > 0);
-  const hasEnded = useView((state) => state.conflict !== undefined);
+  const endedAt = useView((state) => state.conflict?.at);
+  const { store } = services;
+  useEffect(() => store.setState({ seenConflict: endedAt }), [store, endedAt]);
   const asked = useView(({ question }) => (question.vector === undefined ? undefined : question.label));
   const showPicture = useView((state) => state.showPicture);
   const [onChoose] = useState(() => (rule: ConflictRule) => void chooseRule(services, rule));
@@ -191,7 +196,7 @@ export default function RulesPicture() {
           {compared === undefined ? (
             <Nothing conflicts={conflicts} />
           ) : (
-            <Invitation isCut={isCut} hasEnded={hasEnded} />
+            <Invitation isCut={isCut} hasEnded={endedAt !== undefined} />
           )}
           {compared === undefined || config?.cluster.searchIndex === undefined ? null : (
             <p className="small quiet">{indexWords(config.cluster.searchIndex)}</p>
