@@ -1,15 +1,17 @@
 // What each built-in scenario claims, asserted by running it. Those of hours and weeks are in test/long.
 import { describe, expect, it } from "vitest";
 import { builtInNames, builtInScenario } from "../../src/data/scenarios/builtIns.ts";
+import { summaryOfBuiltIn } from "../../src/data/scenarios/summaries.ts";
 import { scenarioOf, tell } from "./scenarioRun.ts";
 
 // Seconds on a quiet machine; a machine that does ten other things must not fail them.
 
 describe("every built-in scenario", () => {
-  it.each(builtInNames)("%s is a scenario with a title and a paragraph", (name) => {
+  it.each(builtInNames)("%s is a scenario with a title, a sentence and a paragraph", (name) => {
     const { title, about } = scenarioOf(builtInScenario(name));
     expect(title).not.toBe("");
     expect(about.length).toBeGreaterThan(100);
+    expect(summaryOfBuiltIn(name)).toMatch(/^[^.]{20,100}\.$/);
   });
 });
 
@@ -88,6 +90,12 @@ describe("three-plus-two", () => {
 
   it("commits nothing while the larger data centre is dark, though two replicas are up", () => {
     expect(told.acknowledgedBetween(10.2, 20)).toBe(0);
+  });
+
+  it("is led from the west when that goes dark, so that the shops wait for an election", () => {
+    expect(tell("three-plus-two", {}, 29).report.replicas.r5).toMatchObject({ role: "leader" });
+    expect(told.acknowledgedBetween(30.05, 30.2)).toBe(0);
+    expect(told.leadersBetween(30, 31)).toBe(1);
   });
 
   it("goes on while the smaller one is dark, and loses nothing either way", () => {

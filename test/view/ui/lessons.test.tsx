@@ -1,9 +1,10 @@
 // Lessons and looking back: opening one keeps the run that was open, and a moment that is shown again gives it back whole.
-import { act, screen, within } from "@testing-library/react";
+import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { seconds } from "../../../src/base/units.ts";
+import { chapterNames } from "../../../src/data/course/course.ts";
 import { builtInNames } from "../../../src/data/scenarios/builtIns.ts";
 import { allBuiltIns, builtIn } from "../../../src/data/scenarios/lessons.ts";
 import type { Verdict } from "../../../src/model/protocol/verdict.ts";
@@ -66,11 +67,24 @@ describe("the lessons", () => {
     expect(screen.getByText(lesson.about)).toBeDefined();
   });
 
+  it("are printed with term, take-home and formula, only while they are listed", async () => {
+    await renderApp();
+    const user = userEvent.setup();
+    await user.click(screen.getByRole("button", { name: "Lessons" }));
+    await screen.findByRole("button", { name: "Print what to learn" });
+    const rows = [...document.querySelectorAll(".study-sheet th[scope=row]")];
+    expect(rows.filter(({ textContent }) => textContent !== "")).toHaveLength(chapterNames.length);
+    const overlap = rows.find(({ textContent }) => textContent === "Quorum overlap");
+    expect(overlap?.parentElement).toHaveTextContent(/search.*W \+ R > N$/);
+    await user.keyboard("{Escape}");
+    await waitFor(() => expect(document.querySelector(".study-sheet")).toBeNull());
+  });
+
   it("are found by a textbook's term, and presented from their card", async () => {
     const { services } = await renderApp();
     const user = userEvent.setup();
     await user.click(screen.getByRole("button", { name: "Lessons" }));
-    const card = present((await screen.findByText(/^Split brain/)).closest("li"), "the card");
+    const card = present((await screen.findByText(/^Split brain/, { selector: "p" })).closest("li"), "the card");
     await user.click(within(card).getByRole("button", { name: /^Present: The network is cut between two/ }));
     const { presents, opensLesson, lesson } = services.store.getState();
     expect(presents).toBe(true);

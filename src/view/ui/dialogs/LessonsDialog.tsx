@@ -1,6 +1,7 @@
-import { Play } from "lucide-react";
+import { Play, Printer } from "lucide-react";
 import { useMemo } from "react";
 import { allBuiltIns, type BuiltIn } from "../../../data/scenarios/lessons.ts";
+import { summaryOfBuiltIn } from "../../../data/scenarios/summaries.ts";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import { startLesson } from "../../page/runChanges.ts";
 import { clockWords, plural } from "../../store/format.ts";
@@ -9,6 +10,9 @@ import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { ChapterList } from "../course/ChapterList.tsx";
 import OwnLessons from "../editor/OwnLessons.tsx";
 import { lessonOf } from "../lessons.ts";
+import { useMedia } from "../useMedia.ts";
+import { PHONE } from "../windows.ts";
+import { StudySheet } from "./StudySheet.tsx";
 
 const modeNames: Record<ReplicationMode, string> = {
   asynchronous: "asynchronous",
@@ -28,18 +32,24 @@ interface LessonItemProps {
   readonly scenario: BuiltIn;
   readonly isOpen: boolean;
   readonly onStart: () => void;
+  /** Opens the scenario in front of a class; undefined on a phone. */
+  readonly onPresent: (() => void) | undefined;
 }
 
-function LessonItem({ scenario, isOpen, onStart }: LessonItemProps) {
+function LessonItem({ scenario, isOpen, onStart, onPresent }: LessonItemProps) {
   const { name, title, about } = scenario;
   return (
     <li className="column gap-3 frame pad-y-4 pad-x-4">
       <h3 className="bold balanced" id={`lesson-${name}`}>
         {title}
       </h3>
-      <p className="grow quiet">{about}</p>
-      <p className="note">{factsOf(scenario)}</p>
-      <div>
+      <p className="quiet">{summaryOfBuiltIn(name)}</p>
+      <details className="grow note">
+        <summary aria-describedby={`lesson-${name}`}>Step by step</summary>
+        <p className="pad-y-2">{about}</p>
+        <p>{factsOf(scenario)}</p>
+      </details>
+      <div className="row wrap gap-1">
         <button
           type="button"
           className="button"
@@ -50,6 +60,18 @@ function LessonItem({ scenario, isOpen, onStart }: LessonItemProps) {
           <Play size={16} aria-hidden="true" />
           {isOpen ? "Start again" : "Open"}
         </button>
+        {onPresent === undefined ? null : (
+          <button
+            type="button"
+            className="button"
+            data-kind="quiet"
+            aria-label={`Present: ${title}`}
+            title="Present to a class"
+            onClick={onPresent}
+          >
+            Present
+          </button>
+        )}
       </div>
     </li>
   );
@@ -63,6 +85,11 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
     onClose();
     void startLesson(services, lessonOf(scenario));
   };
+  const isPhone = useMedia(PHONE);
+  const present = (scenario: BuiltIn) => {
+    start(scenario);
+    services.store.setState({ presents: true });
+  };
   return (
     <DialogFrame
       title="Lessons"
@@ -71,6 +98,13 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
       onClose={onClose}
     >
       <ChapterList onClose={onClose} />
+      <div>
+        <button type="button" className="button" onClick={() => window.print()}>
+          <Printer size={16} aria-hidden="true" />
+          Print what to learn
+        </button>
+      </div>
+      <StudySheet />
       <OwnLessons onClose={onClose} />
       <h3 className="large">Fifteen corner cases, without questions</h3>
       <ul className="columns rows gap-4">
@@ -80,6 +114,7 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
             scenario={scenario}
             isOpen={scenario.name === current}
             onStart={() => start(scenario)}
+            onPresent={isPhone ? undefined : () => present(scenario)}
           />
         ))}
       </ul>
