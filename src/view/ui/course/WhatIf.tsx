@@ -61,7 +61,7 @@ function Copies({ cluster }: { readonly cluster: ClusterConfig }) {
 }
 
 /** Buttons that crash a replica, cut the network, and change the number of copies or the mode of replication. */
-export function WhatIfButtons() {
+export function WhatIfButtons({ isNarrow = false }: { readonly isNarrow?: boolean }) {
   const services = useServices();
   const name = useView((state) => faultTarget(state)?.name);
   const isCut = useView(({ cuts }) => cuts.length > 0);
@@ -84,7 +84,7 @@ export function WhatIfButtons() {
         : choice(
             "c",
             <>
-              {next.isAboutCopies ? <span className="only-read">“saved” </span> : null}
+              {next.isAboutCopies ? <span className={isNarrow ? undefined : "only-read"}>“saved” </span> : null}
               {next.say}
             </>,
           )}

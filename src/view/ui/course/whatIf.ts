@@ -4,12 +4,13 @@ import { type Micros, seconds, toSeconds } from "../../../base/units.ts";
 import { commandsOfButton } from "../../../data/scenarios/buttons.ts";
 import { trialRun } from "../../../data/scenarios/trial.ts";
 import { killOf } from "../../../model/protocol/commands.ts";
-import { electionTimeoutOf, waitsForW } from "../../../model/protocol/inForce.ts";
+import { electionTimeoutOf, requiredCopies, waitsForW } from "../../../model/protocol/inForce.ts";
 import type { FileActions, GuessTrial } from "../../../model/protocol/scene.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
 import { attempt } from "../../page/attempt.ts";
 import { chooseMode } from "../../page/changeCluster.ts";
-import { changeConfig, giveCommand, stateNow } from "../../page/giveCommand.ts";
+import { giveCommand, stateNow } from "../../page/giveCommand.ts";
+import { changeNewest } from "../../page/newestConfig.ts";
 import { showShard } from "../../page/shards.ts";
 import { replicaToKill } from "../../store/clusterShape.ts";
 import { type CoursePlay, isWhatIf, playOf, sceneOf } from "../../store/course.ts";
@@ -178,13 +179,19 @@ async function cutOff(services: AppServices): Promise<void> {
   if (cut !== undefined) await giveCommand(services, cut);
 }
 
-/** Changes the number of copies that a write waits for by `by`, if the mode allows it. */
+/** Changes the number of copies that a write waits for by `by`, and says the new number or why it stays. */
 async function stepCopies(services: AppServices, by: number): Promise<void> {
-  await changeConfig(services, ({ cluster: { mode, writeQuorum, readQuorum, replicaCount } }) => {
+  let said = "";
+  const problem = await changeNewest(services, ({ cluster }) => {
+    const { writeQuorum, readQuorum, replicaCount } = cluster;
+    const stays = `“Saved” still comes after ${requiredCopies(cluster)} of ${replicaCount} copies`;
+    if (!waitsForW(cluster)) return `${stays}: this kind of store has no other number.`;
     const next = writeQuorum + by;
-    if (!waitsForW({ mode }) || next < 1 || next > replicaCount) return undefined;
+    if (next < 1 || next > replicaCount) return `${stays}: it cannot be ${by < 0 ? "fewer" : "more"}.`;
+    said = `“Saved” now comes after ${next} of ${replicaCount} copies, no longer after ${writeQuorum}.`;
     return { kind: "setQuorum", writeQuorum: next, readQuorum };
   });
+  services.store.getState().notify(problem ?? said);
 }
 
 /** Switches to the next mode of replication. */

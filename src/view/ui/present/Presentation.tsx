@@ -3,7 +3,7 @@ import { NotebookText, X } from "lucide-react";
 import { useEffect } from "react";
 import { takeStep } from "../../page/steps.ts";
 import { isTaught, isWhatIf, playOf, sceneQuestion, whyHeld } from "../../store/course.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useEqualView, useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { CourseFigure } from "../course/CourseFigure.tsx";
@@ -12,9 +12,10 @@ import { InOtherMode } from "../course/Outcome.tsx";
 import { WhatIfButtons } from "../course/WhatIf.tsx";
 import { askWhatIf } from "../course/whatIf.ts";
 import "../course/course.css";
-import type { Step } from "../../words/story.ts";
+import type { Story } from "../../words/story.ts";
 import { useCustomerStory } from "../customer/useCustomerStory.ts";
 import { stopPresenting } from "../layers.ts";
+import { classStory, isWithoutLesson } from "./freeRun.ts";
 import { Hands } from "./Hands.tsx";
 import type { LectureView } from "./messages.ts";
 import { carryOutPress, countHands, voteAgain } from "./presses.ts";
@@ -57,6 +58,42 @@ function Steps({ lecture }: { readonly lecture: LectureView }) {
   );
 }
 
+/** The question of a run without a lesson with the button that answers it, and the way to the run's next turn. */
+function StorySteps({ story: { question, step, note } }: { readonly story: Story }) {
+  const services = useServices();
+  const nextTurn = () => carryOutPress(services, "next");
+  return (
+    <div className="present-story rows fixed to-middle">
+      {question === undefined ? null : <p className="strong balanced">{question}</p>}
+      {step === undefined ? (
+        <>
+          {note === undefined ? null : <p className="small quiet balanced">{note}</p>}
+          <button
+            type="button"
+            className="button large"
+            data-kind={note === undefined ? "main" : undefined}
+            onClick={nextTurn}
+          >
+            Next turn
+          </button>
+        </>
+      ) : (
+        <>
+          <button
+            type="button"
+            className="button"
+            data-kind="main"
+            onClick={() => void takeStep(services, step.action)}
+          >
+            {step.label} <kbd>Enter</kbd>
+          </button>
+          <LinkButton onPress={nextTurn}>Next turn</LinkButton>
+        </>
+      )}
+    </div>
+  );
+}
+
 function Tools() {
   const services = useServices();
   const lecture = useView(({ presenting }) => presenting?.lecture);
@@ -78,40 +115,31 @@ function Tools() {
   );
 }
 
-/**
- * The answers to the open question. After the person has left the lesson to try something, there are buttons that
- * change the run instead, and in a shop the next step of the customer's story.
- */
-function Answers({ lecture, step }: { readonly lecture: LectureView; readonly step: Step | undefined }) {
-  const services = useServices();
-  const isFree = useView(isWhatIf);
-  if (isFree) return <WhatIfButtons />;
-  if (step === undefined)
-    return <Hands lecture={lecture} onCount={(place, hands) => countHands(services, place, hands)} />;
-  return (
-    <button type="button" className="button" onClick={() => void takeStep(services, step.action)}>
-      {step.label}
-    </button>
-  );
-}
-
 /** The presentation: the part of the page below the stage, and the black screen that can cover everything. */
 export default function Presentation() {
   const services = useServices();
-  const lecture = usePresentation();
   const isFree = useView(isWhatIf);
   const customer = useCustomerStory();
   /** The text about the customer whose shop is open. During a lesson, the text of the lesson is shown instead. */
   const told = useView(isTaught) ? undefined : customer;
+  const ofRun = useEqualView((state) => (isWithoutLesson(state) ? classStory(state) : undefined));
+  const story = ofRun && (told ?? ofRun);
+  const lecture = usePresentation(story?.step);
   const isDark = lecture?.isBlack === true;
   // Elements behind the black screen cannot have the focus.
   useEffect(() => void document.querySelector(".app-stage")?.toggleAttribute("inert", isDark), [isDark]);
   if (lecture === undefined) return null;
   const { title, more, talkingSince, isBlack, options } = lecture;
-  const hasAnswers = isFree || told?.step !== undefined || options.length > 0;
+  const isChangeable = isFree || story !== undefined;
+  const hasAnswers = isChangeable || options.length > 0;
   return (
     <>
-      <section className="present column fixed line-above" aria-label="Presentation" inert={isBlack}>
+      <section
+        className="present column fixed line-above"
+        aria-label="Presentation"
+        inert={isBlack}
+        data-story={story === undefined ? undefined : ""}
+      >
         <div className="row gap-4 grow low">
           <div className="grow breaks">
             <div role="status">
@@ -129,11 +157,15 @@ export default function Presentation() {
           </div>
           <Found />
           {hasAnswers ? (
-            <div className="grow">
-              <Answers lecture={lecture} step={told?.step} />
+            <div className="present-choices grow">
+              {isChangeable ? (
+                <WhatIfButtons isNarrow={!isFree} />
+              ) : (
+                <Hands lecture={lecture} onCount={(place, hands) => countHands(services, place, hands)} />
+              )}
             </div>
           ) : null}
-          <Steps lecture={lecture} />
+          {story === undefined ? <Steps lecture={lecture} /> : <StorySteps story={story} />}
         </div>
         <div className="row">
           <TermLine />

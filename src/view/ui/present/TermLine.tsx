@@ -5,7 +5,7 @@ import { type Micros, toSeconds } from "../../../base/units.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { useView } from "../appContext.ts";
-import { hueOf } from "../draw/hues.ts";
+import { historyHues, hueOf } from "../draw/hues.ts";
 import { axisKindOf } from "../time/axisKinds.ts";
 
 /** Length of the line in virtual seconds. */
@@ -21,8 +21,35 @@ export function termsUntil(leaderships: readonly Leadership[], now: Micros) {
     const [left, right] = [Math.max(begin, toSeconds(from)), isOver ? toSeconds(to) : end];
     if (right <= left) return [];
     const say = `${nameOf(replicaId)} ${isOver ? "led" : "leads"} term ${term}`;
-    return [{ term, from, say, left: placeOf(left), width: placeOf(right) - placeOf(left) }];
+    return [{ term, from, say, leads: !isOver, left: placeOf(left), width: placeOf(right) - placeOf(left) }];
   });
+}
+
+type TermPart = ReturnType<typeof termsUntil>[number];
+
+/** Smallest overlap of two leaders that gets two lanes once it is over, in percent of the line. */
+const OVERLAP = 2;
+
+function areTogether(one: TermPart, other: TermPart): boolean {
+  const right = Math.min(one.left + one.width, other.left + other.width);
+  return one !== other && ((one.leads && other.leads) || right - Math.max(one.left, other.left) >= OVERLAP);
+}
+
+/** The parts with their places across the line, in percent of its height. Leaders at the same time share the height. */
+export function inLanes(terms: readonly TermPart[]) {
+  const lanes: number[] = [];
+  for (const part of terms) {
+    const taken = lanes.filter((_, at) => areTogether(part, terms[at] ?? part));
+    let free = 0;
+    while (taken.includes(free)) free += 1;
+    lanes.push(free);
+  }
+  const share = 100 / (Math.max(0, ...lanes) + 1);
+  return terms.map((part, at) =>
+    terms.some((other) => areTogether(part, other))
+      ? { ...part, top: share * (lanes[at] ?? 0), height: share }
+      : { ...part, top: 0, height: 100 },
+  );
 }
 
 /** Smallest width of a part that gets a text, in percent of the line. */
@@ -91,20 +118,26 @@ function Terms() {
   const hasLeaders = useView((state) => state.config !== undefined && axisKindOf(state).hasTerms);
   const terms = termsUntil(leaderships, virtualNow);
   const gap = hasLeaders ? gapIn(terms) : undefined;
+  const parts = inLanes(terms);
+  const hues = historyHues(leaderships);
   return (
-    <div className="present-terms grow relative" aria-hidden="true" data-unled={hasLeaders ? undefined : ""}>
+    <div
+      className="present-terms grow relative"
+      aria-hidden="true"
+      data-unled={hasLeaders ? undefined : ""}
+      data-lanes={parts.some(({ height }) => height < 100) ? "" : undefined}
+    >
       {gap === undefined ? null : (
         <span className="present-term" style={{ left: `${gap.left}%`, width: `${gap.width}%` }}>
           <span className="block pad-x-3 strong unbroken">{gap.say}</span>
         </span>
       )}
-      {terms.map(({ term, from, say, left, width }, at) => (
+      {parts.map(({ term, from, say, left, width, top, height }) => (
         <span
           key={`${term} ${from}`}
           className="present-term"
-          data-hue={hueOf(term)}
-          // An old leader may still lead: its words have room only until the next one begins.
-          style={{ left: `${left}%`, width: `${Math.min(width, Math.max(0, (terms[at + 1]?.left ?? 100) - left))}%` }}
+          data-hue={hues(term)}
+          style={{ left: `${left}%`, width: `${width}%`, top: `${top}%`, height: `${height}%` }}
         >
           <span className="block pad-x-3 strong unbroken">{say}</span>
         </span>

@@ -27,6 +27,8 @@ export interface ClickerOptions {
   readonly onPress: (press: Press) => void;
   /** True when letters and signs also control the lecture; otherwise only keys such as Page Down and Space do. */
   readonly hasSingleKeys?: () => boolean;
+  /** Called with Enter before it goes on. Returns true if it has pressed a button of its own. */
+  readonly onEnter?: () => boolean;
   /** Called with every other key. Returns true if the key has an effect. */
   readonly onKey: (key: string) => boolean;
 }
@@ -62,7 +64,8 @@ function isTaken(focused: Element | undefined, key: string, reachedByPointer: bo
 }
 
 /** Handles the keys of a lecture until the returned function is called. */
-export function listenToClicker({ isBlack, onPress, hasSingleKeys = () => true, onKey }: ClickerOptions): () => void {
+export function listenToClicker(options: ClickerOptions): () => void {
+  const { isBlack, onPress, hasSingleKeys = () => true, onEnter, onKey } = options;
   let reachedByPointer = false;
   const onPointer = () => {
     reachedByPointer = true;
@@ -80,6 +83,7 @@ export function listenToClicker({ isBlack, onPress, hasSingleKeys = () => true, 
     }
     if (focused?.closest(OPEN) != null || isTaken(focused, key, reachedByPointer)) return false;
     if (event.repeat) return step !== undefined;
+    if (key === "Enter" && onEnter?.() === true) return true;
     if (step !== undefined) {
       // Some browsers press the focused button when Space is released.
       if (key === " " && focused instanceof HTMLElement) focused.blur();

@@ -13,12 +13,11 @@ import {
   votesOf,
 } from "../../store/presenting.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { storyInStore } from "../../words/storeStory.ts";
-import { storyOf } from "../../words/story.ts";
 import { sentenceAt, stepWords } from "../course/CourseWords.tsx";
 import { curvePath } from "../course/curve.ts";
 import { whatIfWords } from "../course/WhatIf.tsx";
 import { countableOf } from "./countable.ts";
+import { classStory } from "./freeRun.ts";
 import type { LectureOption, LectureView } from "./messages.ts";
 import { chapterAfter, timesOf } from "./timetable.ts";
 
@@ -94,15 +93,17 @@ const NONE = { place: "", options: [], truth: "", answer: "", coming: "" };
 /** The texts for a run without a lesson: its last events and the last notice. */
 function freeView(state: ViewState) {
   const isTried = isWhatIf(state);
-  const { sentence, reason } = storyInStore(state) ?? storyOf(state);
+  const { sentence, reason } = classStory(state);
   const words = isTried ? whatIfWords(state) : { title: sentence, more: reason };
+  // A notice about branches and undo is of no use to a class, and would hide the story's reason.
+  const notice = state.notice?.offers === "undo" ? undefined : state.notice;
   return {
     ...NONE,
     title: words.title,
-    more: state.notice?.text ?? words.more,
+    more: notice?.text ?? words.more,
     notes: isTried
       ? "What if: K, D, plus, minus and C change this run alone. X or Next lead back to the lesson as it was."
-      : "Each press of Next goes to the next turn of the run.",
+      : "Each press of Next goes to the next turn of the run. In the window of the class, Enter presses the black button, and K, D, plus, minus and C change the run.",
   };
 }
 

@@ -27,14 +27,18 @@ function seen({ frames }: AppServices): Promise<void> {
 }
 
 function goToTurn(services: AppServices, id: "turnAfter" | "turnBefore"): void {
-  const go = async () => {
-    await performAction(actionById(id), services);
-    await seen(services);
-  };
-  const { session } = services;
+  const { session, store, frames } = services;
   const way = ways.get(session) ?? new Turns();
   ways.set(session, way);
-  void way.take(go);
+  const placeNow = () => `${frames.latest?.virtualNow} ${frames.latest?.travelled.fact}`;
+  void way.take(async () => {
+    if (ways.get(session) !== way || !store.getState().presents) return;
+    const before = placeNow();
+    await performAction(actionById(id), services);
+    await seen(services);
+    // A search that found nothing takes long. The presses that came meanwhile would each repeat it.
+    if (id === "turnAfter" && placeNow() === before) ways.delete(session);
+  });
 }
 
 function setBlack({ store }: AppServices, isBlack: boolean): void {

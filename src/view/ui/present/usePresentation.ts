@@ -2,10 +2,12 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import { attempt } from "../../page/attempt.ts";
 import { hasWindows, searchNow } from "../../page/customer.ts";
+import { takeStep } from "../../page/steps.ts";
 import { markLecture } from "../../storage/lectureStorage.ts";
 import { isWhatIf, playOf } from "../../store/course.ts";
 import { withClocks } from "../../store/presenting.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import type { Step } from "../../words/story.ts";
 import { actionById } from "../actions.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
 import { followRun } from "../course/playing.ts";
@@ -14,11 +16,13 @@ import { goOnWithCommand, pressWhatIf } from "../course/whatIf.ts";
 import { closeTopmost, stopPresenting } from "../layers.ts";
 import { performAction } from "../performAction.ts";
 import { listenToClicker } from "./clicker.ts";
+import { pressInFreeRun } from "./freeRun.ts";
 import { noteLecture } from "./keptLecture.ts";
 import { lectureOf } from "./lecture.ts";
 import { type LectureView, lineOfClass, type ShownToLecturer, type WindowLine } from "./messages.ts";
 import { carryOutPress, carryOutWish, voteAgain } from "./presses.ts";
 import { fillScreen, leaveScreen, listenToScreen, openLecturerWindow, startPresenting } from "./start.ts";
+import { keepScreenOn } from "./wakeLock.ts";
 
 /** Smallest size of text in CSS pixels. It is 24 pixels on a screen of 1920x1080, and grows with the screen. */
 const SMALLEST = 15;
@@ -43,6 +47,8 @@ function useProjector(): void {
   useLayoutEffect(() => {
     const { documentElement: root, activeElement } = document;
     const { theme, setTheme } = store.getState();
+    // A replica or button that had the focus would take the keys of the lecture.
+    if (activeElement instanceof HTMLElement || activeElement instanceof SVGElement) activeElement.blur();
     setSizes();
     root.dataset.presenter = "";
     // Dark pages are hard to read on a projector, so a dark theme is used only if the person has chosen it.
@@ -71,7 +77,7 @@ function onOtherKey(services: AppServices, key: string): boolean {
   if (key === "Escape") (isBlack ? stopPresenting : closeTopmost)(services);
   else if (key === "f") fillScreen();
   else if (key === "v") voteAgain(services);
-  else if (pressWhatIf(services, key)) return true;
+  else if (pressWhatIf(services, key) || pressInFreeRun(services, key)) return true;
   else if (key === "l" && lecture !== undefined) void openLecturerWindow(lecture);
   // During a lesson, shop windows open automatically together with the answers.
   else if (key === "/" && canSearch(services.store.getState())) void searchNow(services);
@@ -80,13 +86,21 @@ function onOtherKey(services: AppServices, key: string): boolean {
   return key.length === 1 || key === "Escape";
 }
 
-function useKeys(): void {
+function useKeys(step: Step | undefined): void {
   const services = useServices();
+  const offered = useRef(step);
+  useEffect(() => {
+    offered.current = step;
+  }, [step]);
   useEffect(() => {
     const stopKeys = listenToClicker({
       isBlack: () => services.store.getState().presenting?.isBlack === true,
       onPress: (pressed) => carryOutPress(services, pressed),
       hasSingleKeys: () => services.store.getState().singleKeys,
+      onEnter: () => {
+        if (offered.current !== undefined) void takeStep(services, offered.current.action);
+        return offered.current !== undefined;
+      },
       onKey: (key) => onOtherKey(services, key),
     });
     const stopScreen = listenToScreen(() => stopPresenting(services));
@@ -160,13 +174,17 @@ function useKeeping(): void {
   }, [store, id]);
 }
 
-/** Adapts the page to a presentation while the component is shown, and returns the texts for the class. */
-export function usePresentation(): LectureView | undefined {
+/**
+ * Adapts the page to a presentation while the component is shown, and returns the texts for the class. Enter presses
+ * `step`, the button of a story.
+ */
+export function usePresentation(step: Step | undefined): LectureView | undefined {
   const services = useServices();
   const chapter = useView((state) => playOf(state)?.chapter);
   useProjector();
   usePlainPage(true);
-  useKeys();
+  useKeys(step);
+  useEffect(keepScreenOn, []);
   useEffect(() => void attempt(services, () => startPresenting(services)), [services]);
   useEffect(() => (chapter === undefined ? undefined : followRun(services)), [services, chapter]);
   const isFree = useView(isWhatIf);

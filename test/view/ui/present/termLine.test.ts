@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { nameOf } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
-import { gapIn, termsUntil } from "../../../../src/view/ui/present/TermLine.tsx";
+import { gapIn, inLanes, termsUntil } from "../../../../src/view/ui/present/TermLine.tsx";
 import { aLeadership, r1, r3 } from "../../../support/frameBuilders.ts";
 
 it("says that a dead leader led, and who leads now", () => {
@@ -42,4 +42,13 @@ it("says that nobody led, and who has just begun to", () => {
   expect(said(60.001)).toBe("nobody led, then r3 leads term 3");
   expect(said(66)).toBe("nobody led");
   expect(said(90)).toBeUndefined();
+});
+
+it("gives two leaders at the same time a lane each, and a leader alone the whole height", () => {
+  const split = [aLeadership(r1, 3, seconds(0), seconds(8)), aLeadership(r3, 5, seconds(4), seconds(9))];
+  const terms = [...split, aLeadership(r1, 6, seconds(10))];
+  const places = (now: number) => inLanes(termsUntil(terms, seconds(now))).map(({ top, height }) => `${top}+${height}`);
+  expect(places(3)).toEqual(["0+100"]);
+  expect(places(4.001)).toEqual(["0+50", "50+50"]);
+  expect(places(11)).toEqual(["0+50", "50+50", "0+100"]);
 });
