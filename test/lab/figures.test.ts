@@ -47,7 +47,7 @@ describe("acknowledged writes that are gone", () => {
     expect(missing).toBe(0);
     const kept = report.verdicts.AcknowledgedWritesKept;
     expect(kept).toMatchObject({ holds: false, count: lost });
-    expect(kept?.message).toMatch(/^80 acknowledged colours are gone: only r1 and r2 had them\. /);
+    expect(kept?.message).toMatch(/^80 acknowledged writes are gone: only r1 and r2 had them\. /);
     expect(compared(scenario)).toMatchObject({ lost, missing });
     const travelled = { end: scenario.until, fact: 0, branch: 0 };
     const playback = { runId: 1, playing: false, playbackRate: 1, reachedRate: 1, failure: undefined, travelled };

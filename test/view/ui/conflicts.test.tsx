@@ -38,7 +38,8 @@ describe("the comparison of the rules for conflicts", () => {
     expect(buttons.map((button) => button.getAttribute("aria-pressed"))).toEqual(["true", "false", "false", "false"]);
     // Two searches in each column but the last, where both texts are of one model.
     expect(within(columns).getAllByText(/’s customers search for/)).toHaveLength(6);
-    expect(within(columns).getByText("Both used the same model. So the later one stays.")).toBeVisible();
+    expect(within(columns).getByText("Both used the same model.")).toBeVisible();
+    expect(within(columns).getByText("So the later one stays.")).toBeVisible();
     expect(within(columns).getByRole("button", { name: /^Give r\d a newer model/ })).toBeVisible();
     await user.keyboard("{Escape}");
     expect(screen.queryByRole("region", { name: "Which text stays" })).toBeNull();
