@@ -26,6 +26,8 @@ export interface StripCell {
 export interface ReplicaFrame {
   readonly replicaId: ReplicaId;
   readonly alive: boolean;
+  /** True while the replica is down and its machine refuses requests, so that clients go elsewhere at once. */
+  readonly refuses?: boolean;
   /** The replica's status; for a stopped replica, the last status that it had. */
   readonly status: ReplicaStatus;
   /** Index of the last entry on disk. */

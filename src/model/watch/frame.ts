@@ -80,6 +80,7 @@ function replicaFrame(
   return {
     replicaId: member.id,
     alive: member.alive,
+    refuses: !member.alive && member.refuses,
     // Faults of a machine are known for a stopped replica too.
     status: { ...member.status, conditions: member.conditions },
     lastLogIndex: lastLogIndex(member.disk),

@@ -69,8 +69,19 @@ function nobody(reason: string): PolicyAnswer {
   return { replicaId: undefined, reason, waits: "no" };
 }
 
+/** The replica at which a read stays: a machine that refuses it sends the client on to the next one at once. */
+function afterRefusals(facts: PolicyFacts, { clientId, readsAt }: ClientFrame): ReplicaId {
+  const { replicas } = facts;
+  const first = replicas.findIndex(({ replicaId }) => replicaId === readsAt);
+  const inTurn = first < 0 ? [] : [...replicas.slice(first), ...replicas.slice(0, first)];
+  const taker = inTurn.find(({ replicaId, refuses }) => refuses !== true || !reaches(facts, clientId, replicaId));
+  return taker?.replicaId ?? readsAt;
+}
+
 /** The replica that the client asks now, or the reason why that replica gives no answer. */
-function askedBy(facts: PolicyFacts, { clientId, readsAt }: ClientFrame): ReplicaFrame | PolicyAnswer {
+function askedBy(facts: PolicyFacts, client: ClientFrame): ReplicaFrame | PolicyAnswer {
+  const { clientId } = client;
+  const readsAt = afterRefusals(facts, client);
   const replica = facts.replicas.find(({ replicaId }) => replicaId === readsAt);
   if (replica === undefined) return nobody(`There is no replica ${nameOf(readsAt)}.`);
   const connected = reaches(facts, clientId, readsAt);

@@ -2,22 +2,24 @@
 // under random trouble: crashes, pauses, cuts, wrong clocks, undone writes, changes of policy and bound.
 
 import { expect, it } from "vitest";
-import { clientSlotOf, type ReplicaId, replicaId } from "../../../src/base/ids.ts";
+import { clientId, clientSlotOf, type ReplicaId, replicaId } from "../../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../../src/base/rng.ts";
 import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import { stepClient } from "../../../src/model/client/client.ts";
 import type { Ask } from "../../../src/model/client/state.ts";
 import { problemNow } from "../../../src/model/cluster/aim.ts";
-import type { InlineRun, Stepping } from "../../../src/model/cluster/inline.ts";
+import { InlineRun, type Stepping } from "../../../src/model/cluster/inline.ts";
 import { hasLog } from "../../../src/model/cluster/machines.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import type { ReadPolicy } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_WORKLOAD, defaultRun, type ReadPolicy } from "../../../src/model/protocol/config.ts";
 import type { ClientFrame, Frame } from "../../../src/model/protocol/frame.ts";
 import { step } from "../../../src/model/replica/step.ts";
 import { buildFrame } from "../../../src/model/watch/frame.ts";
 import { policyAnswer } from "../../../src/view/store/policyAnswer.ts";
 import { cases } from "../../support/cases.ts";
+import { monitored } from "../../support/monitored.ts";
 import { shake } from "../../support/shakenRun.ts";
+import { tinyDataset } from "../../support/tinyDataset.ts";
 
 const POLICIES: readonly ReadPolicy[] = ["any", "session", "bounded"];
 const ask: Ask = { kind: "read", question: { kind: "get", id: "c-1" } };
@@ -106,6 +108,10 @@ it.each(RUNS.slice(0, cases(4, 1)))(
       if (sent === undefined) return;
       const said = policyAnswer(frame, client.clientId);
       expect(client.readsAt).toBe(sent.to);
+      if (frame.replicas[sent.to - 1]?.refuses === true && said.replicaId !== undefined) {
+        expect(canAnswer(run, said.replicaId, client)).toBe(true);
+        return;
+      }
       if (!canAnswer(run, sent.to, client)) {
         expect(said).toMatchObject({ replicaId: undefined, waits: "no" });
         seen.add("nobody");
@@ -127,3 +133,15 @@ it.each(RUNS.slice(0, cases(4, 1)))(
     expect([...seen].sort()).toEqual([...asked, "nobody"].sort());
   },
 );
+
+it("names the replica that answers a client whose own one was killed, whenever it asks", () => {
+  const workload = { ...DEFAULT_WORKLOAD, dataset: "colours" } as const;
+  const run = monitored(new InlineRun({ ...defaultRun(1), workload }, tinyDataset));
+  run.runUntil(seconds(1));
+  run.command({ kind: "crash", replicaId: replicaId(3), silent: false });
+  const said = Array.from({ length: 30 }, () => {
+    run.runFor(millis(100));
+    return policyAnswer(pictureOf(run), clientId(3)).replicaId;
+  });
+  expect(new Set(said)).toEqual(new Set([replicaId(1)]));
+});
