@@ -8,7 +8,7 @@ import { type AskedExperiment, EXPERIMENT_HELP, type Format, readExperimentOptio
 import { experimentNamed, openExperiment, openReport } from "./experiments/catalogue.ts";
 import type { Experiment, ExperimentReport, Flags, Trial } from "./experiments/experiment.ts";
 import { asksForHelp } from "./help.ts";
-import { type Order, piecesOf } from "./pieces.ts";
+import { type ExperimentOrder, piecesOf } from "./pieces.ts";
 import { pieceSize, runPieces } from "./processes.ts";
 import { resultsText } from "./results.ts";
 import { mergeParts, partText, rangeOf } from "./shares.ts";
@@ -18,7 +18,7 @@ import { mergeParts, partText, rangeOf } from "./shares.ts";
  * (`subject`). Returns a problem if there is no such experiment.
  */
 async function ordered<Found>(
-  { experiment: name, flags, subject }: Order,
+  { experiment: name, flags, subject }: ExperimentOrder,
   open: (experiment: Experiment, flags: Flags, subject: string | undefined) => Promise<Found>,
 ): Promise<Found | { readonly ok: false; readonly problem: string }> {
   const experiment = experimentNamed(name);
@@ -27,7 +27,7 @@ async function ordered<Found>(
 }
 
 /** Runs the trials from number `from` up to, but without, `to`. The numbers go on from one case to the next. */
-async function tryAll(order: Order, from: number, to: number): Promise<readonly Trial[]> {
+async function tryAll(order: ExperimentOrder, from: number, to: number): Promise<readonly Trial[]> {
   const all = to - from;
   let told = 0;
   return await runPieces(piecesOf(order, from, to, pieceSize(all)), (count) => {
@@ -37,7 +37,7 @@ async function tryAll(order: Order, from: number, to: number): Promise<readonly 
   });
 }
 
-function print(order: Order, telling: ExperimentReport, trials: readonly Trial[], format: Format): number {
+function print(order: ExperimentOrder, telling: ExperimentReport, trials: readonly Trial[], format: Format): number {
   const { text, beside } = resultsText(order, telling, trials, format);
   process.stdout.write(text);
   if (beside !== undefined) console.error(beside);

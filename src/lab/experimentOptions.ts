@@ -5,7 +5,7 @@ import { experimentNamed, experiments } from "./experiments/catalogue.ts";
 import type { Experiment, Flags } from "./experiments/experiment.ts";
 import { callOf, helpText, type Options, refusalIn } from "./help.ts";
 import { seedOf } from "./options.ts";
-import type { Order } from "./pieces.ts";
+import type { ExperimentOrder } from "./pieces.ts";
 import type { Share } from "./shares.ts";
 
 /** Largest number of trials. The results of more would not fit into memory. */
@@ -20,8 +20,8 @@ export type Format = "text" | "json" | "csv";
 
 /** The work that the command line asks for: a whole experiment, one part of it, or the merging of parts. */
 export type AskedExperiment =
-  | { readonly kind: "run"; readonly order: Order; readonly format: Format }
-  | { readonly kind: "part"; readonly order: Order; readonly share: Share }
+  | { readonly kind: "run"; readonly order: ExperimentOrder; readonly format: Format }
+  | { readonly kind: "part"; readonly order: ExperimentOrder; readonly share: Share }
   | { readonly kind: "merge"; readonly files: readonly string[]; readonly format: Format };
 
 const OPTIONS = {

@@ -2,7 +2,7 @@
 import type { Flags } from "./experiments/experiment.ts";
 
 /** An experiment to be run, with everything on which the results of its trials depend. */
-export interface Order {
+export interface ExperimentOrder {
   readonly experiment: string;
   readonly subject?: string | undefined;
   readonly flags: Flags;
@@ -13,14 +13,14 @@ export interface Order {
 
 /** Work for one child process: trials with consecutive seeds of the case at `position`, counted from 0. */
 export interface Piece {
-  readonly order: Order;
+  readonly order: ExperimentOrder;
   readonly position: number;
   readonly firstSeed: number;
   readonly count: number;
 }
 
 /** Divides the trials from number `from` up to, but without, `to` into pieces of at most `size` trials of one case. */
-export function piecesOf(order: Order, from: number, to: number, size: number): readonly Piece[] {
+export function piecesOf(order: ExperimentOrder, from: number, to: number, size: number): readonly Piece[] {
   const pieces: Piece[] = [];
   for (let at = from; at < to; at += pieces.at(-1)?.count ?? 1) {
     const position = Math.floor(at / order.trials);

@@ -2,7 +2,7 @@
 import { type CsvValue, csvText } from "../data/csv.ts";
 import type { Format } from "./experimentOptions.ts";
 import type { ExperimentReport, ReportedCase, Trial } from "./experiments/experiment.ts";
-import type { Order } from "./pieces.ts";
+import type { ExperimentOrder } from "./pieces.ts";
 
 interface Result {
   readonly one: ReportedCase;
@@ -24,7 +24,11 @@ function plainText(results: readonly Result[]): string {
   return `${lines.join("\n")}\n`;
 }
 
-function jsonText({ experiment, seed }: Order, results: readonly Result[], conclusion: string | undefined): string {
+function jsonText(
+  { experiment, seed }: ExperimentOrder,
+  results: readonly Result[],
+  conclusion: string | undefined,
+): string {
   const [first] = results;
   const end = conclusion === undefined ? {} : { conclusion };
   const found =
@@ -58,7 +62,7 @@ function tableText(results: readonly Result[]): string {
 
 /** The results of all cases as text. CSV has no place for the concluding sentence, so `beside` has it then. */
 export function resultsText(
-  order: Order,
+  order: ExperimentOrder,
   { cases, conclude }: ExperimentReport,
   trials: readonly Trial[],
   format: Format,

@@ -2,7 +2,7 @@
 import { textOfFile } from "../data/scenarios/fileText.ts";
 import { MODEL_VERSION } from "../model/protocol/config.ts";
 import type { Trial } from "./experiments/experiment.ts";
-import type { Order } from "./pieces.ts";
+import type { ExperimentOrder } from "./pieces.ts";
 import { bytesIn } from "./readFile.ts";
 
 /** One part of a divided experiment: number `part` of `parts`, counted from 1. */
@@ -14,7 +14,7 @@ export interface Share {
 interface PartFile extends Share {
   readonly format: "replicascope-part";
   readonly modelVersion: number;
-  readonly order: Order;
+  readonly order: ExperimentOrder;
   /** Hash of the files that the trials depend on; null if they need no files. */
   readonly inputs: string | null;
   readonly trials: readonly Trial[];
@@ -26,7 +26,12 @@ export function rangeOf({ part, parts }: Share, all: number): readonly [number, 
 }
 
 /** The content of the file with one part of an experiment. */
-export function partText(order: Order, inputs: string | undefined, share: Share, trials: readonly Trial[]): string {
+export function partText(
+  order: ExperimentOrder,
+  inputs: string | undefined,
+  share: Share,
+  trials: readonly Trial[],
+): string {
   const file: PartFile = {
     format: "replicascope-part",
     modelVersion: MODEL_VERSION,

@@ -3,9 +3,9 @@ import { Worker } from "node:worker_threads";
 import { installFastestKernel } from "../host/kernel.ts";
 import { experimentNamed, openExperiment } from "./experiments/catalogue.ts";
 import type { Case, Trial } from "./experiments/experiment.ts";
-import type { Order, Piece } from "./pieces.ts";
+import type { ExperimentOrder, Piece } from "./pieces.ts";
 
-async function casesOf({ experiment: name, flags, subject }: Order): Promise<readonly Case[]> {
+async function casesOf({ experiment: name, flags, subject }: ExperimentOrder): Promise<readonly Case[]> {
   const experiment = experimentNamed(name);
   if (experiment === undefined) throw new Error(`there is no experiment ${name}`);
   const opened = await openExperiment(experiment, flags, subject);

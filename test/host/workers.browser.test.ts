@@ -16,6 +16,7 @@ import { NO_HOLDINGS_KNOWN } from "../../src/model/protocol/holdings.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { cases, everyCase } from "../support/cases.ts";
 import { storeConfig } from "../support/stores.ts";
+import { itFollowsChanges } from "./changingMembers.contract.ts";
 import { histories } from "./histories.ts";
 import { LiveWorkers } from "./liveWorkers.ts";
 import {
@@ -53,6 +54,7 @@ describe("the acceptance suite", () => {
 
   // Every commit writes these histories in line and behind a channel, and compares hashes in workers by other tests of the suite.
   describeSession("in workers", subject, histories.slice(0, cases(histories.length, 0)));
+  itFollowsChanges(subject, cases(30, 3));
 });
 
 async function aPage(): Promise<PageSession> {

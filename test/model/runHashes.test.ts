@@ -134,7 +134,10 @@ const ways: Readonly<Record<Era, Partial<WorkloadConfig>>> = {
 };
 
 /** The same for keys of the cluster. */
-const clusterWays: Readonly<Record<Era, Partial<ClusterConfig>>> = { before: { quorumCheck: undefined }, now: {} };
+const clusterWays: Readonly<Record<Era, Partial<ClusterConfig>>> = {
+  before: { quorumCheck: undefined, copying: undefined },
+  now: {},
+};
 
 function hashOfSmallRun({ parts, trouble }: SmallRun, era: Era): string {
   const cluster = { initialLeader: r1, ...clusterWays[era], ...parts?.cluster };

@@ -67,6 +67,8 @@ export function aFollower(parts: ReplicaParts): ReplicaState {
     replicaCount: replicas,
     writeQuorum: Math.floor(replicas / 2) + 1,
     readQuorum: Math.floor(replicas / 2) + 1,
+    // One chunk at a time is easier to follow; test/model/members/copying.test.ts has several under way.
+    copying: undefined,
     ...parts.cluster,
     rules: { ...DEFAULT_RULES, ...parts.rules },
   };

@@ -2,14 +2,17 @@
  * The search for what a safety rule prevents: for each rule a kind of run, with trouble that is random and biased towards
  * the case. The same seeds are run with the rule off and on.
  */
+
 import { type Micros, millis, seconds } from "../../src/base/units.ts";
 import { InlineRun } from "../../src/model/cluster/inline.ts";
 import type { ClusterConfig, Rules, RunConfig, WorkloadConfig } from "../../src/model/protocol/config.ts";
 import type { LatencyModel } from "../../src/model/protocol/latency.ts";
 import type { Verdict, VerdictName } from "../../src/model/protocol/verdict.ts";
+import type { GuardingRule } from "../../src/model/verdict/ruleBreaks.ts";
 import { monitorOf, type Readers } from "../../src/model/watch/monitor.ts";
 import { cases } from "./cases.ts";
 import { judgedConfig } from "./judgedRuns.ts";
+import { fiveInACut, r1, twoRemovals } from "./memberStories.ts";
 import { monitored } from "./monitored.ts";
 import { type Bias, trouble } from "./randomTrouble.ts";
 import { tinyDataset } from "./tinyDataset.ts";
@@ -28,7 +31,8 @@ export interface Hunt {
   readonly latency?: LatencyModel;
   /** Rules that are on besides, with the rule and without it. */
   readonly besides?: Partial<Rules>;
-  readonly bias: Bias;
+  /** Random trouble, or a story in which only the run's own dice differ from seed to seed. */
+  readonly bias: Bias | ((run: InlineRun) => void);
 }
 
 const brisk: Partial<ClusterConfig> = {
@@ -51,8 +55,10 @@ const general: Hunt = {
   },
 };
 
-/** One for every rule. */
-export const HUNTS: Readonly<Record<keyof Rules, Hunt>> = {
+const changing = { seeds: 6, until: seconds(11), cluster: { initialLeader: r1 }, workload: { writesPerSecond: 20 } };
+
+/** One for every rule that a verdict depends on. */
+export const HUNTS: Readonly<Record<GuardingRule, Hunt>> = {
   logUpToDateCheck: general,
   persistLog: general,
   keepVoteForTerm: general,
@@ -111,6 +117,8 @@ export const HUNTS: Readonly<Record<keyof Rules, Hunt>> = {
     workload: { writesPerSecond: 5 },
     bias: { gap: [400, 6_000], weights: { deafenLeader: 30, deafen: 10, cut: 20, bounce: 10, heal: 30 } },
   },
+  oneChangeAtATime: { ...changing, replicas: 3, besides: { learnersFirst: false }, bias: fiveInACut },
+  commitBeforeChange: { ...changing, replicas: 4, besides: { preVote: true }, bias: twoRemovals },
 };
 
 function configOf(hunt: Hunt, rules: Partial<Rules>, seed: number): RunConfig {
@@ -130,7 +138,8 @@ function countOf(verdicts: readonly Verdict[], name: VerdictName): number {
 /** One seed of a hunt, with these rules: how every verdict stands in the end, or once `quarry` has broken. */
 export function huntSeed(hunt: Hunt, rules: Partial<Rules>, seed: number, quarry: VerdictName): readonly Verdict[] {
   const run = monitored(new InlineRun(configOf(hunt, rules, seed), tinyDataset), JUDGED);
-  trouble(run, hunt.bias, hunt.until, () => countOf(monitorOf(run.state).judged(run.state), quarry) > 0);
+  if (typeof hunt.bias === "function") hunt.bias(run);
+  else trouble(run, hunt.bias, hunt.until, () => countOf(monitorOf(run.state).judged(run.state), quarry) > 0);
   return monitorOf(run.state).judged(run.state);
 }
 

@@ -60,6 +60,8 @@ function actionOf(command: ScenarioStep, config: RunConfig): Written {
       const { client, count } = partsOfRequest(command.requestId);
       return { kind: "retry", client, request: count };
     }
+    case "changeMembers":
+      return { kind: "setMembers", voters: command.voters };
     case "setLeaderless":
       return { kind: "setLeaderless", ...command.settings };
     case "setSearchIndex":

@@ -59,3 +59,11 @@ export const leaderless = into(
   (given): LeaderlessConfig => ({ ...DEFAULT_LEADERLESS, ...given }),
   (settings) => settings,
 );
+
+/** Keys about changes of members. A missing key has its default at the start, and keeps its value in an action. */
+export const membershipShape = {
+  /** "single", the default: one voter at a time. "joint": by joint consensus. "atOnce": in one entry, which is unsafe. */
+  membershipChange: z.optional(oneOf(["single", "joint", "atOnce"])),
+  /** A replica goes by a change once it is "written" in its log, the default, or once it is "committed", as in etcd. */
+  changeCounts: z.optional(oneOf(["written", "committed"])),
+};

@@ -23,7 +23,7 @@ import { datasetOf } from "./wantedData.ts";
 
 function clusterOf(file: ScenarioFile): ClusterConfig {
   const quorum = defaultQuorum(file);
-  const { quorumCheck = "interval", ...given } = cluster.read(file.cluster ?? {});
+  const { quorumCheck = "interval", copying = "pipelined", ...given } = cluster.read(file.cluster ?? {});
   const { visitTime = usualVisitTime(given.scanTime) } = given;
   return {
     ...DEFAULT_CLUSTER,
@@ -31,6 +31,7 @@ function clusterOf(file: ScenarioFile): ClusterConfig {
     readQuorum: quorum,
     ...given,
     quorumCheck: quorumCheck === "silence" ? undefined : quorumCheck,
+    copying: copying === "repeated" ? undefined : copying,
     visitTime: visitTime === ZERO ? undefined : visitTime,
   };
 }

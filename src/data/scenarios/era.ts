@@ -23,7 +23,11 @@ const FORMER_WORKLOAD = {
 } as const satisfies WorkloadFile;
 
 /** The same for keys of `cluster`. */
-const FORMER_CLUSTER = { quorumCheck: "silence", visitTime: "0s" } as const satisfies ScenarioFile["cluster"];
+const FORMER_CLUSTER = {
+  quorumCheck: "silence",
+  visitTime: "0s",
+  copying: "repeated",
+} as const satisfies ScenarioFile["cluster"];
 /** The same for keys of `shards`. */
 const FORMER_SHARDS = { routing: "next" } as const satisfies ShardsFile;
 

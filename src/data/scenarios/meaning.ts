@@ -8,6 +8,7 @@ import { clientCountOf, defaultQuorum, replicaCountOf } from "./defaults.ts";
 import { durationOf, durationText } from "./duration.ts";
 import { inverseOf } from "./inverse.ts";
 import { isMessageKind, MESSAGE_KINDS, partKey } from "./names.ts";
+import { highestReplica } from "./newcomers.ts";
 import { firstWrong, type Path, problemAt, type ScenarioProblem, VALUE } from "./problem.ts";
 import { requirementsProblem } from "./requirements.ts";
 import { scenesProblem } from "./sceneMeaning.ts";
@@ -271,7 +272,12 @@ function verbProblem(cast: Cast, path: Path, action: ActionFile): Problem {
     case "promote":
     case "transfer":
     case "isolate":
+    case "removeReplica":
+    case "replaceReplica":
+    case "forceNewCluster":
       return aimProblem(cast, path, action);
+    case "addReplica":
+      return memberProblem({ ...cast, machines: undefined }, [...path, "beside"], action.beside);
     case "removeMachine":
       return cast.machines === undefined ? undefined : memberProblem(cast, [...path, "machine"], action.machine);
     case "retry":
@@ -308,10 +314,15 @@ export function meaningProblem(file: ScenarioFile): Problem {
     regions: file.cluster?.regions ?? [],
   };
   const whole = file.shards === undefined ? cast : { ...cast, machines: machinesIn(file, file.shards) };
+  const highest = highestReplica(cast.replicas, file.actions ?? []);
+  const ever = { ...whole, replicas: highest() };
+  // The action of a lesson's button has no instant, and may name every replica of the run.
+  const castOf = (action: ActionFile): Cast => ({
+    ...(action.shard === undefined ? whole : cast),
+    replicas: highest(action.at === undefined && action.every === undefined ? undefined : action),
+  });
   const actionProblem = (path: Path, action: ActionFile) =>
-    shardProblem(file, path, action) ??
-    leftOutProblem(path, action) ??
-    verbProblem(action.shard === undefined ? whole : cast, path, action);
+    shardProblem(file, path, action) ?? leftOutProblem(path, action) ?? verbProblem(castOf(action), path, action);
   return (
     clusterProblem(file, cast) ??
     shardsProblem(file, cast.replicas) ??
@@ -321,10 +332,10 @@ export function meaningProblem(file: ScenarioFile): Problem {
       return timingProblem(path, action) ?? actionProblem(path, action);
     }) ??
     requirementsProblem(file.require ?? [], {
-      replicas: cast.replicas,
+      replicas: ever.replicas,
       store: file.shards && { shards: shardsOfFile(file.shards).count, machines: machinesIn(file, file.shards) },
       expect: file.expect ?? [],
     }) ??
-    scenesProblem((path, name) => memberProblem(whole, path, name), actionProblem, file)
+    scenesProblem((path, name) => memberProblem(ever, path, name), actionProblem, file)
   );
 }

@@ -44,8 +44,8 @@ interface ScenarioFrame {
 function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]> {
   const majority = majorityOf(config.replicaCount);
   const usual = clusterForm.write({ ...DEFAULT_CLUSTER, writeQuorum: majority, readQuorum: majority });
-  const { quorumCheck = "silence", visitTime = ZERO } = config;
-  return { ...changesFrom(clusterForm.write({ ...config, visitTime }), usual), quorumCheck };
+  const { quorumCheck = "silence", copying = "repeated", visitTime = ZERO } = config;
+  return { ...changesFrom(clusterForm.write({ ...config, visitTime }), usual), quorumCheck, copying };
 }
 
 function wholeNetwork({ quality, overrides, minimumLatency }: NetworkConfig) {

@@ -4,8 +4,9 @@
  * it knows one, and a leader names itself. Requests that were refused wait for that name; a write that was sent stays
  * where it is.
  */
-import { type ReplicaId, replicaId, type Term } from "../../base/ids.ts";
+import type { ReplicaId, Term } from "../../base/ids.ts";
 import { after, micros, NEVER, ZERO } from "../../base/units.ts";
+import { knownVoters } from "./silence.ts";
 import type { Ask, ClientOperation, ClientState } from "./state.ts";
 import { type ClientTurn, sendTo, writingIn } from "./turn.ts";
 
@@ -60,8 +61,8 @@ function search(turn: ClientTurn, tried: ReplicaId, refused: boolean): void {
   const wait = config.workload.findLeaderAfter ?? ZERO;
   const repeatAt = after(at, micros(WAITS_UNTIL_REPEATED * wait));
   state.search = { tried, repeatAt, refused: refused || before?.refused === true };
-  for (const slot of state.known.keys()) {
-    turn.effects.push({ kind: "send", to: replicaId(slot + 1), message: { kind: "leaderQuestion", tried } });
+  for (const to of knownVoters(state.known)) {
+    turn.effects.push({ kind: "send", to, message: { kind: "leaderQuestion", tried } });
   }
 }
 

@@ -1,10 +1,12 @@
 /** The turn of a client: its requests, and the outcome of its operations. */
+
 import type { ReplicaId } from "../../base/ids.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
 import { type ClusterKind, kindOfCluster, type RunConfig } from "../protocol/config.ts";
 import type { ClientEvent } from "../protocol/events.ts";
 import type { OperationFrame } from "../protocol/frame.ts";
 import type { Message } from "../protocol/messages.ts";
+import { noteKnown } from "./silence.ts";
 import { type ClientOperation, type ClientState, operationFrame } from "./state.ts";
 
 export type ClientEffect =
@@ -51,6 +53,7 @@ function requestOf(turn: ClientTurn, operation: ClientOperation): Message {
 }
 
 export function sendTo(turn: ClientTurn, operation: ClientOperation, target: ReplicaId): void {
+  noteKnown(turn.state.known, target);
   operation.target = target;
   operation.sentAt = turn.at;
   operation.awaiting = true;

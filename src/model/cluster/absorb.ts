@@ -18,6 +18,7 @@ import type { ShownMachine, StepRecord } from "../protocol/work.ts";
 import { applyDiskChange, recordOwed } from "./disk.ts";
 import { reportClient, reportReplica, reportWorld } from "./facts.ts";
 import { feedEffect, feedPlain } from "./feed.ts";
+import { hasLeft } from "./group.ts";
 import type { Surroundings } from "./observer.ts";
 import type { ClusterState } from "./state.ts";
 import type { ClientRecord, Flight, Member, Queued } from "./world.ts";
@@ -237,7 +238,10 @@ export function refuseRequest(state: ClusterState, flight: Flight): void {
   feedInteger(hash, at);
   feedUint32(hash, id);
   loseOnArrival(state, flight);
-  sendMessage(state, to, from, { kind: "clientReply", requestId: message.requestId, answer: { kind: "refused" } }, at);
+  const refusal = { kind: "clientReply", requestId: message.requestId, answer: { kind: "refused" } } as const;
+  // The machine of a replica that has left names the members, or a client that knows only such replicas finds nobody.
+  const configuration = isReplica(to) && hasLeft(state, to) ? state.group?.committed : undefined;
+  sendMessage(state, to, from, configuration === undefined ? refusal : { ...refusal, configuration }, at);
 }
 
 function persist(state: ClusterState, at: Micros, id: ReplicaId, change: DiskChange): void {

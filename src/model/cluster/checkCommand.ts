@@ -5,8 +5,10 @@ import { linkKey } from "../network/network.ts";
 import type { Command, WriteDraft } from "../protocol/commands.ts";
 import type { RequestId } from "../protocol/log.ts";
 import { faultProblem, isFault } from "./faults.ts";
+import { clusterNow } from "./group.ts";
 import { impossibleProblem } from "./impossible.ts";
 import { hasItem } from "./items.ts";
+import { orderProblem } from "./orders.ts";
 import { memberProblem, type Problem, problem } from "./problems.ts";
 import type { World } from "./world.ts";
 
@@ -96,7 +98,8 @@ function indexedProblem(state: World, { index }: Extract<Command, { kind: "setSe
 
 /** The reason why `command` cannot be carried out, either in any run like this one or only now; undefined if it can. */
 export function commandProblem(state: World, command: Command): Problem {
-  return impossibleProblem(state.config, command) ?? momentaryProblem(state, command);
+  const config = state.group === undefined ? state.config : { ...state.config, cluster: clusterNow(state) };
+  return impossibleProblem(config, command) ?? momentaryProblem(state, command);
 }
 
 function momentaryProblem(state: World, command: Command): Problem {
@@ -122,6 +125,18 @@ function momentaryProblem(state: World, command: Command): Problem {
       return retryProblem(state, command.requestId);
     case "reembed":
       return reembedProblem(state, command);
+    case "addReplica":
+    case "changeMembers":
+    case "restartAll":
+    case "cancelOrder":
+      return orderProblem(state, command);
+    case "setMembership":
+      return state.group === undefined || command.changeCounts === (state.config.cluster.changeCounts ?? "written")
+        ? undefined
+        : problem(
+            "changeCounts",
+            "The way in which a change counts is fixed from the first order on. Begin a new run.",
+          );
     case "setSearchIndex":
       return indexedProblem(state, command);
     default:

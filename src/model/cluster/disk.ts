@@ -6,6 +6,7 @@ import type { Rules } from "../protocol/config.ts";
 import type { Embedding } from "../protocol/item.ts";
 import { BLANK_SNAPSHOT_INDEX, type Disk, type DiskChange, type Entry, type Snapshot } from "../protocol/log.ts";
 import { lastLogIndex, termAt } from "../replica/log.ts";
+import { newDisk } from "../replica/state.ts";
 import { embeddingOf, unitVector } from "../vector/embedding.ts";
 import {
   changePeerDisk,
@@ -68,6 +69,9 @@ function write(disk: Disk, change: DiskChange): readonly Entry[] {
       return disk.entries.splice(Math.max(0, change.from - disk.snapshot.lastIncludedIndex - 1));
     case "quarantineEnded":
       disk.quarantinedUntil = undefined;
+      return [];
+    case "settled":
+      disk.settled = change.settled;
       return [];
     case "snapshot":
       return replaceSnapshot(disk, change);
@@ -148,6 +152,11 @@ const blankSnapshot: Snapshot = {
   requests: [],
 };
 
+/** The disk of a newcomer, without even the initial data set. */
+export function blankDisk(): Disk {
+  return newDisk(blankSnapshot);
+}
+
 /** Removes the whole log from a disk, including the initial data set. */
 function emptyLog(disk: Disk): void {
   disk.snapshot = blankSnapshot;
@@ -162,6 +171,7 @@ export function wipeDisk(disk: Disk): void {
   disk.currentTerm = term(0);
   disk.votedFor = undefined;
   disk.quarantinedUntil = undefined;
+  disk.settled = undefined;
 }
 
 /** Removes the data that a crashing replica has not written to its disk, because a safety rule is off. */

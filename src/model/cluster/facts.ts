@@ -12,6 +12,7 @@ import {
   type ReplicaEvent,
   type WorldEvent,
 } from "../protocol/events.ts";
+import { noteInGroup } from "./group.ts";
 import { noteAcknowledged } from "./items.ts";
 import type { Seen } from "./observer.ts";
 import type { ClusterState } from "./state.ts";
@@ -48,7 +49,11 @@ export function reportReplica(state: ClusterState, at: Micros, replicaId: Replic
   if (fact.kind === "becameLeader") counters.leaderChanges += 1;
   else if (fact.kind === "rolledBack") counters.entriesRolledBack += fact.to - fact.from + 1;
   else if (fact.kind === "snapshotInstalled") counters.entriesRolledBack += fact.undone;
+  const ended = state.group === undefined ? undefined : noteInGroup(state.group, replicaId, fact);
   emit(state, at, { source: "replica", replicaId, fact });
+  if (ended === undefined) return;
+  const how = fact.kind === "changeDone" ? "done" : "refused";
+  for (const order of ended) reportWorld(state, at, { kind: "orderEnded", order, how });
 }
 
 function setOutcome({ writes }: World, requestId: number, outcome: PersonalWrite["outcome"]): void {

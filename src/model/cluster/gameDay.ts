@@ -19,9 +19,9 @@ export function setGameDay(state: World, plan: GameDay | undefined): void {
   if (plan !== undefined) gameDay.struck = 0;
 }
 
-/** Instant of the next fault of a game day or of the next repair; {@link NEVER} if there is none. */
-export function nextStrikeAt({ gameDay }: World): Micros {
-  return earlier(gameDay.nextAt, gameDay.mending[0]?.at ?? NEVER);
+/** Instant of the next fault of a game day, repair, or look of the operator; {@link NEVER} if there is none. */
+export function nextStrikeAt({ gameDay, group }: World): Micros {
+  return earlier(earlier(gameDay.nextAt, gameDay.mending[0]?.at ?? NEVER), group?.nextAt ?? NEVER);
 }
 
 /** Takes the fault or repair that is due now; undefined if it would change nothing. Schedules the next fault. */

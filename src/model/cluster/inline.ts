@@ -13,12 +13,12 @@ import type { DatasetContent } from "../protocol/dataset.ts";
 import { memberOf } from "./absorb.ts";
 import { applyCommand, applyStrike } from "./command.ts";
 import { directEvent, refreshStatuses } from "./direct.ts";
-import type { Lifecycle } from "./faults.ts";
 import { nextStrikeAt } from "./gameDay.ts";
 import { type AnyReplica, machineFor, runReplica, type StartOrder, startReplica } from "./machines.ts";
 import { type ClusterStanding, type LocalCluster, Placed, type Run } from "./run.ts";
 import { type ClusterState, createCluster, setStatus } from "./state.ts";
 import { finishWindow, nextEventAt, planWindow } from "./window.ts";
+import type { Lifecycle } from "./world.ts";
 
 /** Records that the replica is running from now on, and returns the data that its new process needs. */
 export function startOrder(state: ClusterState, id: ReplicaId): StartOrder {

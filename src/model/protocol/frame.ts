@@ -1,4 +1,5 @@
 /** The data of one animation frame: only measured values, from which the view derives the rest. */
+
 import type { HashText } from "../../base/hash.ts";
 import type { Address, ClientId, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
@@ -8,6 +9,7 @@ import type { CutConflict } from "./conflict.ts";
 import type { ClusterEvent } from "./events.ts";
 import type { Version } from "./item.ts";
 import type { RequestId } from "./log.ts";
+import type { Members, Membership, Order } from "./members.ts";
 import type { MessageShape } from "./messages.ts";
 import type { AskedSearch, Receipt } from "./receipt.ts";
 import type { IndexProgress } from "./searchIndex.ts";
@@ -21,6 +23,8 @@ export interface StripCell {
   readonly term: Term;
   /** True for an acknowledged write that the leader with the highest term does not have. */
   readonly doomed: boolean;
+  /** Number of voters that the entry names, if it is a configuration. */
+  readonly voters?: number;
 }
 
 export interface ReplicaFrame {
@@ -28,6 +32,8 @@ export interface ReplicaFrame {
   readonly alive: boolean;
   /** True while the replica is down and its machine refuses requests, so that clients go elsewhere at once. */
   readonly refuses?: boolean;
+  /** The replica's place in its group; undefined before the first order, when all are voters. */
+  readonly membership?: Membership;
   /** The replica's status; for a stopped replica, the last status that it had. */
   readonly status: ReplicaStatus;
   /** Index of the last entry on disk. */
@@ -91,6 +97,12 @@ export interface DiskFrame {
   readonly lies: boolean;
   /** True if a record is damaged and no restart has found that yet. */
   readonly damaged: boolean;
+}
+
+/** The members of a group by its last committed configuration, and the operator's orders, the first one under way. */
+export interface GroupFrame {
+  readonly members: Members;
+  readonly orders: readonly Order[];
 }
 
 export interface GameDayFrame {
@@ -286,7 +298,10 @@ export interface Frame {
   readonly config: RunConfig;
   /** The whole store, if the run is a store of shards. The rest of the frame is then about one of its shards. */
   readonly store?: StoreFrame | undefined;
+  /** Every replica that the run has had, by slot: also those that have left. */
   readonly replicas: readonly ReplicaFrame[];
+  /** Undefined before the first order, when `replicas` are the voters. */
+  readonly group?: GroupFrame;
   readonly clients: readonly ClientFrame[];
   /** Log indexes at which every replica's log is drawn, in rising order: the newest, and a few at which logs differ. */
   readonly stripIndices: readonly LogIndex[];

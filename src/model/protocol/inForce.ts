@@ -91,20 +91,35 @@ export function indexSettingsOf(
   return replicas === "all" || replicas.includes(id) ? searchIndex : undefined;
 }
 
+/** W or R among so many voters. One that was the majority stays the majority; any other stays, and is at most N. */
+export function quorumAmong({ replicaCount, quorumsAmong }: ClusterConfig, quorum: number, voters: number): number {
+  const then = quorumsAmong ?? replicaCount;
+  if (voters === then) return quorum;
+  return quorum === majorityOf(then) ? majorityOf(voters) : Math.min(quorum, voters);
+}
+
+/** The settings of a cluster that begins with so many voters, and has the W and R that this one has among them. */
+export function clusterOfSize(cluster: ClusterConfig, voters: number): ClusterConfig {
+  const { quorumsAmong, ...rest } = cluster;
+  if (voters === cluster.replicaCount && quorumsAmong === undefined) return cluster;
+  const writeQuorum = quorumAmong(cluster, cluster.writeQuorum, voters);
+  return { ...rest, replicaCount: voters, writeQuorum, readQuorum: quorumAmong(cluster, cluster.readQuorum, voters) };
+}
+
 /** Number of copies at which a write is acknowledged: 1, W or N. */
-export function requiredCopies(config: ClusterConfig): number {
+export function requiredCopies(config: ClusterConfig, voters = config.replicaCount): number {
   switch (config.mode) {
     case "asynchronous":
       return 1;
     case "quorum":
     case "leaderless":
-      return config.writeQuorum;
+      return quorumAmong(config, config.writeQuorum, voters);
     case "synchronous":
-      return config.replicaCount;
+      return voters;
   }
 }
 
 /** Number of copies at which an entry is committed. Below a majority, committed entries can be lost. */
-export function commitCopies(config: ClusterConfig): number {
-  return Math.min(requiredCopies(config), majorityOf(config.replicaCount));
+export function commitCopies(config: ClusterConfig, voters = config.replicaCount): number {
+  return Math.min(requiredCopies(config, voters), majorityOf(voters));
 }

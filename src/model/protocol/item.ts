@@ -1,6 +1,8 @@
 /** The contents of a store: items with an embedding, a payload that people can read, and a version. */
+
 import type { LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
+import type { Members } from "./members.ts";
 
 /** An immutable vector of unit length, with the two halves of its digest. Logs, stores and checkpoints share it. */
 export interface Embedding {
@@ -51,10 +53,16 @@ export interface Item {
 /** The effect of a log entry on the store. A new leader appends a `noop`, which has no effect (Raft section 8). */
 export type Operation =
   | { readonly kind: "noop" }
+  | { readonly kind: "members"; readonly members: Members }
   | { readonly kind: "put"; readonly id: string; readonly embedding: Embedding; readonly payload: ItemPayload }
   | { readonly kind: "delete"; readonly id: string };
 
-export type WriteOperation = Exclude<Operation, { kind: "noop" }>;
+export type WriteOperation = Exclude<Operation, { kind: "noop" | "members" }>;
+
+/** True for an operation that changes an item. */
+export function isWrite(operation: Operation): operation is WriteOperation {
+  return operation.kind === "put" || operation.kind === "delete";
+}
 
 /** One result of a search. `score` is the cosine similarity to the query: 1 for the same direction. */
 export interface Neighbour {

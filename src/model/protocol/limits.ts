@@ -28,6 +28,8 @@ export const LIMITS = {
   /** Time that one slow or lying disk needs for a sync. */
   syncTime: { min: ZERO, max: LONGEST },
   pause: { min: millis(1), max: YEAR },
+  /** Time for which each replica is down when all are restarted. */
+  downtime: { min: millis(1), max: YEAR },
   /** Factor for a slow replica. An even slower replica behaves as if it was paused. */
   slowFactor: { min: 1, max: 1_000 },
   /** Time by which a clock is ahead or behind. */

@@ -1,8 +1,10 @@
 /** A replica's disk. Its log is a snapshot and entries without gaps; the snapshot at index 0 is the initial data. */
+
 import { type ClientId, clientId, FIRST_CLIENT, type LogIndex, type ReplicaId, type Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Item, Operation, Version } from "./item.ts";
 import type { ConflictRule, Hint, StoredVersion } from "./leaderless.ts";
+import type { Configuration } from "./members.ts";
 
 /** The id of a client's request and of its repetitions: the client's id * 2^32 + the number of the request. */
 export type RequestId = number;
@@ -25,7 +27,7 @@ export interface Entry {
   readonly term: Term;
   readonly index: LogIndex;
   readonly operation: Operation;
-  /** The client's request that the entry carries out; 0 for the leader's own no-op. */
+  /** The client's request that the entry carries out; 0 for the leader's own no-op, and for a configuration. */
   readonly requestId: RequestId;
   /** Instant at which the leader appended the entry. A replica's lag is measured from here. */
   readonly appendedAt: Micros;
@@ -38,6 +40,8 @@ export interface Snapshot {
   readonly items: readonly Item[];
   /** The newest requests with the versions that they became, so that a late repetition is recognised. */
   readonly requests: readonly (readonly [RequestId, Version])[];
+  /** The last configuration up to the snapshot's end; undefined while the first members are all. */
+  readonly configuration?: Configuration;
 }
 
 /** Index of the snapshot on a wiped disk: before every log, since the disk lacks even the initial data. */
@@ -53,6 +57,8 @@ export interface Disk {
   damaged: Entry | undefined;
   /** The index up to which the log must be replaced before the replica serves or votes, after damage was found. */
   quarantinedUntil: LogIndex | undefined;
+  /** The last configuration that is known to be committed; only where changes count once they are committed. */
+  settled?: Version | undefined;
   /** Changes that may not be synced yet, the oldest first; a crash undoes them. Undefined if a sync takes no time. */
   unsynced?: UnsyncedChange[] | undefined;
   /** The versions of a replica without a leader, in place of the log; the snapshot is then the initial data set. */
@@ -101,6 +107,7 @@ export type DiskChange = { readonly sync?: { readonly beginsAt: Micros; readonly
   /** Removes the log entry `from` and all later entries. */
   | { readonly kind: "truncate"; readonly from: LogIndex }
   | { readonly kind: "quarantineEnded" }
+  | { readonly kind: "settled"; readonly settled: Version }
   /** Replaces the snapshot and removes the log entries that are part of it; if `keepTail` is false, all log entries. */
   | { readonly kind: "snapshot"; readonly snapshot: Snapshot; readonly keepTail: boolean }
   | PeerDiskChange

@@ -1,4 +1,5 @@
 /** The contract of a replica: the inputs and effects of `step`, as plain data. */
+
 import type { HashState } from "../../base/hash.ts";
 import type { Address, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
@@ -6,6 +7,7 @@ import type { ClusterConfig } from "./config.ts";
 import type { ReplicaEvent } from "./events.ts";
 import type { Version } from "./item.ts";
 import type { DiskChange } from "./log.ts";
+import type { MemberOrder, Members } from "./members.ts";
 import type { Message } from "./messages.ts";
 
 /** The timers of a replica, in the order in which they fire at one instant; `upkeep` only in a leaderless cluster. */
@@ -49,7 +51,11 @@ export type ReplicaInput =
   /** An operator's command: the replica leads the next term without an election. */
   | { readonly kind: "promote" }
   /** An operator's command: the replica, which leads, hands over to the follower `to`. */
-  | { readonly kind: "transfer"; readonly to: ReplicaId };
+  | { readonly kind: "transfer"; readonly to: ReplicaId }
+  /** The operator's orders that the replica, which leads, is to work on, in place of those that it had. */
+  | { readonly kind: "orders"; readonly orders: readonly MemberOrder[] }
+  /** An operator's command: the replica is the whole group from now on, and leads it. */
+  | { readonly kind: "force" };
 
 /** An action that a replica asks for. A message that promises data on disk is sent once the data is there. */
 export type Effect =
@@ -69,6 +75,8 @@ export interface PeerProgress {
   /** During a snapshot transfer: items that the follower has confirmed, and their total number. */
   readonly snapshotSent: number;
   readonly snapshotTotal: number;
+  /** Instant of the follower's last answer; undefined if it has not answered this leader. */
+  readonly heardAt?: Micros | undefined;
 }
 
 /** The public state of a replica after a step. It is small, since it crosses threads in every window. */
@@ -99,6 +107,8 @@ export interface ReplicaStatus {
   readonly quarantined: boolean;
   /** The follower to which the leader is handing over; the leader takes no writes meanwhile. */
   readonly handsOverTo?: ReplicaId;
+  /** The members that the replica goes by; undefined while its log has no change. */
+  readonly members?: Members;
   /** Instant at which the replica's next timer fires; {@link NEVER} if none is set. */
   readonly nextTimerAt: Micros;
   /** Instant until which the replica answers bounded reads if it hears nothing more; -NEVER if it never could. */

@@ -7,24 +7,40 @@ import { present } from "../../base/assert.ts";
 import { type LogIndex, logIndex } from "../../base/ids.ts";
 import { commitCopies, requiredCopies } from "../protocol/inForce.ts";
 import { LOG_CAPACITY } from "../protocol/log.ts";
+import { type CountNeeded, isVoter, MAJORITY, reachedBy } from "./counting.ts";
 import { entryAt, lastLogIndex, termAt } from "./log.ts";
-import { indexAtCopies } from "./quorum.ts";
 import { foldLog } from "./snapshots.ts";
-import type { ReplicaState } from "./state.ts";
+import type { FollowerProgress, ReplicaState } from "./state.ts";
 import { applyEntry, undoEntry } from "./store.ts";
 import { storedIndex } from "./syncing.ts";
 import { report, send, type Turn } from "./turn.ts";
 
-function copiesWanted(state: ReplicaState): { readonly commit: number; readonly acknowledge: number } {
-  if (state.degraded) return { commit: 1, acknowledge: 1 };
-  return { commit: commitCopies(state.config), acknowledge: requiredCopies(state.config) };
+const ONE: CountNeeded = () => 1;
+
+function matchIndexOf({ matchIndex }: FollowerProgress): number {
+  return matchIndex;
 }
 
-function matchIndexes(state: ReplicaState): readonly number[] {
-  // The leader's own copy counts like any other, once it is on disk.
-  const indexes: number[] = [storedIndex(state)];
-  for (const peer of state.peers) indexes.push(peer.matchIndex);
-  return indexes;
+/** The highest log index that enough voters have. The leader's own copy counts like any other, once it is on disk. */
+function storedBy(needed: CountNeeded, state: ReplicaState): number {
+  return reachedBy(needed, state, storedIndex(state), matchIndexOf);
+}
+
+/** The highest log index that a majority of the voters has on disk. */
+export function storedByMajority(state: ReplicaState): number {
+  return storedBy(MAJORITY, state);
+}
+
+/**
+ * The index up to which entries with enough copies, which end at `candidate`, may be committed. A configuration takes a
+ * majority whatever W is, together with an entry of this term, and the entries after it wait for it.
+ */
+function beforeOpenChange(state: ReplicaState, candidate: number): number {
+  if (state.configurations.length === 0) return candidate;
+  const stored = storedByMajority(state);
+  const sure = stored < state.termStart && state.config.rules.commitCurrentTermOnly ? 0 : stored;
+  const open = state.configurations.find(({ logIndex: index }) => index > Math.max(state.commitIndex, sure));
+  return open === undefined ? candidate : Math.min(candidate, open.logIndex - 1);
 }
 
 /** Counts copies, then commits, applies and acknowledges the entries that have enough (Raft sections 5.3 and 5.4.2). */
@@ -34,16 +50,14 @@ export function advanceCommitIndex(turn: Turn): void {
   updateDegraded(turn);
   // Most calls follow the answer to a heartbeat, when there is nothing to commit or acknowledge.
   if (state.commitIndex === lastLogIndex(state.log) && state.writers.size === 0) return;
-  const { commit, acknowledge } = copiesWanted(state);
-  const indexes = matchIndexes(state);
-  const candidate = indexAtCopies(indexes, commit);
+  const candidate = beforeOpenChange(state, storedBy(state.degraded ? ONE : commitCopies, state));
   // Section 5.4.2: entries of earlier terms commit only along with one of the current term.
   const ofThisTerm = termAt(state.log, candidate) === state.currentTerm;
   if (candidate > state.commitIndex && (ofThisTerm || !state.config.rules.commitCurrentTermOnly)) {
     state.commitIndex = logIndex(candidate);
     applyCommitted(turn);
   }
-  acknowledgeUpTo(turn, Math.min(state.commitIndex, indexAtCopies(indexes, acknowledge)));
+  acknowledgeUpTo(turn, Math.min(state.commitIndex, storedBy(state.degraded ? ONE : requiredCopies, state)));
 }
 
 function acknowledgeUpTo(turn: Turn, index: number): void {
@@ -66,8 +80,9 @@ function updateDegraded(turn: Turn): void {
   const { mode, synchronousDegrades, electionTimeout } = state.config;
   const allowed = mode === "synchronous" && synchronousDegrades;
   if (!(allowed || state.degraded)) return;
-  const silent = state.peers.some((peer) => at - peer.lastHeardAt > electionTimeout.max);
-  const behind = state.peers.some((peer) => peer.matchIndex < lastLogIndex(state.log));
+  const voters = state.peers.filter(({ id }) => isVoter(state, id));
+  const silent = voters.some((peer) => at - peer.lastHeardAt > electionTimeout.max);
+  const behind = voters.some((peer) => peer.matchIndex < lastLogIndex(state.log));
   const degraded = allowed && (silent || (state.degraded && behind));
   if (degraded === state.degraded) return;
   state.degraded = degraded;

@@ -2,19 +2,26 @@
  * Leader election as in Raft section 5.2. Only a replica with an up-to-date log can win (section 5.4.1). Pre-vote and
  * check-quorum are options.
  */
-import { majorityOf, type ReplicaId, type Term, term } from "../../base/ids.ts";
+
+import { type ReplicaId, type Term, term } from "../../base/ids.ts";
 import { compareVersions } from "../protocol/item.ts";
+import { votersOf } from "../protocol/members.ts";
 import type { RequestVote, TimeoutNow, VoteRefusal, VoteReply } from "../protocol/messages.ts";
+import { appendMembers } from "./changes.ts";
+import { applyCommitted } from "./commit.ts";
+import { membersInForce } from "./configurations.ts";
+import { hasMajority, mayCampaign } from "./counting.ts";
 import { appendNoop, replicateToAll } from "./leading.ts";
 import { logEnd } from "./log.ts";
-import { becomeLeader } from "./roles.ts";
-import { othersOf, resetElectionTimer } from "./state.ts";
+import { adjustPeers, becomeFollower, becomeLeader } from "./roles.ts";
+import { getsPipelined } from "./sending.ts";
+import { resetElectionTimer } from "./state.ts";
 import { report, send, setTermAndVote, type Turn } from "./turn.ts";
 
 /** Handles the end of the election timeout: the replica becomes a candidate, or first asks whether it could win. */
 export function electionTimeout(turn: Turn): void {
-  if (turn.state.quarantinedUntil !== undefined) {
-    // The replica's log is damaged, so it waits for a leader instead of becoming one.
+  if (turn.state.quarantinedUntil !== undefined || !mayCampaign(turn.state) || awaitsChunk(turn)) {
+    // The replica's log is damaged, it has no vote, or its data is under way: it waits for a leader.
     resetElectionTimer(turn.state, turn.at);
     return;
   }
@@ -22,14 +29,25 @@ export function electionTimeout(turn: Turn): void {
   else campaign(turn);
 }
 
-/** Asks all replicas for their votes. Unlike in the paper (section 5.1), a lost request is not repeated. */
+/** Election timeouts without a word from the leader for which a replica waits for the next chunk of a snapshot. */
+const TIMEOUTS_FOR_A_CHUNK = 10;
+
+/** True while a snapshot is on its way. On a thin line one chunk may take longer than an election timeout. */
+function awaitsChunk({ state, at }: Turn): boolean {
+  const { config, id, incoming, conflictsBelow, leaderHeardAt } = state;
+  const isAwaited = getsPipelined(config, id) && (incoming !== undefined || conflictsBelow);
+  return isAwaited && at - leaderHeardAt < TIMEOUTS_FOR_A_CHUNK * config.electionTimeout.max;
+}
+
+/** Asks all voters for their votes. Unlike in the paper (section 5.1), a lost request is not repeated. */
 function askForVotes(turn: Turn, candidateTerm: Term, preVote: boolean, handedOver = false): void {
   const { state } = turn;
   state.votes = [state.id];
   resetElectionTimer(state, turn.at);
   report(turn, { kind: "electionStarted", term: candidateTerm, preVote });
   const { term: lastTerm, logIndex: lastIndex } = logEnd(state.log);
-  for (const id of othersOf(state)) {
+  for (const id of votersOf(membersInForce(state))) {
+    if (id === state.id) continue;
     send(turn, id, {
       kind: "requestVote",
       term: candidateTerm,
@@ -61,7 +79,7 @@ function campaign(turn: Turn, handedOver = false): void {
 export function campaignWhenAsked(turn: Turn, { term: asked }: TimeoutNow): void {
   const { state } = turn;
   if (asked < state.currentTerm || state.role !== "follower" || state.quarantinedUntil !== undefined) return;
-  campaign(turn, true);
+  if (mayCampaign(state)) campaign(turn, true);
 }
 
 /** Makes the replica lead the next term without a vote. There can be two leaders then, and writes can be lost. */
@@ -71,6 +89,20 @@ export function promote(turn: Turn): void {
   setTermAndVote(turn, term(state.currentTerm + 1), state.id);
   report(turn, { kind: "promoted", term: state.currentTerm });
   lead(turn);
+}
+
+/** Makes the replica the only voter, and the leader of the next term. Writes that only others had are lost. */
+export function forceNewCluster(turn: Turn): void {
+  const { state } = turn;
+  becomeFollower(turn, "higherTerm", term(state.currentTerm + 1));
+  setTermAndVote(turn, term(state.currentTerm + 1), state.id);
+  report(turn, { kind: "promoted", term: state.currentTerm });
+  becomeLeader(turn);
+  const { logIndex } = appendMembers(turn, { voters: [state.id], learners: [] });
+  // Nobody is asked: the configuration counts at once, and nobody else is told of it.
+  state.commitIndex = logIndex;
+  applyCommitted(turn);
+  adjustPeers(turn);
 }
 
 /** Makes the replica the first leader of a run. Every disk begins with a vote for it, so no election is needed. */
@@ -91,7 +123,7 @@ function lead(turn: Turn): void {
  */
 function countVotes(turn: Turn): void {
   const { state } = turn;
-  if (state.votes.length < majorityOf(state.config.replicaCount)) return;
+  if (!hasMajority(state, state.votes)) return;
   if (state.role === "preCandidate") {
     campaign(turn);
   } else if (state.role === "candidate") {

@@ -5,6 +5,7 @@ import { BLANK_SNAPSHOT_INDEX, type Entry } from "../protocol/log.ts";
 import type { AppendEntries } from "../protocol/messages.ts";
 import { applyCommitted, undoFrom } from "./commit.ts";
 import { firstIndexOfTerm, lastLogIndex, termAt } from "./log.ts";
+import { getsPipelined } from "./sending.ts";
 import { endQuarantine } from "./snapshots.ts";
 import { appendEntries, removeEntriesFrom, report, send, type Turn } from "./turn.ts";
 
@@ -79,6 +80,8 @@ export function handleAppendEntries(turn: Turn, leader: ReplicaId, request: Appe
     return;
   }
   state.parted = term(0);
+  // A late chunk may have begun a snapshot that this log does not need.
+  if (state.incoming !== undefined && getsPipelined(state.config, state.id)) state.incoming = undefined;
   store(turn, request.entries);
   const matchIndex = logIndex(request.prevLogIndex + request.entries.length);
   // The commit index rises only as far as the two logs are known to agree (Raft figure 2, AppendEntries 5).

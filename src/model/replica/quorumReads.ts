@@ -5,24 +5,37 @@
  * read before it is applied. So without the wait a read can miss an acknowledged write even if W + R > N; switching the
  * rule `quorumReadWaits` off shows this.
  */
+import { isSame } from "../../base/equality.ts";
 import type { ReplicaId } from "../../base/ids.ts";
+import { quorumAmong } from "../protocol/inForce.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
+import { electoratesOf, firstMembers, type Members, votersOf } from "../protocol/members.ts";
 import type { ProbeResult, ReadProbe, ReadProbeReply, ReadWait, ReadWaitReply } from "../protocol/messages.ts";
 import { answerFromStore, finishQuorumRead, makeReadWait } from "./answers.ts";
 import { logEnd } from "./log.ts";
-import { appliedTo, othersOf, type QuorumRead, type ReplicaState } from "./state.ts";
+import { appliedTo, type QuorumRead, type ReplicaState } from "./state.ts";
 import { report, send, type Turn } from "./turn.ts";
 
 /** Largest number of quorum reads that one replica coordinates at a time. Beyond it the oldest is dropped. */
 const QUORUM_READS_LIMIT = 1_024;
 
 function ownResult(state: ReplicaState, question: QuorumRead["question"]): ProbeResult {
-  return { logEnd: logEnd(state.log), applied: appliedTo(state), answer: answerFromStore(state, question) };
+  const result = { logEnd: logEnd(state.log), applied: appliedTo(state), answer: answerFromStore(state, question) };
+  const configuration = state.configurations.at(-1);
+  return configuration === undefined ? result : { ...result, configuration };
 }
 
-/** Begins a quorum read for a client. */
-export function askQuorum(turn: Turn, read: QuorumRead): void {
+/** Begins a quorum read for a client among the voters of `members`, which a log that ends with `namedAt` names. */
+export function askQuorum(
+  turn: Turn,
+  { client, requestId, question }: Pick<QuorumRead, "client" | "requestId" | "question">,
+  members: Members,
+  namedAt: Version,
+): void {
   const { state } = turn;
+  const { config } = state;
+  const wanted = electoratesOf(members).map(({ length }) => quorumAmong(config, config.readQuorum, length));
+  const read: QuorumRead = { client, requestId, question, members, namedAt, wanted, results: [] };
   const readId = state.nextReadId;
   state.nextReadId += 1;
   state.quorumReads.set(readId, read);
@@ -31,8 +44,9 @@ export function askQuorum(turn: Turn, read: QuorumRead): void {
     if (oldest !== undefined) state.quorumReads.delete(oldest);
     report(turn, { kind: "readsFull" });
   }
-  for (const id of othersOf(state)) send(turn, id, { kind: "readProbe", readId, question: read.question });
-  handleReadProbeReply(turn, state.id, { readId, result: ownResult(state, read.question) });
+  const voters = votersOf(members);
+  for (const id of voters) if (id !== state.id) send(turn, id, { kind: "readProbe", readId, question });
+  if (voters.includes(state.id)) handleReadProbeReply(turn, state.id, { readId, result: ownResult(state, question) });
 }
 
 /** Answers another replica's quorum read, except in quarantine: the discarded log may have had a write to be read. */
@@ -66,10 +80,16 @@ export function handleReadProbeReply(turn: Turn, from: ReplicaId, reply: Omit<Re
   const { readId, result } = reply;
   const { state } = turn;
   const read = state.quorumReads.get(readId);
-  if (read === undefined || read.results.length >= read.wanted) return;
+  if (read === undefined || hasEnough(read)) return;
   if (read.results.some((known) => known.from === from)) return;
   read.results.push({ from, result });
-  if (read.results.length >= read.wanted) decide(turn, readId, read);
+  if (hasEnough(read)) decide(turn, readId, read);
+}
+
+function hasEnough({ members, wanted, results }: QuorumRead): boolean {
+  return electoratesOf(members).every(
+    (voters, at) => results.filter(({ from }) => voters.includes(from)).length >= (wanted[at] ?? 0),
+  );
 }
 
 type Results = QuorumRead["results"];
@@ -90,7 +110,14 @@ function decide(turn: Turn, readId: number, read: QuorumRead): void {
   const highest = furthest(read.results, (result) => result.logEnd);
   if (best === undefined || highest === undefined) return;
   const target = highest.result.logEnd;
-  const { rules } = turn.state.config;
+  const { rules, replicaCount } = turn.state.config;
+  const members = highest.result.configuration?.members ?? firstMembers(replicaCount);
+  if (members !== read.members && compareVersions(target, read.namedAt) > 0 && !isSame(members, read.members)) {
+    // A newer log names other members. Those that were asked may have been removed, and would answer from the past.
+    turn.state.quorumReads.delete(readId);
+    askQuorum(turn, read, members, target);
+    return;
+  }
   if (!rules.quorumReadWaits || compareVersions(best.result.applied, target) >= 0) {
     const { answer, applied } = best.result;
     finishQuorumRead(turn, readId, { answer, appliedTo: applied, answeredBy: best.from });

@@ -1,10 +1,14 @@
 /** Reads and searches under a read policy. One that cannot be answered yet waits, and is checked after every step. */
-import { type Address, logIndex, majorityOf } from "../../base/ids.ts";
+
+import { type Address, logIndex } from "../../base/ids.ts";
 import { type Micros, seconds, ZERO } from "../../base/units.ts";
 import { compareVersions } from "../protocol/item.ts";
 import type { ReadRequest } from "../protocol/messages.ts";
 import { answerClient, answerFromStore, finishQuorumRead, makeReadWait } from "./answers.ts";
+import { writtenMembers } from "./configurations.ts";
+import { hasMajorityWith, isVoter } from "./counting.ts";
 import { ledAt, replicateToAll } from "./leading.ts";
+import { logEnd } from "./log.ts";
 import { askQuorum } from "./quorumReads.ts";
 import { appliedTo, ownClock, type ReadNeed, type ReplicaState, type WaitingRead } from "./state.ts";
 import { send, type Turn } from "./turn.ts";
@@ -20,10 +24,8 @@ function isMet(state: ReplicaState, need: ReadNeed, at: Micros): boolean {
       if (state.role === "leader") return at - ledAt(state, at) <= state.config.stalenessBound;
       // A follower compares the leader's clock with its own. If one is wrong, it waits needlessly or answers old data.
       return ownClock(state, at) - state.freshAt <= state.config.stalenessBound;
-    case "confirmed": {
-      const confirmed = state.peers.filter((peer) => peer.confirmedRound >= need.round).length + 1;
-      return confirmed >= majorityOf(state.config.replicaCount) && state.lastApplied >= need.readIndex;
-    }
+    case "confirmed":
+      return state.lastApplied >= need.readIndex && hasMajorityWith(state, (peer) => peer.confirmedRound >= need.round);
   }
 }
 
@@ -107,11 +109,11 @@ export function handleRead(turn: Turn, client: Address, request: ReadRequest): v
   const answerTo = { kind: "client", client, requestId } as const;
   // A replica with a damaged log gives no answer, since the answer might be wrong.
   if (state.quarantinedUntil !== undefined) return;
-  if ((policy === "leader" || policy === "linearizable") && state.role !== "leader") {
+  // A newcomer believes the first members until it has the snapshot, so it too knows that it has no vote.
+  if (state.role !== "leader" && (policy === "leader" || policy === "linearizable" || !isVoter(state))) {
     send(turn, client, { kind: "clientReply", requestId, answer: { kind: "notLeader", leader: state.leaderId } });
     return;
   }
-  if (policy === "quorum")
-    askQuorum(turn, { client, requestId, question, wanted: state.config.readQuorum, results: [] });
+  if (policy === "quorum") askQuorum(turn, { client, requestId, question }, writtenMembers(state), logEnd(state.log));
   else makeReadWait(turn, { question, need: needOf(turn, request), answerTo });
 }

@@ -9,16 +9,14 @@ import { logIndex, type ReplicaId, term } from "../../base/ids.ts";
 import type { Version } from "../protocol/item.ts";
 import { LOG_CAPACITY, REMEMBERED_REQUESTS, type RequestId, type Snapshot } from "../protocol/log.ts";
 import type { InstallSnapshot, SnapshotReply } from "../protocol/messages.ts";
+import { configurationsOf } from "./configurations.ts";
 import { entryAt, lastLogIndex, termAt, versionOf } from "./log.ts";
 import { takesTime } from "./running.ts";
 import { inheritJournal } from "./searchIndex.ts";
-import type { FollowerProgress, ReplicaState } from "./state.ts";
+import type { ReplicaState } from "./state.ts";
 import { itemsBefore, storeOf } from "./store.ts";
 import { noteLogReplaced } from "./syncing.ts";
-import { report, send, type Turn } from "./turn.ts";
-
-/** Number of items in one chunk: few enough that the page shows several chunks for the built-in data set. */
-export const ITEMS_PER_CHUNK = 48;
+import { replaceConfigurations, report, send, type Turn } from "./turn.ts";
 
 /** The client requests that a snapshot at `index` remembers, the oldest first. */
 function foldedRequests(state: ReplicaState, index: number): (readonly [RequestId, Version])[] {
@@ -28,11 +26,13 @@ function foldedRequests(state: ReplicaState, index: number): (readonly [RequestI
 
 /** A snapshot of the items after the entry at `index`, which must be applied and not end before the last snapshot. */
 function snapshotAt(state: ReplicaState, index: number): Snapshot {
+  const configuration = state.configurations.findLast((one) => one.logIndex <= index);
   return {
     lastIncludedIndex: logIndex(index),
     lastIncludedTerm: present(termAt(state.log, index), "the term at a snapshot's end"),
     items: itemsBefore(state.store, state.lastApplied - index),
     requests: foldedRequests(state, index),
+    ...(configuration === undefined ? {} : { configuration }),
   };
 }
 
@@ -50,6 +50,7 @@ export function foldLog(turn: Turn): void {
   log.entries.splice(0, index - base);
   state.store.undo.splice(0, index - base);
   log.snapshot = snapshot;
+  state.configurations = configurationsOf(log);
   const remembered = new Set(snapshot.requests.map(([request]) => request));
   for (const [request, version] of state.requests)
     if (version.logIndex <= index && !remembered.has(request)) state.requests.delete(request);
@@ -57,37 +58,9 @@ export function foldLog(turn: Turn): void {
   report(turn, { kind: "logFolded", lastIncludedIndex: snapshot.lastIncludedIndex });
 }
 
-/**
- * Starts to send a follower the snapshot `given`. If that is undefined, a snapshot of the present state is sent, which
- * repairs a log that cannot be compared with the leader's.
- */
-export function offerSnapshot(turn: Turn, peer: FollowerProgress, given: Snapshot | undefined): void {
-  const { state } = turn;
-  const snapshot = given ?? snapshotAt(state, state.lastApplied);
-  peer.state = "snapshot";
-  peer.transfer = { snapshot, received: 0 };
-  const { lastIncludedIndex, items } = snapshot;
-  report(turn, { kind: "snapshotOffered", to: peer.id, lastIncludedIndex, items: items.length });
-  sendChunk(turn, peer);
-}
-
-/** Sends the first chunk that the follower has not confirmed. Every heartbeat repeats it, in case it was lost. */
-export function sendChunk(turn: Turn, peer: FollowerProgress): void {
-  const { state } = turn;
-  const { snapshot, received } = present(peer.transfer, "a snapshot under way");
-  const { lastIncludedIndex, lastIncludedTerm, items, requests } = snapshot;
-  const last = received + ITEMS_PER_CHUNK >= items.length;
-  send(turn, peer.id, {
-    kind: "installSnapshot",
-    term: state.currentTerm,
-    lastIncludedIndex,
-    lastIncludedTerm,
-    offset: received,
-    total: items.length,
-    items: items.slice(received, received + ITEMS_PER_CHUNK),
-    requests: last ? requests : [],
-    round: state.round,
-  });
+/** A snapshot of the present state, which repairs a log that cannot be compared with the leader's. */
+export function snapshotNow(state: ReplicaState): Snapshot {
+  return snapshotAt(state, state.lastApplied);
 }
 
 /** Keeps a chunk if it is the next one. Returns the number of items received so far. */
@@ -124,6 +97,7 @@ function install(turn: Turn, snapshot: Snapshot): void {
   for (const entry of log.entries) if (entry.requestId !== 0) state.requests.set(entry.requestId, versionOf(entry));
   effects.push({ kind: "persist", change: { kind: "snapshot", snapshot, keepTail } });
   report(turn, { kind: "snapshotInstalled", lastIncludedIndex: index, items: items.length, undone });
+  replaceConfigurations(turn, configurationsOf(log));
 }
 
 /**
@@ -182,10 +156,10 @@ export function handleInstallSnapshot(turn: Turn, leader: ReplicaId, chunk: Inst
   const received = isHere ? chunk.total : collect(state, chunk);
   const installed = !isHere && received === chunk.total && chunk.offset + chunk.items.length === chunk.total;
   if (installed) {
-    const { lastIncludedIndex, lastIncludedTerm, requests } = chunk;
+    const { lastIncludedIndex, lastIncludedTerm, requests, configuration } = chunk;
     const items = state.incoming?.items ?? [];
     state.incoming = undefined;
-    install(turn, { lastIncludedIndex, lastIncludedTerm, items, requests });
+    install(turn, { lastIncludedIndex, lastIncludedTerm, items, requests, ...(configuration && { configuration }) });
     endQuarantine(turn);
   }
   answerChunk(turn, leader, chunk, { received, installed: installed || isHere, behind: false });

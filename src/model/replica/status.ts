@@ -1,8 +1,10 @@
 /** The public state of a replica after a step. */
-import { majorityOf } from "../../base/ids.ts";
+
 import { after, type Micros, micros, NEVER } from "../../base/units.ts";
 import type { PeerProgress, ReplicaStatus } from "../protocol/step.ts";
 import type { ShownMachine } from "../protocol/work.ts";
+import { membersInForce } from "./configurations.ts";
+import { hasMajority } from "./counting.ts";
 import { ledAt } from "./leading.ts";
 import { appliedTo, type FollowerProgress, ownClock, type ReplicaState } from "./state.ts";
 import { nextTimerAt } from "./timers.ts";
@@ -15,14 +17,15 @@ function progressOf(peer: FollowerProgress): PeerProgress {
     state: peer.state,
     snapshotSent: peer.transfer?.received ?? 0,
     snapshotTotal: peer.transfer?.snapshot.items.length ?? 0,
+    heardAt: peer.confirmedRound > 0 ? peer.lastHeardAt : undefined,
   };
 }
 
 /** The last instant at which this replica answers bounded reads if it hears nothing more; see `isMet` in `reads.ts`. */
 function freshUntil(state: ReplicaState): Micros {
   const { config, role, freshAt } = state;
-  const { stalenessBound, replicaCount } = config;
-  if (role === "leader") return majorityOf(replicaCount) === 1 ? NEVER : after(ledAt(state, NEVER), stalenessBound);
+  const { stalenessBound } = config;
+  if (role === "leader") return hasMajority(state, [state.id]) ? NEVER : after(ledAt(state, NEVER), stalenessBound);
   if (freshAt === -NEVER) return freshAt;
   // Reading of the replica's clock at the last instant at which the data is still fresh enough.
   const shown = freshAt + stalenessBound;
@@ -60,6 +63,7 @@ export function statusOf(state: ReplicaState): ReplicaStatus {
     conditions: state.conditions,
     quarantined: state.quarantinedUntil !== undefined,
     ...(state.handover === undefined ? {} : { handsOverTo: state.handover.to }),
+    ...(state.configurations.length === 0 ? {} : { members: membersInForce(state) }),
     nextTimerAt: nextTimerAt(state),
     freshUntil: freshUntil(state),
   };

@@ -2,6 +2,7 @@
  * The applied state of a replica: its items by id, a digest of them, and the item that each entry since the snapshot
  * has replaced, so that applying and undoing take constant time. It always equals a store that is rebuilt from the log.
  */
+
 import { present } from "../../base/assert.ts";
 import {
   addHash,
@@ -14,6 +15,7 @@ import {
   subtractHash,
 } from "../../base/hash.ts";
 import type { Item, ItemPayload, Stamp } from "../protocol/item.ts";
+import { isWrite } from "../protocol/item.ts";
 import type { Entry, Snapshot } from "../protocol/log.ts";
 import { type Journal, recordInJournal } from "../vector/journal.ts";
 import { noteChange } from "../vector/nearest.ts";
@@ -127,7 +129,7 @@ export function itemOf(entry: Entry): Item | undefined {
 
 /** Applies the next entry of the log to the store. */
 export function applyEntry(store: Store, entry: Entry): void {
-  if (entry.operation.kind === "noop") {
+  if (!isWrite(entry.operation)) {
     store.undo.push({ id: undefined, previous: undefined });
     return;
   }

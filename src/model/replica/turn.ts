@@ -1,10 +1,14 @@
 /** A turn is one step of a replica in progress: the state that it changes, its instant, and its effects so far. */
+
 import type { Address, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ReplicaEvent } from "../protocol/events.ts";
+import { compareVersions } from "../protocol/item.ts";
 import type { Entry } from "../protocol/log.ts";
+import type { Configuration } from "../protocol/members.ts";
 import type { Message } from "../protocol/messages.ts";
 import type { AskedEffects } from "./asked.ts";
+import { configurationsIn, lastCommitted } from "./configurations.ts";
 import { truncateFrom, versionOf } from "./log.ts";
 import type { ReplicaState } from "./state.ts";
 import { noteLogReplaced } from "./syncing.ts";
@@ -17,7 +21,15 @@ export interface Turn {
 
 /** Adds a message from this replica to the effects of the step. */
 export function send(turn: Turn, to: Address, message: Message): void {
-  turn.effects.push({ kind: "send", to, message });
+  const { state, effects } = turn;
+  effects.push({ kind: "send", to, message: state.configurations.length === 0 ? message : naming(state, message) });
+}
+
+/** A message to a client with the members of the group, by which clients learn of changes; any other as it is. */
+function naming(state: ReplicaState, message: Message): Message {
+  if (message.kind !== "clientReply" && message.kind !== "leaderName") return message;
+  const configuration = lastCommitted(state);
+  return configuration === undefined ? message : { ...message, configuration };
 }
 
 /** Adds an event for the observers of the run to the effects of the step. */
@@ -39,6 +51,8 @@ export function appendEntries(turn: Turn, entries: readonly Entry[]): void {
   for (const entry of entries) {
     state.log.entries.push(entry);
     if (entry.requestId !== 0) state.requests.set(entry.requestId, versionOf(entry));
+    if (entry.operation.kind === "members")
+      state.configurations = [...state.configurations, ...configurationsIn([entry])];
   }
   effects.push({ kind: "persist", change: { kind: "append", entries } });
 }
@@ -53,4 +67,16 @@ export function removeEntriesFrom(turn: Turn, from: LogIndex): void {
     if (state.requests.get(entry.requestId)?.logIndex === entry.index) state.requests.delete(entry.requestId);
   }
   effects.push({ kind: "persist", change: { kind: "truncate", from } });
+  replaceConfigurations(
+    turn,
+    state.configurations.filter(({ logIndex }) => logIndex < from),
+  );
+}
+
+/** Takes the configurations of a log that has changed, and reports if it has lost the last one. */
+export function replaceConfigurations(turn: Turn, configurations: readonly Configuration[]): void {
+  const [undone, configuration] = [turn.state.configurations.at(-1), configurations.at(-1)];
+  turn.state.configurations = configurations;
+  if (undone === undefined || (configuration !== undefined && compareVersions(configuration, undone) >= 0)) return;
+  report(turn, { kind: "membersUndone", undone, configuration });
 }

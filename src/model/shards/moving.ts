@@ -11,16 +11,16 @@ import { after, between, earlier, later, type Micros, micros, millis, NEVER, sec
 import { loseCutMessages, memberOf } from "../cluster/absorb.ts";
 import { carryOut } from "../cluster/command.ts";
 import { beginLying, finishWriting } from "../cluster/disk.ts";
-import type { Lifecycle } from "../cluster/faults.ts";
 import { mendLater } from "../cluster/mending.ts";
 import type { ClusterState } from "../cluster/state.ts";
+import type { Lifecycle } from "../cluster/world.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { newLink, transmit } from "../network/link.ts";
 import { isCutBetween, qualityOf, replaceCuts } from "../network/network.ts";
 import { bytesOfDisk, bytesOfEmbedding, HEADER_BYTES, RECORD_BYTES } from "../protocol/bytes.ts";
 import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
 import type { CopyMove, MachineId, MoveNews } from "../protocol/shards.ts";
-import { ITEMS_PER_CHUNK } from "../replica/snapshots.ts";
+import { ITEMS_PER_CHUNK } from "../replica/sending.ts";
 import { leadsOf } from "./aims.ts";
 import { isPaused, machineOf, reaches } from "./machines.ts";
 import { cutsIn, networkIn } from "./orders.ts";

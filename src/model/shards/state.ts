@@ -4,8 +4,8 @@ import { type LogIndex, type ReplicaId, replicaId, replicaIds } from "../../base
 import { nextUint32, type RngState, rngStream, Stream } from "../../base/rng.ts";
 import { type Micros, micros, ZERO } from "../../base/units.ts";
 import { newWorkload, type Workload } from "../client/workload.ts";
-import type { Lifecycle } from "../cluster/faults.ts";
 import { type ClusterState, catalogueOf } from "../cluster/state.ts";
+import type { Lifecycle } from "../cluster/world.ts";
 import type { Link } from "../network/link.ts";
 import { networkWithoutLinks } from "../network/network.ts";
 import type { TimedCommand } from "../protocol/commands.ts";

@@ -59,13 +59,13 @@ export class LeaderStability {
   }
 
   private judge(at: Micros, id: ReplicaId, led: Leadership, newTerm: Term): LeaderStabilityBreak | undefined {
-    const { longestTimeout, majority } = this.circumstances;
+    const { longestTimeout } = this.circumstances;
     const since = before(at, longestTimeout);
     if (led.since > since || led.term < this.excusedTerm) return undefined;
     const company = this.circumstances.companyOf(id, since);
-    if (company.length < majority) return undefined;
+    if (!this.circumstances.isMajority(company)) return undefined;
     const onTime = company.filter((one) => this.circumstances.isOnTime(one, since));
-    const excuse = onTime.length < majority || onTime[0] !== id ? TOO_BUSY : "";
+    const excuse = !this.circumstances.isMajority(onTime) || onTime[0] !== id ? TOO_BUSY : "";
     const others = company.slice(1).map(nameOf).join(", ");
     const because = newTerm > led.term ? `term ${newTerm} deposed it` : "it gave up";
     const duration = toSeconds(micros(at - led.since));

@@ -3,8 +3,10 @@
  * in all entries up through the given index" (section 5.3). This is checked by induction, once for each new entry: an
  * entry with a given index and term always has the same content, and always follows an entry of the same term.
  */
+import { isSame } from "../../base/equality.ts";
 import { logIndex, nameOf, type ReplicaId, type Term } from "../../base/ids.ts";
 import type { WriteOperation } from "../protocol/item.ts";
+import { isWrite } from "../protocol/item.ts";
 import type { Entry } from "../protocol/log.ts";
 import type { Change } from "./change.ts";
 import { lastIndexOf, type Observation, observedEntryAt, observedTermAt } from "./observation.ts";
@@ -28,7 +30,7 @@ function sameEmbedding(a: WriteOperation, b: WriteOperation): boolean {
 function sameContent(a: Entry, b: Entry): boolean {
   if (a === b) return true;
   if (a.requestId !== b.requestId || a.operation.kind !== b.operation.kind) return false;
-  if (a.operation.kind === "noop" || b.operation.kind === "noop") return true;
+  if (!isWrite(a.operation) || !isWrite(b.operation)) return isSame(a.operation, b.operation);
   return a.operation.id === b.operation.id && sameEmbedding(a.operation, b.operation);
 }
 

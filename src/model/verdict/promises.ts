@@ -32,15 +32,26 @@ export interface Withdrawals {
   absence: string;
   /** The rule for conflicts has changed, and not every replica has the earlier deletes; only without a leader. */
   blindness: string;
+  /** True once members have changed. Removed replicas may then answer from the past, unless R is a majority. */
+  haveMembersChanged: boolean;
   /** For each verdict, the rule that is or was off and can break it for ever, as a reason in words. */
   readonly rules: Map<VerdictName, string>;
 }
 
-export type FaultKind = Exclude<keyof Withdrawals, "rules">;
+export type FaultKind = Exclude<keyof Withdrawals, "rules" | "haveMembersChanged">;
 
 /** The withdrawals of a run without faults: no promise has ended. */
 export function noWithdrawals(): Withdrawals {
-  return { elections: "", storage: "", logs: "", clocks: "", absence: "", blindness: "", rules: new Map() };
+  return {
+    elections: "",
+    storage: "",
+    logs: "",
+    clocks: "",
+    absence: "",
+    blindness: "",
+    haveMembersChanged: false,
+    rules: new Map(),
+  };
 }
 
 /**
@@ -64,18 +75,21 @@ function unsafeMode({ mode, writeQuorum, replicaCount, synchronousDegrades }: Cl
 }
 
 /** The reason why a quorum read may miss an acknowledged write; empty if it may not. */
-function narrowQuorum(config: ClusterConfig, writeCopies: number): string {
+function narrowQuorum(config: ClusterConfig, writeCopies: number, haveMembersChanged: boolean): string {
   const { readQuorum, replicaCount, rules } = config;
   if (!rules.quorumReadWaits) return "the rule quorumReadWaits is off";
+  if (haveMembersChanged && readQuorum < majorityOf(replicaCount)) {
+    return `R=${readQuorum} replicas need not include one that knows the members`;
+  }
   return writeCopies + readQuorum > replicaCount ? "" : `R=${readQuorum} replicas need not include one that has it`;
 }
 
-function freshness(config: ClusterConfig, writeCopies: number): string {
+function freshness(config: ClusterConfig, writeCopies: number, { haveMembersChanged }: Withdrawals): string {
   switch (config.readPolicy) {
     case "linearizable":
       return config.rules.readConfirmation ? "" : "the rule readConfirmation is off";
     case "quorum":
-      return narrowQuorum(config, writeCopies);
+      return narrowQuorum(config, writeCopies, haveMembersChanged);
     case "any":
     case "session":
     case "bounded":
@@ -205,13 +219,16 @@ function whyNotPromisedByLeader(
     case "LeaderStability":
       return firstOf(lateHeartbeats(cluster, network), elections, rule);
     case "FreshReads":
-      return firstOf(safe, freshness(cluster, writeCopies(cluster)));
+      return firstOf(safe, freshness(cluster, writeCopies(cluster), withdrawals));
     case "ReadYourWrites":
-      return firstOf(safe, cluster.readPolicy === "session" ? "" : freshness(cluster, writeCopies(cluster)));
+      return firstOf(
+        safe,
+        cluster.readPolicy === "session" ? "" : freshness(cluster, writeCopies(cluster), withdrawals),
+      );
     case "MonotonicReads":
     case "Linearizability":
       // A W above the majority delays only the acknowledgement: a read can see the write once a majority has it.
-      return firstOf(safe, freshness(cluster, majorityOf(cluster.replicaCount)));
+      return firstOf(safe, freshness(cluster, majorityOf(cluster.replicaCount), withdrawals));
     case "ReadYourWritesInRegion":
     case "MonotonicReadsInRegion":
     case "FreshReadsInRegion":

@@ -5,8 +5,11 @@
 import type { Rules } from "../protocol/config.ts";
 import type { VerdictName } from "../protocol/verdict.ts";
 
+/** The rules that a verdict depends on. The two others only keep a change of members from stopping the writes. */
+export type GuardingRule = Exclude<keyof Rules, "learnersFirst" | "strictReconfigCheck">;
+
 interface RuleBreak {
-  readonly rule: keyof Rules;
+  readonly rule: GuardingRule;
   /** Verdicts that can break; the first is the one for which the rule is known. */
   readonly breaks: readonly [VerdictName, ...VerdictName[]];
   /** True if the damage stays in the logs, so that the promises do not come back when the rule is switched on again. */
@@ -20,7 +23,7 @@ const READS = ["NoDirtyReads", "FreshReads", "ReadYourWrites", "MonotonicReads",
 const LOSSES = ["AcknowledgedWritesKept", "Liveness", ...READS] as const;
 const LOSSES_AND_LEADERS = ["AcknowledgedWritesKept", "Liveness", "LeaderStability", ...READS] as const;
 
-/** Every rule, in the order in which people are shown them. */
+/** Every such rule, in the order in which people are shown them. */
 export const RULE_BREAKS: readonly RuleBreak[] = [
   {
     rule: "logUpToDateCheck",
@@ -93,5 +96,17 @@ export const RULE_BREAKS: readonly RuleBreak[] = [
     breaks: ["Liveness"],
     lasting: false,
     how: "A leader that is heard but hears nobody goes on, and keeps others from being elected.",
+  },
+  {
+    rule: "oneChangeAtATime",
+    breaks: ["LeaderCompleteness", "ElectionSafety", "StateMachineSafety", "LogMatching", ...LOSSES_AND_LEADERS],
+    lasting: true,
+    how: "Two changes of members together leave two majorities that share no replica, and both decide.",
+  },
+  {
+    rule: "commitBeforeChange",
+    breaks: ["LeaderCompleteness", "ElectionSafety", "StateMachineSafety", "LogMatching", ...LOSSES_AND_LEADERS],
+    lasting: true,
+    how: "A former leader returns with a change of members that nobody else had, and wins by that one's majority.",
   },
 ];

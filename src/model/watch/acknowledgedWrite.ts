@@ -11,7 +11,7 @@ export interface AcknowledgedWrite {
   readonly acknowledgedAt: Micros;
   /** Number of copies that a write needed at that instant. */
   readonly needed: number;
-  /** State of the write on each disk, by slot: values of `Copy` in `acknowledged.ts`. */
-  readonly copies: Uint8Array;
+  /** State of the write on each disk, by slot: values of `Copy` in `acknowledged.ts`. It grows with newcomers. */
+  copies: Uint8Array;
   lost: boolean;
 }

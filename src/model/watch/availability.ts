@@ -7,6 +7,7 @@
  * elsewhere. Without a leader, any replica takes writes, with W copies, and first with R answers if the cluster asks
  * before it writes.
  */
+
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import { after, between, type Micros, ZERO } from "../../base/units.ts";
 import { memberOf } from "../cluster/absorb.ts";
@@ -19,6 +20,8 @@ import { linkKey } from "../network/network.ts";
 import { kindOfCluster } from "../protocol/config.ts";
 import type { ClusterEvent, ReplicaEvent } from "../protocol/events.ts";
 import { asksBeforeWriting, requiredCopies } from "../protocol/inForce.ts";
+import { electoratesOf } from "../protocol/members.ts";
+import { configuredBy, membersInForce } from "../replica/configurations.ts";
 import type { Observer } from "./observers.ts";
 
 /** A replica that leads, as its facts tell it. After a restart it has another `incarnation`, and leads no more. */
@@ -147,7 +150,13 @@ export class Availability {
     const leading = this.#leading.get(leader.id);
     if (leading?.incarnation !== leader.incarnation || leading.handsOver) return false;
     const copies = this.#heardBy(leader).filter((peer) => peer === leader || !peer.conditions.refusesWrites);
-    return copies.length >= (leading.degraded ? 1 : requiredCopies(this.#state.config.cluster));
+    if (leading.degraded) return true;
+    const { config, group } = this.#state;
+    if (group === undefined) return copies.length >= requiredCopies(config.cluster);
+    return electoratesOf(membersInForce(configuredBy(config.cluster, leader.disk, 0))).every(
+      (voters) =>
+        copies.filter(({ id }) => voters.includes(id)).length >= requiredCopies(config.cluster, voters.length),
+    );
   };
 
   /** True if the coordinator gets W copies, and first R answers if the cluster asks before it writes. */

@@ -1,10 +1,12 @@
 /** Builds a frame from the state of a run. */
+
 import { present } from "../../base/assert.ts";
 import { hashText } from "../../base/hash.ts";
 import { type LogIndex, term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ClientState } from "../client/state.ts";
 import { openWrite, readTarget, writeTargets } from "../client/state.ts";
+import { hasLeft, membershipOf, membersNow, standsBeside } from "../cluster/group.ts";
 import type { Seen } from "../cluster/observer.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Flight, LostFlight, Member } from "../cluster/world.ts";
@@ -22,7 +24,7 @@ import type {
   Travelled,
 } from "../protocol/frame.ts";
 import { entryCountOf, shapeOf, termOf, writerOf } from "../protocol/messages.ts";
-import { lastLogIndex, lastLogTerm, termAt } from "../replica/log.ts";
+import { entryAt, lastLogIndex, lastLogTerm, termAt } from "../replica/log.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { askedSearches } from "./askedSearches.ts";
 import type { CustomersState } from "./customers.ts";
@@ -58,10 +60,14 @@ function stripOf(
   member: Member,
   indices: readonly LogIndex[],
 ): readonly StripCell[] {
-  return indices.map((index) => ({
-    term: termAt(member.disk, index) ?? term(0),
-    doomed: doomedAt(truth, leader, member, index) !== undefined,
-  }));
+  return indices.map((index) => {
+    const cell = {
+      term: termAt(member.disk, index) ?? term(0),
+      doomed: doomedAt(truth, leader, member, index) !== undefined,
+    };
+    const operation = entryAt(member.disk, index)?.operation;
+    return operation?.kind === "members" ? { ...cell, voters: operation.members.voters.length } : cell;
+  });
 }
 
 function isDamaged({ damaged, peerDisk }: Member["disk"]): boolean {
@@ -81,6 +87,7 @@ function replicaFrame(
     replicaId: member.id,
     alive: member.alive,
     refuses: !member.alive && member.refuses,
+    ...(seen.group === undefined ? {} : { membership: membershipOf(seen, member.id) }),
     // Faults of a machine are known for a stopped replica too.
     status: { ...member.status, conditions: member.conditions },
     lastLogIndex: lastLogIndex(member.disk),
@@ -122,11 +129,12 @@ export function flightsOf(state: Seen, monitor: RunMonitor, playbackRate: number
   return flying.slice(-FLIGHTS_SHOWN).concat(monitor.lostFlights.map((flight) => flightFrame(flight, flight.lostAt)));
 }
 
-function clientFrame(client: ClientState, at: Micros, customers: CustomersState | undefined): ClientFrame {
+function clientFrame(seen: Seen, client: ClientState, customers: CustomersState | undefined): ClientFrame {
   const { id, home, believedLeader, session, open, last } = client;
+  const at = seen.now;
   return {
     clientId: id,
-    home,
+    home: standsBeside(seen, home),
     believedLeader,
     readsAt: readTarget(client, at),
     writesTo: writeTargets(client, at),
@@ -154,8 +162,8 @@ function embeddingPart({ workload: { secondModel, reembedding } }: Seen): Pick<F
 }
 
 /** Log indexes that the frame shows of each replica, by the log of the leader, or of the replica that could win. */
-function indicesOf({ members }: Seen, leader: Member | undefined): readonly LogIndex[] {
-  const logs = members.map(({ disk }) => disk);
+function indicesOf(seen: Seen, leader: Member | undefined): readonly LogIndex[] {
+  const logs = seen.members.filter(({ id }) => !hasLeft(seen, id)).map(({ disk }) => disk);
   const newest = logs.toSorted((a, b) => lastLogTerm(b) - lastLogTerm(a) || lastLogIndex(b) - lastLogIndex(a))[0];
   return stripIndices(logs, leader?.disk ?? present(newest, "a replica"));
 }
@@ -178,7 +186,8 @@ export function buildFrame(state: ClusterState, playback: Playback): Frame {
     replicas: state.members.map((member, slot) =>
       replicaFrame(state, monitor, leader, member, indices, doomed[slot] ?? []),
     ),
-    clients: state.clients.map((client) => clientFrame(client, state.now, customers)),
+    ...(state.group === undefined ? {} : { group: { members: membersNow(state), orders: state.group.orders } }),
+    clients: state.clients.map((client) => clientFrame(state, client, customers)),
     stripIndices: indices,
     flights: flightsOf(state, monitor, playback.playbackRate),
     groups: state.network.groups,

@@ -85,7 +85,7 @@ export function holdersOfAll(truth: Acknowledged, writes: Iterable<AcknowledgedW
 export function missingWrites(seen: Seen, followed: Followed, acknowledged: number): number {
   const { truth } = followed;
   const { count, doomed } = lossesOf(seen, followed);
-  const live = seen.members.filter(({ alive }) => alive);
+  const live = seen.members.filter(({ id, alive }) => alive && truth.slots.includes(slotOf(id)));
   if (live.length === 0) return acknowledged - count;
   if (truth.peers !== undefined) {
     const { peers } = truth;

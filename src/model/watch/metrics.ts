@@ -1,4 +1,5 @@
 /** Lag and queue depth, derived from the disks and from the last status of each replica. */
+
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
 import { between, type Micros, ZERO } from "../../base/units.ts";
 import type { Seen } from "../cluster/observer.ts";
@@ -6,6 +7,7 @@ import type { Member } from "../cluster/world.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { linkKey } from "../network/network.ts";
 import type { LaneSample } from "../protocol/frame.ts";
+import { everyoneOf } from "../protocol/members.ts";
 import { entryAt, type Log, lastLogIndex, termAt } from "../replica/log.ts";
 import { behindBy, type PeersState } from "./peers.ts";
 
@@ -41,12 +43,14 @@ function knowsNoCommit({ incarnation, status, disk }: Member): boolean {
  * Entries that a leader has appended since its restart count as soon as they are in its log.
  */
 export function lagOf(
-  { network, now }: Pick<Seen, "network" | "now">,
+  { network, now, group }: Pick<Seen, "network" | "now" | "group">,
   leader: Member | undefined,
   member: Member,
   at = now,
 ): Pick<Distance, "lag" | "entries"> {
-  if (leader === undefined) return { lag: ZERO, entries: 0 };
+  // A replica that was removed is not meant to follow the log any more.
+  const isOut = group?.committed !== undefined && !everyoneOf(group.committed.members).includes(member.id);
+  if (leader === undefined || isOut) return { lag: ZERO, entries: 0 };
   const isFresh = knowsNoCommit(member);
   const isLeading = leader.id === member.id && member.status.role === "leader";
   const agreed = isFresh && isLeading ? endBeforeTerm(member) : agreedIndex(leader.disk, member.disk);
@@ -82,7 +86,7 @@ export function distanceOf(
   peers: PeersState | undefined,
   leader: Member | undefined,
   member: Member,
-  seen: Pick<Seen, "network" | "now">,
+  seen: Pick<Seen, "network" | "now" | "group">,
 ): Distance {
   if (peers === undefined) return { ...lagOf(seen, leader, member), queued: queueDepthOf(leader, member) };
   const { lag, entries } = behindBy(peers, member, seen.now);

@@ -2,11 +2,13 @@
  * Mirrors: the applied state of each replica, derived from its disk. They are kept outside of the run, in no digest,
  * copy or checkpoint; the replica's own digest checks them.
  */
+
 import { assert, present } from "../../base/assert.ts";
 import type { HashState } from "../../base/hash.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { Member } from "../cluster/world.ts";
 import type { Item, Version } from "../protocol/item.ts";
+import { isWrite } from "../protocol/item.ts";
 import type { Entry, Snapshot } from "../protocol/log.ts";
 import { versionOf } from "../replica/log.ts";
 import { applyEntry, itemOf, type Store, storeOf, undoEntry } from "../replica/store.ts";
@@ -162,9 +164,9 @@ class LogMirror implements Mirror {
 
   /** Runs `change`, and notes the item of `entry` before and after it. */
   #changing({ operation }: Entry, change: () => void): void {
-    const before = operation.kind === "noop" ? undefined : this.#store.items.get(operation.id);
+    const before = isWrite(operation) ? this.#store.items.get(operation.id) : undefined;
     change();
-    if (operation.kind !== "noop") this.changes.note(operation.id, before, this.#store.items.get(operation.id));
+    if (isWrite(operation)) this.changes.note(operation.id, before, this.#store.items.get(operation.id));
   }
 }
 

@@ -1,16 +1,20 @@
 /** Follows the promises of a run while it goes on. Settings and faults begin and end them. */
+
 import { nameOf } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
+import { clusterNow, type Grouped, membersNow } from "../cluster/group.ts";
 import type { DiskFate, Seen } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import type { Command } from "../protocol/commands.ts";
 import { kindOfCluster, type RunConfig } from "../protocol/config.ts";
-import { commitCopies } from "../protocol/inForce.ts";
+import { clusterOfSize, commitCopies } from "../protocol/inForce.ts";
 import type { Version } from "../protocol/item.ts";
 import type { Snapshot } from "../protocol/log.ts";
+import { electoratesOf } from "../protocol/members.ts";
 import { JUDGED, type VerdictName, WITHIN_REGIONS } from "../protocol/verdict.ts";
 import { Linearizability } from "../verdict/linearizability.ts";
 import { LooseCommits } from "../verdict/looseCommits.ts";
+import { firstOf } from "../verdict/peerPromises.ts";
 import { type FaultKind, noteRules, noWithdrawals, type Withdrawals, whyNotPromised } from "../verdict/promises.ts";
 import { ReadVersions } from "../verdict/readVersions.ts";
 import { SafetyChecks } from "../verdict/safety.ts";
@@ -62,7 +66,7 @@ export function newVerdicts(config: RunConfig, initial: Snapshot): Verdicts {
     lastLost: undefined,
     standings: new Map(JUDGED[kind].map((name) => [name, newStanding()])),
   };
-  updatePromises(verdicts, config, ZERO);
+  updatePromises(verdicts, { config }, ZERO);
   return verdicts;
 }
 
@@ -76,7 +80,12 @@ export function judgeCommand(verdicts: Verdicts, seen: Seen, command: Command): 
   if (command.kind === "promote") {
     const because = `${nameOf(command.replicaId)} was promoted without an election`;
     withdraw(verdicts, seen, ["elections", "storage"], because);
-  } else if (command.kind.startsWith("set") && command.kind !== "setGameDay") judgeSettings(verdicts, seen);
+  } else if (command.kind === "forceNewCluster") {
+    withdraw(verdicts, seen, ["elections", "storage"], `${nameOf(command.replicaId)} went on alone without a majority`);
+  } else if (seen.group?.orders.some((order) => order.kind === "members" && order.way === "atOnce") === true) {
+    withdraw(verdicts, seen, ["elections", "storage"], "the voters were changed at once");
+  }
+  if (command.kind.startsWith("set") && command.kind !== "setGameDay") judgeSettings(verdicts, seen);
   if (verdicts.peers === undefined) noteCommand(seen, verdicts.health, command);
   else {
     endCalmPeriod(verdicts.peers, seen.now);
@@ -89,7 +98,7 @@ export function judgeSettings(verdicts: Verdicts, seen: Seen): void {
   if (verdicts.peers !== undefined) noteQuorums(verdicts.peers, seen.config.cluster);
   const stability = verdicts.standings.get("LeaderStability");
   const wasPromised = stability?.withdrawnBy === "";
-  updatePromises(verdicts, seen.config, seen.now);
+  updatePromises(verdicts, seen, seen.now);
   if (!wasPromised && stability?.withdrawnBy === "") noteTerms(seen, verdicts.health);
 }
 
@@ -100,7 +109,7 @@ export function judgeClocks(verdicts: Verdicts, seen: Seen): void {
   const clocks = wrongClocks(peers, seen, withdrawals.clocks);
   if (clocks === withdrawals.clocks) return;
   withdrawals.clocks = clocks;
-  updatePromises(verdicts, seen.config, seen.now);
+  updatePromises(verdicts, seen, seen.now);
 }
 
 /** Updates the checkers after a replica has been started. */
@@ -109,22 +118,29 @@ export function judgeStart(verdicts: Verdicts, seen: Seen): void {
 }
 
 /** Updates the promise of every verdict. Call this after anything that promises depend on has changed. */
-export function updatePromises(verdicts: Verdicts, { cluster, network }: RunConfig, now: Micros): void {
+export function updatePromises(verdicts: Verdicts, world: Grouped, now: Micros): void {
+  const { cluster, network } = world.config;
+  verdicts.withdrawals.haveMembersChanged ||= world.group?.committed !== undefined;
   noteRules(verdicts.withdrawals, cluster.rules);
   if (verdicts.peers !== undefined) verdicts.withdrawals.blindness = blindDeletes(verdicts.peers, cluster);
   const judged = verdicts.peers === undefined ? cluster : withFewestCopies(cluster, verdicts.peers);
   if (verdicts.peers?.isRegional === true) {
     for (const name of WITHIN_REGIONS) if (!verdicts.standings.has(name)) verdicts.standings.set(name, newStanding());
   }
+  const groups = electoratesOf(membersNow(world)).map(({ length }) => clusterOfSize(judged, length));
   for (const [name, standing] of verdicts.standings) {
-    noteReason(standing, now, whyNotPromised(name, judged, network, verdicts.withdrawals));
+    noteReason(
+      standing,
+      now,
+      firstOf(...groups.map((one) => whyNotPromised(name, one, network, verdicts.withdrawals))),
+    );
   }
 }
 
 /** Ends all promises that these kinds of faults can break. The first fault of each kind is the reason that is shown. */
-function withdraw(verdicts: Verdicts, { config, now }: Seen, kinds: readonly FaultKind[], because: string): void {
+function withdraw(verdicts: Verdicts, seen: Seen, kinds: readonly FaultKind[], because: string): void {
   for (const kind of kinds) verdicts.withdrawals[kind] ||= because;
-  updatePromises(verdicts, config, now);
+  updatePromises(verdicts, seen, seen.now);
 }
 
 /** Ends the promises that the fate of a disk has broken. A disk that forgets, or lies, loses votes too. */
@@ -145,7 +161,7 @@ export function judgeFate(verdicts: Verdicts, seen: Seen, { id }: Member, fate: 
       else {
         // A copy that was counted is gone, until all replicas have everything again.
         verdicts.peers.leastCopies -= 1;
-        if (verdicts.peers.leastCopies > 0) updatePromises(verdicts, seen.config, seen.now);
+        if (verdicts.peers.leastCopies > 0) updatePromises(verdicts, seen, seen.now);
         else withdraw(verdicts, seen, ["storage"], `what ${name} threw away may have been the last copy`);
       }
       break;
@@ -158,6 +174,6 @@ export function judgeFate(verdicts: Verdicts, seen: Seen, { id }: Member, fate: 
 /** Ends promises if as many logs were thrown away as commit a write, since a write may be gone then. */
 function withdrawIfTooMany(verdicts: Verdicts, seen: Seen): void {
   const emptied = seen.members.filter(({ disk }) => disk.quarantinedUntil !== undefined).map(({ id }) => nameOf(id));
-  if (emptied.length < commitCopies(seen.config.cluster)) return;
+  if (emptied.length < commitCopies(clusterNow(seen))) return;
   withdraw(verdicts, seen, ["storage"], `the disks of ${emptied.join(" and ")} were damaged at the same time`);
 }

@@ -18,6 +18,7 @@ import type { Routing } from "../../model/protocol/shards.ts";
 import { duration, list, names, percent, plural } from "./format.ts";
 import { itemWords, type NameContext, writtenName } from "./itemWords.ts";
 import { leaderlessValue } from "./leaderlessWords.ts";
+import { orderSentence } from "./memberWords.ts";
 
 /** Facts that a sentence may need besides its event. */
 export interface WordContext extends NameContext {
@@ -54,6 +55,10 @@ export const RULE_WORDS: Record<keyof Rules, string> = {
   persistTermAndVote: "term and vote are kept on disk",
   persistLog: "the log is kept on disk",
   checksum: "every record has a checksum",
+  oneChangeAtATime: "one change of members at a time",
+  commitBeforeChange: "a leader commits before it changes members",
+  learnersFirst: "a newcomer learns before it votes",
+  strictReconfigCheck: "no change that leaves too few who answer",
 };
 
 /** The term in which `replicaId` was the leader at `at`; undefined when it was not. */
@@ -263,6 +268,12 @@ function faultWords(command: ReplicaFault, at: Micros, context: WordContext): st
       return `You asked the leader to hand over to ${who}`;
     case "isolate":
       return `You cut ${who} off from everybody`;
+    case "removeReplica":
+      return `You ordered that ${who} leaves the group`;
+    case "replaceReplica":
+      return `You ordered that a new replica takes the place of ${who}`;
+    case "forceNewCluster":
+      return `You let ${who} go on as the whole group`;
   }
 }
 
@@ -311,6 +322,12 @@ export function commandSentence(command: Command, at: Micros, context: WordConte
     }
     case "retry":
       return "You sent a write again under the same request id";
+    case "addReplica":
+    case "changeMembers":
+    case "restartAll":
+    case "cancelOrder":
+    case "setMembership":
+      return orderSentence(command);
     case "addMachine":
       return "You added a machine";
     case "removeMachine":

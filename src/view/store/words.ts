@@ -15,6 +15,7 @@ import {
 import { count, duration, plural } from "./format.ts";
 import { itemWords, writtenName } from "./itemWords.ts";
 import { leftOutSentence } from "./leftOutWords.ts";
+import { memberSentence, operatorSentence, orderEndSentence } from "./memberWords.ts";
 
 export type { WordContext } from "./commandWords.ts";
 
@@ -61,6 +62,8 @@ function stepDownWords(who: string, { term, newTerm, reason, was }: Fact<"steppe
       return `${act}: it hears no majority`;
     case "leaderFound":
       return `${act}: another won`;
+    case "removed":
+      return `${act}: it is removed`;
   }
 }
 
@@ -139,6 +142,8 @@ function replicaSentence(who: string, fact: ReplicaEvent): string {
       return `${who} is whole again: it serves and votes`;
     case "readsFull":
       return `${who} forgot its oldest waiting read: too many wait`;
+    default:
+      return memberSentence(who, fact);
   }
 }
 
@@ -182,6 +187,8 @@ function doneWords({ command, by }: Extract<WorldEvent, { kind: "commandDone" }>
       return storySentence(command, at, context);
     case "move":
       return movingSentence(command, at, context);
+    case "order":
+      return operatorSentence(command) ?? commandSentence(command, at, context);
     default:
       return commandSentence(command, at, context);
   }
@@ -191,6 +198,12 @@ function worldSentence(event: ClusterEvent, fact: WorldEvent, context: WordConte
   switch (fact.kind) {
     case "commandDone":
       return doneWords(fact, event.at, context);
+    case "replicaAdded":
+      return `${nameOf(fact.replicaId)} starts with an empty disk`;
+    case "replicaLeft":
+      return `${nameOf(fact.replicaId)} has left for good`;
+    case "orderEnded":
+      return orderEndSentence(fact);
     case "cutEnded":
       return "One cut of the network is over, others last";
     case "commandIgnored":
@@ -239,6 +252,16 @@ const weights: Record<ReplicaEvent["kind"] | ClientEvent["kind"] | WorldEvent["k
   promoted: "turn",
   transferStarted: "step",
   transferFailed: "turn",
+  membersWritten: "turn",
+  membersCommitted: "step",
+  membersUndone: "turn",
+  roundEnded: "step",
+  changeDone: "routine",
+  changeRefused: "turn",
+  removalHeard: "step",
+  replicaAdded: "step",
+  replicaLeft: "step",
+  orderEnded: "turn",
   damageFound: "turn",
   quarantineEnded: "turn",
   letterKept: "step",

@@ -141,7 +141,7 @@ describe("section 7: a follower behind the log's beginning", () => {
     const peer = leader.peers[0];
     if (peer === undefined) throw new Error("a leader has a record of its follower");
     peer.state = "snapshot";
-    peer.transfer = { snapshot, received: 48 };
+    peer.transfer = { snapshot, received: 48, sent: 0, sentAt: ZERO, window: 1 };
     const restarted = aFollower({ id: r2, replicas: 2, currentTerm: 3 });
     talk([leader, restarted], leader, step(leader, timerFired("heartbeat"), soon).effects, soon);
     expect(restarted.store.digest).toEqual(storeOf({ ...snapshot, items: [...leader.store.items.values()] }).digest);
@@ -229,7 +229,7 @@ describe("a conflict below the log's beginning (asynchronous)", () => {
     const peer = leader.peers[0];
     if (peer === undefined) throw new Error("a leader has a record of its follower");
     peer.state = "snapshot";
-    peer.transfer = { snapshot: aSnapshot(1, 1, items(1, 1, 1)), received: 0 };
+    peer.transfer = { snapshot: aSnapshot(1, 1, items(1, 1, 1)), received: 0, sent: 0, sentAt: ZERO, window: 1 };
     const snapshot = aSnapshot(1, 500, items(3, 1, 500));
     const follower = aFollower({ id: r2, replicas: 2, cluster, snapshot, currentTerm: 3 });
     talk([leader, follower], leader, step(leader, timerFired("heartbeat"), soon).effects, soon);

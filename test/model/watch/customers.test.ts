@@ -9,7 +9,7 @@ import type { ClusterState } from "../../../src/model/cluster/state.ts";
 import { copyRun } from "../../../src/model/history/sharing.ts";
 import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD, defaultRun } from "../../../src/model/protocol/config.ts";
 import type { Customers } from "../../../src/model/protocol/frame.ts";
-import { compareVersions, type Neighbour, type Version } from "../../../src/model/protocol/item.ts";
+import { compareVersions, isWrite, type Neighbour, type Version } from "../../../src/model/protocol/item.ts";
 import type { Entry } from "../../../src/model/protocol/log.ts";
 import type { Question } from "../../../src/model/protocol/messages.ts";
 import { termAt } from "../../../src/model/replica/log.ts";
@@ -112,7 +112,7 @@ class SlowJudge {
   #isExcused(versions: Known["versions"], id: string, appliedTo: Version): boolean {
     const stood = versions.get(id);
     return this.#writes.some(({ operation, term, index }) => {
-      if (operation.kind === "noop" || operation.id !== id) return false;
+      if (!isWrite(operation) || operation.id !== id) return false;
       const written = { term, logIndex: index };
       return stood !== undefined && compareVersions(written, stood) > 0 && this.#leadsTo(written, appliedTo);
     });

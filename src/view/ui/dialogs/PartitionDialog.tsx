@@ -7,9 +7,9 @@ import {
   addressesOf,
   groupsOf,
   isSameSides,
-  type Members,
   offeredSides,
   outlook,
+  type Participants,
   presetsFor,
   regionPresets,
   type Side,
@@ -17,14 +17,14 @@ import {
   sidesOf,
 } from "./partition.ts";
 
-function useMembers(): Members {
+function useMembers(): Participants {
   const replicas = useView((state) => state.replicas);
   const clients = useView((state) => state.clients);
   return { replicas, clients };
 }
 
 /** The sides of the present partition; otherwise one server, if possible the leader, alone with its shops. */
-function useSides(members: Members) {
+function useSides(members: Participants) {
   const groups = useView((state) => state.groups);
   return useState<Sides>(() =>
     groups.length > 0 ? sidesOf(groups, members) : (presetsFor(members)[1]?.sides ?? sidesOf([], members)),
@@ -63,7 +63,7 @@ function Row({ address, detail, side, sides, onChoose }: RowProps) {
   );
 }
 
-function detailOf(address: Address, { replicas, clients }: Members): string {
+function detailOf(address: Address, { replicas, clients }: Participants): string {
   const client = clients.find(({ clientId }) => clientId === address);
   if (client !== undefined) return `beside ${nameOf(client.home)}`;
   const replica = replicas.find(({ replicaId }) => replicaId === address);
@@ -73,7 +73,7 @@ function detailOf(address: Address, { replicas, clients }: Members): string {
 }
 
 interface SideTableProps {
-  readonly members: Members;
+  readonly members: Participants;
   readonly sides: Sides;
   readonly onChange: (sides: Sides) => void;
 }

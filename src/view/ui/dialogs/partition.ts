@@ -20,13 +20,13 @@ export function offeredSides(sides: Sides, replicaCount: number): readonly Side[
   return SIDES.slice(0, Math.min(wanted, Math.max(2, replicaCount)));
 }
 
-export interface Members {
+export interface Participants {
   readonly replicas: readonly ReplicaSummary[];
   readonly clients: readonly ClientSummary[];
 }
 
 /** The ids of all replicas and clients. */
-export function addressesOf({ replicas, clients }: Members): readonly Address[] {
+export function addressesOf({ replicas, clients }: Participants): readonly Address[] {
   return [...replicas.map(({ replicaId }) => replicaId), ...clients.map(({ clientId }) => clientId)];
 }
 
@@ -42,7 +42,7 @@ export function isSameSides(one: Sides, other: Sides): boolean {
 }
 
 /** The sides for the groups of a partition. Replicas and clients in no group are on the first free side. */
-export function sidesOf(groups: readonly (readonly Address[])[], members: Members): Sides {
+export function sidesOf(groups: readonly (readonly Address[])[], members: Participants): Sides {
   const rest = SIDES[Math.min(groups.length, SIDES.length - 1)] ?? "A";
   return new Map(
     addressesOf(members).map((address): [Address, Side] => {
@@ -53,7 +53,7 @@ export function sidesOf(groups: readonly (readonly Address[])[], members: Member
 }
 
 /** Two sides: A with all replicas and clients for which `inA` returns true, and B with the rest. */
-function parted(members: Members, inA: (address: Address) => boolean): Sides {
+function parted(members: Participants, inA: (address: Address) => boolean): Sides {
   return new Map(addressesOf(members).map((address): [Address, Side] => [address, inA(address) ? "A" : "B"]));
 }
 
@@ -63,7 +63,7 @@ export interface Preset {
 }
 
 /** Suggested partitions. Clients are on the side of the replica beside them, unless the name says otherwise. */
-export function presetsFor(members: Members): readonly Preset[] {
+export function presetsFor(members: Participants): readonly Preset[] {
   const isUnled = members.replicas.some(({ role }) => role === "peer");
   const leader = currentLeader(members.replicas)?.replicaId ?? members.replicas[0]?.replicaId;
   const one = isUnled && leader !== undefined ? nameOf(leader) : "Leader";
@@ -85,7 +85,7 @@ export function presetsFor(members: Members): readonly Preset[] {
   ];
 }
 
-function scattered({ replicas, clients }: Members): Sides {
+function scattered({ replicas, clients }: Participants): Sides {
   const sideOf = (address: Address): Side => SIDES[replicas.findIndex(({ replicaId }) => replicaId === address)] ?? "A";
   return new Map([
     ...replicas.map(({ replicaId }): [Address, Side] => [replicaId, sideOf(replicaId)]),
@@ -94,7 +94,7 @@ function scattered({ replicas, clients }: Members): Sides {
 }
 
 /** Suggested partitions: each region on its own side, or, with too few sides, one region against all others. */
-export function regionPresets(members: Members, regions: readonly Region[]): readonly Preset[] {
+export function regionPresets(members: Participants, regions: readonly Region[]): readonly Preset[] {
   const groups = regions.map(({ replicas }) => [
     ...replicas,
     ...members.clients.filter(({ home }) => replicas.includes(home)).map(({ clientId }) => clientId),
@@ -112,7 +112,7 @@ export function regionPresets(members: Members, regions: readonly Region[]): rea
 }
 
 /** The largest minority of the replicas that contains `leader`. */
-function minorityWith(leader: Address | undefined, { replicas }: Members): readonly Address[] {
+function minorityWith(leader: Address | undefined, { replicas }: Participants): readonly Address[] {
   const others = replicas.map(({ replicaId }) => replicaId).filter((replicaId) => replicaId !== leader);
   const size = majorityOf(replicas.length) - 1;
   return leader === undefined ? [] : [leader, ...others].slice(0, size);

@@ -1,0 +1,87 @@
+/** The members of a run's group as the world knows them, and the operator's orders. It follows the replicas' facts. */
+import { type ReplicaId, slotOf } from "../../base/ids.ts";
+import type { ClusterConfig } from "../protocol/config.ts";
+import type { ReplicaEvent } from "../protocol/events.ts";
+import { clusterOfSize } from "../protocol/inForce.ts";
+import { compareVersions } from "../protocol/item.ts";
+import { everyoneOf, firstMembers, type Members, type Membership, type Order, votersOf } from "../protocol/members.ts";
+import type { Group, World } from "./world.ts";
+
+/** The parts of a run that say who belongs to its group. */
+export type Grouped = Readonly<Pick<World, "config" | "group">>;
+
+/** The members by the last committed configuration. */
+export function membersNow({ config, group }: Grouped): Members {
+  return group?.committed?.members ?? firstMembers(config.cluster.replicaCount);
+}
+
+/** The settings with the N, W and R of the present voters. */
+export function clusterNow(world: Grouped): ClusterConfig {
+  const { config, group } = world;
+  return group === undefined ? config.cluster : clusterOfSize(config.cluster, membersNow(world).voters.length);
+}
+
+/** True for a replica that has ended for good. */
+export function hasLeft({ group }: Grouped, id: ReplicaId): boolean {
+  return group?.left.includes(id) === true;
+}
+
+/** The newcomers that orders wait for. */
+export function expectedBy(orders: readonly Order[]): readonly ReplicaId[] {
+  return orders.flatMap((order) => (order.kind === "members" ? order.joining : []));
+}
+
+/** The place of a replica in the group. */
+export function membershipOf(world: Grouped, id: ReplicaId): Membership {
+  const { group } = world;
+  if (group === undefined) return "voter";
+  if (group.left.includes(id)) return "left";
+  const members = membersNow(world);
+  if (votersOf(members).includes(id)) return "voter";
+  if (everyoneOf(members).includes(id)) return "learner";
+  return group.haveVoted.includes(id) ? "removed" : "newcomer";
+}
+
+/** The replica beside which a client stands whose own is `home`: that one, or the next voter once it has left. */
+export function standsBeside(world: Grouped & Pick<World, "members">, home: ReplicaId): ReplicaId {
+  const { alive } = world.members[slotOf(home)] ?? {};
+  const membership = membershipOf(world, home);
+  if (membership !== "left" && (membership !== "removed" || alive === true)) return home;
+  const { voters } = membersNow(world);
+  return voters.find((id) => id > home) ?? voters[0] ?? home;
+}
+
+/** Follows a fact of a replica. Returns the orders that it ends. */
+export function noteInGroup(group: Group, id: ReplicaId, fact: ReplicaEvent): readonly Order[] {
+  const { committed } = group;
+  switch (fact.kind) {
+    case "membersCommitted":
+      if (committed !== undefined && compareVersions(fact.configuration, committed) <= 0) return [];
+      group.committed = fact.configuration;
+      group.haveVoted = [...new Set([...group.haveVoted, ...fact.configuration.members.voters])];
+      return [];
+    case "membersUndone":
+      // A committed configuration is undone only where two majorities have decided.
+      if (committed !== undefined && compareVersions(fact.undone, committed) === 0)
+        group.committed = fact.configuration;
+      return [];
+    case "removalHeard":
+      if (!group.left.includes(id)) group.left = [...group.left, id];
+      return [];
+    case "changeDone":
+      return takeOrders(group, ({ number }) => number === fact.order);
+    case "changeRefused": {
+      const refused = group.orders.find(({ number }) => number === fact.order);
+      return takeOrders(group, ({ partOf }) => partOf === refused?.partOf);
+    }
+    default:
+      return [];
+  }
+}
+
+/** Takes orders off the operator's list, and returns them. */
+export function takeOrders(group: Group, isOver: (order: Order) => boolean): readonly Order[] {
+  const over = group.orders.filter(isOver);
+  group.orders = group.orders.filter((order) => !isOver(order));
+  return over;
+}

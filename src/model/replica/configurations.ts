@@ -1,0 +1,64 @@
+/** The configurations in a log, and the one that a replica goes by. Before the first change a log has none. */
+import type { ClusterConfig } from "../protocol/config.ts";
+import { compareVersions, type Version } from "../protocol/item.ts";
+import type { Disk, Entry } from "../protocol/log.ts";
+import { type Configuration, firstMembers, type Members } from "../protocol/members.ts";
+import type { Log } from "./log.ts";
+
+/** A replica's knowledge of the members of its group. */
+export interface Configured {
+  readonly config: Pick<ClusterConfig, "replicaCount" | "changeCounts">;
+  /** The configuration at the snapshot's end and those in the log, the oldest first. */
+  readonly configurations: readonly Configuration[];
+  readonly commitIndex: number;
+  /** The last configuration that the disk remembers as committed. */
+  readonly settled: Version | undefined;
+}
+
+/** The configurations among these entries. */
+export function configurationsIn(entries: readonly Entry[]): readonly Configuration[] {
+  const found: Configuration[] = [];
+  for (const { term, index, operation } of entries) {
+    if (operation.kind === "members") found.push({ term, logIndex: index, members: operation.members });
+  }
+  return found;
+}
+
+/** The configuration at the end of a log's snapshot, and those among its entries. */
+export function configurationsOf({ snapshot: { configuration }, entries }: Log): readonly Configuration[] {
+  return [...(configuration === undefined ? [] : [configuration]), ...configurationsIn(entries)];
+}
+
+/** The knowledge of a replica that has this disk, and knows the entries up to `commitIndex` to be committed. */
+export function configuredBy(config: Configured["config"], disk: Disk, commitIndex: number): Configured {
+  return { config, configurations: configurationsOf(disk), commitIndex, settled: disk.settled };
+}
+
+function isKnownCommitted({ commitIndex, settled }: Configured, configuration: Configuration): boolean {
+  return (
+    configuration.logIndex <= commitIndex || (settled !== undefined && compareVersions(settled, configuration) === 0)
+  );
+}
+
+/** The last configuration that is known to be committed; undefined if the first members are. */
+export function lastCommitted(known: Configured): Configuration | undefined {
+  return known.configurations.findLast((configuration) => isKnownCommitted(known, configuration));
+}
+
+/** The members that the last configuration in the log names, committed or not. */
+export function writtenMembers({ config, configurations }: Configured): Members {
+  return configurations[configurations.length - 1]?.members ?? firstMembers(config.replicaCount);
+}
+
+/** The last members that are certainly committed. A configuration was committed before the next one was written. */
+export function settledMembers(known: Configured): Members {
+  const { config, configurations } = known;
+  const last = configurations.at(-1);
+  const settled = last === undefined || isKnownCommitted(known, last) ? last : configurations.at(-2);
+  return settled?.members ?? firstMembers(config.replicaCount);
+}
+
+/** The members by which votes and copies are counted. */
+export function membersInForce(known: Configured): Members {
+  return known.config.changeCounts === "committed" ? settledMembers(known) : writtenMembers(known);
+}

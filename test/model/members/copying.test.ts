@@ -1,0 +1,46 @@
+// A snapshot with several chunks under way takes as long as its bytes, on any line, and costs no leader its lead.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { toSeconds } from "../../../src/base/units.ts";
+import { datasetByName } from "../../../src/data/dataset.ts";
+import { bytesOfDisk } from "../../../src/model/protocol/bytes.ts";
+import { type ClusterConfig, DEFAULT_NETWORK, type LinkQuality } from "../../../src/model/protocol/config.ts";
+import { GroupRun, groupConfig, r1, r3 } from "../../support/memberStories.ts";
+
+/** r3 is wiped after one second, behind a line of this quality. */
+function wiped(line: Partial<LinkQuality>, copying: ClusterConfig["copying"], until: number) {
+  const rules = { preVote: false, checkQuorum: false };
+  const config = groupConfig({ rules, cluster: { copying }, workload: { dataset: "products", writesPerSecond: 5 } });
+  const group = new GroupRun(config, datasetByName("products"));
+  const quality = { ...DEFAULT_NETWORK.quality, ...line };
+  group.at(1, { kind: "setLink", from: r1, to: r3, quality }, { kind: "wipe", replicaId: r3 }).at(until);
+  const { disk } = present(group.run.state.members[2], "r3");
+  const [installed] = group.facts("snapshotInstalled");
+  return { group, took: installed && toSeconds(installed.when) - 1, bytes: bytesOfDisk({ ...disk, entries: [] }) };
+}
+
+describe("the snapshot for a wiped replica", () => {
+  it.each([500_000, 250_000, 30_000])(
+    "takes the time of its bytes at %i a second, and the leader stays",
+    (bandwidth) => {
+      const { group, took, bytes } = wiped({ bandwidth }, "pipelined", 2 + 600_000 / bandwidth);
+      expect(took).toBeGreaterThan(bytes / bandwidth);
+      // Heartbeats and headers take a twentieth of the thinnest line.
+      expect(took).toBeLessThan((1.05 * bytes) / bandwidth + 0.15);
+      expect(group.facts("becameLeader")).toHaveLength(1);
+      expect(group.run.state.members[2]?.status.lastApplied).toBeGreaterThan(
+        (group.run.state.members[0]?.status.commitIndex ?? 0) - 3,
+      );
+    },
+  );
+
+  it("has not arrived after ten times as long in older runs", () => {
+    const { took = 0 } = wiped({ bandwidth: 500_000 }, "pipelined", 3);
+    expect(wiped({ bandwidth: 500_000 }, undefined, 1 + 10 * took).group.facts("snapshotInstalled")).toEqual([]);
+    expect(took).toBeGreaterThan(0.5);
+  });
+
+  it("arrives over a line that loses, repeats and reorders messages", () => {
+    expect(wiped({ loss: 0.15, duplication: 0.1, reordering: 0.2 }, "pipelined", 6).took).toBeLessThan(5);
+  });
+});

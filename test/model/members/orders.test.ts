@@ -1,0 +1,173 @@
+// Orders about members: their refusals, their end, and their effect on quorums, clients, verdicts and frames.
+import { describe, expect, it } from "vitest";
+import { replicaId, replicaIds } from "../../../src/base/ids.ts";
+import { millis, seconds, ZERO } from "../../../src/base/units.ts";
+import { commandProblem } from "../../../src/model/cluster/checkCommand.ts";
+import { clusterNow } from "../../../src/model/cluster/group.ts";
+import { qualityOf } from "../../../src/model/network/network.ts";
+import { type Command, killOf } from "../../../src/model/protocol/commands.ts";
+import { DEFAULT_NETWORK } from "../../../src/model/protocol/config.ts";
+import { buildFrame } from "../../../src/model/watch/frame.ts";
+import { monitorOf } from "../../../src/model/watch/monitor.ts";
+import type { RunParts } from "../../support/judgedRuns.ts";
+import { c1, c2, c3, GroupRun, groupConfig, r1, r2, r3, r4, r5, r6, sides } from "../../support/memberStories.ts";
+
+const groupOf = (parts: Partial<RunParts> = {}) => new GroupRun(groupConfig(parts));
+const ADD: Command = { kind: "addReplica" };
+
+function frameOf({ run: { state } }: GroupRun) {
+  const travelled = { end: state.now, fact: state.facts.last, branch: 0 };
+  return buildFrame(state, { runId: 1, playing: true, playbackRate: 1, reachedRate: 1, failure: undefined, travelled });
+}
+
+describe("an order", () => {
+  it("is refused with its reason", () => {
+    const { run } = groupOf().at(1, { kind: "removeReplica", replicaId: r3 }).at(2, ADD, killOf(r4));
+    const why = (command: Command) => commandProblem(run.state, command)?.message;
+    expect(why({ kind: "restart", replicaId: r3 })).toBe("r3 has left the group for good.");
+    expect(why({ kind: "removeReplica", replicaId: r4 })).toBe("r4 is still joining. Take that order back instead.");
+    expect(why({ kind: "changeMembers", voters: [r1, r3] })).toBe("r3 is no member, and a number is not given twice.");
+    expect(why({ kind: "changeMembers", voters: [r1, r6] })).toBe("New replicas get the next numbers, from r5 on.");
+    expect(why({ kind: "setMembership", membershipChange: "joint", changeCounts: "committed" })).toMatch(
+      /fixed from the first order/,
+    );
+    expect(why({ kind: "cancelOrder", order: 1 })).toBe("No such order waits.");
+    const last = groupOf({ replicas: 1 }).at(1).run.state;
+    expect(commandProblem(last, { kind: "removeReplica", replicaId: r1 })?.message).toBe(
+      "A group needs at least one voter.",
+    );
+  });
+
+  it("outlives its leader", () => {
+    const group = groupOf().at(1, { kind: "replaceReplica", replicaId: r3 }).at(1.01, killOf(r1)).at(4);
+    expect([group.voters, group.broken]).toEqual([[r1, r2, r4], []]);
+  });
+
+  it("that is refused takes the rest of its command along, and its newcomer ends", () => {
+    const group = groupOf({ rules: { learnersFirst: false } }).at(1, killOf(r3));
+    group.at(2, { kind: "replaceReplica", replicaId: r3 }).at(3);
+    expect(group.facts("orderEnded").map(({ how }) => how)).toEqual(["refused", "refused"]);
+    expect([group.voters, group.run.state.group?.left]).toEqual([replicaIds(3), [r4]]);
+  });
+
+  it("gives a replacement the region and the links of the replaced", () => {
+    const regions = [
+      { name: "near", replicas: [r1, r2] },
+      { name: "far", replicas: [r3] },
+    ];
+    const quality = { ...DEFAULT_NETWORK.quality, latency: { kind: "constant", value: millis(40) } } as const;
+    const group = groupOf({ cluster: { regions } }).at(1, { kind: "setLink", from: r1, to: r3, quality });
+    const { config } = group.at(1, { kind: "replaceReplica", replicaId: r3 }).run.state;
+    expect([config.cluster.regions[1]?.replicas, qualityOf(config.network, r1, r4)]).toEqual([[r3, r4], quality]);
+  });
+
+  it("starts a newcomer on the leader's side of a cut", () => {
+    expect(
+      groupOf()
+        .at(1, sides([r1, r2, c1], [r3, c2, c3]))
+        .at(2, ADD)
+        .at(3).voters,
+    ).toEqual(replicaIds(4));
+  });
+});
+
+describe("W and R", () => {
+  const quorums = ({ run }: GroupRun) => [clusterNow(run.state).writeQuorum, clusterNow(run.state).readQuorum];
+
+  it("stay the majority if they were, and else the number, at most N", () => {
+    const group = groupOf({ cluster: { readQuorum: 3 } })
+      .at(1, ADD, ADD, ADD, ADD)
+      .at(3);
+    expect(quorums(group)).toEqual([4, 3]);
+    group.at(3, { kind: "setQuorum", writeQuorum: 6, readQuorum: 4 }, { kind: "changeMembers", voters: [r1, r2, r3] });
+    expect(quorums(group.at(5))).toEqual([3, 2]);
+  });
+
+  it("withdraw the promise when W has become less than a majority", () => {
+    const group = groupOf({ cluster: { writeQuorum: 3 } })
+      .at(1, ADD, ADD, ADD)
+      .at(3);
+    const kept = monitorOf(group.run.state)
+      .judged(group.run.state)
+      .find(({ name }) => name === "AcknowledgedWritesKept");
+    expect(kept?.withdrawnBy).toBe("W=3, below a majority");
+  });
+
+  it("are all voters in synchronous mode, so removing a dead one ends its blocking", () => {
+    const group = groupOf({ cluster: { mode: "synchronous" } })
+      .at(1, killOf(r3))
+      .at(2, { kind: "removeReplica", replicaId: r3 })
+      .at(3);
+    expect([group.saved(1.1, 2), group.saved(2, 2.2) > 0]).toEqual([0, true]);
+  });
+});
+
+describe("a group of which no first member is left", () => {
+  it.each(["single", "joint"] as const)(
+    "has lost nothing, and its clients have followed it: %s",
+    (membershipChange) => {
+      const workload = { readsPerSecond: 30 };
+      const group = groupOf({ cluster: { membershipChange, readPolicy: "quorum" }, workload });
+      group.at(1, { kind: "changeMembers", voters: [r4, r5, r6] }).at(5);
+      expect([group.lost, group.broken, group.run.state.group?.left.length]).toEqual([0, [], 3]);
+      expect(group.saved(4, 5)).toBeGreaterThan(38);
+      expect(group.facts("answered").filter(({ when }) => when > seconds(4)).length).toBeGreaterThan(28);
+      expect(frameOf(group).clients.map(({ home }) => home > r3)).toEqual([true, true, true]);
+    },
+  );
+});
+
+describe("writes that only one replica has", () => {
+  const alone = () =>
+    groupOf({ cluster: { mode: "asynchronous" }, rules: { checkQuorum: false } })
+      .at(1, sides([r1, c1, c2, c3]))
+      .at(2, killOf(r1));
+
+  it("are lost with its removal", () => {
+    const group = alone().at(2, {
+      kind: "setRates",
+      rates: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 },
+    });
+    const before = group.at(2.5).lost;
+    expect(group.at(2.5, { kind: "removeReplica", replicaId: r1 }).at(3).lost).toBeGreaterThan(before);
+    expect(group.brokenPromises).toEqual([]);
+  });
+});
+
+describe("a majority that is gone for good", () => {
+  it.each(["written", "committed"] as const)("agrees on nothing until one goes on alone: %s", (changeCounts) => {
+    const group = groupOf({ cluster: { changeCounts } })
+      .at(1, sides([r3]))
+      .at(2, killOf(r1), killOf(r2), { kind: "heal" });
+    group.at(2, { kind: "removeReplica", replicaId: r1 }).at(4);
+    expect([group.saved(2.1, 4), group.lost]).toEqual([0, 0]);
+    group.at(4, { kind: "forceNewCluster", replicaId: r3 }).at(4.5, ADD, ADD).at(6);
+    expect([group.voters, group.saved(5, 6) > 35, group.brokenPromises]).toEqual([[r3, r4, r5], true, []]);
+    expect(group.lost).toBeGreaterThan(30);
+    expect(group.facts("verdictBroken").map(({ message }) => message)).toContainEqual(
+      expect.stringContaining("is lost with the removal of r1 and r2."),
+    );
+  });
+});
+
+describe("a frame", () => {
+  it("has nothing about members before the first order, and then each replica's place", () => {
+    const group = groupOf().at(1);
+    expect(frameOf(group).group).toBeUndefined();
+    group
+      .at(1, killOf(r3), { kind: "removeReplica", replicaId: r3 })
+      .at(1.5, { kind: "replaceReplica", replicaId: r2 });
+    group.at(2.5, ADD, killOf(r5), ADD).at(3);
+    const frame = frameOf(group);
+    expect(frame.replicas.map(({ membership }) => membership)).toEqual([
+      "voter",
+      "left",
+      "removed",
+      "voter",
+      "learner",
+      "newcomer",
+    ]);
+    expect(frame.group?.orders).toMatchObject([{ joining: [r5] }, { joining: [replicaId(6)] }]);
+    expect(frame.replicas[1]?.lag).toBe(ZERO);
+  });
+});
