@@ -9,7 +9,6 @@ import { after, earlier, type Micros, NEVER, seconds } from "../base/units.ts";
 import { memberOf } from "../model/cluster/absorb.ts";
 import { problemNow, recordedForm } from "../model/cluster/aim.ts";
 import { applyCommand, applyStrike } from "../model/cluster/command.ts";
-import type { Lifecycle } from "../model/cluster/faults.ts";
 import { nextStrikeAt } from "../model/cluster/gameDay.ts";
 import { advanceIndexes, indexesProgress, isFarBehind, needsIndexes, totalProgress } from "../model/cluster/indexes.ts";
 import { startOrder } from "../model/cluster/inline.ts";
@@ -23,6 +22,7 @@ import {
   type ReplicaJob,
   type Window,
 } from "../model/cluster/window.ts";
+import type { Lifecycle } from "../model/cluster/world.ts";
 import { withOwnCommand } from "../model/history/script.ts";
 import type { NextCommand, PersonalCommand, TimedCommand } from "../model/protocol/commands.ts";
 import type { SearchIndexConfig } from "../model/protocol/config.ts";
