@@ -90,9 +90,11 @@ test("cut off with its clients, a leader acknowledges nothing in quorum mode; he
   await standAt(page, 6);
   await expect(leader(page)).toHaveCount(1);
   await expect(replica(page, "r1", "leader, stale, term 1")).toBeVisible();
-  await expect(headline(page)).toContainText("r1's shop has to wait");
+  // The other shops still wait for answers from r1 too.
+  await expect(headline(page)).toContainText("r1 cannot say “saved”");
   const majority = await onCard(leader(page), "commit");
   await standAt(page, 10);
+  await expect(headline(page)).toContainText("r1's shop has to wait");
   await expect.poll(() => onCard(leader(page), "commit")).toBeGreaterThan(majority);
   await expect(receipt(page, "c1 puts Lighthouse umbrella")).toContainText("outcome unknown, not failed");
   expect(await onCard(minority, "commit")).toBe(committed);
