@@ -399,6 +399,7 @@ describe("a candidate that lags", () => {
   it("has its votes beside the lag", async () => {
     const candidate = aReplica(r2, {
       lag: millis(1_200),
+      lastLogIndex: logIndex(1),
       status: { role: "candidate", currentTerm: term(2), leaderId: undefined, votedFor: r2, votes: [r2] },
     });
     await renderStage({ frame: aFrame({ replicas: [aReplica(r1), candidate, aReplica(r3)] }) });
@@ -444,6 +445,7 @@ describe("another run", () => {
       runId: 3,
     });
     expect(screen.getAllByRole("button", { name: /^server r/ })).toHaveLength(1);
-    expect(inside(figure(/server r1/), ".stage-glyph")).toHaveAttribute("data-hue", "1");
+    // The first colour is that of term 1, which led before.
+    expect(inside(figure(/server r1/), ".stage-glyph")).toHaveAttribute("data-hue", "2");
   });
 });
