@@ -64,6 +64,9 @@ function wordsEnd(): HTMLElement | null {
   return document.querySelector<HTMLElement>(`#${WORDS_END} > span`);
 }
 
+/** The zoom with which a lesson shows one place, and the real time of the way there. */
+const CLOSE = { zoom: 3.2, narrowZoom: 4.6, milliseconds: 1_200 } as const;
+
 interface LargeMapParts {
   readonly scene: MapScene;
   readonly look: MapLook;
@@ -85,6 +88,8 @@ export class LargeMap {
   #home: { readonly key: string; readonly fit: Fit } | undefined;
   #taken: readonly Box[] = [];
   #wordsEnd: Point | undefined;
+  /** The place that a lesson shows from near; undefined while it shows the whole map. */
+  #focus: Point | undefined;
 
   constructor(parts: LargeMapParts) {
     const { scene, surface, canvas } = parts;
@@ -142,6 +147,24 @@ export class LargeMap {
 
   home(): void {
     select(this.#parts.surface).call(this.#zoom.transform, zoomIdentity);
+  }
+
+  /** Moves close to `place`, and stays there when the window changes. Without a place, shows the whole map again. */
+  lookAt(place: Point | undefined): void {
+    if (place === undefined && this.#focus === undefined) return;
+    this.#focus = place;
+    const { width, height } = this.#canvas;
+    const at = place && pixelAt(place, this.#homeFit(this.#model));
+    const near =
+      at &&
+      zoomIdentity
+        .translate(width / 2, height / 2)
+        .scale(width < 600 ? CLOSE.narrowZoom : CLOSE.zoom)
+        .translate(-at.x, -at.y);
+    select(this.#parts.surface)
+      .transition()
+      .duration(this.#surface.isStill ? 0 : CLOSE.milliseconds)
+      .call(this.#zoom.transform, near ?? zoomIdentity);
   }
 
   chooseMiddle(): void {
@@ -241,6 +264,7 @@ export class LargeMap {
       [width, height],
     ] satisfies [[number, number], [number, number]];
     this.#zoom.extent(whole).translateExtent(whole);
+    this.lookAt(this.#focus);
     scene.repaint();
   }
 

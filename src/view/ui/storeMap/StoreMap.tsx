@@ -4,11 +4,14 @@
  */
 import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
+import type { MergedAnswer } from "../../../model/protocol/shards.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { hasOpenQuestion, playOf } from "../../store/course.ts";
+import type { ViewState } from "../../store/viewStore.ts";
 import { termOfShard } from "../../store/wholeStore.ts";
 import { searchOnMap } from "../../words/storeMap.ts";
 import { useServices, useView } from "../appContext.ts";
+import { isOnMap } from "../course/scenePicture.ts";
 import { hueOf } from "../draw/hues.ts";
 import type { LargeMap } from "../map/largeMap.ts";
 import { MapSurface } from "../map/MapSurface.tsx";
@@ -44,6 +47,14 @@ function MapOrders() {
   return null;
 }
 
+/** The words of the search with this answer, if the script of the lesson has it; otherwise empty. */
+function wordsInScript({ lesson }: ViewState, { client, askedAt }: MergedAnswer): string {
+  const texts = (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
+    command.kind === "search" && command.client === client && at === askedAt ? (command.text ?? []) : [],
+  );
+  return texts[0] ?? "";
+}
+
 function StoreScreen({ scene }: { readonly scene: MapScene }) {
   const [map, setMap] = useState<LargeMap>();
   const look = useMemo(() => new StoreLook(scene), [scene]);
@@ -53,6 +64,7 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
   const hues = useView(({ store }) => store?.shards.map((shard) => hueOf(termOfShard(shard) ?? 0)).join(" ") ?? "");
   const isOwn = useView((state) => ownSearch(state) !== undefined);
   const isTold = useView((state) => playOf(state) !== undefined);
+  const isScene = useView((state) => isTold && isOnMap(state));
   // The search would give away the answer to a question of a lesson.
   const isHidden = useView(hasOpenQuestion);
   const answer = useShownAnswer();
@@ -63,18 +75,27 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
     [answer, isHidden, nprobe],
   );
   const isNear = config?.by === "nearness";
+  const toldWords = useView((state) => (isTold && search !== undefined ? wordsInScript(state, search.answer) : ""));
   const shown = useMemo(
     () => ({ search, isOwn, isNear, hues: hues.split(" ").map(Number) }),
     [search, isOwn, isNear, hues],
   );
   useEffect(() => look.show(shown), [look, shown]);
+  // A lesson shows its own search from near, where a border and the products on both sides of it can be told apart.
+  const { x, y } = (toldWords === "" ? undefined : look.asked(scene.model, shown)?.cross) ?? {};
+  useEffect(() => map?.lookAt(x === undefined || y === undefined ? undefined : { x, y }), [map, x, y]);
   const digits = isNear && !isTold ? "1 to 9 say how many shards a search asks." : "";
   return (
-    <section className="map cover" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
-      <StoreMapWords scene={scene} search={search} isNear={isNear} isTold={isTold} />
+    <section
+      className="map cover"
+      aria-label="Map of all shards"
+      data-listed={showsList ? "" : undefined}
+      data-scene={isScene ? "" : undefined}
+    >
+      <StoreMapWords scene={scene} search={search} isNear={isNear} isTold={isTold} toldWords={toldWords} />
       <MapSurface scene={scene} look={look} map={map} onMap={setMap} digits={digits} key={String(isTold)} />
       <NearestNames scene={scene} isOwn={isOwn} asked={(model) => look.asked(model, shown)} isTold={false} />
-      <MapTools scene={scene} map={map} />
+      {isScene ? null : <MapTools scene={scene} map={map} />}
       {isTold ? null : (
         <>
           <MapOrders />

@@ -20,8 +20,13 @@ export function StoreMapFoot({ scene, search, isNear }: StoreMapFootProps) {
   const hasLost = scene.model.standingsOf("all").includes(HOLDINGS.indexOf("lost"));
   const isMissed = search?.nearest.some(({ fault }) => fault === "notAsked") === true;
   const known = [
-    ["asked", "asked"],
-    ["unasked", "not asked"],
+    ["border", "border of two shards"],
+    ...(search === undefined
+      ? []
+      : [
+          ["asked", "asked"],
+          ["unasked", "not asked"],
+        ]),
     ...(isMissed ? [["missed", "near, and not asked"]] : []),
   ];
   const signs = isNear ? known : [];
@@ -43,7 +48,7 @@ export function StoreMapFoot({ scene, search, isNear }: StoreMapFootProps) {
         </ul>
       ) : null}
       <Arranging scene={scene} />
-      <p>
+      <p className="map-regions-note">
         {isNear
           ? `In all ${count(dimension)} numbers each shard is one region.`
           : "Each letter is a product, and names its shard."}

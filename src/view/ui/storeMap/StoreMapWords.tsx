@@ -16,38 +16,41 @@ interface StoreMapWordsProps {
   readonly isNear: boolean;
   /** True in a lesson, where a person cannot search. */
   readonly isTold: boolean;
+  /** The words of the search if it is one of a lesson's script; otherwise empty. */
+  readonly toldWords: string;
 }
 
-/** The title before the first search, and while a lesson asks a question about it. */
+/** The title before the first search. */
 function calmTitle(isNear: boolean): readonly [string, string] {
   return isNear
     ? ["Each shard is a region.", "A search asks the nearest."]
     : ["Each shard is everywhere.", "A search has to ask them all."];
 }
 
-/**
- * The texts above the map of all shards: a title about the last search, and beside the search field a hint, which is
- * left out in a lesson.
- */
-export function StoreMapWords({ scene, search, isNear, isTold }: StoreMapWordsProps) {
+/** The texts above the map in a lesson: the words of the search, if they are known, and its result. */
+function ToldWords({ search, words }: { readonly search: SearchOnMap; readonly words: string }) {
+  const [first, second] = searchTitle(search);
+  return (
+    <div className="map-told map-result box large pad-x-3 pad-y-2" data-over="">
+      {words === "" ? null : <p className="bold">Search: “{words}”</p>}
+      <h2>
+        {first} <span className="block">{second}</span>
+      </h2>
+    </div>
+  );
+}
+
+/** The texts above the map of all shards: a title about the last search, and a hint beside the search field. */
+export function StoreMapWords({ scene, search, isNear, isTold, toldWords }: StoreMapWordsProps) {
   const question = useView((state) => state.question);
   const own = useView(ownSearch);
   const dropped = useStore(scene.store, (state) => state.dropped);
   const isPlace = droppedIn({ question, dropped }) !== undefined;
   const shop = search === undefined ? "" : `${withCapital(shopName(search.answer.client))}’s search. `;
   const words = own && (isPlace ? "A place without words." : `“${own.label}”`);
-  return (
-    <MapHead
-      title={search === undefined ? calmTitle(isNear) : searchTitle(search)}
-      hint={
-        isTold ? null : (
-          <MapHint
-            scene={scene}
-            words={question.problem ?? words ?? `${shop}Your words get a place too.`}
-            hasCross={own !== undefined}
-          />
-        )
-      }
-    />
-  );
+  const title = search === undefined ? calmTitle(isNear) : searchTitle(search);
+  if (isTold && search !== undefined) return <ToldWords search={search} words={toldWords} />;
+  if (isTold) return <h2 className="only-read">{title.join(" ")}</h2>;
+  const hint = question.problem ?? words ?? `${shop}Your words get a place too.`;
+  return <MapHead title={title} hint={<MapHint scene={scene} words={hint} hasCross={own !== undefined} />} />;
 }

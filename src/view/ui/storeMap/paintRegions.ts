@@ -13,6 +13,8 @@ export const FEWEST_NAMED = 4;
 
 const TINT = 0.2;
 const SHORE = { asked: 2.5, other: 1.25 } as const;
+/** Width in CSS pixels of the line where two regions meet. */
+const BORDER = { asked: 4, other: 2 } as const;
 /** Size of a letter that stands for an item, and least distance between two letters, in CSS pixels. */
 const LETTER = 13;
 const APART = 12;
@@ -99,7 +101,7 @@ export function paintRegions(layer: HeldLayer, points: readonly RegionPoint[], h
     };
     const hue = hues[shard];
     const edge = edgeOf(shard);
-    fill(reach, edge ?? colours.line);
+    fill(reach, edge ?? colours.lineStrong);
     const ground = hue === undefined ? colours.panel : interpolateRgb(colours.surface, colours.hue[hue] ?? "")(TINT);
     fill(reach - (edge === undefined ? SHORE.other : SHORE.asked), ground);
   }
@@ -108,8 +110,8 @@ export function paintRegions(layer: HeldLayer, points: readonly RegionPoint[], h
     for (const { a, b, between } of borders) {
       const edge = between.map(edgeOf).find((one) => one !== undefined);
       if ((edge !== undefined) !== isStrong) continue;
-      context.strokeStyle = edge ?? colours.surface;
-      context.lineWidth = isStrong ? SHORE.asked : 3;
+      context.strokeStyle = edge ?? colours.ink3;
+      context.lineWidth = isStrong ? BORDER.asked * colours.grow : BORDER.other * colours.grow;
       context.beginPath();
       context.moveTo(a.x, a.y);
       context.lineTo(b.x, b.y);
