@@ -1,7 +1,7 @@
 /** The parts of a frame that are about the whole store. The rest of the frame is about the one shard that is shown. */
 import { present } from "../../base/assert.ts";
 import { type Address, isClient } from "../../base/ids.ts";
-import { between, seconds } from "../../base/units.ts";
+import { between, NEVER, seconds } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { isCutBetween } from "../network/network.ts";
@@ -72,10 +72,18 @@ function cutLinks({ clusters, state: { network: cuts, machines } }: ShardedStore
   );
 }
 
-/** The messages between copies of one shard. A shard's row in the picture has no clients. */
+/**
+ * The messages between copies of one shard. A shard's row in the picture has no clients, and messages that have arrived
+ * and wait for their machine are drawn there.
+ */
 function flightsInRow(cluster: ClusterState, playbackRate: number): readonly FlightFrame[] {
+  const waiting = new Set(
+    cluster.queue
+      .unordered()
+      .flatMap((one) => (one.kind === "message" && (one.arrivedAt ?? NEVER) < cluster.now ? [one.id] : [])),
+  );
   return flightsOf(cluster, monitorOf(cluster), playbackRate).filter(
-    ({ from, to }) => !isClient(from) && !isClient(to),
+    ({ id, from, to }) => !isClient(from) && !isClient(to) && !waiting.has(id),
   );
 }
 

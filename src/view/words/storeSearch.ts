@@ -24,14 +24,6 @@ export function answeredWords({ parts, near, askedAt, endedAt, outcome }: Merged
   return outcome === "none" ? `no answer: ${list(silent)} silent` : heard;
 }
 
-/** A count of the searches among `answers` that lacked a shard, in words; empty if none did. */
-export function lackingWords(answers: readonly MergedAnswer[]): string {
-  const asked = answers.filter(({ outcome }) => outcome !== "skipped");
-  const lacking = asked.filter(({ outcome }) => outcome !== "whole").length;
-  if (lacking === 0) return "";
-  return `${asked.length === 1 ? "The last search" : `${lacking} of the last ${asked.length} searches`} lacked a shard`;
-}
-
 /** Reasons why an item in an answer is wrong, or why an item is missing. */
 export const FAULT_WORDS = {
   outdated: "an old version",

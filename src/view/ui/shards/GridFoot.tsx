@@ -5,7 +5,6 @@ import { hasOpenQuestion, isTaught, playOf } from "../../store/course.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
 import { kindWordsOf } from "../../store/kindWords.ts";
 import { canJoin } from "../../words/storePlan.ts";
-import { lackingWords } from "../../words/storeSearch.ts";
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
 import { isFramed } from "../framed.ts";
@@ -18,9 +17,11 @@ interface FootProps {
   readonly supposed: Supposed["what"] | undefined;
   /** The searches that stand beside the shards. */
   readonly answers: readonly MergedAnswer[];
+  /** True if an earlier search stands beside the newest one. Neither shows its products then. */
+  readonly isCompared: boolean;
 }
 
-function Buttons({ store, supposed }: Omit<FootProps, "answers">) {
+function Buttons({ store, supposed }: Pick<FootProps, "store" | "supposed">) {
   const services = useServices();
   const suppose = actionById("suppose");
   // During lessons and presentations the key means something else, and on an embedded page it does nothing.
@@ -53,17 +54,16 @@ function hasMissed({ missing = [] }: MergedAnswer): boolean {
   return missing.some(({ why }) => why === "notAsked");
 }
 
-export function GridFoot({ store, supposed, answers }: FootProps) {
+export function GridFoot({ store, supposed, answers, isCompared }: FootProps) {
   const { copySign } = useView(kindWordsOf);
   const isOpen = useView(hasOpenQuestion);
   // A lesson in front of a class has its own way to ask what if, and needs the room.
   const hasButtons = useView((state) => !(state.presents && playOf(state) !== undefined));
   const size = squareSize(store);
-  const lacking = answers.length === 1 && answers[0]?.outcome !== "whole" ? lackingWords(store.answers) : "";
   const signs = [
     [copySign.sign, copySign.words, true],
     ["asked", "was asked", answers.length > 0],
-    ["found", "product found", answers.length > 0],
+    ["found", "product found", answers.length > 0 && !isCompared],
     ["missed", "near, and missed", !isOpen && answers.some(hasMissed)],
     ["waited", "waited in vain", answers.some(hasWaited)],
     ["pile", size === 1 ? "a message waits" : `${size} messages wait`, store.machines.some(({ busy }) => busy > 0)],
@@ -81,7 +81,6 @@ export function GridFoot({ store, supposed, answers }: FootProps) {
         )}
         {supposed === "dies" || supposed === "leaves" ? <li>press another machine</li> : null}
       </ul>
-      {lacking === "" ? null : <p className="flagged">{lacking}</p>}
     </div>
   );
 }

@@ -1,7 +1,6 @@
 /** The head of a column in the picture of all shards: a machine with its state, and a menu of actions. */
 import { useRef, useState } from "react";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
-import { percent } from "../../store/format.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
 import type { MachineSummary } from "../../store/wholeStore.ts";
 import { canLeave } from "../../words/storePlan.ts";
@@ -80,12 +79,7 @@ export function MachineHead({ machine, isCutOff, isDying, square, supposed }: Ma
             <span className="flagged">{trouble}</span>
           </span>
         )}
-        {square === undefined ? null : (
-          <span className="shards-line quiet if-room">
-            {machine.isUp ? ` ${percent(Math.round(machine.busy * 100) / 100)} busy` : ""}
-          </span>
-        )}
-        {square === undefined ? null : <Pile waiting={machine.waiting} size={square} />}
+        {square === undefined ? null : <Pile machine={machine} size={square} />}
       </button>
       {opened === undefined || element === null ? null : (
         <EntryList

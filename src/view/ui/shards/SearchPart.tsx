@@ -35,7 +35,8 @@ export function SearchHead({ answer }: { readonly answer: MergedAnswer | undefin
 }
 
 /** The head of one of two searches that stand side by side: its time, and the number of shards that answered. */
-export function ComparedHead({ when, answer }: { readonly when: string; readonly answer: MergedAnswer }) {
+export function ComparedHead({ when, answer }: { readonly when: string; readonly answer: MergedAnswer | undefined }) {
+  if (answer === undefined) return <strong>{when}: ?</strong>;
   const { parts, askedAt, endedAt } = answer;
   const heard = parts.filter(({ outcome }) => outcome === "answered").length;
   return (

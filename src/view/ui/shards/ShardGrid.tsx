@@ -101,20 +101,16 @@ function savesAside({ shards }: StoreFrame, asked: number): Aside {
   return { name: "saves", head: titled("Saves a second"), whole: <SavesKeptUp asked={asked} saved={saved} /> };
 }
 
-/** A column for each search. Two searches are an earlier and the newest one, and have a common scale. */
-function searchAsides({ shards }: StoreFrame, answers: readonly MergedAnswer[]): readonly Aside[] {
-  if (answers.length === 0) return [{ name: "Now", head: <SearchHead answer={undefined} />, cell: () => null }];
-  const longest = Math.max(1, ...answers.map(({ askedAt, endedAt }) => endedAt - askedAt));
-  return answers.map((answer, at) => {
-    const name = at < answers.length - 1 ? "Before" : "Now";
-    return {
-      name,
-      head: answers.length === 1 ? <SearchHead answer={answer} /> : <ComparedHead when={name} answer={answer} />,
-      cell: (shard) => (
-        <SearchPart shard={shard} copies={shards[shard]?.copies ?? []} answer={answer} longest={longest} />
-      ),
-    };
+/** A column for each search, all on one scale. `before` is an earlier search that stands beside the newest one. */
+function searchAsides({ shards }: StoreFrame, before?: MergedAnswer, now?: MergedAnswer): readonly Aside[] {
+  const longest = Math.max(1, ...[before, now].map((one) => (one === undefined ? 0 : one.endedAt - one.askedAt)));
+  const column = (name: string, answer: MergedAnswer | undefined): Aside => ({
+    name,
+    head: before === undefined ? <SearchHead answer={answer} /> : <ComparedHead when={name} answer={answer} />,
+    cell: (shard) =>
+      answer && <SearchPart shard={shard} copies={shards[shard]?.copies ?? []} answer={answer} longest={longest} />,
   });
+  return before === undefined ? [column("Now", now)] : [column("Before", before), column("Now", now)];
 }
 
 function asideCell(aside: Aside, shard: number, rows: number): ReactNode {
@@ -160,12 +156,18 @@ export default function ShardGrid() {
   const showsWork = standing.some(({ busy }) => busy > 0);
   const troubles = isHidden ? undefined : troublesOf(store, config.cluster);
   const moved = isHidden || isSupposing ? [] : latestMoves(store);
-  const before = hasTwoSearches && store.lastLacking?.number !== answer?.number ? store.lastLacking : undefined;
-  const answers = isSupposing || answer === undefined ? [] : [before ?? [], answer].flat();
+  const { lastLacking } = store;
+  const before = hasTwoSearches && !isSupposing && lastLacking?.number !== answer?.number ? lastLacking : undefined;
+  // The question is about the next search, and the last one would be taken for it.
+  const now = isSupposing || (isHidden && before !== undefined) ? undefined : answer;
   const { writesPerSecond, searchesPerSecond } = config.workload;
   const onlySaves = answer === undefined && !isSearching && searchesPerSecond === 0 && writesPerSecond > 0;
   const single = (death && deathAside(death)) ?? (plan && planAside(store, plan));
-  const asides = single ? [single] : onlySaves ? [savesAside(store, writesPerSecond)] : searchAsides(store, answers);
+  const asides = single
+    ? [single]
+    : onlySaves
+      ? [savesAside(store, writesPerSecond)]
+      : searchAsides(store, before, now);
   const sides = storeSides(store);
   const sideOf = (id: MachineId) => sides.findIndex((side) => side.includes(id));
   return (
@@ -175,7 +177,7 @@ export default function ShardGrid() {
       aria-label="Shards and machines"
       data-supposing={death === undefined ? undefined : ""}
       data-working={showsWork ? "" : undefined}
-      data-asides={asides.length}
+      data-compared={before === undefined ? undefined : ""}
       onKeyDown={moveInGrid}
     >
       <table ref={table} className="shards-table wide relative">
@@ -231,7 +233,7 @@ export default function ShardGrid() {
               shard={shard}
               frame={frame}
               machines={machines}
-              answer={answers.at(-1)}
+              answer={now}
               trouble={troubles?.[shard]}
               supposedDead={death?.machine}
               isPlanned={plan !== undefined}
@@ -248,7 +250,12 @@ export default function ShardGrid() {
           </tfoot>
         )}
       </table>
-      <GridFoot store={store} supposed={isSupposing ? supposed?.what : undefined} answers={answers} />
+      <GridFoot
+        store={store}
+        supposed={isSupposing ? supposed?.what : undefined}
+        answers={[before ?? [], now ?? []].flat()}
+        isCompared={before !== undefined}
+      />
     </section>
   );
 }

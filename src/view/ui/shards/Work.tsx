@@ -1,6 +1,7 @@
 /** The work of a store: messages that wait in front of a machine, and the saves that it keeps up with. */
 import type { StoreFrame } from "../../../model/protocol/frame.ts";
-import { count } from "../../store/format.ts";
+import { count, percent } from "../../store/format.ts";
+import type { MachineSummary } from "../../store/wholeStore.ts";
 
 /** Largest number of squares in front of one machine. */
 const MOST_SQUARES = 40;
@@ -11,8 +12,12 @@ export function squareSize({ machines }: Pick<StoreFrame, "machines">): number {
   return 10 ** Math.max(0, Math.ceil(Math.log10(most / MOST_SQUARES)));
 }
 
-/** The messages that wait in front of a machine, as a pile with one square for each `size` of them. */
-export function Pile({ waiting, size }: { readonly waiting: number; readonly size: number }) {
+/** Number of waiting messages from which that number says more than the share of the time that a machine was busy. */
+const A_QUEUE = 10;
+
+/** The messages that wait in front of a machine, as a pile with one square for each `size` of them, and its load. */
+export function Pile({ machine, size }: { readonly machine: MachineSummary; readonly size: number }) {
+  const { waiting, busy, isUp } = machine;
   const squares = Array.from({ length: Math.ceil(waiting / size) }, (_, place) => place);
   return (
     <>
@@ -21,9 +26,11 @@ export function Pile({ waiting, size }: { readonly waiting: number; readonly siz
           <span key={place} />
         ))}
       </span>{" "}
-      <span className={waiting === 0 ? "quiet if-room" : "late strong if-room"}>
-        {count(waiting)} {waiting === 1 ? "waits" : "wait"}
-      </span>
+      {waiting >= A_QUEUE ? (
+        <span className="late strong if-room">{count(waiting)} wait</span>
+      ) : (
+        <span className="quiet if-room">{isUp ? `${percent(Math.round(busy * 100) / 100)} busy` : ""}</span>
+      )}
     </>
   );
 }
@@ -35,7 +42,7 @@ export function SavesKeptUp({ asked, saved }: { readonly asked: number; readonly
     ["saved in the last second", saved],
   ] as const;
   return (
-    <dl className="shards-bars gap-4 rows">
+    <dl className="shards-bars shards-saves gap-4 rows">
       {bars.map(([words, value]) => (
         <div key={words}>
           <dt>{words}</dt>
