@@ -20,6 +20,8 @@ export function valueWords({ of }: Measure, value: number): string {
   if (Number.isNaN(value)) return "none";
   if (of === "leader") return value === 0 ? "nobody" : `r${value}`;
   if (of === "writeTime") return `${Math.round(value)} ms`;
+  // A share that lacks anything is never called 100.
+  if (of === "recall") return String(Math.floor(value));
   if (of === "lag" || of === "lagAtEnd") return `${value.toFixed(1)} s`;
   return String(value);
 }

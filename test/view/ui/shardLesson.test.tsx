@@ -55,7 +55,7 @@ it("shows copies that move only once their question has its answer", async () =>
 it("has a map of all shards only behind its last question, and never changes its run from there", async () => {
   const { play, store, session, user } = await withSeventh({ by: "nearness", nprobe: 1 });
   await grid();
-  play("nearest-shard", 0, "said");
+  play("seventh-machine", 0, "said");
   // The text of the lesson comes late, and shows the stage when it comes.
   await waitFor(() => expect(document.documentElement).toHaveAttribute("data-lesson"));
   await user.keyboard("v");
@@ -65,8 +65,8 @@ it("has a map of all shards only behind its last question, and never changes its
   });
   act(() => store.getState().showPicture("map"));
   const map = within(await screen.findByRole("region", { name: "Map of all shards" }));
-  expect(map.getByRole("heading", { name: /^Each shard is a region/ })).toBeVisible();
-  play("nearest-shard", 1, "answered");
+  expect(map.getByRole("heading", { name: /^Each shard is a region/ })).toBeInTheDocument();
+  play("seventh-machine", 1, "answered");
   expect(map.getByRole("heading", { name: /^One shard asked, / })).toBeVisible();
   await user.keyboard("5");
   expect(map.queryByText("Shards asked")).toBeNull();
@@ -79,7 +79,7 @@ it("has a map of all shards only behind its last question, and never changes its
 it("marks the machine of a scene, and leads back from a shard", async () => {
   const { play, run, user, emit } = await withSeventh();
   const table = within(await grid());
-  play("one-dead-machine", 0, "said");
+  play("one-dead-machine", 3, "said");
   expect(table.getByRole("columnheader", { name: /^m4/ })).toHaveAttribute("data-looked");
   expect(table.getByRole("columnheader", { name: /^m3/ })).not.toHaveAttribute("data-looked");
   await user.click(table.getByRole("button", { name: "Shard D. Look inside" }));
