@@ -59,6 +59,8 @@ export interface VerdictReport {
 /** The state of one replica at the end. */
 export interface ReplicaReport {
   readonly alive: boolean;
+  /** "voter", "learner", "newcomer", "removed" or "left"; only once there was an order. */
+  readonly membership?: string;
   readonly role: string;
   readonly term: number;
   readonly commitIndex: number;
@@ -126,6 +128,13 @@ export interface Report {
   readonly verdicts: Readonly<Record<string, VerdictReport>>;
   /** Replicas by name, such as `r1`. */
   readonly replicas: Readonly<Record<string, ReplicaReport>>;
+  /** Names of the members at the end and of those that have left, and the orders that wait; only once there was an order. */
+  readonly members?: {
+    readonly voters: readonly string[];
+    readonly learners: readonly string[];
+    readonly left: readonly string[];
+    readonly openOrders: number;
+  };
   readonly messages: { readonly sent: number; readonly delivered: number; readonly dropped: number };
   /** Numbers of searches that all, some or none of the asked shards answered. `skipped` searches were never sent. */
   readonly answers?: {

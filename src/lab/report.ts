@@ -1,10 +1,13 @@
 /** The report on a run, one JSON object. docs/scenario-format.md has its schema. */
+
 import { hashText } from "../base/hash.ts";
 import { nameOf } from "../base/ids.ts";
 import { toMillis, toSeconds, ZERO } from "../base/units.ts";
 import type { Requirement } from "../data/scenarios/requirements.ts";
+import { membershipOf, membersNow } from "../model/cluster/group.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import type { Member } from "../model/cluster/world.ts";
+import { votersOf } from "../model/protocol/members.ts";
 import { type Verdict, type VerdictName, WITHIN_REGIONS } from "../model/protocol/verdict.ts";
 import type { Availability } from "../model/watch/availability.ts";
 import type { RunLatencies } from "../model/watch/latencies.ts";
@@ -81,6 +84,7 @@ function replicaReport(state: ClusterState, leader: Member | undefined, member: 
   const { status } = member;
   return {
     alive: member.alive,
+    ...(state.group && { membership: membershipOf(state, member.id) }),
     role: status.role,
     term: status.currentTerm,
     commitIndex: status.commitIndex,
@@ -90,6 +94,14 @@ function replicaReport(state: ClusterState, leader: Member | undefined, member: 
     lagSeconds: toSeconds(lagOf(state, leader, member).lag),
     queueDepth: queueDepthOf(leader, member),
   };
+}
+
+function membersReport(state: ClusterState): Pick<Report, "members"> {
+  if (state.group === undefined) return {};
+  const members = membersNow(state);
+  const { left, orders } = state.group;
+  const [voters, learners] = [votersOf(members).map(nameOf), members.learners.map(nameOf)];
+  return { members: { voters, learners, left: left.map(nameOf), openOrders: orders.length } };
 }
 
 /** The report on a cluster in its present state. `measured` has the measurements of the whole run. */
@@ -138,6 +150,7 @@ export function reportOn(state: ClusterState, measured: Measured): Report {
         .map((verdict) => [verdict.name, verdictReport(verdict, latencyMs.client.read.count)]),
     ),
     replicas: Object.fromEntries(members.map((member) => [nameOf(member.id), replicaReport(state, leader, member)])),
+    ...membersReport(state),
     messages: {
       sent: counters.messagesSent,
       delivered: counters.messagesDelivered,

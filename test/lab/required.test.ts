@@ -19,9 +19,9 @@ function scenarioOf(parts: object): Scenario {
 
 /** Every number and every list of a report, and nothing else. */
 type Figures<Part> = {
-  readonly [Key in keyof Part as Part[Key] extends string | boolean ? never : Key]-?: NonNullable<Part[Key]> extends
-    | number
-    | readonly unknown[]
+  readonly [Key in keyof Part as NonNullable<Part[Key]> extends string | boolean ? never : Key]-?: NonNullable<
+    Part[Key]
+  > extends number | readonly unknown[]
     ? Unit
     : Figures<NonNullable<Part[Key]>>;
 };

@@ -61,9 +61,9 @@ function anyTrouble(rng: RngState, state: ClusterState): Command {
   return { kind: "setNetwork", quality: { ...DEFAULT_NETWORK.quality, ...faults } };
 }
 
-/** Troubles a run for `steps` commands, mends everything, and lets it come to rest. `look` follows each command. */
-export function changingRun(seed: number, steps = 30, look?: (group: GroupRun) => void): GroupRun {
-  const group = new GroupRun(changingConfig(seed));
+/** Troubles a run for `steps` commands, mends everything, and lets it come to rest. */
+export function changingRun(seed: number, steps = 30, config = changingConfig(seed)): GroupRun {
+  const group = new GroupRun(config);
   const { run } = group;
   const { state } = run;
   const rng = rngStream(seed, Stream.faults, 22);
@@ -72,7 +72,6 @@ export function changingRun(seed: number, steps = 30, look?: (group: GroupRun) =
     const isChange = nextChance(rng, 0.4) && (state.group?.orders.length ?? 0) < 3;
     const command = isChange ? anyChange(rng, state) : anyTrouble(rng, state);
     if (commandProblem(state, command) === undefined) run.command(command);
-    look?.(group);
   }
   run.command({ kind: "heal" });
   run.command({ kind: "setNetwork", quality: DEFAULT_NETWORK.quality });

@@ -59,6 +59,7 @@ const ofCluster = {
       queueDepth: "count",
     },
   },
+  members: { voters: "count", learners: "count", left: "count", openOrders: "count" },
   messages: { sent: "count", delivered: "count", dropped: "count" },
 } as const satisfies Units;
 

@@ -96,6 +96,10 @@ function indexedProblem(state: World, { index }: Extract<Command, { kind: "setSe
   return index.replicas.map((id) => memberProblem(state, "replicas", id)).find((wrong) => wrong !== undefined);
 }
 
+function haveChanged({ group }: World): boolean {
+  return group !== undefined && (group.committed !== undefined || group.orders.some(({ kind }) => kind === "members"));
+}
+
 /** The reason why `command` cannot be carried out, either in any run like this one or only now; undefined if it can. */
 export function commandProblem(state: World, command: Command): Problem {
   const config = state.group === undefined ? state.config : { ...state.config, cluster: clusterNow(state) };
@@ -130,6 +134,10 @@ function momentaryProblem(state: World, command: Command): Problem {
     case "restartAll":
     case "cancelOrder":
       return orderProblem(state, command);
+    case "setLeaderless":
+      return command.settings.quorumOf === "region" && haveChanged(state)
+        ? problem("quorumOf", "Quorums count the replicas of all regions once members have changed.")
+        : undefined;
     case "setMembership":
       return state.group === undefined || command.changeCounts === (state.config.cluster.changeCounts ?? "written")
         ? undefined

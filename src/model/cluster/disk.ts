@@ -6,7 +6,6 @@ import type { Rules } from "../protocol/config.ts";
 import type { Embedding } from "../protocol/item.ts";
 import { BLANK_SNAPSHOT_INDEX, type Disk, type DiskChange, type Entry, type Snapshot } from "../protocol/log.ts";
 import { lastLogIndex, termAt } from "../replica/log.ts";
-import { newDisk } from "../replica/state.ts";
 import { embeddingOf, unitVector } from "../vector/embedding.ts";
 import {
   changePeerDisk,
@@ -145,21 +144,17 @@ export function finishWriting(member: { readonly disk: Disk; lying: LyingDisk | 
   member.lying = undefined;
 }
 
-const blankSnapshot: Snapshot = {
+/** The snapshot on an empty disk, without even the initial data set. */
+export const BLANK_SNAPSHOT: Snapshot = {
   lastIncludedIndex: logIndex(BLANK_SNAPSHOT_INDEX),
   lastIncludedTerm: term(0),
   items: [],
   requests: [],
 };
 
-/** The disk of a newcomer, without even the initial data set. */
-export function blankDisk(): Disk {
-  return newDisk(blankSnapshot);
-}
-
 /** Removes the whole log from a disk, including the initial data set. */
 function emptyLog(disk: Disk): void {
-  disk.snapshot = blankSnapshot;
+  disk.snapshot = BLANK_SNAPSHOT;
   disk.entries = [];
   disk.damaged = undefined;
   if (disk.peerDisk !== undefined) disk.peerDisk = newPeerDisk(disk.peerDisk.rule);

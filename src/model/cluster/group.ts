@@ -4,8 +4,17 @@ import type { ClusterConfig } from "../protocol/config.ts";
 import type { ReplicaEvent } from "../protocol/events.ts";
 import { clusterOfSize } from "../protocol/inForce.ts";
 import { compareVersions } from "../protocol/item.ts";
-import { everyoneOf, firstMembers, type Members, type Membership, type Order, votersOf } from "../protocol/members.ts";
-import type { Group, World } from "./world.ts";
+import {
+  type Configuration,
+  everyoneOf,
+  firstMembers,
+  type Members,
+  type Membership,
+  type Order,
+  unionOf,
+  votersOf,
+} from "../protocol/members.ts";
+import type { Group, Member, World } from "./world.ts";
 
 /** The parts of a run that say who belongs to its group. */
 export type Grouped = Readonly<Pick<World, "config" | "group">>;
@@ -51,14 +60,25 @@ export function standsBeside(world: Grouped & Pick<World, "members">, home: Repl
   return voters.find((id) => id > home) ?? voters[0] ?? home;
 }
 
+/** Takes a configuration as the last committed one. */
+export function noteCommittedMembers(group: Group, configuration: Configuration): void {
+  group.committed = configuration;
+  group.haveVoted = unionOf(group.haveVoted, configuration.members.voters);
+}
+
+/** The replicas that have not left. */
+export function remainingIn(world: Grouped & Pick<World, "members">): readonly Member[] {
+  const { group, members } = world;
+  return group === undefined ? members : members.filter(({ id }) => !group.left.includes(id));
+}
+
 /** Follows a fact of a replica. Returns the orders that it ends. */
 export function noteInGroup(group: Group, id: ReplicaId, fact: ReplicaEvent): readonly Order[] {
   const { committed } = group;
   switch (fact.kind) {
     case "membersCommitted":
-      if (committed !== undefined && compareVersions(fact.configuration, committed) <= 0) return [];
-      group.committed = fact.configuration;
-      group.haveVoted = [...new Set([...group.haveVoted, ...fact.configuration.members.voters])];
+      if (committed === undefined || compareVersions(fact.configuration, committed) > 0)
+        noteCommittedMembers(group, fact.configuration);
       return [];
     case "membersUndone":
       // A committed configuration is undone only where two majorities have decided.

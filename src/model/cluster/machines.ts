@@ -3,8 +3,8 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { interleave, type Machine } from "../../base/interleave.ts";
 import { type RngState, rngStream, Stream } from "../../base/rng.ts";
 import type { Micros } from "../../base/units.ts";
-import { createPeer, type PeerState } from "../leaderless/state.ts";
-import { nextPeerTimerAt, peer, peerStatus, peerTimer } from "../leaderless/step.ts";
+import type { PeerState } from "../leaderless/state.ts";
+import { nextPeerTimerAt, peer, peerStatus, peerTimer, startPeer } from "../leaderless/step.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../protocol/config.ts";
 import type { Disk } from "../protocol/log.ts";
 import type { Conditions, Effect, ReplicaInput, ReplicaStatus } from "../protocol/step.ts";
@@ -55,7 +55,7 @@ const MACHINES: Readonly<Record<ClusterKind, ReplicaMachine>> = {
     status: statusOf,
   },
   leaderless: {
-    create: createPeer,
+    create: startPeer,
     accept: (state: PeerState, input, at) => processInput(peer, state, input, at),
     nextTimerAt: nextPeerTimerAt,
     dueTimer: peerTimer,

@@ -3,9 +3,10 @@ import { type Address, type ReplicaId, replicaId } from "../../base/ids.ts";
 import { newLink } from "../network/link.ts";
 import { linkKey, replaceCuts } from "../network/network.ts";
 import type { RunConfig } from "../protocol/config.ts";
-import { blankDisk } from "./disk.ts";
+import { BLANK_SNAPSHOT } from "./disk.ts";
 import { reportWorld } from "./facts.ts";
 import { membersNow } from "./group.ts";
+import { worldOf } from "./kinds.ts";
 import { type ClusterState, newMember } from "./state.ts";
 import { liveLeader } from "./world.ts";
 
@@ -50,7 +51,10 @@ function link(state: ClusterState, id: ReplicaId): void {
 export function addNewcomer(state: ClusterState, beside = inSmallestRegion(state)): ReplicaId {
   const id = replicaId(state.members.length + 1);
   link(state, id);
-  state.members = [...state.members, newMember(id, blankDisk())];
+  state.members = [
+    ...state.members,
+    newMember(id, worldOf(state.config.cluster).firstDisk(BLANK_SNAPSHOT, state.config.cluster)),
+  ];
   if (beside !== undefined) state.config = placedBeside(state.config, id, beside);
   reportWorld(state, state.now, { kind: "replicaAdded", replicaId: id });
   return id;

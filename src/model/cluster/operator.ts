@@ -5,12 +5,14 @@
 import { type LogIndex, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, later, type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
 import { type Command, killOf } from "../protocol/commands.ts";
+import { kindOfCluster } from "../protocol/config.ts";
 import { everyoneOf, type MemberOrder, type Order, type RestartOrder } from "../protocol/members.ts";
 import { finishWriting } from "./disk.ts";
 import { reportWorld } from "./facts.ts";
 import { stopProcess, tellReplica } from "./faults.ts";
 import { membershipOf, membersNow, takeOrders } from "./group.ts";
 import { mendLater } from "./mending.ts";
+import { changePeers } from "./peerMembers.ts";
 import type { ClusterState } from "./state.ts";
 import { type Group, type Lifecycle, liveLeader, type Member, type OperatorWork } from "./world.ts";
 
@@ -28,10 +30,12 @@ interface Look {
 
 /** Lets the operator look at the group, and sets the instant of the next look. */
 export function lookAtGroup(state: ClusterState, group: Group): Look {
+  const [first] = group.orders;
+  const isLed = kindOfCluster(state.config.cluster) === "led";
+  if (!isLed) changePeers(state, group, first?.kind === "members" ? first : undefined);
   const stopped = state.members.flatMap((member) =>
     isDue(state, group, member) ? endReplica(state, group, member) : [],
   );
-  const [first] = group.orders;
   const command =
     first && (first.kind === "restarts" ? restartNext(state, group, first) : handOver(state, group, first));
   if (command === undefined) tellLeader(state, group);
@@ -43,6 +47,8 @@ export function lookAtGroup(state: ClusterState, group: Group): Look {
 /** True for a replica that has heard of its removal and still runs, and for a newcomer that no order is about. */
 function isDue(state: ClusterState, { orders }: Group, { id, alive }: Member): boolean {
   const membership = membershipOf(state, id);
+  // Without a leader the operator itself tells a replica of its removal.
+  if (membership === "removed") return kindOfCluster(state.config.cluster) === "leaderless";
   if (membership !== "newcomer") return membership === "left" && alive;
   return !orders.some((order) => order.kind === "members" && [...order.joining, ...order.leaving].includes(id));
 }
@@ -100,9 +106,16 @@ function tellLeader(state: ClusterState, group: Group): void {
   tellReplica(state, leader.id, { kind: "orders", orders });
 }
 
-/** True once a restarted replica follows a leader, and has applied all that was committed when it came back. */
+/**
+ * True once a restarted replica follows a leader, and has applied all that was committed when it came back. Without a
+ * leader: once it has got the writes that were kept for it.
+ */
 function hasCaughtUp(state: ClusterState, work: OperatorWork, id: ReplicaId): boolean {
   const [leader, member] = [liveLeader(state), state.members[slotOf(id)]];
+  if (member?.disk.peerDisk !== undefined) {
+    const keepsFor = ({ alive, disk }: Member) => alive && disk.peerDisk?.hints.some(({ to }) => to === id) === true;
+    return member.alive && !state.members.some(keepsFor);
+  }
   if (leader === undefined || member?.alive !== true || member.status.leaderId !== leader.id) return false;
   const target: LogIndex = work.target ?? leader.status.commitIndex;
   work.target = target;

@@ -2,6 +2,8 @@
 import { MAX_REPLICAS, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, micros, ZERO } from "../../base/units.ts";
 import type { Command } from "../protocol/commands.ts";
+import { kindOfCluster } from "../protocol/config.ts";
+import { countsOwnRegion } from "../protocol/inForce.ts";
 import { type MemberOrder, type Order, unionOf } from "../protocol/members.ts";
 import { reportWorld } from "./facts.ts";
 import { expectedBy, membersNow, takeOrders } from "./group.ts";
@@ -68,6 +70,9 @@ function takingBackProblem({ group }: World, order: Order | undefined): Problem 
 
 /** The reason why the operator cannot take this command now; undefined if it can. */
 export function orderProblem(world: World, command: OrderCommand): Problem {
+  if (countsOwnRegion(world.config.cluster) && command.kind !== "restartAll" && command.kind !== "cancelOrder") {
+    return problem("replicaId", "Members change only where quorums count the replicas of all regions.");
+  }
   switch (command.kind) {
     case "addReplica":
       return (command.beside && memberProblem(world, "beside", command.beside)) ?? roomProblem(world, "replicaId", 1);
@@ -102,7 +107,8 @@ type Change = Pick<MemberOrder, "joining" | "leaving"> & Partial<Pick<MemberOrde
 /** Puts a change on the list: as one order, or one for each replica where voters change one at a time. */
 function order(state: ClusterState, group: Group, change: Change): void {
   const { rules, membershipChange = "single" } = state.config.cluster;
-  const { joining, leaving, handOver = false, way = membershipChange } = change;
+  const usual = kindOfCluster(state.config.cluster) === "led" ? membershipChange : "single";
+  const { joining, leaving, handOver = false, way = usual } = change;
   const learns = change.learns !== false && rules.learnersFirst && way !== "atOnce";
   // The newcomers join first. The other way round would throw away a copy that may come back.
   const steps =

@@ -58,9 +58,9 @@ export class Past {
     for (const message of chronicle.messages) this.#messages.set(message.id, message);
   }
 
-  /** Ids of all replicas of the cluster. */
+  /** Ids of all replicas of the cluster but those that had left before. */
   get replicas(): readonly ReplicaId[] {
-    return this.chronicle.beginning.map(({ replicaId }) => replicaId);
+    return this.chronicle.beginning.flatMap(({ replicaId, hasLeft }) => (hasLeft ? [] : [replicaId]));
   }
 
   event(id: EventId | undefined): ChronicleEvent | undefined {

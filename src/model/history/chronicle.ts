@@ -1,5 +1,7 @@
 /** Writes a chronicle: observes a copy of a run while a span is computed again, and writes down every event. */
+
 import { type Address, isReplica, type ReplicaId, slotOf } from "../../base/ids.ts";
+import { hasLeft } from "../cluster/group.ts";
 import { type AnyReplica, hasLog } from "../cluster/machines.ts";
 import type { RunObserver } from "../cluster/observer.ts";
 import type { Run } from "../cluster/run.ts";
@@ -99,6 +101,7 @@ export class Chronicler implements RunObserver {
   /** For each link that is cut, the event that cut it; undefined if that event is not known. */
   readonly #cutBy = new Map<string, EventId | undefined>();
   readonly #downSince = new Map<ReplicaId, EventId>();
+  #beginning: readonly BeginningOf[] = [];
   #events: OpenEvent[] = [];
   #current: OpenEvent | undefined;
   /** True after a command, until its effect on the links is noted. */
@@ -118,24 +121,31 @@ export class Chronicler implements RunObserver {
     return this.#events.length;
   }
 
-  /** Begins to write, and forgets earlier events. Returns the state of every replica at this point. */
-  begin(): readonly BeginningOf[] {
+  /** Begins to write, and forgets earlier events. */
+  begin(): void {
     this.#isWriting = true;
     this.#events = [];
     this.#current = undefined;
     this.#messages = new Map(this.#underWay);
-    return this.run.state.members.map(({ id, alive, conditions }) => {
+    const { state } = this.run;
+    this.#beginning = state.members.map(({ id, alive, conditions }) => {
       const replica = this.run.replicas.get(id);
       const standing = alive && replica !== undefined ? standingOf(replica) : undefined;
-      return { replicaId: id, alive, paused: conditions.paused, standing };
+      return {
+        replicaId: id,
+        alive,
+        paused: conditions.paused,
+        standing,
+        ...(hasLeft(state, id) && { hasLeft: true }),
+      };
     });
   }
 
-  /** The events and messages written since {@link begin}. */
-  end(): Pick<Chronicle, "events" | "messages"> {
+  /** The state of every replica at {@link begin}, and the events and messages written since. */
+  end(): Pick<Chronicle, "beginning" | "events" | "messages"> {
     this.#isWriting = false;
     const messages = [...this.#messages.values()].map((message) => ({ ...message }));
-    return { events: this.#events, messages: messages.sort((a, b) => a.id - b.id) };
+    return { beginning: this.#beginning, events: this.#events, messages: messages.sort((a, b) => a.id - b.id) };
   }
 
   replica(id: ReplicaId, { at, timer, effects }: StepRecord, flight: Flight | undefined): void {
@@ -180,6 +190,13 @@ export class Chronicler implements RunObserver {
   }
 
   fact(event: ClusterEvent): void {
+    if (event.fact.kind === "replicaAdded" && this.#isWriting) {
+      const { replicaId } = event.fact;
+      this.#beginning = [
+        ...this.#beginning,
+        { replicaId, alive: true, paused: false, standing: undefined, joinsAt: event.at },
+      ];
+    }
     if (event.source === "world" && isOfCommand(event.fact)) {
       this.#command(event, event.fact);
     } else {

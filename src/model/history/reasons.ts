@@ -99,7 +99,20 @@ function replicaReasons(
     case "electionStarted":
       return electionReasons(past, event, who, fact);
     case "steppedDown":
-      return stepDownReasons(past, event, who, fact);
+      return fact.reason === "removed" ? [changeStep(past, event)] : stepDownReasons(past, event, who, fact);
+    case "membersCommitted":
+    case "changeDone":
+    case "removalHeard":
+      return [changeStep(past, event)];
+    case "membersWritten":
+    case "changeRefused":
+      return [
+        factStep(
+          past,
+          past.lastCommand(ORDERING, event, () => true),
+          "commandDone",
+        ),
+      ];
     case "leaderHeard":
       return [leaderStep(past, fact.leader, fact.term, event)];
     case "rolledBack": {
@@ -117,7 +130,7 @@ function replicaReasons(
     case "transferFailed":
       return [factStep(past, past.lastFault(["transfer"], fact.to, event), "commandDone")];
     case "promoted":
-      return [factStep(past, past.lastFault(["promote"], who, event), "commandDone")];
+      return [factStep(past, past.lastFault(["promote", "forceNewCluster"], who, event), "commandDone")];
     case "damageFound":
       return [factStep(past, past.lastFault(["corrupt"], who, event), "commandDone")];
     case "snapshotInstalled": {
@@ -142,6 +155,23 @@ function replicaReasons(
     default:
       return senderStep(past, event);
   }
+}
+
+/** The commands after which a leader changes members. */
+const ORDERING = [
+  "addReplica",
+  "removeReplica",
+  "replaceReplica",
+  "changeMembers",
+  "cancelOrder",
+  "forceNewCluster",
+] as const;
+
+/** The step for the last change of members that a leader wrote up to `event`. */
+function changeStep(past: Past, event: ChronicleEvent): ClaimStep {
+  const isIt = (other: ChronicleEvent) =>
+    other !== event && past.isBefore(other, event) && factOf(other, "membersWritten") !== undefined;
+  return factStep(past, past.chronicle.events.findLast(isIt), "membersWritten");
 }
 
 function clientReasons(past: Past, event: ChronicleEvent, fact: ClusterEvent["fact"]): readonly ClaimStep[] {

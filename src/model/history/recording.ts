@@ -2,7 +2,7 @@
 import { earlier, type Micros } from "../../base/units.ts";
 import { runWithIndexes } from "../cluster/indexes.ts";
 import type { Run } from "../cluster/run.ts";
-import type { BeginningOf, Chronicle, ChronicleSpan } from "../protocol/chronicle.ts";
+import type { Chronicle, ChronicleSpan } from "../protocol/chronicle.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import { monitorOf } from "../watch/monitor.ts";
 import { Chronicler } from "./chronicle.ts";
@@ -15,7 +15,7 @@ export class Recording {
   readonly chronicler: Chronicler;
   readonly #commands: RunInputs["commands"];
   readonly #span: ChronicleSpan;
-  #beginning: readonly BeginningOf[] | undefined;
+  #hasBegun = false;
   #isCut = false;
 
   /**
@@ -33,9 +33,10 @@ export class Recording {
   advance(enough: () => boolean = () => false): boolean {
     const { from, to, limit } = this.#span;
     const { chronicler } = this;
-    if (this.#beginning === undefined) {
+    if (!this.#hasBegun) {
       if (!this.#goTo(from, enough)) return false;
-      this.#beginning = chronicler.begin();
+      chronicler.begin();
+      this.#hasBegun = true;
     }
     const isFull = () => chronicler.size >= limit;
     const arrived = this.#goTo(to, () => isFull() || enough());
@@ -48,7 +49,7 @@ export class Recording {
     const { from, to } = this.#span;
     const written = this.chronicler.end();
     const last = written.events.at(-1)?.at ?? from;
-    return { from, to: this.#isCut ? last : to, isCut: this.#isCut, beginning: this.#beginning ?? [], ...written };
+    return { from, to: this.#isCut ? last : to, isCut: this.#isCut, ...written };
   }
 
   /** Computes the run up to `until`, before the events and commands of that instant. Returns true if it got there. */

@@ -5,9 +5,10 @@ import { after } from "../../base/units.ts";
 import { leaderlessOf } from "../protocol/inForce.ts";
 import { compareVersions } from "../protocol/item.ts";
 import type { CompareTrees, HeldVersion, SendVersions, StoredVersion, TreesDiffer } from "../protocol/leaderless.ts";
-import { othersOf, ownDuration } from "../replica/state.ts";
+import { ownDuration } from "../replica/state.ts";
 import { dropOldHints } from "./handoff.ts";
 import { heldOf, itemIdOf, setVersions } from "./holding.ts";
+import { othersOf } from "./members.ts";
 import { differingLeaves, leafOf } from "./tree.ts";
 import { isForgotten, send, type Turn } from "./turn.ts";
 
@@ -52,7 +53,7 @@ function tidy(turn: Turn): void {
 }
 
 /** Ids of all items under each of `leaves`, including deleted items. */
-function idsUnder({ state }: Turn, leaves: readonly number[]): ReadonlyMap<number, readonly string[]> {
+export function idsUnder({ state }: Turn, leaves: readonly number[]): ReadonlyMap<number, readonly string[]> {
   const under = new Map<number, string[]>(leaves.map((leaf) => [leaf, []]));
   const note = (id: string) => void under.get(leafOf(id))?.push(id);
   for (const id of state.store.items.keys()) if (itemIdOf(id) === id) note(id);

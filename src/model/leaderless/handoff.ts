@@ -3,6 +3,7 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { after, earlier, micros } from "../../base/units.ts";
 import { leaderlessOf } from "../protocol/inForce.ts";
 import { COORDINATION_TIMEOUT, HINT_WINDOW, type Hint, type StoredVersion } from "../protocol/leaderless.ts";
+import { writersOf } from "./members.ts";
 import type { PeerState } from "./state.ts";
 import { changeHints, report, send, type Turn } from "./turn.ts";
 
@@ -59,6 +60,8 @@ export function dropOldHints(turn: Turn): void {
   const { state, at } = turn;
   // Writes are kept for less time than deletes are remembered; otherwise a kept write could bring back a deleted item.
   const lasts = earlier(HINT_WINDOW, micros(leaderlessOf(state.config).tombstoneGrace / 2));
-  const old = state.hints.filter(({ keptAt }) => after(keptAt, lasts) <= at);
+  // The successor of a replica that has left has fetched all that was kept for that one.
+  const members = writersOf(state.config);
+  const old = state.hints.filter(({ keptAt, to }) => after(keptAt, lasts) <= at || !members.includes(to));
   changeHints(turn, [], old);
 }

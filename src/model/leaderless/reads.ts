@@ -9,11 +9,11 @@ import { compareVersions, type Version } from "../protocol/item.ts";
 import { COORDINATION_TIMEOUT, type StoredVersion } from "../protocol/leaderless.ts";
 import type { RequestId } from "../protocol/log.ts";
 import type { StoreAnswer } from "../protocol/messages.ts";
-import { othersOf } from "../replica/state.ts";
 import { nextNumber } from "./handoff.ts";
 import { heldOf, shownItems } from "./holding.ts";
+import { countedAmong, hasReadQuorum, hasWriteQuorum, othersOf, readersOf } from "./members.ts";
 import type { OpenRead } from "./state.ts";
-import { countsTowardsQuorum, reply, send, storeVersions, type Turn } from "./turn.ts";
+import { reply, send, storeVersions, type Turn } from "./turn.ts";
 import { mergedVersions } from "./versions.ts";
 
 /** Handles a client's read of one item: asks all replicas for their versions of the item. */
@@ -23,6 +23,7 @@ export function takeRead(turn: Turn, client: Address, requestId: RequestId, id: 
   const deadline = after(at, COORDINATION_TIMEOUT);
   const read: OpenRead = {
     ...{ kind: "read", operation, client, requestId, deadline, id },
+    asked: readersOf(state.config),
     answers: [],
     repairing: undefined,
     isAnswered: false,
@@ -31,7 +32,7 @@ export function takeRead(turn: Turn, client: Address, requestId: RequestId, id: 
   const own = heldOf(state, id);
   // All versions are asked for, not only newer ones: another replica may have one that conflicts with the newest.
   const known = [[id, undefined]] as const;
-  for (const other of othersOf(state)) send(turn, other, { kind: "askVersions", operation, known });
+  for (const other of othersOf(state, read.asked)) send(turn, other, { kind: "askVersions", operation, known });
   hearHeld(turn, read, state.id, own);
 }
 
@@ -55,9 +56,16 @@ export function hearHeld(turn: Turn, read: OpenRead, from: ReplicaId, held: read
   read.answers.push({ from, held });
   const { readRepair } = leaderlessOf(state.config);
   const isFirst = !read.isAnswered && read.repairing === undefined;
-  const counted = read.answers.filter((answer) => countsTowardsQuorum(turn, answer.from));
-  if (isFirst && counted.length >= state.config.readQuorum) decide(turn, read, counted);
-  const isLast = read.answers.length === state.config.replicaCount;
+  const heard = read.answers.map((answer) => answer.from);
+  if (isFirst && hasReadQuorum(state, read.asked, heard)) {
+    const counted = countedAmong(state, read.asked, heard);
+    decide(
+      turn,
+      read,
+      read.answers.filter((answer) => counted.includes(answer.from)),
+    );
+  }
+  const isLast = read.asked.every((id) => heard.includes(id));
   if (read.isAnswered && readRepair !== "off") repairOlder(turn, read);
   if (read.isAnswered && isLast) state.open.delete(read.operation);
 }
@@ -69,7 +77,7 @@ function decide(turn: Turn, read: OpenRead, counted: OpenRead["answers"]): void 
   const copies = counted.filter(({ held }) => hasAll(held, newest)).map(({ from }) => from);
   const isBlocking = leaderlessOf(state.config).readRepair === "blocking";
   // An item that was never written needs no copies.
-  if (!isBlocking || newest.length === 0 || copies.length >= state.config.writeQuorum) {
+  if (!isBlocking || newest.length === 0 || hasWriteQuorum(state, copies)) {
     answer(turn, read, newest);
     return;
   }
@@ -88,8 +96,7 @@ export function hearRepaired(turn: Turn, read: OpenRead, from: ReplicaId): void 
   const { repairing } = read;
   if (repairing === undefined || repairing.copies.includes(from)) return;
   repairing.copies.push(from);
-  const copies = repairing.copies.filter((id) => countsTowardsQuorum(turn, id));
-  if (read.isAnswered || copies.length < turn.state.config.writeQuorum) return;
+  if (read.isAnswered || !hasWriteQuorum(turn.state, repairing.copies)) return;
   answer(turn, read, repairing.newest);
   turn.state.open.delete(read.operation);
 }

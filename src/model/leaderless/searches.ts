@@ -11,15 +11,15 @@ import { compareVersions, type Neighbour } from "../protocol/item.ts";
 import { COORDINATION_TIMEOUT, type ConflictRule, type StoredVersion } from "../protocol/leaderless.ts";
 import type { RequestId, Snapshot } from "../protocol/log.ts";
 import type { Question } from "../protocol/messages.ts";
-import { othersOf } from "../replica/state.ts";
 import { storeOf } from "../replica/store.ts";
 import { nearestOf } from "../vector/nearest.ts";
 import { nearestHere } from "./answering.ts";
 import { nextNumber } from "./handoff.ts";
 import { heldOf, itemIdOf, showHeld } from "./holding.ts";
+import { countedAmong, hasReadQuorum, othersOf, readersOf } from "./members.ts";
 import { answered } from "./reads.ts";
 import type { OpenSearch } from "./state.ts";
-import { countsTowardsQuorum, reply, send, type Turn } from "./turn.ts";
+import { reply, send, type Turn } from "./turn.ts";
 import { mergedVersions } from "./versions.ts";
 
 /** Handles a client's search: asks all replicas for their nearest items. */
@@ -33,6 +33,7 @@ export function takeSearch(
   const search: OpenSearch = {
     ...{ kind: "search", operation: nextNumber(state), client, requestId, deadline: after(at, COORDINATION_TIMEOUT) },
     ...{ query, k },
+    asked: readersOf(state.config),
     depth: k,
     lists: [],
     confirming: undefined,
@@ -45,7 +46,7 @@ function askAll(turn: Turn, search: OpenSearch): void {
   const { state } = turn;
   const { query, depth: k, operation } = search;
   state.open.set(operation, search);
-  for (const other of othersOf(state)) send(turn, other, { kind: "askNearest", operation, query, k });
+  for (const other of othersOf(state, search.asked)) send(turn, other, { kind: "askNearest", operation, query, k });
   hearNearest(turn, search, state.id, nearestHere(turn, query, k));
 }
 
@@ -73,10 +74,17 @@ function mergeLists(lists: OpenSearch["lists"], rule: ConflictRule): Neighbour[]
 /** Handles the list of its nearest items that the replica `from` has sent. After R lists, the search goes on. */
 export function hearNearest(turn: Turn, search: OpenSearch, from: ReplicaId, neighbours: readonly Neighbour[]): void {
   const { state } = turn;
-  if (search.confirming !== undefined || !countsTowardsQuorum(turn, from)) return;
+  if (search.confirming !== undefined || countedAmong(state, search.asked, [from]).length === 0) return;
   if (search.lists.some((list) => list.from === from)) return;
   search.lists.push({ from, neighbours });
-  if (search.lists.length < state.config.readQuorum) return;
+  if (
+    !hasReadQuorum(
+      state,
+      search.asked,
+      search.lists.map((list) => list.from),
+    )
+  )
+    return;
   const { confirmNeighbours, conflictRule } = leaderlessOf(state.config);
   const found = mergeLists(search.lists, conflictRule);
   if (!confirmNeighbours) {

@@ -22,8 +22,25 @@ interface Coordinated {
   readonly deadline: Micros;
 }
 
+/** An operation that asks replicas. Only those count that answered reads when it began. */
+interface Asking extends Coordinated {
+  readonly asked: readonly ReplicaId[];
+}
+
+/** The fetching of everything from one other replica, range by range. */
+export interface Fetch {
+  readonly from: ReplicaId;
+  /** The range that is asked for, under the number `operation`; the number of ranges once all have arrived. */
+  range: number;
+  operation: number;
+  askAt: Micros;
+  tries: number;
+  /** True once all ranges are on disk. */
+  isStored: boolean;
+}
+
 /** A write whose coordinator first asks the replicas for the present versions of the item. */
-export interface AskingWrite extends Coordinated {
+export interface AskingWrite extends Asking {
   readonly kind: "asking";
   readonly write: WriteOperation;
   readonly answered: ReplicaId[];
@@ -38,7 +55,7 @@ export interface OpenWrite extends Coordinated {
   isAnswered: boolean;
 }
 
-export interface OpenRead extends Coordinated {
+export interface OpenRead extends Asking {
   readonly kind: "read";
   readonly id: string;
   /** The replicas that have answered, each with the versions that it has, including those sent to it since. */
@@ -48,7 +65,7 @@ export interface OpenRead extends Coordinated {
   isAnswered: boolean;
 }
 
-export interface OpenSearch extends Coordinated {
+export interface OpenSearch extends Asking {
   readonly kind: "search";
   readonly query: Embedding;
   readonly k: number;
@@ -92,6 +109,9 @@ export interface PeerState extends Running, Holder {
   compareAt: Micros;
   /** The replicas that this replica will compare with in the present round, in order; if empty, a new round begins. */
   partners: readonly ReplicaId[];
+  /** The fetches for the change of members with the number `fetchesFor`; empty if none are asked for. */
+  fetches: readonly Fetch[];
+  fetchesFor: LogIndex | undefined;
   /** For each sync in progress, the oldest first, the numbers of the writes that are on this disk when it ends. */
   syncs: number[][];
   /** Numbers of the writes that this replica has stored since the last sync began. */
@@ -136,6 +156,8 @@ export function createPeer(
     unconfirmed: new Map(),
     compareAt: firstComparison({ rng }, config, at),
     partners: [],
+    fetches: [],
+    fetchesFor: undefined,
     syncs: [],
     written: [],
     synced: [],

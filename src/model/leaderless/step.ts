@@ -3,7 +3,7 @@
  * uses no clock and no I/O, and draws random numbers only from the stream in its state.
  */
 import { type Address, isReplica, type ReplicaId } from "../../base/ids.ts";
-import { type Micros, NEVER, ZERO } from "../../base/units.ts";
+import { earlier, type Micros, NEVER, ZERO } from "../../base/units.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
 import { leaderlessOf } from "../protocol/inForce.ts";
 import { type HeldVersions, LEADERLESS_KINDS, type LeaderlessMessage } from "../protocol/leaderless.ts";
@@ -15,13 +15,16 @@ import { adoptIndex } from "../replica/searchIndex.ts";
 import { machineTimer, nextTimerBefore, TIMER_INPUTS } from "../replica/timers.ts";
 import { storeSent, tellNearest, tellVersions } from "./answering.ts";
 import { compareNext, sendAsked, settleDifferences, tellDifferences } from "./comparing.ts";
+import { askForRanges, hearRange, nextFetchAt, noteFetchStored, planFetches, tellRange } from "./fetching.ts";
 import { handOver, hearHandedOver } from "./handoff.ts";
 import { setVersions } from "./holding.ts";
+import { writersOf } from "./members.ts";
 import { hearHeld, hearRepaired, takeRead } from "./reads.ts";
 import { hearConfirmed, hearNearest, takeSearch } from "./searches.ts";
-import { firstComparison, type PeerState } from "./state.ts";
+import { createPeer, firstComparison, type PeerState } from "./state.ts";
+import { RANGES } from "./tree.ts";
 import { type Turn, upkeepAt } from "./turn.ts";
-import { giveUpWrite, hearCopy, hearKnown, keepUnconfirmed, takeWrite } from "./writes.ts";
+import { giveUpWrite, hearCopy, hearKnown, keepUnconfirmed, rewriteFor, takeWrite } from "./writes.ts";
 
 /** Collects the effects of the present step, for all replicas of a thread. Each step first removes old effects. */
 const asked = new AskedEffects();
@@ -33,7 +36,10 @@ function effectsOf(state: PeerState, input: ReplicaInput, at: Micros): readonly 
   else if (input.kind === "configure") configure(turn, input.config);
   else if (input.kind === "timer" && input.timer === "upkeep") lookAfter(turn);
   else if (input.kind === "timer" && input.timer === "release") {
-    for (const operation of state.synced.splice(0)) hearCopy(turn, operation, state.id);
+    for (const operation of state.synced.splice(0)) {
+      hearCopy(turn, operation, state.id);
+      noteFetchStored(state, operation);
+    }
   }
   return asked.take();
 }
@@ -69,7 +75,8 @@ function hearPeer(turn: Turn, from: ReplicaId, message: LeaderlessMessage): void
       else hearStored(turn, from, message.operation);
       break;
     case "askVersions":
-      tellVersions(turn, from, message);
+      if (message.under === undefined) tellVersions(turn, from, message);
+      else tellRange(turn, from, message.operation, message.under);
       break;
     case "heldVersions":
       hearVersions(turn, from, message);
@@ -112,6 +119,7 @@ function hearVersions(turn: Turn, from: ReplicaId, message: HeldVersions): void 
       hearConfirmed(turn, open, from, message.newer);
       break;
     default:
+      hearRange(turn, message);
   }
 }
 
@@ -129,10 +137,22 @@ function lookAfter(turn: Turn): void {
     if (open.kind === "write") giveUpWrite(turn, open);
   }
   if (state.compareAt <= at) compareNext(turn);
+  askForRanges(turn);
 }
 
-function configure({ state, at, effects }: Turn, config: ClusterConfig): void {
+function configure(turn: Turn, config: ClusterConfig): void {
+  const { state, at, effects } = turn;
+  const before = state.config;
   state.config = config;
+  if (config.peers?.configuration.logIndex !== before.peers?.configuration.logIndex) {
+    const members = writersOf(config);
+    state.partners = state.partners.filter((id) => members.includes(id));
+    rewriteFor(
+      turn,
+      members.filter((id) => !writersOf(before).includes(id)),
+    );
+    planFetches(state, at);
+  }
   adoptIndex(state);
   const onlyLast = leaderlessOf(config).conflictRule === "lastWrite";
   // With another conflict rule, items with several versions are shown differently.
@@ -177,14 +197,31 @@ function endSync(state: PeerState): void {
 /** The program of a replica in a cluster without a leader, for the machine of `replica/machine.ts`. */
 export const peer: Program<PeerState> = { effectsOf, noteAllStored: () => undefined, beginSync, endSync };
 
+function dueAt(state: PeerState): Micros {
+  return earlier(upkeepAt(state), nextFetchAt(state));
+}
+
+/** Starts a replica without a leader from its disk. */
+export const startPeer: typeof createPeer = (id, config, disk, rng, at, conditions) => {
+  const state = createPeer(id, config, disk, rng, at, conditions);
+  planFetches(state, at);
+  return state;
+};
+
+function fetchedOf({ fetchesFor: change, fetches }: PeerState): Pick<ReplicaStatus, "fetched"> {
+  if (change === undefined) return {};
+  const from = fetches.filter(({ isStored }) => isStored).map((one) => one.from);
+  return { fetched: { change, from, share: Math.max(0, ...fetches.map(({ range }) => range)) / RANGES } };
+}
+
 /** Instant at which the next timer of a replica without a leader fires. */
 export function nextPeerTimerAt(state: PeerState): Micros {
-  return nextTimerBefore(state, upkeepAt(state));
+  return nextTimerBefore(state, dueAt(state));
 }
 
 /** The input that a replica in a cluster without a leader gets when its next timer fires. */
 export function peerTimer(state: PeerState): ReplicaInput {
-  return machineTimer(state, upkeepAt(state)) ?? TIMER_INPUTS.upkeep;
+  return machineTimer(state, dueAt(state)) ?? TIMER_INPUTS.upkeep;
 }
 
 /** The public state of a replica in a cluster without a leader. */
@@ -204,6 +241,7 @@ export function peerStatus(state: PeerState): ReplicaStatus {
     waitingReads: 0,
     inboxDepth: inbox.length,
     quarantined: false,
+    ...fetchedOf(state),
     nextTimerAt: nextPeerTimerAt(state),
     freshUntil: NEVER,
   };

@@ -1,5 +1,5 @@
 /** One step of a replica in progress: the state that it changes, its instant, and its effects so far. */
-import type { Address, ReplicaId } from "../../base/ids.ts";
+import type { Address } from "../../base/ids.ts";
 import { earlier, type Micros, NEVER } from "../../base/units.ts";
 import type { ReplicaEvent } from "../protocol/events.ts";
 import { leaderlessOf } from "../protocol/inForce.ts";
@@ -30,7 +30,8 @@ export function report({ effects }: Turn, event: ReplicaEvent): void {
 
 /** Sends a client the answer to the request of an operation. */
 export function reply(turn: Turn, { client: to, requestId }: OpenOperation, answer: ClientAnswer): void {
-  send(turn, to, { kind: "clientReply", requestId, answer });
+  const configuration = turn.state.config.peers?.configuration;
+  send(turn, to, { kind: "clientReply", requestId, answer, ...(configuration && { configuration }) });
 }
 
 /** True for a delete that is so old that replicas have forgotten it: they no longer compare or send it. */
@@ -62,17 +63,6 @@ export function changeHints({ state, effects }: Turn, added: readonly Hint[], go
   const removed = new Set(gone);
   state.hints = [...state.hints.filter((hint) => !removed.has(hint)), ...added];
   effects.push({ kind: "persist", change: { kind: "letters", added, gone: gone.map(({ number }) => number) } });
-}
-
-/** True if a copy or an answer of the replica `id` counts towards W or R here: that may require the same region. */
-export function countsTowardsQuorum(
-  { state }: { readonly state: Pick<PeerState, "id" | "config"> },
-  id: ReplicaId,
-): boolean {
-  const { regions } = state.config;
-  if (leaderlessOf(state.config).quorumOf === "all") return true;
-  const own = regions.find(({ replicas }) => replicas.includes(state.id));
-  return own === undefined || own.replicas.includes(id);
 }
 
 /** Instant at which the replica next has to act by itself. The maps `open` and `unconfirmed` are sorted by time. */

@@ -10,11 +10,12 @@ import type { Item, Version, WriteOperation } from "../protocol/item.ts";
 import { COORDINATION_TIMEOUT, HINT_AFTER, type StoredVersion } from "../protocol/leaderless.ts";
 import type { WriteRequest } from "../protocol/messages.ts";
 import { takesTime } from "../replica/running.ts";
-import { othersOf, ownClock } from "../replica/state.ts";
+import { ownClock } from "../replica/state.ts";
 import { keepHints, nextNumber } from "./handoff.ts";
 import { heldOf } from "./holding.ts";
+import { countedAmong, hasReadQuorum, hasWriteQuorum, othersOf, readersOf, writersOf } from "./members.ts";
 import type { AskingWrite, OpenWrite, PeerState } from "./state.ts";
-import { countsTowardsQuorum, reply, send, storeVersions, type Turn } from "./turn.ts";
+import { reply, send, storeVersions, type Turn } from "./turn.ts";
 import { mergedVersions, seenIn } from "./versions.ts";
 
 /**
@@ -47,6 +48,7 @@ export function takeWrite(turn: Turn, client: Address, request: WriteRequest): v
   const deadline = after(at, COORDINATION_TIMEOUT);
   const asking: AskingWrite = {
     ...{ kind: "asking", operation, client, requestId, deadline, write },
+    asked: readersOf(state.config),
     answered: [],
     known: own,
   };
@@ -56,7 +58,7 @@ export function takeWrite(turn: Turn, client: Address, request: WriteRequest): v
   }
   state.open.set(operation, asking);
   const known = [[write.id, own.at(-1)?.version]] as const;
-  for (const other of othersOf(state)) send(turn, other, { kind: "askVersions", operation, known });
+  for (const other of othersOf(state, asking.asked)) send(turn, other, { kind: "askVersions", operation, known });
   hearKnown(turn, asking, state.id, []);
 }
 
@@ -65,8 +67,8 @@ export function hearKnown(turn: Turn, asking: AskingWrite, from: ReplicaId, newe
   const { state } = turn;
   const { conflictRule } = leaderlessOf(state.config);
   for (const version of newer) asking.known = mergedVersions(asking.known, version, conflictRule);
-  if (countsTowardsQuorum(turn, from) && !asking.answered.includes(from)) asking.answered.push(from);
-  if (asking.answered.length < state.config.readQuorum) return;
+  if (!asking.answered.includes(from)) asking.answered.push(from);
+  if (!hasReadQuorum(state, asking.asked, asking.answered)) return;
   store(turn, asking, asking.known.at(-1)?.version.stamp?.at);
 }
 
@@ -127,14 +129,31 @@ export function hearCopy(turn: Turn, operation: number, from: ReplicaId): void {
   const write = state.open.get(operation);
   if (write?.kind !== "write" || write.copies.includes(from)) return;
   write.copies.push(from);
-  const copies = write.copies.filter((id) => countsTowardsQuorum(turn, id)).length;
-  if (!write.isAnswered && copies >= state.config.writeQuorum) {
+  countCopies(turn, write);
+}
+
+function countCopies(turn: Turn, write: OpenWrite): void {
+  const { state } = turn;
+  const { operation, copies } = write;
+  if (!write.isAnswered && hasWriteQuorum(state, copies)) {
     write.isAnswered = true;
     reply(turn, write, { kind: "acknowledged", version: write.stored.version });
   }
-  if (write.copies.length < state.config.replicaCount) return;
+  if (!writersOf(state.config).every((id) => copies.includes(id))) return;
   state.open.delete(operation);
   state.unconfirmed.delete(operation);
+}
+
+/** Goes on with the open writes after a change of members: `newcomers` get them, and the copies are counted again. */
+export function rewriteFor(turn: Turn, newcomers: readonly ReplicaId[]): void {
+  const { state } = turn;
+  for (const open of [...state.open.values()]) {
+    if (open.kind !== "write") continue;
+    const { operation, stored } = open;
+    for (const to of othersOf(state, newcomers))
+      send(turn, to, { kind: "store", operation, reason: "write", versions: heldWith(state, stored) });
+    countCopies(turn, open);
+  }
 }
 
 /** Keeps a write for the replicas that have not confirmed it in time. */
@@ -150,6 +169,6 @@ export function keepUnconfirmed(turn: Turn, operation: number): void {
 /** Ends a write at its deadline: without W copies, the client hears that the outcome is unknown. */
 export function giveUpWrite(turn: Turn, write: OpenWrite): void {
   if (turn.state.unconfirmed.has(write.operation)) keepUnconfirmed(turn, write.operation);
-  const copies = write.copies.filter((id) => countsTowardsQuorum(turn, id)).length;
+  const copies = countedAmong(turn.state, readersOf(turn.state.config), write.copies).length;
   if (!write.isAnswered) reply(turn, write, { kind: "undecided", copies });
 }

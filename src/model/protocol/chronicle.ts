@@ -83,6 +83,10 @@ export interface BeginningOf {
   readonly alive: boolean;
   readonly paused: boolean;
   readonly standing: ReplicaStanding | undefined;
+  /** True for a replica that had left its group for good. */
+  readonly hasLeft?: true;
+  /** Instant at which a newcomer starts within the chronicle; before it, the replica does not exist. */
+  readonly joinsAt?: Micros;
 }
 
 export interface Chronicle {

@@ -94,6 +94,8 @@ export interface AskVersions {
   readonly kind: "askVersions";
   readonly operation: number;
   readonly known: readonly (readonly [id: string, version: Version | undefined])[];
+  /** In place of `known`: one range of the sender's hash tree. All versions under leaves that differ are wanted. */
+  readonly under?: { readonly range: number; readonly leaves: readonly number[] };
 }
 
 export interface HeldVersions {

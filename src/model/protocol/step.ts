@@ -109,6 +109,11 @@ export interface ReplicaStatus {
   readonly handsOverTo?: ReplicaId;
   /** The members that the replica goes by; undefined while its log has no change. */
   readonly members?: Members;
+  /**
+   * Without a leader, during the change with this number: the replicas from which all is fetched and on disk, and the
+   * share of the ranges that has arrived from the furthest one.
+   */
+  readonly fetched?: { readonly change: LogIndex; readonly from: readonly ReplicaId[]; readonly share: number };
   /** Instant at which the replica's next timer fires; {@link NEVER} if none is set. */
   readonly nextTimerAt: Micros;
   /** Instant until which the replica answers bounded reads if it hears nothing more; -NEVER if it never could. */

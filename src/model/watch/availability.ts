@@ -15,7 +15,7 @@ import { hasLog } from "../cluster/machines.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Member } from "../cluster/world.ts";
-import { countsTowardsQuorum } from "../leaderless/turn.ts";
+import { hasReadQuorum, hasWriteQuorum, readersOf } from "../leaderless/members.ts";
 import { linkKey } from "../network/network.ts";
 import { kindOfCluster } from "../protocol/config.ts";
 import type { ClusterEvent, ReplicaEvent } from "../protocol/events.ts";
@@ -162,9 +162,15 @@ export class Availability {
   /** True if the coordinator gets W copies, and first R answers if the cluster asks before it writes. */
   readonly #canCoordinate = (coordinator: Member): boolean => {
     const { cluster: config } = this.#state.config;
-    const own = { state: { id: coordinator.id, config } };
-    const answers = this.#heardBy(coordinator).filter(({ id }) => countsTowardsQuorum(own, id));
-    const copies = answers.filter(({ conditions }) => !conditions.refusesWrites);
-    return copies.length >= config.writeQuorum && (!asksBeforeWriting(config) || answers.length >= config.readQuorum);
+    const own = { id: coordinator.id, config };
+    const heard = this.#heardBy(coordinator);
+    const copies = heard.filter(({ conditions }) => !conditions.refusesWrites).map(({ id }) => id);
+    const canAsk = () =>
+      hasReadQuorum(
+        own,
+        readersOf(config),
+        heard.map(({ id }) => id),
+      );
+    return hasWriteQuorum(own, copies) && (!asksBeforeWriting(config) || canAsk());
   };
 }

@@ -6,7 +6,7 @@ import { type LogIndex, term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ClientState } from "../client/state.ts";
 import { openWrite, readTarget, writeTargets } from "../client/state.ts";
-import { hasLeft, membershipOf, membersNow, standsBeside } from "../cluster/group.ts";
+import { membershipOf, membersNow, remainingIn, standsBeside } from "../cluster/group.ts";
 import type { Seen } from "../cluster/observer.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Flight, LostFlight, Member } from "../cluster/world.ts";
@@ -163,7 +163,7 @@ function embeddingPart({ workload: { secondModel, reembedding } }: Seen): Pick<F
 
 /** Log indexes that the frame shows of each replica, by the log of the leader, or of the replica that could win. */
 function indicesOf(seen: Seen, leader: Member | undefined): readonly LogIndex[] {
-  const logs = seen.members.filter(({ id }) => !hasLeft(seen, id)).map(({ disk }) => disk);
+  const logs = remainingIn(seen).map(({ disk }) => disk);
   const newest = logs.toSorted((a, b) => lastLogTerm(b) - lastLogTerm(a) || lastLogIndex(b) - lastLogIndex(a))[0];
   return stripIndices(logs, leader?.disk ?? present(newest, "a replica"));
 }

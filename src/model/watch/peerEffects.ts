@@ -1,8 +1,11 @@
 /** Describes the effects of an event in a cluster without a leader, for a chronicle, before they change the disk. */
+
 import { isReplica } from "../../base/ids.ts";
 import { type Micros, micros } from "../../base/units.ts";
 import { modelUsedBy, type Workload } from "../client/workload.ts";
+import { readersOf } from "../leaderless/members.ts";
 import type { PeerState } from "../leaderless/state.ts";
+import { clusterOfSize } from "../protocol/inForce.ts";
 import type { Version } from "../protocol/item.ts";
 import type { HeldVersion, StoredVersion } from "../protocol/leaderless.ts";
 import type { PeerDisk } from "../protocol/log.ts";
@@ -75,7 +78,7 @@ export function peerEffectsOf(
   const answers = effects.some((effect) => effect.kind === "send" && effect.message.kind === "clientReply");
   if (changed.length === 0 && took === undefined && !answers) return undefined;
   const models = modelsIn(effects, replica, workload);
-  const { config: cluster } = replica;
+  const cluster = clusterOfSize(replica.config, readersOf(replica.config).length);
   return { cluster, changed, ...(took && { took }), ...(models && { models }) };
 }
 

@@ -1,6 +1,7 @@
 /** Verdicts on a cluster without a leader: clients' answers, deleted items that come back, and equal replicas. */
-import { type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
+import { type ClientId, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, later, type Micros, ZERO } from "../../base/units.ts";
+import { clusterNow } from "../cluster/group.ts";
 import type { Seen } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import { MOST_AT_ONCE } from "../leaderless/comparing.ts";
@@ -227,8 +228,8 @@ function isCalm({ members, network, config }: Seen): boolean {
 }
 
 /** Time within which undisturbed replicas become equal. One exchange carries a limited number of items. */
-export function convergenceBound({ config: { cluster }, workload }: Pick<Seen, "config" | "workload">): Micros {
-  return comparesWithin(cluster, Math.ceil(workload.catalogue.length / MOST_AT_ONCE));
+export function convergenceBound(seen: Pick<Seen, "config" | "group" | "workload">): Micros {
+  return comparesWithin(clusterNow(seen), Math.ceil(seen.workload.catalogue.length / MOST_AT_ONCE));
 }
 
 /**
@@ -243,7 +244,7 @@ export function replicasNotConverged(
 ): readonly ReplicaId[] {
   if (!isCalm(seen)) endCalmPeriod(judging, at);
   if (judging.isTold || at < after(judging.calmSince, convergenceBound(seen))) return [];
-  const lacking = seen.members.filter((_, slot) => (peers.missing[slot]?.size ?? 0) > 0).map(({ id }) => id);
+  const lacking = seen.members.filter(({ id }) => (peers.missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => id);
   judging.isTold = lacking.length > 0;
   return lacking;
 }

@@ -24,7 +24,9 @@ interface Newest {
 export interface PeersState {
   readonly newest: Map<string, Newest>;
   /** For each replica, the items of which it lacks the newest version, and since when a disk has had that version. */
-  readonly missing: readonly Map<string, Micros>[];
+  readonly missing: Map<string, Micros>[];
+  /** Number of replicas that have left. They lack nothing, and have no copies. */
+  gone: number;
   /** Ids of the items written last, in the order in which they were first written. */
   written: readonly string[];
   /** The initial data, which a wiped disk lacks too. */
@@ -34,7 +36,7 @@ export interface PeersState {
 /** The state before the first write, in which no replica lacks anything. */
 export function newPeers(replicaCount: number, beginning: Snapshot): PeersState {
   const missing = Array.from({ length: replicaCount }, () => new Map<string, Micros>());
-  return { newest: new Map(), missing, written: [], beginning };
+  return { newest: new Map(), missing, gone: 0, written: [], beginning };
 }
 
 /** The newest version of an item on a disk: "start" for the initial version, undefined if the disk has none. */
@@ -117,7 +119,11 @@ function standAnew(
 }
 
 /** Updates all items after a disk was replaced, perhaps the only one with an item's newest version. */
-export function noteReplacedDisk(peers: PeersState, { members, now }: Seen, replica: ReplicaId): void {
+export function noteReplacedDisk(
+  peers: PeersState,
+  { members, now }: Pick<Seen, "members" | "now">,
+  replica: ReplicaId,
+): void {
   const { newest, beginning } = peers;
   for (const id of [...newest.keys()]) {
     findNewest(peers, members, id, now);
@@ -125,7 +131,7 @@ export function noteReplacedDisk(peers: PeersState, { members, now }: Seen, repl
   }
   peers.written = peers.written.filter((id) => newest.has(id));
   for (const lacking of peers.missing) sortBySince(lacking);
-  if (members[slotOf(replica)]?.disk.snapshot === beginning) return;
+  if (members.find(({ id }) => id === replica)?.disk.snapshot === beginning) return;
   for (const { id } of beginning.items) {
     if (newest.has(id)) continue;
     for (const member of members) {
@@ -152,15 +158,15 @@ export function behindBy(
   return { lag: oldest === undefined ? ZERO : between(oldest, now), entries: lacking?.size ?? 0 };
 }
 
-function copiesOf({ missing }: PeersState, id: string): number {
-  return missing.filter((lacking) => !lacking.has(id)).length;
+function copiesOf({ missing, gone }: PeersState, id: string): number {
+  return missing.filter((lacking) => !lacking.has(id)).length - gone;
 }
 
 function standingOf(peers: PeersState, { id: replica, disk }: Member, id: string): ItemStanding {
   const held = disk.peerDisk?.versions.get(id) ?? [];
   if (held.length > 1) return "conflict";
   if (peers.missing[slotOf(replica)]?.has(id) !== true) {
-    return copiesOf(peers, id) === peers.missing.length ? "everywhere" : "newest";
+    return copiesOf(peers, id) === peers.missing.length - peers.gone ? "everywhere" : "newest";
   }
   const isThere = held.length > 0 || (disk.snapshot === peers.beginning && isInitialItem(peers.beginning, id));
   return isThere ? "outdated" : "missing";

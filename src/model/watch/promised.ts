@@ -6,7 +6,7 @@ import { clusterNow, type Grouped, membersNow } from "../cluster/group.ts";
 import type { DiskFate, Seen } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import type { Command } from "../protocol/commands.ts";
-import { kindOfCluster, type RunConfig } from "../protocol/config.ts";
+import { type ClusterConfig, kindOfCluster, type RunConfig } from "../protocol/config.ts";
 import { clusterOfSize, commitCopies } from "../protocol/inForce.ts";
 import type { Version } from "../protocol/item.ts";
 import type { Snapshot } from "../protocol/log.ts";
@@ -95,7 +95,7 @@ export function judgeCommand(verdicts: Verdicts, seen: Seen, command: Command): 
 
 /** Updates the promises after settings have changed: by a command, or because a copy has moved to other links. */
 export function judgeSettings(verdicts: Verdicts, seen: Seen): void {
-  if (verdicts.peers !== undefined) noteQuorums(verdicts.peers, seen.config.cluster);
+  if (verdicts.peers !== undefined) noteQuorums(verdicts.peers, clusterNow(seen));
   const stability = verdicts.standings.get("LeaderStability");
   const wasPromised = stability?.withdrawnBy === "";
   updatePromises(verdicts, seen, seen.now);
@@ -123,11 +123,12 @@ export function updatePromises(verdicts: Verdicts, world: Grouped, now: Micros):
   verdicts.withdrawals.haveMembersChanged ||= world.group?.committed !== undefined;
   noteRules(verdicts.withdrawals, cluster.rules);
   if (verdicts.peers !== undefined) verdicts.withdrawals.blindness = blindDeletes(verdicts.peers, cluster);
-  const judged = verdicts.peers === undefined ? cluster : withFewestCopies(cluster, verdicts.peers);
+  const { peers } = verdicts;
+  const judged = (sized: ClusterConfig) => (peers === undefined ? sized : withFewestCopies(sized, peers));
   if (verdicts.peers?.isRegional === true) {
     for (const name of WITHIN_REGIONS) if (!verdicts.standings.has(name)) verdicts.standings.set(name, newStanding());
   }
-  const groups = electoratesOf(membersNow(world)).map(({ length }) => clusterOfSize(judged, length));
+  const groups = electoratesOf(membersNow(world)).map(({ length }) => judged(clusterOfSize(cluster, length)));
   for (const [name, standing] of verdicts.standings) {
     noteReason(
       standing,
@@ -138,7 +139,7 @@ export function updatePromises(verdicts: Verdicts, world: Grouped, now: Micros):
 }
 
 /** Ends all promises that these kinds of faults can break. The first fault of each kind is the reason that is shown. */
-function withdraw(verdicts: Verdicts, seen: Seen, kinds: readonly FaultKind[], because: string): void {
+export function withdraw(verdicts: Verdicts, seen: Seen, kinds: readonly FaultKind[], because: string): void {
   for (const kind of kinds) verdicts.withdrawals[kind] ||= because;
   updatePromises(verdicts, seen, seen.now);
 }

@@ -1,7 +1,9 @@
 /** Results of the continuous probe: the quality of searches on every replica, for each virtual second. */
+
 import { InvariantError } from "../../base/assert.ts";
-import { nameOf } from "../../base/ids.ts";
+import { nameOf, replicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
+import { membershipOf } from "../cluster/group.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { monitorOf } from "./monitor.ts";
 import type { Observer } from "./observers.ts";
@@ -43,13 +45,12 @@ class Tally {
 export class RecallProbe {
   readonly #state: ClusterState;
   readonly #all = new Tally();
-  readonly #replicas: readonly Tally[];
+  readonly #replicas: Tally[] = [];
   /** Lowest recall of the last virtual second; null before the first second, and while no replica is live. */
   latest: number | null = null;
 
   constructor(state: ClusterState) {
     this.#state = state;
-    this.#replicas = state.members.map(() => new Tally());
   }
 
   readonly observer: Observer = {
@@ -61,10 +62,12 @@ export class RecallProbe {
         throw new InvariantError(`the store of ${nameOf(id)} differs from its log (${when}): its recall is unknown`);
       }
       for (const [slot, recall] of sample.entries()) {
-        if (Number.isNaN(recall)) continue;
+        // Only voters answer searches.
+        if (Number.isNaN(recall) || membershipOf(this.#state, replicaId(slot + 1)) !== "voter") continue;
         this.latest = Math.min(this.latest ?? 1, recall);
         this.#all.note(recall);
-        this.#replicas[slot]?.note(recall);
+        this.#replicas[slot] ??= new Tally();
+        this.#replicas[slot].note(recall);
       }
     },
   };

@@ -25,7 +25,8 @@ function named(ids: readonly ReplicaId[]): string {
   return list(ids.map(nameOf));
 }
 
-function membersWords({ voters, learners, outgoing }: Members): string {
+/** The members in words: "r1, r2 and r3 vote; r4 learns". */
+export function membersWords({ voters, learners, outgoing }: Members): string {
   const vote = voters.length === 1 ? "votes" : "vote";
   const before = outgoing === undefined ? "" : `, and a majority of ${named(outgoing)} has to agree too`;
   const learn = learners.length === 0 ? "" : `; ${named(learners)} ${learners.length === 1 ? "learns" : "learn"}`;

@@ -15,7 +15,7 @@ import {
 import { count, duration, plural } from "./format.ts";
 import { itemWords, writtenName } from "./itemWords.ts";
 import { leftOutSentence } from "./leftOutWords.ts";
-import { memberSentence, operatorSentence, orderEndSentence } from "./memberWords.ts";
+import { memberSentence, membersWords, operatorSentence, orderEndSentence } from "./memberWords.ts";
 
 export type { WordContext } from "./commandWords.ts";
 
@@ -202,6 +202,8 @@ function worldSentence(event: ClusterEvent, fact: WorldEvent, context: WordConte
       return `${nameOf(fact.replicaId)} starts with an empty disk`;
     case "replicaLeft":
       return `${nameOf(fact.replicaId)} has left for good`;
+    case "membersTold":
+      return `The operator tells all replicas: ${membersWords(fact.configuration.members)}`;
     case "orderEnded":
       return orderEndSentence(fact);
     case "cutEnded":
@@ -259,6 +261,7 @@ const weights: Record<ReplicaEvent["kind"] | ClientEvent["kind"] | WorldEvent["k
   changeDone: "routine",
   changeRefused: "turn",
   removalHeard: "step",
+  membersTold: "turn",
   replicaAdded: "step",
   replicaLeft: "step",
   orderEnded: "turn",

@@ -1,0 +1,118 @@
+// Members come and go without a leader: a newcomer fetches before it counts, and all fetch before one leaves.
+import { describe, expect, it } from "vitest";
+import { nextBelow, rngStream, Stream } from "../../../src/base/rng.ts";
+import { millis, seconds, ZERO } from "../../../src/base/units.ts";
+import { commandProblem } from "../../../src/model/cluster/checkCommand.ts";
+import { remainingIn } from "../../../src/model/cluster/group.ts";
+import { InlineRun } from "../../../src/model/cluster/inline.ts";
+import { type Command, killOf } from "../../../src/model/protocol/commands.ts";
+import type { ClusterConfig } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "../../../src/model/protocol/leaderless.ts";
+import { monitorOf } from "../../../src/model/watch/monitor.ts";
+import { cases } from "../../support/cases.ts";
+import { changingRun } from "../../support/changingMembers.ts";
+import { pick } from "../../support/chaos.ts";
+import { c1, c2, c3, GroupRun, groupConfig, r1, r2, r3, r4, r5, r6, sides } from "../../support/memberStories.ts";
+import { tinyDataset } from "../../support/tinyDataset.ts";
+
+function peersOf(
+  seed: number,
+  cluster: Partial<ClusterConfig> = {},
+  settings: Partial<LeaderlessConfig> = {},
+  replicas = 3,
+) {
+  const leaderless = { ...DEFAULT_LEADERLESS, ...settings };
+  const workload = { writesPerSecond: 20, readsPerSecond: 20, clientTimeout: seconds(2) };
+  return groupConfig({
+    seed,
+    replicas,
+    workload,
+    cluster: { mode: "leaderless", initialLeader: undefined, leaderless, ...cluster },
+  });
+}
+
+const NO_REPAIRS = { antiEntropy: false, hintedHandoff: false, readRepair: "off" } as const;
+const QUIET: Command = { kind: "setRates", rates: { writesPerSecond: 0, readsPerSecond: 20, searchesPerSecond: 0 } };
+
+function promiseOf({ run: { state } }: GroupRun, wanted: string): string | undefined {
+  return monitorOf(state)
+    .judged(state)
+    .find(({ name }) => name === wanted)?.withdrawnBy;
+}
+
+describe("without a leader", () => {
+  it("all three are replaced, and nothing is lost or read stale, though nothing else repairs", () => {
+    const group = new GroupRun(peersOf(1, {}, NO_REPAIRS)).at(0.5, sides([r3])).at(2, QUIET, { kind: "heal" });
+    group.at(2, { kind: "changeMembers", voters: [r4, r5, r6] }).at(10);
+    expect([group.voters, group.lost, group.run.state.group?.left.length]).toEqual([[r4, r5, r6], 0, 3]);
+    expect([group.broken.filter((name) => name === "FreshReads"), promiseOf(group, "FreshReads")]).toEqual([[], ""]);
+    expect(group.facts("answered").filter(({ when }) => when > seconds(9)).length).toBeGreaterThan(18);
+  });
+
+  it("a newcomer waits until it has fetched from N - W + 1 others", () => {
+    const group = new GroupRun(peersOf(1)).at(1, { kind: "addReplica" }, sides([r1, r4, c1, c2, c3])).at(4);
+    expect(group.voters).toEqual([r1, r2, r3]);
+    expect(group.at(4, sides([r3])).at(12).voters).toEqual([r1, r2, r3, r4]);
+  });
+
+  it("each write needs the newcomer's copy too, so one that never starts stops writes until it is called off", () => {
+    const group = new GroupRun(peersOf(1))
+      .at(1, { kind: "addReplica" }, killOf(r4))
+      .at(2, { kind: "cancelOrder" })
+      .at(4);
+    expect([group.saved(1.1, 2), group.saved(3, 4) > 18]).toEqual([0, true]);
+  });
+
+  it("a lost replica with the only copy of a write takes it along, and the promise has ended", () => {
+    const group = new GroupRun(peersOf(1, { writeQuorum: 1 }))
+      .at(1, sides([r3, c3]))
+      .at(2, QUIET, killOf(r3), { kind: "heal" });
+    group.at(2, { kind: "replaceReplica", replicaId: r3 }).at(6);
+    expect([group.voters, group.lost > 0, group.brokenPromises]).toEqual([[r1, r2, r4], true, []]);
+    expect(promiseOf(group, "AcknowledgedWritesKept")).toBe(
+      "a replica that left may have had the only copy of a write",
+    );
+  });
+
+  it("members stay where quorums count one region", () => {
+    const regions = [{ name: "all", replicas: [r1, r2, r3] }];
+    const { run } = new GroupRun(peersOf(1, { regions }, { quorumOf: "region" })).at(1);
+    expect(commandProblem(run.state, { kind: "addReplica" })?.message).toMatch(/all regions/);
+  });
+
+  it("random changes break no promise, come to an end, and give one hash in windows", () => {
+    const faults = Array.from({ length: cases(1_000, 20) }, (_, at) => at + 1).flatMap((seed) => {
+      const rng = rngStream(seed, Stream.faults, 23);
+      const replicas = pick(rng, [2, 3, 3, 4, 5]);
+      const writeQuorum = pick(rng, [1 + nextBelow(rng, replicas), Math.floor(replicas / 2) + 1]);
+      const cluster = {
+        writeQuorum,
+        readQuorum: replicas + 1 - writeQuorum,
+        diskSync: pick(rng, [ZERO, ZERO, millis(10)]),
+      };
+      const readRepair = pick(rng, ["off", "background", "blocking"] as const);
+      const config = peersOf(
+        seed,
+        cluster,
+        { readRepair, askBeforeWriting: seed % 3 === 0, antiEntropyInterval: millis(300) },
+        replicas,
+      );
+      const group = changingRun(seed, 20, config);
+      const { state } = group.at(group.run.state.now / 1e6 + 6).run;
+      const found = [...group.brokenPromises];
+      if ((state.group?.orders.length ?? 0) > 0) found.push("an order has not ended");
+      if (new Set(remainingIn(state).map(({ status }) => status.digest.low)).size > 1) found.push("members differ");
+      if (seed % 10 === 0) {
+        const again = new InlineRun(config, tinyDataset, "window");
+        for (const { at, ...next } of state.commands) {
+          again.runUntil(at);
+          again.take(next);
+        }
+        again.runUntil(state.now);
+        if (again.hash() !== group.run.hash()) found.push("another hash");
+      }
+      return found.map((fault) => `seed ${seed}: ${fault}`);
+    });
+    expect(faults).toEqual([]);
+  });
+});
