@@ -3,8 +3,11 @@ import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import type { ThemeChoice } from "../../store/interfaceState.ts";
 import { useServices, useView } from "../appContext.ts";
+import { MoreItem } from "../controls/MoreItem.tsx";
 import type { PopupProps } from "../controls/PopupButton.tsx";
 import { ActionItems, CheckItem, PopupMenu } from "../controls/PopupMenu.tsx";
+import { useMedia } from "../useMedia.ts";
+import { NARROW_WINDOW } from "../windows.ts";
 
 const themes: readonly { readonly value: ThemeChoice; readonly label: string }[] = [
   { value: "light", label: "Light" },
@@ -48,22 +51,30 @@ const OTHERS = [
   ...["restartRun", "startAfresh", "endScript", "leaveLessons", "seed", "undo", "redo"],
 ];
 
+/** The actions with which the menu of a phone begins, because its bar has no buttons for them. */
+const FIRST_ON_PHONE = ["lessons", "share", "search", "map", "compare", "undo", "startAfresh"];
+
 /** The menu that the menu button opens. */
 export default function MenuPopup(props: PopupProps) {
   const openDialog = useView((state) => state.openDialog);
+  const first = useMedia(NARROW_WINDOW) ? FIRST_ON_PHONE : [];
   return (
     <PopupMenu {...props}>
+      <ActionItems ids={first} />
+      {first.length === 0 ? null : <Menu.Separator className="menu-line" />}
       <ActionItems ids={["killLeader", "partition", "heal", "gameDay"]} />
       <Menu.Separator className="menu-line" />
-      <ActionItems ids={OTHERS} />
-      <Menu.Separator className="menu-line" />
-      <ThemeItems />
-      <Menu.Separator className="menu-line" />
-      <ActionItems ids={["showAll", "keys"]} />
-      <SingleKeysItem />
-      <Menu.Item className="menu-item" onClick={() => openDialog({ kind: "about" })}>
-        About
-      </Menu.Item>
+      <MoreItem>
+        <ActionItems ids={OTHERS.filter((id) => !first.includes(id))} />
+        <Menu.Separator className="menu-line" />
+        <ThemeItems />
+        <Menu.Separator className="menu-line" />
+        <ActionItems ids={["showAll", "keys"]} />
+        <SingleKeysItem />
+        <Menu.Item className="menu-item" onClick={() => openDialog({ kind: "about" })}>
+          About
+        </Menu.Item>
+      </MoreItem>
     </PopupMenu>
   );
 }

@@ -1,6 +1,6 @@
 /** The chapters in the list of lessons: question, picture, length, and the person's guesses after it was played. */
 import { Check } from "lucide-react";
-import { useMemo } from "react";
+import { type Ref, useMemo } from "react";
 import { secondPart, thirdPart } from "../../../data/course/course.ts";
 import { textbookTerms } from "../../../data/course/textbookTerms.ts";
 import { shopPlaces } from "../../../data/places/shopPlaces.ts";
@@ -42,12 +42,13 @@ interface ChapterCardProps {
   /** The person's guesses in the chapter; undefined when it was never played to its end. */
   readonly guesses: readonly string[] | undefined;
   readonly isOpen: boolean;
+  readonly button: Ref<HTMLButtonElement> | undefined;
   readonly onStart: () => void;
   /** Starts the chapter in front of a class; undefined on a phone. */
   readonly onPresent: (() => void) | undefined;
 }
 
-function ChapterCard({ lesson, guesses, isOpen, onStart, onPresent }: ChapterCardProps) {
+function ChapterCard({ lesson, guesses, isOpen, button, onStart, onPresent }: ChapterCardProps) {
   const { chapter: number, question, minutes } = lesson.chapter.facts;
   const term = textbookTerms[lesson.name];
   return (
@@ -68,6 +69,7 @@ function ChapterCard({ lesson, guesses, isOpen, onStart, onPresent }: ChapterCar
       )}
       <div className="row wrap gap-1">
         <button
+          ref={button}
           type="button"
           className="button"
           data-kind={guesses === undefined ? "main" : undefined}
@@ -102,12 +104,19 @@ function lectureWords(chapters: readonly ChapterLesson[]): string {
   return `Chapters ${numbers} together make a lecture of ${end} minutes.`;
 }
 
+interface ChapterListProps {
+  /** Gets the button of the first chapter that is not done, so that the list can open there. */
+  readonly next: Ref<HTMLButtonElement>;
+  readonly onClose: () => void;
+}
+
 /** The chapters in three groups: with a leader, without a leader, and with shards. */
-export function ChapterList({ onClose }: { readonly onClose: () => void }) {
+export function ChapterList({ next, onClose }: ChapterListProps) {
   const services = useServices();
   const current = useView((state) => state.lesson?.name);
   const chapters = useMemo(allChapters, []);
   const done = useMemo(() => chaptersDone(), []);
+  const firstOpen = chapters.find(({ name }) => done[name] === undefined);
   const isPhone = useMedia(PHONE);
   const start = (lesson: ChapterLesson) => {
     onClose();
@@ -125,6 +134,7 @@ export function ChapterList({ onClose }: { readonly onClose: () => void }) {
           lesson={lesson}
           guesses={done[lesson.name]}
           isOpen={lesson.name === current}
+          button={lesson === firstOpen ? next : undefined}
           onStart={() => start(lesson)}
           onPresent={isPhone ? undefined : () => present(lesson)}
         />

@@ -1,5 +1,5 @@
 import { Play, Printer } from "lucide-react";
-import { useMemo } from "react";
+import { useMemo, useRef } from "react";
 import { allBuiltIns, type BuiltIn } from "../../../data/scenarios/lessons.ts";
 import { summaryOfBuiltIn } from "../../../data/scenarios/summaries.ts";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
@@ -81,6 +81,7 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
   const services = useServices();
   const current = useView((state) => state.lesson?.name);
   const scenarios = useMemo(allBuiltIns, []);
+  const next = useRef<HTMLButtonElement>(null);
   const start = (scenario: BuiltIn) => {
     onClose();
     void startLesson(services, lessonOf(scenario));
@@ -95,9 +96,10 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
       title="Lessons"
       description="Guess first, then watch. Each lesson opens as a run of its own; your run is kept, and Undo brings it back."
       wide="gallery"
+      focus={next}
       onClose={onClose}
     >
-      <ChapterList onClose={onClose} />
+      <ChapterList next={next} onClose={onClose} />
       <div>
         <button type="button" className="button" onClick={() => window.print()}>
           <Printer size={16} aria-hidden="true" />

@@ -9,6 +9,7 @@ import type { ReplicaSummary, Selection, ViewState } from "../../store/viewStore
 import { useServices, useView } from "../appContext.ts";
 import type { FigureTarget } from "../behaviours/figureKeys.ts";
 import { FirstItem } from "../controls/FirstItem.tsx";
+import { MoreItem } from "../controls/MoreItem.tsx";
 import { useMedia } from "../useMedia.ts";
 import { NARROW_WINDOW } from "../windows.ts";
 import { clientEntries, linkEntries } from "./linkEntries.ts";
@@ -98,6 +99,7 @@ interface EntryListProps extends Omit<FigureMenuProps, "target"> {
 export function EntryList({ name, entries, element, anchor: beside, isByKey, isOpen, onClose }: EntryListProps) {
   const isPhone = useMedia(NARROW_WINDOW);
   const anchor = isPhone ? FOOT_OF_PAGE : beside;
+  const rare = entries.filter((group) => isPhone && group.every(({ isRare }) => isRare === true));
   return (
     <Menu.Root open={isOpen} onOpenChange={(open) => !open && onClose()} modal={false}>
       <Menu.Portal container={element.closest("main")}>
@@ -121,18 +123,28 @@ export function EntryList({ name, entries, element, anchor: beside, isByKey, isO
             <div className="bold pad-y-1 pad-x-3" aria-hidden="true">
               {name}
             </div>
-            {entries.map((group, at) => (
-              <div key={group[0]?.id ?? at} className={at === 0 ? "pad-y-1" : "pad-y-1 line-above"}>
-                {group.map((entry) => (
-                  <EntryItem key={entry.id} entry={entry} />
-                ))}
-              </div>
-            ))}
+            <Groups groups={entries.filter((group) => !rare.includes(group))} isFirst />
+            {rare.length === 0 ? null : (
+              <MoreItem>
+                <Groups groups={rare} />
+              </MoreItem>
+            )}
           </Menu.Popup>
         </Menu.Positioner>
       </Menu.Portal>
     </Menu.Root>
   );
+}
+
+/** Groups of entries, each below a line unless it is the first of the menu. */
+function Groups({ groups, isFirst = false }: { readonly groups: readonly MenuGroup[]; readonly isFirst?: boolean }) {
+  return groups.map((group, at) => (
+    <div key={group[0]?.id ?? at} className={isFirst && at === 0 ? "pad-y-1" : "pad-y-1 line-above"}>
+      {group.map((entry) => (
+        <EntryItem key={entry.id} entry={entry} />
+      ))}
+    </div>
+  ));
 }
 
 /** The parts of a replica's state that decide which entries its menu has, as one text. */

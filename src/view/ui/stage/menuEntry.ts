@@ -11,6 +11,8 @@ export interface MenuEntry {
   readonly name: string;
   /** The keyboard shortcut with the same effect, if there is one. */
   readonly key?: string;
+  /** True for an entry that few people need. A phone shows a group of these only on request. */
+  readonly isRare?: boolean;
   readonly perform?: (services: AppServices) => void | Promise<void>;
   readonly choices?: readonly MenuEntry[];
 }

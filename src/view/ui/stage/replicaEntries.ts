@@ -52,7 +52,8 @@ export function replicaEntries(replicaId: ReplicaId, state: ViewState, frame: Fr
   const using = replica?.alive === true && state.clients.length > 0 ? [writing, looking] : [looking];
   const faults =
     replica === undefined ? [] : [machineEntries(replica, kindWordsOf(state)), leadingEntries(replica, state)];
-  return [breaking, ...faults, [...using, ...whyDoomed(replicaId, state, frame)], ...healingEntries(state)].filter(
+  const rare = faults.map((group) => group.map((entry) => ({ ...entry, isRare: true })));
+  return [breaking, ...rare, [...using, ...whyDoomed(replicaId, state, frame)], ...healingEntries(state)].filter(
     (group) => group.length > 0,
   );
 }
