@@ -1,9 +1,11 @@
 /** Changes between a single cluster and a store of shards. The open run is repeated there up to the present instant. */
 import type { Micros } from "../../base/units.ts";
+import type { ReplicationMode } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ShardsConfig } from "../../model/protocol/shards.ts";
 import { playOf } from "../store/course.ts";
 import { dealtOtherwise, inOneGroup, inShards, whyNotInShards } from "../store/otherStore.ts";
+import { chooseMode } from "./changeCluster.ts";
 import { retellRun } from "./runChanges.ts";
 import type { AppServices } from "./services.ts";
 
@@ -38,6 +40,14 @@ export async function changeShards(services: AppServices): Promise<void> {
     (shards) =>
       shards === undefined ? "One group of servers" : `${shards.count} shards on ${shards.machines} machines`,
   );
+}
+
+/** Repeats the run of a store of shards in a single cluster, and sets the mode there. */
+export async function leaveShards(services: AppServices, mode: ReplicationMode): Promise<void> {
+  await changeShards(services);
+  const { shards } = (await services.session.inputs()).inputs.config;
+  // A lesson keeps its shards, and a person may have cancelled the computation.
+  if (shards === undefined && mode !== services.store.getState().config?.cluster.mode) await chooseMode(services, mode);
 }
 
 /** Changes the rule that distributes items over shards: similar items together, or by a hash of their ids. */

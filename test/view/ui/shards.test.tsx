@@ -469,6 +469,24 @@ describe("a store of shards", () => {
     await waitFor(() => expect(session.opened).toMatchObject([{ inputs: { config: { shards: { count: 6 } } } }]));
   });
 
+  it("is one of the kinds: chosen again it stays, and another kind leads to one group of servers", async () => {
+    const frame = { ...pictureOfStore(storeWith()), config: storeConfig(1) };
+    const { user, session } = await renderApp({ frame, shows: "plain" });
+    await user.keyboard("c");
+    const list = within(await screen.findByRole("dialog", { name: "Kind of store" }));
+    const chosen = within(list.getByRole("list")).getByRole("button", { pressed: true });
+    expect(chosen).toHaveAccessibleName(/^Many shards/);
+    await user.click(within(list.getByRole("group", { name: "In each shard" })).getByRole("button", { name: /^Sync/ }));
+    await waitFor(() => expect(session.commands).toMatchObject([{ kind: "setMode", mode: "synchronous" }]));
+    await user.click(chosen);
+    await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
+    expect(session.opened).toEqual([]);
+    await user.keyboard("c");
+    await user.click(await screen.findByRole("button", { name: /^Asynchronous Saved/ }));
+    await waitFor(() => expect(session.commands.at(-1)).toMatchObject({ kind: "setMode", mode: "asynchronous" }));
+    expect(session.opened.map(({ inputs }) => inputs.config.shards)).toEqual([undefined]);
+  });
+
   it("is chosen from the list of kinds, as another branch of the same story", async () => {
     const { user, session } = await renderApp({ frame: healthyTrio, shows: "plain" });
     await user.keyboard("c");

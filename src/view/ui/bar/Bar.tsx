@@ -2,18 +2,16 @@
 import "./bar.css";
 import { BookOpen, Columns3, Menu, ScatterChart, Search, Share2, Waypoints } from "lucide-react";
 import { useRef } from "react";
-import type { ClusterConfig, ReplicationMode } from "../../../model/protocol/config.ts";
-import { chooseMode } from "../../page/changeCluster.ts";
+import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import { closeWindow, isShopWindowOpen, searchNow } from "../../page/customer.ts";
 import { useServices, useView } from "../appContext.ts";
 import { ActionButton, TipButton } from "../controls/ActionButton.tsx";
 import { PopupButton, popup } from "../controls/PopupButton.tsx";
-import { Segmented, type SegmentedChoice } from "../controls/Segmented.tsx";
 import { useCrowding } from "../controls/useCrowding.ts";
 import { useMedia } from "../useMedia.ts";
 import { LARGE, PHONE } from "../windows.ts";
 import { KindButton, MoreKinds } from "./KindButton.tsx";
-import { QuorumNote, QuorumSteppers } from "./ModeControls.tsx";
+import { ModeSegments, QuorumNote, QuorumSteppers } from "./ModeControls.tsx";
 import { VerdictChip } from "./VerdictChip.tsx";
 
 /** The symbol and the name of the page. A narrow bar has no room for the name, and the narrowest for neither. */
@@ -73,24 +71,11 @@ function SearchButton({ hasWord }: { readonly hasWord: boolean }) {
   );
 }
 
-const modes: readonly SegmentedChoice<ReplicationMode>[] = [
-  { value: "asynchronous", label: "Async", tail: "hronous" },
-  { value: "quorum", label: "Quorum" },
-  { value: "synchronous", label: "Sync", tail: "hronous" },
-  { value: "leaderless", label: "Leaderless" },
-];
-
 /** The choice of the mode, the list of all kinds, and the button that compares the results of this run in all modes. */
 function ModeChoice({ cluster }: { readonly cluster: ClusterConfig }) {
-  const services = useServices();
   return (
     <div className="bar-modes row gap-0">
-      <Segmented
-        label="Replication mode"
-        value={cluster.mode}
-        choices={modes}
-        onChoose={(mode) => void chooseMode(services, mode)}
-      />
+      <ModeSegments label="Replication mode" cluster={cluster} />
       <MoreKinds />
       <ActionButton id="compare" kind="icon" name="Compare the modes from here" aria-haspopup="dialog">
         <Columns3 size={18} aria-hidden="true" />

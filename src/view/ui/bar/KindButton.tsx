@@ -35,6 +35,12 @@ function numbersOf(cluster: ClusterConfig, hasShards: boolean) {
   ];
 }
 
+/** The name of the kind of store. Of a store of shards, a narrow bar names the shards and not their mode. */
+function kindName({ mode }: ClusterConfig, shards: number | undefined, isNarrow: boolean): string {
+  if (shards === undefined) return MODE_TITLES[mode];
+  return isNarrow ? plural(shards, "shard") : `${MODE_TITLES[mode]}, ${plural(shards, "shard")}`;
+}
+
 interface KindButtonProps {
   readonly cluster: ClusterConfig;
   /** True if there is room only for the name of the kind. */
@@ -51,10 +57,7 @@ export function KindButton({ cluster, isNarrow, hasWords }: KindButtonProps) {
     <div className="kind row">
       <PopupButton className="button kind-button kind-open" opens="dialog" popup={KindPopup}>
         <KindDots cluster={cluster} />
-        <span>
-          {MODE_TITLES[cluster.mode]}
-          {shards === undefined || isNarrow ? "" : `, ${plural(shards, "shard")}`}
-        </span>
+        <span>{kindName(cluster, shards, isNarrow)}</span>
         <ChevronDown size={16} aria-hidden="true" />
       </PopupButton>
       {hasNumbers ? (

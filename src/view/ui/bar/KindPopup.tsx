@@ -3,8 +3,9 @@ import { Popover } from "@base-ui/react/popover";
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useEffectEvent, useRef } from "react";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../model/protocol/shards.ts";
+import { attempt } from "../../page/attempt.ts";
 import { chooseMode } from "../../page/changeCluster.ts";
-import { changeShards } from "../../page/changeShards.ts";
+import { changeShards, leaveShards } from "../../page/changeShards.ts";
 import { MODE_TITLES } from "../../store/kindOfRun.ts";
 import { KINDS, kindWords } from "../../words/kinds.ts";
 import { actionById } from "../actions.ts";
@@ -13,12 +14,11 @@ import { LinkButton } from "../controls/LinkButton.tsx";
 import type { PopupProps } from "../controls/PopupButton.tsx";
 import { performAction } from "../performAction.ts";
 import { dotsWidth, KindDots } from "./KindDots.tsx";
-import { QuorumNote, QuorumSteppers } from "./ModeControls.tsx";
+import { ModeSegments, QuorumNote, QuorumSteppers } from "./ModeControls.tsx";
 
-/** A text about the effect of the choice "Many shards": it divides the store, or returns to a single cluster. */
+/** The line of the choice "Many shards", with the numbers of the open store or of a new one. */
 function shardWords(shards: ShardsConfig | undefined): string {
-  if (shards !== undefined) return `${shards.count} shards on ${shards.machines} machines. Press again for one group.`;
-  const { count, machines } = DEFAULT_SHARDS;
+  const { count, machines } = shards ?? DEFAULT_SHARDS;
   return `The data is cut into ${count} parts, on ${machines} machines.`;
 }
 
@@ -82,11 +82,12 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
   const chosen = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);
-    if (kind !== cluster?.mode) void chooseMode(services, kind);
+    if (shards !== undefined) void attempt(services, () => leaveShards(services, kind));
+    else if (kind !== cluster?.mode) void chooseMode(services, kind);
   };
   const chooseShards = () => {
     onOpen(false);
-    void changeShards(services);
+    if (shards === undefined) void changeShards(services);
   };
   /** Chooses the kind of store that belongs to a digit key. Returns false if none does. */
   const press = (key: string): boolean => {
@@ -104,6 +105,7 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
     if (isOpen && early !== undefined) pressEarly(early);
   }, [isOpen, early]);
   if (cluster === undefined) return null;
+  const chosenMode = shards === undefined ? cluster.mode : undefined;
   const open = (id: string) => {
     onOpen(false);
     void performAction(actionById(id), services);
@@ -123,17 +125,18 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
               {KINDS.map((kind, at) => (
                 <Choice
                   key={kind}
-                  ref={kind === cluster.mode ? chosen : undefined}
+                  ref={kind === chosenMode ? chosen : undefined}
                   name={MODE_TITLES[kind]}
                   words={kindWords(kind, cluster)}
                   digit={at + 1}
-                  isChosen={kind === cluster.mode}
+                  isChosen={kind === chosenMode}
                   onChoose={() => choose(kind)}
                 >
                   <KindDots cluster={{ ...cluster, mode: kind }} />
                 </Choice>
               ))}
               <Choice
+                ref={shards === undefined ? undefined : chosen}
                 name="Many shards"
                 words={shardWords(shards)}
                 digit={KINDS.length + 1}
@@ -143,6 +146,12 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
                 <ShardSigns width={dotsWidth(cluster)} />
               </Choice>
             </ul>
+            {shards === undefined ? null : (
+              <div className="kind-of-shards row wrap pad-y-2 pad-x-4">
+                <span aria-hidden="true">In each shard</span>
+                <ModeSegments label="In each shard" cluster={cluster} />
+              </div>
+            )}
             <div className="row gap-4 wrap line-above pad-y-2 pad-x-4">
               <QuorumSteppers cluster={cluster} />
             </div>
@@ -150,7 +159,9 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
               <QuorumNote cluster={cluster} />
             </div>
             <div className="row gap-4 wrap pad-y-2 pad-x-4">
-              <LinkButton onPress={() => open("compare")}>Compare them on this run</LinkButton>
+              {shards === undefined ? (
+                <LinkButton onPress={() => open("compare")}>Compare them on this run</LinkButton>
+              ) : null}
               <LinkButton onPress={() => open("databases")}>In your database</LinkButton>
               <LinkButton onPress={() => open("worth")}>What sharding is worth</LinkButton>
             </div>

@@ -1,14 +1,30 @@
-/** Controls for W (copies of a write), R (answers to a read) and N (replicas), and warnings about them. */
+/** Controls for the mode, W (copies of a write), R (answers to a read) and N (replicas), and warnings about them. */
 import { Minus, Plus, TriangleAlert } from "lucide-react";
-import { type ClusterConfig, MAX_INTERFACE_REPLICAS } from "../../../model/protocol/config.ts";
+import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type ReplicationMode } from "../../../model/protocol/config.ts";
 import { requiredCopies, waitsForR, waitsForW } from "../../../model/protocol/inForce.ts";
+import { chooseMode } from "../../page/changeCluster.ts";
 import { changeConfig } from "../../page/giveCommand.ts";
 import { proposeRun } from "../../page/runChanges.ts";
 import { quorumWarnings } from "../../store/clusterShape.ts";
 import { POLICY_NAMES } from "../../store/commandWords.ts";
 import { useServices } from "../appContext.ts";
 import { pressable } from "../controls/pressable.ts";
+import { Segmented, type SegmentedChoice } from "../controls/Segmented.tsx";
 import { Tip } from "../controls/Tip.tsx";
+
+const MODES: readonly SegmentedChoice<ReplicationMode>[] = [
+  { value: "asynchronous", label: "Async", tail: "hronous" },
+  { value: "quorum", label: "Quorum" },
+  { value: "synchronous", label: "Sync", tail: "hronous" },
+  { value: "leaderless", label: "Leaderless" },
+];
+
+/** The modes side by side. A store of shards stays one, and each shard gets the mode. */
+export function ModeSegments({ label, cluster }: { readonly label: string; readonly cluster: ClusterConfig }) {
+  const services = useServices();
+  const choose = (mode: ReplicationMode) => void chooseMode(services, mode);
+  return <Segmented label={label} value={cluster.mode} choices={MODES} onChoose={choose} />;
+}
 
 const COUNTS = Array.from({ length: MAX_INTERFACE_REPLICAS }, (_, at) => at + 1);
 
