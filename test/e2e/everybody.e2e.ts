@@ -1,8 +1,10 @@
-// The page for people who have it translated, who use the keyboard or a screen reader, or who type faster than it loads.
+// The page for people who have it translated, who use a phone, a screen reader or larger type, or who type faster than it loads.
 import type { Page } from "@playwright/test";
+import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
 import { translateTexts } from "../support/translator.ts";
-import { openStill, replica, standAt } from "./app.ts";
+import { dismiss, openStill, replica, resize, standAt, stillLink } from "./app.ts";
 import { expect, test } from "./page.ts";
+import { pageFaults } from "./pageFaults.ts";
 
 /** Translates the page, and each new text a moment after it has come. */
 async function translateFromNowOn(page: Page): Promise<void> {
@@ -59,4 +61,69 @@ test("a lesson takes the focus, keeps it after an answer, and says whether the g
   await answers.getByRole("button").first().press("Enter");
   await expect(lesson.getByRole("heading")).toBeFocused();
   await expect(lesson.getByRole("status").first()).toContainText(/^Your guess was (right|wrong)\./);
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test("menus unfold, a link is sent, and Back closes one thing at a time", { tag: "@long" }, async ({ page }) => {
+    await page.addInitScript(() => {
+      navigator.canShare = () => true;
+      navigator.share = async (data) => sessionStorage.setItem("sent", data?.url ?? "");
+    });
+    await page.goto(`./#${stillLink(defaultInputs(), OPENING)}`);
+    await dismiss(page, "The shared run");
+    const link = page.url();
+    await replica(page, "r2").tap();
+    await expect(page.getByRole("menuitem")).toHaveCount(6);
+    await page.getByRole("menuitem", { name: "More" }).tap();
+    await expect(page.getByRole("menuitem", { name: /^Pause, as/ })).toBeFocused();
+    await page.goBack();
+    await expect(page.getByRole("menu")).toHaveCount(0);
+    await page.getByRole("button", { name: "Search" }).tap();
+    const shop = page.getByRole("region", { name: /’s customer$/ });
+    await expect(shop).toBeVisible();
+    await page.getByRole("button", { name: "Menu" }).tap();
+    await page.getByRole("menuitem", { name: /^Share/ }).tap();
+    await page.getByRole("button", { name: "Send…" }).tap();
+    expect(await page.evaluate(() => sessionStorage.getItem("sent"))).toMatch(/#run=/);
+    await page.goBack();
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    expect(page.url()).toBe(link);
+    // The entry below still has the link, which is no longer that of the run.
+    await page.getByRole("button", { name: "Kill leader" }).tap();
+    await expect(page).not.toHaveURL(/#/);
+    await expect(shop).toBeVisible();
+    await page.goBack();
+    await expect(shop).toHaveCount(0);
+    await expect(page).not.toHaveURL(/#/);
+    await expect(replica(page, "r1", "down")).toBeVisible();
+  });
+
+  test("Back leaves a lesson together with its map", { tag: "@long" }, async ({ page }) => {
+    await page.goto("./?lesson=what-is-an-embedding");
+    await expect(page.locator(".app-stage > .map")).toBeVisible();
+    await page.goBack();
+    await expect(page.getByRole("region", { name: "Lesson" })).toHaveCount(0);
+    await expect(page.getByRole("region", { name: "Stage" })).toBeVisible();
+  });
+});
+
+test("the page follows the size of type in the browser's settings, and nothing is cut", { tag: "@long" }, async ({
+  page,
+}) => {
+  await openStill(page, "./");
+  const browser = await page.context().newCDPSession(page);
+  for (const standard of [20, 24]) {
+    await browser.send("Page.setFontSizes", { fontSizes: { standard } });
+    await expect(page.locator("body")).toHaveCSS("font-size", `${(15 * standard) / 16}px`);
+    for (const [width, height] of [
+      [360, 640],
+      [844, 390],
+      [1_280, 720],
+    ] as const) {
+      await resize(page, width, height);
+      expect.soft(await pageFaults(page), `${width}x${height} with ${standard} px`).toEqual([]);
+    }
+  }
 });

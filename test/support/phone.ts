@@ -1,10 +1,10 @@
 /** Tests of a page on a phone: the window is as narrow as one, whatever the environment says. */
 import { vi } from "vitest";
-import { PHONE } from "../../src/view/ui/windows.ts";
+import { NARROW_WINDOW, PHONE } from "../../src/view/ui/windows.ts";
 
 /** Until mocks are restored the page takes itself for one on a phone. */
 export function beOnPhone(): void {
-  matchOnly((query) => query === PHONE || query === "(max-width: 600px)");
+  matchOnly((query) => query === PHONE || query === NARROW_WINDOW);
 }
 
 /** Until mocks are restored the window has room for everything. */

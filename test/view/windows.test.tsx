@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { withWindows } from "../../src/build/namedWindows.ts";
-import { screenGrowth } from "../../src/view/ui/screenGrowth.ts";
+import { growthFor, screenGrowth } from "../../src/view/ui/screenGrowth.ts";
 import { LOW, PHONE, WINDOWS } from "../../src/view/ui/windows.ts";
 
 declare const happyDOM: { setViewport(size: { width: number; height: number }): void };
@@ -14,6 +14,15 @@ it.each([
   [3_840, 2_160, 2],
 ])("a page of %i x %i grows by %f", (width, height, growth) => {
   expect(screenGrowth(width, height)).toBe(growth);
+});
+
+it.each([
+  [16, 1_920, 1_080, { own: 1, screen: 1.4, pictures: 1.4 }],
+  [24, 1_920, 1_080, { own: 1.5, screen: 1, pictures: 1.5 }],
+  [24, 400, 844, { own: 1.5, screen: 1, pictures: 1.25 }],
+  [16, 280, 600, { own: 1, screen: 1, pictures: 1 }],
+])("type of %i px in a page of %i x %i makes it grow by %j", (size, width, height, factors) => {
+  expect(growthFor(size, width, height)).toEqual(factors);
 });
 
 describe("the three windows", () => {

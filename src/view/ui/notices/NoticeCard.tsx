@@ -2,15 +2,32 @@
 import { X } from "lucide-react";
 import { useEffect, useState } from "react";
 import { endScript, redoRun, undoRun } from "../../page/runChanges.ts";
-import { NOTICE_STAYS } from "../../store/interfaceState.ts";
+import { NOTICE_STAYS, type Notice } from "../../store/interfaceState.ts";
 import { useServices, useView } from "../appContext.ts";
 import { useRootMark } from "../rootMark.ts";
+import { useMedia } from "../useMedia.ts";
+import { LARGE } from "../windows.ts";
 
 const offered = {
   undo: { name: "Undo", act: undoRun },
   redo: { name: "Redo", act: redoRun },
   endScript: { name: "Go on without the story", act: endScript },
 };
+
+/**
+ * The text of a notice. One that offers Undo says first what was done, and then where the former run is kept. A small
+ * window needs that room for the next step, and shows only the first sentence.
+ */
+function NoticeText({ notice: { text, offers } }: { readonly notice: Notice }) {
+  const end = !useMedia(LARGE) && offers === "undo" ? text.search(/\. [A-Z]/) + 1 : 0;
+  if (end === 0) return <p>{text}</p>;
+  return (
+    <p>
+      {text.slice(0, end)}
+      <span className="only-read">{text.slice(end)}</span>
+    </p>
+  );
+}
 
 /** The card with the present notice; empty when there is none. */
 export function NoticeCard() {
@@ -43,7 +60,7 @@ export function NoticeCard() {
       onFocus={() => setRead(true)}
       onBlur={() => setRead(false)}
     >
-      <p>{notice.text}</p>
+      <NoticeText notice={notice} />
       {offer === undefined ? null : (
         <button type="button" className="button" onClick={() => void offer.act(services)}>
           {offer.name}
