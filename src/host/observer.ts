@@ -1,6 +1,7 @@
 /** Compares the answers of all replicas to one search with the right answer, and changes nothing in the run. */
 import { enteredEmbedding, enteredProblem } from "../model/client/entered.ts";
 import { modelInUse } from "../model/client/workload.ts";
+import { remainingIn } from "../model/cluster/group.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import type { Member } from "../model/cluster/world.ts";
 import { compareVersions, type Item, type Neighbour } from "../model/protocol/item.ts";
@@ -125,7 +126,7 @@ export async function compareSearch(
   const truth = truthOf(state, query, k);
   const { truth: acknowledged } = monitorOf(state);
   const asking = { acknowledged, query, k, truth };
-  const answers = await Promise.all(state.members.map((member) => answerOf(state, stores, member, asking)));
+  const answers = await Promise.all(remainingIn(state).map((member) => answerOf(state, stores, member, asking)));
   const ids = new Set([truth, ...answers.map((answer) => answer.neighbours)].flat().map(({ id }) => id));
   const standing = [...ids].flatMap((id) => {
     const known = acknowledged.truth.get(id);

@@ -18,7 +18,7 @@ import { groupOf } from "../../src/view/layout/groups.ts";
 import { labelBox } from "../../src/view/layout/linkLabels.ts";
 import { withFirstWall } from "../../src/view/layout/linkPaths.ts";
 import type { StageCast } from "../../src/view/layout/stageCast.ts";
-import type { StageLayout } from "../../src/view/layout/stageLayout.ts";
+import type { ReplicaPlace, StageLayout } from "../../src/view/layout/stageLayout.ts";
 import type { StageScope, StageSize } from "../../src/view/layout/stageSizes.ts";
 import { WALL_EDGES } from "../../src/view/layout/wall.ts";
 
@@ -50,7 +50,7 @@ export function castOf(replicaCount: number, clientCount = 3, scope: StageScope 
     clientId,
     home: replicaId((at % replicaCount) + 1),
   }));
-  return { replicaCount, clients, groups: [], scope };
+  return { ring: replicaIds(replicaCount), clients, groups: [], scope };
 }
 
 /** The cast during a partition in which every client is on the side of its home. */
@@ -81,7 +81,8 @@ const UNSEEN = 1;
 function signsOf({ replicas, clients, regions, links, tag, sizes }: StageLayout): readonly (readonly [string, Box])[] {
   const signs: (readonly [string, Box | undefined])[] = [
     ...replicas.map(
-      ({ replicaId: id, card }) => [`card of r${id}`, sizes.shows === "nothing" ? undefined : card] as const,
+      ({ replicaId: id, card, own }) =>
+        [`card of r${id}`, (own ?? sizes).shows === "nothing" ? undefined : card] as const,
     ),
     ...clients.map(({ clientId, pill }) => [`client ${clientId}`, pill] as const),
     ...clients.map(({ clientId, label }) => [`words of client ${clientId}`, label] as const),
@@ -110,21 +111,25 @@ export function stageFaults(layout: StageLayout): readonly string[] {
   const stage = { x: 0, y: 0, ...size };
   const half = ((wall?.width ?? 0) + WALL_EDGES) / 2 - UNSEEN;
   const walls = [...(wall?.lines ?? []), ...(wall?.marks ?? [])].flatMap(segmentsOf);
+  const reachOf = ({ own }: ReplicaPlace) => (own ?? sizes).reach;
   const faults: string[] = [];
   for (const [at, [name, box]] of signs.entries()) {
     if (!encloses(stage, box)) faults.push(`${name} off the stage`);
     for (const [other, under] of signs.slice(at + 1))
       if (sharedArea(box, under) > 0) faults.push(`${name} on ${other}`);
     for (const disc of replicas)
-      if (distanceToBox(disc, box) < sizes.reach) faults.push(`${name} on r${disc.replicaId}`);
+      if (distanceToBox(disc, box) < reachOf(disc)) faults.push(`${name} on r${disc.replicaId}`);
     if (name !== "tag" && walls.some((piece) => isNear(piece, box, half))) faults.push(`wall on ${name}`);
   }
-  for (const { replicaId: id, x, y } of replicas) {
-    if (!encloses(stage, inflated({ x, y, width: 0, height: 0 }, sizes.reach))) faults.push(`r${id} off the stage`);
-    if (walls.some((piece) => distanceToSegment({ x, y }, piece) < sizes.reach + half)) faults.push(`wall on r${id}`);
+  for (const replica of replicas) {
+    const { replicaId: id, x, y } = replica;
+    if (!encloses(stage, inflated({ x, y, width: 0, height: 0 }, reachOf(replica))))
+      faults.push(`r${id} off the stage`);
+    if (walls.some((piece) => distanceToSegment({ x, y }, piece) < reachOf(replica) + half))
+      faults.push(`wall on r${id}`);
   }
   for (const { a, b } of linesBetween(replicas))
-    if (distance(a, b) < 2 * sizes.reach + 8) faults.push(`r${a.replicaId} on r${b.replicaId}`);
+    if (distance(a, b) < reachOf(a) + reachOf(b) + 8) faults.push(`r${a.replicaId} on r${b.replicaId}`);
   return faults;
 }
 

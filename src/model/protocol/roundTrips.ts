@@ -47,15 +47,21 @@ export function regionGaps(network: NetworkConfig, regions: readonly Region[]): 
   );
 }
 
-/** All replicas in order of their distance from `leader`, which comes first. A write waits for the W-th of them. */
-export function nearestCopies({ cluster, network }: RunConfig, leader: ReplicaId): readonly ReplicaId[] {
-  const others = replicaIds(cluster.replicaCount).filter((id) => id !== leader);
+/** The voters in order of their distance from `leader`, which comes first. A write waits for the W-th of them. */
+export function nearestCopies(
+  { cluster, network }: RunConfig,
+  leader: ReplicaId,
+  voters = replicaIds(cluster.replicaCount),
+): readonly ReplicaId[] {
+  const others = voters.filter((id) => id !== leader);
   return [leader, ...others.sort((a, b) => roundTrip(network, leader, a) - roundTrip(network, leader, b) || a - b)];
 }
 
 /** The times after which a write has its first, second, third... copy. The first copy is the leader's own. */
-export function copyWaits(config: RunConfig, leader: ReplicaId): readonly Micros[] {
-  return nearestCopies(config, leader).map((id) => (id === leader ? ZERO : roundTrip(config.network, leader, id)));
+export function copyWaits(config: RunConfig, leader: ReplicaId, voters?: readonly ReplicaId[]): readonly Micros[] {
+  return nearestCopies(config, leader, voters).map((id) =>
+    id === leader ? ZERO : roundTrip(config.network, leader, id),
+  );
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import { isSame } from "../../base/equality.ts";
 import type { Micros } from "../../base/units.ts";
+import { remainingIn } from "../cluster/group.ts";
 import type { Seen } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import {
@@ -118,10 +119,11 @@ export class Ledger {
   holdings(state: Seen, acknowledged: Acknowledged, known: HoldingsKnown): Holdings {
     this.#standings = acknowledged.truth;
     for (const { item } of this.#standings.values()) if (item !== undefined) this.#show(item);
-    const live = state.members.map((member) => this.#live(state, member));
+    const present = remainingIn(state);
+    const live = present.map((member) => this.#live(state, member));
     const size = this.#shown.length;
     const truth = this.#truth(size);
-    const replicas = state.members.map((member, slot) => this.#replica(member, acknowledged, truth, live[slot], size));
+    const replicas = present.map((member, slot) => this.#replica(member, acknowledged, truth, live[slot], size));
     return { ...this.#told(state.now, known, truth.marks), replicas };
   }
 

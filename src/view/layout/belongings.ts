@@ -3,10 +3,13 @@
  * list. A place is free when it keeps some air to all that belongs to other replicas, and to the links between those:
  * so the wall of any partition finds a way.
  */
+
+import { present } from "../../base/assert.ts";
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import {
   type Box,
   boxAt,
+  type Circle,
   centreOf,
   distance,
   distanceToBox,
@@ -28,6 +31,21 @@ import { CLIENT_WORDS, LOG_CELLS, type StageSize, type StageSizes } from "./stag
 /** The centre of a replica's glyph. */
 export interface Stand extends Point {
   readonly replicaId: ReplicaId;
+  /** The smaller sizes of a replica outside the ring; undefined on the ring. */
+  readonly own?: StageSizes;
+}
+
+/** The glyph of a replica with its rings. `sizes` are those of the ring. */
+export function discOf({ x, y, own }: Stand, sizes: StageSizes): Circle {
+  return { x, y, radius: (own ?? sizes).reach };
+}
+
+/** The place of a replica that is on the stage. */
+export function standOf(id: ReplicaId, { stands }: Pick<Arranged, "stands">): Stand {
+  return present(
+    stands.find(({ replicaId }) => replicaId === id),
+    "a replica on the stage",
+  );
 }
 
 /** A box beside a glyph. Its content keeps to the edge `align`, so that it stays near the glyph when it is short. */
@@ -134,7 +152,7 @@ function isFreeFor(owner: Stand, box: Box, standing: Arranged, isOnLinks: boolea
   const wide = inflated(box, standing.spacing === "cramped" ? 1 : sizes.air);
   return (
     encloses(field, box) &&
-    stands.every((stand) => distanceToBox(stand, box) >= sizes.reach + airTo(stand)) &&
+    stands.every((stand) => distanceToBox(stand, box) >= (stand.own ?? sizes).reach + airTo(stand)) &&
     cards.every((card) => gapBetween(card, box) >= airTo(card.owner)) &&
     shops.every(
       (shop) =>
@@ -158,10 +176,11 @@ function asCard(spot: Spot, owner: Stand, field: Box): CardPlace {
 
 /** The first free place for the card of `owner`; undefined without one. */
 export function cardPlace(owner: Stand, size: StageSize, standing: Arranged): CardPlace | undefined {
-  const { shows, isTerse, cellWidth } = standing.sizes;
+  const sizes = owner.own ?? standing.sizes;
+  const { shows, isTerse, cellWidth } = sizes;
   if (shows === "nothing")
     return asCard({ ...boxAt(owner, size), side: "below", align: "middle" }, owner, standing.field);
-  const spots = spotsAround(owner, size, standing, isTerse ? size.width : LOG_CELLS * cellWidth);
+  const spots = spotsAround(owner, size, { ...standing, sizes }, isTerse ? size.width : LOG_CELLS * cellWidth);
   const first = (isOnLinks: boolean) => spots.find((spot) => isFreeFor(owner, spot, standing, isOnLinks));
   const spot = first(false) ?? (standing.spacing === "tight" ? first(true) : undefined);
   return spot && asCard(spot, owner, standing.field);

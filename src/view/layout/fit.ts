@@ -4,7 +4,6 @@
  * a share is taken off for all that a plan gives up.
  */
 import { present } from "../../base/assert.ts";
-import { replicaIds } from "../../base/ids.ts";
 import {
   type Arranged,
   type CardPlace,
@@ -13,6 +12,7 @@ import {
   type Stand,
   shopLine,
   shopPlace,
+  standOf,
 } from "./belongings.ts";
 import { COLUMN } from "./clientColumns.ts";
 import { type Box, distance, distanceToSegment, linesBetween, type Point } from "./geometry.ts";
@@ -37,8 +37,8 @@ const LINK = { few: 135, many: 44 };
 
 /** The places of the members on a stage of this size. */
 export function bestFit(size: StageSize, members: StageMembers): StageFit {
-  const { replicaCount, scope = "all" } = members;
-  const largest = SCOPES[scope].largest * Math.sqrt(3 / Math.max(3, replicaCount));
+  const { ring, scope = "all" } = members;
+  const largest = SCOPES[scope].largest * Math.sqrt(3 / Math.max(3, ring.length));
   let best: { readonly fit: StageFit; readonly worth: number } | undefined;
   for (const plan of plansFor(members)) {
     // Scales are counted in steps down from the largest, and searched by halves. Most searches end with their first try:
@@ -127,19 +127,13 @@ function innerFields(field: Box, sizes: StageSizes, shape: StageShape, seating: 
 }
 
 /** The replicas on a ring or in a row in `inner`, in the order of their ids; nothing where their links have no room. */
-function inLine(
-  inner: Box,
-  field: Box,
-  shape: StageShape,
-  sizes: StageSizes,
-  { replicaCount, regions = [] }: StageMembers,
-) {
+function inLine(inner: Box, field: Box, shape: StageShape, sizes: StageSizes, { ring, regions = [] }: StageMembers) {
   // A flat ring makes the links of a low stage longer.
   const widest = Math.max(1.35, (0.8 * field.width) / field.height);
   const isRing = shape === "ring";
-  const places = isRing ? ringPlaces(inner, replicaCount, widest) : rowPlaces(inner, replicaCount, 400 * sizes.scale);
+  const places = isRing ? ringPlaces(inner, ring.length, widest) : rowPlaces(inner, ring.length, 400 * sizes.scale);
   if (!hasRoomForLinks(places, sizes, isRing)) return [];
-  const order = ringOrder(replicaIds(replicaCount), regions);
+  const order = ringOrder(ring, regions);
   const stands = order.map(
     (replicaId, slot): Stand => ({ replicaId, ...present(places[slot], "a place on the ring") }),
   );
@@ -167,7 +161,7 @@ export function withCards(from: StageFit, sizeOf: (stand: Stand) => StageSize): 
   const cards: CardPlace[] = [];
   const placed = { ...from, cards };
   for (const stand of from.stands) {
-    const card = cardPlace(stand, sizeOf(stand), placed);
+    const card = cardPlace(stand, stand.own?.card ?? sizeOf(stand), placed);
     if (card === undefined) return undefined;
     cards.push(card);
   }
@@ -178,7 +172,7 @@ function withShops(from: StageFit, { clients }: StageMembers): StageFit | undefi
   const shops: ShopPlace[] = [];
   const placed = { ...from, shops };
   for (const { clientId, home } of clients) {
-    const shop = shopPlace(clientId, present(from.stands[home - 1], "the home of a client"), placed);
+    const shop = shopPlace(clientId, standOf(home, from), placed);
     if (shop === undefined) return undefined;
     shops.push(shop);
   }

@@ -40,7 +40,7 @@ export function plansFor(members: StageMembers): readonly StagePlan[] {
       const plan: StagePlan = { form, shape, seating, spacing: "airy", worth: form.worth * share };
       if (shape === "map") return [plan, { ...plan, spacing: "cramped", worth: plan.worth * WORTH.cramped }];
       if (form.isTerse) return [{ ...plan, spacing: "tight" }];
-      return members.replicaCount > FEW
+      return members.ring.length > FEW
         ? [plan, { ...plan, spacing: "tight", worth: plan.worth * WORTH.tight }]
         : [plan];
     }),
@@ -49,17 +49,17 @@ export function plansFor(members: StageMembers): readonly StagePlan[] {
 }
 
 function arrangementsFor(members: StageMembers): readonly (readonly [StageShape, Seating, worth: number])[] {
-  const { replicaCount, clients, regions = [], gaps = [], scope } = members;
+  const { ring, clients, regions = [], gaps = [], scope } = members;
   const isOverWindow = scope === "window";
   const inRow = isOverWindow ? ([["row", "none", WORTH.row * WORTH.noClientsOverWindow]] as const) : [];
   const without = ["ring", "none", isOverWindow ? WORTH.noClientsOverWindow : WORTH.noClients] as const;
   if (clients.length >= CROWD) return [["ring", "columns", 1], without, ...inRow];
-  const isMapped = gaps.length > 0 && regions.flatMap(({ replicas }) => replicas).length === replicaCount;
+  const isMapped = gaps.length > 0 && regions.flatMap(({ replicas }) => replicas).length === ring.length;
   if (isOverWindow) return [["ring", "beside", 1], ["ring", "between", WORTH.between], without, ...inRow];
   const share = isMapped ? WORTH.noMap : 1;
   return [
     ...(isMapped ? ([["map", "between", 1]] as const) : []),
-    ...(replicaCount === 2 ? ([["row", "between", share * WORTH.row]] as const) : []),
+    ...(ring.length === 2 ? ([["row", "between", share * WORTH.row]] as const) : []),
     ["ring", "beside", share],
     ["ring", "between", share * WORTH.between],
     ["ring", "columns", share * WORTH.columns],

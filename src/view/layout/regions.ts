@@ -55,7 +55,7 @@ export function ringOrder(ids: readonly ReplicaId[], regions: readonly Region[])
 
 /** The outline and the name of each region that has replicas on the stage. */
 export function placeRegions(regions: readonly Region[], standing: Arranged, around: Occupied): readonly RegionPlace[] {
-  const named = regions.filter(({ replicas }) => replicas.some((id) => id <= standing.stands.length));
+  const named = regions.filter(({ replicas }) => standing.stands.some(({ replicaId }) => replicas.includes(replicaId)));
   const roomy = named.map((region) => outlineOf(region, standing, around.size));
   const areApart = roomy.every((one, at) => roomy.slice(at + 1).every((other) => !overlap(one, other)));
   const outlines = areApart
@@ -72,7 +72,9 @@ export function placeRegions(regions: readonly Region[], standing: Arranged, aro
 
 /** The distance from glyph to outline that keeps regions apart: less than half of the narrowest gap. */
 function narrowRoom({ stands, sizes }: Arranged): number {
-  const gaps = linesBetween(stands).map(({ a, b }) => distance(a, b) - 2 * sizes.reach);
+  const gaps = linesBetween(stands.filter(({ own }) => own === undefined)).map(
+    ({ a, b }) => distance(a, b) - 2 * sizes.reach,
+  );
   return within(2, Math.min(...gaps) / 2 - 4, ROOM.glyph);
 }
 

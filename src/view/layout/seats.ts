@@ -1,6 +1,6 @@
 /** The clients during a partition. It moves those that it separates from their home, and nothing else. */
 import { present } from "../../base/assert.ts";
-import { type ShopPlace, type Stand, shopPlace } from "./belongings.ts";
+import { type ShopPlace, type Stand, shopPlace, standOf } from "./belongings.ts";
 import { placeInColumns } from "./clientColumns.ts";
 import type { StageFit } from "./fit.ts";
 import { distance } from "./geometry.ts";
@@ -9,8 +9,9 @@ import type { ClientHome, StageCast } from "./stageCast.ts";
 import type { StageSize } from "./stageSizes.ts";
 
 /** The replicas on the side of a client, the nearest to its home first; only its home when the client is alone. */
-function hostsOf({ clientId, home }: ClientHome, { stands }: StageFit, groups: StageCast["groups"]): readonly Stand[] {
-  const from = present(stands[home - 1], "the home of a client");
+function hostsOf({ clientId, home }: ClientHome, fit: StageFit, groups: StageCast["groups"]): readonly Stand[] {
+  const from = standOf(home, fit);
+  const stands = fit.stands.filter((stand) => stand.own === undefined);
   const own = stands.filter(({ replicaId }) => groupOf(groups, replicaId) === groupOf(groups, clientId));
   return own.length === 0 || own.includes(from) ? [from] : own.sort((a, b) => distance(from, a) - distance(from, b));
 }

@@ -95,8 +95,19 @@ export interface Stretch {
   readonly role: Role;
 }
 
+/** The replica that ends for good with `event`; undefined for most events. */
+function leaverIn({ who, facts }: ChronicleEvent): Address | undefined {
+  for (const { fact } of facts) {
+    if (fact.kind === "removalHeard") return who;
+    if (fact.kind === "replicaLeft") return fact.replicaId;
+  }
+  return undefined;
+}
+
 /** The state of a replica after `event`. Events of others, and commands that were not carried out, change nothing. */
-export function stateAfter(before: BeginningOf, { who, trigger, standing }: ChronicleEvent): BeginningOf {
+export function stateAfter(before: BeginningOf, event: ChronicleEvent): BeginningOf {
+  const { who, trigger, standing } = event;
+  if (leaverIn(event) === before.replicaId) return { ...before, hasLeft: true };
   if (who !== before.replicaId) return before;
   if (trigger.kind !== "command") return standing === undefined ? before : { ...before, standing };
   // A replica that stops keeps its term on disk, but no longer leads.
@@ -123,14 +134,21 @@ function shownOf({ alive, paused, standing }: BeginningOf): Pick<Stretch, "state
 
 /** The lines of all replicas, divided into intervals without changes. */
 export function stretchesOf({ from, to, beginning, events }: Passage): readonly Stretch[] {
+  const present = beginning.filter(({ hasLeft, joinsAt = from }) => hasLeft !== true && joinsAt <= to);
   const open = new Map<Address, { known: BeginningOf; stretch: Stretch }>(
-    beginning.map((known) => [
+    present.map((known) => [
       known.replicaId,
-      { known, stretch: { who: known.replicaId, from, to, ...shownOf(known) } },
+      { known, stretch: { who: known.replicaId, from: Math.max(from, known.joinsAt ?? from), to, ...shownOf(known) } },
     ]),
   );
   const stretches: Stretch[] = [];
   for (const event of events) {
+    const leaver = leaverIn(event);
+    const last = leaver && open.get(leaver);
+    if (last) {
+      stretches.push({ ...last.stretch, to: event.at });
+      open.delete(leaver);
+    }
     const line = event.who === undefined ? undefined : open.get(event.who);
     if (line === undefined) continue;
     const { stretch } = line;

@@ -22,16 +22,23 @@ function touching(messages: readonly ChronicleMessage[], from: number, to: numbe
   return messages.filter(({ sentAt, arrivesAt }) => sentAt <= to && arrivesAt >= from);
 }
 
+/** The replicas at the beginning of `earlier`, and those that join in `later`. */
+function withNewcomers(earlier: Passage, later: Passage): Passage["beginning"] {
+  return [...earlier.beginning, ...later.beginning.slice(earlier.beginning.length)];
+}
+
 /** The passage extended by `part` at one end, and cut to the limit at the other; only `part` if they do not meet. */
 export function joinedPassage(passage: Passage, part: Chronicle): Passage {
   const known = passage.events.length > 0 || passage.to > passage.from;
   if (known && part.from === passage.to) {
     const events = [...passage.events, ...part.events];
-    const all = { ...passage, to: part.to, events, messages: messagesOf(passage.messages, part.messages) };
+    const beginning = withNewcomers(passage, part);
+    const all = { ...passage, to: part.to, beginning, events, messages: messagesOf(passage.messages, part.messages) };
     return events.length > MOST_EVENTS ? withoutBeginning(all, events.length - MOST_EVENTS) : all;
   }
   if (known && part.to === passage.from && !part.isCut) {
-    const { from, beginning } = part;
+    const { from } = part;
+    const beginning = withNewcomers(part, passage);
     const events = [...part.events, ...passage.events];
     const all = { ...passage, from, beginning, events, messages: messagesOf(part.messages, passage.messages) };
     return events.length > MOST_EVENTS ? withoutEnd(all) : all;

@@ -1,7 +1,8 @@
 /** The replicas and clients that the stage shows, and everything else on which their places depend. */
-import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
+import { type Address, type ClientId, type ReplicaId, replicaIds } from "../../base/ids.ts";
 import type { Region } from "../../model/protocol/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
+import { votersOf } from "../../model/protocol/members.ts";
 import type { RegionGap } from "../../model/protocol/roundTrips.ts";
 import { distantGaps } from "./regionMap.ts";
 import type { StageScope, StageSize } from "./stageSizes.ts";
@@ -14,7 +15,8 @@ export interface ClientHome {
 
 /** The members of a run. Only they and the size of the stage decide where the replicas stand. */
 export interface StageMembers {
-  readonly replicaCount: number;
+  /** The voters in rising order. They stand on the ring, or on the map of their regions. */
+  readonly ring: readonly ReplicaId[];
   readonly clients: readonly ClientHome[];
   /** Regions, whose replicas are drawn together; undefined when there are none. */
   readonly regions?: readonly Region[];
@@ -22,6 +24,15 @@ export interface StageMembers {
   readonly gaps?: readonly RegionGap[];
   /** Amount of detail. Absent: the whole picture. */
   readonly scope?: StageScope;
+}
+
+/** A replica without a vote, which stands outside the ring. */
+export interface Outsider {
+  readonly replicaId: ReplicaId;
+  /** True for a replica that is removed and down. It is small, and is left out where it has no room. */
+  readonly isSpent: boolean;
+  /** A voter of its region. */
+  readonly near?: ReplicaId | undefined;
 }
 
 /** The members, and the events that change the picture around them. */
@@ -35,18 +46,45 @@ export interface StageCast extends StageMembers {
   readonly faulty?: readonly ReplicaId[];
   /** The replica that shows lost changes which only it had. */
   readonly loser?: ReplicaId | undefined;
+  readonly outside?: readonly Outsider[];
+  /** The replica from which a line leads to each outsider that is not spent. */
+  readonly feeder?: ReplicaId | undefined;
 }
 
-/** The replicas and clients that the stage shows for a frame. `shop` is the client whose window is open. */
+/** Number of replicas that stay on the stage although they are removed and down. */
+const MOST_SPENT = 2;
+
+function outsidersOf({ replicas, config }: Frame, ring: readonly ReplicaId[]): readonly Outsider[] {
+  const all = replicas.flatMap(({ replicaId, membership, alive }): readonly Outsider[] => {
+    if (ring.includes(replicaId)) return [];
+    const region = config.cluster.regions.find((one) => one.replicas.includes(replicaId));
+    const near = region?.replicas.find((id) => ring.includes(id));
+    return [{ replicaId, isSpent: membership === "removed" && !alive, near }];
+  });
+  const hidden = all.filter(({ isSpent }) => isSpent).slice(0, -MOST_SPENT);
+  return all.filter((outsider) => !hidden.includes(outsider));
+}
+
+/** The replicas and clients that the stage shows for a frame without those that have left. `shop` is the client whose window is open. */
 export function shownMembers(frame: Frame, scope: StageScope = "all", shop?: ClientId): StageCast {
   const { cluster, network } = frame.config;
+  const ring = frame.group === undefined ? replicaIds(frame.replicas.length) : votersOf(frame.group.members);
+  const regions = cluster.regions
+    .map((region) => ({ ...region, replicas: region.replicas.filter((id) => ring.includes(id)) }))
+    .filter(({ replicas }) => replicas.length > 0);
+  // The client whose window is open is not drawn, because the window replaces it.
+  const clients = frame.clients.filter(({ clientId }) => clientId !== shop);
   return {
-    replicaCount: frame.replicas.length,
-    // The client whose window is open is not drawn, because the window replaces it.
-    clients: shop === undefined ? frame.clients : frame.clients.filter(({ clientId }) => clientId !== shop),
+    ring,
+    outside: outsidersOf(frame, ring),
+    // The client of a removed replica moves with the ring, to the place that it has once that replica has left.
+    clients: clients.map(({ clientId, home }) => ({
+      clientId,
+      home: ring.find((id) => id >= home) ?? ring[0] ?? home,
+    })),
     groups: frame.groups,
-    regions: cluster.regions,
-    gaps: distantGaps(network, cluster.regions),
+    regions,
+    gaps: distantGaps(network, regions),
     scope,
   };
 }
@@ -56,11 +94,17 @@ export function membersKey({ width, height }: StageSize, members: StageMembers):
   const clients = members.clients.map(({ clientId, home }) => `${clientId}@${home}`);
   const regions = members.regions?.map(({ name, replicas }) => `${name}:${replicas}`).join(";");
   const gaps = members.gaps?.map(({ roundTrip }) => roundTrip);
-  return `${width}x${height} ${members.scope} ${members.replicaCount} ${clients} ${regions} ${gaps}`;
+  return `${width}x${height} ${members.scope} ${members.ring} ${clients} ${regions} ${gaps}`;
+}
+
+/** A key that changes exactly when the outsiders have to be placed again, while the members stay. */
+export function outsideKey({ outside = [] }: StageCast): string {
+  return outside.map(({ replicaId, isSpent }) => `${replicaId}${isSpent ? "-" : "+"}`).join("");
 }
 
 /** A key that changes exactly when the layout has to be computed again. */
 export function layoutKey(size: StageSize, cast: StageCast): string {
-  const { groups, healed, readsLogs, loser, faulty } = cast;
-  return `${membersKey(size, cast)} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty}`;
+  const { groups, healed, readsLogs, loser, faulty, feeder } = cast;
+  const figures = `${membersKey(size, cast)} ${outsideKey(cast)} ${feeder}`;
+  return `${figures} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty}`;
 }

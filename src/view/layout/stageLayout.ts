@@ -1,6 +1,6 @@
 /** The layout of the stage, the picture of replicas and links. It depends on size, replicas and groups, not on time. */
 import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
-import { boxesOf, type CardPlace, type Spot, type Stand, spotsAround } from "./belongings.ts";
+import { boxesOf, type CardPlace, discOf, type Spot, type Stand, spotsAround } from "./belongings.ts";
 import { bestFit, type StageFit, withCards } from "./fit.ts";
 import { bestFree, isFree, type Occupied, withBoxes } from "./freeRoom.ts";
 import {
@@ -21,9 +21,10 @@ import {
 import { groupOf } from "./groups.ts";
 import { distancesOf, type LinkPlace, withLabels } from "./linkLabels.ts";
 import { type DrawnLink, type LinkPath, linkPath, reversed, straightPieces, withFirstWall } from "./linkPaths.ts";
+import { withOutside } from "./outside.ts";
 import { placeRegions, type RegionPlace } from "./regions.ts";
 import { seated } from "./seats.ts";
-import { membersKey, type StageCast } from "./stageCast.ts";
+import { membersKey, outsideKey, type StageCast } from "./stageCast.ts";
 import { LINE, type StageSize, withLargeLogs } from "./stageSizes.ts";
 import { type Wall, wallBetween } from "./wall.ts";
 import { placeTag } from "./wallTag.ts";
@@ -71,20 +72,39 @@ export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScal
 
 /** The last result of {@link bestFit}, which takes most of the time and stays when the network is cut. */
 let last: { readonly key: string; readonly fit: StageFit } | undefined;
+/** That result with the replicas outside the ring. */
+let lastWhole: typeof last;
+
+function fitOf(size: StageSize, cast: StageCast): StageFit {
+  const key = membersKey(size, cast);
+  if (last?.key !== key) last = { key, fit: bestFit(size, cast) };
+  const wholeKey = `${key} ${outsideKey(cast)}`;
+  if (lastWhole?.key !== wholeKey) lastWhole = { key: wholeKey, fit: withOutside(size, cast, last.fit) };
+  return lastWhole.fit;
+}
+
+/** The lines from the leader to the replicas outside the ring, except for those that are spent. */
+function outsideLinks({ stands }: StageFit, { feeder, outside = [] }: StageCast): StageFit["links"] {
+  const a = stands.find(({ replicaId }) => replicaId === feeder);
+  const isFed = (b: Stand) => outside.some(({ replicaId, isSpent }) => replicaId === b.replicaId && !isSpent);
+  return a === undefined
+    ? []
+    : stands.flatMap((b) =>
+        b.own && b !== a && isFed(b) ? [a.replicaId < b.replicaId ? { a, b } : { a: b, b: a }] : [],
+      );
+}
 
 /** The layout for the replicas and clients in `cast`. */
 export function stageLayout(size: StageSize, cast: StageCast): StageLayout {
-  const key = membersKey(size, cast);
-  if (last?.key !== key) last = { key, fit: bestFit(size, cast) };
-  const told = withStory(last.fit, cast);
-  const placed = { ...told, shops: seated(size, told, cast) };
+  const told = withStory(fitOf(size, cast), cast);
+  const placed = { ...told, shops: seated(size, told, cast), links: [...told.links, ...outsideLinks(told, cast)] };
   const { field, sizes, mapScale, stands, cards, shops } = placed;
   const isCrowd = placed.seating === "columns";
   const isOverWindow = sizes.scope === "window";
   const bare = linksOf(placed, pathsOf(placed, [], []));
   const standing: Occupied = {
     size,
-    discs: stands.map(({ x, y }) => ({ x, y, radius: sizes.reach })),
+    discs: stands.map((stand) => discOf(stand, sizes)),
     boxes: [...cards, ...shops.flatMap(boxesOf)],
     walls: [],
     links: bare.flatMap(({ from, path }) => (isCrowd && isClient(from) ? [] : straightPieces(path))),
@@ -184,15 +204,11 @@ function pathsOf(
   walls: readonly Segment[],
   groups: StageCast["groups"],
 ): StageLayout["pathBetween"] {
-  const discs = new Map<Address, Circle>(
-    stands.map(({ replicaId, x, y }) => [replicaId, { x, y, radius: sizes.reach }]),
-  );
+  const discs = new Map<Address, Circle>(stands.map((stand) => [stand.replicaId, discOf(stand, sizes)]));
   const ends = new Map<Address, Circle | Box>([
     ...discs,
     ...shops.map(({ clientId, pill }) => [clientId, pill] as const),
   ]);
-  // A wall has room between a glyph and a path that passes it.
-  const radius = sizes.reach + sizes.air;
   const known = new Map<string, LinkPath>();
   return (from, to) => {
     const name = `${from}-${to}`;
@@ -200,7 +216,10 @@ function pathsOf(
     const [first, second] = inOrder(from, to);
     const [a, b] = [ends.get(first), ends.get(second)];
     if (a === undefined || b === undefined || a === b) return undefined;
-    const others = [...discs.values()].flatMap((disc) => (disc === a || disc === b ? [] : [{ ...disc, radius }]));
+    // A wall has room between a glyph and a path that passes it.
+    const others = [...discs.values()].flatMap((disc) =>
+      disc === a || disc === b ? [] : [{ ...disc, radius: disc.radius + sizes.air }],
+    );
     // A client in a column has no line, so the wall may cross the way to a replica of its own side. It stops nothing there.
     const passes = seating === "columns" && isClient(first) && groupOf(groups, from) === groupOf(groups, to);
     const path = withFirstWall(linkPath(a, b, others, sizes.linkGap), passes ? [] : walls);
@@ -233,7 +252,7 @@ function replicasOf(placed: StageFit, { faulty = [] }: StageCast, around: Occupi
     const plate = faulty.includes(owner.replicaId) ? plateOf(owner, placed, taken) : undefined;
     taken = withBoxes(taken, [plate]);
     const touch = Math.min(
-      Math.max(TOUCH.replica, sizes.reach),
+      Math.max(TOUCH.replica, (owner.own ?? sizes).reach),
       ...stands.flatMap((other) => (other === owner ? [] : [distance(owner, other) / 2])),
       ...shops.map(({ pill }) => distanceToBox(owner, pill)),
     );

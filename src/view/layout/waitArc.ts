@@ -44,7 +44,8 @@ export function waitArc(
   const { mapScale: scale, sizes } = layout;
   const centre = layout.replicas.find(({ replicaId }) => replicaId === leader);
   const copies = requiredCopies(config.cluster);
-  const waits = copyWaits(config, leader)[copies - 1];
+  const voters = layout.replicas.flatMap(({ replicaId, own }) => (own === undefined ? [replicaId] : []));
+  const waits = copyWaits(config, leader, voters)[copies - 1];
   if (scale === undefined || centre === undefined || waits === undefined || waits * scale < SHORTEST) return undefined;
   const radius = sizes.reach + sizes.linkGap + waits * scale;
   if (!touchesCopy(layout, centre, radius)) return undefined;

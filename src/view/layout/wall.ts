@@ -85,7 +85,7 @@ function bandBetween(
   const on = (side: number, points: readonly Point[]) => points.map(({ x, y }): Site => ({ x, y, side }));
   const outline = (box: Box) => pointsAlong([...cornersOf(box), box], FINE);
   const sites = [
-    ...stands.flatMap((stand) => on(sideOf(stand.replicaId), pointsAround(stand, sizes.reach, FINE))),
+    ...stands.flatMap((stand) => on(sideOf(stand.replicaId), pointsAround(stand, (stand.own ?? sizes).reach, FINE))),
     ...cards.flatMap((card) => on(sideOf(card.owner.replicaId), outline(card))),
     ...shops.flatMap((shop) => on(sideOf(shop.owner.replicaId), boxesOf(shop).flatMap(outline))),
     ...ways.flatMap(({ side, pieces }) => pieces.flatMap(({ a, b }) => on(side, pointsAlong([a, b], FINE)))),

@@ -2,6 +2,7 @@
 import { isSame } from "../../base/equality.ts";
 import type { Command } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { frameNow } from "../store/roster.ts";
 import { attempt } from "./attempt.ts";
 import type { AppServices } from "./services.ts";
 import { tryCommand } from "./tryCommand.ts";
@@ -20,7 +21,7 @@ function isShown(config: RunConfig, { frames }: AppServices): Promise<void> {
       // Frames from before, and frames interpolated between two others, do not count.
       if (frame === before || frame !== frames.latest) return;
       left -= 1;
-      if (left > 0 && isSame(frame.config, config)) return;
+      if (left > 0 && isSame(frameNow(frame).config, config)) return;
       stop();
       resolve();
     });
@@ -37,13 +38,14 @@ export async function changeNewest(
   told: ChangeNote = () => undefined,
 ): Promise<string | undefined> {
   const { frames, store } = services;
-  const shown = frames.latest?.config ?? store.getState().config;
+  const newest = () => (frames.latest === undefined ? store.getState() : frameNow(frames.latest)).config;
+  const shown = newest();
   const refused = shown && change(shown);
   // A wrong value is reported without waiting for a frame.
   if (typeof refused === "string") return refused;
   const before = turns.get(services) ?? Promise.resolve();
   const made = before.then(async () => {
-    const config = frames.latest?.config ?? store.getState().config;
+    const config = newest();
     if (config === undefined) return { problem: undefined, isSeen: undefined };
     const command = change(config);
     if (command === undefined || typeof command === "string") return { problem: command, isSeen: undefined };

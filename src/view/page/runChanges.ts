@@ -12,6 +12,7 @@ import { SLOW_RATE } from "../layout/timeSpeed.ts";
 import type { Branch } from "../store/branch.ts";
 import type { GivenCommand } from "../store/branches.ts";
 import type { Lesson, RunChange, SavedRun } from "../store/interfaceState.ts";
+import { configForNewRun } from "../store/roster.ts";
 import {
   anewSentence,
   changeSentence,
@@ -116,7 +117,8 @@ export async function leadFrom(services: AppServices, leader: ReplicaId, where: 
 
 /** Opens a dialog that offers to start the open run again with changed settings (`patch`). */
 export async function proposeRun(services: AppServices, patch: RunPatch): Promise<void> {
-  const { config, openDialog } = services.store.getState();
+  const { openDialog, ...state } = services.store.getState();
+  const config = configForNewRun(state);
   if (config === undefined) return;
   const story = patch.replicaCount === undefined ? undefined : await storyWith(services, patch.replicaCount);
   const inputs = patchedRun(config, patch);
@@ -134,7 +136,7 @@ export async function beginAnew(
   replicaCount: number,
   change: (config: RunConfig) => RunConfig,
 ): Promise<void> {
-  const { config } = services.store.getState();
+  const config = configForNewRun(services.store.getState());
   if (config === undefined) return;
   const told = await storyWith(services, replicaCount);
   const { inputs, at } = told ?? { inputs: patchedRun(config, { replicaCount }), at: OPENING_INSTANT };

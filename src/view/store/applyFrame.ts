@@ -9,6 +9,7 @@ import { withTexts } from "./conflictMarks.ts";
 import { candidateOf, repeatedElections } from "./elections.ts";
 import { type Cut, type FrameBatch, isBeforeBranch } from "./frameCollector.ts";
 import { type InterfaceState, NO_QUESTION } from "./interfaceState.ts";
+import { configAtFirst, frameNow } from "./roster.ts";
 import {
   type ClientSummary,
   FEED_BOUND,
@@ -28,6 +29,7 @@ function summaryOf({ replicaId, alive, status, ...frame }: ReplicaFrame): Replic
   return {
     replicaId,
     alive,
+    ...(frame.membership === undefined ? {} : { membership: frame.membership, goesBy: status.members }),
     role: status.role,
     term: status.currentTerm,
     lag: frame.lag,
@@ -114,11 +116,13 @@ function shardFacts(before: RunFacts & ShownShard, frame: Frame) {
 }
 
 /** Facts that the frame contains by itself, without the history that earlier frames have brought. */
-export function plainFacts(before: RunFacts & ShownShard, frame: Frame) {
+export function plainFacts(before: RunFacts & ShownShard, whole: Frame) {
+  const frame = frameNow(whole);
   return {
-    ...shardFacts(before, frame),
+    ...shardFacts(before, whole),
     runId: frame.runId,
     config: keepIfEqual(before.config, frame.config),
+    group: keepIfEqual(before.group, whole.group && { ...whole.group, atFirst: configAtFirst(whole) }),
     customers: keepIfEqual(before.customers, frame.customers),
     virtualNow: frame.virtualNow,
     travelled: keepIfEqual(before.travelled, frame.travelled),

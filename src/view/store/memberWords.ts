@@ -76,6 +76,13 @@ export function orderEndSentence({ order, how }: Extract<WorldEvent, { kind: "or
   return `The order to ${orderWords(order)} ${ENDINGS[how]}`;
 }
 
+/** The end of an order in a word or two, for the time axis. */
+export function orderLabel({ order, how }: Extract<WorldEvent, { kind: "orderEnded" }>): string {
+  if (how !== "done") return how === "refused" ? "refused" : "called off";
+  if (order.kind === "restarts") return "all restarted";
+  return [...order.joining.map((id) => `+${nameOf(id)}`), ...order.leaving.map((id) => `−${nameOf(id)}`)].join(" ");
+}
+
 /** A command to the operator that names no single replica, as one sentence without a full stop. */
 export function orderSentence(command: OperatorCommand): string {
   switch (command.kind) {

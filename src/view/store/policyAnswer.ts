@@ -5,6 +5,7 @@ import type { ClientFrame, Frame, ReplicaFrame } from "../../model/protocol/fram
 import { compareVersions } from "../../model/protocol/item.ts";
 import { isConnected } from "./clusterShape.ts";
 import { duration, names } from "./format.ts";
+import { frameNow, votersAmong } from "./roster.ts";
 
 const POLICY_WORDS: Readonly<Record<ReadPolicy, string>> = {
   any: "any replica may answer",
@@ -41,7 +42,7 @@ export interface PolicyAnswer {
   readonly waits: "no" | "perhaps" | "yes";
 }
 
-type PolicyFacts = Pick<Frame, "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "store">;
+type PolicyFacts = Pick<Frame, "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "store" | "group">;
 
 /** The reason why a client asks a replica that is not the nearest one. */
 function whyElsewhere({ store }: PolicyFacts, { clientId, home }: ClientFrame, asked: string): string {
@@ -72,8 +73,11 @@ function nobody(reason: string): PolicyAnswer {
 /** The replica at which a read stays: a machine that refuses it sends the client on to the next one at once. */
 function afterRefusals(facts: PolicyFacts, { clientId, readsAt }: ClientFrame): ReplicaId {
   const { replicas } = facts;
-  const first = replicas.findIndex(({ replicaId }) => replicaId === readsAt);
-  const inTurn = first < 0 ? [] : [...replicas.slice(first), ...replicas.slice(0, first)];
+  const first = Math.max(
+    0,
+    replicas.findIndex(({ replicaId }) => replicaId >= readsAt),
+  );
+  const inTurn = [...replicas.slice(first), ...replicas.slice(0, first)];
   const taker = inTurn.find(({ replicaId, refuses }) => refuses !== true || !reaches(facts, clientId, replicaId));
   return taker?.replicaId ?? readsAt;
 }
@@ -185,7 +189,10 @@ function hasMore({ lastLogTerm, lastLogIndex }: ReplicaFrame, best: ReplicaFrame
 }
 
 /** Predicts the replica that would answer a search of this client now, and the reason. */
-export function policyAnswer(facts: PolicyFacts, clientId: ClientId): PolicyAnswer {
+export function policyAnswer(frame: PolicyFacts, clientId: ClientId): PolicyAnswer {
+  const now = frameNow(frame);
+  // Only voters answer. A client that asks another replica is sent on.
+  const facts = { ...now, replicas: votersAmong(now.replicas) };
   const client = facts.clients.find((known) => known.clientId === clientId);
   if (client === undefined) return nobody(`There is no client ${nameOf(clientId)}.`);
   return ANSWERING[kindOfCluster(facts.config.cluster)].answer(facts, client);

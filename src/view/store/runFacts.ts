@@ -13,6 +13,7 @@ import type {
   EmbeddingFrame,
   Failure,
   GameDayFrame,
+  GroupFrame,
   Indexing,
   LaneSample,
   Leadership,
@@ -24,6 +25,7 @@ import type {
   Travelled,
   WriteSample,
 } from "../../model/protocol/frame.ts";
+import type { Members, Membership } from "../../model/protocol/members.ts";
 import type { AskedSearch, Receipt } from "../../model/protocol/receipt.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import type { Conditions, Role } from "../../model/protocol/step.ts";
@@ -33,6 +35,9 @@ import type { Verdict } from "../../model/protocol/verdict.ts";
 export interface ReplicaSummary {
   readonly replicaId: ReplicaId;
   readonly alive: boolean;
+  /** The replica's place in its group, and the members that it goes by; undefined before the first order. */
+  readonly membership?: Membership | undefined;
+  readonly goesBy?: Members | undefined;
   readonly role: Role;
   /** The term that the replica itself is in. It determines the colour. */
   readonly term: Term;
@@ -75,6 +80,7 @@ export type MarkKind =
   | "pause"
   | "resume"
   | "mode"
+  | "members"
   | "settings"
   | "rolledBack"
   /** From here on, writes get no answer. */
@@ -133,7 +139,10 @@ export interface RunFacts {
   readonly store: StoreFrame | undefined;
   /** Facts about all shards together, while all of them are displayed. */
   readonly allShards: AllShards | undefined;
+  /** The settings, with the N, W and R of the present voters. */
   readonly config: RunConfig | undefined;
+  /** Members and orders, and the settings for the replicas of the beginning; undefined before the first order. */
+  readonly group: (GroupFrame & { readonly atFirst: RunConfig }) | undefined;
   readonly counters: Counters | undefined;
   /** Acknowledged writes that the live leader with the highest term does not have, but that are still on some disk. */
   readonly doomedWrites: number;
@@ -149,6 +158,7 @@ export interface RunFacts {
   /** The chosen playback speed in virtual seconds per real second. `reachedRate` is the average of the last second. */
   readonly playbackRate: number;
   readonly reachedRate: number;
+  /** The replicas that are present, with a vote or without. Their numbers may have gaps. */
   readonly replicas: readonly ReplicaSummary[];
   readonly clients: readonly ClientSummary[];
   /** Groups of the present partition; empty when there is none. */
@@ -190,6 +200,7 @@ export function noFacts(): RunFacts {
     store: undefined,
     allShards: undefined,
     config: undefined,
+    group: undefined,
     counters: undefined,
     doomedWrites: 0,
     customers: undefined,

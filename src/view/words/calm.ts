@@ -87,7 +87,7 @@ export function twoModels({ facts }: StoryScene): Story | undefined {
 function inRegions({ run, config, facts, past }: StoryScene, { replicaId }: ReplicaSummary): Story | undefined {
   const regionOf = (id: number | undefined) =>
     config.regions.find(({ replicas }) => replicas.some((one) => one === id));
-  const last = nearestCopies(run, replicaId)[requiredCopies(config) - 1];
+  const last = nearestCopies(run, replicaId, facts.group?.members.voters)[requiredCopies(config) - 1];
   const [home, awaitedRegion] = [regionOf(replicaId), regionOf(last)];
   if (requiredCopies(config) < 2 || home === undefined || awaitedRegion === undefined || last === undefined)
     return undefined;

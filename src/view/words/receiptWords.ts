@@ -1,6 +1,7 @@
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { Receipt } from "../../model/protocol/receipt.ts";
 import { duration, names } from "../store/format.ts";
+import { votersAmong } from "../store/roster.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { versionWordsIn } from "../store/words.ts";
 
@@ -43,12 +44,14 @@ export function requestWords({ clientId, operation }: Receipt): string {
  */
 export function copyWords(
   { copies, rolledBack, version, outcome }: Receipt,
-  replicas: readonly ReplicaSummary[],
+  present: readonly ReplicaSummary[],
 ): string {
   if (version === undefined) return "no replica has it on its disk yet";
+  const replicas = votersAmong(present);
+  const held = replicas.filter(({ replicaId }) => copies.includes(replicaId));
   const without = replicas.filter(({ replicaId }) => !copies.includes(replicaId) && !rolledBack.includes(replicaId));
   const isBack = outcome === "lost" && version.stamp !== undefined && copies.length > 0;
-  const parts = [`${isBack ? "back with " : ""}${copies.length} of ${replicas.length} copies`];
+  const parts = [`${isBack ? "back with " : ""}${held.length} of ${replicas.length} copies`];
   if (without.length > 0 && outcome !== "lost")
     parts.push(`${names(without.map(({ replicaId }): ReplicaId => replicaId))} pending`);
   if (rolledBack.length > 0) parts.push(`rolled back on ${names(rolledBack)}`);

@@ -98,4 +98,4 @@ export type StoryFacts = Pick<
   | "comparison"
   | "lanes"
 > &
-  Partial<Pick<ViewState, "store">>;
+  Partial<Pick<ViewState, "store" | "group">>;

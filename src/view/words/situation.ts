@@ -3,11 +3,13 @@ import { majorityOf, type ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { requiredCopies } from "../../model/protocol/inForce.ts";
 import { candidatesOf, leadersOf, reachableFrom } from "../store/clusterShape.ts";
+import { votersAmong } from "../store/roster.ts";
 import type { ReplicaSummary, RunFacts } from "../store/runFacts.ts";
 
 export type SituationFacts = Pick<RunFacts, "replicas" | "clients" | "cuts">;
 
 export interface Situation {
+  /** The facts with the voters as the only replicas. */
   readonly facts: SituationFacts;
   readonly config: ClusterConfig;
   readonly total: number;
@@ -18,11 +20,11 @@ export interface Situation {
   readonly candidates: readonly ReplicaSummary[];
 }
 
-/** Groups the replicas of a cluster by their state: dead, alive, leading, asking for votes. */
-export function situationOf(facts: SituationFacts, config: ClusterConfig): Situation {
-  const { replicas } = facts;
+/** Groups the voters of a cluster by their state: dead, alive, leading, asking for votes. */
+export function situationOf({ clients, cuts, ...all }: SituationFacts, config: ClusterConfig): Situation {
+  const replicas = votersAmong(all.replicas);
   return {
-    facts,
+    facts: { replicas, clients, cuts },
     config,
     total: replicas.length,
     majority: majorityOf(replicas.length),

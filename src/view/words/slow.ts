@@ -1,5 +1,5 @@
 /** Stories about servers and links that work, but more slowly than usual. */
-import { type Address, nameOf, replicaIds } from "../../base/ids.ts";
+import { type Address, nameOf } from "../../base/ids.ts";
 import { withCapital } from "../../base/wording.ts";
 import { roundTrip } from "../../model/protocol/roundTrips.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
@@ -18,9 +18,13 @@ function isSlow({ alive, conditions }: ReplicaSummary): boolean {
 const SLOW = 1.05;
 
 /** Slow links between two servers of one region, and between a shop and the server beside it. */
-function slowLinks({ run: { network, cluster }, facts }: StoryScene): readonly (readonly [Address, Address])[] {
+function slowLinks({
+  run: { network, cluster },
+  facts,
+  situation,
+}: StoryScene): readonly (readonly [Address, Address])[] {
   const regionOf = (id: Address) => cluster.regions.findIndex(({ replicas }) => replicas.some((one) => one === id));
-  const ids = replicaIds(cluster.replicaCount);
+  const ids = situation.facts.replicas.map(({ replicaId }) => replicaId);
   const near = ids.flatMap((id, at) => ids.slice(at + 1).map((other) => [id, other] as const));
   const links = [
     ...near.filter(([id, other]) => regionOf(id) === regionOf(other)),

@@ -9,7 +9,7 @@ import { stageLayout } from "../../../src/view/layout/stageLayout.ts";
 function busyLinks(width: number, height: number, replicaCount: number, leader: number) {
   const ids = replicaIds(replicaCount);
   const clients = clientIds(3).flatMap((clientId, at) => ids.slice(at, at + 1).map((home) => ({ clientId, home })));
-  const layout = stageLayout({ width, height }, { replicaCount, clients, groups: [], scope: "plain" });
+  const layout = stageLayout({ width, height }, { ring: ids, clients, groups: [], scope: "plain" });
   // The lines of clients in columns are not drawn.
   const links = layout.links.filter(({ from }) => !(layout.isCrowd && isClient(from)));
   const led = links.filter(({ from, to }) => !isClient(from) && (from === leader || to === leader));

@@ -52,7 +52,7 @@ function castOf({ counts, trips }: Cast, clientCount = 3): StageCast & { readonl
     clientId,
     home: replicaId((at % replicaCount) + 1),
   }));
-  return { replicaCount, clients, groups: [], regions, gaps };
+  return { ring: ids, clients, groups: [], regions, gaps };
 }
 
 const measured: readonly (readonly [string, Cast])[] = [

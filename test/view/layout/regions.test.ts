@@ -43,7 +43,7 @@ function castOf(count: number, regions: readonly Region[], groups: StageCast["gr
     clientId,
     home: homes[at % count] ?? replicaId(1),
   }));
-  return { replicaCount: count, clients, groups, regions };
+  return { ring: replicaIds(count), clients, groups, regions };
 }
 
 function placeOf(layout: StageLayout, id: ReplicaId) {

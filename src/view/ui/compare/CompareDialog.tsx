@@ -7,6 +7,7 @@ import { isOtherCluster } from "../../../model/protocol/converted.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { attempt } from "../../page/attempt.ts";
 import { currentLeader } from "../../store/clusterShape.ts";
+import { votersAmong } from "../../store/roster.ts";
 import type { Branch } from "../../store/viewStore.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
@@ -56,7 +57,7 @@ function castOf({ store, frames }: AppServices, { config }: RunInputs): Omit<Des
     leader,
     replicas: replicas.map(({ replicaId }) => replicaId),
     clients: (beside.length > 0 ? beside : clients).map(({ clientId }) => clientId),
-    down: replicas.filter(({ alive }) => !alive).length,
+    down: votersAmong(replicas).filter(({ alive }) => !alive).length,
     beginning: frames.latest === undefined ? [] : beginningWords(frames.latest),
   };
 }

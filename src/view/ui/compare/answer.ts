@@ -6,6 +6,7 @@ import { conclusion, riskOf } from "../../../data/conclusion.ts";
 import type { ComparedRun, ComparisonOrder, PerColumn } from "../../../model/protocol/comparison.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { count, list, names } from "../../store/format.ts";
+import { votersAmong } from "../../store/roster.ts";
 import { changes, isOrAre, servers } from "../../words/wording.ts";
 import type { NamedRun } from "./runNames.ts";
 
@@ -22,7 +23,8 @@ export function lossSentence(runs: readonly NamedRun[]): string {
 }
 
 /** The present fault of a run, as sentences from the most exact to the most general; empty if all is well. */
-function faultWords({ replicas, groups }: Frame): readonly string[] {
+function faultWords({ groups, ...frame }: Frame): readonly string[] {
+  const replicas = votersAmong(frame.replicas);
   const down = replicas.filter(({ alive }) => !alive).map(({ replicaId }) => replicaId);
   if (down.length > 0)
     return [names(down), withCapital(servers(down.length))].map((who) => `${who} ${isOrAre(down)} down.`);

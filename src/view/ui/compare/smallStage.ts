@@ -3,6 +3,7 @@ import { nameOf } from "../../../base/ids.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { StageSize } from "../../layout/stageSizes.ts";
 import { list, plural } from "../../store/format.ts";
+import { frameNow } from "../../store/roster.ts";
 import { ClusterFigure, type StageInterest } from "../draw/clusterFigure.ts";
 import { Surface } from "../draw/surface.ts";
 
@@ -30,8 +31,9 @@ const NAME_INTERVAL = 500;
 
 /** The state of all replicas in words, such as "r1 leads term 2, r2 follows and r3 is down". */
 function pictureWords(frame: Frame): string {
-  const words = frame.replicas.map(({ replicaId, alive, status, peer }) => {
+  const words = frameNow(frame).replicas.map(({ replicaId, alive, status, peer, membership }) => {
     const who = nameOf(replicaId);
+    if (membership === "removed") return `${who} is removed`;
     if (!alive) return `${who} is down`;
     if (peer !== undefined) return `${who} lacks ${peer.lacks === 0 ? "nothing" : plural(peer.lacks, "item")}`;
     if (status.role === "leader") return `${who} leads term ${status.currentTerm}`;

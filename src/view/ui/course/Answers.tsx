@@ -1,9 +1,10 @@
 /** The controls for answering a lesson's question: with a choice, a replica, a number or a curve. */
 import { type ReactNode, useState } from "react";
-import { nameOf, replicaIds } from "../../../base/ids.ts";
+import { nameOf } from "../../../base/ids.ts";
 import { guessWords } from "../../../data/scenarios/answers.ts";
 import type { SceneQuestion } from "../../../model/protocol/scene.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useServices } from "../appContext.ts";
+import { usePresent } from "../usePresent.ts";
 import { DrawAnswer } from "./DrawAnswer.tsx";
 import { giveAnswer } from "./playing.ts";
 
@@ -44,8 +45,7 @@ function Buttons({ all, name }: { readonly all: readonly OneOfSeveral[]; readonl
 
 /** A button for each replica, and one for "nobody". Pressing a replica on the stage gives the same answer. */
 function PickAnswer({ name }: { readonly name: string }) {
-  const count = useView(({ replicas }) => replicas.length);
-  const replicas = replicaIds(count).map((id) => ({ digit: id, say: nameOf(id), guess: id }));
+  const replicas = usePresent().map((id) => ({ digit: id, say: nameOf(id), guess: id }));
   return <Buttons name={name} all={[...replicas, { digit: 0, say: "nobody", guess: 0 }]} />;
 }
 

@@ -5,6 +5,7 @@ import { policyInForce } from "../../../model/protocol/inForce.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../model/protocol/searchComparison.ts";
 import { type CoursePlay, playOf } from "../../store/course.ts";
 import { price } from "../../store/format.ts";
+import { configForNewRun } from "../../store/roster.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 import { type ShownSearch, searchIn, useReveal } from "./reveal.ts";
@@ -17,7 +18,7 @@ interface Asked extends ShownSearch {
 
 /** The search that the question is about. Undefined when the leader or several replicas answered it. */
 function askedIn(state: ViewState, play: CoursePlay): Asked | undefined {
-  const { config } = state;
+  const config = configForNewRun(state);
   if (config === undefined || policyInForce(config.cluster) !== "any") return undefined;
   const found = searchIn(state, play);
   return found && { ...found, server: homeOf(found.shop, config.cluster.replicaCount) };

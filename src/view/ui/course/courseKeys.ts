@@ -19,7 +19,8 @@ function guessOf(services: AppServices, digit: number): number | undefined {
   const play = playOf(state);
   const question = play === undefined || play.step !== "asking" ? undefined : sceneQuestion(play);
   if (question?.kind === "choose") return question.choices[digit - 1] === undefined ? undefined : digit - 1;
-  if (question?.kind === "pick") return digit <= state.replicas.length ? digit : undefined;
+  if (question?.kind === "pick")
+    return digit === 0 || state.replicas.some(({ replicaId }) => replicaId === digit) ? digit : undefined;
   return undefined;
 }
 

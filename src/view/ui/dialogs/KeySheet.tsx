@@ -29,15 +29,16 @@ function keyOf({ id, key = "" }: Action): string {
 }
 
 /** The keys that select a replica, or a machine while all shards are shown. */
-function selectRow(shown: Pick<ViewState, "config"> & ShownShard): KeyRow {
+function selectRow(shown: Pick<ViewState, "config" | "group"> & ShownShard): KeyRow {
   const machines = showsShards(shown) ? shown.store?.machines.length : undefined;
-  const count = machines ?? shown.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
+  const count =
+    machines ?? shown.group?.members.voters.at(-1) ?? shown.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
   const key = `1 – ${Math.min(count, MAX_INTERFACE_REPLICAS)}`;
   return { key, name: machines === undefined ? "Select a replica" : "Select a machine" };
 }
 
 /** The shortcuts of a group. The keys that select a replica share one row. */
-function rowsOf(group: ActionGroup, shown: Pick<ViewState, "config"> & ShownShard): readonly KeyRow[] {
+function rowsOf(group: ActionGroup, shown: Pick<ViewState, "config" | "group"> & ShownShard): readonly KeyRow[] {
   // This shortcut exists only in the picture of all shards.
   const isThere = ({ id }: Action) => id !== "suppose" || showsShards(shown);
   const rows = ACTIONS.filter((action) => action.group === group && !isSelecting(action) && isThere(action)).flatMap(
@@ -50,6 +51,7 @@ function rowsOf(group: ActionGroup, shown: Pick<ViewState, "config"> & ShownShar
 export function KeySheet({ onClose }: { readonly onClose: () => void }) {
   const { store } = useServices();
   const config = useView((state) => state.config);
+  const members = useView((state) => state.group);
   const ofStore = useView((state) => state.store);
   const shard = useView((state) => state.shard);
   const singleKeys = useView((state) => state.singleKeys);
@@ -66,7 +68,7 @@ export function KeySheet({ onClose }: { readonly onClose: () => void }) {
           <section key={group}>
             <h3 className="medium bold">{group}</h3>
             <dl className="pairs rows gap-1">
-              {rowsOf(group, { config, store: ofStore, shard }).map(({ key, name }) => (
+              {rowsOf(group, { config, group: members, store: ofStore, shard }).map(({ key, name }) => (
                 <Fragment key={key}>
                   <dt>
                     <kbd className="small unbroken">{key}</kbd>

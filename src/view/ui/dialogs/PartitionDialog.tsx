@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { type Address, nameOf } from "../../../base/ids.ts";
+import { hasVote } from "../../store/roster.ts";
 import { stageNames } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
 import { CutFrame } from "./CutFrame.tsx";
@@ -67,7 +68,9 @@ function detailOf(address: Address, { replicas, clients }: Participants): string
   const client = clients.find(({ clientId }) => clientId === address);
   if (client !== undefined) return `beside ${nameOf(client.home)}`;
   const replica = replicas.find(({ replicaId }) => replicaId === address);
+  if (replica?.membership === "removed") return "removed";
   if (replica === undefined || !replica.alive) return "down";
+  if (!hasVote(replica)) return "no vote yet";
   if (replica.role === "peer") return "";
   return replica.role === "preCandidate" ? "candidate" : replica.role;
 }

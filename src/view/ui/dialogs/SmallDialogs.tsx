@@ -1,5 +1,6 @@
 import { confirmRun, startRun } from "../../page/runChanges.ts";
 import type { RunChange } from "../../store/interfaceState.ts";
+import { configForNewRun } from "../../store/roster.ts";
 import { OPENING_INSTANT, patchedRun } from "../../store/runChange.ts";
 import { useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
@@ -30,7 +31,7 @@ export function AboutDialog({ onClose }: ClosableProps) {
 /** The dialog that starts a run with another seed and the same settings. */
 export function SeedDialog({ onClose }: ClosableProps) {
   const services = useServices();
-  const config = useView((state) => state.config);
+  const config = useView(configForNewRun);
   if (config === undefined) return null;
   const start = async (seed: number) => {
     onClose();

@@ -1,9 +1,10 @@
 /** The sides of a partition: as groups, as suggestions, and what each side can still do. */
-import { type Address, isReplica, majorityOf, nameOf } from "../../../base/ids.ts";
+import { type Address, majorityOf, nameOf } from "../../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type Region } from "../../../model/protocol/config.ts";
 import { requiredCopies } from "../../../model/protocol/inForce.ts";
 import { currentLeader, leadersOf } from "../../store/clusterShape.ts";
 import { names, plural } from "../../store/format.ts";
+import { votersAmong } from "../../store/roster.ts";
 import type { ClientSummary, ReplicaSummary } from "../../store/runFacts.ts";
 import { stageNames } from "../../words/wording.ts";
 import { peerOutlook } from "./peerSides.ts";
@@ -67,7 +68,9 @@ export function presetsFor(members: Participants): readonly Preset[] {
   const isUnled = members.replicas.some(({ role }) => role === "peer");
   const leader = currentLeader(members.replicas)?.replicaId ?? members.replicas[0]?.replicaId;
   const one = isUnled && leader !== undefined ? nameOf(leader) : "Leader";
-  const total = members.replicas.length;
+  const voters = votersAmong(members.replicas).map(({ replicaId }) => replicaId);
+  const total = voters.length;
+  const half = new Set<Address>(voters.slice(0, Math.ceil(total / 2)));
   const inMinority = new Set<Address>(minorityWith(leader, members));
   const isLeader = (address: Address) => address === leader;
   const homeOf = (address: Address) => members.clients.find(({ clientId }) => clientId === address)?.home ?? address;
@@ -80,7 +83,7 @@ export function presetsFor(members: Participants): readonly Preset[] {
     { name: `${one} alone`, sides: parted(members, isLeader) },
     { name: `${one} and its shops`, sides: besideHome(isLeader) },
     ...(total > 3 ? [minority] : []),
-    { name: "Halves", sides: besideHome((address) => address <= Math.ceil(total / 2)) },
+    { name: "Halves", sides: besideHome((address) => half.has(address)) },
     ...(total > 2 ? [{ name: "Everyone alone", sides: scattered(members) }] : []),
   ];
 }
@@ -112,7 +115,8 @@ export function regionPresets(members: Participants, regions: readonly Region[])
 }
 
 /** The largest minority of the replicas that contains `leader`. */
-function minorityWith(leader: Address | undefined, { replicas }: Participants): readonly Address[] {
+function minorityWith(leader: Address | undefined, members: Participants): readonly Address[] {
+  const replicas = votersAmong(members.replicas);
   const others = replicas.map(({ replicaId }) => replicaId).filter((replicaId) => replicaId !== leader);
   const size = majorityOf(replicas.length) - 1;
   return leader === undefined ? [] : [leader, ...others].slice(0, size);
@@ -120,21 +124,26 @@ function minorityWith(leader: Address | undefined, { replicas }: Participants): 
 
 /**
  * A sentence on what one side of a partition can still do, such as "r1 and shop 1 can neither elect a leader nor save:
- * 1 of 3." Servers that are down do not count.
+ * 1 of 3." Servers that are down or have no vote do not count.
  */
 export function outlook(
   group: readonly Address[],
   config: ClusterConfig,
   summaries: readonly ReplicaSummary[],
 ): string {
-  return OUTLOOKS[kindOfCluster(config)](group, config, summaries);
+  const voters = votersAmong(summaries);
+  const isOnSide = ({ replicaId, alive }: ReplicaSummary) => alive && group.includes(replicaId);
+  if (summaries.some(isOnSide) && !voters.some(isOnSide)) {
+    return `${stageNames(group)}: no running server with a vote, so nothing is saved.`;
+  }
+  return OUTLOOKS[kindOfCluster(config)](group, config, voters);
 }
 
 const OUTLOOKS: Readonly<Record<ClusterKind, typeof outlook>> = { led: ledOutlook, leaderless: peerOutlook };
 
 function ledOutlook(group: readonly Address[], config: ClusterConfig, summaries: readonly ReplicaSummary[]): string {
   const down = new Set<Address>(summaries.filter(({ alive }) => !alive).map(({ replicaId }) => replicaId));
-  const replicas = group.filter(isReplica).filter((id) => !down.has(id));
+  const replicas = summaries.filter(({ replicaId, alive }) => alive && group.includes(replicaId));
   const total = config.replicaCount;
   const who = stageNames(group);
   if (replicas.length === 0) return `${who}: no running server, so no answers at all.`;

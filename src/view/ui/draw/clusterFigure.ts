@@ -3,7 +3,7 @@
  * on a canvas above all. `draw` is called for every frame, and changes only what is different. The layout is computed
  * again only when the size, the replicas, the clients or the groups change.
  */
-import { type Address, type ClientId, isClient, type ReplicaId, replicaIds } from "../../../base/ids.ts";
+import { type Address, type ClientId, isClient, type ReplicaId } from "../../../base/ids.ts";
 import type { FlightFrame, Frame } from "../../../model/protocol/frame.ts";
 import { flightPlace, isUnderWay } from "../../layout/flights.ts";
 import type { Point } from "../../layout/geometry.ts";
@@ -13,6 +13,7 @@ import { layoutKey, shownMembers } from "../../layout/stageCast.ts";
 import { type ClientPlace, linkName, type StageLayout, stageLayout } from "../../layout/stageLayout.ts";
 import type { StageScope, StageSize } from "../../layout/stageSizes.ts";
 import { Traffic } from "../../layout/traffic.ts";
+import { frameNow, hasVote, votersAmong } from "../../store/roster.ts";
 import type { Selection } from "../../store/viewStore.ts";
 import type { Trace } from "../../words/story.ts";
 import { clientFigure, clientStory } from "./clientFigure.ts";
@@ -25,6 +26,7 @@ import type { Palette } from "./palette.ts";
 import { regionFigure } from "./regionFigure.ts";
 import { ReplicaFigures } from "./replicaFigures.ts";
 import { leaderIn } from "./replicaStory.ts";
+import { RingMovement } from "./ringMovement.ts";
 import { append, appendNode, write } from "./svg.ts";
 import { waitFigure } from "./waitFigure.ts";
 import { wallFigure } from "./wallFigure.ts";
@@ -80,6 +82,7 @@ export class ClusterFigure {
   readonly #links: FigureSet<LinkPlace, ReturnType<typeof linkFigure>>;
   readonly #clients: FigureSet<ClientPlace, ReturnType<typeof clientFigure>>;
   readonly #replicas: ReplicaFigures;
+  readonly #movement: RingMovement;
   #layoutKey = "";
   #layout: StageLayout | undefined;
   #last: { runId: number; virtualNow: number; realNow: number } | undefined;
@@ -108,7 +111,9 @@ export class ClusterFigure {
       ({ clientId }) => clientId,
       ({ clientId }) => clientFigure(clients, clientId),
     );
-    this.#replicas = new ReplicaFigures(group("Servers"));
+    const servers = group("Servers");
+    this.#replicas = new ReplicaFigures(servers);
+    this.#movement = new RingMovement(surface, servers, [svg, labels, canvas]);
     this.#flights = new FlightCanvas(canvas);
   }
 
@@ -138,7 +143,8 @@ export class ClusterFigure {
     return nearest;
   }
 
-  draw(frame: Frame, view: StageView, interest: StageInterest): void {
+  draw(whole: Frame, view: StageView, interest: StageInterest): void {
+    const frame = frameNow(whole);
     const layout = this.#layoutFor(frame, view, interest);
     const underWay = frame.flights.filter((flight) => isUnderWay(flight, frame.virtualNow));
     this.#observe(frame, underWay, view.realNow);
@@ -148,6 +154,7 @@ export class ClusterFigure {
     this.#drawLinks(frame, underWay, layout, interest, tooQuick);
     this.#drawClients(frame, interest, view.realNow, isUnhurried);
     this.#drawReplicas(frame, layout, interest, view, isUnhurried);
+    this.#movement.start();
     const selected = interest.selection?.kind === "message" ? interest.selection.flight : undefined;
     this.#flights.draw(frame, layout, {
       ...view,
@@ -162,10 +169,13 @@ export class ClusterFigure {
       machineFaultsOf(replica).length > 0 ? [replica.replicaId] : [],
     );
     const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty };
-    const cast = { ...shownMembers(frame, scope, watched), ...told };
+    const members = shownMembers(frame, scope, watched);
+    const cast = { ...members, ...told, feeder: members.outside?.length ? leaderIn(frame) : undefined };
     const key = `${layoutKey(view.size, cast)} ${view.isTouch}`;
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
     const layout = stageLayout(view.size, cast);
+    const isSameRun = this.#last?.runId === frame.runId;
+    this.#movement.prepare(cast, isSameRun && !view.isStill);
     this.#layoutKey = key;
     this.#layout = layout;
     write(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);
@@ -276,10 +286,27 @@ function redirectorOf(flights: readonly FlightFrame[], client: Address): string 
 
 /** The figures that the Tab key reaches at first: the first of each kind. */
 export function firstStops(frame: Frame): FocusStops {
-  const [first, second] = replicaIds(frame.replicas.length);
+  const [first, second] = votersAmong(frame.replicas).map(({ replicaId }) => replicaId);
   return {
     replica: first ?? 0,
     link: first !== undefined && second !== undefined ? linkName(first, second) : "",
     client: frame.clients[0]?.clientId ?? 0,
+  };
+}
+
+/** The figures that the Tab key reaches: those of `known`, unless their replicas have no place on the stage any more. */
+export function keptStops(known: FocusStops, frame: Frame): FocusStops {
+  const first = firstStops(frame);
+  const there = new Set<number>(
+    frame.replicas.flatMap((one) => (hasVote(one) || (one.alive && one.membership !== "left") ? [one.replicaId] : [])),
+  );
+  const drawn = new Set<number>([
+    ...votersAmong(frame.replicas).map(({ replicaId }) => replicaId),
+    ...frame.clients.map(({ clientId }) => clientId),
+  ]);
+  return {
+    replica: there.has(known.replica) ? known.replica : first.replica,
+    link: known.link.split("-").every((end) => drawn.has(Number(end))) ? known.link : first.link,
+    client: frame.clients.some(({ clientId }) => clientId === known.client) ? known.client : first.client,
   };
 }

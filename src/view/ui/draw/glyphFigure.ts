@@ -53,22 +53,27 @@ export function glyphFrame<Rings, Body extends "path" | "circle">(
 export function glyphFigure(parent: Element) {
   const frame = glyphFrame(parent, "path", (group) => ({
     track: append(group, "circle", "stage-track"),
+    arrived: append(group, "circle", "stage-arrived", { pathLength: 1, transform: "rotate(-90)" }),
     countdown: append(group, "circle", "stage-countdown", { pathLength: 1, transform: "rotate(-90)" }),
     leaderRing: append(group, "circle", "stage-leader-ring"),
   }));
   const { element, disc: body, name, word: term } = frame;
-  const { track, countdown, leaderRing } = frame.behind;
+  const { track, arrived, countdown, leaderRing } = frame.behind;
   let sizes: GlyphSizes | undefined;
 
   const resize = (next: GlyphSizes) => {
     sizes = next;
     frame.resize(next);
-    for (const ring of [track, countdown]) writeAll(ring, { r: next.ring, "stroke-width": next.ringWidth });
+    for (const ring of [track, arrived, countdown]) writeAll(ring, { r: next.ring, "stroke-width": next.ringWidth });
     writeAll(leaderRing, { r: next.leaderRing, "stroke-width": next.leaderRingWidth });
     write(name, "y", typeIn(next.disc).nameAt);
   };
 
-  const draw = (story: Pick<ReplicaStory, "shape" | "term" | "name" | "countdown"> & { readonly hue?: number }) => {
+  /** Draws the disc. `copied` is the share of its copy that a newcomer has, which takes the place of a countdown. */
+  const draw = (
+    story: Pick<ReplicaStory, "shape" | "term" | "name" | "countdown"> & { readonly hue?: number },
+    copied?: number,
+  ) => {
     if (sizes === undefined) return;
     const { disc, diamond, detail } = sizes;
     write(element, "data-shape", story.shape);
@@ -76,8 +81,10 @@ export function glyphFigure(parent: Element) {
     write(body, "d", story.shape === "candidate" ? outlinePath(diamond, DIAMOND) : outlinePath(disc, DISC));
     // The plain picture shows a countdown only after a heartbeat has been missed.
     const isCalm = detail === "plain" && (story.countdown ?? 0) > MISSED;
-    const left = isCalm ? 0 : story.countdown;
-    show(track, left !== undefined);
+    const left = isCalm || copied !== undefined ? 0 : story.countdown;
+    show(arrived, copied !== undefined && story.shape !== "dead");
+    write(arrived, "stroke-dasharray", `${(copied ?? 0).toFixed(3)} 2`);
+    show(track, left !== undefined && (copied === undefined || story.shape !== "dead"));
     show(countdown, left !== undefined && left > 0);
     if (left !== undefined) {
       const drawn = Math.ceil(left * COUNTDOWN_STEPS) / COUNTDOWN_STEPS;

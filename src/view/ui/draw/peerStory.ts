@@ -7,9 +7,11 @@ import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { Frame, ItemStanding, PeerFrame, ReplicaFrame, WrittenItem } from "../../../model/protocol/frame.ts";
 import { leaderlessOf } from "../../../model/protocol/inForce.ts";
 import { count, names, plural } from "../../store/format.ts";
+import { votersAmong } from "../../store/roster.ts";
 import type { RowCell } from "./itemRow.ts";
 import type { ItemLook } from "./itemShapes.ts";
 import { type MachineFault, machineFaultsOf } from "./machineFaults.ts";
+import { type Apart, apartOf } from "./memberMarks.ts";
 import { writerHue } from "./writerHues.ts";
 
 /** The copies of the write that a replica took last, while some replica lacks it. */
@@ -40,6 +42,8 @@ export interface PeerStory {
   readonly note: string;
   readonly cells: readonly RowCell[];
   readonly faults: readonly MachineFault[];
+  /** The state of a replica that does not count; undefined for the others. */
+  readonly apart: Apart | undefined;
   readonly accessibleName: string;
 }
 
@@ -63,7 +67,8 @@ const LONGEST_ID = 10;
 /** Derives the facts about the whole cluster that the texts of every replica use. */
 export function peerSceneOf(frame: Frame): PeerScene {
   const { cluster } = frame.config;
-  const { written = [], replicas } = frame;
+  const { written = [] } = frame;
+  const replicas = votersAmong(frame.replicas);
   const asking = new Map<ReplicaId, string>();
   for (const { clientId, last } of frame.clients) {
     if (last?.outcome === "open" && (last.what === "get" || last.what === "search"))
@@ -108,14 +113,16 @@ export function peerStory(replica: ReplicaFrame, peer: PeerFrame, scene: PeerSce
   );
   const hintCount = peer.hints.reduce((sum, hint) => sum + hint.count, 0);
   const isCutOff = scene.cutOff.has(replicaId);
+  const apart = apartOf(replica, []);
   const story = {
+    apart,
     name,
     isDown: !alive,
     lacks: peer.lacks,
     ranges: peer.ranges,
     hue: writerHue(replicaId, cluster),
     isUnsettled: own !== undefined,
-    state: !alive ? "down" : isCutOff ? "cut off" : "",
+    state: !alive ? "down" : isCutOff ? "cut off" : apart === undefined ? "" : apart.isRemoved ? "removed" : "joins",
     lastTask: lastTaskOf(replicaId, own, scene),
     copies: own === undefined ? undefined : { held: own.copies, all: replicaCount, needed: scene.needed },
     hints: hintCount === 0 ? undefined : { count: hintCount, whose: receiversOf(peer) },

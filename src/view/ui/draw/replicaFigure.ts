@@ -31,7 +31,8 @@ export function replicaFigure(parent: Element, replicaId: number) {
     const { detail, isTerse, hasNote, cellWidth, cellHeight } = sizes;
     const { realNow, isUnhurried, glides, isOpen, gone } = attention;
     const isPlain = detail === "plain";
-    body.glyph.draw(story);
+    // The edge of a newcomer fills as its copy arrives.
+    body.glyph.draw(story, story.apart?.isRemoved === false ? story.apart.share : undefined);
     card.cells.draw(strip, glides);
     const lag = lagDwell.isSettled(story.lag !== "", realNow, isUnhurried) ? story.lag : "";
     const queueDepth = queueDwell.isSettled(story.queueDepth > 0, realNow, isUnhurried) ? story.queueDepth : 0;
@@ -42,7 +43,7 @@ export function replicaFigure(parent: Element, replicaId: number) {
     show(queueLine, isPlain && queueDepth > 0 && first !== undefined);
     const d = `M${(first ?? 0) * cellWidth + 1} ${cellHeight + 4}H${(last + 1) * cellWidth - 1}`;
     writeAll(queueLine, { d, class: isLate ? "late" : "faint", "stroke-width": isLate ? 4 : 3 });
-    const said = `${story.shape} ${story.roleWords} ${story.votes?.held} ${story.note.kind} ${story.doomed} ${gone}`;
+    const said = `${story.shape} ${story.roleWords} ${story.votes?.held} ${story.note.kind} ${story.doomed} ${gone} ${story.apart?.isRemoved}`;
     if (!body.wordsWait(said, attention)) {
       // The name of the log follows its last cell, which is not always at the end of the row.
       const cells = isPlain ? strip.terms.findLastIndex((held) => held > 0) + 1 : strip.cells.length;

@@ -32,8 +32,8 @@ export class ReplicaFigures {
       this.#layout = layout;
       this.#hasPeers = hasPeers;
       const { replicas, sizes } = layout;
-      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, sizes));
-      this.#peers.placeAll(hasPeers ? replicas : [], (figure, at) => figure.place(at, sizes));
+      this.#followers.placeAll(hasPeers ? [] : replicas, (figure, at) => figure.place(at, at.own ?? sizes));
+      this.#peers.placeAll(hasPeers ? replicas : [], (figure, at) => figure.place(at, at.own ?? sizes));
     }
     if (hasPeers) this.#drawPeers(frame, attentionOf);
     else this.#drawFollowers(frame, attentionOf);

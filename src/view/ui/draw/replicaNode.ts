@@ -7,6 +7,7 @@ import type { StageSizes } from "../../layout/stageSizes.ts";
 import { plural } from "../../store/format.ts";
 import { MENU_BUTTON } from "./figureSet.ts";
 import { FAULT_SIGNS, type MachineFault } from "./machineFaults.ts";
+import type { Apart } from "./memberMarks.ts";
 import { append, appendNode, show, write, writeBox, writeStyle, writeText } from "./svg.ts";
 
 /** Selection, focus and time, which influence how a replica is drawn. */
@@ -24,6 +25,13 @@ export interface Attention {
   readonly isUnhurried: boolean;
   /** True while virtual time is paused. Everything is then shown exactly as it is. */
   readonly isStill: boolean;
+}
+
+/** The facts that every replica has, in a cluster of any kind. */
+interface NodeFacts {
+  readonly accessibleName: string;
+  readonly faults: readonly MachineFault[];
+  readonly apart: Apart | undefined;
 }
 
 /** Shortest real time in milliseconds between two changes of the name for screen readers. */
@@ -67,10 +75,11 @@ export function replicaNode<Glyph extends { readonly resize: (sizes: StageSizes)
   };
 
   const draw = (
-    { accessibleName, faults }: { readonly accessibleName: string; readonly faults: readonly MachineFault[] },
+    { accessibleName, faults, apart }: NodeFacts,
     { isSelected, isOpen, isFocusStop, isStill, realNow }: Attention,
   ): void => {
     plate.draw(faults, isOpen);
+    write(element, "data-apart", apart && (apart.isRemoved ? "removed" : "joins"));
     write(element, "data-selected", isSelected ? "" : undefined);
     write(element, "data-open", isOpen ? "" : undefined);
     write(element, "tabindex", isFocusStop ? 0 : -1);

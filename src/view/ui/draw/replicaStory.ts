@@ -1,5 +1,5 @@
 /** Texts and marks for a replica in a cluster with a leader: role, rows of its card, name for screen readers. */
-import { majorityOf, nameOf, type ReplicaId } from "../../../base/ids.ts";
+import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { micros, seconds } from "../../../base/units.ts";
 import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { count, duration } from "../../store/format.ts";
@@ -7,6 +7,7 @@ import { lossCounts } from "../../store/losses.ts";
 import { leftOutWords } from "../../store/stripWords.ts";
 import { stageHues, type TermHues } from "./hues.ts";
 import { type MachineFault, machineFaultsOf } from "./machineFaults.ts";
+import { type Apart, answeringRows, apartOf, type VoterRow, voterRows } from "./memberMarks.ts";
 
 /** The outline that shows the role of a replica. */
 type GlyphShape = "leader" | "follower" | "candidate" | "dead";
@@ -33,6 +34,10 @@ export interface ReplicaStory {
   readonly lossWords: string;
   /** The number of votes that a candidate has, and the number that it needs. */
   readonly votes: { readonly held: number; readonly needed: number } | undefined;
+  /** The voters that answer a leader, from the first change of members on. */
+  readonly answering: readonly VoterRow[];
+  /** The state of a replica without a vote; undefined for a voter. */
+  readonly apart: Apart | undefined;
   readonly queueDepth: number;
   /** True when the entries that the replica lacks would have to come from a dead leader. */
   readonly owedByDead: boolean;
@@ -55,7 +60,7 @@ interface Cluster {
   readonly lost: number;
   /** Each leader's view of its followers, that of the present leader first. */
   readonly progress: ReplicaFrame["status"]["progress"];
-  readonly majority: number;
+  readonly frame: Frame;
   readonly hues: TermHues;
   /** The replicas whose logs are as new as any, while nobody leads. */
   readonly complete: readonly ReplicaFrame[];
@@ -98,7 +103,7 @@ export function clusterOf(frame: Frame): Cluster {
     leader: leaders[0] && nameOf(leaders[0].replicaId),
     lost: lossCounts(frame).total,
     progress: leaders.flatMap(({ status }) => status.progress),
-    majority: majorityOf(frame.replicas.length),
+    frame,
     hues: stageHues(frame),
     complete: leaders.length === 0 ? withNewestLog(frame) : [],
     leftOut: leftOutWords(frame.stripIndices),
@@ -120,6 +125,8 @@ export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow
   const { status } = replica;
   const name = nameOf(replica.replicaId);
   const shape = shapeOfRole(replica);
+  const apart = apartOf(replica, cluster.progress);
+  const answering = answeringRows(replica, cluster.frame);
   const roleWords = wordsOf(replica, cluster);
   // Such a replica lacks no entry, only the word of a leader that its last ones are committed.
   const isComplete = cluster.complete.includes(replica);
@@ -129,7 +136,13 @@ export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow
   const lag = isBehind ? duration(replica.lag) : "";
   const stands = shape === "candidate" && status.role === "candidate";
   const faults = machineFaultsOf(replica);
-  const votes = stands ? { held: status.votes.length, needed: cluster.majority } : undefined;
+  // Of two groups of voters, the one counts that lacks more.
+  const rows = stands ? voterRows(replica, cluster.frame, status.votes) : [];
+  const [lacking] = rows.toSorted((a, b) => a.held - a.needed - (b.held - b.needed));
+  const votes = lacking && { held: lacking.held, needed: lacking.needed };
+  const counted = answering.map(({ held, voters, needed }) => `${held} of ${voters} voters answer and ${needed} must`);
+  const ofMembers = apart === undefined ? counted : [apart.spoken, ...counted];
+  const named = accessibleName(name, roleWords, replica, lag, votes, faults, cluster.leftOut);
   return {
     name,
     shape,
@@ -141,13 +154,15 @@ export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow
     doomed: replica.doomedCount,
     lossWords: lossWordsOf(replica, cluster),
     votes,
+    answering,
+    apart,
     queueDepth: shape === "leader" || votes !== undefined || isComplete ? 0 : replica.queueDepth,
     owedByDead: cluster.leader === undefined,
     lag,
     unapplied,
     late: !isComplete && replica.lag >= (replica.alive ? LONG_LAG : SHORTEST_LAG) ? duration(replica.lag) : "",
     faults,
-    accessibleName: accessibleName(name, roleWords, replica, lag, votes, faults, cluster.leftOut),
+    accessibleName: [named, ...ofMembers].join(", "),
   };
 }
 

@@ -1,6 +1,7 @@
 /** The words and signs on the card of a replica in a cluster with a leader. */
 import { count } from "../../store/format.ts";
 import type { CardWords } from "./cardNode.ts";
+import { rowSigns } from "./memberMarks.ts";
 import type { ReplicaStory } from "./replicaStory.ts";
 import { repeated, type Word, type WordSigns } from "./wordLine.ts";
 
@@ -32,7 +33,7 @@ export function plainWords(story: ReplicaStory, facts: PlainFacts): CardWords {
   return {
     title: [
       // A loss is told even where there is room for one word only.
-      { text: (isTerse || isGoneTold) && loss.text !== "" ? "" : stateOf(story) },
+      ...((isTerse || isGoneTold) && loss.text !== "" ? [] : withVoters(stateOf(story), story, isTerse)),
       loss,
       { text: late, look: "late small" },
       { text: depth, look: "faint small" },
@@ -43,8 +44,19 @@ export function plainWords(story: ReplicaStory, facts: PlainFacts): CardWords {
   };
 }
 
+/** Room for the squares of the voters beside a word, and on a card that has room for them alone. */
+const SQUARES = { beside: [84, 20], alone: [76, 16] } as const;
+
+/** The state of a replica, and for a leader the squares of its voters. With little room they replace the word. */
+function withVoters(state: string, { answering }: ReplicaStory, isTerse: boolean): readonly Word[] {
+  if (answering.length === 0) return [{ text: state }];
+  const [width, height] = SQUARES[isTerse ? "alone" : "beside"];
+  return [{ text: isTerse ? "" : state }, { text: "", signs: rowSigns(answering, width, height) }];
+}
+
 /** The text about the state of a replica: leader, down, or asking for votes. */
 function stateOf(story: ReplicaStory): string {
+  if (story.apart && (story.apart.isRemoved || story.shape === "follower")) return story.apart.words;
   if (story.shape === "dead") return `${story.name} is down`;
   if (story.votes !== undefined) return `${story.votes.held} of ${story.votes.needed} votes`;
   if (story.shape === "leader") return story.roleWords === "leader" ? "leader" : "old leader";
@@ -80,10 +92,15 @@ export function wholeWords(story: ReplicaStory, facts: WholeFacts): CardWords {
   const isLate = !isFull && lag !== "";
   const waiting = isLate && queueDepth > 0 ? `${story.owedByDead ? "□" : "■"} ${count(queueDepth)}` : "";
   const isNoted = hasNote || story.note.kind !== "plain";
+  const { apart, answering } = story;
+  if (apart !== undefined && facts.isTerse)
+    return { title: [{ text: apart.words, look: "small" }], cells: "", note: [], row: [] };
+  const squares = answering.length === 0 ? undefined : rowSigns(answering, facts.isTerse ? 52 : 84, 20);
   return {
     title: [
       { text: story.name, look: "stage-name" },
-      { text: isLate ? "" : titleState(story, facts), look: "quiet small" },
+      { text: "", signs: squares },
+      { text: apart?.words ?? (isLate ? "" : titleState(story, facts)), look: "quiet small" },
       { text: isLate ? lag : "", look: "stage-badge" },
       { text: waiting, look: "quiet strong small" },
     ],

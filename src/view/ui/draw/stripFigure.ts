@@ -2,7 +2,8 @@
  * The drawing of a log: ten cells for the same indices on every replica, with a jagged line where some indices are left
  * out. Filled: committed, as far as this replica knows. Hollow: only appended. Dotted: only another replica has the
  * entry. Crossed out with a red line: acknowledged, but it will be lost. A bar marks the commit index, a triangle the
- * last applied entry, and a digit the beginning of a term. The plain picture has only cells.
+ * last applied entry, and a digit the beginning of a term. The plain picture has only cells. A change of members is round,
+ * has the number of voters in it, and is dashed until it is committed.
  */
 import type { LogIndex } from "../../../base/ids.ts";
 import type { StripCell } from "../../../model/protocol/frame.ts";
@@ -24,6 +25,9 @@ export interface StripView {
 }
 
 type CellFigure = ReturnType<typeof newCell>;
+
+/** Least width of a cell that shows the number of voters of a configuration. */
+const ROOM_FOR_DIGIT = 12;
 
 /** Limit of cells by which the drawing moves smoothly. Beyond it, the drawing jumps. */
 const LONGEST_GLIDE = 3;
@@ -60,11 +64,12 @@ export function stripFigure(parent: Element) {
     }
     let opened = 0;
     for (const [at, cell] of cells.entries()) {
-      const { term = 0, doomed = false } = view.cells[at] ?? {};
+      const { term = 0, doomed = false, voters } = view.cells[at] ?? {};
       drawCell(cell, view, at, places.cellWidth, sizes);
-      show(cell.digit, term > 0 && term !== opened && sizes.cellDigits && !doomed);
-      writeText(cell.digit, String(term));
-      if (term > 0) opened = term;
+      const hasDigit = voters === undefined ? term !== opened && sizes.cellDigits : sizes.cellWidth >= ROOM_FOR_DIGIT;
+      show(cell.digit, term > 0 && hasDigit && !doomed);
+      writeText(cell.digit, String(voters ?? term));
+      if (term > 0 && voters === undefined) opened = term;
     }
     drawMarks(view, places, sizes, marks);
     // If indices are left out, some cells stay while others change, so the drawing does not move as a whole.
@@ -111,9 +116,11 @@ function drawCell(
   width: number,
   { detail, cellDigits }: StageSizes,
 ): void {
-  const { term = 0, doomed = false } = view.cells[at] ?? {};
+  const { term = 0, doomed = false, voters } = view.cells[at] ?? {};
   const isPlain = detail === "plain";
-  const isCommitted = isPlain || (view.indices[at] ?? 0) <= view.commitIndex;
+  write(cell.box, "rx", voters === undefined ? undefined : width);
+  write(cell.group, "data-members", voters === undefined ? undefined : "");
+  const isCommitted = (isPlain && voters === undefined) || (view.indices[at] ?? 0) <= view.commitIndex;
   const isElsewhere = (view.terms[at] ?? 0) > 0;
   const state = term > 0 ? (isCommitted ? "committed" : "appended") : isElsewhere ? "elsewhere" : "empty";
   write(cell.group, "data-state", state);
@@ -121,7 +128,7 @@ function drawCell(
   show(cell.strike, doomed);
   // In the plain picture, people count the changes, so the beginning of a term is only a bar. On each side of a cell is
   // some free space, so that dark colours stay separate.
-  const space = isPlain && !cellDigits && isBeginning(view, at) ? width * 0.36 : 1;
+  const space = isPlain && !cellDigits && voters === undefined && isBeginning(view, at) ? width * 0.36 : 1;
   if (space === cell.space) return;
   cell.space = space;
   writeAll(cell.box, { x: space, width: width - 2 * space });

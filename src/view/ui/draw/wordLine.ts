@@ -6,7 +6,7 @@ import { append, appendNode, show, write, writeAll } from "./svg.ts";
 
 /** A small drawing beside a text, as SVG path data: what is filled, and what is hollow. */
 export interface WordSigns {
-  readonly kind: "pips" | "votes" | "copies" | "envelope" | "cross" | "progress";
+  readonly kind: "pips" | "votes" | "voters" | "copies" | "envelope" | "cross" | "progress";
   readonly width: number;
   readonly height: number;
   readonly filled: string;

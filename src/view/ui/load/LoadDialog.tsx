@@ -9,6 +9,7 @@ import { attempt } from "../../page/attempt.ts";
 import { startRun } from "../../page/runChanges.ts";
 import { count } from "../../store/format.ts";
 import type { LoadRequest, WantedVectors } from "../../store/interfaceState.ts";
+import { configForNewRun } from "../../store/roster.ts";
 import { OPENING_INSTANT, patchedRun } from "../../store/runChange.ts";
 import { useServices } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
@@ -140,7 +141,7 @@ function useGoOn(wanted: WantedVectors | undefined, phase: Phase, onClose: () =>
 function useStart(onClose: () => void) {
   const services = useServices();
   return (table: LoadedTable, replicaCount: number) => {
-    const { config } = services.store.getState();
+    const config = configForNewRun(services.store.getState());
     if (config === undefined) return;
     onClose();
     const { data } = table;

@@ -4,6 +4,7 @@ import { kindOfCluster, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../
 import { beginAnew } from "../../page/runChanges.ts";
 import { distanceWords, list } from "../../store/format.ts";
 import { KIND_WORDS } from "../../store/kindWords.ts";
+import { configForNewRun } from "../../store/roster.ts";
 import { useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
@@ -110,7 +111,7 @@ function RegionsForm({ config, first, onClose }: RegionsFormProps) {
 
 /** The dialog that places the replicas in regions. It shows costs and risks before the run starts. */
 export default function RegionsDialog({ onClose }: { readonly onClose: () => void }) {
-  const config = useView((state) => state.config);
+  const config = useView(configForNewRun);
   const leader = useView((state) => state.replicas.find(({ alive, role }) => alive && role === "leader")?.replicaId);
   const [first] = useState(() => (config === undefined ? undefined : draftOf(config, leader)));
   return (

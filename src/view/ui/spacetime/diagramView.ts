@@ -166,8 +166,9 @@ export class DiagramView {
   }
 
   #lines(): ReadonlyMap<Address, number> {
-    const config = this.#parts.services.frames.latest?.config;
-    return linesAcross(config?.cluster.replicaCount ?? 0, config?.workload.clients ?? 0, this.#plot().breadth);
+    const { config, replicas = [] } = this.#parts.services.frames.latest ?? {};
+    // Replicas that have left keep their lines, for the diagram shows the past.
+    return linesAcross(replicas.length, config?.workload.clients ?? 0, this.#plot().breadth);
   }
 
   #listen(): void {

@@ -12,6 +12,7 @@ import type { StageLayout } from "../../layout/stageLayout.ts";
 import { attempt } from "../../page/attempt.ts";
 import { hasWindows, isShopWindowOpen, openShopWindow } from "../../page/customer.ts";
 import { asksForReplica, isAsking, playOf, whyHeld, whyNotCompared } from "../../store/course.ts";
+import { votersAmong } from "../../store/roster.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 import type { FigureTarget } from "../behaviours/figureKeys.ts";
@@ -57,7 +58,7 @@ export function Stage() {
   /** True while the run is paused only because a person is choosing an action for a message. */
   const goesOn = useRef(false);
   const hatchId = useId();
-  const replicaCount = useView((state) => state.replicas.length);
+  const replicaCount = useView((state) => votersAmong(state.replicas).length);
   const isCourse = useView((state) => playOf(state) !== undefined);
   const showsAll = useView((state) => state.showsAll);
   const isWatched = useView(isShopWindowOpen);

@@ -26,6 +26,7 @@ export const MARK_WORDS: Readonly<Record<MarkKind, string>> = {
   pause: "pause",
   resume: "goes on",
   mode: "mode",
+  members: "members",
   settings: "settings",
   text: "text",
 };
@@ -47,6 +48,11 @@ export const MARK_SHAPES: Readonly<Record<MarkKind, MarkShape>> = {
   },
   crash: { rank: 1, stroked: "M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5" },
   partition: { rank: 2, stroked: "M-2.5 -5.5V5.5M2.5 -5.5V5.5" },
+  members: {
+    rank: 2.5,
+    stroked: "M-5.25 0A5.25 5.25 0 1 0 5.25 0A5.25 5.25 0 1 0 -5.25 0",
+    filled: "M-2 0A2 2 0 1 0 2 0A2 2 0 1 0 -2 0Z",
+  },
   restart: { rank: 3, filled: "M0 -5.5L6 5H-6Z" },
   heal: { rank: 4, filled: "M-6 -2.5H-1V-1H1V-2.5H6V2.5H1V1H-1V2.5H-6Z" },
   leader: { rank: 5, filled: "M0 -6.5L6.5 0L0 6.5L-6.5 0Z" },

@@ -1,5 +1,5 @@
 /** The values of all lanes at one instant, as texts for the column of names and as a sentence for screen readers. */
-import { nameOf, type ReplicaId, replicaId, slotOf } from "../../../base/ids.ts";
+import { nameOf, type ReplicaId, replicaId, replicaIds, slotOf } from "../../../base/ids.ts";
 import { formatClock } from "../../../base/instants.ts";
 import { type Micros, micros } from "../../../base/units.ts";
 import type { Leadership, WriteSample } from "../../../model/protocol/frame.ts";
@@ -118,14 +118,17 @@ export function readNow(
   replica: ReplicaId | undefined,
   stretch: number,
 ): Reading {
-  const alive = replicas.filter((one) => one.alive);
+  const alive = replicas.filter((one) => one.alive && one.membership !== "removed");
   const leaderships = alive.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
   const highest = Math.max(0, ...alive.map((one) => one.term));
-  const lag = replicas.map((one) => one.lag);
+  // Rows are by slot. That of a replica that has left is a gap.
+  const slots = replicaIds(replicas.at(-1)?.replicaId ?? 0).map((id) => replicas.find((one) => one.replicaId === id));
+  const rowOf = (read: (one: ReplicaSummary) => number) => slots.map((one) => (one ? read(one) : Number.NaN));
+  const lag = rowOf((one) => one.lag);
   const rows = {
     lag,
-    queue: replicas.map((one) => one.queueDepth),
-    kept: replicas.map(({ replicaId: id }) => keptFor(id, replicas)),
+    queue: rowOf((one) => one.queueDepth),
+    kept: rowOf(({ replicaId: id }) => keptFor(id, replicas)),
     recall: recallsAt(lanes, now, lag),
   };
   return {
@@ -178,7 +181,8 @@ export function everyText({ rows }: Reading, lane: keyof ReplicaRows): string {
     const owner = replicaId(slot + 1);
     return `${nameOf(owner)} ${TEXTS[lane](Number.isNaN(value) ? undefined : { replicaId: owner, value })}`;
   };
-  return rows[lane].map(text).join(" · ");
+  const isPresent = (_: string, slot: number) => !Number.isNaN(rows.lag[slot] ?? Number.NaN);
+  return rows[lane].map(text).filter(isPresent).join(" · ");
 }
 
 /** Median and 99th percentile of the latency of writes, such as "26|53 ms"; a dash without acknowledged writes. */

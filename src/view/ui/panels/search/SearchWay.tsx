@@ -1,6 +1,6 @@
 import "./searchWay.css";
 import { useEffect, useMemo, useState } from "react";
-import { nameOf, type ReplicaId, replicaIds } from "../../../../base/ids.ts";
+import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
 import { indexSettingsOf } from "../../../../model/protocol/inForce.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import type { SearchPath } from "../../../../model/protocol/searchIndex.ts";
@@ -8,6 +8,7 @@ import { type LayerMark, layersPicture } from "../../../layout/indexLayers.ts";
 import { errorWords } from "../../../page/attempt.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { SelectField } from "../../controls/SelectField.tsx";
+import { usePresent } from "../../usePresent.ts";
 
 /** Width of the picture, in units of the SVG. */
 const WIDTH = 284;
@@ -127,12 +128,10 @@ function noPathWords(name: string, asked: Exclude<Asked, { kind: "path" }>, isAl
 /** The path of the present search through the approximate index of a replica, as a picture and as text. */
 export default function SearchWay({ comparison }: { readonly comparison: SearchComparison }) {
   const cluster = useView((state) => state.config?.cluster);
+  const present = usePresent();
   const indexed = useMemo(
-    () =>
-      cluster === undefined
-        ? []
-        : replicaIds(cluster.replicaCount).filter((id) => indexSettingsOf(cluster, id) !== undefined),
-    [cluster],
+    () => (cluster === undefined ? [] : present.filter((id) => indexSettingsOf(cluster, id) !== undefined)),
+    [cluster, present],
   );
   const [wanted, setWanted] = useState<ReplicaId>();
   const chosen = indexed.find((id) => id === wanted) ?? indexed[0];

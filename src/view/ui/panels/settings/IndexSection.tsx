@@ -1,11 +1,6 @@
-import { nameOf, replicaIds } from "../../../../base/ids.ts";
+import { nameOf } from "../../../../base/ids.ts";
 import { indexSentence } from "../../../../data/memoryNeed.ts";
-import {
-  type ClusterConfig,
-  DEFAULT_INDEX,
-  type RunConfig,
-  type SearchIndexConfig,
-} from "../../../../model/protocol/config.ts";
+import { DEFAULT_INDEX, type RunConfig, type SearchIndexConfig } from "../../../../model/protocol/config.ts";
 import { isLoaded } from "../../../../model/protocol/dataset.ts";
 import type { DifferingQuestion, IndexReport, ReplicaIndexReport } from "../../../../model/protocol/searchIndex.ts";
 import { changeConfig, giveCommand } from "../../../page/giveCommand.ts";
@@ -14,6 +9,7 @@ import { useServices, useView } from "../../appContext.ts";
 import { pressable } from "../../controls/pressable.ts";
 import { Section } from "../../controls/Section.tsx";
 import { Segmented } from "../../controls/Segmented.tsx";
+import { usePresent } from "../../usePresent.ts";
 import { INDEX_SETTINGS, indexedReplicas, setIndex, toggled } from "./indexSettings.ts";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import { useIndexReport } from "./useIndexReport.ts";
@@ -24,20 +20,19 @@ const KINDS = [
 ] as const;
 
 interface IndexProps {
-  readonly cluster: ClusterConfig;
   readonly index: SearchIndexConfig;
 }
 
-function ReplicaChoice({ cluster, index }: IndexProps) {
+function ReplicaChoice({ index }: IndexProps) {
   const services = useServices();
-  const { replicaCount } = cluster;
-  const chosen = indexedReplicas(index, replicaCount);
+  const present = usePresent();
+  const chosen = indexedReplicas(index, present);
   return (
     <fieldset className="line wrap">
       <legend className="small quiet">Replicas with the index</legend>
-      {replicaIds(replicaCount).map((id) => {
+      {present.map((id) => {
         const isOn = chosen.includes(id);
-        const next = toggled(index, id, replicaCount);
+        const next = toggled(index, id, present);
         return (
           <button
             key={id}
@@ -48,7 +43,7 @@ function ReplicaChoice({ cluster, index }: IndexProps) {
               next !== undefined,
               () =>
                 void changeConfig(services, ({ cluster: { searchIndex } }) => {
-                  const changed = searchIndex && toggled(searchIndex, id, replicaCount);
+                  const changed = searchIndex && toggled(searchIndex, id, present);
                   return changed && setIndex(changed);
                 }),
             )}
@@ -159,12 +154,12 @@ function Report() {
 
 const ASKED = 10;
 
-function IndexSettings({ cluster, index, config }: IndexProps & { readonly config: RunConfig }) {
+function IndexSettings({ index, config }: IndexProps & { readonly config: RunConfig }) {
   const searchK = useView((state) => state.searchK);
   const k = Math.max(ASKED, searchK ?? config.workload.k);
   return (
     <>
-      <ReplicaChoice cluster={cluster} index={index} />
+      <ReplicaChoice index={index} />
       {INDEX_SETTINGS.map((setting) => (
         <NumberSettingField key={setting.id} setting={setting} config={config} />
       ))}
@@ -206,7 +201,7 @@ export function IndexSection({ config }: { readonly config: RunConfig }) {
           Every search looks at every item. HNSW, an approximate index, looks at few, and may miss some.
         </p>
       ) : (
-        <IndexSettings cluster={cluster} index={index} config={config} />
+        <IndexSettings index={index} config={config} />
       )}
     </Section>
   );

@@ -1,17 +1,14 @@
 import { type RefObject, useEffect, useRef, useState } from "react";
-import { type Address, clientIds, nameOf, replicaIds } from "../../../../base/ids.ts";
+import { type Address, clientIds, nameOf } from "../../../../base/ids.ts";
 import { type NetworkConfig, ownQuality, type RunConfig } from "../../../../model/protocol/config.ts";
 import { giveCommand } from "../../../page/giveCommand.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { pressable } from "../../controls/pressable.ts";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
+import { usePresent } from "../../usePresent.ts";
 import { QualityFields } from "./QualityFields.tsx";
 import { linkScope } from "./quality.ts";
-
-function addressesOf({ cluster, workload }: RunConfig): readonly Address[] {
-  return [...replicaIds(cluster.replicaCount), ...clientIds(workload.clients)];
-}
 
 interface Ends {
   readonly from?: Address;
@@ -20,7 +17,7 @@ interface Ends {
 
 /** The two ends of the shown link: chosen here, or else selected on the stage, or else the first two. */
 function useEnds(config: RunConfig) {
-  const addresses = addressesOf(config);
+  const addresses = [...usePresent(), ...clientIds(config.workload.clients)];
   const selection = useView((state) => state.selection);
   const [chosen, setChosen] = useState<Ends>({});
   const selected = selection?.kind === "link" ? selection : undefined;

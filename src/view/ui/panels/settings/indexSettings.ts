@@ -1,4 +1,4 @@
-import { type ReplicaId, replicaIds } from "../../../../base/ids.ts";
+import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Command } from "../../../../model/protocol/commands.ts";
 import { INDEX_LIMITS, type RunConfig, type SearchIndexConfig } from "../../../../model/protocol/config.ts";
 import type { NumberSetting } from "./settings.ts";
@@ -30,15 +30,19 @@ export const INDEX_SETTINGS: readonly NumberSetting<RunConfig>[] = [
   indexSetting("ef", "ef"),
 ];
 
-export function indexedReplicas({ replicas }: SearchIndexConfig, replicaCount: number): readonly ReplicaId[] {
-  return replicas === "all" ? replicaIds(replicaCount) : replicas;
+export function indexedReplicas({ replicas }: SearchIndexConfig, present: readonly ReplicaId[]): readonly ReplicaId[] {
+  return replicas === "all" ? present : replicas;
 }
 
 /** The index settings after a change for the replica `id`; undefined when no replica would use the index. */
-export function toggled(index: SearchIndexConfig, id: ReplicaId, replicaCount: number): SearchIndexConfig | undefined {
-  const before = indexedReplicas(index, replicaCount);
+export function toggled(
+  index: SearchIndexConfig,
+  id: ReplicaId,
+  present: readonly ReplicaId[],
+): SearchIndexConfig | undefined {
+  const before = indexedReplicas(index, present);
   const isChosen = before.includes(id);
-  const chosen = replicaIds(replicaCount).filter((other) => (other === id ? !isChosen : before.includes(other)));
+  const chosen = present.filter((other) => (other === id ? !isChosen : before.includes(other)));
   if (chosen.length === 0) return undefined;
-  return { ...index, replicas: chosen.length === replicaCount ? "all" : chosen };
+  return { ...index, replicas: chosen.length === present.length ? "all" : chosen };
 }

@@ -3,6 +3,7 @@ import { type ReactElement, type Ref, useRef } from "react";
 import type { Receipt } from "../../../../model/protocol/receipt.ts";
 import { giveCommand } from "../../../page/giveCommand.ts";
 import { kindWordsOf } from "../../../store/kindWords.ts";
+import { votersAmong } from "../../../store/roster.ts";
 import {
   copyWords,
   entryWords,
@@ -48,7 +49,9 @@ function ReceiptRow({ receipt, ref }: ReceiptRowProps) {
         <span>{receiptOutcome(receipt)}</span>
       </p>
       <p className="quiet" aria-hidden="true">
-        {replicas.map(({ replicaId }) => (receipt.copies.includes(replicaId) ? "■" : "□")).join(" ")}
+        {votersAmong(replicas)
+          .map(({ replicaId }) => (receipt.copies.includes(replicaId) ? "■" : "□"))
+          .join(" ")}
       </p>
       <p className="note">{details.join(" · ")}</p>
       {state === "pending" && isPaused ? (
