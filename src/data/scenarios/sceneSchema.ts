@@ -238,7 +238,7 @@ export const scene = fields({
   provided: maybe(conditions),
   look: maybe(server),
   /** A picture that the page shows instead of the servers and their links. */
-  picture: z.optional(oneOf(["map", "twoSearches"])),
+  picture: z.optional(oneOf(["map", "twoSearches", "messages"])),
   item: z.optional(words),
   speed: usually(numberWithin(0.001, 100), 1),
   /** The number that this scene is about, shown in large digits. */

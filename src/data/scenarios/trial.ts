@@ -35,11 +35,12 @@ export function trialRun(
   const commands = [...inputs.commands, ...given].toSorted((one, other) => one.at - other.at);
   const end = trial.until ?? ask.until;
   const way = typeof end === "number" ? toSeconds(end) - toSeconds(at) : 0;
-  const both = { picture, speed: Math.min(FASTEST, Math.max(speed, way / LONGEST_WAY)), figure, notes: "" };
-  const scenes = [
+  const both = { speed: Math.min(FASTEST, Math.max(speed, way / LONGEST_WAY)), figure, notes: "" };
+  const shown = ask.measure.of === "writeTime" ? "messages" : picture;
+  const scenes: readonly Scene[] = [
     // One microsecond after the change, so that the picture shows it.
-    { ...both, at: after(at, micros(1)), say: `Back to the question, with a change: ${trial.say}.` },
-    { ...both, at: end, say: trial.after, provided: trial.provided },
+    { ...both, picture, at: after(at, micros(1)), say: `Back to the question, with a change: ${trial.say}.` },
+    { ...both, picture: shown, at: end, say: trial.after, provided: trial.provided },
   ];
   return { inputs: { ...inputs, commands }, scenes, until: typeof end === "number" ? later(until, end) : until };
 }

@@ -140,8 +140,11 @@ export interface Scene {
   readonly provided?: readonly Provided[] | undefined;
   /** The replica to which the scene draws attention. */
   readonly look?: ReplicaId | undefined;
-  /** The picture that is shown instead of the cluster. "twoSearches": the shards, with an earlier search beside the last. */
-  readonly picture?: "map" | "twoSearches" | undefined;
+  /**
+   * The picture that is shown instead of the cluster. "twoSearches": the shards, with an earlier search beside the last.
+   * "messages": those since the previous scene's stop, over time.
+   */
+  readonly picture?: "map" | "twoSearches" | "messages" | undefined;
   /** The id of the item that the map points at. */
   readonly item?: string | undefined;
   /** Speed until this scene's answer, or until the next scene, in virtual seconds per second of real time. */

@@ -1,5 +1,5 @@
 /** The progress of a chapter of the course. These functions compute where the run has to stop; the page moves it. */
-import { between, earlier, type Micros, seconds, toSeconds } from "../../base/units.ts";
+import { between, earlier, type Micros, seconds, toSeconds, ZERO } from "../../base/units.ts";
 import type {
   Guess,
   LessonFacts,
@@ -146,6 +146,23 @@ export function goalOf(play: CoursePlay): Micros | undefined {
     case "over":
       return undefined;
   }
+}
+
+/** The part of the run whose messages are the picture of the present step; undefined while the step has another. */
+export function spanOfMessages(state: LessonState): { readonly from: Micros; readonly to: Micros } | undefined {
+  const play = playOf(state);
+  if (play === undefined) return undefined;
+  const { plan, at, step } = play;
+  const isTimed = step === "answered" && sceneQuestion(play)?.measure.of === "writeTime";
+  if (!isTimed && (step !== "said" || sceneOf(play)?.picture !== "messages")) return undefined;
+  const [from, to] = [isTimed ? plan[at]?.at : (plan[at - 1]?.at ?? ZERO), goalOf(play)];
+  return from === undefined || to === undefined ? undefined : { from, to };
+}
+
+/** The progress as its words tell it: until the picture of a stop stands, the run is still on its way there. */
+export function toldPlay(play: CoursePlay, awaitsPicture: boolean): CoursePlay {
+  if (!awaitsPicture || !canGoOn(play)) return play;
+  return { ...play, step: play.step === "answered" ? "watching" : "coming" };
 }
 
 /** True while the run plays towards the next stop of the lesson. */

@@ -7,10 +7,12 @@ export { count, list, percent } from "../../base/wording.ts";
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
+const DAY = 24 * HOUR;
 
-/** A duration: "26 ms", "0.4 ms", "4.2 s"; from ten minutes on "53 min", from an hour on "1:05 h". */
+/** A duration: "26 ms", "0.4 ms", "4.2 s"; from ten minutes on "53 min", from an hour on "1:05 h", from two days on "6.5 days". */
 export function duration(time: Micros): string {
   const ms = toMillis(time);
+  if (ms >= 2 * DAY) return `${Number((ms / DAY).toFixed(1))} days`;
   if (ms >= HOUR) return `${hoursAndMinutes(ms)} h`;
   // Whole minutes, as a person sets them, are written as such: "5 min", not "300.0 s".
   if (ms >= 10 * MINUTE || (ms >= MINUTE && ms % MINUTE === 0)) return `${Math.floor(ms / MINUTE)} min`;

@@ -3,7 +3,7 @@ import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { LoadedData, WantedData } from "../../model/protocol/dataset.ts";
-import type { Item } from "../../model/protocol/item.ts";
+import type { Item, ItemPayload } from "../../model/protocol/item.ts";
 import type { SearchComparison } from "../../model/protocol/searchComparison.ts";
 import type { SearchPath } from "../../model/protocol/searchIndex.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
@@ -54,6 +54,8 @@ export interface WatchedShop {
   readonly pill?: MapPlace | undefined;
   /** True while the answer is shown without any marks, as the customer sees it. */
   readonly isBare?: boolean;
+  /** The product that a lesson asks about, as this shop saved it. The window shows a gap if the answer lacks it. */
+  readonly sought?: { readonly id: string; readonly payload: ItemPayload; readonly note: string } | undefined;
   /** Counter that increases when the search field of the window should get the focus. */
   readonly typed?: number;
 }
@@ -268,6 +270,8 @@ export interface InterfaceState {
   readonly hidesLesson: boolean;
   /** Progress of the chapter that was started last. It counts only while the open lesson belongs to it. */
   readonly course: CoursePlay | undefined;
+  /** True while the sentence of a lesson waits for its picture, whose code or facts are still on their way. */
+  readonly awaitsPicture: boolean;
   /** The lesson that is being opened. Until it is ready, the page shows the previous run. */
   readonly opensLesson: Lesson | undefined;
   /** The lesson that a person is making. It is kept when its dialog closes. */
@@ -341,6 +345,7 @@ export const OPENING_PAGE: InterfaceState = {
   lesson: undefined,
   hidesLesson: false,
   course: undefined,
+  awaitsPicture: false,
   ownLesson: undefined,
   opensLesson: undefined,
   presents: false,

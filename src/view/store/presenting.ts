@@ -48,7 +48,7 @@ export interface LectureState {
 }
 
 /** Buttons of a presentation remote, and keys that control the run between two stops. */
-export const PRESSES = ["next", "back", "black", "pause", "slow"] as const;
+export const PRESSES = ["next", "back", "black", "pause", "slow", "try"] as const;
 export type Press = (typeof PRESSES)[number];
 
 export type PressEffect =
@@ -62,6 +62,7 @@ export type PressEffect =
   | "backToLesson"
   | "turnBefore"
   | "arrive"
+  | "tryMistake"
   | "pause"
   | "slow"
   | "wait";
@@ -79,6 +80,7 @@ export function effectOfPress(state: LectureState, press: Press): PressEffect {
   if (isOpening(state)) return "wait";
   if (isWhatIf(state) && (press === "next" || press === "back")) return "backToLesson";
   const play = playOf(state);
+  if (press === "try") return play?.step === "answered" ? "tryMistake" : "wait";
   // At a stop the run does not move, so it cannot be paused or slowed down.
   if (press === "pause" || press === "slow") return play === undefined || isOnItsWay(play) ? press : "wait";
   if (press === "back") return play === undefined ? "turnBefore" : "sceneBefore";

@@ -7,7 +7,7 @@ import "./aroundStage.css";
 import "./notices/notices.css";
 import "./time/foot.css";
 import { isShopWindowOpen } from "../page/customer.ts";
-import { isTaught, isWhatIf } from "../store/course.ts";
+import { isTaught, isWhatIf, spanOfMessages } from "../store/course.ts";
 import { isWholePicture } from "../store/interfaceState.ts";
 import { showsShards } from "../store/shownShard.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -112,6 +112,7 @@ function StageCards() {
 const StoreMap = part("The map", () => import("./storeMap/StoreMap.tsx"));
 const Spacetime = part("The space-time diagram", () => import("./spacetime/Spacetime.tsx"));
 const MapPicture = part("The map", () => import("./map/MapPicture.tsx"));
+const MessageDiagram = part("The diagram of the messages", () => import("./course/MessageDiagram.tsx"));
 const RulesPicture = part("The comparison of the rules", () => import("./conflicts/RulesPicture.tsx"));
 
 /** The main picture that a person has chosen. The code for all but the stage is loaded when it is needed. */
@@ -119,9 +120,11 @@ function Picture() {
   const picture = useView((state) => state.picture);
   const isNarrow = !useMedia(LARGE);
   const isOfShards = useView(showsShards);
+  const isOfMessages = useView((state) => spanOfMessages(state) !== undefined);
   if (picture === "map") return isOfShards ? <StoreMap /> : <MapPicture />;
   if (picture === "rules") return <RulesPicture />;
   if (isOfShards) return <ShardGrid />;
+  if (isOfMessages && picture === "stage") return <MessageDiagram />;
   return (
     <>
       {picture === "stage" || (picture === "both" && !isNarrow) ? <Stage /> : null}

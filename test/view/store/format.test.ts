@@ -16,7 +16,9 @@ describe("a duration", () => {
     [seconds(3_600), "1:00 h"],
     [seconds(3_900), "1:05 h"],
     [seconds(3_959.9), "1:05 h"],
-    [seconds(604_800), "168:00 h"],
+    [seconds(172_799), "47:59 h"],
+    [seconds(562_140), "6.5 days"],
+    [seconds(604_800), "7 days"],
   ])("%d is %s", (time, words) => {
     expect(duration(time)).toBe(words);
   });

@@ -2,7 +2,16 @@
 import { Presentation, X } from "lucide-react";
 import { useEffect } from "react";
 import { leaveLessons } from "../../page/runChanges.ts";
-import { answerOf, type CoursePlay, canGoOn, isOnItsWay, isWhatIf, playOf, sceneQuestion } from "../../store/course.ts";
+import {
+  answerOf,
+  type CoursePlay,
+  canGoOn,
+  isOnItsWay,
+  isWhatIf,
+  playOf,
+  sceneQuestion,
+  toldPlay,
+} from "../../store/course.ts";
 import { useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
@@ -210,11 +219,13 @@ function Opening() {
 export default function CourseBand({ canPresent, isFramed = false }: BandProps) {
   const services = useServices();
   const play = useView(playOf);
+  const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
   const isFree = useView(isWhatIf);
   const isPlayed = play !== undefined;
   usePlainPage(!isFramed);
   useEffect(() => (isPlayed ? followRun(services) : undefined), [services, isPlayed]);
   useEffect(() => (isFramed ? undefined : listenToCourseKeys(services)), [services, isFramed]);
-  if (play !== undefined) return <Lesson play={play} canPresent={canPresent} isFramed={isFramed} />;
+  if (play !== undefined)
+    return <Lesson play={toldPlay(play, isAwaited)} canPresent={canPresent} isFramed={isFramed} />;
   return isFree ? <WhatIf /> : <Opening />;
 }

@@ -18,6 +18,7 @@ import {
   playOf,
   sceneOf,
   sceneQuestion,
+  toldPlay,
 } from "../../store/course.ts";
 import { useView } from "../appContext.ts";
 
@@ -111,5 +112,8 @@ export function CourseText({ title, more, verdict = "" }: Words & { readonly ver
 /** The text for the present step of the open chapter. */
 export default function CourseWords() {
   const play = useView(playOf);
-  return play === undefined ? null : <CourseText {...stepWords(play)} verdict={guessVerdict(play)} />;
+  const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
+  if (play === undefined) return null;
+  const told = toldPlay(play, isAwaited);
+  return <CourseText {...stepWords(told)} verdict={guessVerdict(told)} />;
 }

@@ -1,16 +1,13 @@
 /** The right answer to a question beside the person's guess, and links to further experiments. */
 import { Check } from "lucide-react";
-import { useState } from "react";
 import { answerWords, guessWords, isRight, reasonOf, trueChoices } from "../../../data/scenarios/answers.ts";
-import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import type { Guess, SceneAnswer, SceneQuestion } from "../../../model/protocol/scene.ts";
-import { attempt } from "../../page/attempt.ts";
 import { playOf } from "../../store/course.ts";
 import { useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { CurveOutcome } from "./DrawAnswer.tsx";
 import { askAnother } from "./onwards.ts";
-import { answersInMode } from "./playing.ts";
+import { MODE_WORDS, seeInMode } from "./otherMode.ts";
 import { tryGuess } from "./whatIf.ts";
 
 interface OutcomeProps {
@@ -18,14 +15,6 @@ interface OutcomeProps {
   readonly truth: SceneAnswer;
   readonly guess: Guess | undefined;
 }
-
-/** Ends of the sentence "see it ...", for each mode of replication. */
-const MODE_WORDS: Readonly<Record<ReplicationMode, string>> = {
-  asynchronous: "if it waited for no other copy",
-  quorum: "if it waited for more than half",
-  synchronous: "if it waited for every copy",
-  leaderless: "if nobody led",
-};
 
 /** A row in the list of answers. */
 interface Answer {
@@ -78,28 +67,12 @@ export function Outcome(props: OutcomeProps) {
   return <CurveOutcome question={question} truth={truth} drawn={typeof guess === "object" ? guess : undefined} />;
 }
 
-/** A link that computes the answer to the same question for another mode of replication, and then shows it. */
-export function InOtherMode({ question }: Pick<OutcomeProps, "question">) {
+/** A link that plays the same question in another mode of replication. */
+export function InOtherMode({ question: { again: mode } }: Pick<OutcomeProps, "question">) {
   const services = useServices();
   const own = useView(({ config }) => config?.cluster.mode);
-  const at = useView((state) => playOf(state)?.at);
-  const [other, setOther] = useState<string>();
-  const { again: mode } = question;
-  if (mode === undefined || own === mode || own === undefined || at === undefined) return null;
-  const compute = () =>
-    attempt(services, async () => {
-      const found = await answersInMode(services, mode);
-      const answer = found?.[at]?.answer;
-      setOther(answer === undefined ? "no answer" : answerWords(question, answer));
-    });
-  if (other === undefined) {
-    return <LinkButton onPress={() => compute()}>see it {MODE_WORDS[mode]}</LinkButton>;
-  }
-  return (
-    <span role="status">
-      {MODE_WORDS[mode]}: <strong>{other}</strong>
-    </span>
-  );
+  if (mode === undefined || own === mode || own === undefined) return null;
+  return <LinkButton onPress={() => seeInMode(services, mode)}>see it {MODE_WORDS[mode]}</LinkButton>;
 }
 
 /** Links to try a wrong guess, to get another question, and to see the answer in another mode of replication. */

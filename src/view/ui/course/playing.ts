@@ -3,8 +3,7 @@ import type { Micros } from "../../../base/units.ts";
 import { guessWords } from "../../../data/scenarios/answers.ts";
 import { inputsDigest } from "../../../data/scenarios/scenarioOf.ts";
 import type { ToldRun } from "../../../data/scenarios/trial.ts";
-import type { ReplicationMode } from "../../../model/protocol/config.ts";
-import type { Guess, PlannedScene } from "../../../model/protocol/scene.ts";
+import type { Guess } from "../../../model/protocol/scene.ts";
 import { attempt, errorWords } from "../../page/attempt.ts";
 import { startLesson } from "../../page/runChanges.ts";
 import { noteChapter } from "../../storage/courseProgress.ts";
@@ -224,6 +223,8 @@ async function jumpTo({ session }: AppServices, goal: Micros): Promise<void> {
 
 /** Opens the next step of the lesson, but not past an open question. A run on its way to a stop jumps there. */
 export function goOn(services: AppServices): void {
+  // The step has not been seen yet.
+  if (services.store.getState().awaitsPicture) return;
   const play = playOf(services.store.getState());
   const within = returnOf(services.store.getState());
   if (within !== undefined) {
@@ -243,18 +244,6 @@ export function goBack(services: AppServices): void {
 /** Answers the question with `guess`; undefined skips the question. */
 export function giveAnswer(services: AppServices, guess: Guess | undefined): void {
   step(services, (play) => guessed(play, guess));
-}
-
-/** The answers to the lesson's questions in another mode of replication; undefined if no lesson is open. */
-export async function answersInMode(
-  { store, planScenes }: AppServices,
-  mode: ReplicationMode,
-): Promise<readonly PlannedScene[] | undefined> {
-  const { lesson } = store.getState();
-  if (lesson?.chapter === undefined) return undefined;
-  const { config } = lesson.inputs;
-  const inputs = { ...lesson.inputs, config: { ...config, cluster: { ...config.cluster, mode } } };
-  return await planScenes(inputs, lesson.chapter.scenes, lesson.chapter.until);
 }
 
 /** Follows the run to its stops, and computes the answers of a changed run, until the returned function is called. */

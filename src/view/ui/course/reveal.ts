@@ -4,13 +4,15 @@
  */
 import { useEffect } from "react";
 import type { ClientId } from "../../../base/ids.ts";
+import type { Micros } from "../../../base/units.ts";
 import { type CoursePlay, playOf } from "../../store/course.ts";
-import { NO_QUESTION, type TypedQuestion } from "../../store/interfaceState.ts";
+import { NO_QUESTION, type TypedQuestion, type WatchedShop } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 import { isFramed } from "../framed.ts";
 import { useMedia } from "../useMedia.ts";
 import { CRAMPED, LARGE } from "../windows.ts";
+import { useAwaitedPicture } from "./awaited.ts";
 import { isOnMap, typedSearch } from "./scenePicture.ts";
 
 /** Real milliseconds for which the products are shown without marks. */
@@ -29,25 +31,54 @@ export interface ShownSearch {
   readonly question: TypedQuestion;
   /** Number of products for which the search asks. */
   readonly k: number;
+  readonly sought: WatchedShop["sought"];
 }
 
-/** The question that the present step is about, and the part of the run in which its search takes place. */
-function toldIn({ chapter, plan, at, step }: CoursePlay) {
+/** The measure of a search that the present step is about, and the part of the run in which that search takes place. */
+function toldIn({ chapter: { scenes }, plan, at, step }: CoursePlay) {
   const [own, before] = [plan[at], plan[at - 1]];
-  if (step === "answered") return { ask: chapter.scenes[at]?.ask, from: own?.at, to: own?.answer?.reveal };
+  if (step === "answered") return { measure: scenes[at]?.ask?.measure, from: own?.at, to: own?.answer?.reveal };
   if (step !== "said") return undefined;
-  const ask = chapter.scenes.findLast((scene, place) => place < at && scene.ask !== undefined)?.ask;
-  return { ask, from: before?.answer?.reveal ?? before?.at, to: own?.at };
+  const provided = scenes[at]?.provided?.find(({ measure }) => "client" in measure)?.measure;
+  const asked = scenes.findLast((scene, place) => place < at && scene.ask !== undefined)?.ask?.measure;
+  // The search of a changed run is given with the change, one microsecond before its first scene.
+  const since = before?.answer?.reveal ?? (before?.at && before.at - 1);
+  return { measure: provided ?? asked, from: typeof provided?.from === "number" ? provided.from : since, to: own?.at };
+}
+
+/** The product `id` as `shop` last saved it before `until`, with a note on what another shop has made of it since. */
+function soughtBy({ lesson }: Pick<ViewState, "lesson">, shop: ClientId, id: string, until: Micros) {
+  const writes = (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
+    command.kind === "write" && command.draft.id === id && at <= until ? [command] : [],
+  );
+  const [own, last] = [writes.findLast(({ client }) => client === shop)?.draft, writes.at(-1)?.draft];
+  if (own?.kind !== "put" || last?.kind !== "put") return undefined;
+  const { payload } = own;
+  return { id, payload, note: last.payload.name === payload.name ? "not found" : `now “${last.payload.name}”` };
 }
 
 /** The search that the present step is about; undefined if it is about something else, or its question is open. */
 export function searchIn(state: Pick<ViewState, "lesson">, play: CoursePlay): ShownSearch | undefined {
-  const { ask, from, to } = toldIn(play) ?? {};
-  if (ask === undefined || from === undefined || to === undefined || !("client" in ask.measure)) return undefined;
-  const { measure } = ask;
+  const { measure, from, to } = toldIn(play) ?? {};
+  if (measure === undefined || from === undefined || to === undefined || !("client" in measure)) return undefined;
   const shop = measure.client;
   const found = searchesOf(state, shop).find(({ at }) => at >= from && at <= to)?.command;
-  return found && { shop, question: typedSearch(found), k: found.k };
+  const sought = measure.of === "place" ? soughtBy(state, shop, measure.id, to) : undefined;
+  return found && { shop, question: typedSearch(found), k: found.k, sought };
+}
+
+/** Shows the marks in the window of a shop, a moment after its products. */
+function useMarks(place: string | undefined): void {
+  const { store } = useServices();
+  const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
+  useEffect(() => {
+    if (place === undefined || isAwaited) return undefined;
+    const timer = setTimeout(
+      () => store.setState(({ watched }) => (watched === undefined ? {} : { watched: { ...watched, isBare: false } })),
+      UNMARKED,
+    );
+    return () => clearTimeout(timer);
+  }, [store, place, isAwaited]);
 }
 
 /** Opens the window of the shop with the answer, until the next step. Returns true while it is open. */
@@ -59,25 +90,22 @@ export function useReveal(): boolean {
   const place = useView((state) => {
     const play = playOf(state);
     // The map shows the products itself.
-    if (play === undefined || isOnMap(state) || searchIn(state, play) === undefined) return undefined;
+    if (!hasRoom || play === undefined || isOnMap(state) || searchIn(state, play) === undefined) return undefined;
     return `${state.runId} ${play.at}`;
   });
-  const isShown = hasRoom && place !== undefined;
   useEffect(() => {
+    const { searchK, ask } = store.getState();
     const play = playOf(store.getState());
     const found = play && searchIn(store.getState(), play);
-    if (!isShown || place === undefined || found === undefined) return undefined;
-    store.setState({ watched: { shop: found.shop, isBare: true } });
-    store.getState().ask(found.question);
-    const timer = setTimeout(
-      () => store.setState(({ watched }) => (watched === undefined ? {} : { watched: { ...watched, isBare: false } })),
-      UNMARKED,
-    );
+    if (place === undefined || found === undefined) return undefined;
+    store.setState({ watched: { shop: found.shop, sought: found.sought, isBare: true }, searchK: found.k });
+    ask(found.question);
     return () => {
-      clearTimeout(timer);
-      store.setState({ watched: undefined });
-      store.getState().ask(NO_QUESTION);
+      store.setState({ watched: undefined, searchK });
+      ask(NO_QUESTION);
     };
-  }, [store, isShown, place]);
-  return isShown;
+  }, [store, place]);
+  useAwaitedPicture(place);
+  useMarks(place);
+  return place !== undefined;
 }

@@ -4,10 +4,12 @@
  */
 import { useEffect, useLayoutEffect } from "react";
 import type { Command } from "../../../model/protocol/commands.ts";
-import { type CoursePlay, goalOf, isOnItsWay, playOf, sceneOf } from "../../store/course.ts";
+import { type CoursePlay, goalOf, isOnItsWay, playOf, sceneOf, spanOfMessages } from "../../store/course.ts";
 import { NO_QUESTION, type TypedQuestion } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
+import { isFramed } from "../framed.ts";
+import { useAwaitedPicture } from "./awaited.ts";
 
 /** The progress in the open lesson, or in the lesson that a free run interrupts. */
 function playBehind(state: ViewState): Pick<CoursePlay, "chapter" | "at"> | undefined {
@@ -59,6 +61,8 @@ function useScenePicture(): void {
   useEffect(() => {
     if (isMap && isPlayed) store.getState().ask(questionAt(store.getState(), count));
   }, [store, isMap, isPlayed, count]);
+  // A frame on another site has only the stage and the map.
+  useAwaitedPicture(useView((state) => (isFramed() ? undefined : JSON.stringify(spanOfMessages(state)))));
 }
 
 /** Closes all panels and pictures except the stage while `isOn` is true, and then restores them. */

@@ -112,7 +112,7 @@ export async function tryGuess(services: AppServices, trial: GuessTrial): Promis
   else await playAside(services, run, at);
 }
 
-/** Starts a free run with the first action of the chapter's last suggestion, or with the panel that it mentions. */
+/** Starts a free run with the first action of the chapter's last suggestion, or with the panel or picture that it names. */
 export async function tryInRun(services: AppServices): Promise<void> {
   const { store } = services;
   const play = playOf(store.getState());
@@ -122,6 +122,7 @@ export async function tryInRun(services: AppServices): Promise<void> {
   await begin(services, { ...questionAt(play, Math.max(0, last)), about, actions: firstStep });
   const panel = firstStep === undefined ? panelNamedIn(about) : undefined;
   if (panel !== undefined) store.getState().setPanel(panel);
+  else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().showPicture("rules");
 }
 
 /** Lets a paused free run play after the first change in it. The returned function ends this. */

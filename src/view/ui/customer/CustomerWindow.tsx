@@ -9,6 +9,7 @@ import type { Watching } from "../../words/customer.ts";
 import { noteOf, valueShown } from "../../words/customerNotes.ts";
 import { shopName } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
+import { usePictureStands } from "../course/awaited.ts";
 import { historyHues } from "../draw/hues.ts";
 import { writerHue } from "../draw/writerHues.ts";
 import { useRootMark } from "../rootMark.ts";
@@ -72,6 +73,14 @@ function Product({ product, isBare }: { readonly product: SeenProduct; readonly 
   );
 }
 
+/** The gap of the product that a lesson asks about; nothing if the answer has it, or a gap of its own for it. */
+function Sought({ products }: { readonly products: readonly SeenProduct[] }) {
+  const sought = useView(({ watched }) => watched?.sought);
+  if (sought === undefined || products.some(({ item }) => item.id === sought.id)) return null;
+  const { payload, note } = sought;
+  return <ProductCard name={payload.name} payload={payload} isShown={false} mark="missing" note={note} />;
+}
+
 function Products({ watching, isBare }: { readonly watching: Watching | undefined; readonly isBare: boolean }) {
   const isAsked = useView(({ question }) => question.vector !== undefined);
   if (watching === undefined)
@@ -84,6 +93,7 @@ function Products({ watching, isBare }: { readonly watching: Watching | undefine
   const products = all.slice(0, MOST);
   return (
     <ol className={`customer-products rows scroller ${products.length > MANY ? "medium" : ""}`}>
+      {isBare ? null : <Sought products={all} />}
       {products.map((product) => (
         <Product key={product.item.id} product={product} isBare={isBare} />
       ))}
@@ -99,6 +109,7 @@ export default function CustomerWindow() {
   const watched = useView((state) => state.watched);
   const label = useView(({ question }) => question.label);
   const watching = useCustomer();
+  usePictureStands(watching !== undefined);
   useRootMark("customer", watched === undefined ? undefined : watching?.answer?.isWrong === true ? "wrong" : "");
   if (watched === undefined) return null;
   const name = `${withCapital(shopName(watched.shop))}’s customer`;

@@ -49,6 +49,8 @@ const STILL_SHARE = 0.55;
 const MOST_BURSTS = 200;
 const RING_RADIUS = 17;
 const BURST_STEPS = 12;
+/** Distance in CSS pixels around a message with entries, within which no heartbeat of its link is drawn. */
+const CLEARANCE = 28;
 
 /** Draws all messages under way on one canvas. */
 export class FlightCanvas {
@@ -148,7 +150,7 @@ export class FlightCanvas {
       drawnWays.add(key);
       drawWay(context, path, palette);
     }
-    for (const one of all) this.#drawFlight(context, one, layout, options);
+    for (const one of clearOfEntries(all, layout.sizes.messageScale)) this.#drawFlight(context, one, layout, options);
     const chosen = all.find(({ flight }) => flight.id === options.chosen);
     if (chosen !== undefined) drawRing(context, chosen.place, palette.ink);
     const caption = captionOf(frame);
@@ -217,6 +219,16 @@ export class FlightCanvas {
 
 function placed(flight: FlightFrame, path: LinkPath, { virtualNow, config }: Frame, hues: TermHues): PlacedFlight {
   return { flight, path, hue: flightHue(flight, config.cluster, hues), place: flightPlace(path, flight, virtualNow) };
+}
+
+/** The messages without each heartbeat that would cover the entries before or behind it on its link. */
+function clearOfEntries(all: readonly PlacedFlight[], scale: number): readonly PlacedFlight[] {
+  const entries = all.filter(({ flight }) => flight.shape === "entries");
+  const covers = ({ flight, place }: PlacedFlight, other: PlacedFlight) =>
+    other.flight.to === flight.to &&
+    other.flight.from === flight.from &&
+    Math.hypot(place.x - other.place.x, place.y - other.place.y) < CLEARANCE * scale;
+  return all.filter((one) => one.flight.shape !== "heartbeat" || !entries.some((other) => covers(one, other)));
 }
 
 function isSamePoint(one: Point, other: Point): boolean {

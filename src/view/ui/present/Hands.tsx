@@ -1,6 +1,7 @@
 /** The answers to a question with their numbers of raised hands, which the lecturer types or drags. */
 import { Check } from "lucide-react";
 import { type KeyboardEvent, useState } from "react";
+import { LinkButton } from "../controls/LinkButton.tsx";
 import { Curves } from "../course/Curves.tsx";
 import type { LectureOption, LectureView } from "./messages.ts";
 
@@ -128,14 +129,18 @@ function CountOf({ vote, hands }: { readonly vote: string; readonly hands: numbe
 
 function Row({ hasCounts, ...row }: RowProps) {
   const { option, lecture, onHands } = row;
-  const { isVoting, hasSecond, truth } = lecture;
+  const { isVoting, hasSecond, truth, curveTop } = lecture;
   const { digit, say, curve, first, second, isRight } = option;
   return (
     <li className={isRight ? "row target medium bold" : "row target medium"} data-right={isRight ? "" : undefined}>
-      <span className="quiet digits">{digit}</span>
+      <span className="hands-digit quiet digits fixed to-middle">{digit}</span>
       <span className="hands-say row gap-1 narrow">
         {curve === "" ? null : (
-          <span className="hands-curve box wide" aria-hidden="true">
+          <span className="hands-curve relative wide" aria-hidden="true">
+            <span className="hands-axes row cover apart small quiet">
+              <span>{curveTop}</span>
+              <span>time</span>
+            </span>
             <Curves drawn={curve} truth={truth} />
           </span>
         )}
@@ -150,6 +155,18 @@ function Row({ hasCounts, ...row }: RowProps) {
   );
 }
 
+/** The refutation of the class's most frequent wrong answer, and a link to the run that tries that answer. */
+export function Refutation({ lecture, onTry }: { readonly lecture: LectureView; readonly onTry: () => void }) {
+  const { refutation, trial } = lecture;
+  if (refutation === "" && trial === "") return null;
+  return (
+    <p className={refutation === "" ? "small" : "medium"}>
+      <span role="status">{refutation}</span>{" "}
+      {trial === "" ? null : <LinkButton onPress={onTry}>R: {trial}</LinkButton>}
+    </p>
+  );
+}
+
 /** The answers to the open question with their numbers of raised hands; nothing if there are none to choose from. */
 export function Hands({ lecture, onCount }: HandsProps) {
   const { options, isVoting, question } = lecture;
@@ -158,7 +175,7 @@ export function Hands({ lecture, onCount }: HandsProps) {
   const hasCounts = isVoting || options.some(({ first, second }) => first !== null || second !== null);
   const isWide = options.length > ONE_COLUMN || options.some(({ curve }) => curve !== "");
   return (
-    <ol className={isWide ? "rows halves gap-1" : "rows gap-1"} aria-label="Answers">
+    <ol className={isWide ? "hands-halves rows halves gap-1" : "rows gap-1"} aria-label="Answers">
       {options.map((option, place) => (
         <Row
           key={`${question} ${option.digit}`}

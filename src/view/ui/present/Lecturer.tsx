@@ -7,7 +7,7 @@ import { isLectureId, type LectureId, type Press } from "../../store/presenting.
 import { resolveTheme } from "../theme.ts";
 import { useMedia } from "../useMedia.ts";
 import { listenToClicker } from "./clicker.ts";
-import { Hands } from "./Hands.tsx";
+import { Hands, Refutation } from "./Hands.tsx";
 import { type LectureView, lineOfLecturer, type WindowLine, type Wish } from "./messages.ts";
 import { ElapsedTime, Times } from "./Times.tsx";
 import "./hands.css";
@@ -55,6 +55,7 @@ function ClassSide({ lecture, say }: SideProps) {
         {isBlack ? <p className="large bold">A black screen.</p> : null}
         <p className="large bold">{title}</p>
         <p>{more}</p>
+        <Refutation lecture={lecture} onTry={press("try")} />
         {talkingSince === null ? null : (
           <p>
             Talking for <ElapsedTime since={talkingSince} name="Talking for" />

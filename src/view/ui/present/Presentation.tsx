@@ -16,7 +16,7 @@ import type { Story } from "../../words/story.ts";
 import { useCustomerStory } from "../customer/useCustomerStory.ts";
 import { stopPresenting } from "../layers.ts";
 import { classStory, isWithoutLesson } from "./freeRun.ts";
-import { Hands } from "./Hands.tsx";
+import { Hands, Refutation } from "./Hands.tsx";
 import type { LectureView } from "./messages.ts";
 import { carryOutPress, countHands, voteAgain } from "./presses.ts";
 import { openLecturerWindow } from "./start.ts";
@@ -167,6 +167,7 @@ export default function Presentation() {
           ) : null}
           {story === undefined ? <Steps lecture={lecture} /> : <StorySteps story={story} />}
         </div>
+        <Refutation lecture={lecture} onTry={() => carryOutPress(services, "try")} />
         <div className="row">
           <TermLine />
           <Tools />

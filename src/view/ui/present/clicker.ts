@@ -14,6 +14,7 @@ const STEPS: Readonly<Record<string, Press>> = {
   ".": "black",
   p: "pause",
   w: "slow",
+  r: "try",
 };
 
 /** Selector of open menus and dialogs, which have keys of their own. */

@@ -1,7 +1,7 @@
 /** Answers for which a class raises hands: for a number, ranges of its scale, and for a curve, drawn shapes. */
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { curveGap, guessWords, isRight } from "../../../data/scenarios/answers.ts";
-import type { Measure, SceneAnswer, SceneQuestion } from "../../../model/protocol/scene.ts";
+import type { Guess, Measure, SceneAnswer, SceneQuestion } from "../../../model/protocol/scene.ts";
 import { curvePath, curveUnit } from "../course/curve.ts";
 
 /** An answer for which a class raises hands. `isRight` compares it with the run's answer, after that is known. */
@@ -11,6 +11,8 @@ export interface Countable {
   readonly say: string;
   /** SVG path of the curve, in the units of `course/curve.ts`; empty for answers without a curve. */
   readonly curve: string;
+  /** The guess that stands for this answer: of a range of numbers, the tempting one or the middle. */
+  readonly guess: Guess;
   readonly isRight: (truth: SceneAnswer) => boolean;
 }
 
@@ -40,7 +42,7 @@ function bandWidth(span: number, isWhole: boolean): number {
   return easy ?? widths[0] ?? Math.ceil(span / 4);
 }
 
-function bandsOf({ scale: { low, high }, unit, measure }: QuestionOf<"number">): readonly Countable[] {
+function bandsOf({ scale: { low, high }, unit, measure, tempting }: QuestionOf<"number">): readonly Countable[] {
   const isWhole = !WITH_PARTS.has(measure.of);
   const width = bandWidth(high - low, isWhole);
   const bands = Math.max(2, Math.ceil((high - low) / width));
@@ -53,7 +55,8 @@ function bandsOf({ scale: { low, high }, unit, measure }: QuestionOf<"number">):
     const say = at === 0 ? `under ${to} ${unit}` : isLast ? `${from} ${unit} or more` : between;
     // The first and the last range are open, because the answer of a run may be outside the scale.
     const holds = ({ value }: SceneAnswer) => (at === 0 || value >= from) && (isLast || value < to);
-    return { digit: at + 1, say, curve: "", isRight: holds };
+    const guess = tempting >= from && (isLast || tempting < to) ? tempting : (from + to) / 2;
+    return { digit: at + 1, say, curve: "", guess, isRight: holds };
   });
 }
 
@@ -81,6 +84,7 @@ function curvesOf(question: QuestionOf<"draw">): readonly Countable[] {
     digit: at + 1,
     say: curveWords(values, curveUnit(question)),
     curve: curvePath(values, highest),
+    guess: values,
     isRight: ({ curve }) => all.every((other) => curveGap(values, curve) <= curveGap(other, curve)),
   }));
 }
@@ -94,6 +98,7 @@ export function countableOf(
     digit,
     say,
     curve: "",
+    guess,
     isRight: (truth) => isRight(question, truth, guess),
   });
   switch (question.kind) {

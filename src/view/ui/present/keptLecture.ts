@@ -45,8 +45,10 @@ function read(hands: readonly (number | null)[]): Count {
 }
 
 function placeIn(state: ViewState, realNow: number) {
-  const { lesson, presenting } = state;
-  const play = playOf(state);
+  const { presenting } = state;
+  const within = playOf(state) && state.lesson?.within;
+  // After a reload in another run of a chapter, the chapter itself goes on.
+  const [lesson, play] = within === undefined ? [state.lesson, playOf(state)] : [within.lesson, within.left];
   if (lesson === undefined || play === undefined) return null;
   return {
     name: lesson.name,

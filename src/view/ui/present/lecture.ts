@@ -1,6 +1,6 @@
 /** The state of a lecture as texts, for both of its windows. */
 import { answerWords, temptingWords } from "../../../data/scenarios/answers.ts";
-import { answerOf, type CoursePlay, isWhatIf, playOf, sceneOf, sceneQuestion } from "../../store/course.ts";
+import { answerOf, type CoursePlay, isWhatIf, playOf, sceneOf, sceneQuestion, toldPlay } from "../../store/course.ts";
 import {
   type Count,
   effectOfPress,
@@ -14,11 +14,13 @@ import {
 } from "../../store/presenting.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { sentenceAt, stepWords } from "../course/CourseWords.tsx";
-import { curvePath } from "../course/curve.ts";
+import { curvePath, curveUnit } from "../course/curve.ts";
+import { returnOf } from "../course/playing.ts";
 import { whatIfWords } from "../course/WhatIf.tsx";
 import { countableOf } from "./countable.ts";
 import { classStory } from "./freeRun.ts";
 import type { LectureOption, LectureView } from "./messages.ts";
+import { mistakeOfClass } from "./mistake.ts";
 import { chapterAfter, timesOf } from "./timetable.ts";
 
 function optionsOf(state: ViewState, play: CoursePlay): readonly LectureOption[] {
@@ -72,6 +74,7 @@ const NEXT_WORDS = {
   backToLesson: "Back to the lesson",
   turnBefore: "",
   arrive: "Skip ahead",
+  tryMistake: "",
   pause: "",
   slow: "",
   wait: "",
@@ -88,7 +91,7 @@ function comingIn(play: CoursePlay, name: string | undefined): string {
 }
 
 /** Empty values for the texts that exist only while a chapter of a lesson is open. */
-const NONE = { place: "", options: [], truth: "", answer: "", coming: "" };
+const NONE = { place: "", options: [], truth: "", curveTop: "", refutation: "", trial: "", answer: "", coming: "" };
 
 /** The texts for a run without a lesson: its last events and the last notice. */
 function freeView(state: ViewState) {
@@ -125,6 +128,17 @@ function truthOf(play: CoursePlay): string {
   return curvePath(truth.curve, question.highest);
 }
 
+/** The texts about the class's most frequent wrong answer. Without counted hands only the lecturer reads the reason. */
+function mistakeView(state: ViewState, { step }: CoursePlay) {
+  const mistake = step === "answered" ? mistakeOfClass(state) : undefined;
+  if (mistake === undefined) return { refutation: "", trial: "", note: "" };
+  const { say, hands, reason } = mistake;
+  const why = `${reason.fact} ${reason.cost}`.trim();
+  const trial = reason.trial === undefined ? "" : reason.trial.say || "try that guess";
+  if (hands === undefined) return { refutation: "", trial, note: `Against ${say}: ${why}` };
+  return { refutation: `${hands} said ${say}. ${why}`, trial, note: "" };
+}
+
 function chapterView(state: ViewState, play: CoursePlay) {
   const { chapter, at, step } = play;
   const [question, truth, votes] = [sceneQuestion(play), answerOf(play), votesOf(state)];
@@ -132,23 +146,27 @@ function chapterView(state: ViewState, play: CoursePlay) {
   const words = stepWords(play);
   const hands = step === "asking" ? countLine(votes) : step === "answered" ? tally(votes, options) : "";
   const invitation = step === "asking" && question?.kind === "draw" ? " Which curve comes nearest?" : "";
+  const { note, ...mistake } = mistakeView(state, play);
   return {
+    ...mistake,
     title: words.title,
     more: state.notice?.text ?? (hands === "" ? `${words.more}${invitation}` : hands),
     place: step === "over" ? "The end" : `Scene ${at + 1} of ${chapter.scenes.length}`,
     options: [...options],
     truth: truthOf(play),
+    curveTop: question?.kind === "draw" ? `${question.highest} ${curveUnit(question)}` : "",
     answer: step === "over" || question === undefined || truth === undefined ? "" : answerWords(question, truth),
     notes:
       step === "over"
         ? ""
         : [
             sceneOf(play)?.notes ?? "",
+            note,
             ...(step === "asking" && question ? [temptingWords(question), hands === "" ? HOW_TO_COUNT : ""] : []),
           ]
             .filter((words) => words !== "")
             .join(" "),
-    coming: comingIn(play, state.lesson?.name),
+    coming: returnOf(state) === undefined ? comingIn(play, state.lesson?.name) : "The chapter goes on where it was.",
   };
 }
 
@@ -159,9 +177,10 @@ export function lectureOf(state: ViewState): LectureView | undefined {
   const play = isOpening(state) ? undefined : playOf(state);
   const votes = votesOf(state);
   const free = isOpening(state) ? openingView : freeView;
-  const next = NEXT_WORDS[effectOfPress({ ...state, presenting: { ...presenting, isBlack: false } }, "next")];
+  const effect = effectOfPress({ ...state, presenting: { ...presenting, isBlack: false } }, "next");
+  const next = NEXT_WORDS[returnOf(state) === undefined ? effect : "backToLesson"];
   return {
-    ...(play === undefined ? free(state) : chapterView(state, play)),
+    ...(play === undefined ? free(state) : chapterView(state, toldPlay(play, state.awaitsPicture))),
     lesson: play === undefined ? "" : (state.lesson?.name ?? ""),
     question: questionKey(state) ?? "",
     isVoting: isVoting(state),

@@ -36,6 +36,11 @@ const lecture = z.object({
   options: z.array(option),
   /** SVG path of the run's curve; empty while it would give away the answer. */
   truth: z.string(),
+  /** The highest value in the fields of the curves, with its unit; empty for answers without curves. */
+  curveTop: z.string(),
+  /** The refutation of the most frequent wrong answer, and the words of the run that tries it; empty without one. */
+  refutation: z.string(),
+  trial: z.string(),
   isVoting: z.boolean(),
   hasSecond: z.boolean(),
   /** Label of the button that switches to the other vote; empty when there is none. */

@@ -5,9 +5,10 @@ import { effectOfPress, type Press, type PressEffect, votedAgain, withCountedHan
 import { actionById } from "../actions.ts";
 import type { AppServices } from "../appContext.ts";
 import { giveAnswer, goBack, goOn, startChapter } from "../course/playing.ts";
-import { backToChapter } from "../course/whatIf.ts";
+import { backToChapter, tryGuess } from "../course/whatIf.ts";
 import { performAction } from "../performAction.ts";
 import type { Wish } from "./messages.ts";
+import { mistakeOfClass } from "./mistake.ts";
 import { chapterAfter } from "./timetable.ts";
 
 /** The queue of moves to turning points for each session. Each move starts where the previous one has ended. */
@@ -50,6 +51,11 @@ async function openNextChapter(services: AppServices): Promise<void> {
   if (chapter !== undefined) await attempt(services, () => startChapter(services, chapter));
 }
 
+function tryMistake(services: AppServices): void {
+  const trial = mistakeOfClass(services.store.getState())?.reason.trial;
+  if (trial !== undefined) void tryGuess(services, trial);
+}
+
 const DEEDS: Readonly<Record<PressEffect, (services: AppServices) => void>> = {
   lift: (services) => setBlack(services, false),
   darken: (services) => setBlack(services, true),
@@ -61,6 +67,7 @@ const DEEDS: Readonly<Record<PressEffect, (services: AppServices) => void>> = {
   nextTurn: (services) => goToTurn(services, "turnAfter"),
   turnBefore: (services) => goToTurn(services, "turnBefore"),
   arrive: goOn,
+  tryMistake,
   pause: (services) => void performAction(actionById("playPause"), services),
   slow: (services) => void performAction(actionById("slowReal"), services),
   wait: () => undefined,

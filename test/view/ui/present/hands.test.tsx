@@ -10,7 +10,19 @@ function asked(counts: readonly (readonly [first: number | null, second: number 
     ...{ digit: at + 1, say: `answer ${at + 1}`, curve: "", isRight: !isVoting && at === 1 },
     ...{ first, second },
   }));
-  const texts = { lesson: "", title: "", more: "", place: "", truth: "", otherVote: "", next: "", answer: "" };
+  const texts = {
+    lesson: "",
+    title: "",
+    more: "",
+    place: "",
+    truth: "",
+    curveTop: "",
+    refutation: "",
+    trial: "",
+    otherVote: "",
+    next: "",
+    answer: "",
+  };
   const lecture: LectureView = {
     ...{ ...texts, notes: "", coming: "", question: "q", talkingSince: null, began: 0, plan: null, isBlack: false },
     ...{ options, isVoting, hasSecond: counts.some(([, second]) => second !== null) },
