@@ -9,7 +9,7 @@ import { answerWords, guessWords, isRight, reasonOf } from "../../src/data/scena
 import { commandsOfButton } from "../../src/data/scenarios/buttons.ts";
 import { checkScenario, compileScenario, type Scenario } from "../../src/data/scenarios/scenario.ts";
 import { TRIED_SEEDS, tryLesson } from "../../src/lab/scenes.ts";
-import type { SceneQuestion } from "../../src/model/protocol/scene.ts";
+import type { Guess, SceneQuestion } from "../../src/model/protocol/scene.ts";
 import { cases } from "../support/cases.ts";
 
 /** The chapter with `seed`, or its own; what is wrong with its file fails the test. */
@@ -89,10 +89,10 @@ describe("every chapter", () => {
 const ALL = chapterNames.flatMap((name) => [name, `again/${name}`]);
 
 /** The guesses of which there are few. */
-function fewGuesses({ config }: Scenario, question: SceneQuestion): readonly number[] {
+function fewGuesses({ config }: Scenario, question: SceneQuestion): readonly Guess[] {
   if (question.kind === "choose") return question.choices.map((_, at) => at);
   if (question.kind === "pick") return [0, ...replicaIds(config.cluster.replicaCount)];
-  if (question.kind !== "number") return [];
+  if (question.kind === "draw") return [question.tempting];
   const { low, high } = question.scale;
   return Array.from({ length: high - low + 1 }, (_, at) => low + at);
 }
@@ -108,6 +108,8 @@ describe("whoever guesses wrong", () => {
       for (const guess of fewGuesses(made, ask).filter((one) => !isRight(ask, answer, one))) {
         const reason = reasonOf(ask, answer, guess);
         expect(reason?.fact, `${guessWords(ask, guess)}, scene ${at + 1}`).toMatch(/\.$/);
+        if (made.lesson?.another !== undefined && config.shards === undefined)
+          expect(reason?.trial?.after, `the run for ${guessWords(ask, guess)}, scene ${at + 1}`).toMatch(/\.$/);
         expect(`${reason?.fact} ${reason?.cost}`).not.toMatch(/[{}]|most people/i);
       }
       for (const { trial } of ask.wrong ?? [])

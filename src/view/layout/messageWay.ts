@@ -78,7 +78,7 @@ export function messageWay(chronicle: Pick<Chronicle, "events" | "messages">): M
 }
 
 /** The servers and shops that take part, each once: shops first, then the servers by their numbers. */
-export function membersOf({ arrows }: MessageWay): readonly Address[] {
+export function membersOfWay({ arrows }: MessageWay): readonly Address[] {
   const members = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   return [...members].sort((one, other) => Number(isClient(other)) - Number(isClient(one)) || one - other);
 }

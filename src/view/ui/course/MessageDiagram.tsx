@@ -8,12 +8,12 @@ import { type Address, homeOf, isClient, nameOf } from "../../../base/ids.ts";
 import { type Micros, micros, toMillis } from "../../../base/units.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
-import { type MessageWay, membersOf, messageWay, type WayArrow } from "../../layout/messageWay.ts";
+import { type MessageWay, membersOfWay, messageWay, type WayArrow } from "../../layout/messageWay.ts";
 import { attempt } from "../../page/attempt.ts";
 import { playOf, spanOfMessages } from "../../store/course.ts";
 import { useServices, useView } from "../appContext.ts";
-import { hueOf } from "../draw/hues.ts";
-import { usePictureStands } from "./awaited.ts";
+import { usePictureStands } from "../awaitedPicture.ts";
+import { historyHues } from "../draw/hues.ts";
 import { lookOf } from "./CoursePins.tsx";
 import "./messageDiagram.css";
 
@@ -70,6 +70,7 @@ interface ArrowProps {
 
 /** The line of a message. One that arrives after the end of the diagram stops there. */
 function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }, length, heightOf }: ArrowProps) {
+  const hueOf = historyHues(useView(({ lanes }) => lanes.leaderships));
   if (sent >= length) return null;
   const reach = Math.min(1, (length - sent) / (arrives - sent));
   const x = share(Math.min(1, arrives / length));
@@ -120,7 +121,7 @@ function Diagram({ way }: { readonly way: MessageWay }) {
     return play && lookOf(play);
   });
   const { arrows, length, waited } = way;
-  const members = membersOf(way);
+  const members = membersOfWay(way);
   const gap = 1 / members.length;
   const heightOf = (member: Address) => (members.indexOf(member) + 0.5) * gap;
   return (

@@ -9,10 +9,10 @@ import { type CoursePlay, playOf } from "../../store/course.ts";
 import { NO_QUESTION, type TypedQuestion, type WatchedShop } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
+import { useAwaitedPicture } from "../awaitedPicture.ts";
 import { isFramed } from "../framed.ts";
 import { useMedia } from "../useMedia.ts";
 import { CRAMPED, LARGE } from "../windows.ts";
-import { useAwaitedPicture } from "./awaited.ts";
 import { isOnMap, typedSearch } from "./scenePicture.ts";
 
 /** Real milliseconds for which the products are shown without marks. */

@@ -8,8 +8,8 @@ import { type CoursePlay, goalOf, isOnItsWay, playOf, sceneOf, spanOfMessages } 
 import { NO_QUESTION, type TypedQuestion } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
+import { useAwaitedPicture } from "../awaitedPicture.ts";
 import { isFramed } from "../framed.ts";
-import { useAwaitedPicture } from "./awaited.ts";
 
 /** The progress in the open lesson, or in the lesson that a free run interrupts. */
 function playBehind(state: ViewState): Pick<CoursePlay, "chapter" | "at"> | undefined {
@@ -47,6 +47,14 @@ function questionAt(state: ViewState, count: number): TypedQuestion {
   return last === undefined ? NO_QUESTION : typedSearch(last);
 }
 
+/** A name for the map or the diagram of a single cluster that the present step has in the place of the stage. */
+function ownPicture(state: ViewState): string | undefined {
+  if (state.store !== undefined) return undefined;
+  if (isOnMap(state)) return "map";
+  // A frame on another site has no diagram.
+  return isFramed() ? undefined : JSON.stringify(spanOfMessages(state));
+}
+
 /** Shows the map or the stage, as the present scene requires. */
 function useScenePicture(): void {
   const { store } = useServices();
@@ -61,8 +69,7 @@ function useScenePicture(): void {
   useEffect(() => {
     if (isMap && isPlayed) store.getState().ask(questionAt(store.getState(), count));
   }, [store, isMap, isPlayed, count]);
-  // A frame on another site has only the stage and the map.
-  useAwaitedPicture(useView((state) => (isFramed() ? undefined : JSON.stringify(spanOfMessages(state)))));
+  useAwaitedPicture(useView(ownPicture));
 }
 
 /** Closes all panels and pictures except the stage while `isOn` is true, and then restores them. */

@@ -9,7 +9,7 @@ import type { Watching } from "../../words/customer.ts";
 import { noteOf, valueShown } from "../../words/customerNotes.ts";
 import { shopName } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
-import { usePictureStands } from "../course/awaited.ts";
+import { usePictureStands } from "../awaitedPicture.ts";
 import { historyHues } from "../draw/hues.ts";
 import { writerHue } from "../draw/writerHues.ts";
 import { useRootMark } from "../rootMark.ts";

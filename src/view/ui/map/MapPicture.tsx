@@ -4,6 +4,7 @@ import { useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { playOf } from "../../store/course.ts";
 import { useServices, useView } from "../appContext.ts";
+import { usePictureStands } from "../awaitedPicture.ts";
 import { askFrom } from "./askFromMap.ts";
 import type { LargeMap } from "./largeMap.ts";
 import { MapFoot } from "./MapFoot.tsx";
@@ -53,5 +54,6 @@ function MapScreen({ scene }: { readonly scene: MapScene }) {
 
 export default function MapPicture() {
   const scene = useMapScene(useServices());
+  usePictureStands(scene !== undefined);
   return scene === undefined ? null : <MapScreen scene={scene} />;
 }

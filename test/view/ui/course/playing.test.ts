@@ -33,13 +33,13 @@ async function standsAt({ store }: PictureLessPage, scene: number, step: CourseS
 it("says, asks, shows the outcome and ends with a sentence to take home", async () => {
   const page = await begun();
   const first = await standsAt(page, 0, "said");
-  const last = (first?.chapter.scenes.length ?? 0) - 1;
-  for (let scene = 0; scene < last; scene += 1) {
+  const asked = first?.chapter.scenes.findIndex(({ ask }) => ask !== undefined) ?? 0;
+  for (let scene = 0; scene < asked; scene += 1) {
     const play = await standsAt(page, scene, "said");
     expect(play && sceneOf(play)?.ask).toBeUndefined();
     goOn(page);
   }
-  const asking = await standsAt(page, last, "asking");
+  const asking = await standsAt(page, asked, "asking");
   // Neither the next step nor the transport gets past the question.
   goOn(page);
   await page.session.play();
@@ -50,18 +50,20 @@ it("says, asks, shows the outcome and ends with a sentence to take home", async 
     notice: { text: expect.stringMatching(/^That would answer/) },
   });
   giveAnswer(page, 2);
-  const answered = await standsAt(page, last, "answered");
+  const answered = await standsAt(page, asked, "answered");
   await performAction(actionById("compare"), page);
   expect(page.store.getState().dialog).toEqual({ kind: "compare" });
-  expect(answered?.guesses[last]).toBe(2);
+  expect(answered?.guesses[asked]).toBe(2);
   const truth = answered && answerOf(answered);
   expect(currentLeader(page.store.getState().replicas)?.replicaId).toBe(truth?.value);
 
   goBack(page);
-  await standsAt(page, last, "asking");
+  await standsAt(page, asked, "asking");
   expect(asking && goalOf(asking)).toBe(page.store.getState().virtualNow);
   giveAnswer(page, undefined);
-  await standsAt(page, last, "answered");
+  await standsAt(page, asked, "answered");
+  goOn(page);
+  await standsAt(page, asked + 1, "said");
   goOn(page);
   await vi.waitFor(() => expect(playOf(page.store.getState())?.step).toBe("over"));
 });

@@ -1,6 +1,6 @@
 /** Holds back the sentence of a lesson until its picture stands, so that nobody reads it and goes on without seeing. */
 import { useEffect, useLayoutEffect } from "react";
-import { useServices, useView } from "../appContext.ts";
+import { useServices, useView } from "./appContext.ts";
 
 /** Real milliseconds after which the sentence is said without its picture, whose code may never arrive. */
 const PATIENCE = 8_000;
