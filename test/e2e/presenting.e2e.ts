@@ -96,8 +96,23 @@ test("a chapter is presented by keyboard alone, and both windows agree", async (
     await expect(window.getByRole("listitem").filter({ hasText: "r3" })).toHaveText(/first vote 19.*after talking 45/);
   }
   await expect(show(page).getByText("19 of 61 saw it coming, and 45 of 61 after talking.")).toBeVisible();
+  for (const window of [page, own]) await expect(window.getByText(/^12 said “r2”\. r2 asked first/)).toBeVisible();
   await axeFindsNothing(page, "the outcome in front of the class");
 
+  // The run of that answer leads back to the outcome.
+  const outcome = await title(page).innerText();
+  await own.keyboard.press("r");
+  await expect(title(page)).toHaveText(/^Back to the question/);
+  await page.keyboard.press("PageDown");
+  expect(await next(page)).toBe("Back to the lesson");
+  await expect(title(page)).toHaveText(/^Now r2 leads, and \d orders are lost/);
+  await page.keyboard.press("PageDown");
+  await expect(title(page)).toHaveText(outcome);
+
+  await page.keyboard.press("PageDown");
+  expect(await next(page)).toBe("Next");
+  await expect(page.getByRole("img", { name: /^Messages over time\. r2 to r3: asks\. r3 to r2: no\./ })).toBeVisible();
+  await expect(title(page)).toHaveText(/^r2 asked first/);
   await page.keyboard.press("PageDown");
   expect(await next(page)).toBe("Next chapter");
   await agree(page, own);
