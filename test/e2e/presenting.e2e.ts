@@ -15,7 +15,7 @@ const sees = (own: Page) => own.getByRole("region", { name: "The class sees" });
 /** The button that says what the next press does, once the run stands: its way there is not waited for. */
 async function next(page: Page): Promise<string> {
   const way = show(page).getByRole("button", { name: "Skip ahead" });
-  const stop = show(page).getByRole("button", { name: /^(Next|Reveal|Next chapter)$/ });
+  const stop = show(page).getByRole("button", { name: /^(Next|Reveal|Next chapter|Back to the lesson)$/ });
   await expect(way.or(stop)).toBeVisible();
   await skipAhead(page, "PageDown");
   await expect(stop).toBeVisible();

@@ -174,13 +174,15 @@ function chapterView(state: ViewState, play: CoursePlay) {
 export function lectureOf(state: ViewState): LectureView | undefined {
   const { presenting } = state;
   if (presenting === undefined) return undefined;
-  const play = isOpening(state) ? undefined : playOf(state);
+  const course = state.course && toldPlay(state.course, state.awaitsPicture);
+  const told = { ...state, course, presenting: { ...presenting, isBlack: false } };
+  const play = isOpening(state) ? undefined : playOf(told);
   const votes = votesOf(state);
   const free = isOpening(state) ? openingView : freeView;
-  const effect = effectOfPress({ ...state, presenting: { ...presenting, isBlack: false } }, "next");
-  const next = NEXT_WORDS[returnOf(state) === undefined ? effect : "backToLesson"];
+  const effect = effectOfPress(told, "next");
+  const next = NEXT_WORDS[returnOf(told) === undefined ? effect : "backToLesson"];
   return {
-    ...(play === undefined ? free(state) : chapterView(state, toldPlay(play, state.awaitsPicture))),
+    ...(play === undefined ? free(state) : chapterView(state, play)),
     lesson: play === undefined ? "" : (state.lesson?.name ?? ""),
     question: questionKey(state) ?? "",
     isVoting: isVoting(state),
