@@ -21,6 +21,7 @@ import { type Observer, together } from "../model/watch/observers.ts";
 import { Outcomes } from "../model/watch/outcomes.ts";
 import { ReadQuality } from "../model/watch/readQuality.ts";
 import { RecallProbe } from "../model/watch/recall.ts";
+import { Exposure } from "./exposure.ts";
 import { ignoredWords } from "./ignored.ts";
 import type { Report } from "./promised.ts";
 import { reportOn } from "./report.ts";
@@ -96,7 +97,7 @@ function ignoring(state: ClusterState, { config }: ScenarioRun, sentences: strin
   };
 }
 
-interface Measured extends Finished, MeasuredShard {}
+interface Measured extends Finished, Omit<MeasuredShard, "exposure"> {}
 
 function measure(scenario: ScenarioRun, run: LocalCluster, others: readonly Observer[]): () => Measured {
   const { state } = run;
@@ -125,7 +126,10 @@ function measureStore(
 ): () => Finished {
   const finish = clusters.map((cluster, shard) => {
     const own = others.flatMap((other) => other.ofShard?.(shard) ?? []);
-    return measure({ ...scenario, title: `${scenario.title}, shard ${shardName(shard)}` }, cluster, own);
+    const exposure = new Exposure(cluster.state);
+    const title = `${scenario.title}, shard ${shardName(shard)}`;
+    const end = measure({ ...scenario, title }, cluster, [exposure.observer, ...own]);
+    return () => ({ ...end(), exposure });
   });
   const latencies = new RunLatencies();
   const counts = new StoreCounts(latencies);
@@ -136,6 +140,10 @@ function measureStore(
   store.onMove = (news) => {
     counts.moves[news.what] += 1;
     for (const other of others) other.moved?.(news);
+  };
+  store.onRebuild = (news) => {
+    counts.noteRebuild(news);
+    for (const other of others) other.rebuilt?.(news);
   };
   const ignored: string[] = [];
   store.onIgnored = (command, problem) => {

@@ -157,6 +157,21 @@ export interface Report {
   };
   /** Number of copies that moved to another machine. After a move was called off, the copy stayed where it was. */
   readonly moves?: { readonly begun: number; readonly arrived: number; readonly calledOff: number };
+  /** New copies in the place of lost ones. `bytes` and `longestSeconds` are about those that got a vote. */
+  readonly healing?: {
+    readonly begun: number;
+    readonly rebuilt: number;
+    readonly calledOff: number;
+    readonly bytes: number;
+    readonly longestSeconds: number;
+  };
+  /** Times in which some shard lacked a copy, could not have lost another, or had a single one running. */
+  readonly exposure?: {
+    readonly underreplicatedSeconds: number;
+    readonly oneDeathFromStopSeconds: number;
+    readonly oneDeathFromStopShards: number;
+    readonly lastCopySeconds: number;
+  };
   /** Machines of a store of shards by name, such as `m1`. */
   readonly machines?: Readonly<Record<string, MachineReport>>;
   /** The shards of a store by name, such as `A`; each report is as if the shard were a cluster by itself. */

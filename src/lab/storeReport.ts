@@ -1,6 +1,7 @@
 /** The report on a store of shards: figures of the whole store, as in a cluster's report, and a report per shard. */
 import { nameOf } from "../base/ids.ts";
 import { between, toMillis, toSeconds, ZERO } from "../base/units.ts";
+import type { RebuildNews } from "../model/protocol/healing.ts";
 import { type MergedAnswer, machineName, shardName, shareAsked } from "../model/protocol/shards.ts";
 import { effortAt } from "../model/shards/processors.ts";
 import type { ShardedStore } from "../model/shards/store.ts";
@@ -8,6 +9,7 @@ import { worstVerdict } from "../model/shards/verdicts.ts";
 import type { RunLatencies } from "../model/watch/latencies.ts";
 import type { Outcomes } from "../model/watch/outcomes.ts";
 import type { ReadQuality } from "../model/watch/readQuality.ts";
+import { type Exposure, exposureOf } from "./exposure.ts";
 import type { Recall, Report } from "./promised.ts";
 
 export interface MeasuredShard {
@@ -15,14 +17,16 @@ export interface MeasuredShard {
   readonly latencies: RunLatencies;
   readonly readQuality: ReadQuality;
   readonly outcomes: Outcomes;
+  readonly exposure: Exposure;
 }
 
-/** Counts the merged answers that clients get from a store, and the copies that move between machines. */
+/** Counts the merged answers that clients get from a store, and the copies that move or are made anew. */
 export class StoreCounts {
   readonly answers = { whole: 0, partial: 0, none: 0, skipped: 0 };
   /** Number of true nearest items that answers lacked, by the reason. */
   readonly lacked = { silent: 0, notAsked: 0, missing: 0, skipped: 0 };
   readonly moves = { begun: 0, arrived: 0, calledOff: 0 };
+  readonly healing = { begun: 0, rebuilt: 0, calledOff: 0, bytes: 0, longestSeconds: 0 };
   readonly #latencies: RunLatencies;
   #recallSum = 0;
   #judged = 0;
@@ -51,6 +55,14 @@ export class StoreCounts {
     this.#judged += 1;
     this.#recallSum += recall;
     this.#leastRecall = Math.min(this.#leastRecall, recall);
+  }
+
+  noteRebuild({ what, bytes, begunAt, at }: RebuildNews): void {
+    const { healing } = this;
+    healing[what] += 1;
+    if (what !== "rebuilt") return;
+    healing.bytes += bytes;
+    healing.longestSeconds = Math.max(healing.longestSeconds, toSeconds(between(begunAt, at)));
   }
 
   /** Mean share of the store's items, from 0 to 1, in the shards that a search asked; null if none was answered. */
@@ -156,6 +168,8 @@ export function reportOnStore(
     },
     answers: { ...counts.answers, read: counts.read, lacked: counts.lacked },
     moves: counts.moves,
+    healing: counts.healing,
+    exposure: exposureOf(shards.map(({ exposure }) => exposure)),
     machines: machinesOf(store),
     shards: Object.fromEntries(reports.map((report, shard) => [shardName(shard), report])),
   };

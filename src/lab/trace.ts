@@ -35,6 +35,10 @@ export function traceTo(sink: LineSink): Observer {
       const way = { from: machineName(from), to: machineName(to) };
       write(at, "moved", { shard: shardName(shard), replica: nameOf(copy), ...way, what });
     },
+    rebuilt: ({ at, what, shard, copy, lost, from, to, bytes }) => {
+      const way = { lost: nameOf(lost), from: machineName(from), to: machineName(to) };
+      write(at, "rebuilt", { shard: shardName(shard), replica: nameOf(copy), ...way, what, bytes });
+    },
   };
 }
 

@@ -9,6 +9,7 @@ import { replay } from "../../src/model/history/replay.ts";
 import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { cases } from "../support/cases.ts";
+import { healingConfig, troubledStore } from "../support/healingStores.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 import { storeConfig } from "../support/stores.ts";
 import { tinyDataset } from "../support/tinyDataset.ts";
@@ -92,6 +93,33 @@ describe.each(places.slice(0, cases(places.length, 1)))("a store of shards %s", 
     expect(await session.ask("hashNow")).toEqual(there);
   });
 
+  it("replaces lost copies with the hash of one thread, by single steps and after going back", async () => {
+    const session = await opened({
+      ...inputs,
+      config: { ...config, shards: { ...config.shards, healAfter: millis(500) } },
+    });
+    await session.command({ kind: "crash", replicaId: replicaId(2) });
+    await session.runTo(seconds(1.499));
+    for (let steps = 0; steps < 20; steps += 1) await session.step();
+    await session.runTo(seconds(2.5));
+    const there = await session.ask("hashNow");
+    expect((await session.pull()).store?.rebuilt).toHaveLength(2);
+    expect(there.runHash).toBe(replay((await session.inputs()).inputs, tinyDataset, seconds(2.5)).hash());
+    await session.seek(seconds(1.55));
+    await session.runTo(seconds(2.5));
+    expect(await session.ask("hashNow")).toEqual(there);
+  });
+
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10].slice(0, cases(10, 1)))(
+    "heals among random trouble, seed %i",
+    async (seed) => {
+      const run = troubledStore(seed, 12);
+      const session = await opened({ ...inputs, config: healingConfig(seed), commands: run.commands });
+      await session.runTo(run.at);
+      expect((await session.ask("hashNow")).runHash).toBe(run.hash());
+    },
+  );
+
   it("lets a client ask second copies in one order over all shards", async () => {
     const slow = storeConfig(
       2,
@@ -133,13 +161,13 @@ describe.each(places.slice(0, cases(places.length, 1)))("a store of shards %s", 
     await session.command({ kind: "crash", replicaId: replicaId(2) });
     await session.showShard(1);
     const { store, replicas, config: own } = await session.pull();
-    expect(store?.shards.map(({ copies }) => copies.map(({ machine, alive }) => (alive ? machine : -machine)))).toEqual(
-      [
-        [1, -2, 3],
-        [-2, 3, 4],
-        [3, 4, 1],
-      ],
-    );
+    expect(
+      store?.shards.map(({ copies }) => copies.map(({ machine, alive }) => (alive ? machine : -Number(machine)))),
+    ).toEqual([
+      [1, -2, 3],
+      [-2, 3, 4],
+      [3, 4, 1],
+    ]);
     expect(replicas.map(({ alive }) => alive)).toEqual([false, true, true]);
     expect(own.shards).toBeUndefined();
     expect(await session.command({ kind: "promote", replicaId: replicaId(3) })).toMatchObject({

@@ -25,7 +25,8 @@ export function watchLives(run: StoreRun): void {
 /** Throws where a machine has two copies of a shard, or a copy stands on none. */
 export function checkTable({ store: { state } }: StoreRun): void {
   const there = new Set(state.machines.map(({ id }) => id));
-  for (const copies of state.table) {
+  for (const places of state.table) {
+    const copies = places.filter((machine) => machine !== undefined);
     if (new Set(copies).size < copies.length) throw new Error(`two copies of a shard on one machine: ${copies}`);
     if (copies.some((machine) => !there.has(machine)))
       throw new Error(`a copy on no machine: ${copies} of ${[...there]}`);

@@ -18,7 +18,7 @@ import { clientCountOf, defaultQuorum, ratesOf } from "./defaults.ts";
 import { changedQuality, type NetworkKeys, network } from "./networkSchema.ts";
 import { type Asked, usualPatience } from "./patience.ts";
 import { cluster, type ScenarioFile, workload } from "./schema.ts";
-import { shardsOfFile } from "./shardsFile.ts";
+import { shardsOfFile, zonesAsRegions } from "./shardsFile.ts";
 import { datasetOf } from "./wantedData.ts";
 
 function clusterOf(file: ScenarioFile): ClusterConfig {
@@ -59,7 +59,7 @@ function pairKey(one: string, other: string): string {
 
 /** All links of replicas and clients, grouped by the regions at their ends. A client is in its replica's region. */
 function linksByRegions(
-  { replicaCount, regions }: ClusterConfig,
+  { replicaCount, regions }: Pick<ClusterConfig, "replicaCount" | "regions">,
   clients: number,
 ): ReadonlyMap<string, readonly Pick<LinkOverride, "from" | "to">[]> {
   const members: readonly Address[] = [...replicaIds(replicaCount), ...clientIds(clients)];
@@ -102,8 +102,9 @@ function lastOfEach(overrides: readonly LinkOverride[]): readonly LinkOverride[]
 function networkOf(file: ScenarioFile, cluster: ClusterConfig): NetworkConfig {
   const { links = [], regions = [], minimumLatency, ...given } = network.read(file.network ?? {});
   const quality = changedQuality(DEFAULT_NETWORK.quality, given);
+  const places = file.shards === undefined ? cluster : zonesAsRegions(shardsOfFile(file.shards));
   const ofRegions =
-    regions.length === 0 ? [] : regionOverrides(regions, quality, linksByRegions(cluster, clientCountOf(file)));
+    regions.length === 0 ? [] : regionOverrides(regions, quality, linksByRegions(places, clientCountOf(file)));
   return {
     quality,
     overrides: lastOfEach([...ofRegions, ...linkOverrides(quality, links)]),

@@ -75,6 +75,13 @@ const ofStore = {
     lacked: { silent: "count", notAsked: "count", missing: "count", skipped: "count" },
   },
   moves: { begun: "count", arrived: "count", calledOff: "count" },
+  healing: { begun: "count", rebuilt: "count", calledOff: "count", bytes: "count", longestSeconds: "s" },
+  exposure: {
+    underreplicatedSeconds: "s",
+    oneDeathFromStopSeconds: "s",
+    oneDeathFromStopShards: "count",
+    lastCopySeconds: "s",
+  },
   // A list counts by its length.
   machines: { m1: { busy: "share", copies: "count", leads: "count" } },
   shards: { A: ofCluster },

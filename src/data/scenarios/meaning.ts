@@ -1,8 +1,8 @@
 /** Checks whether the values of a scenario fit together: names exist, quorums are possible, groups do not overlap. */
-import { MAX_REPLICAS } from "../../base/ids.ts";
+import { MAX_REPLICAS, replicaIds } from "../../base/ids.ts";
 import { LIMITS } from "../../model/protocol/limits.ts";
 import { partsOf } from "../../model/protocol/settings.ts";
-import { shardName, shardNamed } from "../../model/protocol/shards.ts";
+import { machineName, shardName, shardNamed } from "../../model/protocol/shards.ts";
 import type { ActionFile, ActionOf } from "./actionSchema.ts";
 import { clientCountOf, defaultQuorum, replicaCountOf } from "./defaults.ts";
 import { durationOf, durationText } from "./duration.ts";
@@ -106,7 +106,11 @@ function networkProblem(network: NonNullable<ScenarioFile["network"]>, cast: Cas
       firstWrong(between, (name, side) =>
         isRegion(name)
           ? undefined
-          : problemAt(["network", "regions", at, "between", side], "must be the name of a region", name),
+          : problemAt(
+              ["network", "regions", at, "between", side],
+              `must be the name of a ${cast.machines === undefined ? "region" : "zone"}`,
+              name,
+            ),
       ),
     )
   );
@@ -189,10 +193,29 @@ function messageProblem(cast: Cast, path: Path, { from, to, flight }: ActionOf<"
   return betweenProblem(cast, path, from, to);
 }
 
-type Aimed = Pick<ActionOf<"crash">, "replica" | "machine" | "label" | "was">;
+type Aimed = Pick<ActionOf<"crash">, "replica" | "machine" | "zone" | "label" | "was">;
+
+/** The problem of an action for a whole zone. Only the file can tell which machines it has, so it has to name them all. */
+function zoneProblem({ machines, regions }: Cast, path: Path, { zone, replica, machine }: Aimed): Problem {
+  const where = [...path, "zone"];
+  if (machines === undefined || regions.length === 0) {
+    return problemAt(where, 'is for the machines of a store of shards with "zones"', zone);
+  }
+  if (replica !== undefined || machine !== undefined) return problemAt(where, 'stands in place of "machine"', zone);
+  if (!regions.some(({ name }) => name === zone)) {
+    return problemAt(where, `must be one of the zones ${regions.map(({ name }) => name).join(", ")}`, zone);
+  }
+  const joiner = replicaIds(machines)
+    .map(machineName)
+    .find((name) => !regions.some(({ replicas }) => replicas.includes(name)));
+  return joiner === undefined
+    ? undefined
+    : problemAt(where, `needs a zone for ${joiner}, which joins: name it in "zones"`, zone);
+}
 
 /** The problem of an action's replica. "same" needs the label of an earlier action. */
 function aimProblem(cast: Cast, path: Path, action: Aimed): Problem {
+  if (action.zone !== undefined) return zoneProblem(cast, path, action);
   const { label, was } = action;
   const [key, other] =
     cast.machines === undefined ? (["replica", "machine"] as const) : (["machine", "replica"] as const);
@@ -313,8 +336,13 @@ export function meaningProblem(file: ScenarioFile): Problem {
     clients: clientCountOf(file),
     regions: file.cluster?.regions ?? [],
   };
-  const whole = file.shards === undefined ? cast : { ...cast, machines: machinesIn(file, file.shards) };
-  const highest = highestReplica(cast.replicas, file.actions ?? []);
+  const zones = Object.entries(file.shards?.zones ?? {}).map(([name, replicas]) => ({ name, replicas }));
+  const whole = file.shards === undefined ? cast : { ...cast, machines: machinesIn(file, file.shards), regions: zones };
+  // A store that heals gives numbers to new copies by itself.
+  const highest = highestReplica(
+    file.shards?.healAfter === undefined ? cast.replicas : MAX_REPLICAS,
+    file.actions ?? [],
+  );
   const ever = { ...whole, replicas: highest() };
   // The action of a lesson's button has no instant, and may name every replica of the run.
   const castOf = (action: ActionFile): Cast => ({

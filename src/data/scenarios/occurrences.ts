@@ -1,6 +1,7 @@
 /** Every time that the actions of a scenario happen, and every time that one of them ends. */
 import { after, type Micros, ZERO } from "../../base/units.ts";
 import type { FaultNumbers } from "../../model/protocol/commands.ts";
+import { machineName, type StoreZone } from "../../model/protocol/shards.ts";
 import { type ActionFields, type ActionFile, action as form, occasion } from "./actionSchema.ts";
 import type { ModelOf } from "./forms.ts";
 import { inverseOf } from "./inverse.ts";
@@ -73,14 +74,28 @@ function endOf(file: ActionFile) {
   return action && { action, isFault: !action.kind.startsWith("set") };
 }
 
+/** The action `file` for each machine of its zone. A zone that is cut off stays together. Other actions stay as they are. */
+function byMachine(file: ActionFile, zones: readonly StoreZone[]): readonly ActionFile[] {
+  if (!("zone" in file) || file.zone === undefined) return [file];
+  const { zone, ...action } = file;
+  const machines = zones.find(({ name }) => name === zone)?.machines.map(machineName) ?? [];
+  if (action.do !== "isolate") return machines.map((machine) => ({ ...action, machine }));
+  return [{ ...occasion.write(occasion.read(file)), do: "partition", groups: [machines], alone: true }];
+}
+
 /** All that happens before the end of the run, ordered by time and then by position in the file. */
-export function occurrencesOf(actions: readonly ActionFile[], end: RunEnd): readonly Occurrence[] {
+export function occurrencesOf(
+  actions: readonly ActionFile[],
+  end: RunEnd,
+  zones: readonly StoreZone[] = [],
+): readonly Occurrence[] {
   const { until, inclusive, goesOn = false } = end;
   const isBefore = (at: Micros) => (inclusive ? at <= until : at < until);
   const labelOf = sparedLabels(actions);
   const found: Occurrence[] = [];
   let last = actions.reduce((most, { starts = 0 }) => Math.max(most, starts), 0);
-  for (const [position, file] of actions.entries()) {
+  const all = actions.flatMap((action, position) => byMachine(action, zones).map((file) => ({ file, position })));
+  for (const { position, file } of all) {
     const when = occasion.read(file);
     const { every, times = Number.POSITIVE_INFINITY, for: lasts = ZERO, starts, ends } = when;
     const beside = { file, position, label: labelOf(position) };

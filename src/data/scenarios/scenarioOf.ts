@@ -29,6 +29,7 @@ import {
   type WorkloadFile,
   workload as workloadForm,
 } from "./schema.ts";
+import { shards as shardsForm } from "./shardsFile.ts";
 
 /** Facts for a scenario file that are not part of the run's inputs. */
 interface ScenarioFrame {
@@ -94,7 +95,7 @@ export function configParts(
     clocks: config.clocks ?? "sinceSet",
     faults: config.faults ?? "apart",
     ...(filled(cluster) ? { cluster } : {}),
-    ...(config.shards === undefined ? {} : { shards: config.shards }),
+    ...(config.shards === undefined ? {} : { shards: shardsForm.write(config.shards) }),
     ...(filled(network) ? { network } : {}),
     workload: workloadFile(config.workload),
   };

@@ -53,7 +53,8 @@ function isDue(state: ClusterState, { orders }: Group, { id, alive }: Member): b
   return !orders.some((order) => order.kind === "members" && [...order.joining, ...order.leaving].includes(id));
 }
 
-function endReplica(state: ClusterState, group: Group, member: Member): readonly Lifecycle[] {
+/** Ends a replica for good, and returns the order to stop it if it runs. */
+export function endReplica(state: ClusterState, group: Group, member: Member): readonly Lifecycle[] {
   const { id, alive } = member;
   if (!group.left.includes(id)) group.left = [...group.left, id];
   finishWriting(member);

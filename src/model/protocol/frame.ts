@@ -7,6 +7,7 @@ import type { GameDay, TimedCommand } from "./commands.ts";
 import type { RunConfig } from "./config.ts";
 import type { CutConflict } from "./conflict.ts";
 import type { ClusterEvent } from "./events.ts";
+import type { MissingCopy, Rebuild, RebuildNews, Strength } from "./healing.ts";
 import type { Version } from "./item.ts";
 import type { RequestId } from "./log.ts";
 import type { Members, Membership, Order } from "./members.ts";
@@ -371,12 +372,14 @@ export interface BranchPoint {
 }
 
 export interface ShardFrame {
-  /** The copies of the shard in the order of their numbers, each with its machine and its state. */
+  /** Every copy that the shard has had, in the order of their numbers. One that has ended has no machine. */
   readonly copies: readonly {
-    readonly machine: MachineId;
+    readonly machine: MachineId | undefined;
+    readonly membership: Membership;
     readonly alive: boolean;
     readonly status: ReplicaStatus;
   }[];
+  readonly strength: Strength;
   readonly leader: ReplicaId | undefined;
   readonly leaderships: readonly Leadership[];
   readonly counters: Counters;
@@ -411,6 +414,11 @@ export interface StoreFrame {
   readonly moves: readonly CopyMove[];
   /** Copies that have moved to another machine, in the order of time. */
   readonly arrived: readonly MoveNews[];
+  /** Copies that a store which heals misses, and is not replacing yet. */
+  readonly missing: readonly MissingCopy[];
+  /** Copies that are being replaced, and those that were, in the order of time. */
+  readonly rebuilds: readonly Rebuild[];
+  readonly rebuilt: readonly RebuildNews[];
   readonly shards: readonly ShardFrame[];
   /** The results of checking all shards: for each property that of the worst one. */
   readonly verdicts: readonly Verdict[];

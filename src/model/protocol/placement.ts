@@ -1,14 +1,29 @@
 /**
  * Decides which machine has which copy of each shard, from the placement before, the leaders, and which machines run
- * and reach each other. No machine ever has two copies of one shard.
+ * and reach each other. No machine ever has two copies of one shard. Copies are spread over zones before anything else.
  */
 import { present } from "../../base/assert.ts";
 import { feedInteger, feedText, newHash } from "../../base/hash.ts";
 import { replicaIds, slotOf } from "../../base/ids.ts";
-import { type CopyMove, type MachineId, machineName, type Placement, type ShardsConfig, shardName } from "./shards.ts";
+import type { MissingCopy, Rebuild } from "./healing.ts";
+import {
+  type CopyMove,
+  type MachineId,
+  machineName,
+  type Placement,
+  type ShardsConfig,
+  shardName,
+  zoneOf,
+} from "./shards.ts";
 
-/** The machine of each copy, by shard and by number of the copy. */
-export type Table = readonly (readonly MachineId[])[];
+/** The machine of each copy of one shard, by the number of the copy. A copy that has been removed has none. */
+export type ShardPlaces = readonly (MachineId | undefined)[];
+
+/** The places of all shards. */
+export type Table = readonly ShardPlaces[];
+
+/** A list of machines for each shard: a table without empty places. */
+export type FullTable = readonly (readonly MachineId[])[];
 
 /** Everything that determines where copies are placed, apart from the placement before. */
 export interface Placing extends ShardsConfig {
@@ -43,7 +58,7 @@ function around(machines: readonly MachineId[], first: number): readonly Machine
 }
 
 /** For each shard, all machines in their order after it on a ring of hashes, where each machine has several points. */
-function onRing({ seed, virtualNodes, count }: Placing, machines: readonly MachineId[]): Table {
+function onRing({ seed, virtualNodes, count }: Placing, machines: readonly MachineId[]): FullTable {
   const points = machines
     .flatMap((machine) => slots(virtualNodes).map((at) => ({ machine, at: hashOf(machineName(machine), seed, at) })))
     .sort((a, b) => a.at - b.at || a.machine - b.machine);
@@ -58,126 +73,252 @@ function onRing({ seed, virtualNodes, count }: Placing, machines: readonly Machi
   });
 }
 
-/** For each shard, its first `copies` machines that are up or have a copy of it already; others only if needed. */
-function firstAble(orders: Table, copies: number, before: Table | undefined, reaches: Reaches): Table {
-  return orders.map((order, shard) => {
-    const isAble = (machine: MachineId) => before?.[shard]?.includes(machine) === true || reaches(machine, machine);
-    return [...order.filter(isAble), ...order.filter((machine) => !isAble(machine))].slice(0, copies);
-  });
+/** For each shard, all machines in the order in which it would take them; undefined if the emptiest comes first. */
+function ordersOf(placing: Placing, machines: readonly MachineId[]): FullTable | undefined {
+  const { placement, count, seed } = placing;
+  if (placement === "emptiest") return undefined;
+  if (placement === "ring") return onRing(placing, machines);
+  return slots(count).map((shard) => around(machines, hashOf(shardName(shard), seed)));
+}
+
+function withoutEmpty(places: ShardPlaces): readonly MachineId[] {
+  return places.filter((machine) => machine !== undefined);
+}
+
+/** The number of copies on each machine, while a placement is made. */
+class Loads {
+  readonly #counts = new Map<MachineId, number>();
+  readonly #room: number;
+
+  constructor({ room = Number.POSITIVE_INFINITY }: Placing, table: Table) {
+    this.#room = room;
+    for (const machine of withoutEmpty(table.flat())) this.add(machine, 1);
+  }
+
+  of(machine: MachineId): number {
+    return this.#counts.get(machine) ?? 0;
+  }
+
+  hasRoom(machine: MachineId): boolean {
+    return this.of(machine) < this.#room;
+  }
+
+  add(machine: MachineId, copies: number): void {
+    this.#counts.set(machine, this.of(machine) + copies);
+  }
+}
+
+/** Number of the `others` that are in the zone of `machine`; 0 in a store without zones. */
+function crowdAt(placing: Placing, others: readonly MachineId[], machine: MachineId): number {
+  const zone = zoneOf(placing, machine);
+  return zone === undefined ? 0 : others.filter((other) => zone.machines.includes(other)).length;
+}
+
+/** The first of `machines` with the lowest ranks. A later rank decides only where the earlier ones are equal. */
+function bestOf(machines: readonly MachineId[], ranks: (machine: MachineId) => readonly number[]) {
+  let best: { readonly machine: MachineId; readonly own: readonly number[] } | undefined;
+  for (const machine of machines) {
+    const own = ranks(machine);
+    const at = own.findIndex((rank, place) => rank !== best?.own[place]);
+    if (best === undefined || (own[at] ?? 0) < (best.own[at] ?? 0)) best = { machine, own };
+  }
+  return best?.machine;
 }
 
 /**
- * Gives copies of removed machines to the machines with the fewest copies. Then, while a machine has at least two
- * copies more than another that it reaches, moves a copy there: if possible one of a shard with all copies in reach,
- * and one that does not lead. A machine that is down gets a copy only if no other can take it.
+ * For each shard, its first machines that have a copy of it already, or are up and have room; others only if needed.
+ * A machine is passed over while another zone has fewer of the shard's copies.
  */
-function evenedOut(table: Table, machines: readonly MachineId[], leads: Leads, reaches: Reaches): Table {
+function firstAble(placing: Placing, orders: FullTable, before: FullTable | undefined, reaches: Reaches): FullTable {
+  const loads = new Loads(placing, before ?? []);
+  return orders.map((order, shard) => {
+    const had = before?.[shard] ?? [];
+    const isAble = (machine: MachineId) =>
+      had.includes(machine) || (reaches(machine, machine) && loads.hasRoom(machine));
+    const chosen: MachineId[] = [];
+    for (const _ of slots(placing.copies)) {
+      const free = order.filter((machine) => !chosen.includes(machine));
+      const next = bestOf(free, (machine) => [isAble(machine) ? 0 : 1, crowdAt(placing, chosen, machine)]);
+      if (next !== undefined) chosen.push(next);
+    }
+    for (const machine of chosen) if (!had.includes(machine)) loads.add(machine, 1);
+    return chosen;
+  });
+}
+
+/** The circumstances under which copies are dealt anew. */
+interface Dealing {
+  readonly machines: readonly MachineId[];
+  readonly leads: Leads;
+  readonly reaches: Reaches;
+  /** The shards whose copies stay where they are. */
+  readonly fixed: readonly number[];
+}
+
+/**
+ * Gives copies of removed machines to the machines with the fewest copies, and spreads each shard over the zones. Then,
+ * while a machine has at least two copies more than another that it reaches, moves a copy there: if possible one of a
+ * shard with all copies in reach, and one that does not lead. A machine that is down gets a copy only if no other can
+ * take it.
+ */
+function evenedOut(placing: Placing, table: FullTable, { machines, leads, reaches, fixed }: Dealing): FullTable {
   const placed = table.map((copies) => [...copies]);
-  const load = new Map(machines.map((machine) => [machine, placed.flat().filter((one) => one === machine).length]));
-  const loadOf = (machine: MachineId) => load.get(machine) ?? 0;
-  const emptiestOf = (some: readonly MachineId[]) =>
-    some.reduce((least, machine) => (loadOf(machine) < loadOf(least) ? machine : least));
+  const open = placed.map((copies, shard) => ({ copies, shard })).filter(({ shard }) => !fixed.includes(shard));
+  const loads = new Loads(placing, table);
   const give = (copies: MachineId[], from: MachineId, to: MachineId) => {
     copies[copies.indexOf(from)] = to;
-    if (load.has(from)) load.set(from, loadOf(from) - 1);
-    load.set(to, loadOf(to) + 1);
+    loads.add(from, -1);
+    loads.add(to, 1);
   };
-  for (const copies of placed) {
-    for (const gone of copies.filter((machine) => !load.has(machine))) {
-      const free = machines.filter((machine) => !copies.includes(machine));
-      const near = free.filter((machine) => reaches(gone, machine));
-      const running = free.filter((machine) => reaches(machine, machine));
-      give(copies, gone, emptiestOf(near.length > 0 ? near : running.length > 0 ? running : free));
+  /** The change in the number of a shard's other copies that one has in its zone, if it moves. */
+  const crowding = (copies: readonly MachineId[], from: MachineId, to: MachineId) => {
+    const others = copies.filter((machine) => machine !== from);
+    return crowdAt(placing, others, to) - crowdAt(placing, others, from);
+  };
+  const freeOf = (copies: readonly MachineId[]) => machines.filter((machine) => !copies.includes(machine));
+  for (const { copies } of open) {
+    for (const gone of copies.filter((machine) => !machines.includes(machine))) {
+      const to = bestOf(freeOf(copies), (machine) => [
+        reaches(gone, machine) ? 0 : reaches(machine, machine) ? 1 : 2,
+        loads.hasRoom(machine) ? 0 : 1,
+        crowding(copies, gone, machine),
+        loads.of(machine),
+      ]);
+      if (to !== undefined) give(copies, gone, to);
+    }
+  }
+  for (const { copies, shard } of placing.zones === undefined ? [] : open) {
+    for (const from of copies.toSorted((a, b) => Number(leads[shard] === a) - Number(leads[shard] === b))) {
+      const apart = freeOf(copies).filter(
+        (to) => crowding(copies, from, to) < 0 && reaches(from, to) && loads.hasRoom(to),
+      );
+      const to = bestOf(apart, (machine) => [crowding(copies, from, machine), loads.of(machine)]);
+      if (to !== undefined) give(copies, from, to);
     }
   }
   for (;;) {
-    const byLoad = machines.toSorted((a, b) => loadOf(a) - loadOf(b) || a - b);
-    const fullestFirst = machines.toSorted((a, b) => loadOf(b) - loadOf(a) || a - b);
-    const isUneven = (from: MachineId, to: MachineId) => loadOf(from) - loadOf(to) >= 2 && reaches(from, to);
+    const byLoad = machines.toSorted((a, b) => loads.of(a) - loads.of(b) || a - b);
+    const fullestFirst = machines.toSorted((a, b) => loads.of(b) - loads.of(a) || a - b);
+    const movable = (from: MachineId, to: MachineId) =>
+      open.filter(({ copies }) => copies.includes(from) && !copies.includes(to) && crowding(copies, from, to) <= 0);
+    const isUneven = (from: MachineId, to: MachineId) =>
+      loads.of(from) - loads.of(to) >= 2 && reaches(from, to) && movable(from, to).length > 0;
     const from = fullestFirst.find((one) => byLoad.some((other) => isUneven(one, other)));
     const to = from && byLoad.find((other) => isUneven(from, other));
     if (from === undefined || to === undefined) return placed;
     const worthOf = (copies: readonly MachineId[], shard: number) =>
       (copies.every((machine) => machine === from || reaches(machine, to)) ? 2 : 0) + (leads[shard] === from ? 0 : 1);
-    const [best] = placed
-      .map((copies, shard) => ({ copies, worth: worthOf(copies, shard) }))
-      .filter(({ copies }) => copies.includes(from) && !copies.includes(to))
+    const [best] = movable(from, to)
+      .map(({ copies, shard }) => ({ copies, worth: worthOf(copies, shard) }))
       .sort((a, b) => b.worth - a.worth);
     give(present(best, "a copy that can move").copies, from, to);
   }
 }
 
-/** The placement `wanted` with the copies of each shard renumbered, so that they stay on their machine in `table`. */
-function keptInPlace(table: Table, wanted: Table): Table {
-  return wanted.map((machines, shard) => {
-    const copies = table[shard] ?? [];
-    const coming = machines.filter((machine) => !copies.includes(machine));
-    return copies.map((machine) => (machines.includes(machine) ? machine : (coming.shift() ?? machine)));
-  });
+/** The places of a shard that is to be on the `wanted` machines. A copy stays on its machine if that is among them. */
+function keptInPlace(places: ShardPlaces, wanted: readonly MachineId[]): ShardPlaces {
+  const coming = wanted.filter((machine) => !places.includes(machine));
+  return places.map((machine) =>
+    machine === undefined || wanted.includes(machine) ? machine : (coming.shift() ?? machine),
+  );
 }
 
 /**
  * The machine of every copy in a store with these `machines`, by default as many as are configured. `before` is the
  * placement so far, and `leads` has the machines with leaders. When a store begins, r1 leads each shard. By default,
- * all machines are up and reach each other.
+ * all machines are up and reach each other, and no shard is `fixed`.
  */
 export function placementTable(
   placing: Placing,
   machines = replicaIds(placing.machines),
-  before?: Table,
+  before?: FullTable,
   leads: Leads = (before ?? []).map(([first]) => first),
   reaches = EVERYWHERE,
-): Table {
-  const { placement, count, copies, seed } = placing;
-  const placed = (orders: Table) => {
-    const table = firstAble(orders, copies, before, reaches);
-    return before === undefined ? table : keptInPlace(before, table);
-  };
-  switch (placement) {
-    case "ring":
-      return placed(onRing(placing, machines));
-    case "modulo":
-      return placed(slots(count).map((shard) => around(machines, hashOf(shardName(shard), seed))));
-    case "emptiest": {
-      const table = before ?? slots(count).map((shard) => around(machines, shard).slice(0, copies));
-      return evenedOut(table, machines, before === undefined ? table.map(([first]) => first) : leads, reaches);
-    }
+  fixed: readonly number[] = [],
+): FullTable {
+  const orders = ordersOf(placing, machines);
+  if (orders !== undefined) {
+    const table = firstAble(placing, orders, before, reaches);
+    return before?.map((places, shard) => withoutEmpty(keptInPlace(places, table[shard] ?? []))) ?? table;
   }
+  const table = before ?? slots(placing.count).map((shard) => around(machines, shard).slice(0, placing.copies));
+  const first = before === undefined ? table.map(([machine]) => machine) : leads;
+  return evenedOut(placing, table, { machines, leads: first, reaches, fixed });
 }
 
 /** The present state of a store's machines and copies. */
 export interface Standing {
-  readonly machines: readonly { readonly id: MachineId; readonly isLeaving: boolean }[];
+  readonly machines: readonly { readonly id: MachineId; readonly isLeaving: boolean; readonly isPaused: boolean }[];
+  /** The places of the copies that stay in their shards. */
   readonly table: Table;
   readonly moves: readonly Pick<CopyMove, "shard" | "copy" | "to" | "phase">[];
+  /** The copies that are going to be replaced unless they are heard again, and those that are being replaced. */
+  readonly missing: readonly Pick<MissingCopy, "shard" | "copy" | "machine" | "obstacle">[];
+  readonly rebuilds: readonly Pick<Rebuild, "shard" | "from">[];
   readonly leads: Leads;
   readonly reaches: Reaches;
 }
 
-/** The placement that a store aims at from now on. A copy goes on moving if its new machine still needs it. */
-export function wantedTable(placing: Placing, { machines, table, moves, leads, reaches }: Standing): Table {
+/**
+ * The table with the machine of its new copy in the place of each missing one. That is a running machine with room, which
+ * the shard's leader reaches. A missing copy for which there is none keeps its machine.
+ */
+export function healedTable(placing: Placing, { machines, table, missing, leads, reaches }: Standing): Table {
+  if (missing.length === 0) return table;
+  const able = machines.filter(({ isLeaving, isPaused }) => !isLeaving && !isPaused).map(({ id }) => id);
+  const orders = able.length === 0 ? undefined : ordersOf(placing, able);
+  const loads = new Loads(placing, table);
+  return table.map((places, shard) => {
+    const healed = [...places];
+    const lost = missing.filter((one) => one.shard === shard);
+    const left = withoutEmpty(places.filter((_, slot) => !lost.some(({ copy }) => slotOf(copy) === slot)));
+    const sender = left.find((machine) => machine === leads[shard]) ?? left[0];
+    const holders = [...left];
+    for (const { copy, obstacle } of lost) {
+      if (sender === undefined || obstacle === "majority" || obstacle === "numbers") continue;
+      const free = (orders?.[shard] ?? able).filter(
+        (to) => !places.includes(to) && !holders.includes(to) && loads.hasRoom(to) && reaches(sender, to),
+      );
+      const to = bestOf(free, (one) => [crowdAt(placing, holders, one), orders === undefined ? loads.of(one) : 0]);
+      if (to === undefined) continue;
+      healed[slotOf(copy)] = to;
+      holders.push(to);
+      loads.add(to, 1);
+    }
+    return healed;
+  });
+}
+
+/**
+ * The placement that a store aims at by moving copies. A copy goes on moving if its new machine still needs it. Missing
+ * copies come first: each counts on the machine that is going to take it, and nothing moves in its shard.
+ */
+export function wantedTable(placing: Placing, standing: Standing): Table {
+  const { machines, table, moves, missing, rebuilds, leads, reaches } = standing;
   const staying = machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
-  /**
-   * The placement after the moves that continue. A copy that has already stopped for its move continues in any case.
-   */
-  const heading = (goesOn: (to: MachineId, shard: number) => boolean) =>
-    table.map((copies, shard) =>
-      copies.map((machine, slot) => {
+  const fixed = [...missing, ...rebuilds].map(({ shard }) => shard);
+  /** A table after the moves that continue. A copy that has already stopped for its move continues in any case. */
+  const heading = (from: Table, goesOn: (to: MachineId, shard: number) => boolean) =>
+    from.map((places, shard) =>
+      places.map((machine, slot) => {
         const move = moves.find((one) => one.shard === shard && slotOf(one.copy) === slot && one.phase !== "waits");
-        return move !== undefined && (move.phase === "stopped" || goesOn(move.to, shard)) ? move.to : machine;
+        if (move === undefined) return machine;
+        return move.phase === "stopped" || (!fixed.includes(shard) && goesOn(move.to, shard)) ? move.to : machine;
       }),
     );
-  const before = heading((to) => staying.includes(to));
-  const wanted = placementTable(placing, staying, before, leads, reaches);
-  return keptInPlace(
-    heading((to, shard) => wanted[shard]?.includes(to) === true),
-    wanted,
+  const before = heading(healedTable(placing, standing), (to) => staying.includes(to)).map(withoutEmpty);
+  // A machine with a missing copy only seems empty, since that copy counts elsewhere.
+  const doubtful = [...missing.map(({ machine }) => machine), ...rebuilds.map(({ from }) => from)];
+  const takes: Reaches = (from, to) => !doubtful.includes(to) && reaches(from, to);
+  const wanted = placementTable(placing, staying, before, leads, takes, fixed);
+  return heading(table, (to, shard) => wanted[shard]?.includes(to) === true).map((places, shard) =>
+    fixed.includes(shard) ? places : keptInPlace(places, wanted[shard] ?? []),
   );
 }
 
 /** Number of copies that have to move if the placement `before` becomes `after`. */
 export function movedCopies(before: Table, after: Table): number {
-  return after.reduce((sum, copies, shard) => sum + copies.filter((one) => !before[shard]?.includes(one)).length, 0);
+  return after.flatMap((places, shard) => withoutEmpty(places).filter((one) => !before[shard]?.includes(one))).length;
 }
 
 /**
@@ -195,7 +336,7 @@ export function copiesToMove(
   const most = Math.max(before.length, after.length);
   const moved = (placement: Placement) => {
     const way = { ...placing, placement };
-    const dealt = placement === own ? table : placementTable(way, before);
+    const dealt = placement === own ? table.map(withoutEmpty) : placementTable(way, before);
     return movedCopies(dealt, placementTable(way, after, dealt));
   };
   const expected = {

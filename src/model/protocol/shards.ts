@@ -1,6 +1,6 @@
 /** A store of shards: several complete clusters that share machines, clients and a workload. */
 import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
-import type { Micros } from "../../base/units.ts";
+import { type Micros, seconds } from "../../base/units.ts";
 import type { ItemPayload, Neighbour } from "./item.ts";
 
 /** The number of a machine, in commands at the place of a replica's id. No machine has two copies of one shard. */
@@ -19,6 +19,13 @@ type Sharding = "hash" | "nearness";
  */
 export type Routing = "nearest" | "random" | "leastBusy" | "next";
 
+/** Machines that may fail together: a rack or a data centre. A zone has no latency of its own. */
+export interface StoreZone {
+  readonly name: string;
+  /** The zone's machines, also those that are still to join. */
+  readonly machines: readonly MachineId[];
+}
+
 /** Configuration of a store of shards. The `cluster` in the same run configuration describes each shard. */
 export interface ShardsConfig {
   /** Number of shards. It stays the same during a run, since an item never changes its shard. */
@@ -34,9 +41,15 @@ export interface ShardsConfig {
   readonly routing: Routing;
   /** False: a search has no answer if one of the shards that it asks has no answer. */
   readonly partialAnswers: boolean;
+  /** Time after which a copy that its leader does not hear is replaced by a new one; undefined: never. */
+  readonly healAfter?: Micros | undefined;
+  /** Largest number of copies up to which a machine takes more; undefined: any number. */
+  readonly room?: number | undefined;
+  /** The zones over which the copies of each shard are spread; undefined for a store without zones. */
+  readonly zones?: readonly StoreZone[] | undefined;
 }
 
-/** The store of shards that the page offers first. */
+/** The store of shards of a file that gives no keys. */
 export const DEFAULT_SHARDS: ShardsConfig = {
   count: 6,
   machines: 6,
@@ -46,6 +59,32 @@ export const DEFAULT_SHARDS: ShardsConfig = {
   routing: "nearest",
   partialAnswers: true,
 };
+
+/** Time after which the stores that the page makes heal. */
+export const PAGE_HEALS_AFTER = seconds(10);
+
+/** Time after which a store replaces a silent copy; undefined if it never does. It takes a leader to miss one. */
+export function healingTime(config: {
+  readonly shards?: ShardsConfig | undefined;
+  readonly cluster: { readonly mode: string };
+}): Micros | undefined {
+  return config.cluster.mode === "leaderless" ? undefined : config.shards?.healAfter;
+}
+
+/** The zone of a machine; undefined in a store without zones. */
+export function zoneOf({ zones }: Pick<ShardsConfig, "zones">, machine: MachineId): StoreZone | undefined {
+  return zones?.find(({ machines }) => machines.includes(machine));
+}
+
+/** The settings after `machine` has joined. Unless a zone names it, it joins that with the fewest `running` machines. */
+export function withMachine(config: ShardsConfig, machine: MachineId, running: readonly MachineId[]): ShardsConfig {
+  const { zones } = config;
+  if (zones === undefined || zoneOf(config, machine) !== undefined) return config;
+  const sizeOf = ({ machines }: StoreZone) => machines.filter((id) => running.includes(id)).length;
+  const [smallest] = zones.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  const grown = zones.map((zone) => (zone === smallest ? { ...zone, machines: [...zone.machines, machine] } : zone));
+  return { ...config, zones: grown };
+}
 
 const LETTERS = 26;
 

@@ -2,6 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { type Address, isClient } from "../../base/ids.ts";
 import { between, NEVER, seconds } from "../../base/units.ts";
+import { membershipOf } from "../cluster/group.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { isCutBetween } from "../network/network.ts";
@@ -12,9 +13,11 @@ import { flightsOf } from "../watch/frame.ts";
 import { lossesOf } from "../watch/losses.ts";
 import { monitorOf } from "../watch/monitor.ts";
 import { isPaused } from "./machines.ts";
+import { missingCopies } from "./missing.ts";
 import { shownMoves } from "./moves.ts";
 import { effortAt, waitingAt } from "./processors.ts";
 import type { ShardedStore } from "./store.ts";
+import { strengthOf } from "./strength.ts";
 import { worstVerdict } from "./verdicts.ts";
 
 /** Number of answers to searches in a frame: the newest ones. */
@@ -40,11 +43,13 @@ function shardFrame(
   const losses = lossesOf(cluster, monitor);
   const verdicts = monitor.judged(cluster, losses);
   const frame = {
-    copies: cluster.members.map(({ alive, status, conditions }, copy) => ({
-      machine: present(machines[copy], "a copy's machine"),
+    copies: cluster.members.map(({ id, alive, status, conditions }, slot) => ({
+      machine: machines[slot],
+      membership: membershipOf(cluster, id),
       alive,
       status: { ...status, conditions },
     })),
+    strength: strengthOf(cluster),
     leader: liveLeader(cluster)?.id,
     leaderships: monitor.leaderships.slice(),
     counters: { ...cluster.counters, acknowledgedWritesLost: monitor.lostWrites },
@@ -118,6 +123,9 @@ export function storeParts(
       lastMachine,
       moves: shownMoves(store.state),
       arrived: arrived.slice(),
+      missing: missingCopies(store),
+      rebuilds: store.state.healing.rebuilds,
+      rebuilt: store.state.healing.rebuilt.slice(),
       shards: shards.map(({ frame }) => frame),
       verdicts: verdictsOfAll(shards.map(({ verdicts }) => verdicts)),
       cuts: cutLinks(store),

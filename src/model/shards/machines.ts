@@ -8,10 +8,10 @@ import { problem } from "../cluster/problems.ts";
 import type { LastingFault } from "../cluster/world.ts";
 import { isCutBetween, type Network, replaceCuts } from "../network/network.ts";
 import type { Command, CommandProblem, FaultNumbers } from "../protocol/commands.ts";
-import type { RunConfig } from "../protocol/config.ts";
 import type { Table } from "../protocol/placement.ts";
-import { type MachineId, machineName, sideToJoin } from "../protocol/shards.ts";
+import { type MachineId, machineName, sideToJoin, withMachine } from "../protocol/shards.ts";
 import { type Conditions, HEALTHY } from "../protocol/step.ts";
+import type { StoreConfig } from "./maker.ts";
 import { clearWork, newProcessor, type Processor } from "./processors.ts";
 
 interface StoreMachine {
@@ -36,7 +36,7 @@ export function newMachine(id: MachineId, at: Micros): StoreMachine {
 
 /** The part of a store's state that is about its machines. */
 export interface MachinesState {
-  readonly config: RunConfig;
+  config: StoreConfig;
   readonly now: Micros;
   /** The machines, in the order of their numbers. */
   machines: readonly StoreMachine[];
@@ -60,6 +60,8 @@ export function takeIn(state: MachinesState): void {
   const joined = (group: readonly Address[]) => (group.includes(beside) && !isNamed ? [...group, id] : group);
   const divisions = network.divisions.map((division) => ({ ...division, groups: division.groups.map(joined) }));
   replaceCuts(network, { ...network, divisions });
+  const running = machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map((machine) => machine.id);
+  state.config = { ...state.config, shards: withMachine(state.config.shards, id, running) };
   state.lastMachine = id;
   state.machines = [...machines, newMachine(id, state.now)];
 }
@@ -81,6 +83,15 @@ export function isPaused({ conditions, pausedUntil }: StoreMachine, now: Micros)
 /** True if a machine has a copy according to `table`. */
 export function hasCopies(table: Table, id: MachineId): boolean {
   return table.some((copies) => copies.includes(id));
+}
+
+/** True if a machine may take one more copy, besides those that it has and those that are moving there. */
+export function hasRoom(
+  state: MachinesState & { readonly moves: readonly { to: MachineId }[] },
+  id: MachineId,
+): boolean {
+  const { room = Number.POSITIVE_INFINITY } = state.config.shards;
+  return [...state.table.flat(), ...state.moves.map(({ to }) => to)].filter((machine) => machine === id).length < room;
 }
 
 function lifeProblem(state: MachinesState, id: ReplicaId, kind: Command["kind"]): CommandProblem | undefined {
@@ -105,8 +116,13 @@ function leavingProblem(state: MachinesState, id: MachineId): CommandProblem | u
   if (machine.isLeaving) return problem("machine", `${name} is leaving already.`);
   if (!machine.isUp && hasCopies(state.table, id))
     return problem("machine", `${name} is down: restart or wipe it first, for its copies have to move.`);
-  if (state.machines.filter(({ isLeaving }) => !isLeaving).length > replicaCount) return undefined;
-  return problem("machine", `Each shard has ${replicaCount} copies, and no machine has two of them: none can leave.`);
+  const others = state.machines.filter(({ isLeaving }) => !isLeaving).length - 1;
+  if (others < replicaCount) {
+    return problem("machine", `Each shard has ${replicaCount} copies, and no machine has two of them: none can leave.`);
+  }
+  const { count, room = count } = state.config.shards;
+  if (others * room >= count * replicaCount) return undefined;
+  return problem("machine", `The other machines have no room for the copies of ${name}. Add a machine first.`);
 }
 
 /** The reason why `command` is impossible for the machines, whatever copies they have; undefined if it is possible. */

@@ -9,8 +9,8 @@ import { nextEventAt } from "../cluster/window.ts";
 import type { Command, FaultNumbers } from "../protocol/commands.ts";
 import { wantedTable } from "../protocol/placement.ts";
 import type { CopyMove, MachineId } from "../protocol/shards.ts";
-import { leadsOf } from "./aims.ts";
-import { hasCopies, machineOf, reaches, recordOnMachines, takeIn } from "./machines.ts";
+import { hasCopies, hasRoom, machineOf, reaches, recordOnMachines, takeIn } from "./machines.ts";
+import { placingOf, standingOf } from "./missing.ts";
 import { beginMove, continueMove, reportMove, startCopy } from "./moving.ts";
 import type { Move, ShardLifecycle, StoreState, WholeStore } from "./state.ts";
 
@@ -33,6 +33,8 @@ export function applyToMachines(store: WholeStore, command: Command, numbers: Fa
   }
   recordOnMachines(state, command, numbers);
   if (!CHANGES_WAYS.has(command.kind)) return [];
+  // A removed copy ends before it can send anything through a cut that has ended.
+  if (state.healing.nextAt < NEVER) state.healing.nextAt = state.now;
   const struck = command.kind === "crash" || command.kind === "wipe" ? command.replicaId : undefined;
   const stopped = state.moves.filter(({ from, to }) => from === struck || to === struck);
   const orders = stopped.flatMap((move) => callOff(store, move, move.to === struck));
@@ -40,12 +42,11 @@ export function applyToMachines(store: WholeStore, command: Command, numbers: Fa
 }
 
 /** Decides on which machine each copy belongs from now on, and calls off moves that have become useless. */
-function plan(store: WholeStore): readonly ShardLifecycle[] {
+export function plan(store: WholeStore): readonly ShardLifecycle[] {
   const { state } = store;
-  const { config, moves, machines, table } = state;
-  const placing = { ...config.shards, seed: config.seed, copies: config.cluster.replicaCount };
-  const standing = { machines, table, moves, leads: leadsOf(store) };
-  const wanted = wantedTable(placing, { ...standing, reaches: (from, to) => reaches(state, from, to) });
+  const { moves, table } = state;
+  const aim = wantedTable(placingOf(state), standingOf(store));
+  const wanted = table.map((places, shard) => places.map((machine, slot) => aim[shard]?.[slot] ?? machine));
   state.wanted = isSame(wanted, table) ? table : wanted;
   const isInVain = ({ shard, copy, to, phase }: Move) =>
     phase !== "stopped" && state.wanted[shard]?.[slotOf(copy)] !== to;
@@ -53,7 +54,7 @@ function plan(store: WholeStore): readonly ShardLifecycle[] {
 }
 
 /** Calls off a move: the copy stays where it is. With `startsAgain`, a copy that has stopped for it starts again. */
-function callOff(store: WholeStore, move: Move, startsAgain: boolean): readonly ShardLifecycle[] {
+export function callOff(store: WholeStore, move: Move, startsAgain: boolean): readonly ShardLifecycle[] {
   const { state, clusters } = store;
   const { shard, copy, from, phase } = move;
   state.moves = state.moves.filter((one) => one !== move);
@@ -67,6 +68,7 @@ function waiting({ table, wanted, moves }: StoreState): readonly Pick<CopyMove, 
   return table.flatMap((copies, shard) =>
     copies.flatMap((from, slot) => {
       const [copy, to] = [replicaId(slot + 1), wanted[shard]?.[slot] ?? from];
+      if (from === undefined || to === undefined) return [];
       const isUnderWay = moves.some((move) => move.shard === shard && move.copy === copy);
       return to === from || isUnderWay ? [] : [{ shard, copy, from, to }];
     }),
@@ -84,7 +86,7 @@ export function settleMachines(store: WholeStore): void {
   for (const way of waiting(state)) {
     const { shard, from, to } = way;
     const isFree = !state.moves.some((move) => move.shard === shard) && state.table[shard]?.includes(to) === false;
-    if (isFree && reaches(state, from, to)) beginMove(store, way);
+    if (isFree && hasRoom(state, to) && reaches(state, from, to)) beginMove(store, way);
   }
 }
 

@@ -11,6 +11,7 @@ import { after, between, earlier, later, type Micros, micros, millis, NEVER, sec
 import { loseCutMessages, memberOf } from "../cluster/absorb.ts";
 import { carryOut } from "../cluster/command.ts";
 import { beginLying, finishWriting } from "../cluster/disk.ts";
+import { membershipOf } from "../cluster/group.ts";
 import { mendLater } from "../cluster/mending.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Lifecycle } from "../cluster/world.ts";
@@ -108,6 +109,10 @@ export function continueMove(store: WholeStore, move: Move): readonly Lifecycle[
   return stop(state, cluster, move);
 }
 
+function votersIn(cluster: ClusterState): ClusterState["members"] {
+  return cluster.members.filter(({ id }) => membershipOf(cluster, id) === "voter");
+}
+
 function isOpen(state: StoreState, { from, to }: Move): boolean {
   const isAway = (id: MachineId) => isPaused(present(machineOf(state, id), "a machine of a move"), state.now);
   return reaches(state, from, to) && !isAway(from) && !isAway(to);
@@ -164,7 +169,7 @@ function handOver(store: WholeStore, cluster: ClusterState, move: Move): void {
   const { shard, copy, asked } = move;
   if (memberOf(cluster, copy).status.handsOverTo !== undefined) return;
   const leads = leadsOf(store);
-  const ranked = cluster.members
+  const ranked = votersIn(cluster)
     .filter(({ id, alive, conditions }) => id !== copy && alive && !conditions.paused)
     .filter(({ id }) => !isCutBetween(cluster.network, copy, id) && !isCutBetween(cluster.network, id, copy))
     .map(({ id }) => {
@@ -183,7 +188,7 @@ function handOver(store: WholeStore, cluster: ClusterState, move: Move): void {
 
 /** True if the other copies are up, and have everything that was committed when this copy was ready to stop. */
 function haveOthersCaughtUp(cluster: ClusterState, move: Move): boolean {
-  const others = cluster.members.filter(({ id }) => id !== move.copy);
+  const others = votersIn(cluster).filter(({ id }) => id !== move.copy);
   if (others.some(({ alive, conditions, status }) => !alive || conditions.paused || status.quarantined)) return false;
   return CAUGHT_UP[kindOfCluster(cluster.config.cluster)](cluster, move);
 }
@@ -201,7 +206,7 @@ function haveCommitted(cluster: ClusterState, move: Move): boolean {
   if (leader === undefined) return false;
   move.committed ??= leader.status.commitIndex;
   const { committed } = move;
-  return cluster.members.every(({ id, status }) => id === move.copy || status.commitIndex >= committed);
+  return votersIn(cluster).every(({ id, status }) => id === move.copy || status.commitIndex >= committed);
 }
 
 /** Stops the copy after its disk has written everything. */
@@ -226,7 +231,7 @@ function arrive(store: WholeStore, cluster: ClusterState, move: Move): readonly 
 }
 
 /** Adjusts the links and cuts of a shard to the machines of its copies. */
-function fitNetwork(state: StoreState, shard: number, cluster: ClusterState): void {
+export function fitNetwork(state: StoreState, shard: number, cluster: ClusterState): void {
   const copies = present(state.table[shard], "the machines of a shard");
   cluster.config = { ...cluster.config, network: networkIn(copies, state.config) };
   replaceCuts(cluster.network, cutsIn(copies, state.network, cluster.network));
@@ -234,13 +239,19 @@ function fitNetwork(state: StoreState, shard: number, cluster: ClusterState): vo
   cluster.monitor?.configured(cluster);
 }
 
-/** Starts a copy that has stopped for a move, with the faults of the machine on which it is now. */
+/** Starts a copy that has stopped for a move. */
 export function startCopy(
   state: StoreState,
   cluster: ClusterState,
   shard: number,
   copy: ReplicaId,
 ): readonly Lifecycle[] {
+  takeFaults(state, cluster, shard, copy);
+  return carryOut(cluster, { kind: "restart", replicaId: copy }, { by: "move" });
+}
+
+/** Gives a copy that is about to start the faults of its machine. */
+export function takeFaults(state: StoreState, cluster: ClusterState, shard: number, copy: ReplicaId): void {
   const machine = present(
     machineOf(state, present(state.table[shard]?.[slotOf(copy)], "a copy's machine")),
     "a machine",
@@ -254,5 +265,4 @@ export function startCopy(
     const resuming = { command: { kind: "resume", replicaId: copy }, by: "time" } as const;
     mendLater(cluster, between(state.now, machine.pausedUntil), resuming);
   }
-  return carryOut(cluster, { kind: "restart", replicaId: copy }, { by: "move" });
 }

@@ -57,8 +57,8 @@ function promptCopies(
   { askAgainAfter }: WorkloadConfig,
 ): readonly ReplicaId[] {
   return replicaIds(known.length).filter((copy) => {
-    const { until, silences } = present(known[slotOf(copy)], "a copy that the client knows");
-    if (until > now) return false;
+    const { until, silences, isVoter } = present(known[slotOf(copy)], "a copy that the client knows");
+    if (until > now || !isVoter) return false;
     const isDoubtful = silences > 0;
     if (isDoubtful && askAgainAfter > 0 && inHand.credit < QUESTIONS_FOR_ONE) return false;
     return !open.some(({ ask, awaiting, target, sentAt }) => {
@@ -102,7 +102,8 @@ export function chooseCopies(store: RoutedStore, id: ClientId, shards: readonly 
     // A command may name a client that does not exist. The shards refuse it, and say why.
     if (client === undefined) return;
     const { home, readsAt = home } = client;
-    const copies = routing === "next" ? [] : promptCopies(client, now, config.workload);
+    const prompt = routing === "next" ? [] : promptCopies(client, now, config.workload);
+    const copies = prompt.filter((copy) => table[shard]?.[slotOf(copy)] !== undefined);
     if (routing === "nearest" && !copies.includes(home)) {
       client.readsAt = copies.find((copy) => copy > readsAt) ?? copies[0];
     } else if (routing === "random") {

@@ -1,8 +1,8 @@
 /** The state of a store of shards apart from that of its clusters, and the configuration of each cluster. */
 import { type HashState, newHash } from "../../base/hash.ts";
-import { type LogIndex, type ReplicaId, replicaId, replicaIds } from "../../base/ids.ts";
+import { type LogIndex, type ReplicaId, replicaId, replicaIds, type Term } from "../../base/ids.ts";
 import { nextUint32, type RngState, rngStream, Stream } from "../../base/rng.ts";
-import { type Micros, micros, ZERO } from "../../base/units.ts";
+import { type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
 import { newWorkload, type Workload } from "../client/workload.ts";
 import { type ClusterState, catalogueOf } from "../cluster/state.ts";
 import type { Lifecycle } from "../cluster/world.ts";
@@ -11,8 +11,16 @@ import { networkWithoutLinks } from "../network/network.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
+import type { Rebuild, RebuildNews } from "../protocol/healing.ts";
 import { placementTable, type Table } from "../protocol/placement.ts";
-import type { MachineId, MergedAnswer, MoveNews, MovePhase, StoreService } from "../protocol/shards.ts";
+import {
+  healingTime,
+  type MachineId,
+  type MergedAnswer,
+  type MoveNews,
+  type MovePhase,
+  type StoreService,
+} from "../protocol/shards.ts";
 import { type Homes, shardOfItem } from "./items.ts";
 import { type MachinesState, newMachine } from "./machines.ts";
 import type { StoreConfig } from "./maker.ts";
@@ -48,6 +56,30 @@ export interface Move {
   committed: LogIndex | undefined;
 }
 
+/** The knowledge that a store has from the leaders of one shard. */
+export interface Hearing {
+  /** Instant at which a leader last heard each copy, in the order of the copies. */
+  readonly heardAt: Micros[];
+  /** The term of the last look's leader, and the instant since which a majority answers that one. */
+  term: Term | undefined;
+  majoritySince: Micros | undefined;
+  /** The voters that a leader with a majority has failed to hear. */
+  silent: readonly ReplicaId[];
+}
+
+/** The part of a store's state that is about lost copies. */
+interface HealingState {
+  /** Instant of the next look at the shards; {@link NEVER} in a store that does not heal. */
+  nextAt: Micros;
+  readonly hearings: readonly Hearing[];
+  /** The replacements in progress, at most one for each shard. */
+  rebuilds: readonly Rebuild[];
+  /** The new copies that have got a vote, in the order of time. */
+  readonly rebuilt: RebuildNews[];
+  /** The missing and the new copies of the last look, as one text. Moves are planned anew when it changes. */
+  damage: string;
+}
+
 /** The state of a store apart from that of its clusters. It is plain data. */
 export interface StoreState extends MachinesState {
   config: StoreConfig;
@@ -61,6 +93,7 @@ export interface StoreState extends MachinesState {
   movesBegun: number;
   /** The moves that have ended, in the order of time. */
   readonly arrived: MoveNews[];
+  readonly healing: HealingState;
   /** The shard of each item that is new in the run, by its id, if items are divided by nearness. */
   readonly settled: Map<string, number>;
   readonly workload: Workload;
@@ -86,6 +119,8 @@ export interface WholeStore {
   readonly homes: Homes;
   /** Called with every event of a move. */
   readonly onMove?: ((news: MoveNews) => void) | undefined;
+  /** Called with every event of a lost copy's replacement. */
+  readonly onRebuild?: ((news: RebuildNews) => void) | undefined;
 }
 
 /** Orders to start and stop copies of one shard. The code that runs the copies carries them out. */
@@ -105,7 +140,23 @@ export function createStore(config: StoreConfig, dataset: DatasetContent): Store
     lastMachine: shards.machines,
     network: networkWithoutLinks(),
     lasting: [],
-    ...{ table, wanted: table, moves: [], movesBegun: 0, arrived: [] },
+    table,
+    wanted: table,
+    moves: [],
+    movesBegun: 0,
+    arrived: [],
+    healing: {
+      nextAt: healingTime(config) === undefined ? NEVER : ZERO,
+      hearings: table.map((copies) => ({
+        heardAt: copies.map(() => ZERO),
+        term: undefined,
+        majoritySince: undefined,
+        silent: [],
+      })),
+      rebuilds: [],
+      rebuilt: [],
+      damage: "",
+    },
     settled: new Map(),
     workload: newWorkload(seed, workload, catalogueOf(dataset, workload.embedding), dataset.initialCount),
     hash: newHash(),

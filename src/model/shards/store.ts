@@ -22,11 +22,13 @@ import type { Flight } from "../cluster/world.ts";
 import { hasCut } from "../network/network.ts";
 import type { AimedCommand, Command, CommandProblem, NextCommand, PersonalCommand } from "../protocol/commands.ts";
 import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
+import type { RebuildNews } from "../protocol/healing.ts";
 import { searchesTakeTime } from "../protocol/searchTime.ts";
 import { isSetting, partsOf, restOfStep, settingNames } from "../protocol/settings.ts";
 import type { MergedAnswer, MoveNews } from "../protocol/shards.ts";
 import { aimedAtMachine } from "./aims.ts";
 import { askedBy, searchedShards, settleItem, surveyShards } from "./asking.ts";
+import { lookAtShards } from "./healing.ts";
 import type { Homes } from "./items.ts";
 import { machineProblem } from "./machines.ts";
 import { applyToMachines, continueMoves, nextMoveAt, settleMachines } from "./moves.ts";
@@ -59,6 +61,7 @@ export class ShardedStore implements WholeStore {
   /** Called with the answer to every search that has ended. */
   onAnswer: ((answer: MergedAnswer) => void) | undefined;
   onMove: ((news: MoveNews) => void) | undefined;
+  onRebuild: ((news: RebuildNews) => void) | undefined;
   /** Called with every command for the store that had no effect, and the reason. */
   onIgnored: ((command: Command | AimedCommand, problem: CommandProblem) => void) | undefined;
 
@@ -98,14 +101,16 @@ export class ShardedStore implements WholeStore {
     return next;
   }
 
+  /** Instant at which a copy's move continues, or a store that heals looks at its shards. */
   get nextMoveAt(): Micros {
-    return this.state.moves.length === 0 ? NEVER : nextMoveAt(this);
+    const { moves, healing } = this.state;
+    return moves.length === 0 ? healing.nextAt : earlier(nextMoveAt(this), healing.nextAt);
   }
 
-  /** Continues the moves that are due. Every shard must have computed all events before this instant, none at it. */
+  /** Does the work that is due at {@link nextMoveAt}. Every shard must have computed all events before it, none at it. */
   moveOn(): readonly ShardLifecycle[] {
     this.settle();
-    return continueMoves(this);
+    return this.state.healing.nextAt <= this.state.now ? lookAtShards(this) : continueMoves(this);
   }
 
   /**

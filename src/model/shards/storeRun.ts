@@ -10,6 +10,7 @@ import { InlineRun } from "../cluster/inline.ts";
 import type { AnyReplica } from "../cluster/machines.ts";
 import type { ClusterStanding, LocalCluster, Run, RunSnapshot } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
+import { nextEventAt } from "../cluster/window.ts";
 import type { AimedCommand, Command, NextCommand, TimedCommand } from "../protocol/commands.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import { storeGauges } from "./gauges.ts";
@@ -127,6 +128,10 @@ export class StoreRun implements Run {
 
   step(): boolean {
     if (this.dueAt === NEVER) return false;
+    // Operators and a store that heals look on for ever, also where no event is going to come.
+    if (this.store.nextAskAt === NEVER && this.shards.every(({ state }) => nextEventAt(state) === NEVER)) {
+      if (this.store.state.moves.length === 0) return this.runUntil(after(this.dueAt, micros(1)));
+    }
     const before = this.event;
     return !this.runUntil(NEVER, () => this.event > before);
   }

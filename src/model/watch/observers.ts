@@ -1,5 +1,6 @@
 /** Joins several observers of one run, each interested in some of its events, into one. */
 import type { RunObserver } from "../cluster/observer.ts";
+import type { RebuildNews } from "../protocol/healing.ts";
 import type { MergedAnswer, MoveNews } from "../protocol/shards.ts";
 
 export interface Observer extends Partial<RunObserver> {
@@ -9,6 +10,8 @@ export interface Observer extends Partial<RunObserver> {
   merged?(answer: MergedAnswer): void;
   /** Called when a copy of a shard begins to move to another machine, arrives there, or stays after all. */
   moved?(news: MoveNews): void;
+  /** Called when a new copy starts in the place of a lost one, gets its vote, or is called off. */
+  rebuilt?(news: RebuildNews): void;
 }
 
 /**

@@ -6,7 +6,7 @@ import { lossCounts } from "./losses.ts";
 import type { RunFacts } from "./runFacts.ts";
 
 type ExportedFacts = Pick<RunFacts, "lanes" | "counters" | "doomedWrites" | "customers" | "replicas" | "virtualNow"> &
-  Partial<Pick<RunFacts, "config">>;
+  Partial<Pick<RunFacts, "config" | "store">>;
 
 /** Latency and availability of writes in one interval of time, which the caller chooses. */
 export interface StretchValues {
@@ -133,9 +133,28 @@ function totals({ counters, doomedWrites, customers, replicas, virtualNow, confi
   ];
 }
 
+/** The copies of a store of shards at this instant. */
+function ofStore({ store, virtualNow }: ExportedFacts): readonly Metric[] {
+  if (store === undefined) return [];
+  const now = (name: string, kind: Metric["kind"], help: string, { length: value }: readonly unknown[]): Metric => ({
+    name,
+    kind,
+    help,
+    values: [{ at: virtualNow, labels: {}, value }],
+  });
+  const strengths = store.shards.map(({ strength }) => strength);
+  const short = strengths.filter(({ together, voters }) => together < voters);
+  const stopped = strengths.filter(({ together, needed }) => together < needed);
+  return [
+    now("shards_underreplicated", "gauge", "Shards with a copy that is down, paused or cut off.", short),
+    now("shards_unavailable", "gauge", "Shards with too few copies together to go on saving.", stopped),
+    now("replicas_rebuilt_total", "counter", "New copies that have taken the place of lost ones.", store.rebuilt),
+  ];
+}
+
 /** The series of the time axis and the totals of the run as metrics, without those that have no values. */
 export function metricsOf(facts: ExportedFacts, stretches: readonly StretchValues[]): readonly Metric[] {
-  return [...series(facts, stretches), ...totals(facts)].filter(({ values }) => values.length > 0);
+  return [...series(facts, stretches), ...totals(facts), ...ofStore(facts)].filter(({ values }) => values.length > 0);
 }
 
 /** Rows of a table with one value each: time in seconds, metric, replica, quantile, value. */

@@ -64,24 +64,28 @@ export function termOfShard({ copies, leader }: ShardFrame): number | undefined 
   return leader === undefined ? undefined : copies[slotOf(leader)]?.status.currentTerm;
 }
 
-/** The copies of one shard. The frame of a store has fewer facts about them than that of a cluster, and no lag. */
+/** The voters of one shard. The frame of a store has fewer facts about them than that of a cluster, and no lag. */
 export function copiesOfShard({ shards }: StoreFrame, shard: number): readonly ReplicaSummary[] {
-  return (shards[shard]?.copies ?? []).map(({ alive, status }, slot) => ({
-    replicaId: replicaId(slot + 1),
-    alive,
-    role: status.role,
-    term: status.currentTerm,
-    lag: ZERO,
-    lagEntries: 0,
-    queueDepth: 0,
-    doomedCount: 0,
-    keeps: [],
-    vectorCount: status.vectorCount,
-    conditions: status.conditions,
-    quarantined: status.quarantined,
-    handsOverTo: status.handsOverTo,
-    disk: { lies: false, damaged: false },
-  }));
+  const copies = shards[shard]?.copies ?? [];
+  const all = copies.map(
+    ({ alive, status }, slot): ReplicaSummary => ({
+      replicaId: replicaId(slot + 1),
+      alive,
+      role: status.role,
+      term: status.currentTerm,
+      lag: ZERO,
+      lagEntries: 0,
+      queueDepth: 0,
+      doomedCount: 0,
+      keeps: [],
+      vectorCount: status.vectorCount,
+      conditions: status.conditions,
+      quarantined: status.quarantined,
+      handsOverTo: status.handsOverTo,
+      disk: { lies: false, damaged: false },
+    }),
+  );
+  return all.filter((_, slot) => copies[slot]?.membership === "voter");
 }
 
 /** The cut links between the copies of one shard, and between copies and clients. */
@@ -171,7 +175,8 @@ export function factsOfAll(
   const leaders = store.shards.map(({ leaderships, copies }, shard) =>
     leaderships.map((span) => {
       const { replicaId: copy, from } = span;
-      const now = copies[slotOf(copy)]?.machine ?? copy;
+      const replaced = store.rebuilt.find((one) => one.shard === shard && one.lost === copy);
+      const now = copies[slotOf(copy)]?.machine ?? replaced?.from ?? copy;
       return { ...span, machine: machineAt(store.arrived, { shard, copy }, from, now) };
     }),
   );

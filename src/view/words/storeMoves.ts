@@ -17,8 +17,10 @@ function awaited(
   if (away !== undefined) return away;
   if (isCut(from, to)) return from;
   // The copy stops for its move only when all other copies of the shard are up and have caught up.
-  const others = (shards[shard]?.copies ?? []).filter((_, slot) => slot !== slotOf(copy));
-  return phase === "ready" ? others.find(({ machine }) => isAway(machine) || isCut(machine, from))?.machine : undefined;
+  const others = (shards[shard]?.copies ?? []).flatMap(({ machine, membership }, slot) =>
+    slot === slotOf(copy) || membership !== "voter" ? [] : (machine ?? []),
+  );
+  return phase === "ready" ? others.find((machine) => isAway(machine) || isCut(machine, from)) : undefined;
 }
 
 /** The progress of a move in a few words, such as "40 %" or "waits for m3". */

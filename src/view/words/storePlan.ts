@@ -2,8 +2,9 @@
 import { MAX_REPLICAS, replicaId, slotOf } from "../../base/ids.ts";
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
 import type { StoreFrame } from "../../model/protocol/frame.ts";
-import { copiesToMove, type Reaches, wantedTable } from "../../model/protocol/placement.ts";
-import { type CopyMove, type MachineId, type Placement, sideToJoin } from "../../model/protocol/shards.ts";
+import { isStaying } from "../../model/protocol/healing.ts";
+import { copiesToMove, type Reaches, type Table, wantedTable } from "../../model/protocol/placement.ts";
+import { type CopyMove, type MachineId, type Placement, sideToJoin, withMachine } from "../../model/protocol/shards.ts";
 import type { Supposed } from "../store/interfaceState.ts";
 
 /** The effects of adding or removing one machine. */
@@ -48,6 +49,16 @@ function reachesIn({ machines, cuts, groups }: StoreFrame, joining: MachineId | 
   };
 }
 
+/** The places of the copies that stay in their shards. */
+function stayingTable({ shards, rebuilds }: StoreFrame): Table {
+  return shards.map(({ copies }, shard) => {
+    const rebuild = rebuilds.find((one) => one.shard === shard);
+    return copies.map(({ machine, membership }, slot) =>
+      isStaying(replicaId(slot + 1), membership, rebuild) ? machine : undefined,
+    );
+  });
+}
+
 /** The last plan, kept because it takes time to compute. `key` contains everything on which it depends. */
 let made: { readonly key: string; readonly plan: MachinePlan } | undefined;
 
@@ -65,23 +76,39 @@ export function machinePlanOf(
   const after = joins ? [...before, machine] : before.filter((id) => id !== machine);
   const { replicaCount } = config.cluster;
   if (joins ? after.length < replicaCount : !canLeave(store, config.cluster, machine)) return undefined;
-  const table = store.shards.map(({ copies }) => copies.map((copy) => copy.machine));
+  const table = stayingTable(store);
   const leads = store.shards.map((shard, at) =>
     shard.leader === undefined ? undefined : table[at]?.[slotOf(shard.leader)],
   );
-  const { moves: known, cuts, groups } = store;
-  const standing = store.machines.map(({ id, isUp, isLeaving }) => [id, isUp, isLeaving]);
+  const { moves: known, cuts, groups, rebuilds } = store;
+  const missing = store.missing.map(({ givenUpAt: _, ...copy }) => copy);
+  const standing = store.machines.map(({ id, isUp, isLeaving, isPaused }) => [id, isUp, isLeaving, isPaused]);
   const ways = known.map(({ shard, copy, to, phase }) => [shard, copy, to, phase]);
-  const key = JSON.stringify([config.seed, joins, machine, table, leads, store.config, standing, ways, cuts, groups]);
+  const key = JSON.stringify([
+    config.seed,
+    joins,
+    machine,
+    table,
+    leads,
+    store.config,
+    standing,
+    ways,
+    cuts,
+    groups,
+    missing,
+    rebuilds,
+  ]);
   if (made?.key === key) return made.plan;
-  const placing = { ...store.config, seed: config.seed, copies: replicaCount };
+  const running = store.machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map(({ id }) => id);
+  const placing = { ...withMachine(store.config, machine, running), seed: config.seed, copies: replicaCount };
   const machines = joins
-    ? [...store.machines, { id: machine, isLeaving: false }]
-    : store.machines.map(({ id, isLeaving }) => ({ id, isLeaving: isLeaving || id === machine }));
+    ? [...store.machines, { id: machine, isLeaving: false, isPaused: false }]
+    : store.machines.map((one) => ({ ...one, isLeaving: one.isLeaving || one.id === machine }));
   const reaches = reachesIn(store, joins ? machine : undefined);
-  const wanted = wantedTable(placing, { machines, table, moves: known, leads, reaches });
+  const wanted = wantedTable(placing, { machines, table, moves: known, missing, rebuilds, leads, reaches });
   const moves = table.flatMap((copies, shard) =>
     copies.flatMap((from, slot): readonly CopyMove[] => {
+      if (from === undefined) return [];
       const to = wanted[shard]?.[slot] ?? from;
       // A copy that has already stopped for its present move completes that move in any case.
       const isKnown = known.some(
@@ -91,7 +118,7 @@ export function machinePlanOf(
     }),
   );
   const moved = { ...copiesToMove(placing, table, before, after), [placing.placement]: moves.length };
-  const plan = { machine, joins, moves, copies: table.flat().length, moved };
+  const plan = { machine, joins, moves, copies: table.length * replicaCount, moved };
   made = { key, plan };
   return plan;
 }

@@ -2,6 +2,7 @@
 import { term } from "../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { StoreFrame } from "../../model/protocol/frame.ts";
+import { clusterOfSize } from "../../model/protocol/inForce.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import type { Supposed } from "../store/interfaceState.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
@@ -28,7 +29,11 @@ export interface StoreScene {
 
 /** The state of one shard, as if its copies were a cluster of their own. */
 export function situationIn(store: StoreFrame, shard: number, cluster: ClusterConfig): Situation {
-  return situationOf({ replicas: copiesOfShard(store, shard), clients: [], cuts: cutsInShard(store, shard) }, cluster);
+  const replicas = copiesOfShard(store, shard);
+  return situationOf(
+    { replicas, clients: [], cuts: cutsInShard(store, shard) },
+    clusterOfSize(cluster, replicas.length),
+  );
 }
 
 /** Tells for one kind of cluster whether people can save to a shard. */
@@ -97,7 +102,7 @@ export type ShardFate = "same" | "elects" | "stuck" | "silent";
 function withoutMachines(store: StoreFrame, dead: readonly MachineId[]): StoreFrame {
   const shards = store.shards.map((shard) => ({
     ...shard,
-    copies: shard.copies.map((copy) => (dead.includes(copy.machine) ? { ...copy, alive: false } : copy)),
+    copies: shard.copies.map((copy) => (dead.some((id) => id === copy.machine) ? { ...copy, alive: false } : copy)),
   }));
   return { ...store, shards };
 }

@@ -185,13 +185,14 @@ function fittingReason(first: string, second: string): string {
 function withoutSome(scene: StoreScene, away: string): Story {
   const { dead, cutOff, paused, store } = scene;
   const missing = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));
-  const hit = store.shards.filter(({ copies }) => copies.some(({ machine }) => missing.has(machine))).length;
+  const isAway = ({ machine }: Copy) => machine !== undefined && missing.has(machine);
+  const hit = store.shards.filter(({ copies }) => copies.some(isAway)).length;
   const sentence = fittingSentence(
     `${away}. All shards go on.`,
     `All shards go on without ${plural(missing.size, "machine")}.`,
   );
   const bare = store.shards.flatMap(({ copies }, shard) =>
-    copies.every(({ machine }) => missing.has(machine)) ? [shardName(shard)] : [],
+    copies.every((copy) => isAway(copy) || copy.machine === undefined) ? [shardName(shard)] : [],
   );
   const reason =
     bare.length > 0
@@ -375,7 +376,7 @@ function shardStory({ store, config }: Pick<StoreFacts, "store" | "config">): St
   if (store === undefined || config === undefined) return undefined;
   const name = `Shard ${shardName(store.shown)}`;
   const { copies = [], leader } = store.shards[store.shown] ?? {};
-  const places = copies.map(({ machine }, slot) => `r${slot + 1} on ${machineName(machine)}`);
+  const places = copies.flatMap(({ machine }, slot) => (machine ? `r${slot + 1} on ${machineName(machine)}` : []));
   return {
     sentence: KINDS[kindOfCluster(config.cluster)].shard(name, leader),
     reason: places.length > 6 ? `It has ${places.length} copies.` : `Its copies are ${list(places)}.`,

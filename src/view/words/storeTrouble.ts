@@ -1,4 +1,5 @@
 /** Short words for each shard and each copy that cannot do its work now. */
+import { slotOf } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
@@ -35,8 +36,11 @@ function copyTrouble(situation: Situation, copy: ReplicaSummary): string | undef
 
 /** The trouble of each shard of a store, by the number of the shard. */
 export function troublesOf(store: StoreFrame, cluster: ClusterConfig): readonly ShardTrouble[] {
-  return store.shards.map((_, shard) => {
+  return store.shards.map(({ copies }, shard) => {
     const situation = situationIn(store, shard, cluster);
-    return { why: whyNoSaves(situation), copies: situation.facts.replicas.map((copy) => copyTrouble(situation, copy)) };
+    const voters = copies.map((_, slot) =>
+      situation.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot),
+    );
+    return { why: whyNoSaves(situation), copies: voters.map((copy) => copy && copyTrouble(situation, copy)) };
   });
 }

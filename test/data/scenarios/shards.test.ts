@@ -10,6 +10,7 @@ import { isCutBetween } from "../../../src/model/network/network.ts";
 import { DEFAULT_CLUSTER, DEFAULT_INDEX, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
 import { cases } from "../../support/cases.ts";
+import { zonesOf } from "../../support/healingStores.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 import { machineTrouble, storeConfig } from "../../support/stores.ts";
 
@@ -18,7 +19,8 @@ const ofSecondCopies = { kind: "setSearchIndex", index: { ...DEFAULT_INDEX, repl
 
 function inputsWith(seed: number): RunInputs {
   const cluster = { ...DEFAULT_CLUSTER, scanTime: millis(seed) };
-  const shards = { count: seed, machines: 7, placement: "ring", partialAnswers: false } as const;
+  const healing = seed % 2 === 0 ? { healAfter: seconds(10), room: 5, zones: zonesOf([1, 2, 3], [4, 5, 6, 7]) } : {};
+  const shards = { count: seed, machines: 7, placement: "ring", partialAnswers: false, ...healing } as const;
   return {
     modelVersion: MODEL_VERSION,
     config: storeConfig(seed, shards, { cluster }),
@@ -71,8 +73,43 @@ describe("a store of shards", () => {
     expect([isCut(1, 2), isCut(2, 6), isCut(2, 7), isCut(1, 7)]).toEqual([true, false, false, true]);
   });
 
+  const zones = { east: ["m1", "m2", "m3"], west: ["m4", "m5", "m6"] };
+
+  it("has verbs and distances for whole zones", () => {
+    const actions: ActionFile[] = [
+      { at: "1s", do: "crash", zone: "east", for: "1s" },
+      { at: "3s", do: "isolate", zone: "west" },
+    ];
+    const network = { regions: [{ between: ["east", "west"] as [string, string], roundTrip: "60ms" }] };
+    const read = inputsOf({ format: "replicascope-scenario", version: 1, shards: { zones }, network, actions });
+    if (!read.ok) throw new Error(read.problem);
+    const { commands, config } = read.value;
+    expect(commands.map(({ command, starts, ends }) => [command.kind, starts ?? ends]).join(" ")).toBe(
+      "crash,1 crash,2 crash,3 restart,1 restart,2 restart,3 partition,",
+    );
+    expect(commands.at(-1)?.command).toEqual({ kind: "partition", groups: [[4, 5, 6]] });
+    // Nine pairs of machines, and three clients in the east with three machines in the west, both ways.
+    expect(config.network.overrides).toHaveLength(36);
+  });
+
   const crash = { at: "1s", do: "crash" };
   it.each<[object, string]>([
+    [{ shards: { room: 2 } }, "shards.room: must be at least 3, or the machines cannot hold all copies"],
+    [{ shards: { zones: { a: ["m1"] } } }, "shards.zones: must name every machine, and lack m2"],
+    [{ shards: { zones: { ...zones, m9: ["m7"] } } }, "shards.zones: must have names of up to 20 letters"],
+    [{ shards: { zones: { ...zones, c: ["m1"] } } }, 'must be in one zone only, and is in "east" already'],
+    [{ shards: { zones }, actions: [{ ...crash, zone: "north" }] }, "must be one of the zones east, west"],
+    [{ shards: {}, actions: [{ ...crash, zone: "east" }] }, 'is for the machines of a store of shards with "zones"'],
+    [
+      {
+        shards: { zones },
+        actions: [
+          { at: "0s", do: "addMachine" },
+          { ...crash, zone: "east" },
+        ],
+      },
+      'actions[1].zone: needs a zone for m7, which joins: name it in "zones"',
+    ],
     [{ shards: { machines: 2 } }, "shards.machines: must be at least 3: no machine has two copies of one shard, not 2"],
     [{ shards: { count: 51 } }, "shards.count: must be from 1 to 50, not 51"],
     [
@@ -99,7 +136,7 @@ describe("a store of shards", () => {
     [{ shards: {}, require: [{ "replicas.r1.lagSeconds": { most: 1 } }] }, "the nearest is replicas.A.r1.lagSeconds"],
     [{ shards: {}, actions: [{ at: "1s", do: "reembed" }] }, "cannot change its embedding model yet"],
     [{ shards: {}, actions: [{ at: "1s", do: "gameDay", fault: "crash" }] }, "has no game day yet"],
-    [{ shards: {}, cluster: { regions: [{ name: "east", replicas: ["r1"] }] } }, "its machines have no regions yet"],
+    [{ shards: {}, cluster: { regions: [{ name: "east", replicas: ["r1"] }] } }, 'its machines have "zones"'],
   ])("is refused where it makes no sense: %j", (parts, sentence) => {
     const read = readScenario(JSON.stringify({ format: "replicascope-scenario", version: 1, ...parts }));
     expect(read.ok ? "nothing is wrong" : read.problem).toContain(sentence);

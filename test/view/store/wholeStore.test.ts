@@ -97,7 +97,7 @@ describe("machines that come and go", () => {
     const { arrived, shards } = now().store;
     expect(arrived).toHaveLength(2);
     for (const [shard, { copies }] of shards.entries()) {
-      for (const [slot, { machine }] of copies.entries()) {
+      for (const [slot, { machine = replicaId(50) }] of copies.entries()) {
         const copy = { shard, copy: replicaId(slot + 1) };
         expect(machineAt(arrived, copy, seconds(1), machine)).toBe(before[shard]?.copies[slot]?.machine);
         expect(machineAt(arrived, copy, seconds(3), machine)).toBe(machine);

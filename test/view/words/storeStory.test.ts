@@ -82,7 +82,7 @@ const CLAIMS: readonly Claim[] = [
     /^(\w+) of six shards ha(?:s|ve) a copy there, and others elsewhere$/,
     (t, [many = ""]) =>
       t.run.store.state.table.filter((machines) =>
-        machines.some((m) => ["down", "paused", "cut off"].some((what) => t.is(m, what))),
+        machines.some((m) => ["down", "paused", "cut off"].some((what) => m !== undefined && t.is(m, what))),
       ).length >= numberIn(many),
   ],
   [/^No copy of [A-F, and]+ is with the others$/, () => true],

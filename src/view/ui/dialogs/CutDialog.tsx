@@ -1,6 +1,7 @@
 /** The dialog that cuts some machines off, and names the shards that have most of their copies on each side. */
 
 import { useState } from "react";
+import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../../model/protocol/shards.ts";
 import { list } from "../../store/format.ts";
 import { storeSides, withClients } from "../../store/wholeStore.ts";
@@ -8,13 +9,11 @@ import { useView } from "../appContext.ts";
 import { CutFrame } from "./CutFrame.tsx";
 
 /** The shards that have more than half of their copies on these machines. */
-function mostlyOn(
-  shards: readonly { readonly copies: readonly { readonly machine: MachineId }[] }[],
-  machines: readonly MachineId[],
-): readonly string[] {
+function mostlyOn(shards: readonly ShardFrame[], machines: readonly MachineId[]): readonly string[] {
   return shards.flatMap(({ copies }, shard) => {
-    const here = copies.filter(({ machine }) => machines.includes(machine)).length;
-    return here * 2 > copies.length ? [shardName(shard)] : [];
+    const voters = copies.filter(({ membership }) => membership === "voter");
+    const here = voters.filter(({ machine }) => machines.some((id) => id === machine)).length;
+    return here * 2 > voters.length ? [shardName(shard)] : [];
   });
 }
 

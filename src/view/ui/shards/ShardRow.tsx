@@ -40,7 +40,8 @@ interface WayProps extends Pick<RowProps, "machines" | "moves" | "moved"> {
 
 /** The line between the first and the last copy, along which messages (`rowMessages.ts`) and copies move. */
 function Way({ columns, hue, machines, moves, moved }: WayProps) {
-  const ends = { "--first": Math.min(...columns), "--last": Math.max(...columns) } as CSSProperties;
+  const used = columns.filter((column) => column >= 0);
+  const ends = { "--first": Math.min(...used), "--last": Math.max(...used) } as CSSProperties;
   return (
     <span className="shards-way tall" data-hue={hue} style={ends} aria-hidden="true">
       {moves.map((move) => (
@@ -73,13 +74,18 @@ interface RowProps {
   readonly children: ReactNode;
 }
 
+/** The column of a machine; -1 for the place of a copy that has ended. */
+function columnOf(machines: RowProps["machines"], machine: MachineId | undefined): number {
+  return machine === undefined ? -1 : machines.indexOf(machine);
+}
+
 /** For each copy, the number of columns to its former machine, from which it glides to the present one. */
 function useSlides(copies: ShardFrame["copies"], machines: RowProps["machines"]): readonly number[] {
   const places = copies.map(({ machine }) => machine);
   const [known, setKnown] = useState({ places, slides: places.map(() => 0) });
   if (isSame(known.places, places)) return known.slides;
   const slides = places.map((machine, slot) => {
-    const [from, to] = [machines.indexOf(known.places[slot] ?? machine), machines.indexOf(machine)];
+    const [from, to] = [columnOf(machines, known.places[slot] ?? machine), columnOf(machines, machine)];
     return from < 0 || to < 0 ? 0 : from - to;
   });
   setKnown({ places, slides });
@@ -125,7 +131,7 @@ export function ShardRow(row: RowProps) {
   const part = answer?.parts.find((one) => one.shard === shard);
   const asked = new Set(part?.asked.map(({ copy }) => slotOf(copy)));
   const slides = useSlides(copies, machines);
-  const columns = copies.map(({ machine }) => machines.indexOf(machine));
+  const columns = copies.map(({ machine }) => columnOf(machines, machine));
   return (
     // The whole row reacts to the pointer. For the keyboard there is a button in it.
     <tr
