@@ -1,6 +1,7 @@
 /**
  * The last search as a bar for each shard: the time that the shard took, as a share of the time of the whole answer.
  */
+import { Fragment } from "react";
 import { slotOf } from "../../../base/ids.ts";
 import { between } from "../../../base/units.ts";
 import { withCapital } from "../../../base/wording.ts";
@@ -107,6 +108,7 @@ export function SearchPart({ shard, copies, answer, longest }: SearchPartProps) 
     const now = copies[slotOf(copy)]?.machine;
     return now === undefined ? [] : machineName(machineAt(arrived ?? [], { shard, copy }, at, now));
   });
+  const [first, ...later] = new Set(machines);
   const isSilent = part.outcome !== "answered";
   const again = part.asked.length > 1 ? part.asked.at(-1)?.at : undefined;
   const waited = isSilent ? took : again === undefined ? 0 : between(askedAt, again);
@@ -119,8 +121,18 @@ export function SearchPart({ shard, copies, answer, longest }: SearchPartProps) 
           <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
         </span>
         <span className={waited > 0 ? "shards-took if-room late strong" : "shards-took if-room"}>
-          {[...new Set(machines)].join(", then ")}{" "}
-          {part.outcome === "answered" ? duration(took) : part.outcome === "silent" ? "silent" : "not asked"}
+          <span>
+            {first}
+            {later.map((name) => (
+              <Fragment key={name}>
+                , <span className="shards-more">then </span>
+                {name}
+              </Fragment>
+            ))}{" "}
+            <span className={later.length > 0 ? "shards-more" : undefined}>
+              {part.outcome === "answered" ? duration(took) : part.outcome === "silent" ? "silent" : "not asked"}
+            </span>
+          </span>
         </span>
       </div>
       <Dots count={found} sign="●" words="found" />

@@ -98,7 +98,7 @@ function planAside({ config }: StoreFrame, plan: MachinePlan): Aside {
 
 function savesAside({ shards }: StoreFrame, asked: number): Aside {
   const saved = shards.reduce((sum, { savedLately }) => sum + savedLately, 0);
-  return { name: "saves", head: titled("Saves a second"), whole: <SavesKeptUp asked={asked} saved={saved} /> };
+  return { name: "saves", head: titled("Saves", "a second"), whole: <SavesKeptUp asked={asked} saved={saved} /> };
 }
 
 /** A column for each search, all on one scale. `before` is an earlier search that stands beside the newest one. */

@@ -46,8 +46,8 @@ export function SavesKeptUp({ asked, saved }: { readonly asked: number; readonly
       {bars.map(([words, value]) => (
         <div key={words}>
           <dt>{words}</dt>
-          <dd className="row bold large">
-            <span style={{ width: `${(70 * value) / Math.max(asked, saved)}%` }} aria-hidden="true" />
+          <dd className="row wrap bold large">
+            <span style={{ width: `${(65 * value) / Math.max(asked, saved)}%` }} aria-hidden="true" />
             {count(Math.round(value))}
           </dd>
         </div>

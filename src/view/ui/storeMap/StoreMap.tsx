@@ -94,7 +94,7 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
     >
       <StoreMapWords scene={scene} search={search} isNear={isNear} isTold={isTold} toldWords={toldWords} />
       <MapSurface scene={scene} look={look} map={map} onMap={setMap} digits={digits} key={String(isTold)} />
-      <NearestNames scene={scene} isOwn={isOwn} asked={(model) => look.asked(model, shown)} isTold={false} />
+      <NearestNames scene={scene} isOwn={isOwn} asked={(model) => look.asked(model, shown)} isTold={isScene} />
       {isScene ? null : <MapTools scene={scene} map={map} />}
       {isTold ? null : (
         <>
