@@ -155,7 +155,7 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
             <div className="row gap-4 wrap line-above pad-y-2 pad-x-4">
               <QuorumSteppers cluster={cluster} />
             </div>
-            <div className="pad-x-4">
+            <div className="kind-warnings raised pad-x-4">
               <QuorumNote cluster={cluster} />
             </div>
             <div className="row gap-4 wrap pad-y-2 pad-x-4">
