@@ -19,7 +19,7 @@ it.each([
 it.each([
   [16, 1_920, 1_080, { own: 1, screen: 1.4, pictures: 1.4 }],
   [24, 1_920, 1_080, { own: 1.5, screen: 1, pictures: 1.5 }],
-  [24, 400, 844, { own: 1.5, screen: 1, pictures: 1.25 }],
+  [24, 450, 844, { own: 1.5, screen: 1, pictures: 1.25 }],
   [16, 280, 600, { own: 1, screen: 1, pictures: 1 }],
 ])("type of %i px in a page of %i x %i makes it grow by %j", (size, width, height, factors) => {
   expect(growthFor(size, width, height)).toEqual(factors);

@@ -10,7 +10,7 @@ export function screenGrowth(width: number, height: number): number {
 const USUAL_TYPE = 16;
 
 /** The smallest window that the pictures are made for, in their own units. */
-const LEAST = { width: 320, height: 256 };
+const LEAST = { width: 360, height: 256 };
 
 /**
  * The factors for a person whose browser has type of `size` pixels. The page grows with that as it does with a zoom,
@@ -33,8 +33,9 @@ export function growWithScreen(): void {
   };
   write();
   addEventListener("resize", write);
-  // No event tells of another size of type, but this element changes with it.
+  // No event tells of another size of type, but this element changes with it. Its observer is the first one, so
+  // pictures find the new factors when they learn of their new sizes.
   const ruler = document.body.appendChild(document.createElement("div"));
   Object.assign(ruler.style, { position: "fixed", width: "1rem" });
-  new ResizeObserver(() => requestAnimationFrame(write)).observe(ruler);
+  new ResizeObserver(write).observe(ruler);
 }
