@@ -37,5 +37,5 @@ export function growWithScreen(): void {
   // pictures find the new factors when they learn of their new sizes.
   const ruler = document.body.appendChild(document.createElement("div"));
   Object.assign(ruler.style, { position: "fixed", width: "1rem" });
-  new ResizeObserver(write).observe(ruler);
+  new ResizeObserver(() => dispatchEvent(new Event("resize"))).observe(ruler);
 }
