@@ -124,7 +124,10 @@ export function CurveOutcome({ question, truth, drawn }: CurveOutcomeProps) {
           name={words}
         />
       </FieldFrame>
-      <figcaption>{words}</figcaption>
+      <figcaption>
+        {drawn === undefined ? null : <span className="quiet">The line is yours, the filled curve is the run’s. </span>}
+        {words}
+      </figcaption>
     </figure>
   );
 }

@@ -1,9 +1,10 @@
 /** The products that a client found with its search, and the mistakes among them. */
 import { useEffect, useState } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { homeOf, nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { policyInForce } from "../../../model/protocol/inForce.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../model/protocol/searchComparison.ts";
-import { type CoursePlay, playOf } from "../../store/course.ts";
+import { answerOf, type CoursePlay, playOf } from "../../store/course.ts";
 import { price } from "../../store/format.ts";
 import { configForNewRun } from "../../store/roster.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -59,7 +60,30 @@ const MOST = 4;
 /** The products that a search found, unless the map or the window of the shop shows them. */
 export function Found() {
   const isMap = useView(isOnMap);
-  return useReveal() || isMap ? null : <FoundTable />;
+  if (useReveal() || isMap) return null;
+  return (
+    <>
+      <FoundTable />
+      <Missed />
+    </>
+  );
+}
+
+/** The product that a shop saved and has not found, where several replicas answered and there is no table. */
+function Missed() {
+  const sought = useView(
+    useShallow((state) => {
+      const play = playOf(state);
+      const isMissed = play?.step === "answered" && answerOf(play)?.value === 0 && askedIn(state, play) === undefined;
+      return isMissed ? searchIn(state, play)?.sought : undefined;
+    }),
+  );
+  if (sought === undefined) return null;
+  return (
+    <p className="medium bold">
+      <del>{sought.payload.name}</del> {sought.note}
+    </p>
+  );
 }
 
 /** The table of products. It is empty unless the question was about a search that a single replica answered. */

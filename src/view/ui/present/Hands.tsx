@@ -137,10 +137,7 @@ function Row({ hasCounts, ...row }: RowProps) {
       <span className="hands-say row gap-1 narrow">
         {curve === "" ? null : (
           <span className="hands-curve relative wide" aria-hidden="true">
-            <span className="hands-axes row cover apart small quiet">
-              <span>{curveTop}</span>
-              <span>time</span>
-            </span>
+            <span className="hands-top small quiet">{curveTop}</span>
             <Curves drawn={curve} truth={truth} />
           </span>
         )}
