@@ -38,8 +38,11 @@ export function labelBox(centre: Point): Box {
   return boxAt(centre, LABEL);
 }
 
-/** The free place for the label of a link that is nearest to it; undefined without one. */
-function labelOf(path: LinkPath, taken: Occupied): Box | undefined {
+/**
+ * The free place for the label of a link that is nearest to it; undefined without one. Among places at one distance it
+ * prefers those that keep off the labels `beside`.
+ */
+function labelOf(path: LinkPath, taken: Occupied, beside: readonly Box[] = []): Box | undefined {
   const { x, y } = direction(path.a, path.b);
   const aside = (Math.abs(y) * LABEL.width + Math.abs(x) * LABEL.height) / 2 + 5;
   // The last places that are tried are on the link itself.
@@ -47,7 +50,8 @@ function labelOf(path: LinkPath, taken: Occupied): Box | undefined {
     const spots = SHARES.flatMap((share) =>
       [1, -1].map((side) => labelBox(moved(pointOn(path, share), { x: -y, y: x }, side * away))),
     );
-    const box = bestFree(spots, taken);
+    const apart = spots.filter((spot) => beside.every((other) => sharedArea(spot, other) === 0));
+    const box = bestFree(apart, taken) ?? (apart.length < spots.length ? bestFree(spots, taken) : undefined);
     if (box !== undefined) return box;
   }
   return undefined;
@@ -73,8 +77,12 @@ export function distancesOf(links: readonly DrawnLink[], members: StageMembers, 
 
 /** The links with their labels, which keep off all that is `taken`. */
 export function withLabels(links: readonly DrawnLink[], { distant, taken }: Distances): readonly LinkPlace[] {
+  /** The labels so far of the links from each replica, which are often slow together. */
+  const labels = new Map<Address, readonly Box[]>();
   return links.map((link) => {
-    const box = labelOf(link.path, taken);
+    const beside = labels.get(link.from) ?? [];
+    const box = labelOf(link.path, taken, beside);
+    if (box !== undefined) labels.set(link.from, [...beside, box]);
     const labelAt = box === undefined ? pointOn(link.path, 0.5) : centreOf(box);
     const hasRateRoom = box !== undefined && linksUnder(boxAt(labelAt, RATE), taken) === 0;
     return { ...link, labelAt, hasRateRoom, ...distant.get(link) };

@@ -22,6 +22,13 @@ function textOf({ labelAt }: LinkPlace) {
   return { ...box, x: x + 9, width: width - 18 };
 }
 
+it("keeps the delays of one server's four links apart on a phone", () => {
+  const labels = busyLinks(390, 390, 5, 1).busy.flatMap(({ from, labelAt }) => (from === 1 ? [labelBox(labelAt)] : []));
+  expect(labels).toHaveLength(4);
+  for (const [at, label] of labels.entries())
+    for (const other of labels.slice(at + 1)) expect(sharedArea(label, other)).toBe(0);
+});
+
 describe("the rates on links", () => {
   it.each([
     ["a phone", 390, 433],
