@@ -4,7 +4,7 @@ import type { ReplicationMode } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ShardsConfig } from "../../model/protocol/shards.ts";
 import { playOf } from "../store/course.ts";
-import { dealtOtherwise, inOneGroup, inShards, whyNotInShards } from "../store/otherStore.ts";
+import { dealtOtherwise, healedAfter, inOneGroup, inShards, inZones, whyNotInShards } from "../store/otherStore.ts";
 import { chooseMode } from "./changeCluster.ts";
 import { retellRun } from "./runChanges.ts";
 import type { AppServices } from "./services.ts";
@@ -54,5 +54,23 @@ export async function leaveShards(services: AppServices, mode: ReplicationMode):
 export async function changeSharding(services: AppServices): Promise<void> {
   await openRetold(services, dealtOtherwise, (shards) =>
     shards?.by === "nearness" ? "Shards by nearness" : "Shards by name",
+  );
+}
+
+/** Repeats the run in a store that replaces lost copies after `healAfter`, or never. */
+export async function changeHealing(services: AppServices, healAfter: Micros | undefined): Promise<void> {
+  await openRetold(
+    services,
+    (inputs, at) => healedAfter(inputs, at, healAfter),
+    () => (healAfter === undefined ? "A store that never heals" : "A store that heals"),
+  );
+}
+
+/** Repeats the run in a store with `count` zones, or without any. */
+export async function changeZones(services: AppServices, count: number): Promise<void> {
+  await openRetold(
+    services,
+    (inputs, at) => inZones(inputs, at, count),
+    () => (count === 0 ? "No zones" : `${count} zones`),
   );
 }

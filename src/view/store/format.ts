@@ -61,3 +61,8 @@ export function countWord(value: number): string {
 export function price(cents: number): string {
   return `${(cents / 100).toFixed(2)}\u00a0€`;
 }
+
+/** A duration that a person has set, without a zero after the point: "10 s". */
+export function shortTime(time: Micros): string {
+  return duration(time).replace(".0 s", " s");
+}

@@ -22,7 +22,10 @@ export type Selection =
   | { readonly kind: "client"; readonly clientId: ClientId };
 
 /** A change of a store's machines that a person is considering, but has not made. */
-export type Supposed = { readonly what: "dies" | "leaves"; readonly machine: MachineId } | { readonly what: "joins" };
+export type Supposed =
+  | { readonly what: "dies" | "leaves"; readonly machine: MachineId }
+  | { readonly what: "joins" }
+  | { readonly what: "dark"; readonly zone: string };
 
 export type PanelName = "search" | "shop" | "write" | "events" | "settings";
 

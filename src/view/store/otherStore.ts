@@ -4,10 +4,10 @@
  */
 import { type Address, isClient, replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { isForOneShard, type TimedCommand } from "../../model/protocol/commands.ts";
+import { isAboutMembers, isForOneShard, type TimedCommand } from "../../model/protocol/commands.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { DEFAULT_SHARDS, type ShardsConfig } from "../../model/protocol/shards.ts";
+import { DEFAULT_SHARDS, PAGE_HEALS_AFTER, type ShardsConfig, shardName } from "../../model/protocol/shards.ts";
 import { withRemainingMembers } from "./machineCommands.ts";
 
 /** Kinds of commands for a single message or request, which does not exist in another run. */
@@ -34,12 +34,15 @@ export function whyNotInShards({ config, commands }: RunInputs): string | undefi
   }
   const kinds = new Set(commands.map(({ command }) => command.kind));
   if (kinds.has("reembed")) return "A store of shards cannot change its embedding model yet.";
+  if (commands.some(({ command }) => isAboutMembers(command))) {
+    return "In this run servers were added, removed or restarted by an order. A store of shards takes no such orders.";
+  }
   return kinds.has("setGameDay") ? "A store of shards has no game day yet." : undefined;
 }
 
 /** The settings of the store of shards that is suggested for this number of copies. */
 function shardsFor(replicaCount: number): ShardsConfig {
-  return { ...DEFAULT_SHARDS, machines: Math.max(DEFAULT_SHARDS.machines, replicaCount) };
+  return { ...DEFAULT_SHARDS, machines: Math.max(DEFAULT_SHARDS.machines, replicaCount), healAfter: PAGE_HEALS_AFTER };
 }
 
 /** The run in a store of shards. Commands for r2 are now for the machine m2; those for one copy are for shard A. */
@@ -63,6 +66,32 @@ export function dealtOtherwise(inputs: RunInputs, at: Micros): RunInputs {
   const commands = told(inputs, at).filter(({ command }) => command.kind !== "setNprobe");
   const other = isNear ? { ...shards, by: "hash" as const } : { ...shards, by: "nearness" as const, nprobe: 1 };
   return { ...inputs, config: { ...config, shards: other }, commands };
+}
+
+/** The run in a store with other settings. */
+function inStore(inputs: RunInputs, at: Micros, change: (shards: ShardsConfig) => ShardsConfig): RunInputs {
+  const { config } = inputs;
+  const shards = change(config.shards ?? shardsFor(config.cluster.replicaCount));
+  return { ...inputs, config: { ...config, shards }, commands: told(inputs, at) };
+}
+
+/** The run in a store that replaces lost copies after `healAfter`; with undefined, never. */
+export function healedAfter(inputs: RunInputs, at: Micros, healAfter: Micros | undefined): RunInputs {
+  return inStore(inputs, at, ({ healAfter: _, ...shards }) =>
+    healAfter === undefined ? shards : { ...shards, healAfter },
+  );
+}
+
+/** The run in a store with `count` zones of neighbouring machines; with 0, without zones. */
+export function inZones(inputs: RunInputs, at: Micros, count: number): RunInputs {
+  return inStore(inputs, at, ({ zones: _, ...shards }) => {
+    const all = replicaIds(shards.machines);
+    const zones = Array.from({ length: count }, (_zone, zone) => ({
+      name: shardName(zone).toLowerCase(),
+      machines: all.filter((_id, slot) => Math.floor((slot * count) / all.length) === zone),
+    }));
+    return count === 0 ? shards : { ...shards, zones };
+  });
 }
 
 /** The command for one cluster of `count` replicas; undefined for a machine that is missing there, or another shard. */

@@ -2,7 +2,7 @@
 import { type Address, type ClientId, clientSlotOf, isClient, replicaId, slotOf } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
 import type { Counters, CutLink, Frame, ShardFrame, StoreFrame } from "../../model/protocol/frame.ts";
-import { type MachineId, machineAt, shardName } from "../../model/protocol/shards.ts";
+import { type MachineId, machineAt, shardName, zoneOf } from "../../model/protocol/shards.ts";
 import { isConnected } from "./clusterShape.ts";
 import { commandSentence } from "./commandWords.ts";
 import { withMachineNames } from "./machineCommands.ts";
@@ -46,6 +46,16 @@ export function machinesOf({ machines, shards }: StoreFrame): readonly MachineSu
       waiting,
     };
   });
+}
+
+/** The machines of the zone with this name. */
+export function machinesIn({ config, machines }: StoreFrame, zone: string): StoreFrame["machines"] {
+  return machines.filter(({ id }) => zoneOf(config, id)?.name === zone);
+}
+
+/** The running machines of a zone. */
+export function runningIn(store: StoreFrame, zone: string): readonly MachineId[] {
+  return machinesIn(store, zone).flatMap(({ id, isUp }) => (isUp ? [id] : []));
 }
 
 /** The machine that the key K kills: the one with most leaders, else the one that took the shown shard's last write. */

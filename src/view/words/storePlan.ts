@@ -3,9 +3,26 @@ import { MAX_REPLICAS, replicaId, slotOf } from "../../base/ids.ts";
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { isStaying } from "../../model/protocol/healing.ts";
-import { copiesToMove, type Reaches, type Table, wantedTable } from "../../model/protocol/placement.ts";
-import { type CopyMove, type MachineId, type Placement, sideToJoin, withMachine } from "../../model/protocol/shards.ts";
+import {
+  copiesToMove,
+  healedTable,
+  type Reaches,
+  type Standing,
+  type Table,
+  wantedTable,
+} from "../../model/protocol/placement.ts";
+import {
+  type CopyMove,
+  type MachineId,
+  type Placement,
+  type ShardsConfig,
+  sideToJoin,
+  withMachine,
+} from "../../model/protocol/shards.ts";
 import type { Supposed } from "../store/interfaceState.ts";
+
+/** A copy that would be made on the machine `to`, in the place of a missing one on the machine `from`. */
+export type NewCopy = Pick<CopyMove, "shard" | "from" | "to">;
 
 /** The effects of adding or removing one machine. */
 export interface MachinePlan {
@@ -13,20 +30,26 @@ export interface MachinePlan {
   readonly joins: boolean;
   /** The copies that would move because of the change. */
   readonly moves: readonly CopyMove[];
+  /** The missing copies that a machine which joins would take. */
+  readonly takes: readonly NewCopy[];
+  /** The settings of the store afterwards, with the zone of a machine that joins. */
+  readonly config: ShardsConfig;
   /** Number of all copies in the store. */
   readonly copies: number;
   /** Number of copies that would move under each rule of placement; an average for rules that are not in use. */
   readonly moved: Readonly<Record<Placement, number>>;
 }
 
-/** True when the machine can be removed: it is not already leaving, and enough other machines remain for all copies. */
+/** True when the machine can be removed: it is not already leaving, and the others have room for all copies. */
 export function canLeave(
-  store: Pick<StoreFrame, "machines"> | undefined,
+  store: Pick<StoreFrame, "machines" | "config"> | undefined,
   cluster: Pick<ClusterConfig, "replicaCount"> | undefined,
   machine: MachineId,
 ): boolean {
   const staying = store?.machines.filter(({ isLeaving }) => !isLeaving) ?? [];
-  return cluster !== undefined && staying.length > cluster.replicaCount && staying.some(({ id }) => id === machine);
+  if (store === undefined || cluster === undefined || !staying.some(({ id }) => id === machine)) return false;
+  const { count, room = count } = store.config;
+  return (staying.length - 1) * Math.min(room, count) >= count * cluster.replicaCount;
 }
 
 /** True when another machine can be added: the page has room for it, and machine numbers are left. */
@@ -59,6 +82,31 @@ function stayingTable({ shards, rebuilds }: StoreFrame): Table {
   });
 }
 
+/** The state of a store as the placement needs it. `joining` is a machine to be added. */
+export function standingIn(store: StoreFrame, joining?: MachineId): Standing {
+  const { machines, moves, missing, rebuilds, shards } = store;
+  const added = joining === undefined ? [] : [{ id: joining, isLeaving: false, isPaused: false }];
+  return {
+    machines: [...machines, ...added],
+    table: stayingTable(store),
+    moves,
+    missing,
+    rebuilds,
+    leads: shards.map(({ copies, leader }) => leader && copies[slotOf(leader)]?.machine),
+    reaches: reachesIn(store, joining),
+  };
+}
+
+/** The new copies by which `table` becomes `healed`. */
+export function newCopiesIn(table: Table, healed: Table): readonly NewCopy[] {
+  return table.flatMap((places, shard) =>
+    places.flatMap((from, slot) => {
+      const to = healed[shard]?.[slot];
+      return from === undefined || to === undefined || to === from ? [] : [{ shard, from, to }];
+    }),
+  );
+}
+
 /** The last plan, kept because it takes time to compute. `key` contains everything on which it depends. */
 let made: { readonly key: string; readonly plan: MachinePlan } | undefined;
 
@@ -68,7 +116,7 @@ export function machinePlanOf(
   config: RunConfig,
   supposed: Supposed | undefined,
 ): MachinePlan | undefined {
-  if (supposed === undefined || supposed.what === "dies") return undefined;
+  if (supposed === undefined || supposed.what === "dies" || supposed.what === "dark") return undefined;
   const before = store.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
   const joins = supposed.what === "joins";
   if (joins && !canJoin(store)) return undefined;
@@ -76,10 +124,8 @@ export function machinePlanOf(
   const after = joins ? [...before, machine] : before.filter((id) => id !== machine);
   const { replicaCount } = config.cluster;
   if (joins ? after.length < replicaCount : !canLeave(store, config.cluster, machine)) return undefined;
-  const table = stayingTable(store);
-  const leads = store.shards.map((shard, at) =>
-    shard.leader === undefined ? undefined : table[at]?.[slotOf(shard.leader)],
-  );
+  const now = standingIn(store, joins ? machine : undefined);
+  const { table, leads } = now;
   const { moves: known, cuts, groups, rebuilds } = store;
   const missing = store.missing.map(({ givenUpAt: _, ...copy }) => copy);
   const standing = store.machines.map(({ id, isUp, isLeaving, isPaused }) => [id, isUp, isLeaving, isPaused]);
@@ -100,12 +146,11 @@ export function machinePlanOf(
   ]);
   if (made?.key === key) return made.plan;
   const running = store.machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map(({ id }) => id);
-  const placing = { ...withMachine(store.config, machine, running), seed: config.seed, copies: replicaCount };
-  const machines = joins
-    ? [...store.machines, { id: machine, isLeaving: false, isPaused: false }]
-    : store.machines.map((one) => ({ ...one, isLeaving: one.isLeaving || one.id === machine }));
-  const reaches = reachesIn(store, joins ? machine : undefined);
-  const wanted = wantedTable(placing, { machines, table, moves: known, missing, rebuilds, leads, reaches });
+  const settings = joins ? withMachine(store.config, machine, running) : store.config;
+  const placing = { ...settings, seed: config.seed, copies: replicaCount };
+  const machines = now.machines.map((one) => ({ ...one, isLeaving: one.isLeaving || (!joins && one.id === machine) }));
+  const wanted = wantedTable(placing, { ...now, machines });
+  const takes = newCopiesIn(table, healedTable(placing, { ...now, machines })).filter(({ to }) => to === machine);
   const moves = table.flatMap((copies, shard) =>
     copies.flatMap((from, slot): readonly CopyMove[] => {
       if (from === undefined) return [];
@@ -118,7 +163,7 @@ export function machinePlanOf(
     }),
   );
   const moved = { ...copiesToMove(placing, table, before, after), [placing.placement]: moves.length };
-  const plan = { machine, joins, moves, copies: table.length * replicaCount, moved };
+  const plan = { machine, joins, moves, takes, config: settings, copies: table.length * replicaCount, moved };
   made = { key, plan };
   return plan;
 }

@@ -7,7 +7,14 @@ import type { MachineId } from "../../model/protocol/shards.ts";
 import type { Supposed } from "../store/interfaceState.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import type { ViewState } from "../store/viewStore.ts";
-import { copiesOfShard, cutsInShard, type MachineSummary, machinesOf, storeSides } from "../store/wholeStore.ts";
+import {
+  copiesOfShard,
+  cutsInShard,
+  type MachineSummary,
+  machinesOf,
+  runningIn,
+  storeSides,
+} from "../store/wholeStore.ts";
 import { somebodySaves } from "./peerSituation.ts";
 import { canSave, isAwake, reachOf, type Situation, situationOf } from "./situation.ts";
 
@@ -118,9 +125,11 @@ function fatesWithout(store: StoreFrame, cluster: ClusterConfig, dead: readonly 
   });
 }
 
-/** The effects of the death of one machine, and of a second one after it. */
+/** The effects of the death of one machine and of a second one after it, or of the death of a whole zone. */
 export interface Death {
-  readonly machine: MachineId;
+  readonly machines: readonly MachineId[];
+  /** The name of the zone that goes dark; undefined for a single machine. */
+  readonly zone: string | undefined;
   /** The effect on each shard, by the number of the shard. */
   readonly fates: readonly ShardFate[];
   /** For each other running machine: the shards in which no shop could save if both machines were dead. */
@@ -136,6 +145,12 @@ export function stoppedIn(fates: readonly ShardFate[]): readonly number[] {
 
 /** The effects of the death that a person is considering; undefined for a machine that is down or has no copies. */
 export function deathOf(store: StoreFrame, cluster: ClusterConfig, supposed: Supposed | undefined): Death | undefined {
+  if (supposed?.what === "dark") {
+    const { zone } = supposed;
+    const machines = runningIn(store, zone);
+    const fates = fatesWithout(store, cluster, machines);
+    return machines.length === 0 ? undefined : { machines, zone, fates, seconds: [], pairs: { all: 0, bad: 0 } };
+  }
   const machine = supposed?.what === "dies" ? supposed.machine : undefined;
   const up = machinesOf(store)
     .filter(({ isUp, shards }) => isUp && shards.length > 0)
@@ -147,7 +162,8 @@ export function deathOf(store: StoreFrame, cluster: ClusterConfig, supposed: Sup
       .map((other) => ({ pair: [one, other], stopped: stoppedIn(fatesWithout(store, cluster, [one, other])) })),
   );
   return {
-    machine,
+    machines: [machine],
+    zone: undefined,
     fates: fatesWithout(store, cluster, [machine]),
     seconds: pairs.flatMap(({ pair, stopped }) => {
       const other = pair.find((id) => id !== machine);

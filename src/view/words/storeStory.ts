@@ -5,7 +5,7 @@ import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts"
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../model/protocol/shards.ts";
 import { nprobeWords } from "../store/commandWords.ts";
-import { list, plural } from "../store/format.ts";
+import { list, plural, shortTime } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { showsShards } from "../store/shownShard.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -13,7 +13,8 @@ import { type MachineSummary, machineToKill, withClients } from "../store/wholeS
 import type { Step, Story, StoryAction } from "./shape.ts";
 import { isAwake, reachOf, type Situation } from "./situation.ts";
 import { killing } from "./steps.ts";
-import { machinePlanOf } from "./storePlan.ts";
+import { healingReason, mendingAfter } from "./storeHealing.ts";
+import { canJoin, machinePlanOf } from "./storePlan.ts";
 import {
   couldElect,
   deathOf,
@@ -171,7 +172,9 @@ function cannotSave(scene: StoreScene): Story {
     return { ...told, question, step: { label: "Go on", action: { kind: "play" } } };
   }
   const step = mending(scene);
-  if (step !== undefined) return { ...told, question: "How can the shops save there again?", step };
+  const isBeyondRepair = store.missing.some(({ obstacle }) => obstacle === "majority");
+  const note = isBeyondRepair ? { note: "A shard without a majority cannot make new copies." } : {};
+  if (step !== undefined) return { ...told, question: "How can the shops save there again?", step, ...note };
   return { ...told, question: "How does it look in there?", step: looking(stuck[0]?.shard ?? 0) };
 }
 
@@ -183,7 +186,7 @@ function fittingReason(first: string, second: string): string {
 
 /** The story when some machines are away and all shards can still save. */
 function withoutSome(scene: StoreScene, away: string): Story {
-  const { dead, cutOff, paused, store } = scene;
+  const { dead, cutOff, paused, store, facts } = scene;
   const missing = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));
   const isAway = ({ machine }: Copy) => machine !== undefined && missing.has(machine);
   const hit = store.shards.filter(({ copies }) => copies.some(isAway)).length;
@@ -197,7 +200,12 @@ function withoutSome(scene: StoreScene, away: string): Story {
   const reason =
     bare.length > 0
       ? `No copy of ${list(bare)} is with the others.`
-      : `${withCapital(numberWord(hit))} of ${numberWord(store.shards.length)} shards ${hit === 1 ? "has" : "have"} a copy there, and others elsewhere.`;
+      : ((facts.config && healingReason(store, facts.config, [...missing])) ??
+        `${withCapital(numberWord(hit))} of ${numberWord(store.shards.length)} shards ${hit === 1 ? "has" : "have"} a copy there, and others elsewhere.`);
+  if (store.missing.some(({ obstacle }) => obstacle === "room") && canJoin(store)) {
+    const step = { label: "Add a machine", action: { kind: "give", commands: [{ kind: "addMachine" }] } } as const;
+    return { sentence, reason, question: "What does a new machine take first?", step };
+  }
   const next = missing.size === 1 && dead.length === 1 ? killingOne(scene, " too") : undefined;
   if (next !== undefined) return { sentence, reason, question: "What if a second machine dies?", step: next };
   return { sentence, reason, question: "What do they know afterwards?", step: mending(scene) ?? looking(0) };
@@ -237,8 +245,13 @@ function supposing(scene: StoreScene): Story | undefined {
   const { facts, store, cluster } = scene;
   const death = deathOf(store, cluster, facts.supposed);
   if (death === undefined) return undefined;
-  const { machine, fates, seconds } = death;
+  const { machines, zone, fates, seconds } = death;
+  const [machine, ...others] = machines;
+  if (machine === undefined) return undefined;
   const name = machineName(machine);
+  const dies = zone === undefined ? `${name} dies` : `zone ${zone} goes dark`;
+  const mending = facts.config && mendingAfter(store, facts.config, machines);
+  const isMended = mending?.isComplete === true && mending.newCopies.length > 0;
   const stopped = stoppedIn(fates);
   const elect = fates.flatMap((fate, shard) => (fate === "elects" ? [shardName(shard)] : []));
   const led =
@@ -251,21 +264,29 @@ function supposing(scene: StoreScene): Story | undefined {
   const second =
     stopped.length > 0 || seconds.length === 0
       ? ""
-      : `A second death stops saves in ${bad} of ${seconds.length} cases.`;
+      : `A second death${isMended ? ` within ${shortTime(mending.healAfter)}` : ""} stops saves in ${bad} of ${seconds.length} cases.`;
+  const after = isMended && second === "" ? `New copies come after ${shortTime(mending.healAfter)}.` : "";
   const key = machineToKill(facts) === machine ? { key: "k" } : {};
+  const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
+  const darkening = { kind: "give", commands: [crash(machine), ...others.map(crash)] } as const;
+  const usual = stopped.length === 0 ? "Its other copies are elsewhere." : "Too few copies are elsewhere.";
   return {
     sentence:
       stopped.length === 0
-        ? `If ${name} dies, all shards go on.`
+        ? `If ${dies}, all shards go on.`
         : stopped.length === store.shards.length
-          ? `If ${name} dies, nobody can save anything.`
+          ? fittingSentence(`If ${dies}, nobody can save anything.`, "Then nobody can save anything.")
           : fittingSentence(
-              `If ${name} dies, nobody can save to ${list(stopped.map(shardName))}.`,
-              `If ${name} dies, nobody can save to ${plural(stopped.length, "shard")}.`,
+              `If ${dies}, nobody can save to ${list(stopped.map(shardName))}.`,
+              `If ${dies}, nobody can save to ${plural(stopped.length, "shard")}.`,
+              `Then nobody can save to ${plural(stopped.length, "shard")}.`,
             ),
-    reason: [led, second].filter((words) => words !== "").join(" ") || "Its other copies are elsewhere.",
+    reason: [led, second, after].filter((words) => words !== "").join(" ") || usual,
     question: "Is that so?",
-    step: { ...killing(machine, `Kill ${name}`), ...key },
+    step:
+      zone === undefined
+        ? { ...killing(machine, `Kill ${name}`), ...key }
+        : { label: "Switch the zone off", action: darkening },
   };
 }
 
@@ -284,21 +305,25 @@ const STAYS = "No item changes its shard: only where that lives does.";
 function planning({ facts, store }: StoreScene): Story | undefined {
   const plan = facts.config && machinePlanOf(store, facts.config, facts.supposed);
   if (plan === undefined) return undefined;
-  const { joins, machine, moves } = plan;
+  const { joins, machine, moves, takes } = plan;
   const name = machineName(machine);
   const beside = sideToJoin(
     store.groups,
     store.machines.map((one) => one.id),
   );
   const isApart = joins && beside.length < store.machines.length;
+  const moved = moving(moves.length, store.moves.length > 0 ? "more " : "");
+  const taking = `it takes ${takes.length === 1 ? "one missing copy" : `${numberWord(takes.length)} missing copies`}`;
   const command = joins ? ({ kind: "addMachine" } as const) : ({ kind: "removeMachine", machine } as const);
   return {
-    sentence: `If ${joins ? "a machine joins" : `${name} leaves`}, ${moving(moves.length, store.moves.length > 0 ? "more " : "")}.`,
+    sentence: `If ${joins ? "a machine joins" : `${name} leaves`}, ${takes.length > 0 ? taking : moved}.`,
     reason: isApart
       ? `The network is cut. The machine comes to the side of ${list(beside.map(machineName))}.`
-      : moves.length === 0
-        ? "Every machine keeps what it has."
-        : STAYS,
+      : takes.length > 0
+        ? `Missing copies come first. ${moves.length === 0 ? "No other copy moves" : `Besides, ${moved}`}.`
+        : moves.length === 0
+          ? "Every machine keeps what it has."
+          : STAYS,
     question: "Is that so?",
     step: { label: joins ? "Add a machine" : `Take ${name} out`, action: { kind: "give", commands: [command] } },
   };
@@ -376,7 +401,9 @@ function shardStory({ store, config }: Pick<StoreFacts, "store" | "config">): St
   if (store === undefined || config === undefined) return undefined;
   const name = `Shard ${shardName(store.shown)}`;
   const { copies = [], leader } = store.shards[store.shown] ?? {};
-  const places = copies.flatMap(({ machine }, slot) => (machine ? `r${slot + 1} on ${machineName(machine)}` : []));
+  const places = copies.flatMap(({ machine, membership }, slot) =>
+    machine && membership !== "removed" ? `r${slot + 1} on ${machineName(machine)}` : [],
+  );
   return {
     sentence: KINDS[kindOfCluster(config.cluster)].shard(name, leader),
     reason: places.length > 6 ? `It has ${places.length} copies.` : `Its copies are ${list(places)}.`,

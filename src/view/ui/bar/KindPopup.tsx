@@ -15,6 +15,7 @@ import type { PopupProps } from "../controls/PopupButton.tsx";
 import { performAction } from "../performAction.ts";
 import { dotsWidth, KindDots } from "./KindDots.tsx";
 import { ModeSegments, QuorumNote, QuorumSteppers } from "./ModeControls.tsx";
+import { StoreSegments } from "./StoreSegments.tsx";
 
 /** The line of the choice "Many shards", with the numbers of the open store or of a new one. */
 function shardWords(shards: ShardsConfig | undefined): string {
@@ -152,6 +153,7 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
                 <ModeSegments label="In each shard" cluster={cluster} />
               </div>
             )}
+            {shards === undefined ? null : <StoreSegments shards={shards} />}
             <div className="row gap-4 wrap line-above pad-y-2 pad-x-4">
               <QuorumSteppers cluster={cluster} />
             </div>

@@ -4,6 +4,7 @@ import type { MergedAnswer } from "../../../model/protocol/shards.ts";
 import { hasOpenQuestion, isTaught, playOf } from "../../store/course.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
 import { kindWordsOf } from "../../store/kindWords.ts";
+import { runningIn } from "../../store/wholeStore.ts";
 import { canJoin } from "../../words/storePlan.ts";
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -19,6 +20,8 @@ interface FootProps {
   readonly answers: readonly MergedAnswer[];
   /** True if an earlier search stands beside the newest one. Neither shows its products then. */
   readonly isCompared: boolean;
+  /** True if the table keeps places for new copies. */
+  readonly hasNewCopies: boolean;
 }
 
 function Buttons({ store, supposed }: Pick<FootProps, "store" | "supposed">) {
@@ -27,6 +30,8 @@ function Buttons({ store, supposed }: Pick<FootProps, "store" | "supposed">) {
   // During lessons and presentations the key means something else, and on an embedded page it does nothing.
   const hasKey = useView((state) => !(isFramed() || state.presents || isTaught(state)));
   const join = supposing(supposed === "joins" ? undefined : { what: "joins" });
+  const zone = store.config.zones?.find(({ name }) => runningIn(store, name).length > 0)?.name;
+  const darken = supposing(supposed === "dark" || zone === undefined ? undefined : { what: "dark", zone });
   return (
     <>
       <button
@@ -42,6 +47,11 @@ function Buttons({ store, supposed }: Pick<FootProps, "store" | "supposed">) {
           What if one joins?
         </button>
       ) : null}
+      {zone === undefined ? null : (
+        <button type="button" className="button" aria-pressed={supposed === "dark"} onClick={() => darken(services)}>
+          What if a zone goes dark?
+        </button>
+      )}
     </>
   );
 }
@@ -54,7 +64,7 @@ function hasMissed({ missing = [] }: MergedAnswer): boolean {
   return missing.some(({ why }) => why === "notAsked");
 }
 
-export function GridFoot({ store, supposed, answers, isCompared }: FootProps) {
+export function GridFoot({ store, supposed, answers, isCompared, hasNewCopies }: FootProps) {
   const { copySign } = useView(kindWordsOf);
   const isOpen = useView(hasOpenQuestion);
   // A lesson in front of a class has its own way to ask what if, and needs the room.
@@ -66,6 +76,7 @@ export function GridFoot({ store, supposed, answers, isCompared }: FootProps) {
     ["found", "product found", answers.length > 0 && !isCompared],
     ["missed", "near, and missed", !isOpen && answers.some(hasMissed)],
     ["waited", "waited in vain", answers.some(hasWaited)],
+    ["new", "new copy", hasNewCopies],
     ["pile", size === 1 ? "a message waits" : `${size} messages wait`, store.machines.some(({ busy }) => busy > 0)],
   ] as const;
   return (
@@ -80,6 +91,7 @@ export function GridFoot({ store, supposed, answers, isCompared }: FootProps) {
           ) : null,
         )}
         {supposed === "dies" || supposed === "leaves" ? <li>press another machine</li> : null}
+        {supposed === "dark" ? <li>press another zone</li> : null}
       </ul>
     </div>
   );

@@ -3,6 +3,7 @@ import { useRef, useState } from "react";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
 import type { MachineSummary } from "../../store/wholeStore.ts";
+import { secondsLeft } from "../../words/storeHealing.ts";
 import { canLeave } from "../../words/storePlan.ts";
 import { useServices, useView } from "../appContext.ts";
 import { EntryList } from "../stage/FigureMenu.tsx";
@@ -29,6 +30,8 @@ interface MachineHeadProps {
   readonly isCutOff: boolean;
   /** True if a lesson asks about the death of this machine, which comes next. */
   readonly isDying: boolean;
+  /** True while a question of a lesson hides the state of all shards. */
+  readonly isHidden: boolean;
   /** Number of waiting messages for which a square stands; undefined if work takes no time in this store. */
   readonly square: number | undefined;
   readonly supposed: Supposed | undefined;
@@ -38,18 +41,21 @@ interface MachineHeadProps {
  * The head of a machine's column. A press opens the menu of the machine. While a person considers that another machine
  * dies or leaves, a press considers the same for this one.
  */
-export function MachineHead({ machine, isCutOff, isDying, square, supposed }: MachineHeadProps) {
+export function MachineHead({ machine, isCutOff, isDying, isHidden, square, supposed }: MachineHeadProps) {
   const { store } = useServices();
   const button = useRef<HTMLButtonElement>(null);
   const [opened, setOpened] = useState<"pointer" | "key">();
   const isHealable = useView(({ cuts }) => cuts.length > 0);
   const isSpare = useView(({ store, config }) => canLeave(store, config?.cluster, machine.id));
+  const left = useView(({ store, virtualNow }) =>
+    secondsLeft(store?.missing.filter((one) => one.machine === machine.id) ?? [], virtualNow),
+  );
   const name = machineName(machine.id);
-  const fate = supposed?.what === "joins" ? undefined : supposed;
+  const fate = supposed !== undefined && "machine" in supposed ? supposed : undefined;
   const isChoice = fate !== undefined && fate.machine !== machine.id && machine.isUp && machine.shards.length > 0;
   const isSupposed = fate?.machine === machine.id;
   const { current: element } = button;
-  const trouble = isDying ? "dies" : troubleWords(machine, isCutOff);
+  const trouble = isDying ? "dies" : (troubleWords(machine, isCutOff) ?? (left === undefined ? undefined : "silent"));
   const state = isSupposed ? `if it ${fate.what}` : stateWords(machine);
   // A narrow table has no room for what the frame of a column or the ring of a copy shows.
   const isSeen = isSupposed || state.startsWith("leads");
@@ -76,7 +82,14 @@ export function MachineHead({ machine, isCutOff, isDying, square, supposed }: Ma
           </span>
         ) : (
           <span className="shards-line block">
-            <span className="flagged">{trouble}</span>
+            {left === undefined || isHidden ? (
+              <span className="flagged">{trouble}</span>
+            ) : (
+              <span className="flagged">
+                <span className="only-read">{trouble}, given up in </span>
+                {left} s
+              </span>
+            )}
           </span>
         )}
         {square === undefined ? null : <Pile machine={machine} size={square} />}

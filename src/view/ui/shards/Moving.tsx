@@ -13,7 +13,7 @@ export function latestMoves({ arrived, commands }: StoreFrame): readonly MoveNew
 }
 
 interface WayProps {
-  readonly move: CopyMove | MoveNews;
+  readonly move: Pick<CopyMove, "from" | "to" | "done"> | MoveNews;
   readonly machines: readonly MachineId[];
 }
 

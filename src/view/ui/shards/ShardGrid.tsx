@@ -2,15 +2,24 @@
 import "./shards.css";
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import type { StoreFrame } from "../../../model/protocol/frame.ts";
-import { type MachineId, type MergedAnswer, machineName, shardName } from "../../../model/protocol/shards.ts";
+import {
+  healingTime,
+  type MachineId,
+  type MergedAnswer,
+  machineName,
+  shardName,
+} from "../../../model/protocol/shards.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
+import { list } from "../../store/format.ts";
 import { machinesOf, storeSides, withClients } from "../../store/wholeStore.ts";
+import { type Mending, mendingAfter } from "../../words/storeHealing.ts";
 import { type MachinePlan, machinePlanOf } from "../../words/storePlan.ts";
 import { type Death, deathOf } from "../../words/storeScene.ts";
 import { troublesOf } from "../../words/storeTrouble.ts";
 import { useServices, useView } from "../appContext.ts";
 import { useOneStop } from "../controls/useOneStop.ts";
 import { GridFoot } from "./GridFoot.tsx";
+import { latestRebuilt } from "./Healing.tsx";
 import { MachineHead } from "./MachineHead.tsx";
 import { HowMuchMoves, latestMoves } from "./Moving.tsx";
 import { RowMessages } from "./rowMessages.ts";
@@ -20,6 +29,7 @@ import { FateText, SecondDeath } from "./Supposed.tsx";
 import { useLessonMarks } from "./useLessonMarks.ts";
 import { ownSearch, useShownAnswer } from "./useShownAnswer.ts";
 import { SavesKeptUp, squareSize } from "./Work.tsx";
+import { ZoneRow } from "./Zones.tsx";
 
 /** Moves the focus with the arrow keys: up and down between the names of shards, left and right between machines. */
 function moveInGrid(event: KeyboardEvent<HTMLElement>): void {
@@ -29,8 +39,8 @@ function moveInGrid(event: KeyboardEvent<HTMLElement>): void {
   const keys: Readonly<Record<string, readonly [string, number]>> = {
     ArrowDown: [".shards-name", 1],
     ArrowUp: [".shards-name", -1],
-    ArrowRight: [".shards-machine", 1],
-    ArrowLeft: [".shards-machine", -1],
+    ArrowRight: [".shards-zone, .shards-machine", 1],
+    ArrowLeft: [".shards-zone, .shards-machine", -1],
   };
   const [names, step] = keys[event.key] ?? [];
   if (names === undefined || step === undefined) return;
@@ -86,9 +96,10 @@ function titled(title: string, more = ""): ReactNode {
   );
 }
 
-function deathAside({ machine, fates }: Death): Aside {
-  const cell = (shard: number) => <FateText fate={fates[shard]} />;
-  return { name: "death", head: titled(`If ${machineName(machine)} dies`), cell };
+function deathAside({ machines, zone, fates }: Death, mending: Mending | undefined): Aside {
+  const cell = (shard: number) => <FateText fate={fates[shard]} outlook={mending?.outlooks[shard]} />;
+  const dies = zone === undefined ? `${list(machines.map(machineName))} dies` : `zone ${zone} goes dark`;
+  return { name: "death", head: titled(`If ${dies}`), cell };
 }
 
 function planAside({ config }: StoreFrame, plan: MachinePlan): Aside {
@@ -156,13 +167,19 @@ export default function ShardGrid() {
   const showsWork = standing.some(({ busy }) => busy > 0);
   const troubles = isHidden ? undefined : troublesOf(store, config.cluster);
   const moved = isHidden || isSupposing ? [] : latestMoves(store);
+  const heals = healingTime({ ...config, shards: store.config }) !== undefined;
+  const mending = death && mendingAfter(store, config, death.machines);
+  const kept = mending?.newCopies ?? plan?.takes ?? (isHidden ? [] : store.missing);
+  const rebuilt = isHidden || isSupposing ? [] : latestRebuilt(store);
+  const marked = death?.machines ?? (plan === undefined ? [] : [plan.machine]);
+  const hasSecond = death !== undefined && death.zone === undefined;
   const { lastLacking } = store;
   const before = hasTwoSearches && !isSupposing && lastLacking?.number !== answer?.number ? lastLacking : undefined;
   // The question is about the next search, and the last one would be taken for it.
   const now = isSupposing || (isHidden && before !== undefined) ? undefined : answer;
   const { writesPerSecond, searchesPerSecond } = config.workload;
   const onlySaves = answer === undefined && !isSearching && searchesPerSecond === 0 && writesPerSecond > 0;
-  const single = (death && deathAside(death)) ?? (plan && planAside(store, plan));
+  const single = (death && deathAside(death, mending)) ?? (plan && planAside(store, plan));
   const asides = single
     ? [single]
     : onlySaves
@@ -175,7 +192,8 @@ export default function ShardGrid() {
       ref={field}
       className="shards scrolls"
       aria-label="Shards and machines"
-      data-supposing={death === undefined ? undefined : ""}
+      data-supposing={hasSecond ? "" : undefined}
+      data-zoned={store.config.zones === undefined ? undefined : ""}
       data-working={showsWork ? "" : undefined}
       data-compared={before === undefined ? undefined : ""}
       onKeyDown={moveInGrid}
@@ -185,6 +203,15 @@ export default function ShardGrid() {
           A row is a shard, a column a machine. Arrow keys go from shard to shard and from machine to machine.
         </caption>
         <thead>
+          {store.config.zones === undefined ? null : (
+            <ZoneRow
+              store={store}
+              config={plan?.config ?? store.config}
+              machines={machines}
+              asides={asides.map(({ name }) => name)}
+              supposed={isSupposing ? supposed : undefined}
+            />
+          )}
           <tr>
             <td />
             {standing.map((machine, at) => {
@@ -196,7 +223,7 @@ export default function ShardGrid() {
                   scope="col"
                   className="shards-column"
                   data-down={isUp ? undefined : ""}
-                  data-supposed={(death ?? plan)?.machine === id ? "" : undefined}
+                  data-supposed={marked.includes(id) ? "" : undefined}
                   data-looked={lookedAt(id)}
                   data-wall={next !== undefined && sideOf(id) !== sideOf(next) ? "" : undefined}
                 >
@@ -207,6 +234,7 @@ export default function ShardGrid() {
                     }}
                     isCutOff={sideOf(id) > 0}
                     isDying={dying.includes(id)}
+                    isHidden={isHidden}
                     square={showsWork ? squareSize(store) : undefined}
                     supposed={isSupposing ? supposed : undefined}
                   />
@@ -235,16 +263,25 @@ export default function ShardGrid() {
               machines={machines}
               answer={now}
               trouble={troubles?.[shard]}
-              supposedDead={death?.machine}
+              supposedDead={death?.machines ?? []}
               isPlanned={plan !== undefined}
               moves={moves.filter((move) => move.shard === shard)}
+              healing={
+                heals
+                  ? {
+                      rebuild: store.rebuilds.find((one) => one.shard === shard),
+                      kept: kept.flatMap((one) => (one.shard === shard ? (one.to ?? []) : [])),
+                      fresh: rebuilt.filter((one) => one.shard === shard).map(({ copy }) => copy),
+                    }
+                  : undefined
+              }
               moved={moved.filter((move) => move.shard === shard)}
             >
               {asides.map((aside) => asideCell(aside, shard, rows))}
             </ShardRow>
           ))}
         </tbody>
-        {death === undefined ? null : (
+        {!hasSecond ? null : (
           <tfoot>
             <SecondDeath death={death} machines={machines} />
           </tfoot>
@@ -255,6 +292,7 @@ export default function ShardGrid() {
         supposed={isSupposing ? supposed?.what : undefined}
         answers={[before ?? [], now ?? []].flat()}
         isCompared={before !== undefined}
+        hasNewCopies={kept.some(({ to }) => to !== undefined)}
       />
     </section>
   );

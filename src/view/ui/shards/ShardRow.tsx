@@ -1,8 +1,9 @@
 /** The row of one shard: its name, its state, and its copies below their machines. */
 import { type CSSProperties, type MouseEvent, type ReactNode, useState } from "react";
 import { isSame } from "../../../base/equality.ts";
-import { slotOf } from "../../../base/ids.ts";
+import { type ReplicaId, replicaId, slotOf } from "../../../base/ids.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
+import type { Rebuild } from "../../../model/protocol/healing.ts";
 import {
   type CopyMove,
   type MachineId,
@@ -14,10 +15,12 @@ import {
 import { showShard } from "../../page/shards.ts";
 import { plural } from "../../store/format.ts";
 import { termOfShard } from "../../store/wholeStore.ts";
+import { grownShare } from "../../words/storeHealing.ts";
 import type { ShardTrouble } from "../../words/storeTrouble.ts";
 import { useServices } from "../appContext.ts";
 import { hueOf } from "../draw/hues.ts";
 import { CopyGlyph } from "./CopyGlyph.tsx";
+import { Growing, Lacking } from "./Healing.tsx";
 import { Arriving, MoveWay } from "./Moving.tsx";
 
 function copyWords({ alive, status }: ShardFrame["copies"][number], isLeader: boolean): string {
@@ -36,10 +39,12 @@ function copyWords({ alive, status }: ShardFrame["copies"][number], isLeader: bo
 interface WayProps extends Pick<RowProps, "machines" | "moves" | "moved"> {
   readonly columns: readonly number[];
   readonly hue: number | "settled" | undefined;
+  /** The way of a new copy's data, from the machine of the leader. */
+  readonly growth: Pick<CopyMove, "from" | "to" | "done"> | undefined;
 }
 
 /** The line between the first and the last copy, along which messages (`rowMessages.ts`) and copies move. */
-function Way({ columns, hue, machines, moves, moved }: WayProps) {
+function Way({ columns, hue, machines, moves, moved, growth }: WayProps) {
   const used = columns.filter((column) => column >= 0);
   const ends = { "--first": Math.min(...used), "--last": Math.max(...used) } as CSSProperties;
   return (
@@ -50,9 +55,18 @@ function Way({ columns, hue, machines, moves, moved }: WayProps) {
       {moved.map((move) => (
         <MoveWay key={`${move.copy} ${move.at}`} move={move} machines={machines} />
       ))}
+      {growth === undefined ? null : <MoveWay move={growth} machines={machines} />}
       <canvas />
     </span>
   );
+}
+
+interface RowHealing {
+  readonly rebuild: Rebuild | undefined;
+  /** The machines that are going to take a new copy, or would after a considered change. */
+  readonly kept: readonly MachineId[];
+  /** The copies that were just made. */
+  readonly fresh: readonly ReplicaId[];
 }
 
 interface RowProps {
@@ -62,8 +76,10 @@ interface RowProps {
   readonly answer: MergedAnswer | undefined;
   /** Undefined while a question of a lesson hides the state of all shards. */
   readonly trouble: ShardTrouble | undefined;
-  /** The machine whose death a person is considering. */
-  readonly supposedDead: MachineId | undefined;
+  /** The machines whose death a person is considering. */
+  readonly supposedDead: readonly MachineId[];
+  /** Undefined in a store that never heals. */
+  readonly healing: RowHealing | undefined;
   /** True if `moves` are those of a considered change. */
   readonly isPlanned: boolean;
   /** Copies of this shard that are moving, or would move after a considered change. */
@@ -93,13 +109,17 @@ function useSlides(copies: ShardFrame["copies"], machines: RowProps["machines"])
 }
 
 /** The two lines beside the name of a shard: its items and its term, or the reason why it cannot save. */
-function ShardState({ frame, trouble }: Pick<RowProps, "frame" | "trouble">) {
+function ShardState({ shard, frame, trouble, healing }: RowProps) {
   if (trouble?.why !== undefined) {
     return (
       <span className="shards-stuck flagged unbroken">
         <span className="block">cannot save:</span> {trouble.why}
       </span>
     );
+  }
+  const { strength } = frame;
+  if (trouble !== undefined && healing !== undefined && strength.together < strength.voters) {
+    return <Lacking shard={shard} strength={strength} />;
   }
   const running = frame.copies.filter(({ alive }) => alive);
   const items = Math.max(0, ...(running.length > 0 ? running : frame.copies).map(({ status }) => status.vectorCount));
@@ -121,7 +141,7 @@ function hueOfRow({ frame, trouble }: Pick<RowProps, "frame" | "trouble">): WayP
 }
 
 export function ShardRow(row: RowProps) {
-  const { shard, frame, machines, answer, trouble, supposedDead, isPlanned, moves, moved, children } = row;
+  const { shard, frame, machines, answer, trouble, supposedDead, healing, isPlanned, moves, moved, children } = row;
   const services = useServices();
   const { copies, leader } = frame;
   const open = () => void showShard(services, shard);
@@ -132,6 +152,10 @@ export function ShardRow(row: RowProps) {
   const asked = new Set(part?.asked.map(({ copy }) => slotOf(copy)));
   const slides = useSlides(copies, machines);
   const columns = copies.map(({ machine }) => columnOf(machines, machine));
+  const growing = healing?.rebuild?.phase === "learns" ? healing.rebuild : undefined;
+  const done = growing && grownShare(frame, growing);
+  const from = leader && copies[slotOf(leader)]?.machine;
+  const growth = growing && from && from !== growing.to ? { from, to: growing.to, done: done ?? 0 } : undefined;
   return (
     // The whole row reacts to the pointer. For the keyboard there is a button in it.
     <tr
@@ -152,23 +176,34 @@ export function ShardRow(row: RowProps) {
           >
             {shardName(shard)}
           </button>
-          <ShardState frame={frame} trouble={trouble} />
+          <ShardState {...row} />
         </div>
       </th>
       {machines.map((id, column) => {
         const slot = columns.indexOf(column);
-        const copy = copies[slot];
-        const isGoing = supposedDead === id || (isPlanned && moves.some(({ from }) => from === id));
+        const copy = growing?.to === id ? undefined : copies[slot];
+        const idle = copy === undefined || copy.membership === "voter" ? trouble?.copies[slot] : "removed";
+        const isFresh = copy !== undefined && healing?.fresh.includes(replicaId(slot + 1)) === true;
+        const isKept = growing?.to === id || (copy === undefined && healing?.kept.includes(id) === true);
+        const isGoing = supposedDead.includes(id) || (isPlanned && moves.some(({ from }) => from === id));
         const coming = moves.find(({ to }) => to === id);
         const came = moved.findLast(({ to }) => to === id);
-        const caption = trouble?.copies[slot] ?? (came && `from ${machineName(came.from)}`);
-        const isLeft = copy === undefined && coming === undefined && moved.some(({ from }) => from === id);
+        const caption = idle ?? (came && `from ${machineName(came.from)}`) ?? (isFresh ? "new" : undefined);
+        const isLeft = slot < 0 && !isKept && coming === undefined && moved.some(({ from }) => from === id);
         return (
-          <td key={id} data-supposed={isGoing ? "" : undefined} data-idle={trouble?.copies[slot] && ""}>
+          <td key={id} data-supposed={isGoing ? "" : undefined} data-idle={idle && ""}>
             {column === 0 ? (
-              <Way columns={columns} machines={machines} moves={moves} moved={moved} hue={hueOfRow(row)} />
+              <Way
+                columns={columns}
+                machines={machines}
+                moves={moves}
+                moved={moved}
+                growth={growth}
+                hue={hueOfRow(row)}
+              />
             ) : null}
             {coming === undefined ? null : <Arriving move={coming} isPlanned={isPlanned} />}
+            {isKept ? <Growing done={growing?.to === id ? done : undefined} /> : null}
             {isLeft ? <span className="shards-left centre rows cover" /> : null}
             {copy === undefined ? null : (
               <>

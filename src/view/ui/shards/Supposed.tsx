@@ -14,10 +14,19 @@ const FATE_WORDS: Readonly<Record<ShardFate, string>> = {
   silent: "no copy is left",
 };
 
+interface FateProps {
+  readonly fate: ShardFate | undefined;
+  /** Words on the new copies of the shard, in a store that heals. */
+  readonly outlook: string | undefined;
+}
+
 /** The effect that the supposed death of a machine has on one shard, in words such as "goes on". */
-export function FateText({ fate }: { readonly fate: ShardFate | undefined }) {
+export function FateText({ fate, outlook }: FateProps) {
   return fate === undefined ? null : (
-    <span className={fate === "stuck" || fate === "silent" ? "late bold" : "quiet"}>{FATE_WORDS[fate]}</span>
+    <>
+      <span className={fate === "stuck" || fate === "silent" ? "late bold" : "quiet"}>{FATE_WORDS[fate]}</span>{" "}
+      {outlook === undefined ? null : <span className="shards-more quiet one-line block">{outlook}</span>}
+    </>
   );
 }
 

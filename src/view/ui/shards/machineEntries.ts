@@ -1,7 +1,10 @@
-/** Menu entries for one machine in a store of shards. Its faults affect every copy on it. */
+/** Menu entries for a machine or a zone in a store of shards. Its faults affect every copy on it. */
+import type { Command } from "../../../model/protocol/commands.ts";
+import type { StoreFrame } from "../../../model/protocol/frame.ts";
+import { takeStep } from "../../page/steps.ts";
 import { whyNotCompared } from "../../store/course.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
-import type { MachineSummary } from "../../store/wholeStore.ts";
+import { type MachineSummary, machinesIn, runningIn } from "../../store/wholeStore.ts";
 import type { AppServices } from "../appContext.ts";
 import { givingCommands, type MenuEntry, type MenuGroup } from "../stage/menuEntry.ts";
 import { clockEntries, diskEntries, pauseEntries, slowEntries } from "../stage/replicaEntries.ts";
@@ -59,4 +62,26 @@ export function entriesOfMachine(
       ? [[{ id: "heal", name: "Heal the network", key: "H", perform: givingCommands([{ kind: "heal" }]) }]]
       : []),
   ];
+}
+
+/** The menu entries for all machines of a zone. One undo takes an entry back. */
+export function entriesOfZone(store: StoreFrame, zone: string): readonly MenuGroup[] {
+  const entry = (id: string, name: string, [first, ...more]: readonly Command[]): readonly MenuEntry[] =>
+    first === undefined
+      ? []
+      : [{ id, name, perform: (services) => takeStep(services, { kind: "give", commands: [first, ...more] }) }];
+  const all = machinesIn(store, zone).map(({ id }) => id);
+  const up = runningIn(store, zone);
+  const kills = up.map((replicaId) => ({ kind: "crash", replicaId }) as const);
+  const restarts = all.filter((id) => !up.includes(id)).map((replicaId) => ({ kind: "restart", replicaId }) as const);
+  const groups = [
+    [
+      ...entry("kill", "Kill its machines", kills),
+      ...entry("restart", "Restart its machines", restarts),
+      ...entry("isolate", "Cut off from all others", [{ kind: "partition", groups: [all] }]),
+    ],
+    up.length === 0 ? [] : [{ id: "dark", name: "What if it goes dark?", perform: supposing({ what: "dark", zone }) }],
+    entry("heal", "Heal the network", store.cuts.length === 0 ? [] : [{ kind: "heal" }]),
+  ];
+  return groups.filter(({ length }) => length > 0);
 }

@@ -1,0 +1,104 @@
+// The words on a store that heals are true, and the changes that it shows beforehand are those that come.
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { replicaId as m, slotOf } from "../../../src/base/ids.ts";
+import { after, seconds } from "../../../src/base/units.ts";
+import { membersNow } from "../../../src/model/cluster/group.ts";
+import { type ShardsConfig, shardName } from "../../../src/model/protocol/shards.ts";
+import type { StoreRun } from "../../../src/model/shards/storeRun.ts";
+import type { Supposed } from "../../../src/view/store/interfaceState.ts";
+import { createViewStore } from "../../../src/view/store/viewStore.ts";
+import { mendingAfter } from "../../../src/view/words/storeHealing.ts";
+import { machinePlanOf } from "../../../src/view/words/storePlan.ts";
+import { storeStory } from "../../../src/view/words/storeStory.ts";
+import { cases } from "../../support/cases.ts";
+import { troubledStore, zonesOf } from "../../support/healingStores.ts";
+import { pictureOfStore, storeConfig, watchedStore } from "../../support/stores.ts";
+import { styleFaults } from "../../support/storyClaims.ts";
+import { tinyDataset } from "../../support/tinyDataset.ts";
+
+const { lanes } = createViewStore().getState();
+
+function healing(shards: Partial<ShardsConfig> = {}): StoreRun {
+  const workload = { writesPerSecond: 1, searchesPerSecond: 0 };
+  const run = watchedStore(storeConfig(1, { healAfter: seconds(1), ...shards }, { workload }), tinyDataset);
+  run.runUntil(seconds(0.5));
+  return run;
+}
+
+function seen(run: StoreRun, supposed?: Supposed) {
+  const { store, config } = pictureOfStore(run);
+  const story = present(storeStory({ store, config, clients: [], lanes, playing: true, supposed }), "a story");
+  return { store: present(store, "a store"), config, story, said: `${story.sentence} ${story.reason}` };
+}
+
+function kill(run: StoreRun, machines: readonly number[], wait: number): void {
+  for (const machine of machines) run.command({ kind: "crash", replicaId: m(machine) });
+  run.runUntil(after(run.at, seconds(wait)));
+}
+
+const ways = (copies: readonly { shard: number; to: number }[]) =>
+  copies.map(({ shard, to }) => `${shardName(shard)} m${to}`).toSorted();
+
+describe("the story of a store that heals", () => {
+  it("names the shards in danger until they are whole", () => {
+    const run = healing();
+    expect(seen(run, { what: "dies", machine: m(1) }).said).toContain(
+      "A second death within 1 s stops saves in 4 of 5",
+    );
+    kill(run, [1], 0.7);
+    expect(seen(run).story.reason).toBe("One more death can stop A, E or F. A silent copy is replaced after 1 s.");
+    kill(run, [], 1.5);
+    expect(seen(run).story.reason).toBe("Every shard has all its copies. Three copies were made anew.");
+  });
+
+  it("asks for a machine where there is no room, and shows beforehand what that takes", () => {
+    const run = healing({ room: 3 });
+    kill(run, [1], 1.5);
+    const { story, store, config } = seen(run);
+    expect([story.reason.split(". ")[1], story.step?.label]).toEqual([
+      "No machine can take a new copy.",
+      "Add a machine",
+    ]);
+    expect(seen(run, { what: "joins" }).story.sentence).toBe("If a machine joins, it takes three missing copies.");
+    run.command({ kind: "addMachine" });
+    kill(run, [], 1.5);
+    expect(ways(machinePlanOf(store, config, { what: "joins" })?.takes ?? [])).toEqual(
+      ways(run.store.state.healing.rebuilt),
+    );
+  });
+
+  it("knows which shards stop with a zone, and which make new copies", () => {
+    const run = healing({ zones: zonesOf([1, 2, 3], [4, 5, 6]) });
+    const { story, store, config } = seen(run, { what: "dark", zone: "a" });
+    const mending = mendingAfter(store, config, [m(1), m(2), m(3)]);
+    expect(story.sentence).toBe("If zone a goes dark, nobody can save to A, B and F.");
+    kill(run, [1, 2, 3], 2.5);
+    expect(seen(run).story).toMatchObject({
+      sentence: "Nobody can save to shards A, B and F now.",
+      note: "A shard without a majority cannot make new copies.",
+    });
+    expect(mending?.outlooks[0]).toBe("cannot mend");
+    expect(ways(mending?.newCopies ?? [])).toEqual(ways(run.store.state.healing.rebuilt));
+  });
+
+  it("keeps its style among random trouble, and calls no shard whole that lacks a copy", () => {
+    let told = 0;
+    for (let seed = 1; seed <= cases(20, 2); seed += 1) {
+      troubledStore(seed, 12, (run) => {
+        const { story } = seen(run);
+        const supposed = [{ what: "dies", machine: m(2) }, { what: "joins" }, { what: "dark", zone: "a" }] as const;
+        expect([story, ...supposed.map((one) => seen(run, one).story)].flatMap(styleFaults)).toEqual([]);
+        const lacking = run.store.clusters.flatMap((cluster, shard) =>
+          membersNow(cluster).voters.some((id) => cluster.members[slotOf(id)]?.alive !== true) ? shardName(shard) : [],
+        );
+        if (story.reason.startsWith("Every shard has all")) expect(lacking).toEqual([]);
+        const [, named] = /can stop ([^.]+)\./.exec(story.reason) ?? [];
+        if (named === undefined) return;
+        told += 1;
+        expect(named.split(/, | or /)).toEqual(expect.arrayContaining(lacking));
+      });
+    }
+    expect(told).toBeGreaterThan(0);
+  });
+});
