@@ -1,10 +1,14 @@
 /** The third part of the course: stores of several shards on several machines. */
+import darkZoneAgain from "./again/dark-zone.json" with { type: "json" };
+import goneForGoodAgain from "./again/gone-for-good.json" with { type: "json" };
 import nearestShardAgain from "./again/nearest-shard.json" with { type: "json" };
 import oneDeadMachineAgain from "./again/one-dead-machine.json" with { type: "json" };
 import oneLeaderOfSixAgain from "./again/one-leader-of-six.json" with { type: "json" };
 import seventhMachineAgain from "./again/seventh-machine.json" with { type: "json" };
 import sixTimesTheSavesAgain from "./again/six-times-the-saves.json" with { type: "json" };
 import twoDeadMachinesAgain from "./again/two-dead-machines.json" with { type: "json" };
+import darkZone from "./dark-zone.json" with { type: "json" };
+import goneForGood from "./gone-for-good.json" with { type: "json" };
 import nearestShard from "./nearest-shard.json" with { type: "json" };
 import oneDeadMachine from "./one-dead-machine.json" with { type: "json" };
 import oneLeaderOfSix from "./one-leader-of-six.json" with { type: "json" };
@@ -20,6 +24,8 @@ export const shardChapters: Readonly<Record<string, unknown>> = {
   "seventh-machine": seventhMachine,
   "nearest-shard": nearestShard,
   "two-dead-machines": twoDeadMachines,
+  "gone-for-good": goneForGood,
+  "dark-zone": darkZone,
 };
 
 /** Second runs of the chapters about shards, offered after a wrong guess. */
@@ -30,4 +36,6 @@ export const ofShardsAgain: Readonly<Record<string, unknown>> = {
   "again/seventh-machine": seventhMachineAgain,
   "again/nearest-shard": nearestShardAgain,
   "again/two-dead-machines": twoDeadMachinesAgain,
+  "again/gone-for-good": goneForGoodAgain,
+  "again/dark-zone": darkZoneAgain,
 };

@@ -24,6 +24,8 @@ export const textbookTerms: Readonly<Record<string, string>> = {
   "seventh-machine": "Rebalancing",
   "nearest-shard": "Recall",
   "two-dead-machines": "Replica placement",
+  "gone-for-good": "Re-replication",
+  "dark-zone": "Failure domains",
 };
 
 /** Formulas of textbooks, for the printed page. N servers keep a copy, a save waits for W, and a search asks R. */
