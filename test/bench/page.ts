@@ -83,7 +83,7 @@ async function setUpNine(page: Page): Promise<void> {
   await page.getByRole("tab", { name: "Settings" }).click();
   const settings = page.getByRole("tabpanel", { name: "Settings" });
   await settings.getByRole("combobox", { name: "Replicas" }).selectOption("9");
-  await page.getByRole("dialog").getByRole("button", { name: "Start it" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "From the beginning" }).click();
   await page.getByRole("group", { name: "Cluster of 9 servers" }).waitFor();
   for (const [name, value] of busy) {
     await settings.getByRole("textbox", { name }).first().fill(value);

@@ -20,7 +20,7 @@ async function setUp(page: Page, address: string): Promise<void> {
   await page.getByRole("tab", { name: "Settings" }).click();
   const settings = page.getByRole("tabpanel", { name: "Settings" });
   await settings.getByRole("combobox", { name: "Replicas" }).selectOption("5");
-  await page.getByRole("dialog").getByRole("button", { name: "Start it" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "From the beginning" }).click();
   await page.getByRole("group", { name: "Cluster of 5 servers" }).waitFor();
   for (const [name, value] of [
     ["Writes", "10"],

@@ -306,8 +306,8 @@ export function wall(page: Page): Locator {
 export async function startOtherRun(page: Page, list: "Replicas" | "Data set", choice: string): Promise<void> {
   const settings = await openPanel(page, "Settings");
   await settings.getByRole("combobox", { name: list }).selectOption(choice);
-  const dialog = page.getByRole("dialog", { name: "Start another run?" });
-  await dialog.getByRole("button", { name: "Start it" }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByRole("button", { name: list === "Replicas" ? "From the beginning" : "Start it" }).click();
   await expect(dialog).toHaveCount(0);
 }
 

@@ -3,6 +3,7 @@ import { present } from "../../src/base/assert.ts";
 import { type Address, type ClientId, majorityOf, type ReplicaId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros } from "../../src/base/units.ts";
 import { writeTargets } from "../../src/model/client/state.ts";
+import { clusterNow, membershipOf, standsBeside } from "../../src/model/cluster/group.ts";
 import type { InlineRun } from "../../src/model/cluster/inline.ts";
 import { hadRead } from "../../src/model/leaderless/versions.ts";
 import { type ClusterConfig, kindOfCluster } from "../../src/model/protocol/config.ts";
@@ -77,7 +78,7 @@ export class Needs {
   readonly #atDeath = new Map<ReplicaId, number>();
 
   look({ state }: InlineRun): void {
-    const copies = requiredCopies(state.config.cluster);
+    const copies = requiredCopies(clusterNow(state));
     if (this.#since.at(-1)?.copies !== copies) this.#since.push({ at: state.now, copies });
     for (const { id, alive } of state.members) {
       if (alive) this.#atDeath.delete(id);
@@ -166,11 +167,13 @@ export class ClusterTruth {
   }
 
   get config(): ClusterConfig {
-    return this.run.state.config.cluster;
+    return clusterNow(this.run.state);
   }
 
+  /** The replicas that vote now. */
   get members() {
-    return this.run.state.members;
+    const { state } = this.run;
+    return state.members.filter(({ id }) => membershipOf(state, id) === "voter");
   }
 
   get total(): number {
@@ -194,7 +197,7 @@ export class ClusterTruth {
   }
 
   member(id: ReplicaId) {
-    return present(this.members[id - 1], "a server");
+    return present(this.run.state.members[id - 1], "a server");
   }
 
   isAlive(id: ReplicaId): boolean {
@@ -229,7 +232,7 @@ export class ClusterTruth {
         .filter((other) => other.id > id && regionOf(other.id) === regionOf(id))
         .map((other) => [id, other.id] as const),
     );
-    const shops = this.run.state.clients.map(({ id, home }) => [home, id] as const);
+    const shops = this.run.state.clients.map(({ id, home }) => [standsBeside(this.run.state, home), id] as const);
     return [...near, ...shops].filter(([a, b]) => this.isSlowLink(a, b)).length;
   }
 
@@ -264,7 +267,7 @@ export class ClusterTruth {
 
   /** The highest term first. */
   get leaders(): readonly ReplicaId[] {
-    const leading = this.members.filter(({ id }) => this.isLeading(id)).map(({ id }) => id);
+    const leading = this.run.state.members.filter(({ id }) => this.isLeading(id)).map(({ id }) => id);
     return leading.sort((a, b) => this.term(b) - this.term(a));
   }
 
@@ -330,7 +333,9 @@ export class ClusterTruth {
   /** The shops beside the servers that `words` name: "r1's and r3's shops". */
   shopsIn(words: string): readonly ClientId[] {
     const homes = idsIn(words);
-    return this.run.state.clients.filter(({ home }) => homes.includes(home)).map(({ id }) => id);
+    return this.run.state.clients
+      .filter(({ home }) => homes.includes(standsBeside(this.run.state, home)))
+      .map(({ id }) => id);
   }
 
   /** Whether a change of the shop goes to a server that does not hear it. */

@@ -1,6 +1,7 @@
 /** What the stories of a cluster with a leader claim, each looked up in the cluster itself. */
 import { modelUsedBy } from "../../src/model/client/workload.ts";
 import { type ClusterTruth, idIn, idsIn } from "./clusterTruth.ts";
+import { MEMBER_CLAIMS } from "./memberClaims.ts";
 import { type Claim, isNumber } from "./storyClaims.ts";
 
 const NAMES = "r\\d(?:(?:, | and )r\\d)*";
@@ -112,6 +113,7 @@ function leadsQuickly(t: ClusterTruth): boolean {
 }
 
 export const LED_CLAIMS: readonly Claim[] = [
+  ...MEMBER_CLAIMS,
   ...COMMON_CLAIMS,
   ...slowClaims(leadsQuickly),
   // Nobody leads.
@@ -158,7 +160,11 @@ export const LED_CLAIMS: readonly Claim[] = [
   ],
   [
     new RegExp(`^(${NAMES}) ask for votes at once$`),
-    (t, [, who = ""]) => idsIn(who).every((id) => t.member(id).status.role === "candidate"),
+    (t, [, who = ""]) => idsIn(who).every((id) => ["candidate", "preCandidate"].includes(t.member(id).status.role)),
+  ],
+  [
+    /^(r\d) asks the others whether it could win$/,
+    (t, [, who = ""]) => t.member(idIn(who)).status.role === "preCandidate",
   ],
   [/^Perhaps nobody gets enough$/, () => true],
   [/^Who (?:takes over|will it be)$/, (t) => t.leaders.every((id) => !t.isAwake(id))],

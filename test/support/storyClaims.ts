@@ -3,10 +3,11 @@
  * and the button, which has to be allowed and to do what it says.
  */
 import { assertNever, present } from "../../src/base/assert.ts";
-import { clientId, clientIds, replicaIds } from "../../src/base/ids.ts";
+import { clientId, clientIds, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
 import { after, type Micros, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { problemNow } from "../../src/model/cluster/aim.ts";
+import { remainingIn } from "../../src/model/cluster/group.ts";
 import { InlineRun } from "../../src/model/cluster/inline.ts";
 import type { Command, PersonalCommand } from "../../src/model/protocol/commands.ts";
 import {
@@ -91,6 +92,15 @@ const ORDERS: readonly (readonly [
     (command, [, who = ""]) => command.kind === "acceptWrites" && command.replicaId === idIn(who),
   ],
   [/^Make (r\d) the leader$/, (command, [, who = ""]) => command.kind === "promote" && command.replicaId === idIn(who)],
+  [/^Replace (r\d)$/, (command, [, who = ""]) => command.kind === "replaceReplica" && command.replicaId === idIn(who)],
+  [/^Remove (r\d)$/, (command, [, who = ""]) => command.kind === "removeReplica" && command.replicaId === idIn(who)],
+  [
+    /^Go on with (r\d) alone$/,
+    (command, [, who = ""]) => command.kind === "forceNewCluster" && command.replicaId === idIn(who),
+  ],
+  [/^Call off$/, (command) => command.kind === "cancelOrder"],
+  [/^Let it learn first$/, (command) => command.kind === "setRule" && command.rule === "learnersFirst"],
+  [/^Let the others ignore it$/, (command) => command.kind === "setRule" && command.on],
   [/^Heal the network$/, (command, _, t) => command.kind === "heal" && t.hasCut],
   [/^Cut (r\d) off$/, (command, [, who = ""]) => command.kind === "partition" && command.groups[0]?.[0] === idIn(who)],
   [
@@ -194,8 +204,8 @@ export function pictureOf(run: InlineRun, scriptEnd?: Micros): Frame {
 }
 
 /** Something goes wrong or is mended; most of it again and again with one server, so that it has time to matter. */
-function trouble(rng: RngState, total: number, setting: (rng: RngState) => Command): Command {
-  const ids = replicaIds(total);
+function trouble(rng: RngState, ids: readonly ReplicaId[], setting: Reading["setting"]): Command {
+  const total = ids.length;
   const id = present(ids[nextBelow(rng, total)], "a server");
   const other = present(ids[nextBelow(rng, total)], "a server");
   const near = [...ids, ...clientIds(3)].filter(() => nextChance(rng, 0.4));
@@ -213,7 +223,7 @@ function trouble(rng: RngState, total: number, setting: (rng: RngState) => Comma
     { kind: "heal" },
     { kind: "refuseWrites", replicaId: id },
     { kind: "acceptWrites", replicaId: id },
-    setting(rng),
+    setting(rng, ids),
     { kind: "corrupt", replicaId: id },
     { kind: "transfer", replicaId: other },
     { kind: "write", client, draft: { kind: "put", id: item, values, payload }, to: id },
@@ -243,7 +253,9 @@ interface Wrong {
 /** What a run is read by: how it begins, what is set while it runs, and how claims are looked up. */
 export interface Reading {
   readonly run: Pick<RunConfig, "cluster"> & Partial<Omit<RunConfig, "cluster" | "seed">>;
-  readonly setting: (rng: RngState) => Command;
+  readonly setting: (rng: RngState, present: readonly ReplicaId[]) => Command;
+  /** True if the button that replaces a server is pressed. Otherwise the one beside it is, which starts it again. */
+  readonly replaces?: boolean;
   /** What is done before anything goes wrong. */
   readonly opening?: Command;
   readonly claims: readonly Claim[];
@@ -263,12 +275,13 @@ export function situationIn(sentence: string): string {
 }
 
 /** The next commands: those of the button, or something at random. */
-function nextCommands(rng: RngState, story: Story, reading: Reading): readonly PersonalCommand[] {
-  const { run, setting, only, obeys = 0.3 } = reading;
-  const action = story.step?.action;
+function nextCommands(rng: RngState, story: Story, reading: Reading, { state }: InlineRun): readonly PersonalCommand[] {
+  const { setting, only, obeys = 0.3, replaces = false } = reading;
+  const ids = remainingIn(state).map(({ id }) => id);
+  const action = (story.step?.label.startsWith("Replace") === true && !replaces ? story.more : story.step)?.action;
   if (action?.kind === "give" && nextChance(rng, obeys)) return action.commands;
-  let drawn = trouble(rng, run.cluster.replicaCount, setting);
-  while (only !== undefined && !only.includes(drawn.kind)) drawn = trouble(rng, run.cluster.replicaCount, setting);
+  let drawn = trouble(rng, ids, setting);
+  while (only !== undefined && !only.includes(drawn.kind)) drawn = trouble(rng, ids, setting);
   return [drawn];
 }
 
@@ -322,7 +335,7 @@ export function readStories(
     run.runUntil(at);
     needs.look(run);
     if (at >= troubleAt) {
-      for (const command of nextCommands(rng, story, reading)) {
+      for (const command of nextCommands(rng, story, reading, run)) {
         if (command.kind !== "nextMessage" && problemNow(run.state, command) === undefined) run.command(command);
         needs.look(run);
       }
@@ -330,6 +343,8 @@ export function readStories(
       run.runFor(millis(10));
       troubleAt = after(at, millis(nextChance(rng, 0.5) ? 80 : 1_500));
     }
+    // The claims know names of one digit.
+    if (run.state.members.length > 9) break;
     const frame = pictureOf(run, at < (scriptEnd ?? ZERO) ? scriptEnd : undefined);
     apply({ ...frame, frame, cut: undefined });
     const state = store.getState();

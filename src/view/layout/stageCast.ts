@@ -31,7 +31,7 @@ export interface Outsider {
   readonly replicaId: ReplicaId;
   /** True for a replica that is removed and down. It is small, and is left out where it has no room. */
   readonly isSpent: boolean;
-  /** A voter of its region. */
+  /** The voter near which it should stand, such as one of its region. */
   readonly near?: ReplicaId | undefined;
 }
 
@@ -58,7 +58,9 @@ function outsidersOf({ replicas, config }: Frame, ring: readonly ReplicaId[]): r
   const all = replicas.flatMap(({ replicaId, membership, alive }): readonly Outsider[] => {
     if (ring.includes(replicaId)) return [];
     const region = config.cluster.regions.find((one) => one.replicas.includes(replicaId));
-    const near = region?.replicas.find((id) => ring.includes(id));
+    // A removed replica stays near its former place, which the next voter has now.
+    const next = membership === "removed" ? (ring.find((id) => id > replicaId) ?? ring.at(-1)) : undefined;
+    const near = region?.replicas.find((id) => ring.includes(id)) ?? next;
     return [{ replicaId, isSpent: membership === "removed" && !alive, near }];
   });
   const hidden = all.filter(({ isSpent }) => isSpent).slice(0, -MOST_SPENT);

@@ -127,7 +127,10 @@ export async function proposeRun(services: AppServices, patch: RunPatch): Promis
   const memory = isLoaded(workload.dataset)
     ? memorySentence(workload.dataset, cluster.replicaCount, cluster.searchIndex)
     : "";
-  openDialog({ kind: "newRun", change: { ...change, sentence: change.sentence + memory } });
+  openDialog({
+    kind: "newRun",
+    change: { ...change, sentence: change.sentence + memory, replicaCount: patch.replicaCount },
+  });
 }
 
 /** Begins a new run with `replicaCount` replicas and the configuration from `change`. It repeats the open scenario. */

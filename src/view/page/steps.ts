@@ -1,5 +1,5 @@
 /** Carries out the effects of the buttons that the page's texts about the run offer. */
-import { REAL_RATE } from "../layout/timeSpeed.ts";
+import { REAL_RATE, SLOW_RATE } from "../layout/timeSpeed.ts";
 import type { StoryAction } from "../words/story.ts";
 import { attempt } from "./attempt.ts";
 import { chooseMode } from "./changeCluster.ts";
@@ -15,20 +15,28 @@ import { showShard } from "./shards.ts";
 
 type Order = Extract<StoryAction, { readonly kind: "give" }>;
 
-/** Gives all commands of a button so that one undo takes them back, and plays the run, for the effect takes time. */
-async function give(services: AppServices, { commands: [first, ...more], isReal }: Order): Promise<void> {
-  const { session, store } = services;
-  const rate = isReal === true ? otherRate(services) : undefined;
-  const isSlow = rate !== undefined && rate < REAL_RATE;
-  const why = isSlow ? " At slow speed this would take long." : "";
-  const says = rate === undefined ? undefined : `${REAL_SPEED}${why}`;
-  // The speed comes first: until then the page would offer a button for it.
-  if (rate !== undefined) await session.setPlaybackRate(REAL_RATE);
-  if (!(await giveCommand(services, first, { more, says, rate }))) {
-    if (rate !== undefined) await session.setPlaybackRate(rate);
-    return;
+/** The speed at which the effect of a button can be watched, with its notice; undefined if the present one is right. */
+function speedFor(services: AppServices, { isReal, isSlow }: Order) {
+  const { playbackRate } = services.store.getState();
+  if (isSlow === true && playbackRate > 2 * SLOW_RATE) {
+    return { next: SLOW_RATE, says: "Time runs slowly now. At real speed this is over in a moment." };
   }
-  if (!store.getState().playing) await session.play();
+  if (isReal !== true || otherRate(services) === undefined) return undefined;
+  const why = playbackRate < REAL_RATE ? " At slow speed this would take long." : "";
+  return { next: REAL_RATE, says: `${REAL_SPEED}${why}` };
+}
+
+/** Gives all commands of a button so that one undo takes them back, at the speed that it asks for. False if refused. */
+export async function giveAtSpeed(services: AppServices, order: Order): Promise<boolean> {
+  const { session, store } = services;
+  const [first, ...more] = order.commands;
+  const { next, says } = speedFor(services, order) ?? {};
+  const rate = next === undefined ? undefined : store.getState().playbackRate;
+  // The speed comes first: until then the page would offer a button for it.
+  if (next !== undefined) await session.setPlaybackRate(next);
+  const isTaken = await giveCommand(services, first, { more, says, rate });
+  if (!isTaken && rate !== undefined) await session.setPlaybackRate(rate);
+  return isTaken;
 }
 
 /** Searches, on a replica that lacks it, for items similar to the product that was saved in an event. */
@@ -47,7 +55,9 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
   const { session, store } = services;
   switch (action.kind) {
     case "give":
-      return await give(services, action);
+      // The effect takes time, so the run plays.
+      if ((await giveAtSpeed(services, action)) && !store.getState().playing) await session.play();
+      return;
     case "choose":
       return await chooseMode(services, action.mode);
     case "again":

@@ -5,6 +5,7 @@ import type { CommandOutcome } from "../../model/protocol/session.ts";
 import { type GivenCommand, leavesFuture } from "../store/branches.ts";
 import { commandName } from "../store/commandWords.ts";
 import { adaptedCommand, nameOfGiven, type PlacedCommand, remarkOn } from "../store/machineCommands.ts";
+import { crowdProblem } from "../store/roster.ts";
 import type { AppServices } from "./services.ts";
 
 interface GivenBesides {
@@ -33,6 +34,8 @@ export async function tryCommand(
     const { command: own, shard } = placedOf(given);
     return session.command(own, shard);
   };
+  const crowded = [command, ...more].map((one) => crowdProblem(frames.latest?.replicas ?? [], one)).find(Boolean);
+  if (crowded !== undefined) return { taken: false, problem: { field: "replicaId", message: crowded } };
   const { inputs: before } = await session.inputs();
   const outcome = await give(command);
   if (!outcome.taken) return outcome;

@@ -78,6 +78,8 @@ export type AppliedTheme = "light" | "dark";
 
 /** Another run that a change would start. A dialog shows it for confirmation. */
 export interface RunChange {
+  /** The number of replicas that was asked for. The open run may get it too, by a change of members. */
+  readonly replicaCount?: number | undefined;
   readonly sentence: string;
   readonly inputs: RunInputs;
   readonly at: Micros;

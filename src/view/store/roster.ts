@@ -3,7 +3,8 @@
  * first: {@link configAtFirst}. Which are present, as members or not: {@link frameNow}. Who votes now: {@link votersAmong}.
  */
 import { type Address, isClient, type ReplicaId } from "../../base/ids.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { PersonalCommand } from "../../model/protocol/commands.ts";
+import { MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
 import type { Frame, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { clusterOfSize } from "../../model/protocol/inForce.ts";
 import { firstMembers, type Members, type Membership } from "../../model/protocol/members.ts";
@@ -71,4 +72,17 @@ export function configForNewRun(facts: {
   readonly group: { readonly atFirst: RunConfig } | undefined;
 }): RunConfig | undefined {
   return facts.group?.atFirst ?? facts.config;
+}
+
+/** The reason why the page does not take a command that would give the group too many members; undefined otherwise. */
+export function crowdProblem(
+  replicas: readonly (Placed & { readonly replicaId: ReplicaId })[],
+  command: PersonalCommand,
+): string | undefined {
+  const members = replicas.filter(({ membership }) => membership !== "removed" && membership !== "left");
+  const isNew = (id: ReplicaId) => members.every(({ replicaId }) => replicaId !== id);
+  const isOne = command.kind === "addReplica" || command.kind === "replaceReplica";
+  const joining = command.kind === "changeMembers" ? command.voters.filter(isNew).length : Number(isOne);
+  if (joining === 0 || members.length + joining <= MAX_INTERFACE_REPLICAS) return undefined;
+  return `The page takes ${MAX_INTERFACE_REPLICAS} servers at a time. Remove one first.`;
 }

@@ -148,7 +148,7 @@ function datasetWords(dataset: DatasetName): string {
 }
 
 function changedPart(config: RunConfig, { replicaCount, seed, dataset }: RunPatch): string {
-  if (replicaCount !== undefined && replicaCount !== config.cluster.replicaCount) return replicasWords(replicaCount);
+  if (replicaCount !== undefined) return replicasWords(replicaCount);
   if (dataset !== undefined && !isSame(dataset, config.workload.dataset)) return datasetWords(dataset);
   return `seed ${seed ?? config.seed}`;
 }

@@ -2,17 +2,18 @@
 
 import { nameOf } from "../../base/ids.ts";
 import { withCapital } from "../../base/wording.ts";
+import { MAX_INTERFACE_REPLICAS } from "../../model/protocol/config.ts";
 import type { Leadership } from "../../model/protocol/frame.ts";
 import { isConnected } from "../store/clusterShape.ts";
 import { list } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { oldAnswer, shortage, whenBack } from "./leaders.ts";
-import { election, takesAway } from "./past.ts";
+import { election, takesAway, wasDone } from "./past.ts";
 import { remedyFor } from "./remedy.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
 import { canSave, copiesOf, isAwake, neededBy, reachOf, type Situation } from "./situation.ts";
-import { accepting, explaining } from "./steps.ts";
+import { accepting, explaining, replacing, starting } from "./steps.ts";
 import {
   copies,
   fittingSentence,
@@ -101,17 +102,23 @@ function tookOver(
   const won = election(past, leader.replicaId);
   if (past.done.some(({ command, event }) => takesAway(command) && event.sequence > (won?.sequence ?? 0)))
     return undefined;
-  // The settings may have changed since it died.
+  // The settings and the number of voters may have changed since it died.
   const { needed = majority } = former;
   return {
     sentence: `${nameOf(leader.replicaId)} took over. Nothing is lost.`,
     readsLogs: true,
     ...(won === undefined ? {} : { more: explaining(`Why ${nameOf(leader.replicaId)}?`, won) }),
     reason:
-      needed >= majority
+      needed >= majority || (facts.group !== undefined && needed > 1)
         ? "Each saved change had a copy on another server."
         : `That was luck: ${nameOf(before.replicaId)} said “saved” before ${needed === 1 ? "others" : "most"} had a copy.`,
   };
+}
+
+/** True if the page has room for one more server, and the others can agree to it now. */
+function canReplace({ facts, situation }: StoryScene): boolean {
+  const { alive, majority, total } = situation;
+  return alive.length >= majority && total < MAX_INTERFACE_REPLICAS && (facts.group?.orders.length ?? 0) === 0;
 }
 
 /** The story of a cluster in which `leader` continues without some of the servers; undefined if no server is absent. */
@@ -133,9 +140,24 @@ export function withoutSome(scene: StoryScene, leader: ReplicaSummary): Story | 
   const [first] = away.cutOff;
   const old = first === undefined ? undefined : oldAnswer(scene, first);
   if (old !== undefined) return old;
-  const told = tookOver(scene, leader) ?? {
-    sentence: fittingSentence(`${words}. Saving goes on.`, `${many}. Saving goes on.`),
-    reason: whyItGoesOn(scene, leader),
+  const chosen = tookOver(scene, leader);
+  const goesOn = fittingSentence(`${words}. Saving goes on.`, `${many}. Saving goes on.`);
+  const told = chosen ?? { sentence: goesOn, reason: whyItGoesOn(scene, leader) };
+  const [dead] = away.dead;
+  // The guided story starts its dead leader again. Until that was tried, it stays the next step.
+  const isGuided = chosen !== undefined && !wasDone(scene.past, ({ kind }) => kind === "restart") && !scene.facts.group;
+  if (dead === undefined || absent > away.dead.length || isGuided || !canReplace(scene))
+    return { ...told, ...whatNext(scene, away) };
+  const { replicaId: about } = dead;
+  const isLast =
+    chosen === undefined && situation.alive.length === neededBy(situation, leader) && situation.alive.length > 1;
+  const lastWords = `${namesOf(situation.alive)} save. If one more dies, nobody does.`;
+  return {
+    ...told,
+    ...(isLast ? { sentence: fittingSentence(lastWords, goesOn) } : {}),
+    more: starting(about),
+    about,
+    question: `What if ${nameOf(about)} never comes back?`,
+    step: replacing(about),
   };
-  return { ...told, ...whatNext(scene, away) };
 }

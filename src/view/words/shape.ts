@@ -9,11 +9,12 @@ import type { ViewState } from "../store/viewStore.ts";
 
 /** The effect of a story's button. `view/page/steps.ts` carries it out. */
 export type StoryAction =
-  /** Gives commands, which a single undo takes back. With `isReal` the run then plays at real speed. */
+  /** Gives commands, which a single undo takes back. The run then plays at real speed, or slowly, if a flag says so. */
   | {
       readonly kind: "give";
       readonly commands: readonly [PersonalCommand, ...PersonalCommand[]];
       readonly isReal?: true;
+      readonly isSlow?: true;
     }
   /** Changes to another kind of store. If the open run cannot do that, a new run repeats its commands there. */
   | { readonly kind: "choose"; readonly mode: ReplicationMode }

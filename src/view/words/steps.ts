@@ -20,6 +20,37 @@ function orderingAtRealSpeed(label: string, ...commands: Commands): Step {
   return { label, action: { kind: "give", commands, isReal: true } };
 }
 
+/** A button for a change of members. A copy takes a tenth of a second, so the run then plays slowly. */
+export function changingMembers(label: string, ...commands: Commands): Step {
+  return { label, action: { kind: "give", commands, isSlow: true } };
+}
+
+/** A button that lets a new server take the place of this one. A leader hands over before it leaves. */
+export function replacing(replicaId: ReplicaId): Step {
+  return changingMembers(`Replace ${nameOf(replicaId)}`, { kind: "replaceReplica", replicaId, handOver: true });
+}
+
+/** A button that removes a server from its group. */
+export function removing(replicaId: ReplicaId): Step {
+  return changingMembers(`Remove ${nameOf(replicaId)}`, { kind: "removeReplica", replicaId });
+}
+
+/** A button that takes an order back. */
+export function callingOff(order: number): Step {
+  return ordering("Call off", { kind: "cancelOrder", order });
+}
+
+/** A button that makes one server the whole group, as a last resort. */
+export function goingOnAlone(replicaId: ReplicaId): Step {
+  return ordering(`Go on with ${nameOf(replicaId)} alone`, { kind: "forceNewCluster", replicaId });
+}
+
+/** A button for the two rules with which servers that hear a leader take no notice of one that asks for votes. */
+export function ignoringCandidates(): Step {
+  const on = (rule: "preVote" | "checkQuorum") => ({ kind: "setRule", rule, on: true }) as const;
+  return ordering("Let the others ignore it", on("checkQuorum"), on("preVote"));
+}
+
 /** A button that kills a server. */
 export function killing(replicaId: ReplicaId, label = `Kill ${nameOf(replicaId)}`): Step {
   return ordering(label, killOf(replicaId));

@@ -8,7 +8,9 @@ import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { nprobeWords } from "../store/commandWords.ts";
 import { plural } from "../store/format.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import { changedStory } from "./changed.ts";
 import { ledStory } from "./led.ts";
+import { changeStory } from "./members.ts";
 import { type StoryScene, storyScene } from "./scene.ts";
 import type { Story, StoryFacts } from "./shape.ts";
 import { unledStory } from "./unled.ts";
@@ -74,5 +76,5 @@ function storyFrom(facts: StoryFacts): Story {
   if (isComputed(facts)) return COMPUTING;
   if (facts.store !== undefined) return ofStore(facts.store);
   const scene = storyScene(facts, config);
-  return STORIES[kindOfCluster(config.cluster)](scene);
+  return changeStory(scene) ?? changedStory(scene) ?? STORIES[kindOfCluster(config.cluster)](scene);
 }

@@ -8,8 +8,8 @@ import {
   nameOf,
   type ReplicaId,
 } from "../../base/ids.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { requiredCopies } from "../../model/protocol/inForce.ts";
+import { type ClusterConfig, kindOfCluster } from "../../model/protocol/config.ts";
+import { asksBeforeWriting, quorumAmong, requiredCopies } from "../../model/protocol/inForce.ts";
 import { count, countWord, list, names } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runFacts.ts";
 
@@ -109,4 +109,21 @@ export function keepsEnough(config: ClusterConfig): boolean {
 export function shopsOf(replicaId: ReplicaId, clients: readonly ClientSummary[]): readonly ClientSummary[] {
   const own = clients.filter(({ home }) => home === replicaId);
   return own.length > 0 ? own : clients.slice(0, 1);
+}
+
+/** Number of servers that must work, of so many voters, so that saving goes on whichever of the others dies. */
+export function mustAnswer(config: ClusterConfig, voters: number): number {
+  const needed = config.mode === "synchronous" && config.synchronousDegrades ? 1 : requiredCopies(config, voters);
+  if (kindOfCluster(config) === "led") return Math.max(needed, majorityOf(voters));
+  return asksBeforeWriting(config) ? Math.max(needed, quorumAmong(config, config.readQuorum, voters)) : needed;
+}
+
+/** A sentence such as "Of four, three must answer." */
+export function answerShare(voters: number, needed: number): string {
+  return voters === 1 ? "One server keeps everything." : `Of ${numberWord(voters)}, ${numberWord(needed)} must answer.`;
+}
+
+/** The number of servers that may die, in words: "none may die", "one may die". */
+export function mayDie(spare: number): string {
+  return `${spare === 0 ? "none" : numberWord(spare)} may die`;
 }

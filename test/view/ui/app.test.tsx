@@ -87,8 +87,8 @@ describe("the bar", () => {
   it("says what another N begins before it begins", async () => {
     const { user, session } = await renderApp();
     await user.selectOptions(screen.getByRole("combobox", { name: "N, replicas" }), "5");
-    const dialog = await screen.findByRole("dialog", { name: "Start another run?" });
-    expect(dialog).toHaveAccessibleDescription(/with 5 replicas; this one is kept, and Undo brings it back/);
+    const anew = await screen.findByRole("button", { name: "From the beginning" });
+    expect(anew).toHaveAccessibleDescription(/with 5 replicas; this one is kept, and Undo brings it back/);
     expect(session.commands).toEqual([]);
   });
 

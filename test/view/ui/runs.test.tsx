@@ -18,10 +18,10 @@ describe("changing what a run is made of", () => {
   it("starts a run with other replicas after one sentence, at virtual 5 s and the same speed", async () => {
     const { user, session } = await withSettings();
     await user.selectOptions(screen.getByRole("combobox", { name: "Replicas" }), "5");
-    const dialog = within(await screen.findByRole("dialog", { name: "Start another run?" }));
+    const dialog = within(await screen.findByRole("dialog", { name: "Five servers: from when?" }));
     expect(dialog.getByText(/with 5 replicas; this one is kept/)).toBeVisible();
     expect(session.opened).toEqual([]);
-    await user.click(dialog.getByRole("button", { name: "Start it" }));
+    await user.click(dialog.getByRole("button", { name: "From the beginning" }));
     await waitFor(() => expect(session.opened).toHaveLength(1));
     expect(session.opened[0]).toMatchObject({
       at: seconds(5),
@@ -29,6 +29,18 @@ describe("changing what a run is made of", () => {
     });
     expect(session.rates).toEqual([0.05]);
     expect(session.frame.playing).toBe(true);
+  });
+
+  it("gives the open run other replicas from now on, after saying what that costs", async () => {
+    const { user, session } = await withSettings();
+    await user.selectOptions(screen.getByRole("combobox", { name: "Replicas" }), "4");
+    const now = await screen.findByRole("button", { name: "From now on" });
+    expect(now).toHaveAccessibleDescription(
+      "r4 joins while this run goes on. Of four, three must answer. One may die, as now.",
+    );
+    await user.click(now);
+    await waitFor(() => expect(session.commands).toEqual([{ kind: "changeMembers", voters: [1, 2, 3, 4] }]));
+    expect(session.opened).toEqual([]);
   });
 
   it("leaves the run alone when the person keeps it", async () => {

@@ -320,10 +320,11 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     "a follower is down",
     without(3),
     [
-      "r3 is down. Saving goes on.",
+      "r1 and r2 save. If one more dies, nobody does.",
       "A change needs two copies, and two servers can keep them.",
-      "What does r3 know when it comes back?",
-      "[Start r3 again]",
+      "Start r3 again",
+      "What if r3 never comes back?",
+      "[Replace r3]",
     ],
   ],
   [
@@ -393,10 +394,11 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
       clients: [aClient(c1, r1, { writesTo: [r1] }), aClient(c2, r2, { writesTo: [r2] })],
     }),
     [
-      "r1 is down. Saving goes on.",
+      "r2 and r3 save. If one more dies, nobody does.",
       "r1's shop waits for an answer, and then asks another server.",
-      "What does r1 know when it comes back?",
-      "[Start r1 again]",
+      "Start r1 again",
+      "What if r1 never comes back?",
+      "[Replace r1]",
     ],
   ],
   [

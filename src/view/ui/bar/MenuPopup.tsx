@@ -1,8 +1,12 @@
 /** The menu with all actions that are not needed all the time, and the choice of the theme. */
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
+import { useShallow } from "zustand/react/shallow";
+import { groupEntries } from "../../page/memberEntries.ts";
+import { isAsking } from "../../store/course.ts";
 import type { ThemeChoice } from "../../store/interfaceState.ts";
 import { useServices, useView } from "../appContext.ts";
+import { EntryWords } from "../controls/EntryWords.tsx";
 import { MoreItem } from "../controls/MoreItem.tsx";
 import type { PopupProps } from "../controls/PopupButton.tsx";
 import { ActionItems, CheckItem, PopupMenu } from "../controls/PopupMenu.tsx";
@@ -31,6 +35,18 @@ function ThemeItems() {
       ))}
     </Menu.RadioGroup>
   );
+}
+
+/** The entries that change the members of the group, each with its cost. */
+function GroupItems() {
+  const services = useServices();
+  const facts = useView(useShallow(({ config, group, replicas, store }) => ({ config, group, replicas, store })));
+  const isHeld = useView((state) => state.failure !== undefined || isAsking(state));
+  return groupEntries(facts).map(({ id, name, note, perform }) => (
+    <Menu.Item key={id} className="menu-item" disabled={isHeld} onClick={() => void perform(services)}>
+      <EntryWords name={name} note={note} />
+    </Menu.Item>
+  ));
 }
 
 /** The switch for single-letter shortcuts. */
@@ -63,6 +79,7 @@ export default function MenuPopup(props: PopupProps) {
       <ActionItems ids={first} />
       {first.length === 0 ? null : <Menu.Separator className="menu-line" />}
       <ActionItems ids={["killLeader", "partition", "heal", "gameDay"]} />
+      <GroupItems />
       <Menu.Separator className="menu-line" />
       <MoreItem>
         <ActionItems ids={OTHERS.filter((id) => !first.includes(id))} />

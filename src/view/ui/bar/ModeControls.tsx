@@ -104,12 +104,12 @@ function answersWords(readQuorum: number): string {
   return readQuorum === 1 ? "one answer" : `${readQuorum} answers`;
 }
 
-/** The list for N, the number of replicas. Another number needs a new run, which a dialog suggests first. */
+/** The list for N, the number of replicas. A dialog asks whether another number holds from now on. */
 function ReplicaCount({ replicaCount }: Pick<ClusterConfig, "replicaCount">) {
   const services = useServices();
   return (
     <span className="row">
-      <Tip text="N: replicas of the cluster. Another number begins the same story anew; that is said first, and can be undone.">
+      <Tip text="N: replicas of the cluster. Another number holds from now on, or from the beginning; you are asked which.">
         <button type="button" className="tip-sign" aria-label="What N means">
           N
         </button>

@@ -1,7 +1,12 @@
+import { useId } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { withCapital } from "../../../base/wording.ts";
+import { type MemberEntry, resizeEntry } from "../../page/memberEntries.ts";
 import { confirmRun, startRun } from "../../page/runChanges.ts";
 import type { RunChange } from "../../store/interfaceState.ts";
 import { configForNewRun } from "../../store/roster.ts";
 import { OPENING_INSTANT, patchedRun } from "../../store/runChange.ts";
+import { servers } from "../../words/wording.ts";
 import { useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SeedForm } from "../panels/settings/RunSection.tsx";
@@ -48,11 +53,40 @@ export function SeedDialog({ onClose }: ClosableProps) {
   );
 }
 
-/** Asks the person before a change that needs another run. */
+/** One of the ways to another number of servers: a button, and what it does. */
+function Way({ name, note, onChoose }: Pick<MemberEntry, "name" | "note"> & { readonly onChoose: () => void }) {
+  const id = useId();
+  return (
+    <div className="rows gap-1 starts">
+      <button type="button" className="button" aria-describedby={id} onClick={onChoose}>
+        {name}
+      </button>
+      <p id={id}>{note}</p>
+    </div>
+  );
+}
+
+/** Asks the person before a change that needs another run. The open run can get another number of servers too. */
 export function NewRunDialog({ change, onClose }: ClosableProps & { readonly change: RunChange }) {
   const services = useServices();
+  const facts = useView(useShallow(({ config, group, replicas, store }) => ({ config, group, replicas, store })));
+  const { replicaCount: count, sentence } = change;
+  const resize =
+    count === undefined ? undefined : resizeEntry(facts, count, services.frames.latest?.replicas.length ?? 0);
+  if (count !== undefined && resize !== undefined) {
+    const now = () => {
+      onClose();
+      void resize.perform(services);
+    };
+    return (
+      <DialogFrame title={`${withCapital(servers(count))}: from when?`} onClose={onClose}>
+        <Way name={resize.name} note={resize.note} onChoose={now} />
+        <Way name="From the beginning" note={sentence} onChoose={() => void confirmRun(services, change)} />
+      </DialogFrame>
+    );
+  }
   return (
-    <DialogFrame title="Start another run?" description={change.sentence} onClose={onClose}>
+    <DialogFrame title="Start another run?" description={sentence} onClose={onClose}>
       <div className="line wrap last">
         <button type="button" className="button" onClick={onClose}>
           Keep this one

@@ -1,5 +1,5 @@
 /** The marks of members on the stage: how far a newcomer is, and the voters that answer a leader. */
-import { majorityOf } from "../../../base/ids.ts";
+import { majorityOf, nameOf } from "../../../base/ids.ts";
 import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { electoratesOf } from "../../../model/protocol/members.ts";
 import type { PeerProgress } from "../../../model/protocol/step.ts";
@@ -22,12 +22,23 @@ export function apartOf(replica: ReplicaFrame, progress: readonly PeerProgress[]
   const { replicaId, membership, alive, status } = replica;
   if (hasVote(replica)) return undefined;
   if (membership === "removed") {
-    return { isRemoved: true, words: "removed", spoken: alive ? "removed, and does not know it" : "removed", share: 0 };
+    return {
+      isRemoved: true,
+      words: `${nameOf(replicaId)} removed`,
+      spoken: alive ? "removed, and does not know it" : "removed",
+      share: 0,
+    };
   }
   const sending = progress.find((peer) => peer.replicaId === replicaId && peer.state === "snapshot");
   const { snapshotSent: sent = 0, snapshotTotal: total = 0 } = sending ?? {};
   const state = membership === "learner" ? "no vote yet" : "joins";
-  if (total === 0) return { isRemoved: false, words: state, spoken: state, share: status.vectorCount > 0 ? 1 : 0 };
+  if (total === 0)
+    return {
+      isRemoved: false,
+      words: state,
+      spoken: state,
+      share: status.fetched?.share ?? Math.sign(status.vectorCount),
+    };
   const words = `${count(sent)} of ${count(total)}`;
   return { isRemoved: false, words, spoken: `${state}, has ${words} items`, share: sent / total };
 }
@@ -48,12 +59,13 @@ export function voterRows(replica: ReplicaFrame, frame: Frame, ids: readonly num
   }));
 }
 
-/** The voters that a leader has heard within an election timeout; empty for others, and before the first order. */
+/** The running voters that a leader has heard within an election timeout; empty for others, and before the first order. */
 export function answeringRows(replica: ReplicaFrame, frame: Frame): readonly VoterRow[] {
   const { replicaId, alive, status } = replica;
   if (frame.group === undefined || !alive || status.role !== "leader") return [];
   const since = frame.virtualNow - frame.config.cluster.electionTimeout.max;
-  const heard = status.progress.filter(({ heardAt }) => heardAt !== undefined && heardAt >= since);
+  const isUp = (id: number) => frame.replicas.some((one) => one.replicaId === id && one.alive);
+  const heard = status.progress.filter((peer) => (peer.heardAt ?? -Infinity) >= since && isUp(peer.replicaId));
   return voterRows(replica, frame, [replicaId, ...heard.map((peer) => peer.replicaId)]);
 }
 

@@ -132,7 +132,9 @@ export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow
   const isComplete = cluster.complete.includes(replica);
   const unapplied =
     isComplete && replica.alive && replica.lagEntries > 0 ? `${count(replica.lagEntries)} not applied` : "";
-  const isBehind = replica.alive && !isComplete && replica.lag >= (shape === "leader" ? STUCK : SHORTEST_LAG);
+  // A newcomer lacks entries from before it existed. That is no lag.
+  const mayLag = !isComplete && apart === undefined;
+  const isBehind = replica.alive && mayLag && replica.lag >= (shape === "leader" ? STUCK : SHORTEST_LAG);
   const lag = isBehind ? duration(replica.lag) : "";
   const stands = shape === "candidate" && status.role === "candidate";
   const faults = machineFaultsOf(replica);
@@ -160,7 +162,7 @@ export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow
     owedByDead: cluster.leader === undefined,
     lag,
     unapplied,
-    late: !isComplete && replica.lag >= (replica.alive ? LONG_LAG : SHORTEST_LAG) ? duration(replica.lag) : "",
+    late: mayLag && replica.lag >= (replica.alive ? LONG_LAG : SHORTEST_LAG) ? duration(replica.lag) : "",
     faults,
     accessibleName: [named, ...ofMembers].join(", "),
   };
@@ -210,6 +212,7 @@ function noteOf(replica: ReplicaFrame, cluster: Cluster): ReplicaNote {
     const { snapshotSent: sent, snapshotTotal: total } = snapshot;
     return { kind: "snapshot", text: `snapshot, ${count(sent)} of ${count(total)}`, share: sent / total };
   }
+  if (status.commitIndex < 0) return { kind: "plain", text: "waits for a snapshot" };
   return { kind: "plain", text: `commit ${count(status.commitIndex)} · ${count(status.vectorCount)} vectors` };
 }
 

@@ -37,6 +37,7 @@ export function plainWords(story: ReplicaStory, facts: PlainFacts): CardWords {
       loss,
       { text: late, look: "late small" },
       { text: depth, look: "faint small" },
+      { text: story.answering.length === 1 ? `needs ${story.answering[0]?.needed}` : "", look: "faint small" },
     ],
     cells: hasQueue ? (depth === "" ? "queue" : "") : "log",
     note: hasGoneLine ? [goneWord(story.name, gone, false)] : [],
@@ -98,7 +99,7 @@ export function wholeWords(story: ReplicaStory, facts: WholeFacts): CardWords {
   const squares = answering.length === 0 ? undefined : rowSigns(answering, facts.isTerse ? 52 : 84, 20);
   return {
     title: [
-      { text: story.name, look: "stage-name" },
+      { text: apart?.isRemoved ? "" : story.name, look: "stage-name" },
       { text: "", signs: squares },
       { text: apart?.words ?? (isLate ? "" : titleState(story, facts)), look: "quiet small" },
       { text: isLate ? lag : "", look: "stage-badge" },

@@ -8,6 +8,7 @@ import type { Frame } from "../../../model/protocol/frame.ts";
 import type { ReplicaSummary, Selection, ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 import type { FigureTarget } from "../behaviours/figureKeys.ts";
+import { EntryWords } from "../controls/EntryWords.tsx";
 import { FirstItem } from "../controls/FirstItem.tsx";
 import { MoreItem } from "../controls/MoreItem.tsx";
 import { useMedia } from "../useMedia.ts";
@@ -59,10 +60,11 @@ export default function FigureMenu({ target, isOpen, onClose }: FigureMenuProps)
   const { store, frames } = useServices();
   // The menu entries depend only on these parts of the state, so React renders again only when one of them changes.
   useView(
-    useShallow(({ replicas, cuts, config, clients, playing }) => ({
+    useShallow(({ replicas, cuts, config, group, clients, playing }) => ({
       states: replicas.map(menuStateOf).join(),
       cuts,
       config,
+      group,
       clients,
       playing,
     })),
@@ -154,12 +156,12 @@ function menuStateOf({ replicaId, alive, role, conditions }: ReplicaSummary): st
 
 const ITEM = "menu-item apart breaks";
 
-function EntryItem({ entry: { name, key, choices, perform } }: { readonly entry: MenuEntry }) {
+function EntryItem({ entry: { name, note, key, choices, perform } }: { readonly entry: MenuEntry }) {
   const services = useServices();
   if (choices === undefined || choices.length === 0) {
     return (
       <Menu.Item className={ITEM} disabled={choices !== undefined} onClick={() => void perform?.(services)}>
-        {name}
+        <EntryWords name={name} note={note} />
         {key === undefined ? null : (
           <span className="menu-item-key faint" aria-hidden="true">
             {key}

@@ -88,6 +88,18 @@ const MARKS: Readonly<Record<Exclude<LegendMark, PeerMark>, { readonly name: str
       </>
     ),
   },
+  members: {
+    name: "change of members",
+    sign: (
+      <g className="stage-cell" data-state="committed">
+        <rect x={-8} y={-9} width={16} height={18} rx={16} />
+      </g>
+    ),
+  },
+  voters: {
+    name: "voters that answer, and the majority",
+    sign: <path className="filled" d="M-10-3h6v6h-6zM-3-3h6v6h-6zM6-8h2v16h-2z" />,
+  },
   folded: { name: "left out", sign: <path className="quiet" d="M-1.5-9l3 4.5l-3 4.5l3 4.5l-3 4.5" /> },
   traffic: { name: "messages a virtual second", sign: <path className="faint" strokeWidth={6} d="M-10 0H10" /> },
 };

@@ -3,6 +3,7 @@ import type { Micros } from "../../../base/units.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
 import { isUnderWay } from "../../layout/flights.ts";
+import { frameNow } from "../../store/roster.ts";
 import { leftOutWords } from "../../store/stripWords.ts";
 import { stageHues } from "../draw/hues.ts";
 import { flightHue } from "../draw/writerHues.ts";
@@ -20,6 +21,8 @@ export type LegendMark =
   | "owed"
   | "dropped"
   | "doomed"
+  | "voters"
+  | "members"
   | "folded"
   | "traffic";
 
@@ -99,7 +102,7 @@ export function legendEntriesOf(
 
 /** The marks of problems, then those of the log itself. */
 function marksOf(frame: Frame, tooQuick: boolean): readonly LegendMark[] {
-  const { replicas } = frame;
+  const { replicas } = frameNow(frame);
   const hasLeader = replicas.some((replica) => replica.alive && replica.status.role === "leader");
   const marks: LegendMark[] = [];
   if (tooQuick) marks.push("traffic");
@@ -110,6 +113,8 @@ function marksOf(frame: Frame, tooQuick: boolean): readonly LegendMark[] {
   if (replicas.some(({ alive, status, queueDepth }) => alive && status.role === "follower" && queueDepth > 0)) {
     marks.push(hasLeader ? "waiting" : "owed");
   }
+  if (frame.group !== undefined && hasLeader) marks.push("voters");
+  if (replicas.some(({ strip }) => strip.some(({ voters }) => voters !== undefined))) marks.push("members");
   if (termsOfCells(frame, "appended").length > 0) marks.push("appended");
   if (termsOfCells(frame, "committed").length > 0) marks.push("committed");
   marks.push("commit", "applied");

@@ -9,6 +9,8 @@ import type { AppServices } from "../appContext.ts";
 export interface MenuEntry {
   readonly id: string;
   readonly name: string;
+  /** The cost of the entry, in a second line. */
+  readonly note?: string | undefined;
   /** The keyboard shortcut with the same effect, if there is one. */
   readonly key?: string;
   /** True for an entry that few people need. A phone shows a group of these only on request. */

@@ -6,8 +6,10 @@ import { type Micros, millis, seconds, ZERO } from "../../../base/units.ts";
 import { killOf } from "../../../model/protocol/commands.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { hasWindows, openServerWindow, searchNow } from "../../page/customer.ts";
+import { memberEntries } from "../../page/memberEntries.ts";
 import { leadFrom } from "../../page/runChanges.ts";
 import { type KindWords, kindWordsOf } from "../../store/kindWords.ts";
+import { hasVote } from "../../store/roster.ts";
 import type { ReplicaSummary, ViewState } from "../../store/viewStore.ts";
 import { whyDoomed } from "./doomed.ts";
 import {
@@ -49,11 +51,15 @@ export function replicaEntries(replicaId: ReplicaId, state: ViewState, frame: Fr
     name: "Write here",
     perform: (services) => writeHere(services, replicaId),
   };
-  const using = replica?.alive === true && state.clients.length > 0 ? [writing, looking] : [looking];
+  const using =
+    replica?.alive === true && hasVote(replica) && state.clients.length > 0 ? [writing, looking] : [looking];
   const faults =
     replica === undefined ? [] : [machineEntries(replica, kindWordsOf(state)), leadingEntries(replica, state)];
   const rare = faults.map((group) => group.map((entry) => ({ ...entry, isRare: true })));
-  return [breaking, ...rare, [...using, ...whyDoomed(replicaId, state, frame)], ...healingEntries(state)].filter(
+  const changing = replica === undefined ? [] : memberEntries(replica, state);
+  // A server that is down is most often replaced.
+  const first = replica?.alive === false ? [changing, breaking] : [breaking, changing];
+  return [...first, ...rare, [...using, ...whyDoomed(replicaId, state, frame)], ...healingEntries(state)].filter(
     (group) => group.length > 0,
   );
 }
@@ -137,14 +143,17 @@ export function clockEntries(replicaId: ReplicaId): readonly MenuEntry[] {
  * Entries that make a replica the leader: by a transfer from the present leader, without an election (which can result
  * in two leaders), or from the beginning of the run.
  */
-function leadingEntries({ replicaId, alive, role }: ReplicaSummary, { config, replicas }: ViewState): MenuGroup {
-  if (!alive || role === "leader" || role === "peer") return [];
+function leadingEntries(replica: ReplicaSummary, { config, replicas, group }: ViewState): MenuGroup {
+  const { replicaId, alive, role } = replica;
+  if (!alive || !hasVote(replica) || role === "leader" || role === "peer") return [];
   const who = nameOf(replicaId);
   const promoting = ordering("promote", "Promote without an election", { kind: "promote", replicaId });
   const handing = ordering("transfer", `Hand leadership over to ${who}`, { kind: "transfer", replicaId });
   const now = replicas.some((other) => other.alive && other.role === "leader") ? [handing, promoting] : [promoting];
   const region = config?.cluster.regions.find(({ replicas }) => replicas.includes(replicaId));
   if (config === undefined || region === undefined || config.cluster.initialLeader === replicaId) return now;
+  // Only a replica of the beginning can have led from there.
+  if (group !== undefined && replicaId > group.atFirst.cluster.replicaCount) return now;
   const { name } = region;
   const isThere = region.replicas.some((id) => id === config.cluster.initialLeader);
   const leading: MenuEntry = {

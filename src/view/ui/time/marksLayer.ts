@@ -213,7 +213,8 @@ function shape(
   const { filled, stroked, cross } = MARK_SHAPES[chief.kind];
   const alike = marks.filter((mark) => mark.kind === chief.kind).length;
   const count = alike > 1 && after > 34 ? `×${alike}` : "";
-  const word = chief.label ?? MARK_WORDS[chief.kind];
+  // The label of one change of members is not true of several.
+  const word = (chief.kind === "members" && alike > 1 ? undefined : chief.label) ?? MARK_WORDS[chief.kind];
   const needed = 24 + LETTER * (word.length + count.length + 1);
   // If the word would extend beyond the end of the axis, it is on the left of its mark.
   const isLeft = width - x < needed;

@@ -79,7 +79,9 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
       <p className="note">{KIND_WORDS[kindOfCluster(config.cluster)].survives(replicaCount)}</p>
       <DatasetField dataset={config.workload.dataset} />
       <SeedForm seed={config.seed} onSeed={(seed) => void proposeRun(services, { seed })} />
-      <p className="note">Each of the three starts another run; undo brings this one back.</p>
+      <p className="note">
+        Each of the three starts another run; undo brings this one back. Replicas can also change from now on.
+      </p>
       {canUndo || canRedo ? (
         <div className="buttons">
           <button type="button" className="button" {...pressable(canUndo, () => void undoRun(services))}>

@@ -10,6 +10,7 @@ import { EmbeddingSection } from "./EmbeddingSection.tsx";
 import { IndexSection } from "./IndexSection.tsx";
 import { LeaderlessSection } from "./LeaderlessSection.tsx";
 import { LinkSection } from "./LinkSection.tsx";
+import { MemberSection } from "./MemberSection.tsx";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import { QualityFields } from "./QualityFields.tsx";
 import { NETWORK_SCOPE } from "./quality.ts";
@@ -86,6 +87,7 @@ export default function SettingsPanel() {
       {Own.Reads === undefined ? null : <Own.Reads cluster={config.cluster} config={config} />}
       <IndexSection config={config} />
       <EmbeddingSection config={config} />
+      <MemberSection cluster={config.cluster} />
       <RulesSection cluster={config.cluster} />
     </div>
   );
