@@ -21,7 +21,7 @@ import {
 import { groupOf } from "./groups.ts";
 import { distancesOf, type LinkPlace, withLabels } from "./linkLabels.ts";
 import { type DrawnLink, type LinkPath, linkPath, reversed, straightPieces, withFirstWall } from "./linkPaths.ts";
-import { withOutside } from "./outside.ts";
+import type { withOutside } from "./outside.ts";
 import { placeRegions, type RegionPlace } from "./regions.ts";
 import { seated } from "./seats.ts";
 import { membersKey, outsideKey, type StageCast } from "./stageCast.ts";
@@ -75,11 +75,12 @@ let last: { readonly key: string; readonly fit: StageFit } | undefined;
 /** That result with the replicas outside the ring. */
 let lastWhole: typeof last;
 
-function fitOf(size: StageSize, cast: StageCast): StageFit {
+function fitOf(size: StageSize, cast: StageCast, placeOutside: typeof withOutside | undefined): StageFit {
   const key = membersKey(size, cast);
   if (last?.key !== key) last = { key, fit: bestFit(size, cast) };
+  if (placeOutside === undefined) return last.fit;
   const wholeKey = `${key} ${outsideKey(cast)}`;
-  if (lastWhole?.key !== wholeKey) lastWhole = { key: wholeKey, fit: withOutside(size, cast, last.fit) };
+  if (lastWhole?.key !== wholeKey) lastWhole = { key: wholeKey, fit: placeOutside(size, cast, last.fit) };
   return lastWhole.fit;
 }
 
@@ -94,9 +95,9 @@ function outsideLinks({ stands }: StageFit, { feeder, outside = [] }: StageCast)
       );
 }
 
-/** The layout for the replicas and clients in `cast`. */
-export function stageLayout(size: StageSize, cast: StageCast): StageLayout {
-  const told = withStory(fitOf(size, cast), cast);
+/** The layout for the replicas and clients in `cast`. Those outside the ring get a place only with `placeOutside`. */
+export function stageLayout(size: StageSize, cast: StageCast, placeOutside?: typeof withOutside): StageLayout {
+  const told = withStory(fitOf(size, cast, placeOutside), cast);
   const placed = { ...told, shops: seated(size, told, cast), links: [...told.links, ...outsideLinks(told, cast)] };
   const { field, sizes, mapScale, stands, cards, shops } = placed;
   const isCrowd = placed.seating === "columns";

@@ -5,6 +5,7 @@ import type { StageSize } from "../../layout/stageSizes.ts";
 import { list, plural } from "../../store/format.ts";
 import { frameNow } from "../../store/roster.ts";
 import { ClusterFigure, type StageInterest } from "../draw/clusterFigure.ts";
+import { CHANGING_RING } from "../draw/ringMovement.ts";
 import { Surface } from "../draw/surface.ts";
 
 /** A state without selection and focus, because a small stage has only one name for screen readers. */
@@ -75,7 +76,7 @@ export class SmallStage {
     surface.className = "stage-figure";
     stage.append(surface, canvas);
     place.replaceChildren(stage);
-    this.#figure = new ClusterFigure(surface, canvas, hatchId);
+    this.#figure = new ClusterFigure(surface, canvas, hatchId, CHANGING_RING);
     this.#stage = stage;
     this.#surface = new Surface(stage, () => this.#draw(), { usual: USUAL_SIZE, mostResolution: 2 });
   }

@@ -26,7 +26,7 @@ import type { Palette } from "./palette.ts";
 import { regionFigure } from "./regionFigure.ts";
 import { ReplicaFigures } from "./replicaFigures.ts";
 import { leaderIn } from "./replicaStory.ts";
-import { RingMovement } from "./ringMovement.ts";
+import type { CHANGING_RING } from "./ringMovement.ts";
 import { append, appendNode, write } from "./svg.ts";
 import { waitFigure } from "./waitFigure.ts";
 import { wallFigure } from "./wallFigure.ts";
@@ -82,13 +82,14 @@ export class ClusterFigure {
   readonly #links: FigureSet<LinkPlace, ReturnType<typeof linkFigure>>;
   readonly #clients: FigureSet<ClientPlace, ReturnType<typeof clientFigure>>;
   readonly #replicas: ReplicaFigures;
-  readonly #movement: RingMovement;
+  readonly #changing: typeof CHANGING_RING | undefined;
+  readonly #movement: InstanceType<typeof CHANGING_RING.RingMovement> | undefined;
   #layoutKey = "";
   #layout: StageLayout | undefined;
   #last: { runId: number; virtualNow: number; realNow: number } | undefined;
 
-  /** Replaces the content of `surface`. */
-  constructor(surface: HTMLElement, canvas: HTMLCanvasElement, hatchId: string) {
+  /** Replaces the content of `surface`. Without `changing` only voters are drawn. */
+  constructor(surface: HTMLElement, canvas: HTMLCanvasElement, hatchId: string, changing?: typeof CHANGING_RING) {
     surface.replaceChildren();
     const svg = append(surface, "svg", "stage-drawing");
     const nodes = appendNode(surface, "div", "stage-nodes");
@@ -113,7 +114,8 @@ export class ClusterFigure {
     );
     const servers = group("Servers");
     this.#replicas = new ReplicaFigures(servers);
-    this.#movement = new RingMovement(surface, servers, [svg, labels, canvas]);
+    this.#changing = changing;
+    this.#movement = changing && new changing.RingMovement(surface, servers, [svg, labels, canvas]);
     this.#flights = new FlightCanvas(canvas);
   }
 
@@ -154,7 +156,7 @@ export class ClusterFigure {
     this.#drawLinks(frame, underWay, layout, interest, tooQuick);
     this.#drawClients(frame, interest, view.realNow, isUnhurried);
     this.#drawReplicas(frame, layout, interest, view, isUnhurried);
-    this.#movement.start();
+    this.#movement?.start();
     const selected = interest.selection?.kind === "message" ? interest.selection.flight : undefined;
     this.#flights.draw(frame, layout, {
       ...view,
@@ -173,9 +175,9 @@ export class ClusterFigure {
     const cast = { ...members, ...told, feeder: members.outside?.length ? leaderIn(frame) : undefined };
     const key = `${layoutKey(view.size, cast)} ${view.isTouch}`;
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
-    const layout = stageLayout(view.size, cast);
+    const layout = stageLayout(view.size, cast, this.#changing?.withOutside);
     const isSameRun = this.#last?.runId === frame.runId;
-    this.#movement.prepare(cast, isSameRun && !view.isStill);
+    this.#movement?.prepare(cast, isSameRun && !view.isStill);
     this.#layoutKey = key;
     this.#layout = layout;
     write(this.#svg, "viewBox", `0 0 ${view.size.width} ${view.size.height}`);

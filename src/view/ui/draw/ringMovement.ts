@@ -2,13 +2,14 @@
  * The one movement with which the ring makes room or closes. Replicas glide from the places where they are seen, those
  * that have left fade, and lines and messages come back once all have arrived. The layout is the new one from the start.
  */
+import { withOutside } from "../../layout/outside.ts";
 import { outsideKey, type StageCast } from "../../layout/stageCast.ts";
 
 const MOVE = { duration: 600, easing: "cubic-bezier(.3, 0, .1, 1)" };
 const FADE = { duration: 1_200, easing: "ease-out" };
 
 /** Moves the replicas of a stage when its members change. */
-export class RingMovement {
+class RingMovement {
   readonly #surface: HTMLElement;
   readonly #servers: HTMLElement;
   readonly #lines: readonly Element[];
@@ -75,3 +76,6 @@ export class RingMovement {
     return false;
   }
 }
+
+/** The code that a stage needs once members change. The first picture has no such change, and loads without it. */
+export const CHANGING_RING = { withOutside, RingMovement };
