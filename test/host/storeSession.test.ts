@@ -120,6 +120,15 @@ describe.each(places.slice(0, cases(places.length, 1)))("a store of shards %s", 
     },
   );
 
+  it("restarts all machines with the hash of one thread", async () => {
+    const session = await opened();
+    await session.command({ kind: "restartAll", lasts: millis(100), caughtUp: true, leaderLast: true, handOver: true });
+    for (let steps = 0; steps < 5; steps += 1) await session.step();
+    await session.runTo(seconds(2.5));
+    const { runHash } = await session.ask("hashNow");
+    expect(runHash).toBe(replay((await session.inputs()).inputs, tinyDataset, seconds(2.5)).hash());
+  });
+
   it("lets a client ask second copies in one order over all shards", async () => {
     const slow = storeConfig(
       2,

@@ -58,6 +58,9 @@ function anyTrouble(rng: RngState, { store: { state } }: StoreRun): Command {
   if (choice === 14) return { kind: "partition", groups: [ids.filter(() => nextChance(rng, 0.4))] };
   if (choice === 15) return { kind: "cut", from: one, to: other };
   if (choice === 16) return { kind: "pause", replicaId: one, lasts: millis(pick(rng, [200, 1_500])) };
+  if (choice === 18 && nextChance(rng, 0.5)) {
+    return { kind: "restartAll", lasts: millis(200), caughtUp: true, leaderLast: true, handOver: true };
+  }
   return choice === 17 ? { kind: "removeMachine", machine: one } : { kind: "addMachine" };
 }
 
@@ -87,7 +90,7 @@ export function faultsOfMended(run: StoreRun): readonly string[] {
   for (const { id, isUp } of state.machines) if (!isUp) run.command({ kind: "restart", replicaId: id });
   run.runUntil(after(run.at, seconds(3)));
   run.command({ kind: "setRates", rates: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 } });
-  const isBusy = () => state.moves.length + state.healing.rebuilds.length > 0;
+  const isBusy = () => state.moves.length + state.healing.rebuilds.length > 0 || state.restarts !== undefined;
   for (let wait = 0; wait < 20 && (wait < 1 || isBusy()); wait += 1) run.runUntil(after(run.at, seconds(1)));
   checkTable(run);
   return clusters.flatMap((cluster, shard) => {

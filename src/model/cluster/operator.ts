@@ -19,7 +19,7 @@ import { type Group, type Lifecycle, liveLeader, type Member, type OperatorWork 
 /** Time between two looks at a group without orders, for a removed replica that hears of it late. */
 const IDLE = seconds(1);
 /** Time from a handover to the restart of the former leader, in which its clients learn of the new one. */
-const AFTER_HANDOVER = millis(500);
+export const AFTER_HANDOVER = millis(500);
 
 /** The results of one look at the group. */
 interface Look {
@@ -111,7 +111,7 @@ function tellLeader(state: ClusterState, group: Group): void {
  * True once a restarted replica follows a leader, and has applied all that was committed when it came back. Without a
  * leader: once it has got the writes that were kept for it.
  */
-function hasCaughtUp(state: ClusterState, work: OperatorWork, id: ReplicaId): boolean {
+export function hasCaughtUp(state: ClusterState, work: Pick<OperatorWork, "target">, id: ReplicaId): boolean {
   const [leader, member] = [liveLeader(state), state.members[slotOf(id)]];
   if (member?.disk.peerDisk !== undefined) {
     const keepsFor = ({ alive, disk }: Member) => alive && disk.peerDisk?.hints.some(({ to }) => to === id) === true;

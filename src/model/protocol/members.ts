@@ -52,6 +52,8 @@ export interface RestartPlan {
   readonly leaderLast: boolean;
   /** True if the leader hands over some time before it stops. */
   readonly handOver: boolean;
+  /** In a store of shards with zones: all machines of a zone restart together. */
+  readonly byZone?: true;
 }
 
 /** An order to restart all members. */

@@ -8,10 +8,11 @@ import { type ClusterState, catalogueOf } from "../cluster/state.ts";
 import type { Lifecycle } from "../cluster/world.ts";
 import type { Link } from "../network/link.ts";
 import { networkWithoutLinks } from "../network/network.ts";
-import type { TimedCommand } from "../protocol/commands.ts";
+import type { Command, TimedCommand } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import type { Rebuild, RebuildNews } from "../protocol/healing.ts";
+import type { RestartPlan } from "../protocol/members.ts";
 import { placementTable, type Table } from "../protocol/placement.ts";
 import {
   healingTime,
@@ -80,6 +81,20 @@ interface HealingState {
   damage: string;
 }
 
+/** A restart of all machines that is in progress. */
+export interface Restarts {
+  readonly plan: RestartPlan;
+  /** The machines that are still to restart, and those whose turn it is. */
+  open: readonly MachineId[];
+  turn: readonly MachineId[];
+  phase: "handsOver" | "stops" | "down" | "catchesUp";
+  /** The commands of this phase that are still to be given. */
+  waiting: readonly Command[];
+  /** For each shard, the index up to which its restarted copies have to apply their logs. */
+  targets: { target: LogIndex | undefined }[];
+  nextAt: Micros;
+}
+
 /** The state of a store apart from that of its clusters. It is plain data. */
 export interface StoreState extends MachinesState {
   config: StoreConfig;
@@ -94,6 +109,7 @@ export interface StoreState extends MachinesState {
   /** The moves that have ended, in the order of time. */
   readonly arrived: MoveNews[];
   readonly healing: HealingState;
+  restarts: Restarts | undefined;
   /** The shard of each item that is new in the run, by its id, if items are divided by nearness. */
   readonly settled: Map<string, number>;
   readonly workload: Workload;
@@ -157,6 +173,7 @@ export function createStore(config: StoreConfig, dataset: DatasetContent): Store
       rebuilt: [],
       damage: "",
     },
+    restarts: undefined,
     settled: new Map(),
     workload: newWorkload(seed, workload, catalogueOf(dataset, workload.embedding), dataset.initialCount),
     hash: newHash(),

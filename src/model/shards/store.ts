@@ -11,7 +11,7 @@ import { nextAskAt, setRates, takeNextOperation } from "../client/workload.ts";
 import { memberOf, tellClient } from "../cluster/absorb.ts";
 import { problemNow } from "../cluster/aim.ts";
 import { commandProblem } from "../cluster/checkCommand.ts";
-import { applyCommand, lastSetting } from "../cluster/command.ts";
+import { applyCommand, carryOut, lastSetting } from "../cluster/command.ts";
 import { configAfter } from "../cluster/configAfter.ts";
 import { reportWorld } from "../cluster/facts.ts";
 import { feedCommand } from "../cluster/feed.ts";
@@ -35,6 +35,7 @@ import { applyToMachines, continueMoves, nextMoveAt, settleMachines } from "./mo
 import { checkWaitingSoon } from "./moving.ts";
 import { commandForShard, commandsByShard, storeRefusal } from "./orders.ts";
 import { forgetLoad } from "./processors.ts";
+import { continueRestarts, orderRestarts, restartsProblem } from "./restarts.ts";
 import { answerTo, countAnswer, feedAnswer, feedQuestion, openElsewhere, openQuestion, takeEnded } from "./router.ts";
 import { chooseCopies } from "./routing.ts";
 import type { ShardLifecycle, StoreState, WholeStore } from "./state.ts";
@@ -101,16 +102,32 @@ export class ShardedStore implements WholeStore {
     return next;
   }
 
-  /** Instant at which a copy's move continues, or a store that heals looks at its shards. */
+  /** Instant at which a copy's move or a restart of all machines continues, or a store that heals looks at its shards. */
   get nextMoveAt(): Micros {
-    const { moves, healing } = this.state;
-    return moves.length === 0 ? healing.nextAt : earlier(nextMoveAt(this), healing.nextAt);
+    const { moves, healing, restarts } = this.state;
+    const next = restarts === undefined ? healing.nextAt : earlier(restarts.nextAt, healing.nextAt);
+    return moves.length === 0 ? next : earlier(nextMoveAt(this), next);
   }
 
-  /** Does the work that is due at {@link nextMoveAt}. Every shard must have computed all events before it, none at it. */
+  /** Does one piece of the work that is due at {@link nextMoveAt}. Every shard must have computed all events before it. */
   moveOn(): readonly ShardLifecycle[] {
     this.settle();
-    return this.state.healing.nextAt <= this.state.now ? lookAtShards(this) : continueMoves(this);
+    const { healing, restarts, now } = this.state;
+    if (restarts !== undefined && restarts.nextAt <= now) return this.#give(continueRestarts(this, restarts));
+    return healing.nextAt <= now ? lookAtShards(this) : continueMoves(this);
+  }
+
+  /** Carries out the store's own command for a machine, if that is possible. A replay computes it again. */
+  #give(command: Command | undefined): readonly ShardLifecycle[] {
+    if (command === undefined || this.#problem(command) !== undefined) return [];
+    const given = this.clusters.map((_, shard) => commandForShard(this, command, shard));
+    const moved = applyToMachines(this, command, {});
+    const orders = given.flatMap((own, shard) =>
+      own === undefined ? [] : [{ shard, orders: carryOut(this.#cluster(shard), own, { by: "order" }) }],
+    );
+    checkWaitingSoon(this.state);
+    settleMachines(this);
+    return [...moved, ...orders];
   }
 
   /**
@@ -214,6 +231,8 @@ export class ShardedStore implements WholeStore {
   #problem(command: Command): CommandProblem | undefined {
     if (command.kind === "setNprobe" || command.kind === "setRouting")
       return impossibleProblem(this.state.config, command);
+    if (command.kind === "restartAll" || command.kind === "cancelOrder")
+      return impossibleProblem(this.state.config, command) ?? restartsProblem(this.state, command);
     // The machine's problem comes first, since messages to people name machines, not the copies on them.
     return machineProblem(this.state, command) ?? this.#problems(command).find((problem) => problem !== undefined);
   }
@@ -289,7 +308,10 @@ export class ShardedStore implements WholeStore {
       return [];
     }
     const problem = this.#problem(command);
-    if (problem === undefined) return applyToMachines(this, command, next);
+    if (problem === undefined) {
+      orderRestarts(this.state, command);
+      return applyToMachines(this, command, next);
+    }
     if ("replicaId" in command) noteRefused(this.state, command, next.starts);
     this.onIgnored?.(command, problem);
     tell({ kind: "commandIgnored", command, problem });

@@ -91,7 +91,7 @@ export function orderSentence(command: OperatorCommand): string {
     case "changeMembers":
       return `You ordered that ${named(command.voters)} ${command.voters.length === 1 ? "is the voter" : "are the voters"}`;
     case "restartAll":
-      return `You ordered that all replicas restart, one after another, each for ${duration(command.lasts)}`;
+      return `You ordered that all replicas restart, ${command.byZone ? "zone by zone" : "one after another"}, each for ${duration(command.lasts)}`;
     case "cancelOrder":
       return "You took an order back";
     case "setMembership":
@@ -103,6 +103,9 @@ export function orderSentence(command: OperatorCommand): string {
 export function operatorSentence(command: Command): string | undefined {
   if (command.kind === "crash") return `The operator stopped ${nameOf(command.replicaId)} for its restart`;
   if (command.kind === "restart") return `The operator started ${nameOf(command.replicaId)} again`;
+  if (command.kind === "replaceReplica") return `The store gave ${nameOf(command.replicaId)} up, and ordered a new copy`;
+  if (command.kind === "removeReplica") return `The store ordered that ${nameOf(command.replicaId)} leaves`;
+  if (command.kind === "cancelOrder") return "The store called its new copy off";
   if (command.kind !== "transfer") return undefined;
   return `The operator asked the leader to hand over to ${nameOf(command.replicaId)}`;
 }

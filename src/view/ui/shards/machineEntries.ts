@@ -1,4 +1,5 @@
 /** Menu entries for a machine or a zone in a store of shards. Its faults affect every copy on it. */
+import { seconds } from "../../../base/units.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import type { StoreFrame } from "../../../model/protocol/frame.ts";
 import { takeStep } from "../../page/steps.ts";
@@ -20,6 +21,15 @@ export function supposing(supposed: Supposed | undefined): (services: AppService
     else store.getState().notify(held);
   };
 }
+
+/** A restart of all machines, each down for a second, with every precaution. */
+const RESTART_ALL = {
+  kind: "restartAll",
+  lasts: seconds(1),
+  caughtUp: true,
+  leaderLast: true,
+  handOver: true,
+} as const;
 
 interface Possible {
   /** True when some link of the network is cut. */
@@ -56,6 +66,7 @@ export function entriesOfMachine(
       { id: "slow", name: "Slow down…", choices: slowEntries(id) },
       { id: "disk", name: "Disk…", choices: disk },
       { id: "clock", name: "Clock…", choices: clockEntries(id) },
+      { id: "restartAll", name: "Restart all, one after another", perform: givingCommands([RESTART_ALL]) },
     ],
     ...((isUp || shards.length === 0) && canLeave ? [[leaving]] : []),
     ...(isHealable
@@ -79,6 +90,7 @@ export function entriesOfZone(store: StoreFrame, zone: string): readonly MenuGro
       ...entry("kill", "Kill its machines", kills),
       ...entry("restart", "Restart its machines", restarts),
       ...entry("isolate", "Cut off from all others", [{ kind: "partition", groups: [all] }]),
+      ...entry("restartAll", "Restart all, zone by zone", [{ ...RESTART_ALL, byZone: true }]),
     ],
     up.length === 0 ? [] : [{ id: "dark", name: "What if it goes dark?", perform: supposing({ what: "dark", zone }) }],
     entry("heal", "Heal the network", store.cuts.length === 0 ? [] : [{ kind: "heal" }]),
