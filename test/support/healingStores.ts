@@ -29,7 +29,8 @@ export function healingConfig(seed: number): StoreConfig {
     ...DEFAULT_CLUSTER,
     mode: pick(rng, ["quorum", "quorum", "synchronous", "asynchronous"] as const),
     readPolicy: pick(rng, ["any", "quorum", "linearizable"] as const),
-    membershipChange: pick(rng, ["single", "single", "joint"] as const),
+    membershipChange: pick(rng, ["single", "joint", "atOnce"] as const),
+    changeCounts: pick(rng, ["written", "committed"] as const),
     processingCost: nextChance(rng, 0.25) ? millis(1) : ZERO,
     rules: { ...DEFAULT_CLUSTER.rules, preVote: isCareful, checkQuorum: isCareful },
   };

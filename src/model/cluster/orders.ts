@@ -109,7 +109,7 @@ function order(state: ClusterState, group: Group, change: Change): void {
   const { rules, membershipChange = "single" } = state.config.cluster;
   const usual = kindOfCluster(state.config.cluster) === "led" ? membershipChange : "single";
   const { joining, leaving, handOver = false, way = usual } = change;
-  const learns = change.learns !== false && rules.learnersFirst && way !== "atOnce";
+  const learns = change.learns ?? (rules.learnersFirst && way !== "atOnce");
   // The newcomers join first. The other way round would throw away a copy that may come back.
   const steps =
     way === "single"
@@ -148,14 +148,19 @@ export function giveOrder(state: ClusterState, command: OrderCommand): readonly 
   const given = state.members.length;
   switch (command.kind) {
     case "addReplica":
-      order(state, group, { joining: [addNewcomer(state, command.beside)], leaving: [], learns: !command.voter });
+      order(state, group, {
+        joining: [addNewcomer(state, command.beside)],
+        leaving: [],
+        ...(command.voter && { learns: false }),
+      });
       break;
     case "removeReplica":
     case "replaceReplica": {
       const { kind, replicaId: id, handOver = false } = command;
       const isInRegion = state.config.cluster.regions.some(({ replicas }) => replicas.includes(id));
       const joining = kind === "removeReplica" ? [] : [addNewcomer(state, isInRegion ? id : undefined)];
-      order(state, group, { joining, leaving: [id], handOver });
+      const steps = "stepwise" in command ? ({ way: "single", learns: true } as const) : {};
+      order(state, group, { joining, leaving: [id], handOver, ...steps });
       break;
     }
     case "changeMembers": {

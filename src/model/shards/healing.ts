@@ -60,10 +60,8 @@ function begin(store: WholeStore, { shard, copy: lost, machine: from }: MissingC
   const cluster = clusterOf(store, shard);
   const copy = replicaId(cluster.members.length + 1);
   // The lost copy may come back after the new one votes, and even lead.
-  const started = carryOut(cluster, { kind: "replaceReplica", replicaId: lost, handOver: true }, { by: "order" });
-  // Without learning first the new copy would be a second silent voter, which a leader refuses.
-  const group = present(cluster.group, "the group of a shard with an order");
-  group.orders = group.orders.map((order) => ({ ...order, learns: true }));
+  const order = { kind: "replaceReplica", replicaId: lost, handOver: true, stepwise: true } as const;
+  const started = carryOut(cluster, order, { by: "order" });
   setPlace(state, shard, copy, to);
   fitNetwork(state, shard, cluster);
   takeFaults(state, cluster, shard, copy);

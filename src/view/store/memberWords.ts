@@ -103,7 +103,8 @@ export function orderSentence(command: OperatorCommand): string {
 export function operatorSentence(command: Command): string | undefined {
   if (command.kind === "crash") return `The operator stopped ${nameOf(command.replicaId)} for its restart`;
   if (command.kind === "restart") return `The operator started ${nameOf(command.replicaId)} again`;
-  if (command.kind === "replaceReplica") return `The store gave ${nameOf(command.replicaId)} up, and ordered a new copy`;
+  if (command.kind === "replaceReplica")
+    return `The store gave ${nameOf(command.replicaId)} up, and ordered a new copy`;
   if (command.kind === "removeReplica") return `The store ordered that ${nameOf(command.replicaId)} leaves`;
   if (command.kind === "cancelOrder") return "The store called its new copy off";
   if (command.kind !== "transfer") return undefined;
