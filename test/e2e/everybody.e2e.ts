@@ -75,7 +75,7 @@ test.describe("on a phone", () => {
     await dismiss(page, "The shared run");
     const link = page.url();
     await replica(page, "r2").tap();
-    await expect(page.getByRole("menuitem")).toHaveCount(6);
+    await expect(page.getByRole("menuitem")).toHaveCount(8);
     await page.getByRole("menuitem", { name: "More" }).tap();
     await expect(page.getByRole("menuitem", { name: /^Pause, as/ })).toBeFocused();
     await page.goBack();
