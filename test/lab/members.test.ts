@@ -65,14 +65,30 @@ describe("a scenario file", () => {
     expect(read({ actions: actions("1s") })).toMatchObject({ ok: false, problem: expect.stringContaining("r1 to r3") });
   });
 
-  it("keeps the W of the present voters where an action sets R alone", () => {
+  it.each([
+    [{ do: "setMembers", voters: ["r1", "r51"] }, "r1 to r5: new ones get the next numbers"],
+    [{ do: "setMembers", voters: ["r1", "r6"] }, "r1 to r5: new ones get the next numbers"],
+    [{ do: "setMembers", voters: ["r1", "r1"] }, "is named twice"],
+    [{ do: "addReplica", beside: "r5" }, "r1 to r4"],
+    [{ do: "setQuorum", readQuorum: 3 }, "only the run knows its value"],
+    [{ do: "partition", groups: ["west"] }, "only the run knows its region"],
+  ])("is refused with %j after a newcomer", (action, words) => {
+    const cluster = { regions: [{ name: "west", replicas: ["r3"] }] };
+    const actions = [
+      { at: "1s", do: "addReplica" },
+      { at: "2s", ...action },
+    ];
+    expect(read({ cluster, actions })).toMatchObject({ ok: false, problem: expect.stringContaining(words) });
+  });
+
+  it("leaves newcomers that a partition does not name with the other replicas", () => {
     const scenario = read({
       actions: [
-        { at: "1s", do: "setMembers", voters: ["r1", "r2", "r3", "r4", "r5"] },
-        { at: "3s", do: "setQuorum", readQuorum: 5 },
+        { at: "1s", do: "addReplica" },
+        { at: "2s", do: "partition", groups: [["r1"]] },
       ],
     });
-    expect(scenario.ok && scenario.value.commands[1]?.command).toMatchObject({ writeQuorum: 3, readQuorum: 5 });
+    expect(scenario.ok && scenario.value.commands[1]?.command).toEqual({ kind: "partition", groups: [[r1, 101]] });
   });
 
   it("has every command of a random run, to the bit", () => {

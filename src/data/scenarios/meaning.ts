@@ -8,7 +8,7 @@ import { clientCountOf, defaultQuorum, replicaCountOf } from "./defaults.ts";
 import { durationOf, durationText } from "./duration.ts";
 import { inverseOf } from "./inverse.ts";
 import { isMessageKind, MESSAGE_KINDS, partKey } from "./names.ts";
-import { highestReplica } from "./newcomers.ts";
+import { highestReplica, setMembersProblem } from "./newcomers.ts";
 import { firstWrong, type Path, problemAt, type ScenarioProblem, VALUE } from "./problem.ts";
 import { requirementsProblem } from "./requirements.ts";
 import { scenesProblem } from "./sceneMeaning.ts";
@@ -299,6 +299,8 @@ function verbProblem(cast: Cast, path: Path, action: ActionFile): Problem {
     case "replaceReplica":
     case "forceNewCluster":
       return aimProblem(cast, path, action);
+    case "setMembers":
+      return setMembersProblem(path, action, cast.replicas);
     case "addReplica":
       return memberProblem({ ...cast, machines: undefined }, [...path, "beside"], action.beside);
     case "removeMachine":
@@ -343,11 +345,10 @@ export function meaningProblem(file: ScenarioFile): Problem {
     file.shards?.healAfter === undefined ? cast.replicas : MAX_REPLICAS,
     file.actions ?? [],
   );
-  const ever = { ...whole, replicas: highest() };
-  // The action of a lesson's button has no instant, and may name every replica of the run.
+  const ever = { ...whole, replicas: highest.ever };
   const castOf = (action: ActionFile): Cast => ({
     ...(action.shard === undefined ? whole : cast),
-    replicas: highest(action.at === undefined && action.every === undefined ? undefined : action),
+    replicas: action.do === "addReplica" || action.do === "setMembers" ? highest.before(action) : highest.at(action),
   });
   const actionProblem = (path: Path, action: ActionFile) =>
     shardProblem(file, path, action) ?? leftOutProblem(path, action) ?? verbProblem(castOf(action), path, action);

@@ -1,54 +1,92 @@
 /** The replicas that the actions of a scenario add, as far as the file alone tells. */
-import { MAX_REPLICAS, type ReplicaId } from "../../base/ids.ts";
-import type { ActionFile } from "./actionSchema.ts";
+import { MAX_REPLICAS } from "../../base/ids.ts";
+import type { ActionFile, ActionOf } from "./actionSchema.ts";
 import { durationOf } from "./duration.ts";
+import { firstWrong, type Path, problemAt, type ScenarioProblem } from "./problem.ts";
 import type { ScenarioStep } from "./words.ts";
 
-/** Number of replicas that a run has had, and of its voters if every order so far is carried out. */
+/** The members of a run at some point of its file. Only the run knows when an order is carried out, or refused. */
 export interface Headcount {
+  /** Largest number of replicas that the run may have had. */
   readonly given: number;
-  readonly voters: number;
+  /** True once the voters may have changed. */
+  readonly mayHaveChanged: boolean;
 }
 
 /** The headcount after a command. */
-export function headcountAfter({ given, voters }: Headcount, step: ScenarioStep): Headcount {
+export function headcountAfter(before: Headcount, step: ScenarioStep): Headcount {
   const command = step.kind === "aimed" ? step.verb : step;
-  const more = Math.min(given + 1, MAX_REPLICAS);
   switch (command.kind) {
     case "addReplica":
-      return { given: more, voters: Math.min(voters + 1, MAX_REPLICAS) };
     case "replaceReplica":
-      return { given: more, voters };
+      return { given: Math.min(before.given + 1, MAX_REPLICAS), mayHaveChanged: true };
     case "removeReplica":
-      return { given, voters: Math.max(1, voters - 1) };
     case "forceNewCluster":
-      return { given, voters: 1 };
+      return { ...before, mayHaveChanged: true };
     case "changeMembers":
-      return { given: highestOf(given, command.voters), voters: new Set(command.voters).size };
+      return { given: highestOf(before.given, command.voters), mayHaveChanged: true };
     default:
-      return { given, voters };
+      return before;
   }
 }
 
-function highestOf(given: number, ids: readonly (ReplicaId | number)[]): number {
-  return ids.reduce<number>((highest, id) => Math.max(highest, id), given);
+function highestOf(given: number, numbers: readonly number[]): number {
+  return numbers.reduce((highest, number) => Math.max(highest, number), given);
 }
 
+function numbersOf(names: readonly string[]): readonly number[] {
+  return names.map((name) => Number(name.slice(1)));
+}
+
+/** The instant at which an action is first due. That of a lesson's button has none, and comes after all others. */
 function firstAt({ at, every }: ActionFile): number {
-  return durationOf(at ?? every ?? "0s");
+  const first = at ?? every;
+  return first === undefined ? Number.POSITIVE_INFINITY : durationOf(first);
 }
 
-/** Returns a function for the highest number that a replica can have when an action is due; without one, ever. */
-export function highestReplica(first: number, actions: readonly ActionFile[]): (action?: ActionFile) => number {
+/** The highest numbers that replicas can have in the run of a file. */
+export interface HighestReplica {
+  readonly ever: number;
+  /** The highest number at the instant of an action. */
+  at(action: ActionFile): number;
+  /** The highest number right before an action that adds replicas. */
+  before(action: ActionFile): number;
+}
+
+/** The highest numbers in a run that begins with `first` replicas. */
+export function highestReplica(first: number, actions: readonly ActionFile[]): HighestReplica {
   const adding = actions.filter((one) => ["addReplica", "replaceReplica", "setMembers"].includes(one.do));
-  const inOrder = adding.toSorted((a, b) => firstAt(a) - firstAt(b));
   const steps: { readonly at: number; readonly given: number }[] = [];
-  for (const one of inOrder) {
-    const before = steps.at(-1)?.given ?? first;
+  const before = new Map<ActionFile, number>();
+  let ever = first;
+  for (const one of adding.toSorted((a, b) => firstAt(a) - firstAt(b))) {
+    before.set(one, ever);
     const times = one.every === undefined ? 1 : (one.times ?? MAX_REPLICAS);
-    const numbers = one.do === "setMembers" ? one.voters.map((name) => Number(name.slice(1))) : [before + times];
-    const given = Math.min(MAX_REPLICAS, highestOf(before, numbers));
-    if (given > before) steps.push({ at: firstAt(one), given });
+    const given = Math.min(
+      MAX_REPLICAS,
+      highestOf(ever, one.do === "setMembers" ? numbersOf(one.voters) : [ever + times]),
+    );
+    if (given > ever) steps.push({ at: firstAt(one), given });
+    ever = given;
   }
-  return (action) => steps.findLast(({ at }) => action === undefined || at <= firstAt(action))?.given ?? first;
+  return {
+    ever,
+    at: (action) => steps.findLast(({ at }) => at <= firstAt(action))?.given ?? first,
+    before: (action) => before.get(action) ?? ever,
+  };
+}
+
+/** The problem of new voters in a run that has had `given` replicas: one is named twice, or a number is left out. */
+export function setMembersProblem(
+  path: Path,
+  { voters }: ActionOf<"setMembers">,
+  given: number,
+): ScenarioProblem | undefined {
+  const numbers = numbersOf(voters);
+  const most = Math.min(MAX_REPLICAS, given + new Set(numbers.filter((number) => number > given)).size);
+  return firstWrong(voters, (name, at) => {
+    if (voters.indexOf(name) < at) return problemAt([...path, "voters", at], "is named twice", name);
+    const message = `must be one of the replicas r1 to r${most}: new ones get the next numbers, up to r${MAX_REPLICAS}`;
+    return (numbers[at] ?? 0) > most ? problemAt([...path, "voters", at], message, name) : undefined;
+  });
 }

@@ -40,6 +40,11 @@ export function expectedBy(orders: readonly Order[]): readonly ReplicaId[] {
   return orders.flatMap((order) => (order.kind === "members" ? order.joining : []));
 }
 
+/** The replicas that orders remove. */
+export function leavingBy(orders: readonly Order[]): readonly ReplicaId[] {
+  return orders.flatMap((order) => (order.kind === "members" ? order.leaving : []));
+}
+
 /** The place of a replica in the group. */
 export function membershipOf(world: Grouped, id: ReplicaId): Membership {
   const { group } = world;

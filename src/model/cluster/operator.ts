@@ -10,7 +10,7 @@ import { everyoneOf, type MemberOrder, type Order, type RestartOrder } from "../
 import { finishWriting } from "./disk.ts";
 import { reportWorld } from "./facts.ts";
 import { stopProcess, tellReplica } from "./faults.ts";
-import { membershipOf, membersNow, takeOrders } from "./group.ts";
+import { leavingBy, membershipOf, membersNow, takeOrders } from "./group.ts";
 import { mendLater } from "./mending.ts";
 import { changePeers } from "./peerMembers.ts";
 import type { ClusterState } from "./state.ts";
@@ -129,7 +129,10 @@ function restartNext(state: ClusterState, group: Group, order: RestartOrder): Co
   const work = workOn(group, order);
   const last = stopped.at(-1);
   if (state.now < work.waitsUntil) return undefined;
-  if (plan.caughtUp && last !== undefined && !hasCaughtUp(state, work, last)) return undefined;
+  // A replica that is being removed may never come back, and its removal may wait behind this order.
+  const isAwaited =
+    last !== undefined && everyoneOf(membersNow(state)).includes(last) && !leavingBy(group.orders).includes(last);
+  if (plan.caughtUp && isAwaited && !hasCaughtUp(state, work, last)) return undefined;
   const open = everyoneOf(membersNow(state)).filter((id) => !stopped.includes(id) && state.members[slotOf(id)]?.alive);
   const leader = liveLeader(state)?.id;
   const next = open.find((id) => !plan.leaderLast || id !== leader) ?? open[0];

@@ -6,7 +6,7 @@ import { kindOfCluster } from "../protocol/config.ts";
 import { countsOwnRegion } from "../protocol/inForce.ts";
 import { type MemberOrder, type Order, unionOf } from "../protocol/members.ts";
 import { reportWorld } from "./facts.ts";
-import { expectedBy, membersNow, takeOrders } from "./group.ts";
+import { expectedBy, leavingBy, membersNow, takeOrders } from "./group.ts";
 import { addNewcomer } from "./newcomers.ts";
 import { memberProblem, type Problem, problem } from "./problems.ts";
 import type { ClusterState } from "./state.ts";
@@ -18,10 +18,9 @@ export type OrderCommand = Extract<
   { kind: "addReplica" | "removeReplica" | "replaceReplica" | "changeMembers" | "restartAll" | "cancelOrder" }
 >;
 
-/** The voters that the group has once all orders are carried out. */
-function plannedVoters(world: World): readonly ReplicaId[] {
-  const orders = world.group?.orders ?? [];
-  const leaving = orders.flatMap((order) => (order.kind === "members" ? order.leaving : []));
+/** The voters that the group has once these orders are carried out. */
+function plannedVoters(world: World, orders = world.group?.orders ?? []): readonly ReplicaId[] {
+  const leaving = leavingBy(orders);
   return unionOf(membersNow(world).voters, expectedBy(orders)).filter((id) => !leaving.includes(id));
 }
 
@@ -61,8 +60,17 @@ function orderNamed({ group }: World, number: number | undefined): Order | undef
   return group?.orders.find((order) => number === undefined || order.number === number);
 }
 
-function takingBackProblem({ group }: World, order: Order | undefined): Problem {
+function takingBackProblem(world: World, order: Order | undefined): Problem {
+  const { group } = world;
   if (order === undefined) return problem("order", "No such order waits.");
+  if (
+    plannedVoters(
+      world,
+      group?.orders.filter(({ partOf }) => partOf !== order.partOf),
+    ).length === 0
+  ) {
+    return problem("order", "Later orders would then remove every voter. Take those back first.");
+  }
   // Without an order that is about it, such a replica would be stopped although a log may name it.
   const newcomer = order.kind === "members" ? order.leaving.find((id) => !group?.haveVoted.includes(id)) : undefined;
   return newcomer && problem("order", `${nameOf(newcomer)} has never voted, and leaves in any case.`);

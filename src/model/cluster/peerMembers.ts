@@ -75,7 +75,7 @@ function leaveStep(state: ClusterState, group: Group, id: ReplicaId): Step | und
   if (outgoing === undefined) return { members: { voters: staying, learners, outgoing: voters }, fetching: staying };
   const running = voters.filter((other) => isUp(state, other));
   const unheard = unionOf(...running.map((other) => unheardBy(state, group, other, outgoing)));
-  const isReady = running.length >= quorumOf(state, voters) && !unheard.some((other) => isUp(state, other));
+  const isReady = running.length >= quorumOf(state, voters) && !unheard.some((other) => running.includes(other));
   if (!isReady || !isEnough(state, group, outgoing, unheard)) return undefined;
   return { members: { voters, learners }, unheard: unheard.length };
 }

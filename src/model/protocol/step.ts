@@ -54,8 +54,8 @@ export type ReplicaInput =
   | { readonly kind: "transfer"; readonly to: ReplicaId }
   /** The operator's orders that the replica, which leads, is to work on, in place of those that it had. */
   | { readonly kind: "orders"; readonly orders: readonly MemberOrder[] }
-  /** An operator's command: the replica is the whole group from now on, and leads it. */
-  | { readonly kind: "force" };
+  /** An operator's command: the replica is the whole group from now on, and leads it in `term` or a later one. */
+  | { readonly kind: "force"; readonly term: Term };
 
 /** An action that a replica asks for. A message that promises data on disk is sent once the data is there. */
 export type Effect =

@@ -91,11 +91,12 @@ export function promote(turn: Turn): void {
   lead(turn);
 }
 
-/** Makes the replica the only voter, and the leader of the next term. Writes that only others had are lost. */
-export function forceNewCluster(turn: Turn): void {
+/** Makes the replica the only voter, and the leader of a new term. Writes that only others had are lost. */
+export function forceNewCluster(turn: Turn, least: Term): void {
   const { state } = turn;
-  becomeFollower(turn, "higherTerm", term(state.currentTerm + 1));
-  setTermAndVote(turn, term(state.currentTerm + 1), state.id);
+  const next = term(Math.max(least, state.currentTerm + 1));
+  becomeFollower(turn, "higherTerm", next);
+  setTermAndVote(turn, next, state.id);
   report(turn, { kind: "promoted", term: state.currentTerm });
   becomeLeader(turn);
   const { logIndex } = appendMembers(turn, { voters: [state.id], learners: [] });

@@ -74,6 +74,15 @@ describe("without a leader", () => {
     );
   });
 
+  it("a replica that is cut off is replaced like a dead one", () => {
+    const group = new GroupRun(peersOf(1)).at(
+      1,
+      { kind: "isolate", replicaId: r3 },
+      { kind: "replaceReplica", replicaId: r3 },
+    );
+    expect([group.at(5).voters, group.lost, group.brokenPromises]).toEqual([[r1, r2, r4], 0, []]);
+  });
+
   it("members stay where quorums count one region", () => {
     const regions = [{ name: "all", replicas: [r1, r2, r3] }];
     const { run } = new GroupRun(peersOf(1, { regions }, { quorumOf: "region" })).at(1);

@@ -71,6 +71,39 @@ describe("an order", () => {
   });
 });
 
+describe("orders together", () => {
+  it("a restart of all does not wait for a replica that is to be replaced", () => {
+    const restartAll = {
+      kind: "restartAll",
+      lasts: millis(500),
+      caughtUp: true,
+      leaderLast: true,
+      handOver: true,
+    } as const;
+    const group = groupOf()
+      .at(1, restartAll)
+      .at(1.501, killOf(r2))
+      .at(3, { kind: "replaceReplica", replicaId: r2 })
+      .at(9);
+    expect([group.voters, group.run.state.group?.orders]).toEqual([[r1, r3, r4], []]);
+  });
+
+  it("none is taken back if the others would remove every voter, and no newcomer is promoted", () => {
+    const { state } = groupOf().at(1, ADD, { kind: "changeMembers", voters: [r4] }).run;
+    expect(commandProblem(state, { kind: "cancelOrder" })?.message).toMatch(/remove every voter/);
+    expect(commandProblem(state, { kind: "promote", replicaId: r4 })?.message).toMatch(/has no vote/);
+  });
+
+  it("a survivor that has missed elections and changes goes on alone all the same", () => {
+    const group = groupOf()
+      .at(1, killOf(r3), { kind: "transfer", replicaId: r2 })
+      .at(1.5, { kind: "transfer", replicaId: r1 });
+    group.at(2, ADD).at(3, killOf(r1), killOf(r2), killOf(r4), { kind: "restart", replicaId: r3 });
+    group.at(3.5, { kind: "forceNewCluster", replicaId: r3 }).at(7);
+    expect([group.voters, group.saved(6, 7) > 35, group.lost > 0]).toEqual([[r3], true, true]);
+  });
+});
+
 describe("W and R", () => {
   const quorums = ({ run }: GroupRun) => [clusterNow(run.state).writeQuorum, clusterNow(run.state).readQuorum];
 
