@@ -38,7 +38,9 @@ describe("the table of promises", () => {
   });
 
   it("says of every rule what it is for, and what is no longer promised without it", () => {
-    expect(tables.rules.map(({ what }) => what).sort()).toEqual(Object.keys(DEFAULT_RULES).sort());
+    // No verdict depends on these two: they keep a change of members from stopping the writes.
+    const others = ["learnersFirst", "strictReconfigCheck"];
+    expect([...tables.rules.map(({ what }) => what), ...others].sort()).toEqual(Object.keys(DEFAULT_RULES).sort());
     for (const { what, how, verdicts } of tables.rules) {
       expect(how, what).toMatch(/^[A-Z].*\.$/);
       // A record that is sound needs no checksum: what is withdrawn is withdrawn by the damage.

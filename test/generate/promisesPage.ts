@@ -68,7 +68,8 @@ Which of two writes stays is decided by their stamps. A clock that was wrong wit
 passed; where a coordinator asks R replicas before it writes no clock matters but for deletes, which each replica forgets by its own.
 A delete that is forgotten after its grace cannot hold back an old copy: a replica that was away for longer than that brings it back,
 and so does a grace below 2N - 3 comparison intervals and two seconds. A read that then shows the item breaks no promise. Where versions
-stand beside each other a delete needs W + R > N too: it removes what its coordinator has read. Left alone means: all replicas up and
+stand beside each other a delete needs W + R > N too: it removes what its coordinator has read. A delete from the time when the last
+write won has read nothing, so a change of that rule withdraws the promise until all replicas are equal. Left alone means: all replicas up and
 connected without loss, no fault, and nobody writes; within 2N - 3 comparison intervals and two seconds all are equal then.
 
 ## Quorums of the own region

@@ -47,6 +47,19 @@ export function playOf({ lesson, course }: LessonState): CoursePlay | undefined 
   return course !== undefined && course.chapter === lesson?.chapter ? course : undefined;
 }
 
+/** True when the present scene is shown on the map: of the open lesson, or of the one that a free run interrupts. */
+export function isOnMap(
+  state: LessonState & { readonly lesson: { readonly within?: Interrupted | undefined } | undefined },
+): boolean {
+  const play = playOf(state) ?? state.lesson?.within?.left;
+  return play?.chapter.scenes[play.at]?.picture === "map";
+}
+
+/** A lesson that a free run interrupts. */
+interface Interrupted {
+  readonly left?: Pick<CoursePlay, "chapter" | "at"> | undefined;
+}
+
 /** True when a person has left a lesson to try something in its run, and can return to it. */
 export function isWhatIf({
   lesson,

@@ -4,13 +4,12 @@ import { useShallow } from "zustand/react/shallow";
 import { homeOf, nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { policyInForce } from "../../../model/protocol/inForce.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../model/protocol/searchComparison.ts";
-import { answerOf, type CoursePlay, playOf } from "../../store/course.ts";
+import { answerOf, type CoursePlay, isOnMap, playOf } from "../../store/course.ts";
 import { price } from "../../store/format.ts";
 import { configForNewRun } from "../../store/roster.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 import { type ShownSearch, searchIn, useReveal } from "./reveal.ts";
-import { isOnMap } from "./scenePicture.ts";
 
 /** A search that a single replica answered. */
 interface Asked extends ShownSearch {

@@ -5,7 +5,7 @@
 import { useEffect } from "react";
 import type { ClientId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
-import { type CoursePlay, playOf } from "../../store/course.ts";
+import { type CoursePlay, isOnMap, playOf } from "../../store/course.ts";
 import { NO_QUESTION, type TypedQuestion, type WatchedShop } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -13,7 +13,7 @@ import { useAwaitedPicture } from "../awaitedPicture.ts";
 import { isFramed } from "../framed.ts";
 import { useMedia } from "../useMedia.ts";
 import { CRAMPED, LARGE } from "../windows.ts";
-import { isOnMap, typedSearch } from "./scenePicture.ts";
+import { typedSearch } from "./scenePicture.ts";
 
 /** Real milliseconds for which the products are shown without marks. */
 const UNMARKED = 1_000;

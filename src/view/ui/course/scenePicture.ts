@@ -4,23 +4,12 @@
  */
 import { useEffect, useLayoutEffect } from "react";
 import type { Command } from "../../../model/protocol/commands.ts";
-import { type CoursePlay, goalOf, isOnItsWay, playOf, sceneOf, spanOfMessages } from "../../store/course.ts";
+import { goalOf, isOnItsWay, isOnMap, playOf, sceneOf, spanOfMessages } from "../../store/course.ts";
 import { NO_QUESTION, type TypedQuestion } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 import { useAwaitedPicture } from "../awaitedPicture.ts";
 import { isFramed } from "../framed.ts";
-
-/** The progress in the open lesson, or in the lesson that a free run interrupts. */
-function playBehind(state: ViewState): Pick<CoursePlay, "chapter" | "at"> | undefined {
-  return playOf(state) ?? state.lesson?.within?.left;
-}
-
-/** True when the present scene is shown on the map. */
-export function isOnMap(state: ViewState): boolean {
-  const play = playBehind(state);
-  return play?.chapter.scenes[play.at]?.picture === "map";
-}
 
 /** Number of searches in the run up to now; 0 while the newest search would give away an answer. */
 function searchesShown(state: ViewState): number {

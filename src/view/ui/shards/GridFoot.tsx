@@ -80,7 +80,7 @@ export function GridFoot({ store, supposed, answers, isCompared, hasNewCopies }:
     ["pile", size === 1 ? "a message waits" : `${size} messages wait`, store.machines.some(({ busy }) => busy > 0)],
   ] as const;
   return (
-    <div className="shards-foot row wrap quiet pad-y-1">
+    <div className="shards-foot row wrap quiet pad-y-1" data-buttons={hasButtons ? "" : undefined}>
       {hasButtons ? <Buttons store={store} supposed={supposed} /> : null}
       <ul className="line gap-4 wrap" aria-hidden="true">
         {signs.map(([sign, words, isUsed]) =>

@@ -2,7 +2,7 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
-import { seconds } from "../../../../src/base/units.ts";
+import { seconds, ZERO } from "../../../../src/base/units.ts";
 import { scenarioInText } from "../../../../src/data/scenarios/scenario.ts";
 import { lessonPartOf } from "../../../../src/data/scenarios/scenesFile.ts";
 import type { PlanScenes } from "../../../../src/model/protocol/scene.ts";
@@ -172,8 +172,11 @@ it("takes a run that went another way only when a person says so", async () => {
 it("plays the lesson when it is tried, and comes back to the editor", async () => {
   const { user, emit, session, store, dialog } = await begun();
   await user.type(field(dialog, "Sentence"), "r1 leads.");
+  // The scene stops at the instant at which it was made, so the run has to stand before that to be on its way.
+  await emit({ virtualNow: ZERO });
   await user.click(within(dialog).getByRole("button", { name: "Try it" }));
   const leave = await screen.findByRole("button", { name: "Leave the lesson" });
+  await waitFor(() => expect(session.holds.at(-1)).toBeGreaterThan(0));
   // The question for the gallery is not written yet.
   expect(screen.getByRole("heading", { name: "The run goes on." })).toBeVisible();
   const stop = present(session.holds.at(-1), "where the run is held");
