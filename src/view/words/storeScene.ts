@@ -20,7 +20,7 @@ import { canSave, isAwake, reachOf, type Situation, situationOf } from "./situat
 
 /** The parts of the view's state from which the stories of a store of shards are made. */
 export type StoreFacts = Pick<ViewState, "store" | "config" | "clients" | "lanes" | "playing"> &
-  Partial<Pick<ViewState, "supposed">>;
+  Partial<Pick<ViewState, "supposed" | "playbackRate">>;
 
 export interface StoreScene {
   readonly store: StoreFrame;

@@ -384,6 +384,12 @@ function calm(scene: StoreScene): Story {
   };
 }
 
+/** A button for real speed while a copy is going to be given up: in slow motion that takes minutes. */
+function hurrying({ store, facts: { playbackRate = 1 } }: StoreScene): Pick<Story, "more"> {
+  const isWaiting = playbackRate < 1 && store.missing.some(({ obstacle }) => obstacle === undefined);
+  return isWaiting ? { more: { label: "Watch it at real speed", action: { kind: "play", rate: 1 } } } : {};
+}
+
 /** The story of the whole store; undefined when there is nothing to tell. */
 export function storeStory(facts: StoreFacts): Story | undefined {
   const { store, config } = facts;
@@ -391,9 +397,11 @@ export function storeStory(facts: StoreFacts): Story | undefined {
   const scene = storeSceneOf(facts, store, config.cluster);
   const supposed = supposing(scene) ?? planning(scene);
   if (supposed !== undefined) return supposed;
-  if (scene.stuck.length > 0) return cannotSave(scene);
+  if (scene.stuck.length > 0) return { ...cannotSave(scene), ...hurrying(scene) };
   const away = awayWords(scene);
-  return away === "" ? (lossStory(scene) ?? onTheWay(scene) ?? calm(scene)) : withoutSome(scene, away);
+  return away === ""
+    ? (lossStory(scene) ?? onTheWay(scene) ?? calm(scene))
+    : { ...withoutSome(scene, away), ...hurrying(scene) };
 }
 
 /** The story of the single shard that the stage shows. */

@@ -38,6 +38,13 @@ describe("a store that heals", () => {
     expect(table.queryByText("2 of 3")).toBeNull();
   });
 
+  it("kills the machine that was chosen, whichever copy of the first shard has its number", async () => {
+    const { table, user, session } = await shown({ zones: zonesOf([1, 2], [3, 4], [5, 6]) });
+    await user.click(table.getByRole("button", { name: /^m2/ }));
+    await user.click(await screen.findByRole("menuitem", { name: "Kill" }));
+    await waitFor(() => expect(session.commands).toEqual([{ kind: "crash", replicaId: 2 }]));
+  });
+
   it("shows beforehand what a dark zone stops, and kills its machines from its menu", async () => {
     const { table, user, session } = await shown({ healAfter: seconds(10), zones: zonesOf([1, 2], [3, 4], [5, 6]) });
     await user.click(screen.getByRole("button", { name: "What if a zone goes dark?" }));

@@ -28,7 +28,10 @@ function healing(shards: Partial<ShardsConfig> = {}): StoreRun {
 
 function seen(run: StoreRun, supposed?: Supposed) {
   const { store, config } = pictureOfStore(run);
-  const story = present(storeStory({ store, config, clients: [], lanes, playing: true, supposed }), "a story");
+  const story = present(
+    storeStory({ store, config, clients: [], lanes, playing: true, playbackRate: 0.05, supposed }),
+    "a story",
+  );
   return { store: present(store, "a store"), config, story, said: `${story.sentence} ${story.reason}` };
 }
 
@@ -48,7 +51,9 @@ describe("the story of a store that heals", () => {
     );
     kill(run, [1], 0.7);
     expect(seen(run).story.reason).toBe("One more death can stop A, E or F. A silent copy is replaced after 1 s.");
+    expect(seen(run).story.more?.action).toEqual({ kind: "play", rate: 1 });
     kill(run, [], 1.5);
+    expect(seen(run).story.more).toBeUndefined();
     expect(seen(run).story.reason).toBe("Every shard has all its copies. Three copies were made anew.");
   });
 
