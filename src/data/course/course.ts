@@ -14,6 +14,7 @@ import cutOffShop from "./cut-off-shop.json" with { type: "json" };
 import farCopy from "./far-copy.json" with { type: "json" };
 import fortyOrders from "./forty-orders.json" with { type: "json" };
 import justSaved from "./just-saved.json" with { type: "json" };
+import { memberChapters, ofMembersAgain } from "./ofMembers.ts";
 import { ofShardsAgain, shardChapters } from "./ofShards.ts";
 import oneMoreReplica from "./one-more-replica.json" with { type: "json" };
 import oneWrite from "./one-write.json" with { type: "json" };
@@ -38,6 +39,7 @@ const files: Readonly<Record<string, unknown>> = {
   "week-asleep": weekAsleep,
   ...leaderlessChapters,
   ...shardChapters,
+  ...memberChapters,
 };
 
 /** Second runs of chapters: the same question about another cluster. A chapter names its second run by `another`. */
@@ -55,6 +57,7 @@ const others: Readonly<Record<string, unknown>> = {
   "again/week-asleep": weekAsleepAgain,
   ...withoutLeaderAgain,
   ...ofShardsAgain,
+  ...ofMembersAgain,
 };
 
 export const chapterNames: readonly string[] = Object.keys(files);
@@ -64,6 +67,9 @@ export const secondPart: readonly string[] = Object.keys(leaderlessChapters);
 
 /** Names of the chapters of the third part, on stores of several shards, in order. */
 export const thirdPart: readonly string[] = Object.keys(shardChapters);
+
+/** Names of the chapters of the fourth part, on servers that join, leave and restart, in order. */
+export const fourthPart: readonly string[] = Object.keys(memberChapters);
 
 /** The unchecked file of a chapter or a second run; undefined for an unknown name. */
 export function chapterFile(name: string): unknown {

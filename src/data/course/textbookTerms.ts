@@ -26,6 +26,11 @@ export const textbookTerms: Readonly<Record<string, string>> = {
   "two-dead-machines": "Replica placement",
   "gone-for-good": "Re-replication",
   "dark-zone": "Failure domains",
+  "add-first": "Replacing a member",
+  "never-starts": "Learners",
+  "three-become-five": "Configuration change",
+  "all-restart": "Rolling restart",
+  "plugged-in-again": "Pre-vote",
 };
 
 /** Formulas of textbooks, for the printed page. N servers keep a copy, a save waits for W, and a search asks R. */

@@ -32,6 +32,11 @@ export type Measure = {
   | { readonly of: "served" } // Clients that had at least one write acknowledged.
   | { readonly of: "lost" | "kept" } // Acknowledged writes that are lost or about to be lost when the answer is shown; "kept": all others.
   | { readonly of: "downAtSave" } // Replicas that were down when the last write was saved.
+  | { readonly of: "voters" | "learners" } // Members with and without a vote at the end, by the last committed configuration.
+  | { readonly of: "leaders" } // Leaders that saved a write; a replica counts once for each of its terms.
+  | { readonly of: "elections" } // Elections that a replica won.
+  | { readonly of: "pause" } // The longest time in milliseconds in which no write was acknowledged.
+  | { readonly of: "pauses"; readonly longerThan: Micros } // Number of such times that are longer than this.
   | { readonly of: "unanswered" | "emptyAnswers" | "answers" | "wrongAnswers"; readonly client: ClientId } // Searches of this client by their outcome.
   | { readonly of: "found"; readonly client: ClientId } // Items in the answer to the client's last search; 0 without an answer.
   | { readonly of: "place"; readonly client: ClientId; readonly id: string } // Position of the item in the answer to the client's last search, from 1; 0 if it is missing.

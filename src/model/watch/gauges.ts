@@ -1,6 +1,7 @@
 /** Gauges for the questions of lessons. Each gauge observes a run for a span, and gives one number. */
-import { type ClientId, type ReplicaId, slotOf } from "../../base/ids.ts";
-import { toMillis, toSeconds } from "../../base/units.ts";
+import { type ClientId, type ReplicaId, slotOf, type Term } from "../../base/ids.ts";
+import { between, type Micros, toMillis, toSeconds } from "../../base/units.ts";
+import { membersNow } from "../cluster/group.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
 import type { ClientEvent, ClusterEvent } from "../protocol/events.ts";
@@ -24,11 +25,11 @@ export interface Gauged {
 type Saved = Extract<ClientEvent, { kind: "writeAcknowledged" }>;
 
 /** An observer that calls `tell` for every write acknowledged within the span. */
-function whenSaved({ from, to }: GaugeSpan, tell: (saved: Saved, client: ClientId) => void): Observer {
+function whenSaved({ from, to }: GaugeSpan, tell: (saved: Saved, client: ClientId, at: Micros) => void): Observer {
   return {
     fact: ({ at, ...event }: ClusterEvent) => {
       if (event.source !== "client" || event.fact.kind !== "writeAcknowledged" || at < from || at >= to) return;
-      tell(event.fact, event.clientId);
+      tell(event.fact, event.clientId, at);
     },
   };
 }
@@ -69,6 +70,33 @@ function downAtSave(state: ClusterState, span: GaugeSpan): LookingGauge {
     down = state.members.filter(({ alive }) => !alive).length;
   });
   return { observer, read: () => down };
+}
+
+/** Number of terms in which the writes of the span were written: each has a leader of its own. */
+function leaders(span: GaugeSpan): LookingGauge {
+  const terms = new Set<Term>();
+  const observer = whenSaved(span, ({ version }) => terms.add(version.term));
+  return { observer, read: () => terms.size };
+}
+
+function elections({ from, to }: GaugeSpan): LookingGauge {
+  let won = 0;
+  const fact = ({ at, fact: { kind } }: ClusterEvent) => {
+    // A leader with which the run begins has won no election.
+    if (kind === "becameLeader" && at > 0 && at >= from && at < to) won += 1;
+  };
+  return { observer: { fact }, read: () => won };
+}
+
+/** Gauge of the times without an acknowledged write, those at both ends of the span included. `sum` makes one number of them. */
+function ofPauses(span: GaugeSpan, sum: (pauses: readonly Micros[]) => number): LookingGauge {
+  const pauses: Micros[] = [];
+  let last = span.from;
+  const observer = whenSaved(span, (_saved, _client, at) => {
+    pauses.push(between(last, at));
+    last = at;
+  });
+  return { observer, read: () => sum([...pauses, between(last, span.to)]) };
 }
 
 /** Number of writes, acknowledged within the span, that are lost or about to be; with "kept", number of the others. */
@@ -139,6 +167,17 @@ export function gaugeOf(state: ClusterState, { measure, span }: Gauged, judge: J
       return fate(state, span, measure.of);
     case "downAtSave":
       return downAtSave(state, span);
+    case "voters":
+    case "learners":
+      return { observer: {}, read: () => membersNow(state)[measure.of].length };
+    case "leaders":
+      return leaders(span);
+    case "elections":
+      return elections(span);
+    case "pause":
+      return ofPauses(span, (pauses) => pauses.reduce((longest, one) => Math.max(longest, toMillis(one)), 0));
+    case "pauses":
+      return ofPauses(span, (pauses) => pauses.filter((one) => one > measure.longerThan).length);
     case "unanswered":
     case "emptyAnswers":
     case "answers":

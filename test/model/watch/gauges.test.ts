@@ -70,6 +70,49 @@ function search(run: InlineRun, at: Micros, client: typeof c1): void {
   run.command({ kind: "search", client, values: present(drafts[1], "a second draft").embedding, k: 5 });
 }
 
+describe("a group", () => {
+  it("has members that learn, and members with a vote", () => {
+    const { run, read } = watched({ voters: { of: "voters" }, learners: { of: "learners" } });
+    const members = () => [read("voters"), read("learners")];
+    expect(members()).toEqual([3, 0]);
+    run.command({ kind: "addReplica" });
+    run.command({ kind: "crash", replicaId: replicaId(4) });
+    run.runUntil(seconds(2));
+    expect(members()).toEqual([3, 1]);
+    run.command({ kind: "restart", replicaId: replicaId(4) });
+    run.runUntil(seconds(5));
+    expect(members()).toEqual([4, 0]);
+  });
+
+  it("counts the elections that were won, and of the leaders only those that saved", () => {
+    const { run, read } = watched({ leaders: { of: "leaders" }, elections: { of: "elections" } });
+    write(run, seconds(1), c1);
+    write(run, millis(1_100), c1, 1);
+    run.runUntil(seconds(2));
+    expect([read("leaders"), read("elections")]).toEqual([1, 0]);
+    run.command({ kind: "transfer", replicaId: r2 });
+    run.runUntil(seconds(3));
+    expect([read("leaders"), read("elections")]).toEqual([1, 1]);
+    write(run, seconds(3), c1, 2);
+    run.runUntil(seconds(4));
+    expect([read("leaders"), read("elections")]).toEqual([2, 1]);
+  });
+
+  it("pauses between two saves, before the first and after the last", () => {
+    const { run, read } = watched({
+      longest: { of: "pause" },
+      all: { of: "pauses", longerThan: millis(50) },
+      long: { of: "pauses", longerThan: millis(100) },
+    });
+    expect(read("longest")).toBe(60_000);
+    write(run, seconds(2), c1);
+    write(run, millis(2_100), c1, 1);
+    run.runUntil(SPAN.to);
+    // A write takes 50 ms.
+    expect([read("longest"), read("all"), read("long")]).toEqual([60_000 - 2_150, 3, 2]);
+  });
+});
+
 describe("a write", () => {
   it.each([
     // Client, r1 and back.

@@ -62,7 +62,8 @@ const AROUND_SHOP = 8;
 /** Centre, width and height of the ring around `member` in CSS pixels; undefined if it is not on the stage. */
 function ringAround({ replicas, clients, sizes }: StageLayout, member: Address | undefined) {
   const replica = replicas.find(({ replicaId }) => replicaId === member);
-  const size = 2 * lookRadius(sizes);
+  // A replica without a vote is smaller than those of the ring.
+  const size = 2 * lookRadius(replica?.own ?? sizes);
   if (replica !== undefined) return { x: replica.x, y: replica.y, width: size, height: size };
   const pill = clients.find(({ clientId }) => clientId === member)?.pill;
   if (pill === undefined) return undefined;

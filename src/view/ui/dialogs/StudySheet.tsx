@@ -2,7 +2,7 @@
 import "./studySheet.css";
 import { useMemo } from "react";
 import { createPortal } from "react-dom";
-import { secondPart, thirdPart } from "../../../data/course/course.ts";
+import { fourthPart, secondPart, thirdPart } from "../../../data/course/course.ts";
 import { textbookFormulas, textbookTerms } from "../../../data/course/textbookTerms.ts";
 import { allChapters, type ChapterLesson } from "../course/chapters.ts";
 import { useRootMark } from "../rootMark.ts";
@@ -31,7 +31,7 @@ function Part({ title, lessons }: { readonly title: string; readonly lessons: re
 export function StudySheet() {
   const chapters = useMemo(allChapters, []);
   const among = (names: readonly string[]) => chapters.filter(({ name }) => names.includes(name));
-  const later = among([...secondPart, ...thirdPart]);
+  const later = among([...secondPart, ...thirdPart, ...fourthPart]);
   useRootMark("printsSheet", "");
   return createPortal(
     <article className="study-sheet">
@@ -41,6 +41,7 @@ export function StudySheet() {
         <Part title="With a leader" lessons={chapters.filter((lesson) => !later.includes(lesson))} />
         <Part title="Without a leader, and across continents" lessons={among(secondPart)} />
         <Part title="Many shards on several machines" lessons={among(thirdPart)} />
+        <Part title="Servers come and go" lessons={among(fourthPart)} />
       </table>
     </article>,
     document.body,
