@@ -60,7 +60,9 @@ function stateOf(story: ReplicaStory): string {
   if (story.apart && (story.apart.isRemoved || story.shape === "follower")) return story.apart.words;
   if (story.shape === "dead") return `${story.name} is down`;
   if (story.votes !== undefined) return `${story.votes.held} of ${story.votes.needed} votes`;
-  if (story.shape === "leader") return story.roleWords === "leader" ? "leader" : "old leader";
+  // After an unsafe change of members a former leader may still have its majority. Its squares need the room to show that.
+  const decides = story.answering.length > 0 && story.answering.every(({ held, needed }) => held >= needed);
+  if (story.shape === "leader") return story.roleWords === "leader" || decides ? "leader" : "old leader";
   return "";
 }
 
