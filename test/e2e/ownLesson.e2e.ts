@@ -105,7 +105,7 @@ test("a lesson that lies beside the page is opened by its address, and asks, how
     route.fulfill({ contentType: "application/json", body: JSON.stringify(file) }),
   );
   await page.goto("./?scenario=files/mine.json");
-  await expect(band(page).getByText("scene 1 of 2")).toBeAttached();
+  await expect(band(page).getByText(`scene 1 of ${file.scenes.length}`)).toBeAttached();
   await expect(title(page)).toHaveText(word);
   expect(await title(page).evaluate((words) => words.scrollWidth - words.clientWidth)).toBe(0);
   expect(await page.locator(".course").evaluate((card) => card.scrollWidth - card.clientWidth)).toBe(0);

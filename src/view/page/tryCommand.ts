@@ -4,7 +4,8 @@ import type { PersonalCommand } from "../../model/protocol/commands.ts";
 import type { CommandOutcome } from "../../model/protocol/session.ts";
 import { type GivenCommand, leavesFuture } from "../store/branches.ts";
 import { commandName } from "../store/commandWords.ts";
-import { adaptedCommand, nameOfGiven, type PlacedCommand, remarkOn } from "../store/machineCommands.ts";
+import { adaptedCommand, type PlacedCommand, remarkOn } from "../store/machineCommands.ts";
+import { nameOfGiven } from "../store/machineWords.ts";
 import { crowdProblem } from "../store/roster.ts";
 import type { AppServices } from "./services.ts";
 

@@ -1,11 +1,9 @@
 /** Facts about a whole store of shards: its machines, and sums over all shards. */
 import { type Address, type ClientId, clientSlotOf, isClient, replicaId, slotOf } from "../../base/ids.ts";
-import { type Micros, ZERO } from "../../base/units.ts";
+import { ZERO } from "../../base/units.ts";
 import type { Counters, CutLink, Frame, ShardFrame, StoreFrame } from "../../model/protocol/frame.ts";
 import { type MachineId, machineAt, shardName, zoneOf } from "../../model/protocol/shards.ts";
 import { isConnected } from "./clusterShape.ts";
-import { commandSentence } from "./commandWords.ts";
-import { withMachineNames } from "./machineCommands.ts";
 import type { LaneMark, ReplicaSummary, RunFacts } from "./runFacts.ts";
 import { markOf } from "./timeSeries.ts";
 
@@ -151,23 +149,9 @@ function marksOf({ commands }: StoreFrame): readonly LaneMark[] {
     const done = aimed ? { ...command.verb, replicaId: command.was ?? replicaId(1) } : command;
     if (done.kind === "leftOut" || done.kind === "nextMessage") return [];
     const mark = markOf({ at, sequence, source: "world", fact: { kind: "commandDone", command: done } });
-    const words = aimed
-      ? "The story struck a machine"
-      : withMachineNames(commandSentence(done, at, { leaderships: [] }));
-    const place = shard === undefined ? "" : `Shard ${shardName(shard)}: `;
     const label = done.kind === "addMachine" ? "joins" : done.kind === "removeMachine" ? "leaves" : mark?.label;
-    return mark === undefined ? [] : [{ ...mark, words: `${place}${words}`, ...(label && { label }) }];
+    return mark === undefined ? [] : [{ ...mark, ofStore: { shard, isAimed: aimed }, ...(label && { label }) }];
   });
-}
-
-/** The words for a turning point: what was done to machines then, or else those about the shard that is shown. */
-export function turnInStore(
-  at: Micros,
-  words: string,
-  { allShards, store }: Pick<RunFacts, "allShards" | "store">,
-): string {
-  const place = store === undefined ? "" : `Shard ${shardName(store.shown)}: `;
-  return allShards?.marks.find((mark) => mark.at === at)?.words ?? `${place}${words}`;
 }
 
 /** Facts that a frame contains only for one shard, computed for the whole store. */

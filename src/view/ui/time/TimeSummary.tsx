@@ -2,8 +2,8 @@ import { nameOf } from "../../../base/ids.ts";
 import { formatClock } from "../../../base/instants.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
+import { markWords } from "../../store/machineWords.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { sentenceOf } from "../../store/words.ts";
 import { useView } from "../appContext.ts";
 import { axisKindOf } from "./axisKinds.ts";
 
@@ -71,10 +71,10 @@ export function TimeSummary() {
           </tr>
         </thead>
         <tbody>
-          {marks.slice(-ROWS).map(({ at, event, words }) => (
-            <tr key={event.sequence}>
-              <td>{formatClock(at)}</td>
-              <td>{words ?? sentenceOf(event, { leaderships })}</td>
+          {marks.slice(-ROWS).map((mark) => (
+            <tr key={mark.event.sequence}>
+              <td>{formatClock(mark.at)}</td>
+              <td>{markWords(mark, { leaderships })}</td>
             </tr>
           ))}
         </tbody>

@@ -7,9 +7,9 @@ import { type BandPiece, bandPieces } from "../../layout/timeBand.ts";
 import { type AxisRows, LANES } from "../../layout/timeRows.ts";
 import { onPixels, type TimeWindow, xOf } from "../../layout/timeWindow.ts";
 import { seekBy, seekTo } from "../../page/travel.ts";
+import { markWords } from "../../store/machineWords.ts";
 import type { AllShards } from "../../store/runFacts.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { sentenceOf } from "../../store/words.ts";
 import { actionById } from "../actions.ts";
 import type { AppServices } from "../appContext.ts";
 import { fitCanvas, Surface } from "../draw/surface.ts";
@@ -88,7 +88,7 @@ export class AxisView {
         void seekTo(services, this.#state.allShards !== undefined ? at : { at, sequence: event.sequence });
       },
       leave: () => axis.getState().read(undefined),
-      words: ({ event, words }) => words ?? sentenceOf(event, this.#state.lanes),
+      words: (mark) => markWords(mark, this.#state.lanes),
     });
     this.#undo.push(
       attachAxisGestures(elements.surface, {
