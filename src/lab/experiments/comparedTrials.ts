@@ -2,6 +2,7 @@
 import { riskOf } from "../../data/conclusion.ts";
 import type { ScenarioRun } from "../../data/scenarios/scenario.ts";
 import type { Risk, RunOutcome, WeighedOutcome } from "../../data/weighing.ts";
+import { clusterNow } from "../../model/cluster/group.ts";
 import { settingsOf } from "../../model/protocol/comparison.ts";
 import { quantileOf, quantilesOf, type Spread, spreadOf } from "../../model/watch/quantiles.ts";
 import { runScenario } from "../headless.ts";
@@ -46,7 +47,7 @@ export function comparedTrial(scenario: ScenarioRun): Trial {
     clientWrites: spreadOf(latencies.writesFrom(0)),
     clientReads: spreadOf(waits),
     clientSearches: spreadOf(latencies.searchesAtClient()),
-    risk: RISKS.indexOf(riskOf(settingsOf(state.config.cluster), scenario.config.cluster)),
+    risk: RISKS.indexOf(riskOf(settingsOf(clusterNow(state)), clusterNow(state))),
   };
 }
 

@@ -9,7 +9,7 @@ import type { Command, TimedCommand } from "../protocol/commands.ts";
 import type { ComparedSettings, ComparisonOrder } from "../protocol/comparison.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../protocol/config.ts";
 import { convertedCommand, convertedConfig, isOtherCluster } from "../protocol/converted.ts";
-import { leaderlessOf, tooSmallRegion } from "../protocol/inForce.ts";
+import { clusterOfSize, leaderlessOf, tooSmallRegion } from "../protocol/inForce.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import type { RewrittenCommand } from "./aims.ts";
 
@@ -117,7 +117,10 @@ function fromHere(
   const behind = aimed.slice(taken).filter((anew) => !isChoice(anew));
   const config = isConverted ? convertedConfig(column.mode, inputs.config, before) : inputs.config;
   const reached = isConverted
-    ? before.reduce((now, { command }) => configAfter(now, command), config).cluster
+    ? clusterOfSize(
+        before.reduce((now, { command }) => configAfter(now, command), config).cluster,
+        inForce.replicaCount,
+      )
     : inForce;
   const choices: readonly Command[] = [
     ...(isConverted ? [] : [{ kind: "setMode", mode: column.mode } as const]),

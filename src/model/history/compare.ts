@@ -4,6 +4,7 @@
  */
 import { InvariantError, present } from "../../base/assert.ts";
 import { after, between, later, type Micros, micros, ZERO } from "../../base/units.ts";
+import { clusterNow } from "../cluster/group.ts";
 import type { Run } from "../cluster/run.ts";
 import type {
   ComparedMotion,
@@ -167,8 +168,8 @@ export class Comparer {
     const order = this.#order;
     if (order.kind !== "settings") return [];
     const { aimed, departure } = present(this.#scout, "the run that goes ahead");
-    const { commands, config } = present(departure, "the run at the beginning of the span").run.state;
-    return candidateRuns(order, aimed, commands.length, config.cluster);
+    const { state } = present(departure, "the run at the beginning of the span").run;
+    return candidateRuns(order, aimed, state.commands.length, clusterNow(state));
   }
 
   #begin({ key, name, inputs, was, startsHere: isCopy }: Candidate): Computing {

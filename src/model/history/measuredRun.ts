@@ -1,6 +1,7 @@
 /** Computes one run along its commands, and measures it over a span. Checkpoints stay, to show the run afterwards. */
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, earlier, type Micros, NEVER } from "../../base/units.ts";
+import { clusterNow } from "../cluster/group.ts";
 import { runWithIndexes } from "../cluster/indexes.ts";
 import { everyFewEvents, type Run } from "../cluster/run.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
@@ -88,9 +89,11 @@ export class MeasuredRun {
   /** The run with its measured numbers. Call this when the end of the span is reached. */
   result(): ComparedRun {
     const { name, inputs, run } = this.#parts;
+    const cluster = clusterNow(run.state);
     return {
       name,
-      settings: settingsOf(run.state.config.cluster),
+      settings: settingsOf(cluster),
+      voters: cluster.replicaCount,
       inputs,
       runHash: run.hash(),
       measures: this.#meter.measures(),

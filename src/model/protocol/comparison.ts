@@ -118,6 +118,8 @@ export interface ComparedRun {
   readonly name: string;
   /** The settings that apply at the end of the span. */
   readonly settings: ComparedSettings;
+  /** Number of the voters among which W and R count then. */
+  readonly voters: number;
   readonly inputs: RunInputs;
   /** The run's hash at the end of the span. */
   readonly runHash: HashText;

@@ -29,11 +29,11 @@ export function nameOfGiven(
 }
 
 /** The description of a mark on the time axis. */
-export function markWords({ event, ofStore }: LaneMark, context: WordContext): string {
-  if (ofStore === undefined) return sentenceOf(event, context);
+export function markWords({ event, words, ofStore }: LaneMark, context: WordContext): string {
+  if (ofStore === undefined) return words ?? sentenceOf(event, context);
   const { shard, isAimed } = ofStore;
-  const words = isAimed ? "The story struck a machine" : withMachineNames(sentenceOf(event, { leaderships: [] }));
-  return inShard(shard, words);
+  const done = isAimed ? "The story struck a machine" : withMachineNames(sentenceOf(event, { leaderships: [] }));
+  return inShard(shard, done);
 }
 
 /** The words for a turning point: what was done to machines then, or else those about the shard that is shown. */

@@ -94,6 +94,8 @@ export interface LaneMark {
   readonly at: Micros;
   readonly kind: MarkKind;
   readonly event: ClusterEvent;
+  /** The description of a mark that its event does not describe. */
+  readonly words?: string;
   /** Present in a mark of a whole store: its shard, if it has one, and whether the story aimed it at a machine. */
   readonly ofStore?: { readonly shard: number | undefined; readonly isAimed: boolean };
   /** The label beside the mark. Absent: the usual label for its kind. */

@@ -94,6 +94,25 @@ function clients() {
   return replay(inputsOf([]), dataset, micros(1)).state.clients.map(({ id }) => id);
 }
 
+describe("a comparison after a change of members", () => {
+  const joins = [2, 6].map((at): TimedCommand => ({ at: seconds(at), command: { kind: "addReplica" } }));
+  const columns = [2, 3, 5].map((writeQuorum) => ({
+    ...settingsOf(DEFAULT_CLUSTER),
+    mode: "quorum" as const,
+    writeQuorum,
+  }));
+
+  it("counts the W of each column among the present voters", () => {
+    const span = { from: seconds(12), to: seconds(13) };
+    const runs = compared({ kind: "settings", columns, inputs: inputsOf(joins), since: "here", ...span });
+    expect(runs.map(({ settings, voters }) => `${settings.writeQuorum} of ${voters}`)).toEqual([
+      "2 of 5",
+      "3 of 5",
+      "5 of 5",
+    ]);
+  });
+});
+
 describe("the modes from here", () => {
   const span = { from: seconds(5.5), to: seconds(25) };
   const order = { ...EVERY_MODE, inputs: inputsOf(darkSite), since: "here", ...span } as const;

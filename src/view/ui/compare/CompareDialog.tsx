@@ -7,7 +7,7 @@ import { isOtherCluster } from "../../../model/protocol/converted.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { attempt } from "../../page/attempt.ts";
 import { currentLeader } from "../../store/clusterShape.ts";
-import { votersAmong } from "../../store/roster.ts";
+import { configAtFirst, frameNow, votersAmong } from "../../store/roster.ts";
 import type { Branch } from "../../store/viewStore.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
@@ -43,6 +43,8 @@ import { type ComparisonState, type FoundComparison, useComparison } from "./use
 /** The open run, with sentences about its state. */
 interface DescribedRun extends OpenRun {
   readonly beginning: readonly string[];
+  /** Its settings for the replicas that it had at first. */
+  readonly firstCluster: OpenRun["cluster"];
   /** Number of its replicas that are down. */
   readonly down: number;
 }
@@ -52,7 +54,8 @@ function castOf({ store, frames }: AppServices, { config }: RunInputs): Omit<Des
   const leader = currentLeader(replicas)?.replicaId;
   const beside = clients.filter(({ home }) => home === leader);
   return {
-    cluster: (frames.latest?.config ?? config).cluster,
+    cluster: (frames.latest === undefined ? config : frameNow(frames.latest).config).cluster,
+    firstCluster: configAtFirst(frames.latest ?? { config }).cluster,
     end: frames.latest?.travelled.end ?? virtualNow,
     leader,
     replicas: replicas.map(({ replicaId }) => replicaId),
@@ -95,21 +98,30 @@ interface Chosen {
   readonly span?: SpanChoice | undefined;
   readonly branch?: number;
   readonly trouble?: Trouble;
-  readonly columns?: readonly ComparedSettings[];
+  readonly columns?: readonly ComparedSettings[] | undefined;
+}
+
+/** The cluster among whose voters the columns count W and R. */
+function clusterFor(basis: Basis, { cluster, firstCluster }: DescribedRun): OpenRun["cluster"] {
+  return basis === "beginning" ? firstCluster : cluster;
 }
 
 /** All choices: by default every mode, with the fault that shows the differences between the modes best. */
-function withDefaults({ basis, span, branch, trouble, columns }: Chosen, open: OpenRun, branches: readonly Branch[]) {
+function withDefaults(
+  { basis, span, branch, trouble, columns }: Chosen,
+  open: DescribedRun,
+  branches: readonly Branch[],
+) {
   return {
     basis,
     span: span ?? (basis === "beginning" ? wholeSpan(open) : USUAL_SPAN),
     branch: branches.find(({ id }) => id === branch) ?? branches.at(-1),
     trouble: trouble ?? usualTrouble(open),
-    columns: columns ?? inEveryMode(open.cluster),
+    columns: columns ?? inEveryMode(clusterFor(basis, open)),
   };
 }
 
-function useOrder(open: OpenRun | undefined, chosen: Chosen): ComparisonOrder | undefined {
+function useOrder(open: DescribedRun | undefined, chosen: Chosen): ComparisonOrder | undefined {
   const branches = useView((state) => state.branches);
   const current = useView((state) => state.currentBranch);
   return useMemo(() => {
@@ -121,7 +133,7 @@ function useOrder(open: OpenRun | undefined, chosen: Chosen): ComparisonOrder | 
 }
 
 interface ChoicesProps {
-  readonly open: OpenRun;
+  readonly open: DescribedRun;
   readonly chosen: Chosen;
   readonly onChoose: (chosen: Chosen) => void;
 }
@@ -144,8 +156,11 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
   const branches = useView((state) => state.branches);
   const { basis, span, branch, trouble, columns } = withDefaults(chosen, open, branches);
   const troubles = troublesFor(open);
+  // Columns that were chosen for another number of voters do not carry over.
+  const kept =
+    open.cluster.replicaCount === open.firstCluster.replicaCount ? chosen : { ...chosen, columns: undefined };
   const columnsProps = {
-    cluster: open.cluster,
+    cluster: clusterFor(basis, open),
     columns,
     onChange: (changed: readonly ComparedSettings[]) => onChoose({ ...chosen, columns: changed }),
   };
@@ -156,7 +171,7 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
           label="What to compare"
           value={basis}
           choices={bases.filter(({ value }) => value !== "branches" || branches.length > 0)}
-          onChoose={(next) => onChoose({ ...chosen, basis: next, span: undefined })}
+          onChoose={(next) => onChoose({ ...kept, basis: next, span: undefined })}
         />
         {basis === "branches" && branch !== undefined ? (
           <SelectField

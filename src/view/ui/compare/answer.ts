@@ -91,7 +91,7 @@ export function beginningWords(frame: Frame): readonly string[] {
 
 /** One sentence about the compared runs, which agrees with the numbers in the table. */
 export function conclusionOf(runs: readonly NamedRun[]): string {
-  const outcomes = runs.map(({ title, run: { settings, inputs, measures } }) => {
+  const outcomes = runs.map(({ title, run: { settings, voters, inputs, measures } }) => {
     const { acknowledged, lost, answers, stale, clientWriteP50, clientReadP50, unavailable } = measures;
     return {
       name: title,
@@ -102,7 +102,7 @@ export function conclusionOf(runs: readonly NamedRun[]): string {
       writeP50: clientWriteP50,
       readP50: clientReadP50,
       unavailableSeconds: toSeconds(unavailable),
-      risk: riskOf(settings, inputs.config.cluster),
+      risk: riskOf(settings, { ...inputs.config.cluster, replicaCount: voters }),
     };
   });
   return conclusion(outcomes, "in this span");

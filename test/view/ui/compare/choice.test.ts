@@ -209,7 +209,7 @@ const measures: RunMeasures = {
 
 function comparedRun(name: string, parts: Partial<ComparedRun> = {}): ComparedRun {
   return {
-    ...{ name, inputs: inputsOf(), settings: settingsOf(DEFAULT_CLUSTER), runHash: "00112233aabbccdd" },
+    ...{ name, voters: 3, inputs: inputsOf(), settings: settingsOf(DEFAULT_CLUSTER), runHash: "00112233aabbccdd" },
     ...{ measures, points: [], aims: [], ...parts },
   };
 }

@@ -37,7 +37,7 @@ const calm: RunMeasures = {
 function runsOf(columns: readonly ComparedSettings[], measures: readonly Partial<RunMeasures>[]): readonly NamedRun[] {
   const runs = columns.map(
     (settings, position): ComparedRun => ({
-      ...{ name: settings.mode, settings, inputs, runHash: "00112233aabbccdd", points: [], aims: [] },
+      ...{ name: settings.mode, settings, voters: 3, inputs, runHash: "00112233aabbccdd", points: [], aims: [] },
       measures: { ...calm, ...measures[position] },
     }),
   );
