@@ -16,9 +16,9 @@ import { report, send, type Turn } from "./turn.ts";
 /** Number of items in one chunk of older runs. */
 export const ITEMS_PER_CHUNK = 48;
 /** Number of items in a chunk. A thin line brings one before an election. */
-const SMALL_CHUNK = 8;
+export const SMALL_CHUNK = 8;
 /** Number of chunks under way at first, and at most. */
-const CHUNKS_AT_ONCE = { first: 4, most: 32 } as const;
+export const CHUNKS_AT_ONCE = { first: 4, most: 32 } as const;
 
 /** True if the replica `id` gets snapshots with several chunks under way. A newcomer does so in every run. */
 export function getsPipelined({ copying, replicaCount }: ClusterConfig, id: ReplicaId): boolean {

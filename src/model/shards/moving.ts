@@ -21,7 +21,7 @@ import { isCutBetween, qualityOf, replaceCuts } from "../network/network.ts";
 import { bytesOfDisk, bytesOfEmbedding, HEADER_BYTES, RECORD_BYTES } from "../protocol/bytes.ts";
 import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
 import type { CopyMove, MachineId, MoveNews } from "../protocol/shards.ts";
-import { ITEMS_PER_CHUNK } from "../replica/sending.ts";
+import { CHUNKS_AT_ONCE, ITEMS_PER_CHUNK, SMALL_CHUNK } from "../replica/sending.ts";
 import { leadsOf } from "./aims.ts";
 import { isPaused, machineOf, reaches } from "./machines.ts";
 import { cutsIn, networkIn } from "./orders.ts";
@@ -62,6 +62,7 @@ export function beginMove(store: WholeStore, way: Pick<CopyMove, "shard" | "copy
     total: bytes,
     isCopied: false,
     underWay: undefined,
+    window: CHUNKS_AT_ONCE.first,
     there: newLink(seed, from, to),
     back: newLink(seed, to, from),
     nextAt: state.now,
@@ -84,10 +85,11 @@ export function continueMove(store: WholeStore, move: Move): readonly Lifecycle[
   move.isWaiting = false;
   if (!isOpen(state, move)) return look(state, move);
   if (move.phase === "stopped") return isThere ? arrive(store, cluster, move) : send(state, move, move.left);
-  const chunk = chunkBytes(state);
+  const chunk = bytesOfItems(state, ITEMS_PER_CHUNK);
   const wasLost = move.phase === "copies" && !isThere;
   if (!move.isCopied || wasLost || move.left > chunk) {
     move.phase = "copies";
+    if (state.config.cluster.copying === "pipelined") return sendWindow(state, move);
     move.isCopied = move.left <= chunk;
     return send(state, move, Math.min(move.left, chunk));
   }
@@ -135,9 +137,31 @@ export function checkWaitingSoon({ moves, now }: StoreState): void {
   }
 }
 
-/** Size of one chunk of a disk in bytes: that of a chunk of a snapshot with this run's data. */
-function chunkBytes({ workload: { catalogue } }: StoreState): number {
-  return ITEMS_PER_CHUNK * (RECORD_BYTES + bytesOfEmbedding(catalogue[0]?.drafts[0]?.embedding));
+/** Size of so many items of this run's data on a disk, in bytes. */
+function bytesOfItems({ workload: { catalogue } }: StoreState, items: number): number {
+  return items * (RECORD_BYTES + bytesOfEmbedding(catalogue[0]?.drafts[0]?.embedding));
+}
+
+/**
+ * Sends several chunks at once, and continues when the last answer is there. Their number doubles as for a snapshot.
+ * After a lost chunk, the move sends that one and all later ones again, and begins with few.
+ */
+function sendWindow(state: StoreState, move: Move): readonly Lifecycle[] {
+  const chunk = bytesOfItems(state, SMALL_CHUNK);
+  const bytes = Math.min(move.left, move.window * chunk);
+  let [sent, arrived, end] = [0, 0, state.now];
+  do {
+    const part = Math.min(chunk, bytes - sent);
+    send(state, move, part);
+    if (arrived === sent) arrived += move.underWay ?? 0;
+    sent += part;
+    end = later(end, move.nextAt);
+  } while (sent < bytes);
+  move.window = arrived === bytes ? Math.min(2 * move.window, CHUNKS_AT_ONCE.most) : CHUNKS_AT_ONCE.first;
+  move.isCopied = arrived === move.left;
+  move.underWay = arrived;
+  move.nextAt = end;
+  return [];
 }
 
 /** Sends `bytes` of the disk. A lost chunk is sent again with the next heartbeat, as for a snapshot. */

@@ -43,6 +43,8 @@ export interface Move {
   isCopied: boolean;
   /** Number of bytes that arrive at the instant `nextAt`; undefined if none are on their way. */
   underWay: number | undefined;
+  /** Number of chunks that may be under way at once, where copying is pipelined. */
+  window: number;
   readonly there: Link;
   readonly back: Link;
   /** Instant at which the move continues. */

@@ -3,8 +3,9 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId, slotOf } from "../../../src/base/ids.ts";
 import { after, millis, NEVER, seconds } from "../../../src/base/units.ts";
+import { datasetByName } from "../../../src/data/dataset.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
+import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../../src/model/protocol/config.ts";
 import type { MoveNews } from "../../../src/model/protocol/shards.ts";
 import { leadsOf } from "../../../src/model/shards/aims.ts";
 import { shownMoves } from "../../../src/model/shards/moves.ts";
@@ -158,6 +159,29 @@ describe("a copy that moves", () => {
     expect(run.store.nextMoveAt).toBeLessThanOrEqual(seconds(31.01));
     run.runUntil(seconds(33));
     expect(news.filter(({ what }) => what === "arrived")).toHaveLength(2);
+  });
+
+  /** Milliseconds in which the disk of a large copy is sent to another machine. */
+  function moveTime(copying: "pipelined" | undefined, loss: number): number {
+    const network = { ...DEFAULT_NETWORK, quality: { ...DEFAULT_NETWORK.quality, loss } };
+    const parts = { network, cluster: { ...DEFAULT_CLUSTER, copying } };
+    const run = new StoreRun(storeConfig(1, { count: 1, machines: 4 }, parts), datasetByName("products"));
+    run.runUntil(seconds(3));
+    run.command({ kind: "removeMachine", machine: replicaId(1) });
+    const { state } = run.store;
+    let waited = 0;
+    for (; state.moves[0]?.phase === "copies"; waited += 1) run.runUntil(after(run.at, millis(1)));
+    run.runUntil(after(run.at, seconds(5)));
+    expect(state.arrived).toHaveLength(1);
+    return waited;
+  }
+
+  it("needs fewer round trips with several chunks under way than in older runs", () => {
+    expect(moveTime("pipelined", 0)).toBeLessThan(0.8 * moveTime(undefined, 0));
+  });
+
+  it("sends lost chunks again", () => {
+    expect(moveTime("pipelined", 0.1)).toBeGreaterThan(2 * moveTime("pipelined", 0));
   });
 
   it("stays stopped while its disk travels, though a script restarts its machine", () => {
