@@ -47,11 +47,12 @@ export function healingConfig(seed: number): StoreConfig {
   return storeConfig(seed, shards, { cluster, workload });
 }
 
-function anyTrouble(rng: RngState, { store: { state } }: StoreRun): Command {
+function anyTrouble(rng: RngState, { store: { state } }: StoreRun, wipes: boolean): Command {
   const ids = state.machines.map(({ id }) => id);
   const [one, other] = [pick(rng, ids), pick(rng, ids)];
   const down = state.machines.filter(({ isUp }) => !isUp);
-  const choice = nextBelow(rng, 20);
+  const choice = nextBelow(rng, wipes ? 24 : 20);
+  if (choice >= 20) return { kind: "wipe", replicaId: one };
   if (choice < 5) return { kind: "crash", replicaId: state.healing.rebuilds[choice]?.to ?? one };
   if (choice < 9 && down.length > 0) return { kind: "restart", replicaId: pick(rng, down).id };
   if (choice < 12) return { kind: "heal" };
@@ -59,14 +60,14 @@ function anyTrouble(rng: RngState, { store: { state } }: StoreRun): Command {
   if (choice === 14) return { kind: "partition", groups: [ids.filter(() => nextChance(rng, 0.4))] };
   if (choice === 15) return { kind: "cut", from: one, to: other };
   if (choice === 16) return { kind: "pause", replicaId: one, lasts: millis(pick(rng, [200, 1_500])) };
-  if (choice === 18 && nextChance(rng, 0.5)) {
+  if (choice === 18 && !wipes && nextChance(rng, 0.5)) {
     return { kind: "restartAll", lasts: millis(200), caughtUp: true, leaderLast: true, handOver: true };
   }
   return choice === 17 ? { kind: "removeMachine", machine: one } : { kind: "addMachine" };
 }
 
-/** A store after `steps` random deaths, cuts, joins and repairs. `look` follows each of them. */
-export function troubledStore(seed: number, steps: number, look?: (run: StoreRun) => void): StoreRun {
+/** A store after `steps` random deaths, cuts, joins and repairs, also `wipes`. `look` follows each of them. */
+export function troubledStore(seed: number, steps: number, look?: (run: StoreRun) => void, wipes = false): StoreRun {
   const run = watchedStore(healingConfig(seed), tinyDataset);
   watchLives(run);
   const rng = rngStream(seed, Stream.faults, 32);
@@ -76,7 +77,7 @@ export function troubledStore(seed: number, steps: number, look?: (run: StoreRun
     do run.runUntil(after(run.at, millis(30)));
     while (run.at < end && !(isEager && run.store.state.healing.rebuilds.length > 0));
     look?.(run);
-    const command = anyTrouble(rng, run);
+    const command = anyTrouble(rng, run, wipes);
     if (run.store.problemOf(command) === undefined) run.command(command);
     checkTable(run);
     look?.(run);

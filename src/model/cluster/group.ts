@@ -94,6 +94,8 @@ export function noteInGroup(group: Group, id: ReplicaId, fact: ReplicaEvent): re
       if (!group.left.includes(id)) group.left = [...group.left, id];
       return [];
     case "changeDone":
+      // A later leader can lack a committed configuration, if every disk that had it was wiped.
+      if (committed !== undefined && fact.term > committed.term) group.committed = fact.configuration;
       return takeOrders(group, ({ number }) => number === fact.order);
     case "changeRefused": {
       const refused = group.orders.find(({ number }) => number === fact.order);

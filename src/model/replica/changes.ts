@@ -124,7 +124,12 @@ function pursue(turn: Turn, members: Members, order: MemberOrder): boolean {
   const joining = without(order.joining, voters);
   if (joining.length === 0 && !everyoneOf(members).some((id) => order.leaving.includes(id))) {
     if (!isAllCommitted(state)) return false;
-    report(turn, { kind: "changeDone", order: order.number });
+    report(turn, {
+      kind: "changeDone",
+      order: order.number,
+      term: state.currentTerm,
+      configuration: state.configurations.at(-1),
+    });
     return drop(state, ({ number }) => number === order.number);
   }
   const learning = order.learns ? joining : [];

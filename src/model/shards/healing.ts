@@ -92,8 +92,15 @@ function followLearner(store: WholeStore, rebuild: Rebuild, healAfter: Micros): 
 function followLeaver(store: WholeStore, rebuild: Rebuild): void {
   const { healing } = store.state;
   const cluster = clusterOf(store, rebuild.shard);
-  if ((cluster.group?.orders.length ?? 0) > 0) return;
+  const hasOrder = (cluster.group?.orders.length ?? 0) > 0;
   const [members, leaver] = [membersNow(cluster), leaverOf(rebuild)];
+  if (rebuild.phase === "votes" && !members.voters.includes(rebuild.copy)) {
+    // After wipes an election can undo the vote of the new copy. The lost one stays a member then.
+    if (hasOrder) carryOut(cluster, { kind: "cancelOrder" }, { by: "order" });
+    report(store, { ...rebuild, phase: "calledOff" }, "calledOff");
+    return;
+  }
+  if (hasOrder) return;
   if (!everyoneOf(members).includes(leaver)) {
     healing.rebuilds = healing.rebuilds.filter((one) => one !== rebuild);
   } else if (isMajorityOf([members.voters.filter((id) => id !== leaver)], heardLately(cluster))) {

@@ -193,6 +193,12 @@ describe("random deaths, cuts and joins in stores that heal", () => {
     expect(rebuilt).toBeGreaterThan(runs.length);
   });
 
+  // In 24 the entry that names a learner is wiped from all disks. In 55 an election undoes the vote of a new copy.
+  it.each([24, 55])("end with three copies of each shard though wipes have lost writes: seed %i", (seed) => {
+    const faults = faultsOfMended(troubledStore(seed, 20, undefined, true));
+    expect(faults).toEqual([expect.stringContaining("a saved write is lost")]);
+  });
+
   it("give one hash in a copy that is made while a lost copy is replaced", () => {
     let copied = 0;
     for (const seed of seeds(cases(20, 2))) {
