@@ -7,10 +7,9 @@ import { names } from "../store/format.ts";
 import { orderWords } from "../store/memberWords.ts";
 import { crowdProblem, hasVote, votersAmong } from "../store/roster.ts";
 import type { ReplicaSummary, ViewState } from "../store/viewStore.ts";
-import { costOf, type Regrouping } from "../words/memberCost.ts";
+import { costOf, type Regrouping, restartCost } from "../words/memberCost.ts";
 import type { Step } from "../words/shape.ts";
 import { callingOff, changingMembers, goingOnAlone, removing, replacing } from "../words/steps.ts";
-import { mustAnswer } from "../words/wording.ts";
 import { attempt } from "./attempt.ts";
 import type { AppServices } from "./services.ts";
 import { giveAtSpeed } from "./steps.ts";
@@ -24,7 +23,7 @@ export interface MemberEntry {
 }
 
 /** The facts from which these entries are made. */
-export type MemberFacts = Pick<ViewState, "config" | "group" | "replicas" | "store">;
+export type MemberFacts = Pick<ViewState, "config" | "cuts" | "group" | "replicas" | "store">;
 
 /** An entry with the effect of a story's button, except that a paused run stays paused. */
 function entryOf(id: string, { label, action }: Step, note?: string): MemberEntry {
@@ -39,9 +38,10 @@ function entryOf(id: string, { label, action }: Step, note?: string): MemberEntr
 }
 
 /** An entry for a change of the voters, with its cost, or with the reason why the page has no room for it. */
-function changeEntry({ config, replicas }: MemberFacts, id: string, step: Step, change: Regrouping): MemberEntry {
+function changeEntry(facts: MemberFacts, id: string, step: Step, change: Regrouping): MemberEntry {
+  const { config, replicas } = facts;
   const crowded = step.action.kind === "give" ? crowdProblem(replicas, step.action.commands[0]) : undefined;
-  return entryOf(id, step, crowded ?? (config && costOf(config.cluster, replicas, change)));
+  return entryOf(id, step, crowded ?? (config && costOf(config.cluster, facts, change)));
 }
 
 /** Entries that replace or remove a replica, take back the order about it, or make it the whole group. */
@@ -64,7 +64,10 @@ export function memberEntries(replica: ReplicaSummary, facts: MemberFacts): read
   }
   if (!hasVote(replica)) return [];
   const replace = changeEntry(facts, "replace", replacing(id), { joining: 1, leaving: [id] });
-  if (voters.length === 1) return [replace];
+  const changes = group?.orders.filter((one) => one.kind === "members") ?? [];
+  const planned = [...voters.map((one) => one.replicaId), ...changes.flatMap(({ joining }) => joining)];
+  const isLast = planned.every((other) => other === id || changes.some(({ leaving }) => leaving.includes(other)));
+  if (isLast) return [replace];
   const remove = changeEntry(facts, "remove", removing(id), { joining: 0, leaving: [id] });
   if (!alive || role !== "leader") return [...forcing, replace, remove];
   const handing = changingMembers("Hand over, then remove", { kind: "removeReplica", replicaId: id, handOver: true });
@@ -86,21 +89,15 @@ const RESTARTS: PersonalCommand = {
 
 /** Entries for the whole group: one more server, and a restart of all. */
 export function groupEntries(facts: MemberFacts): readonly MemberEntry[] {
-  const { config, replicas, store } = facts;
+  const { config, store } = facts;
   if (config === undefined || store !== undefined) return [];
-  const voters = votersAmong(replicas);
-  const hasSpare = voters.filter(({ alive }) => alive).length > mustAnswer(config.cluster, voters.length);
   const restarting: Step = {
     label: "Restart all, one after another",
     action: { kind: "give", commands: [RESTARTS], isReal: true },
   };
   return [
     changeEntry(facts, "add", changingMembers("Add a server", { kind: "addReplica" }), { joining: 1, leaving: [] }),
-    entryOf(
-      "restartAll",
-      restarting,
-      `Each is down for a second. ${hasSpare ? "The others are enough to save" : "Saving may stop meanwhile"}.`,
-    ),
+    entryOf("restartAll", restarting, restartCost(config.cluster, facts)),
   ];
 }
 

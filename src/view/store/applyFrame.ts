@@ -122,7 +122,10 @@ export function plainFacts(before: RunFacts & ShownShard, whole: Frame) {
     ...shardFacts(before, whole),
     runId: frame.runId,
     config: keepIfEqual(before.config, frame.config),
-    group: keepIfEqual(before.group, whole.group && { ...whole.group, atFirst: configAtFirst(whole) }),
+    group: keepIfEqual(
+      before.group,
+      whole.group && { ...whole.group, atFirst: configAtFirst(whole), asSet: whole.config.cluster },
+    ),
     customers: keepIfEqual(before.customers, frame.customers),
     virtualNow: frame.virtualNow,
     travelled: keepIfEqual(before.travelled, frame.travelled),

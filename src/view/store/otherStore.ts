@@ -21,6 +21,9 @@ const OF_STORES: ReadonlySet<TimedCommand["command"]["kind"]> = new Set([
   "setAskAgain",
 ]);
 
+/** Kinds of orders that both take. Without other orders, only a restart can be called off. */
+const OF_RESTARTS: ReadonlySet<TimedCommand["command"]["kind"]> = new Set(["restartAll", "cancelOrder"]);
+
 /** The commands that the new run repeats: all up to `at`, and later ones of the script. */
 function told({ commands }: RunInputs, at: Micros): readonly TimedCommand[] {
   return commands.filter((timed) => (timed.script === true || timed.at <= at) && !SINGLE.has(timed.command.kind));
@@ -34,8 +37,8 @@ export function whyNotInShards({ config, commands }: RunInputs): string | undefi
   }
   const kinds = new Set(commands.map(({ command }) => command.kind));
   if (kinds.has("reembed")) return "A store of shards cannot change its embedding model yet.";
-  if (commands.some(({ command }) => isAboutMembers(command))) {
-    return "In this run servers were added, removed or restarted by an order. A store of shards takes no such orders.";
+  if (commands.some(({ command }) => isAboutMembers(command) && !OF_RESTARTS.has(command.kind))) {
+    return "In this run an order adds or removes servers. A store of shards takes no such orders.";
   }
   return kinds.has("setGameDay") ? "A store of shards has no game day yet." : undefined;
 }
@@ -103,6 +106,10 @@ function inGroup({ command, shard }: TimedCommand, count: number): TimedCommand[
   if (command.kind === "write" && command.to !== undefined && !isThere(command.to)) {
     const { to: _, ...write } = command;
     return write;
+  }
+  if (command.kind === "restartAll") {
+    const { byZone: _, ...restart } = command;
+    return restart;
   }
   if (command.kind !== "partition") return command;
   const groups = command.groups.map((group) => group.filter(isThere)).filter((group) => group.length > 0);

@@ -2,7 +2,7 @@
 import type { HashText } from "../../base/hash.ts";
 import type { Address, ClientId, ReplicaId, Term } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
+import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
 import type { CutConflict } from "../../model/protocol/conflict.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type {
@@ -143,8 +143,11 @@ export interface RunFacts {
   readonly allShards: AllShards | undefined;
   /** The settings, with the N, W and R of the present voters. */
   readonly config: RunConfig | undefined;
-  /** Members and orders, and the settings for the replicas of the beginning; undefined before the first order. */
-  readonly group: (GroupFrame & { readonly atFirst: RunConfig }) | undefined;
+  /**
+   * Members and orders; undefined before the first order. `atFirst` has the settings for the replicas of the beginning.
+   * `asSet` has W and R as they were set, from which those of any other number of voters follow.
+   */
+  readonly group: (GroupFrame & { readonly atFirst: RunConfig; readonly asSet: ClusterConfig }) | undefined;
   readonly counters: Counters | undefined;
   /** Acknowledged writes that the live leader with the highest term does not have, but that are still on some disk. */
   readonly doomedWrites: number;

@@ -15,6 +15,7 @@ import { isConnected, leadersOf } from "../store/clusterShape.ts";
 import { names } from "../store/format.ts";
 import { hasVote } from "../store/roster.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
+import { removalWaitsFor } from "./memberCost.ts";
 import { awaited, hurryingOver, type StoryScene } from "./scene.ts";
 import type { Next, Step, Story } from "./shape.ts";
 import { canSave, isAwake } from "./situation.ts";
@@ -114,6 +115,20 @@ function joining(scene: StoryScene, group: GroupFrame, newcomer: ReplicaSummary,
   };
 }
 
+/** Without a leader: why the removal of `leaving` waits, and what would help; undefined if it can go on. */
+function heldUp(scene: StoryScene, { members }: GroupFrame, leaving: readonly ReplicaId[]) {
+  const { replicas, cuts, group } = scene.facts;
+  const voters = replicas.filter(({ replicaId }) => votersOf(members).includes(replicaId));
+  const cause = removalWaitsFor(group?.asSet ?? scene.config, voters, cuts, leaving.slice(0, 1));
+  if (cause === undefined) return undefined;
+  if (cause === "cut") {
+    return { reason: "First the servers fetch from each other. A cut is in the way.", ...whenAllAnswer(scene, []) };
+  }
+  const away = cause.map(({ replicaId }) => replicaId);
+  const reason = `First more servers must answer. ${names(away)} ${away.length === 1 ? "does" : "do"} not.`;
+  return { reason, ...whenAllAnswer(scene, away) };
+}
+
 /** The story of an order that can go on. `leader` is undefined in a cluster without a leader. */
 function underWay(scene: StoryScene, group: GroupFrame, order: MemberOrder, leader?: ReplicaSummary): Story {
   const { facts, situation, config, past } = scene;
@@ -135,6 +150,9 @@ function underWay(scene: StoryScene, group: GroupFrame, order: MemberOrder, lead
       ? before.order.joining
       : [];
   const removed = `${names(leaving)} ${isOrAre(leaving)} being removed.`;
+  const changing = "The members change.";
+  const held = leader === undefined && leaving.length > 0 ? heldUp(scene, group, leaving) : undefined;
+  if (held !== undefined) return { sentence: fittingSentence(removed, changing), ...held };
   if (joined.length === 1 && leaving.length > 0) {
     const share = answerShare(situation.total, mustAnswer(config, situation.total));
     return {
@@ -143,7 +161,6 @@ function underWay(scene: StoryScene, group: GroupFrame, order: MemberOrder, lead
       ...next,
     };
   }
-  const changing = "The members change.";
   return {
     sentence: leaving.length === 0 ? changing : fittingSentence(removed, changing),
     reason:

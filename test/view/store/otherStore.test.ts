@@ -55,6 +55,19 @@ describe("a story in another store", () => {
     expect(back.commands).toEqual(commands.slice(0, 3));
   });
 
+  it("takes a restart of all along both ways, but no change of members", () => {
+    const plan = { kind: "restartAll", lasts: seconds(1), caughtUp: true, leaderLast: true, handOver: true } as const;
+    const stop: TimedCommand = { at: seconds(2), command: { kind: "cancelOrder" } };
+    const restarted = { ...inputs, commands: [{ at: seconds(1), command: plan }, stop] };
+    expect(whyNotInShards(restarted)).toBeUndefined();
+    const told = inShards(restarted, seconds(5));
+    expect(told.commands).toEqual(restarted.commands);
+    const byZone: TimedCommand = { at: seconds(1), command: { ...plan, byZone: true } };
+    expect(inOneGroup({ ...told, commands: [byZone, stop] }, seconds(5))).toEqual(restarted);
+    const added: TimedCommand = { at: seconds(1), command: { kind: "addReplica" } };
+    expect(whyNotInShards({ ...inputs, commands: [added, stop] })).toMatch(/adds or removes servers/);
+  });
+
   it("gives a reason where it cannot be told", () => {
     const regions = [{ name: "east", replicas: [r1] }];
     const { config } = inputs;

@@ -1,26 +1,86 @@
 import { describe, expect, it } from "vitest";
-import { replicaIds } from "../../../src/base/ids.ts";
+import { type ReplicaId, replicaIds } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inline.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
-import { memberEntries } from "../../../src/view/page/memberEntries.ts";
+import type { ClusterConfig } from "../../../src/model/protocol/config.ts";
+import { groupEntries, memberEntries } from "../../../src/view/page/memberEntries.ts";
 import { plainFacts } from "../../../src/view/store/applyFrame.ts";
 import { configForNewRun, crowdProblem } from "../../../src/view/store/roster.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
+import { storyOf } from "../../../src/view/words/story.ts";
 import { groupConfig, r1, r2, r3 } from "../../support/memberStories.ts";
 import { monitored } from "../../support/monitored.ts";
 import { pictureOf } from "../../support/storyClaims.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
-/** The facts of a group of three, a second after the last of these commands. */
-function factsAfter(...commands: readonly Command[]) {
-  const run = monitored(new InlineRun(groupConfig({ workload: { writesPerSecond: 2 } }), tinyDataset));
+/** The facts of a group, a second after the last of these commands. */
+function factsOf(cluster: Partial<ClusterConfig>, ...commands: readonly Command[]) {
+  const run = monitored(new InlineRun(groupConfig({ cluster, workload: { writesPerSecond: 2 } }), tinyDataset));
   for (const command of commands) {
     run.command(command);
     run.runFor(seconds(1));
   }
   return plainFacts(createViewStore().getState(), pictureOf(run));
 }
+
+const factsAfter = (...commands: readonly Command[]) => factsOf({}, ...commands);
+const crash = (id: ReplicaId): Command => ({ kind: "crash", replicaId: id });
+const remove = (id: ReplicaId): Command => ({ kind: "removeReplica", replicaId: id });
+const PEERS = { mode: "leaderless", initialLeader: undefined } as const;
+
+/** The notes in the menu of a server, or in that of the group, by the ids of their entries. */
+function notesOf(facts: ReturnType<typeof factsOf>, id?: ReplicaId) {
+  const replica = facts.replicas.find((one) => one.replicaId === id);
+  const entries = replica === undefined ? groupEntries(facts) : memberEntries(replica, facts);
+  return Object.fromEntries(entries.map((entry) => [entry.id, entry.note]));
+}
+
+describe("the note of a change", () => {
+  it.each(["isolate", "pause"] as const)("does not count a server after %s", (kind) => {
+    const facts = factsAfter({ kind, replicaId: r3 });
+    expect(notesOf(facts)).toEqual({
+      add: "Of four, three must answer. None may die, as now.",
+      restartAll: "Each is down for a second. Saving may stop meanwhile.",
+    });
+    expect(notesOf(facts, r2)).toMatchObject({ remove: "Of two, two must answer. Only one would answer." });
+  });
+
+  it("goes by W as it was set", () => {
+    const add = expect.stringMatching(/^Of three, three must/);
+    expect(notesOf(factsOf({ writeQuorum: 3 }, remove(r3)))).toMatchObject({ add });
+    const set: Command = { kind: "setQuorum", writeQuorum: 4, readQuorum: 1 };
+    expect(notesOf(factsAfter({ kind: "addReplica" }, set, remove(r2), remove(r3)))).toMatchObject({ add });
+  });
+
+  it("promises nothing without a majority", () => {
+    const facts = factsAfter(crash(r3), crash(r2));
+    expect(notesOf(facts, r2)).toMatchObject({ replace: "This needs a majority first." });
+    expect(notesOf(facts, r1)).toMatchObject({
+      remove: "This needs a majority first. Of two, two must answer. None would be up.",
+    });
+    expect(notesOf(factsOf(PEERS, crash(r3), crash(r2)), r2)).toMatchObject({
+      replace: "This waits until more servers answer.",
+    });
+  });
+
+  it("promises nothing behind another order, and the last voter cannot be removed", () => {
+    const waits = "This waits for an earlier order.";
+    const facts = factsAfter(crash(r3), crash(r2), remove(r2));
+    expect(notesOf(facts)).toEqual({ add: waits, restartAll: waits });
+    expect(notesOf(facts, r3)).toEqual({ replace: waits, remove: waits });
+    expect(notesOf(factsAfter(crash(r3), crash(r2), remove(r2), remove(r3)), r1)).toEqual({ replace: waits });
+  });
+});
+
+it("without a leader, the story of a removal names the server that it waits for", () => {
+  const storyAfter = (cluster: Partial<ClusterConfig>, ...commands: readonly Command[]) =>
+    storyOf({ ...createViewStore().getState(), ...factsOf({ ...PEERS, ...cluster }, ...commands) });
+  const reason = "First more servers must answer. r3 does not.";
+  expect(storyAfter({}, crash(r3), remove(r2))).toMatchObject({ sentence: "r2 is being removed.", reason });
+  expect(storyAfter({}, { kind: "pause", replicaId: r3 }, remove(r2))).toMatchObject({ reason });
+  expect(storyAfter({}, { kind: "isolate", replicaId: r3 }, remove(r2))?.reason).toMatch(/A cut is in the way/);
+});
 
 describe("after changes of members", () => {
   it("the facts have the present replicas and the N and W of now, and a new run has those of the beginning", () => {

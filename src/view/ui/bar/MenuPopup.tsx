@@ -40,7 +40,9 @@ function ThemeItems() {
 /** The entries that change the members of the group, each with its cost. */
 function GroupItems() {
   const services = useServices();
-  const facts = useView(useShallow(({ config, group, replicas, store }) => ({ config, group, replicas, store })));
+  const facts = useView(
+    useShallow(({ config, cuts, group, replicas, store }) => ({ config, cuts, group, replicas, store })),
+  );
   const isHeld = useView((state) => state.failure !== undefined || isAsking(state));
   return groupEntries(facts).map(({ id, name, note, perform }) => (
     <Menu.Item key={id} className="menu-item" disabled={isHeld} onClick={() => void perform(services)}>

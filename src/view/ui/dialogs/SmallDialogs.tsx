@@ -69,7 +69,9 @@ function Way({ name, note, onChoose }: Pick<MemberEntry, "name" | "note"> & { re
 /** Asks the person before a change that needs another run. The open run can get another number of servers too. */
 export function NewRunDialog({ change, onClose }: ClosableProps & { readonly change: RunChange }) {
   const services = useServices();
-  const facts = useView(useShallow(({ config, group, replicas, store }) => ({ config, group, replicas, store })));
+  const facts = useView(
+    useShallow(({ config, cuts, group, replicas, store }) => ({ config, cuts, group, replicas, store })),
+  );
   const { replicaCount: count, sentence } = change;
   const resize =
     count === undefined ? undefined : resizeEntry(facts, count, services.frames.latest?.replicas.length ?? 0);

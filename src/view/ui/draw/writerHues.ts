@@ -6,11 +6,11 @@
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { FlightFrame } from "../../../model/protocol/frame.ts";
-import { HUES, type TermHues } from "./hues.ts";
+import { HUES, hueOf, type TermHues } from "./hues.ts";
 
-/** The colour number, 1 to 6, of writes that the replica `writer` took. */
+/** The colour number, 1 to 6, of writes that the replica `writer` took. After changes of members r7 has that of r1. */
 export function writerHue(writer: ReplicaId, { replicaCount, regions }: ClusterConfig): number {
-  if (replicaCount <= HUES) return writer;
+  if (replicaCount <= HUES) return hueOf(writer);
   const region = regions.findIndex(({ replicas }) => replicas.includes(writer));
   return ((region < 0 ? regions.length : region) % HUES) + 1;
 }

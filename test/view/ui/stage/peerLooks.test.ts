@@ -35,6 +35,10 @@ describe("the cell of an item", () => {
 });
 
 describe("the hue of a write", () => {
+  it("is one of the six for a replica that joined later", () => {
+    expect(replicaIds(10).map((id) => writerHue(id, aConfig(3).cluster))).toEqual([1, 2, 3, 4, 5, 6, 1, 2, 3, 4]);
+  });
+
   it("is that of one replica among six, and of one region among more", () => {
     const six = aConfig(6).cluster;
     expect(new Set(replicaIds(6).map((id) => writerHue(id, six))).size).toBe(6);
