@@ -52,7 +52,7 @@ export function healingReason(store: StoreFrame, config: RunConfig, away: readon
   const healAfter = healingTime({ ...config, shards: store.config });
   if (healAfter === undefined) return undefined;
   const all = store.shards.map(({ strength }, shard) => ({ ...strength, name: shardName(shard) }));
-  const short = all.filter(({ together, voters }) => together < voters);
+  const short = all.filter(({ together, voters }) => together < Math.max(voters, config.cluster.replicaCount));
   if (short.length === 0) {
     const { length } = store.rebuilt.filter(({ from }) => away.includes(from));
     const made = length === 1 ? "One copy was" : `${withCapital(numberWord(length))} copies were`;
@@ -63,7 +63,8 @@ export function healingReason(store: StoreFrame, config: RunConfig, away: readon
     brink.length === 0
       ? `${withCapital(numberWord(short.length))} ${short.length === 1 ? "shard lacks" : "shards lack"} a copy.`
       : `One more death can stop ${list(brink).replace(" and ", " or ")}.`;
-  return `${danger} ${nextCopies(store, healAfter)}`;
+  const hasSilent = short.some(({ together, voters }) => together < voters);
+  return hasSilent || store.rebuilds.length > 0 ? `${danger} ${nextCopies(store, healAfter)}` : danger;
 }
 
 /** The answer of a store that heals to the death of some machines. */

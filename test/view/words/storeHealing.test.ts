@@ -8,7 +8,7 @@ import { type ShardsConfig, shardName } from "../../../src/model/protocol/shards
 import type { StoreRun } from "../../../src/model/shards/storeRun.ts";
 import type { Supposed } from "../../../src/view/store/interfaceState.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
-import { mendingAfter } from "../../../src/view/words/storeHealing.ts";
+import { healingReason, mendingAfter } from "../../../src/view/words/storeHealing.ts";
 import { machinePlanOf } from "../../../src/view/words/storePlan.ts";
 import { storeStory } from "../../../src/view/words/storeStory.ts";
 import { cases } from "../../support/cases.ts";
@@ -85,6 +85,13 @@ describe("the story of a store that heals", () => {
     });
     expect(mending?.outlooks[0]).toBe("cannot mend");
     expect(ways(mending?.newCopies ?? [])).toEqual(ways(run.store.state.healing.rebuilt));
+  });
+
+  it("calls no shard whole that has fewer voters than it should", () => {
+    const { store, config } = seen(healing());
+    const strength = { voters: 2, together: 2, needed: 2 };
+    const shards = store.shards.map((shard, at) => (at === 1 ? { ...shard, strength } : shard));
+    expect(healingReason({ ...store, shards }, config, [])).toBe("One more death can stop B.");
   });
 
   it("keeps its style among random trouble, and calls no shard whole that lacks a copy", () => {
