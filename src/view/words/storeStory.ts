@@ -252,7 +252,13 @@ function supposing(scene: StoreScene): Story | undefined {
   const dies = zone === undefined ? `${name} dies` : `zone ${zone} goes dark`;
   const mending = facts.config && mendingAfter(store, facts.config, machines);
   const isMended = mending?.isComplete === true && mending.newCopies.length > 0;
-  const stopped = stoppedIn(fates);
+  // A shard that is only electing would go on by itself, so this death can still stop it.
+  const already = scene.stuck.flatMap(({ shard, situation }) => (couldElect(situation) ? [] : [shard]));
+  const stopped = stoppedIn(fates).filter((shard) => !already.includes(shard));
+  const before =
+    already.length === 0
+      ? ""
+      : `${withCapital(numberWord(already.length))} ${already.length === 1 ? "shard has" : "shards have"} stopped already.`;
   const elect = fates.flatMap((fate, shard) => (fate === "elects" ? [shardName(shard)] : []));
   const led =
     elect.length === 0
@@ -262,10 +268,11 @@ function supposing(scene: StoreScene): Story | undefined {
         : `${list(elect)} elect new leaders.`;
   const bad = seconds.filter((one) => one.stopped.length > 0).length;
   const second =
-    stopped.length > 0 || seconds.length === 0
+    stopped.length > 0 || seconds.length === 0 || already.length > 0
       ? ""
       : `A second death${isMended ? ` within ${shortTime(mending.healAfter)}` : ""} stops saves in ${bad} of ${seconds.length} cases.`;
-  const after = isMended && second === "" ? `New copies come after ${shortTime(mending.healAfter)}.` : "";
+  const after =
+    isMended && second === "" && before === "" ? `New copies come after ${shortTime(mending.healAfter)}.` : "";
   const key = machineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
   const darkening = { kind: "give", commands: [crash(machine), ...others.map(crash)] } as const;
@@ -273,15 +280,15 @@ function supposing(scene: StoreScene): Story | undefined {
   return {
     sentence:
       stopped.length === 0
-        ? `If ${dies}, all shards go on.`
-        : stopped.length === store.shards.length
+        ? `If ${dies}, ${already.length === 0 ? "all shards go on" : "no more shards stop"}.`
+        : stopped.length + already.length === store.shards.length
           ? fittingSentence(`If ${dies}, nobody can save anything.`, "Then nobody can save anything.")
           : fittingSentence(
               `If ${dies}, nobody can save to ${list(stopped.map(shardName))}.`,
               `If ${dies}, nobody can save to ${plural(stopped.length, "shard")}.`,
               `Then nobody can save to ${plural(stopped.length, "shard")}.`,
             ),
-    reason: [led, second, after].filter((words) => words !== "").join(" ") || usual,
+    reason: [before, led, second, after].filter((words) => words !== "").join(" ") || usual,
     question: "Is that so?",
     step:
       zone === undefined

@@ -94,6 +94,16 @@ describe("the story of a store that heals", () => {
     expect(healingReason({ ...store, shards }, config, [])).toBe("One more death can stop B.");
   });
 
+  it("blames a death for no shard that has stopped already", () => {
+    const run = healing();
+    kill(run, [1, 2], 3);
+    expect(seen(run).story.sentence).toBe("Nobody can save to shards A and F now.");
+    const { story } = seen(run, { what: "dies", machine: m(4) });
+    expect(story.sentence).toBe("If m4 dies, no more shards stop.");
+    expect(story.reason).toMatch(/^Two shards have stopped already\./);
+    expect(story.reason).not.toContain("New copies");
+  });
+
   it("keeps its style among random trouble, and calls no shard whole that lacks a copy", () => {
     let told = 0;
     for (let seed = 1; seed <= cases(20, 2); seed += 1) {
