@@ -419,6 +419,13 @@ export interface StoreFrame {
   /** Copies that are being replaced, and those that were, in the order of time. */
   readonly rebuilds: readonly Rebuild[];
   readonly rebuilt: readonly RebuildNews[];
+  /** The restart of all machines; absent when there is none. */
+  readonly restarts?: {
+    /** The machines that are still to restart, and those whose turn it is. */
+    readonly open: readonly MachineId[];
+    readonly turn: readonly MachineId[];
+    readonly phase: "handsOver" | "stops" | "down" | "catchesUp";
+  };
   readonly shards: readonly ShardFrame[];
   /** The results of checking all shards: for each property that of the worst one. */
   readonly verdicts: readonly Verdict[];

@@ -98,7 +98,8 @@ export function storeParts(
   shown: number,
   playbackRate: number,
 ): Pick<Frame, "virtualNow" | "runHash" | "config" | "shardFlights" | "store"> {
-  const { config, now, machines, lastMachine, arrived, answers, served, table, commands, network } = store.state;
+  const { config, now, machines, lastMachine, arrived, answers, served, table, commands, network, restarts } =
+    store.state;
   const shards = table.map((_, shard) => shardFrame(store, shard));
   return {
     virtualNow: now,
@@ -126,6 +127,7 @@ export function storeParts(
       missing: missingCopies(store),
       rebuilds: store.state.healing.rebuilds,
       rebuilt: store.state.healing.rebuilt.slice(),
+      ...(restarts && { restarts: { open: restarts.open, turn: restarts.turn, phase: restarts.phase } }),
       shards: shards.map(({ frame }) => frame),
       verdicts: verdictsOfAll(shards.map(({ verdicts }) => verdicts)),
       cuts: cutLinks(store),

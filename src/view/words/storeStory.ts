@@ -358,6 +358,55 @@ function onTheWay({ store, machines }: StoreScene): Story | undefined {
   };
 }
 
+type Restarts = NonNullable<StoreFrame["restarts"]>;
+
+/** The button that ends a restart of all machines after the present turn; none if that turn is the last. */
+function callingOff({ open }: Restarts, label: string): Pick<Story, "more"> {
+  return open.length === 0 ? {} : { more: { label, action: { kind: "give", commands: [{ kind: "cancelOrder" }] } } };
+}
+
+/** True while the next turn of a restart waits for the machines of the last one. */
+function isCatchingUp({ open, turn, phase }: Restarts): boolean {
+  return phase === "catchesUp" && open.length > 0 && turn.length > 0;
+}
+
+/** One sentence on how far a restart of all machines is. */
+function turnWords(restarts: Restarts): string {
+  const { open, turn } = restarts;
+  const who = turn.length > 3 ? `${numberWord(turn.length)} machines` : list(turn.map(machineName));
+  if (turn.length === 0) return open.length === 0 ? "The restart is called off." : "The restart begins.";
+  if (isCatchingUp(restarts)) return `The restart waits until ${who} ${turn.length === 1 ? "has" : "have"} caught up.`;
+  return `The restart ${open.length === 0 ? "ends with" : "has come to"} ${who}.`;
+}
+
+/** The story while all machines restart and all shards can save. */
+function restarting(scene: StoreScene, restarts: Restarts): Story {
+  const { dead, paused, cutOff, machines, facts } = scene;
+  const hasTurn = ({ id }: Pick<MachineSummary, "id">) => restarts.turn.includes(id);
+  const awaited = {
+    dead: dead.filter(hasTurn),
+    paused: paused.filter(hasTurn),
+    cutOff: cutOff.filter((id) => hasTurn({ id })),
+  };
+  const remedy = isCatchingUp(restarts) ? mending({ ...scene, ...awaited }) : undefined;
+  const away = awayWords(scene);
+  const told = {
+    sentence: remedy === undefined ? "The machines restart in turns." : "The restart of all machines is held up.",
+    reason: fittingReason(away === "" ? "" : `${away}.`, turnWords(restarts)),
+    ...callingOff(restarts, "Call off"),
+  };
+  if (remedy !== undefined) return { ...told, question: "How can it go on?", step: remedy };
+  if ((facts.playbackRate ?? 1) < 1) return { ...told, question: "Do all shards go on?", step: AT_REAL_SPEED };
+  return { ...told, question: "How does it look in there?", step: looking(machines.find(hasTurn)?.shards[0] ?? 0) };
+}
+
+/** A story about shards that cannot save, with a line on the restart of all machines if there is one. */
+function withRestarts(story: Story, restarts: Restarts | undefined): Story {
+  if (restarts === undefined) return story;
+  const note = fittingReason(story.note ?? "", turnWords(restarts));
+  return { ...story, note, ...callingOff(restarts, "Call off the restart") };
+}
+
 /** The story after acknowledged writes were lost. */
 function lossStory(scene: StoreScene): Story | undefined {
   const lost = scene.store.shards.map(({ counters }) => counters.acknowledgedWritesLost);
@@ -391,10 +440,12 @@ function calm(scene: StoreScene): Story {
   };
 }
 
+const AT_REAL_SPEED: Step = { label: "Watch it at real speed", action: { kind: "play", rate: 1 } };
+
 /** A button for real speed while a copy is going to be given up: in slow motion that takes minutes. */
 function hurrying({ store, facts: { playbackRate = 1 } }: StoreScene): Pick<Story, "more"> {
   const isWaiting = playbackRate < 1 && store.missing.some(({ obstacle }) => obstacle === undefined);
-  return isWaiting ? { more: { label: "Watch it at real speed", action: { kind: "play", rate: 1 } } } : {};
+  return isWaiting ? { more: AT_REAL_SPEED } : {};
 }
 
 /** The story of the whole store; undefined when there is nothing to tell. */
@@ -404,7 +455,8 @@ export function storeStory(facts: StoreFacts): Story | undefined {
   const scene = storeSceneOf(facts, store, config.cluster);
   const supposed = supposing(scene) ?? planning(scene);
   if (supposed !== undefined) return supposed;
-  if (scene.stuck.length > 0) return { ...cannotSave(scene), ...hurrying(scene) };
+  if (scene.stuck.length > 0) return withRestarts({ ...cannotSave(scene), ...hurrying(scene) }, store.restarts);
+  if (store.restarts !== undefined) return restarting(scene, store.restarts);
   const away = awayWords(scene);
   return away === ""
     ? (lossStory(scene) ?? onTheWay(scene) ?? calm(scene))

@@ -45,6 +45,16 @@ describe("a store that heals", () => {
     await waitFor(() => expect(session.commands).toEqual([{ kind: "crash", replicaId: 2 }]));
   });
 
+  it.each([
+    [10, true],
+    [0.4, false],
+  ])("warns of a restart of all only while a dead machine has copies: healing after %s s", async (wait, warns) => {
+    const { table, user } = await shown({ healAfter: seconds(wait) });
+    await user.click(table.getByRole("button", { name: /^m2/ }));
+    const entry = await screen.findByRole("menuitem", { name: /^Restart all/ });
+    expect(entry.textContent?.includes("A machine is away. The restart may stop saves.")).toBe(warns);
+  });
+
   it("shows beforehand what a dark zone stops, and kills its machines from its menu", async () => {
     const { table, user, session } = await shown({ healAfter: seconds(10), zones: zonesOf([1, 2], [3, 4], [5, 6]) });
     await user.click(screen.getByRole("button", { name: "What if a zone goes dark?" }));

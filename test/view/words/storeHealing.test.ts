@@ -124,3 +124,52 @@ describe("the story of a store that heals", () => {
     expect(told).toBeGreaterThan(0);
   });
 });
+
+describe("the story of a restart of all machines", () => {
+  const RESTART = { kind: "restartAll", lasts: seconds(1), caughtUp: true, leaderLast: true, handOver: true } as const;
+  const CALL_OFF = { kind: "give", commands: [{ kind: "cancelOrder" }] };
+
+  it("says whose turn it is, and offers to call it off until that is done", () => {
+    const run = healing({ healAfter: seconds(10) });
+    expect(seen(run).store).not.toHaveProperty("restarts");
+    run.command(RESTART);
+    kill(run, [], 0.8);
+    const { story, said } = seen(run);
+    expect(said).toMatch(/^The machines restart in turns\. (m\d) is down\. The restart has come to \1\.$/);
+    expect(story.more).toEqual({ label: "Call off", action: CALL_OFF });
+    expect(styleFaults(story)).toEqual([]);
+    run.command({ kind: "cancelOrder" });
+    expect(seen(run).story.reason).toContain("The restart ends with");
+    expect(seen(run).story.more).toBeUndefined();
+    kill(run, [], 1);
+    expect(seen(run).store).not.toHaveProperty("restarts");
+  });
+
+  it("says that it waits for a machine that is cut off", () => {
+    const run = healing({ healAfter: seconds(60) });
+    run.command({ kind: "isolate", replicaId: m(1) });
+    kill(run, [], 1);
+    run.command(RESTART);
+    kill(run, [], 4);
+    expect(seen(run).story).toMatchObject({
+      sentence: "The restart of all machines is held up.",
+      reason: "m1 is cut off. The restart waits until m1 has caught up.",
+      more: { action: CALL_OFF },
+      step: { label: "Heal the network" },
+    });
+  });
+
+  it("says that it waits while shards have no majority, and can be called off then", () => {
+    const run = healing();
+    kill(run, [1, 2], 3);
+    run.command(RESTART);
+    kill(run, [], 10);
+    const { story } = seen(run);
+    expect(story.note).toMatch(/The restart waits until m\d has caught up\.$/);
+    expect(story.more?.action).toEqual(CALL_OFF);
+    expect(styleFaults(story)).toEqual([]);
+    run.command({ kind: "cancelOrder" });
+    kill(run, [], 0.2);
+    expect(seen(run).store).not.toHaveProperty("restarts");
+  });
+});

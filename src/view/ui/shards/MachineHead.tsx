@@ -7,7 +7,7 @@ import { secondsLeft } from "../../words/storeHealing.ts";
 import { canLeave } from "../../words/storePlan.ts";
 import { useServices, useView } from "../appContext.ts";
 import { EntryList } from "../stage/FigureMenu.tsx";
-import { entriesOfMachine } from "./machineEntries.ts";
+import { entriesOfMachine, restartWarning } from "./machineEntries.ts";
 import { Pile } from "./Work.tsx";
 
 /** The reason why a machine cannot do its work; undefined if it can. */
@@ -47,6 +47,7 @@ export function MachineHead({ machine, isCutOff, isDying, isHidden, square, supp
   const [opened, setOpened] = useState<"pointer" | "key">();
   const isHealable = useView(({ cuts }) => cuts.length > 0);
   const isSpare = useView(({ store, config }) => canLeave(store, config?.cluster, machine.id));
+  const warning = useView(({ store }) => opened && store && restartWarning(store));
   const left = useView(({ store, virtualNow }) =>
     secondsLeft(store?.missing.filter((one) => one.machine === machine.id) ?? [], virtualNow),
   );
@@ -97,7 +98,7 @@ export function MachineHead({ machine, isCutOff, isDying, isHidden, square, supp
       {opened === undefined || element === null ? null : (
         <EntryList
           name={name}
-          entries={entriesOfMachine(machine, { isHealable, canLeave: isSpare })}
+          entries={entriesOfMachine(machine, { isHealable, canLeave: isSpare, warning })}
           element={element}
           anchor={element}
           isByKey={opened === "key"}

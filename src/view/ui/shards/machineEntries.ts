@@ -5,7 +5,7 @@ import type { StoreFrame } from "../../../model/protocol/frame.ts";
 import { takeStep } from "../../page/steps.ts";
 import { whyNotCompared } from "../../store/course.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
-import { type MachineSummary, machinesIn, runningIn } from "../../store/wholeStore.ts";
+import { type MachineSummary, machinesIn, machinesOf, runningIn, storeSides } from "../../store/wholeStore.ts";
 import type { AppServices } from "../appContext.ts";
 import { givingCommands, type MenuEntry, type MenuGroup } from "../stage/menuEntry.ts";
 import { clockEntries, diskEntries, pauseEntries, slowEntries } from "../stage/replicaEntries.ts";
@@ -31,17 +31,27 @@ const RESTART_ALL = {
   handOver: true,
 } as const;
 
+/** The warning for a restart of all machines while a machine with copies is away; undefined otherwise. */
+export function restartWarning(store: StoreFrame): string | undefined {
+  const cutOff = storeSides(store).slice(1).flat();
+  const isAway = ({ id, isUp, isPaused }: MachineSummary) => !isUp || isPaused || cutOff.includes(id);
+  const isRisky = store.restarts === undefined && machinesOf(store).some((one) => one.shards.length > 0 && isAway(one));
+  return isRisky ? "A machine is away. The restart may stop saves." : undefined;
+}
+
 interface Possible {
   /** True when some link of the network is cut. */
   readonly isHealable: boolean;
   /** True when the other machines have room for the copies of this one. */
   readonly canLeave: boolean;
+  /** The warning for a restart of all machines, if there is one. */
+  readonly warning: string | undefined;
 }
 
 /** The menu entries for one machine, in groups. */
 export function entriesOfMachine(
   { id, isUp, isPaused, shards }: MachineSummary,
-  { isHealable, canLeave }: Possible,
+  { isHealable, canLeave, warning }: Possible,
 ): readonly MenuGroup[] {
   const giving = (entry: string, name: string, kind: "crash" | "restart" | "resume" | "isolate"): MenuEntry => {
     return { id: entry, name, perform: givingCommands([{ kind, replicaId: id }]) };
@@ -66,7 +76,12 @@ export function entriesOfMachine(
       { id: "slow", name: "Slow down…", choices: slowEntries(id) },
       { id: "disk", name: "Disk…", choices: disk },
       { id: "clock", name: "Clock…", choices: clockEntries(id) },
-      { id: "restartAll", name: "Restart all, one after another", perform: givingCommands([RESTART_ALL]) },
+      {
+        id: "restartAll",
+        name: "Restart all, one after another",
+        note: warning,
+        perform: givingCommands([RESTART_ALL]),
+      },
     ],
     ...((isUp || shards.length === 0) && canLeave ? [[leaving]] : []),
     ...(isHealable
@@ -90,7 +105,10 @@ export function entriesOfZone(store: StoreFrame, zone: string): readonly MenuGro
       ...entry("kill", "Kill its machines", kills),
       ...entry("restart", "Restart its machines", restarts),
       ...entry("isolate", "Cut off from all others", [{ kind: "partition", groups: [all] }]),
-      ...entry("restartAll", "Restart all, zone by zone", [{ ...RESTART_ALL, byZone: true }]),
+      ...entry("restartAll", "Restart all, zone by zone", [{ ...RESTART_ALL, byZone: true }]).map((one) => ({
+        ...one,
+        note: restartWarning(store),
+      })),
     ],
     up.length === 0 ? [] : [{ id: "dark", name: "What if it goes dark?", perform: supposing({ what: "dark", zone }) }],
     entry("heal", "Heal the network", store.cuts.length === 0 ? [] : [{ kind: "heal" }]),
