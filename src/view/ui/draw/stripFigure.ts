@@ -3,7 +3,7 @@
  * out. Filled: committed, as far as this replica knows. Hollow: only appended. Dotted: only another replica has the
  * entry. Crossed out with a red line: acknowledged, but it will be lost. A bar marks the commit index, a triangle the
  * last applied entry, and a digit the beginning of a term. The plain picture has only cells. A change of members is round,
- * has the number of voters in it, and is dashed until it is committed.
+ * has the number of voters in it, and is dashed until it is committed. Grey: the replica has the entry in its snapshot.
  */
 import type { LogIndex } from "../../../base/ids.ts";
 import type { StripCell } from "../../../model/protocol/frame.ts";
@@ -19,6 +19,8 @@ export interface StripView {
   readonly indices: readonly LogIndex[];
   readonly commitIndex: number;
   readonly lastApplied: number;
+  /** Cells up to this index that have no term are in the snapshot. */
+  readonly lastLogIndex: number;
   /** For each cell, the highest term that some replica has at this index; 0 if none has an entry there. */
   readonly terms: readonly number[];
   readonly hues: TermHues;
@@ -122,7 +124,8 @@ function drawCell(
   write(cell.group, "data-members", voters === undefined ? undefined : "");
   const isCommitted = (isPlain && voters === undefined) || (view.indices[at] ?? 0) <= view.commitIndex;
   const isElsewhere = (view.terms[at] ?? 0) > 0;
-  const state = term > 0 ? (isCommitted ? "committed" : "appended") : isElsewhere ? "elsewhere" : "empty";
+  const absent = (view.indices[at] ?? 0) <= view.lastLogIndex ? "covered" : isElsewhere ? "elsewhere" : "empty";
+  const state = term > 0 ? (isCommitted ? "committed" : "appended") : absent;
   write(cell.group, "data-state", state);
   write(cell.group, "data-hue", term > 0 ? view.hues(term) : undefined);
   show(cell.strike, doomed);

@@ -128,6 +128,14 @@ describe("a log strip", () => {
     ]);
   });
 
+  it("does not dot what a snapshot covers", async () => {
+    const strip = aStrip("1111111").map((cell, at) => (at < 2 ? { ...cell, term: term(0) } : cell));
+    await renderStage({ frame: aFrame({ replicas: [aReplica(r1), aReplica(r2, { strip }), aReplica(r3)] }) });
+    const cells = [...figure(/server r2/).querySelectorAll(".stage-cell")];
+    const states = cells.map((cell) => cell.getAttribute("data-state"));
+    expect([...states.slice(0, 3), states.at(-1)]).toEqual(["covered", "covered", "committed", "empty"]);
+  });
+
   it("opens each term with its number", async () => {
     await renderStage({ frame: electionOfFive });
     const digits = [...figure(/server r2/).querySelectorAll(".stage-cell-digit")]
