@@ -41,7 +41,11 @@ function disagree(t: ClusterTruth): boolean {
 export const MEMBER_CLAIMS: readonly Claim[] = [
   // After a death.
   [new RegExp(`^(${NAMES}) save$`), (t, [, who = ""]) => t.someoneSaves && `${idsIn(who)}` === `${upOf(t)}`],
-  [/^If one more dies, nobody does$/, (t) => t.leaders[0] !== undefined && upOf(t).length === t.needed(t.leaders[0])],
+  [/^(r\d) may never come back$/, (t, [, who = ""]) => !t.isAlive(idIn(who))],
+  [
+    /^If one more dies, nobody (?:does|saves)$/,
+    (t) => t.leaders[0] !== undefined && upOf(t).length === t.needed(t.leaders[0]),
+  ],
   [/^What if (r\d) (?:never comes back|did not count)$/, (t, [, who = ""]) => !t.isAlive(idIn(who))],
   // An order is under way.
   [/^(r\d) is to join$|^(r\d) gets its copy$/, (t, { input }) => isOrdered(t, "joining", input)],
@@ -52,7 +56,10 @@ export const MEMBER_CLAIMS: readonly Claim[] = [
     (t, [, who = ""]) => isOrdered(t, "joining", who) && t.leaders.every((id) => !heardBy(t, id).includes(idIn(who))),
   ],
   [/^It cannot get its copy like that$|^The others have to agree to that first$|^Do they$/, isChanging],
-  [/^The members change$|^Most servers have to agree to that$|^Who belongs in the end$|^Watch the ring$/, isChanging],
+  [
+    /^The members change$|^Most servers have to agree to that$|^Who belongs in the end$|^Watch the servers$/,
+    isChanging,
+  ],
   [new RegExp(`^(${NAMES}) (?:is|are) being removed$`), (t, [, who = ""]) => isOrdered(t, "leaving", who)],
   [/^Old and new members decide together$/, (t) => knownTo(t, t.leaders[0]).outgoing !== undefined],
   [
@@ -67,6 +74,11 @@ export const MEMBER_CLAIMS: readonly Claim[] = [
     /^The servers restart, one after another$|^Does a shop notice$|^Watch the shops$/,
     (t) => orderOf(t)?.kind === "restarts",
   ],
+  [
+    /^The restarts are over$|^A shop could notice a pause: nobody led for [\d.]+ ms$|^No shop had to wait for an election$/,
+    (t) => isGrouped(t) && orderOf(t) === undefined && t.dead === 0,
+  ],
+  [/^A shop can notice each restart: every server is needed$/, (t) => mustOf(t) === t.total],
   [/^All are up at this moment$/, (t) => t.dead === 0],
   [/^(r\d) is down for its turn$/, (t, [, who = ""]) => !t.isAlive(idIn(who))],
   // Servers disagree, or are too few.
@@ -102,16 +114,15 @@ export const MEMBER_CLAIMS: readonly Claim[] = [
   [new RegExp(`^(${NAMES}) votes?$`), (t, [, who = ""]) => idsIn(who).every((id) => placeOf(t, `r${id}`) === "voter")],
   [/^Of (\w+), (\w+) must answer$/, (t, [, all, needed]) => isNumber(all, t.total) && isNumber(needed, mustOf(t))],
   [/^(\w+) again: (\w+) may die$/, (t, [, all, spare]) => isNumber(all, t.total) && isSpare(t, spare)],
-  [
-    /^(\w+) may die(?:, just as of (\w+))?$/,
-    (t, [, spare, fewer]) => isSpare(t, spare) && (fewer === undefined || isNumber(fewer, t.total - 1)),
-  ],
+  [/^(\w+) may die$/, (t, [, spare]) => isSpare(t, spare)],
+  [/^That is the same as with (\w+) servers?$/, (t, [, fewer]) => isNumber(fewer, t.total - 1)],
   [
     new RegExp(
       `^(${NAMES}) (?:is|are) removed$|^A new server has taken the place of (r\\d), with a copy of everything$`,
     ),
     (t, { input }) => idsIn(input).every((id) => t.members.every((voter) => voter.id !== id)),
   ],
+  [/^(r\d) led, and is removed$/, (t, [, who = ""]) => ["removed", "left"].includes(placeOf(t, who))],
   [/^What if one dies now$/, (t) => t.dead === 0],
   [
     /^What if somebody plugs (r\d) in again$/,

@@ -43,7 +43,7 @@ export function styleFaults(story: Story): readonly string[] {
     const foreign = FOREIGN.exec(words);
     if (foreign !== null) faults.push(`“${foreign[0]}” in: ${words}`);
   }
-  for (const step of [story.more, story.step]) {
+  for (const step of [story.more, story.step, story.otherStep]) {
     if (step !== undefined && step.label.length > LONGEST_LABEL) faults.push(`a long button: ${step.label}`);
   }
   if (story.step !== undefined && story.question === undefined) faults.push(`no question for: ${story.step.label}`);
@@ -357,7 +357,7 @@ export function readStories(
       if (fact.kind === "writeAcknowledged") saved.push({ at: savedAt, version: fact.version, latency: fact.latency });
     }
     const truth = new ClusterTruth(run, { holders, needs, told, saved });
-    const steps = [story.more, story.step].flatMap((step) =>
+    const steps = [story.more, story.step, story.otherStep].flatMap((step) =>
       step === undefined ? [] : [wrongStep(step, truth, state)],
     );
     const said = [

@@ -146,15 +146,18 @@ export function withoutSome(scene: StoryScene, leader: ReplicaSummary): Story | 
   const [dead] = away.dead;
   // The guided story starts its dead leader again. Until that was tried, it stays the next step.
   const isGuided = chosen !== undefined && !wasDone(scene.past, ({ kind }) => kind === "restart") && !scene.facts.group;
-  if (dead === undefined || absent > away.dead.length || isGuided || !canReplace(scene))
+  if (dead === undefined || absent > away.dead.length || !canReplace(scene))
     return { ...told, ...whatNext(scene, away) };
   const { replicaId: about } = dead;
-  const isLast =
-    chosen === undefined && situation.alive.length === neededBy(situation, leader) && situation.alive.length > 1;
+  const isLast = situation.alive.length === neededBy(situation, leader) && situation.alive.length > 1;
+  if (isGuided) {
+    const note = isLast ? "If one more dies, nobody saves." : `${nameOf(about)} may never come back.`;
+    return { ...told, ...whatNext(scene, away), note, otherStep: replacing(about) };
+  }
   const lastWords = `${namesOf(situation.alive)} save. If one more dies, nobody does.`;
   return {
     ...told,
-    ...(isLast ? { sentence: fittingSentence(lastWords, goesOn) } : {}),
+    ...(isLast && chosen === undefined ? { sentence: fittingSentence(lastWords, goesOn) } : {}),
     more: starting(about),
     about,
     question: `What if ${nameOf(about)} never comes back?`,

@@ -1,15 +1,17 @@
 /** Stories after a change of members: it is done, it was refused, or a removed server has not heard of it. */
 import { nameOf } from "../../base/ids.ts";
+import { type Micros, micros } from "../../base/units.ts";
 import { withCapital } from "../../base/wording.ts";
 import { kindOfCluster } from "../../model/protocol/config.ts";
+import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { MemberOrder } from "../../model/protocol/members.ts";
-import { names } from "../store/format.ts";
+import { distanceWords, names } from "../store/format.ts";
 import { freshLoss } from "./past.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
 import { isAwake } from "./situation.ts";
 import { changingMembers, ignoringCandidates, killing, starting } from "./steps.ts";
-import { answerShare, fittingSentence, isOrAre, mayDie, mustAnswer, numberWord } from "./wording.ts";
+import { answerShare, fittingSentence, isOrAre, mayDie, mustAnswer, numberWord, servers } from "./wording.ts";
 
 /** The story of a removed server that runs, and will never hear of its removal. */
 function unaware({ facts, config, past }: StoryScene): Story | undefined {
@@ -68,7 +70,7 @@ function refused({ past, situation: { dead } }: StoryScene, { joining, leaving }
   };
 }
 
-function nextToBreak({ facts, situation }: StoryScene, { leaving }: MemberOrder): Next {
+function nextToBreak({ facts, situation }: StoryScene, { leaving }: Pick<MemberOrder, "leaving">): Next {
   const spent = facts.replicas.find(({ replicaId, alive }) => leaving.includes(replicaId) && !alive);
   if (spent !== undefined && situation.leaders.length > 0) {
     const { replicaId: about } = spent;
@@ -96,11 +98,42 @@ function carriedOut(scene: StoryScene, order: MemberOrder): Story {
       ? `${names(joining)} ${verb}${joining.length === 1 ? "s" : ""}`
       : `${names(leaving)} ${isOrAre(leaving)} removed`;
   const isNoGain = joining.length === 1 && leaving.length === 0 && total > 1 && spareOf(total) === spareOf(total - 1);
-  const gain = isNoGain ? `, just as of ${numberWord(total - 1)}` : "";
+  const gain = isNoGain ? ` That is the same as with ${servers(total - 1)}.` : "";
   return {
     sentence: fittingSentence(`${who}. ${share}`, share),
-    reason: `${withCapital(mayDie(spareOf(total)))}${gain}.`,
+    reason: `${withCapital(mayDie(spareOf(total)))}.${gain}`,
     ...next,
+  };
+}
+
+/** The time without a leader between two instants. */
+function unledTime({ facts }: StoryScene, start: Micros, end: Micros): Micros {
+  let [sum, ledUntil] = [0, start];
+  for (const [at, { from, to = end }] of facts.lanes.leaderships.entries()) {
+    if (at > 0) sum += Math.max(0, Math.min(from, end) - ledUntil);
+    if (to > ledUntil) ledUntil = to;
+  }
+  return micros(sum);
+}
+
+/** The story after a restart of all, which ended with the event `end`. It says whether a shop could notice. */
+function restarted(scene: StoryScene, end: ClusterEvent): Story {
+  const { past, situation, config, losses } = scene;
+  const start = past.events.findLast(
+    ({ fact, sequence }) =>
+      sequence < end.sequence &&
+      (fact.kind === "orderEnded" || (fact.kind === "commandDone" && fact.command.kind === "restartAll")),
+  );
+  const pause = unledTime(scene, start?.at ?? end.at, end.at);
+  const election =
+    pause > 0
+      ? `A shop could notice a pause: nobody led for ${distanceWords(pause)}.`
+      : "No shop had to wait for an election.";
+  const needsAll = mustAnswer(config, situation.total) === situation.total;
+  return {
+    sentence: `The restarts are over.${losses.total === 0 ? " Nothing is lost." : ""}`,
+    reason: needsAll ? "A shop can notice each restart: every server is needed." : election,
+    ...nextToBreak(scene, { leaving: [] }),
   };
 }
 
@@ -117,7 +150,8 @@ export function changedStory(scene: StoryScene): Story | undefined {
   if (end?.fact.kind !== "orderEnded" || end.sequence < (past.done.at(-1)?.event.sequence ?? 0)) return undefined;
   const { order, how } = end.fact;
   const isLed = kindOfCluster(config) !== "led" || situation.leaders.length === 1;
-  if (order.kind !== "members" || !isLed) return undefined;
-  if (how === "refused") return refused(scene, order);
-  return how === "done" && isWell && facts.travelled.scriptEnd === undefined ? carriedOut(scene, order) : undefined;
+  if (!isLed) return undefined;
+  if (how === "refused" && order.kind === "members") return refused(scene, order);
+  if (how !== "done" || !isWell || facts.travelled.scriptEnd !== undefined) return undefined;
+  return order.kind === "members" ? carriedOut(scene, order) : restarted(scene, end);
 }

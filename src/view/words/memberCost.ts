@@ -108,7 +108,7 @@ export function costOf(now: ClusterConfig, facts: CostFacts, change: Regrouping)
     return lack === undefined ? few : `${lack} ${few}`;
   }
   const isSame = up - needed === answering(before, cuts) - mustAnswer(config, before.length);
-  return lack ?? `${share} ${withCapital(mayDie(up - needed))}${isSame ? ", as now" : ""}.`;
+  return lack ?? `${share} ${withCapital(mayDie(up - needed))}.${isSame ? " That is the same as now." : ""}`;
 }
 
 /** Sentences about a restart of all servers, each for a second: whether saving goes on. */

@@ -133,7 +133,7 @@ function heldUp(scene: StoryScene, { members }: GroupFrame, leaving: readonly Re
 function underWay(scene: StoryScene, group: GroupFrame, order: MemberOrder, leader?: ReplicaSummary): Story {
   const { facts, situation, config, past } = scene;
   const { voters, outgoing } = leader?.goesBy ?? group.members;
-  const next = inAMoment(scene, "Who belongs in the end?", "Watch the ring.");
+  const next = inAMoment(scene, "Who belongs in the end?", "Watch the servers.");
   if (leader !== undefined && outgoing !== undefined) {
     const most = ({ length }: readonly ReplicaId[]) => `${numberWord(majorityOf(length))} of ${numberWord(length)}`;
     const reason = `${withCapital(most(outgoing))} old ones must answer, and ${most(voters)} new ones.`;

@@ -1,5 +1,6 @@
 /** Stories while no server leads, because too many servers are away or because an election is not over. */
 
+import { nameOf } from "../../base/ids.ts";
 import { withCapital } from "../../base/wording.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { remedyFor } from "./remedy.ts";
@@ -92,7 +93,12 @@ function electing(scene: StoryScene): Story {
       ...awaited(scene, "Does it need anybody else?", "Watch it."),
     };
   }
-  const choosing = isFirst ? "The servers choose their first leader." : "The servers choose a new leader.";
+  const former = scene.facts.lanes.leaderships.at(-1)?.replicaId;
+  const isRemoved = former !== undefined && scene.situation.facts.replicas.every((one) => one.replicaId !== former);
+  const anew = isRemoved
+    ? `${nameOf(former)} led, and is removed. The others choose a new leader.`
+    : "The servers choose a new leader.";
+  const choosing = isFirst ? "The servers choose their first leader." : anew;
   return {
     sentence:
       dead.length === 0

@@ -69,6 +69,8 @@ export interface Story {
   readonly trace?: Trace;
   /** A line under the button: a side effect, or the reason why nothing needs to be done. */
   readonly note?: string;
+  /** A link after the note: another way to go on. */
+  readonly otherStep?: Step;
 }
 
 /** The end of a story: a question with the button that answers it, or a note. */

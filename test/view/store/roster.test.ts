@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { type ReplicaId, replicaIds } from "../../../src/base/ids.ts";
-import { seconds } from "../../../src/base/units.ts";
+import { type Micros, millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inline.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import type { ClusterConfig } from "../../../src/model/protocol/config.ts";
 import { groupEntries, memberEntries } from "../../../src/view/page/memberEntries.ts";
-import { plainFacts } from "../../../src/view/store/applyFrame.ts";
+import { frameApplier, plainFacts } from "../../../src/view/store/applyFrame.ts";
 import { configForNewRun, crowdProblem } from "../../../src/view/store/roster.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { storyOf } from "../../../src/view/words/story.ts";
@@ -40,7 +40,7 @@ describe("the note of a change", () => {
   it.each(["isolate", "pause"] as const)("does not count a server after %s", (kind) => {
     const facts = factsAfter({ kind, replicaId: r3 });
     expect(notesOf(facts)).toEqual({
-      add: "Of four, three must answer. None may die, as now.",
+      add: "Of four, three must answer. None may die. That is the same as now.",
       restartAll: "Each is down for a second. Saving may stop meanwhile.",
     });
     expect(notesOf(facts, r2)).toMatchObject({ remove: "Of two, two must answer. Only one would answer." });
@@ -82,6 +82,43 @@ it("without a leader, the story of a removal names the server that it waits for"
   expect(storyAfter({}, { kind: "isolate", replicaId: r3 }, remove(r2))?.reason).toMatch(/A cut is in the way/);
 });
 
+describe("the story after an order", () => {
+  function storyAfter(command: Command, time: Micros, cluster: Partial<ClusterConfig> = {}) {
+    const run = monitored(new InlineRun(groupConfig({ cluster, workload: { writesPerSecond: 2 } }), tinyDataset));
+    run.runFor(seconds(1));
+    run.command(command);
+    run.runFor(time);
+    const [store, frame] = [createViewStore(), pictureOf(run)];
+    frameApplier(store)({ ...frame, frame, cut: undefined });
+    return { ...storyOf(store.getState()), leaderships: store.getState().lanes.leaderships };
+  }
+
+  it("says whether a shop could notice a restart of all", () => {
+    const all: Command = { kind: "restartAll", lasts: millis(200), caughtUp: true, leaderLast: true, handOver: true };
+    const { sentence, reason, leaderships } = storyAfter(all, seconds(5));
+    expect(sentence).toBe("The restarts are over. Nothing is lost.");
+    expect(leaderships).toHaveLength(2);
+    const pause = (leaderships[1]?.from ?? 0) - (leaderships[0]?.to ?? 0);
+    expect(Number(/^A shop could notice a pause: nobody led for (.*) ms\.$/.exec(reason)?.[1])).toBeCloseTo(
+      pause / 1000,
+      0,
+    );
+    expect(storyAfter(all, seconds(5), { mode: "synchronous" }).reason).toMatch(/every server is needed/);
+    expect(storyAfter(all, seconds(5), PEERS).reason).toBe("No shop had to wait for an election.");
+  });
+
+  it("says why the others vote after the removal of the leader", () => {
+    expect(storyAfter(remove(r1), millis(100)).sentence).toBe(
+      "r1 led, and is removed. The others choose a new leader.",
+    );
+  });
+
+  it("says that a fourth server gains nothing", () => {
+    const { reason } = storyAfter({ kind: "addReplica" }, seconds(1));
+    expect(reason).toBe("One may die. That is the same as with three servers.");
+  });
+});
+
 describe("after changes of members", () => {
   it("the facts have the present replicas and the N and W of now, and a new run has those of the beginning", () => {
     const facts = factsAfter({ kind: "replaceReplica", replicaId: r2 }, { kind: "addReplica" });
@@ -95,7 +132,7 @@ describe("after changes of members", () => {
       facts.replicas.filter(({ replicaId }) => replicaId === r1).flatMap((one) => memberEntries(one, facts));
     const oneDead = entriesOf(factsAfter({ kind: "crash", replicaId: r3 }));
     expect(oneDead.slice(0, 2).map(({ name, note }) => [name, note])).toEqual([
-      ["Replace r1", "Of three, two must answer. None may die, as now."],
+      ["Replace r1", "Of three, two must answer. None may die. That is the same as now."],
       ["Hand over, then remove", "Of two, two must answer. Only one would be up."],
     ]);
     const twoDead = entriesOf(factsAfter({ kind: "crash", replicaId: r3 }, { kind: "crash", replicaId: r2 }));

@@ -36,7 +36,7 @@ describe("changing what a run is made of", () => {
     await user.selectOptions(screen.getByRole("combobox", { name: "Replicas" }), "4");
     const now = await screen.findByRole("button", { name: "From now on" });
     expect(now).toHaveAccessibleDescription(
-      "r4 joins while this run goes on. Of four, three must answer. One may die, as now.",
+      "r4 joins while this run goes on. Of four, three must answer. One may die. That is the same as now.",
     );
     await user.click(now);
     await waitFor(() => expect(session.commands).toEqual([{ kind: "changeMembers", voters: [1, 2, 3, 4] }]));

@@ -37,8 +37,8 @@ function story(frame: Frame) {
 
 /** The words of a story, from top to bottom. */
 function told(frame: Frame): readonly string[] {
-  const { sentence, reason, more, question, step, note } = story(frame);
-  return [sentence, reason, more?.label, question, step && `[${step.label}]`, note].filter(
+  const { sentence, reason, more, question, step, note, otherStep } = story(frame);
+  return [sentence, reason, more?.label, question, step && `[${step.label}]`, note, otherStep?.label].filter(
     (words) => words !== undefined,
   );
 }
@@ -345,6 +345,8 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
       "Each saved change had a copy on another server.",
       "What does r1 know when it comes back?",
       "[Start r1 again]",
+      "If one more dies, nobody saves.",
+      "Replace r1",
     ],
   ],
   [
@@ -355,6 +357,8 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
       "That was luck: r1 said “saved” before others had a copy.",
       "What does r1 know when it comes back?",
       "[Start r1 again]",
+      "r1 may never come back.",
+      "Replace r1",
     ],
   ],
   [
@@ -365,6 +369,8 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
       "Each saved change had a copy on another server.",
       "What does r1 know when it comes back?",
       "[Start r1 again]",
+      "r1 may never come back.",
+      "Replace r1",
     ],
   ],
   [
@@ -375,6 +381,8 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
       "That was luck: r1 said “saved” before others had a copy.",
       "What does r1 know when it comes back?",
       "[Start r1 again]",
+      "If one more dies, nobody saves.",
+      "Replace r1",
     ],
   ],
   [

@@ -2,7 +2,7 @@
 import "./steps.css";
 import type { ReactNode } from "react";
 import { takeStep } from "../../page/steps.ts";
-import { type Story, storyOf } from "../../words/story.ts";
+import { type Step, type Story, storyOf } from "../../words/story.ts";
 import { useEqualView, useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { FirstLesson } from "../course/FirstLesson.tsx";
@@ -41,7 +41,14 @@ interface StoryStepsProps {
 /** A story with its next step. On a phone, the sentence is above the stage and the button below it. */
 export function StorySteps({ story, below, instead }: StoryStepsProps) {
   const services = useServices();
-  const { sentence, reason, more, question, step, note } = story;
+  const { sentence, reason, more, question, step, note, otherStep } = story;
+  const linkTo = (one: Step | undefined) =>
+    one === undefined ? null : (
+      <>
+        {" "}
+        <LinkButton onPress={() => takeStep(services, one.action)}>{one.label}</LinkButton>
+      </>
+    );
   useShownStory(instead === undefined ? story : { sentence, reason });
   return (
     <section className="steps" aria-label="What happens" ref={keepWordsFitted}>
@@ -49,12 +56,7 @@ export function StorySteps({ story, below, instead }: StoryStepsProps) {
         <h2 className="steps-sentence">{sentence}</h2>
         <p className="steps-reason">
           {reason}
-          {more === undefined ? null : (
-            <>
-              {" "}
-              <LinkButton onPress={() => takeStep(services, more.action)}>{more.label}</LinkButton>
-            </>
-          )}
+          {linkTo(more)}
         </p>
       </div>
       {instead ?? (
@@ -66,7 +68,12 @@ export function StorySteps({ story, below, instead }: StoryStepsProps) {
               {step.key === undefined ? null : <kbd>{keyLabel(step.key)}</kbd>}
             </button>
           )}
-          {note === undefined ? null : <p className="steps-note">{note}</p>}
+          {note === undefined ? null : (
+            <p className="steps-note">
+              {note}
+              {linkTo(otherStep)}
+            </p>
+          )}
           {below}
         </div>
       )}
