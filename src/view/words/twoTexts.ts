@@ -85,6 +85,6 @@ export function conflictReason(conflict: CutConflict, config: ClusterConfig): st
 }
 
 /** The text on the mark of a conflict on the time axis. A small mark shows only the first part. */
-export function markWords({ count, texts }: CutConflict): readonly [first: string, rest: string] {
+export function tagWords({ count, texts }: CutConflict): readonly [first: string, rest: string] {
   return [`${numberWord(count)} texts`, ` of one ${nounOf(texts.map(({ payload }) => payload))}`];
 }

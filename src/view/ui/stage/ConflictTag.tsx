@@ -1,7 +1,7 @@
 import { along } from "../../layout/geometry.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
 import { placeTag } from "../../layout/wallTag.ts";
-import { freshConflict, markWords } from "../../words/twoTexts.ts";
+import { freshConflict, tagWords } from "../../words/twoTexts.ts";
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
 import { TextMark } from "../conflicts/TextMark.tsx";
@@ -18,7 +18,7 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
   const { replicas, taken } = layout;
   const [a, b] = conflict?.texts.map(({ writer }) => replicas.find(({ replicaId }) => replicaId === writer)) ?? [];
   if (conflict === undefined || cluster === undefined || a === undefined || b === undefined) return null;
-  const [first, rest] = markWords(conflict);
+  const [first, rest] = tagWords(conflict);
   const place = placeTag([[along(a, b, 0.2), along(a, b, 0.8)]], taken);
   if (place === undefined) return null;
   const { style, hasSentence, hasWord } = tagAt(place);
