@@ -22,7 +22,7 @@ function stateWords({ isLeaving, leads, shards }: MachineSummary): string {
   if (isLeaving) return "leaving";
   if (shards.length === 0) return "empty";
   if (leads.length === 0) return "";
-  return `leads ${leads.length > 1 ? leads.length : leads.map(shardName).join()}`;
+  return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
 }
 
 interface MachineHeadProps {
