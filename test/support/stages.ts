@@ -20,7 +20,7 @@ import { withFirstWall } from "../../src/view/layout/linkPaths.ts";
 import type { StageCast } from "../../src/view/layout/stageCast.ts";
 import type { ReplicaPlace, StageLayout } from "../../src/view/layout/stageLayout.ts";
 import type { StageScope, StageSize } from "../../src/view/layout/stageSizes.ts";
-import { WALL_EDGES } from "../../src/view/layout/wall.ts";
+import { WALL_EDGES } from "../../src/view/layout/stageSizes.ts";
 
 /** Stages from that of a large screen to the lowest one of a phone, with and without panels beside them. */
 export const STAGES: readonly StageSize[] = (

@@ -26,7 +26,7 @@ import { placeRegions, type RegionPlace } from "./regions.ts";
 import { seated } from "./seats.ts";
 import { membersKey, outsideKey, type StageCast } from "./stageCast.ts";
 import { LINE, type StageSize, withLargeLogs } from "./stageSizes.ts";
-import { type Wall, wallBetween } from "./wall.ts";
+import type { Wall, wallBetween } from "./wall.ts";
 import { placeTag } from "./wallTag.ts";
 
 export interface ReplicaPlace extends Stand {
@@ -95,9 +95,15 @@ function outsideLinks({ stands }: StageFit, { feeder, outside = [] }: StageCast)
       );
 }
 
-/** The layout for the replicas and clients in `cast`. Those outside the ring get a place only with `placeOutside`. */
-export function stageLayout(size: StageSize, cast: StageCast, placeOutside?: typeof withOutside): StageLayout {
-  const told = withStory(fitOf(size, cast, placeOutside), cast);
+/** The parts of the layout that `wholeLayout.ts` brings. */
+interface LateParts {
+  readonly withOutside: typeof withOutside;
+  readonly wallBetween: typeof wallBetween;
+}
+
+/** The layout for the replicas and clients in `cast`. Walls and those outside the ring get a place only with `late`. */
+export function stageLayout(size: StageSize, cast: StageCast, late?: LateParts): StageLayout {
+  const told = withStory(fitOf(size, cast, late?.withOutside), cast);
   const placed = { ...told, shops: seated(size, told, cast), links: [...told.links, ...outsideLinks(told, cast)] };
   const { field, sizes, mapScale, stands, cards, shops } = placed;
   const isCrowd = placed.seating === "columns";
@@ -110,8 +116,8 @@ export function stageLayout(size: StageSize, cast: StageCast, placeOutside?: typ
     walls: [],
     links: bare.flatMap(({ from, path }) => (isCrowd && isClient(from) ? [] : straightPieces(path))),
   };
-  const wall = wallBetween(cast.groups, placed, bare, standing);
-  const healed = cast.groups.length > 0 ? undefined : wallBetween(cast.healed ?? [], placed, bare, standing);
+  const wall = late?.wallBetween(cast.groups, placed, bare, standing);
+  const healed = cast.groups.length > 0 ? undefined : late?.wallBetween(cast.healed ?? [], placed, bare, standing);
   // Above the window of a shop there is no tag: the button in the panel below ends the partition.
   const tag = wall === undefined || isOverWindow ? undefined : placeTag(wall.lines, standing);
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];

@@ -160,3 +160,6 @@ export function glyph(scale: number) {
     reach: 54 * scale,
   };
 }
+
+/** Width of the two edges of a wall together, and the least width between them. */
+export const WALL_EDGES = 3;

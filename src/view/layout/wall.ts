@@ -23,6 +23,7 @@ import {
 } from "./geometry.ts";
 import { groupOf } from "./groups.ts";
 import { type DrawnLink, headingOn, pointOn, straightPieces, withFirstWall } from "./linkPaths.ts";
+import { WALL_EDGES } from "./stageSizes.ts";
 import { borderBetween, type Site } from "./wallBorder.ts";
 
 export interface Wall {
@@ -34,8 +35,6 @@ export interface Wall {
   readonly width: number;
 }
 
-/** Width of the two edges of a wall together, and the least width between them. */
-export const WALL_EDGES = 3;
 const THINNEST = 4;
 /** Distance between the points by which an outline is known. */
 const FINE = 5;

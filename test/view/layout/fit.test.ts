@@ -5,7 +5,8 @@ import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { millis } from "../../../src/base/units.ts";
 import { distance, distanceToBox, inflated, linesBetween, sharedArea } from "../../../src/view/layout/geometry.ts";
 import { lengthOf } from "../../../src/view/layout/linkPaths.ts";
-import { type StageLayout, stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 import { cases } from "../../support/cases.ts";
 import { castOf, STAGES, stageFaults } from "../../support/stages.ts";
 
@@ -22,7 +23,7 @@ it.each(COUNTS)("%i replicas, their cards and their clients lie on nothing, and 
   const faults = all
     .filter((_, at) => at % every === count % every)
     .flatMap(({ stage, clients, scope }) => {
-      const layout = stageLayout(stage, castOf(count, clients, scope));
+      const layout = wholeLayout(stage, castOf(count, clients, scope));
       expect(layout.replicas).toHaveLength(count);
       return stageFaults(layout).map(
         (fault) => `${stage.width}x${stage.height}, ${clients} clients, ${scope}: ${fault}`,
@@ -32,7 +33,7 @@ it.each(COUNTS)("%i replicas, their cards and their clients lie on nothing, and 
 });
 
 it("the search for faults finds things on one another, off the stage and under a wall", () => {
-  const layout = stageLayout(DESK, castOf(3, 1, "plain"));
+  const layout = wholeLayout(DESK, castOf(3, 1, "plain"));
   const first = present(layout.replicas[0], "r1");
   const client = present(layout.clients[0], "c1");
   const { x, y } = first.card;
@@ -46,7 +47,7 @@ it("the search for faults finds things on one another, off the stage and under a
 
 describe("the ring", () => {
   it("has r1 on top and goes clockwise", () => {
-    const { replicas } = stageLayout(DESK, castOf(5));
+    const { replicas } = wholeLayout(DESK, castOf(5));
     expect(replicas.map(({ x }) => Math.sign(x - DESK.width / 2))).toEqual([0, 1, 1, -1, -1]);
     const heights = replicas.slice(0, 3).map(({ y }) => y);
     expect(heights).toEqual(heights.toSorted((a, b) => a - b));
@@ -54,7 +55,7 @@ describe("the ring", () => {
 
   it.each([2, 3, 4, 5])("of %i has links on which a message can be followed", (count) => {
     for (const stage of [DESK, PHONE]) {
-      const { links, sizes } = stageLayout(stage, castOf(count, 0, "plain"));
+      const { links, sizes } = wholeLayout(stage, castOf(count, 0, "plain"));
       for (const { path } of links)
         expect(lengthOf(path) + 2 * sizes.linkGap).toBeGreaterThanOrEqual(134 * sizes.scale);
     }
@@ -65,7 +66,7 @@ describe("words and clients", () => {
   it.each(COUNTS)("all stay with %i replicas, on a desk and on a phone", (count) => {
     for (const stage of [DESK, PHONE]) {
       for (const scope of ["plain", "all"] as const) {
-        const { sizes, clients, isCrowd } = stageLayout(stage, castOf(count, 3, scope));
+        const { sizes, clients, isCrowd } = wholeLayout(stage, castOf(count, 3, scope));
         expect({ shows: sizes.shows, clients: clients.length, isCrowd }).toEqual({
           shows: "words",
           clients: 3,
@@ -78,7 +79,7 @@ describe("words and clients", () => {
 
   it("get fewer in the order: long words, all words, clients", () => {
     const shown = [1, 0.4, 0.2].map((share) => {
-      const { sizes, clients } = stageLayout({ width: 1_100 * share, height: 800 * share }, castOf(7, 3, "plain"));
+      const { sizes, clients } = wholeLayout({ width: 1_100 * share, height: 800 * share }, castOf(7, 3, "plain"));
       return [sizes.isTerse, sizes.shows === "words", clients.length];
     });
     expect(shown).toEqual([
@@ -90,7 +91,7 @@ describe("words and clients", () => {
 
   it.each([3, 9])("35 clients stand in columns beside %i replicas", (count) => {
     for (const stage of [DESK, PHONE, { width: 683, height: 249 }]) {
-      const layout = stageLayout(stage, castOf(count, 35));
+      const layout = wholeLayout(stage, castOf(count, 35));
       expect([layout.isCrowd, layout.clients.length, stageFaults(layout)]).toEqual([true, 35, []]);
     }
   });
@@ -101,18 +102,18 @@ describe.each([3, 5])("the story of the plain picture with %i replicas", (count)
   const standsOf = ({ replicas, clients }: StageLayout) => [replicas.map(({ x, y }) => [x, y]), clients];
 
   it.each([DESK, { width: 870, height: 574 }])("gets larger logs on $width x $height, and nothing moves", (stage) => {
-    const [usual, told] = [stageLayout(stage, cast), stageLayout(stage, { ...cast, readsLogs: true })];
+    const [usual, told] = [wholeLayout(stage, cast), wholeLayout(stage, { ...cast, readsLogs: true })];
     expect(told.sizes.cellHeight).toBeGreaterThan(usual.sizes.cellHeight);
     expect([stageFaults(told), standsOf(told)]).toEqual([[], standsOf(usual)]);
   });
 
   it.each([DESK, { width: 870, height: 574 }])("gets room for lost changes on $width x $height", (stage) => {
     for (const loser of replicaIds(count)) {
-      const told = stageLayout(stage, { ...cast, readsLogs: true, loser });
+      const told = wholeLayout(stage, { ...cast, readsLogs: true, loser });
       const taller = told.replicas.filter(({ card }) => card.height > told.sizes.card.height);
       // Five replicas fill the smaller stage. A card without room for a line counts the changes in its title.
       if (stage === DESK || count === 3) expect(taller.map((replica) => replica.replicaId)).toEqual([loser]);
-      expect([stageFaults(told), standsOf(told)]).toEqual([[], standsOf(stageLayout(stage, cast))]);
+      expect([stageFaults(told), standsOf(told)]).toEqual([[], standsOf(wholeLayout(stage, cast))]);
     }
   });
 });
@@ -121,7 +122,7 @@ it.each([PHONE, { width: 360, height: 245 }])(
   "a finger touches at least 24 px and never two things, $width x $height",
   (stage) => {
     for (const count of cases(9, 4) === 9 ? COUNTS : [1, 3, 5, 9]) {
-      const { replicas, clients } = stageLayout(stage, castOf(count));
+      const { replicas, clients } = wholeLayout(stage, castOf(count));
       for (const { touch } of replicas) expect(2 * touch).toBeGreaterThanOrEqual(24);
       for (const { a, b } of linesBetween(replicas)) expect(distance(a, b) - a.touch - b.touch).toBeGreaterThan(-0.001);
       const touched = clients.map(({ pill, touch }) => inflated(pill, touch));
@@ -141,6 +142,6 @@ it("a stage that is much too low, as while a window changes its size, still has 
     { name: "Sydney", replicas: [replicaId(3)] },
   ];
   const gaps = [{ between: [0, 1], roundTrip: millis(254) }] as const;
-  const on = (height: number) => stageLayout({ width: 422, height }, { ...castOf(3), regions, gaps });
+  const on = (height: number) => wholeLayout({ width: 422, height }, { ...castOf(3), regions, gaps });
   expect([on(60).replicas.length, on(60).clients.length, on(1).replicas.length]).toEqual([3, 3, 3]);
 });

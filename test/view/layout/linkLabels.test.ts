@@ -3,13 +3,13 @@ import { clientIds, isClient, replicaIds } from "../../../src/base/ids.ts";
 import { inflated, segmentMeetsBox, sharedArea } from "../../../src/view/layout/geometry.ts";
 import { type LinkPlace, labelBox, readableRates } from "../../../src/view/layout/linkLabels.ts";
 import { straightPieces } from "../../../src/view/layout/linkPaths.ts";
-import { stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 
 /** The links of a cluster with messages on those of `leader` and of the shops, the leader's links first. */
 function busyLinks(width: number, height: number, replicaCount: number, leader: number) {
   const ids = replicaIds(replicaCount);
   const clients = clientIds(3).flatMap((clientId, at) => ids.slice(at, at + 1).map((home) => ({ clientId, home })));
-  const layout = stageLayout({ width, height }, { ring: ids, clients, groups: [], scope: "plain" });
+  const layout = wholeLayout({ width, height }, { ring: ids, clients, groups: [], scope: "plain" });
   // The lines of clients in columns are not drawn.
   const links = layout.links.filter(({ from }) => !(layout.isCrowd && isClient(from)));
   const led = links.filter(({ from, to }) => !isClient(from) && (from === leader || to === leader));

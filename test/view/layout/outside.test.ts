@@ -3,16 +3,14 @@ import { present } from "../../../src/base/assert.ts";
 import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { micros } from "../../../src/base/units.ts";
 import { hullOf, isWithin } from "../../../src/view/layout/geometry.ts";
-import { withOutside } from "../../../src/view/layout/outside.ts";
 import type { StageCast } from "../../../src/view/layout/stageCast.ts";
-import { type StageLayout, stageLayout } from "../../../src/view/layout/stageLayout.ts";
-import type { StageSize } from "../../../src/view/layout/stageSizes.ts";
+import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 import { castOf, STAGES, stageFaults } from "../../support/stages.ts";
 
 const [r1, r2, r3, r7, r12] = [replicaId(1), replicaId(2), replicaId(3), replicaId(7), replicaId(12)];
 const LARGE = { width: 1124, height: 600 };
 
-const layoutOf = (size: StageSize, cast: StageCast) => stageLayout(size, cast, withOutside);
 const joined = (cast: StageCast): StageCast => ({ ...cast, outside: [{ replicaId: r12, isSpent: false }], feeder: r1 });
 const ringOf = ({ replicas }: StageLayout) => replicas.filter(({ own }) => own === undefined);
 const placesOf = (layout: StageLayout) => [
@@ -37,7 +35,7 @@ describe("a replica without a vote", () => {
     ["two regions", mapped, [LARGE, { width: 390, height: 430 }]],
   ])("stands outside a ring of %s, and nothing lies on anything", (_, cast, stages) => {
     const faults = stages.flatMap((size) => {
-      const layout = layoutOf(size, joined(cast));
+      const layout = wholeLayout(size, joined(cast));
       const newcomer = present(
         layout.replicas.find(({ replicaId: id }) => id === r12),
         "the newcomer",
@@ -52,8 +50,8 @@ describe("a replica without a vote", () => {
 
   it("moves nothing when it appears, and has one line, from the leader", () => {
     for (const cast of [castOf(3, 3, "plain"), castOf(3), castOf(8, 3, "plain")]) {
-      const layout = layoutOf(LARGE, joined(cast));
-      expect(placesOf(layout)).toEqual(placesOf(layoutOf(LARGE, cast)));
+      const layout = wholeLayout(LARGE, joined(cast));
+      expect(placesOf(layout)).toEqual(placesOf(wholeLayout(LARGE, cast)));
       expect(layout.links.filter(({ to }) => to === r12).map(({ from }) => from)).toEqual([r1]);
     }
   });
@@ -61,8 +59,8 @@ describe("a replica without a vote", () => {
   it("never moves the ring once it is removed and down", () => {
     const cast = castOf(5, 3, "plain");
     for (const size of STAGES.slice(-6)) {
-      const spent = layoutOf(size, { ...cast, outside: [{ replicaId: r7, isSpent: true }] });
-      expect(placesOf(spent)).toEqual(placesOf(layoutOf(size, cast)));
+      const spent = wholeLayout(size, { ...cast, outside: [{ replicaId: r7, isSpent: true }] });
+      expect(placesOf(spent)).toEqual(placesOf(wholeLayout(size, cast)));
     }
   });
 });
@@ -72,7 +70,7 @@ it("a ring whose numbers have gaps stands like one without", () => {
   const cast = castOf(3);
   const clients = cast.clients.map((client, at) => ({ ...client, home: present(ring[at], "a home") }));
   const centres = (layout: StageLayout) => layout.replicas.map(({ x, y }) => [x, y]);
-  const layout = layoutOf(LARGE, { ...cast, ring, clients });
-  expect(centres(layout)).toEqual(centres(layoutOf(LARGE, { ...cast, ring: replicaIds(3) })));
+  const layout = wholeLayout(LARGE, { ...cast, ring, clients });
+  expect(centres(layout)).toEqual(centres(wholeLayout(LARGE, { ...cast, ring: replicaIds(3) })));
   expect(layout.clients.map(({ anchor }) => anchor)).toEqual(ring);
 });

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { answerWay } from "../../../src/view/layout/answerWay.ts";
 import { distance } from "../../../src/view/layout/geometry.ts";
-import { stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 
 const SIZES = [
   ["a laptop's", 770, 431],
@@ -16,7 +16,7 @@ const SIZES = [
 it.each(SIZES)("keeps servers apart on %s stage, with an arrow from each", (_, width, height) => {
   for (const count of [1, 2, 3, 5, 9]) {
     const clients = clientIds(Math.min(3, count)).map((clientId, at) => ({ clientId, home: replicaId(at + 1) }));
-    const layout = stageLayout({ width, height }, { ring: replicaIds(count), clients, groups: [], scope: "window" });
+    const layout = wholeLayout({ width, height }, { ring: replicaIds(count), clients, groups: [], scope: "window" });
     const { replicas, sizes } = layout;
     expect(replicas).toHaveLength(count);
     for (const [at, one] of replicas.entries()) {
@@ -32,7 +32,7 @@ it.each(SIZES)("keeps servers apart on %s stage, with an arrow from each", (_, w
 it("has a wall without a tag, because the panel below heals", () => {
   const groups = [[replicaId(1)]];
   for (const [, width, height] of SIZES) {
-    const { wall, tag } = stageLayout({ width, height }, { ring: replicaIds(3), clients: [], groups, scope: "window" });
+    const { wall, tag } = wholeLayout({ width, height }, { ring: replicaIds(3), clients: [], groups, scope: "window" });
     expect(wall).toBeDefined();
     expect(tag).toBeUndefined();
   }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { replicaIds } from "../../../src/base/ids.ts";
 import { cutAlong } from "../../../src/view/layout/partitionLine.ts";
-import { stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 import { c1, c2, r1, r2, r3, r4, r5 } from "../../support/frames.ts";
 
 const clients = [
   { clientId: c1, home: r1 },
   { clientId: c2, home: r2 },
 ];
-const layout = stageLayout({ width: 1124, height: 696 }, { ring: replicaIds(5), clients, groups: [] });
+const layout = wholeLayout({ width: 1124, height: 696 }, { ring: replicaIds(5), clients, groups: [] });
 
 describe("a line across the stage", () => {
   it("parts everybody by the side they stand on, the side of r1 first", () => {

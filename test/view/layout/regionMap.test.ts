@@ -22,8 +22,9 @@ import type { LinkPlace } from "../../../src/view/layout/linkLabels.ts";
 import { lengthOf, straightPieces } from "../../../src/view/layout/linkPaths.ts";
 import { distantGaps } from "../../../src/view/layout/regionMap.ts";
 import type { StageCast } from "../../../src/view/layout/stageCast.ts";
-import { type StageLayout, stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
 import { waitArc } from "../../../src/view/layout/waitArc.ts";
+import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 import { cases } from "../../support/cases.ts";
 
 const stages = [
@@ -74,7 +75,7 @@ describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) 
     for (let round = 0; round < cases(60, 4); round += 1) {
       const [a, b] = [nextBetween(rng, 100, 200), nextBetween(rng, 100, 200)];
       const cast = castOf({ counts: [1, 1, 1], trips: [a, b, nextBetween(rng, 100, Math.min(200, a + b))] });
-      const layout = stageLayout(stage, cast);
+      const layout = wholeLayout(stage, cast);
       const scale = present(layout.mapScale, `a map for ${cast.gaps.map(({ roundTrip }) => roundTrip).join()}`);
       const between = layout.links.filter(({ gap }) => gap !== undefined);
       expect(between).toHaveLength(3);
@@ -83,7 +84,7 @@ describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) 
   });
 
   it.each(measured)("%s: the ways between two regions are as long as they take, in the mean", (_name, cast) => {
-    const layout = stageLayout(stage, castOf(cast));
+    const layout = wholeLayout(stage, castOf(cast));
     const scale = present(layout.mapScale, "a map");
     for (const links of byGap(layout)) {
       const mean = links.reduce((sum, { path }) => sum + lengthOf(path), 0) / links.length;
@@ -94,7 +95,7 @@ describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) 
   });
 
   it.each(measured)("%s: no card hides a link, a glyph or another card, and all is on the stage", (_name, cast) => {
-    const layout = stageLayout(stage, castOf(cast));
+    const layout = wholeLayout(stage, castOf(cast));
     const { replicas, links, sizes } = layout;
     const field = { x: 0, y: 0, width: stage.width, height: stage.height };
     for (const { card, replicaId: id } of replicas) {
@@ -113,7 +114,7 @@ describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) 
   });
 
   it.each(measured)("%s: no link runs through a glyph, and no distance is written over a name", (_name, cast) => {
-    const { replicas, links, sizes, regions } = stageLayout(stage, castOf(cast));
+    const { replicas, links, sizes, regions } = wholeLayout(stage, castOf(cast));
     for (const { from, to, path, labelAt, tellsGap } of links) {
       for (const other of replicas.filter(({ replicaId: id }) => id !== from && id !== to)) {
         const room = Math.min(...straightPieces(path).map((piece) => distanceToSegment(other, piece)));
@@ -129,7 +130,7 @@ describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) 
   it.each(measured)("%s: every client stands nearer to its own region than to any other", (_name, cast) => {
     for (const clientCount of [3, 8]) {
       const whole = castOf(cast, clientCount);
-      const { clients, replicas } = stageLayout(stage, whole);
+      const { clients, replicas } = wholeLayout(stage, whole);
       expect(clients).toHaveLength(clientCount);
       for (const { clientId, pill } of clients) {
         const home = whole.clients.find((client) => client.clientId === clientId)?.home;
@@ -150,7 +151,7 @@ describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) 
   it.each(measured)("%s: a wall between the regions cuts their links and no other", (_name, cast) => {
     const whole = castOf(cast);
     const groups = (whole.regions ?? []).map(({ replicas }) => [...replicas]);
-    const layout = stageLayout(stage, { ...whole, clients: [], groups });
+    const layout = wholeLayout(stage, { ...whole, clients: [], groups });
     // The wall bends exactly on the middles of links that it cuts: there messages burst.
     for (const { from, to, path, gap } of layout.links) {
       expect(path.wallAt !== undefined, `r${from} to r${to}`).toBe(gap !== undefined);
@@ -162,16 +163,16 @@ describe("the map of regions", () => {
   const stage = { width: 1124, height: 696 };
 
   it("gives way to the ring for four regions, and where no triangle has these sides", () => {
-    const four = stageLayout(stage, castOf({ counts: [1, 1, 1, 1], trips: [70, 80, 90, 100, 110, 120] }));
+    const four = wholeLayout(stage, castOf({ counts: [1, 1, 1, 1], trips: [70, 80, 90, 100, 110, 120] }));
     expect(four.mapScale).toBeUndefined();
     expect(four.links.filter(({ tellsGap }) => tellsGap === true)).toHaveLength(6);
-    expect(stageLayout(stage, castOf({ counts: [1, 1, 1], trips: [10, 200, 10] })).mapScale).toBeUndefined();
+    expect(wholeLayout(stage, castOf({ counts: [1, 1, 1], trips: [10, 200, 10] })).mapScale).toBeUndefined();
   });
 
   it("gives way to the ring where clients stand in columns, which are beside nobody", () => {
     const cast = { counts: [1, 1, 1], trips: [70, 80, 90] };
-    expect(stageLayout(stage, castOf(cast, CROWD - 1)).mapScale).toBeDefined();
-    expect(stageLayout(stage, castOf(cast, CROWD)).mapScale).toBeUndefined();
+    expect(wholeLayout(stage, castOf(cast, CROWD - 1)).mapScale).toBeDefined();
+    expect(wholeLayout(stage, castOf(cast, CROWD)).mapScale).toBeUndefined();
   });
 
   it("is drawn only where regions are further apart than their own replicas", () => {
@@ -198,7 +199,7 @@ describe("the map of regions", () => {
       ];
     });
     const config: RunConfig = { ...rest, cluster: { ...cluster, writeQuorum }, network: { ...network, overrides } };
-    const layout = stageLayout(stage, cast);
+    const layout = wholeLayout(stage, cast);
     const arc = waitArc(layout, config, replicaId(1), 120);
     if (writeQuorum === 1) return expect(arc).toBeUndefined();
     const [leader, ...copies] = layout.replicas;
@@ -219,7 +220,7 @@ it.each([
     ...replicas,
     ...cast.clients.filter(({ home }) => replicas.includes(home)).map(({ clientId }) => clientId),
   ]);
-  const layout = stageLayout(size, { ...cast, groups });
+  const layout = wholeLayout(size, { ...cast, groups });
   const { x, y } = present(
     layout.links.flatMap(({ labelAt, tellsGap }) => (tellsGap === true ? [labelAt] : [])).at(0),
     "the distance",
@@ -235,7 +236,7 @@ it.each([276, 282, 288])("keeps everything apart on a phone's stage of %i pixels
     const region = regions[at];
     return region === undefined ? [] : [{ ...region, name }];
   });
-  const layout = stageLayout({ width: 390, height }, { ...cast, regions: named });
+  const layout = wholeLayout({ width: 390, height }, { ...cast, regions: named });
   const distances = layout.links.flatMap(({ labelAt, tellsGap }) => (tellsGap === true ? [labelAt] : []));
   const boxes = [
     ...layout.replicas.map(({ card }) => card),

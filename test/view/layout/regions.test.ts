@@ -17,7 +17,8 @@ import {
 } from "../../../src/view/layout/geometry.ts";
 import { ringOrder } from "../../../src/view/layout/regions.ts";
 import type { StageCast } from "../../../src/view/layout/stageCast.ts";
-import { type StageLayout, stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 
 const stages = [
   { name: "1440x900", width: 1124, height: 696 },
@@ -54,7 +55,7 @@ function placeOf(layout: StageLayout, id: ReplicaId) {
 
 describe.each(stages)("regions on $name", (stage) => {
   it.each(casts)("%s: each area holds its own replicas and no other", (_name, count, regions) => {
-    const layout = stageLayout(stage, castOf(count, regions));
+    const layout = wholeLayout(stage, castOf(count, regions));
     expect(layout.regions.map(({ name }) => name)).toEqual(regions.map(({ name }) => name));
     for (const { outline, replicas } of layout.regions) {
       for (const id of replicaIds(count)) {
@@ -64,7 +65,7 @@ describe.each(stages)("regions on $name", (stage) => {
   });
 
   it.each(casts)("%s: no two areas touch", (_name, count, regions) => {
-    const { regions: areas } = stageLayout(stage, castOf(count, regions));
+    const { regions: areas } = wholeLayout(stage, castOf(count, regions));
     for (const [at, one] of areas.entries()) {
       for (const other of areas.slice(at + 1)) {
         const edges = (outline: typeof one.outline) => segmentsOf([...outline, ...outline.slice(0, 1)]);
@@ -75,12 +76,12 @@ describe.each(stages)("regions on $name", (stage) => {
   });
 
   it.each(casts)("%s: every area is whole on the stage", (_name, count, regions) => {
-    const corners = stageLayout(stage, castOf(count, regions)).regions.flatMap(({ outline }) => outline);
+    const corners = wholeLayout(stage, castOf(count, regions)).regions.flatMap(({ outline }) => outline);
     expect(corners.filter((corner) => !contains({ x: 0, y: 0, ...stage }, corner))).toEqual([]);
   });
 
   it.each(casts)("%s: names are on the stage, and hide no glyph's middle", (_name, count, regions) => {
-    const layout = stageLayout(stage, castOf(count, regions));
+    const layout = wholeLayout(stage, castOf(count, regions));
     for (const { label, name } of layout.regions) {
       if (label === undefined) continue;
       expect(encloses({ x: 0, y: 0, width: stage.width, height: stage.height }, label), name).toBe(true);
@@ -91,8 +92,8 @@ describe.each(stages)("regions on $name", (stage) => {
   it("changes nothing for a cluster without regions", () => {
     const bare = { ...castOf(5, []), regions: [] };
     const { regions: _, ...without } = castOf(5, []);
-    expect(stageLayout(stage, bare).replicas).toEqual(stageLayout(stage, without).replicas);
-    expect(stageLayout(stage, without).regions).toEqual([]);
+    expect(wholeLayout(stage, bare).replicas).toEqual(wholeLayout(stage, without).replicas);
+    expect(wholeLayout(stage, without).regions).toEqual([]);
   });
 });
 
@@ -100,7 +101,7 @@ describe("on a wide stage", () => {
   const stage = { width: 1124, height: 696 };
 
   it.each(casts)("%s: names cover no card, no glyph and no client", (_name, count, regions) => {
-    const layout = stageLayout(stage, castOf(count, regions));
+    const layout = wholeLayout(stage, castOf(count, regions));
     for (const { name, ...region } of layout.regions) {
       const label = present(region.label, name);
       for (const { card, replicaId: id } of layout.replicas) expect(sharedArea(label, card), `${name}, r${id}`).toBe(0);
@@ -114,7 +115,7 @@ describe("on a wide stage", () => {
   it("stands members together, and a partition by region is one wall, not marks", () => {
     const regions = [region("odd", 1, 3, 5), region("even", 2, 4)];
     const groups = regions.map(({ replicas }) => [...replicas]);
-    const layout = stageLayout(stage, { ...castOf(5, regions, groups), clients: [] });
+    const layout = wholeLayout(stage, { ...castOf(5, regions, groups), clients: [] });
     expect(layout.wall?.marks).toEqual([]);
     const walls = (layout.wall?.lines ?? []).flatMap(segmentsOf);
     for (const a of layout.replicas) {

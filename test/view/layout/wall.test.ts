@@ -9,7 +9,8 @@ import { sharedArea } from "../../../src/view/layout/geometry.ts";
 import { groupOf } from "../../../src/view/layout/groups.ts";
 import { labelBox } from "../../../src/view/layout/linkLabels.ts";
 import type { StageCast } from "../../../src/view/layout/stageCast.ts";
-import { type StageLayout, stageLayout } from "../../../src/view/layout/stageLayout.ts";
+import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 import { cases } from "../../support/cases.ts";
 import { castOf, cutsInTwo, linksWronglyCut, parted, STAGES, stageFaults } from "../../support/stages.ts";
 
@@ -28,12 +29,12 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])("every cut of %i replicas in two is one wall t
   const faults: string[] = [];
   for (const [turn, { stage, scope }] of all.filter((_, at) => at % every === count % every).entries()) {
     const cast = castOf(count, 3, scope);
-    const whole = stageLayout(stage, cast);
+    const whole = wholeLayout(stage, cast);
     const cuts = cutsInTwo(count);
     const apart = cases(1, Math.ceil(cuts.length / 3));
     for (const side of cuts.filter((_, at) => at % apart === turn % apart)) {
       const cut = parted(cast, [side]);
-      const layout = stageLayout(stage, cut);
+      const layout = wholeLayout(stage, cut);
       expect(placesOf(layout)).toEqual(placesOf(whole));
       const found = [...stageFaults(layout), ...linksWronglyCut(layout, cut)];
       // Two replicas in a row have one link, and one short wall across it.
@@ -47,14 +48,14 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])("every cut of %i replicas in two is one wall t
 
 it("the search for wrong cuts finds a link that is left whole, and one that is cut", () => {
   const cast = castOf(3, 0);
-  const layout = stageLayout(DESK, parted(cast, sidesOf([1])));
+  const layout = wholeLayout(DESK, parted(cast, sidesOf([1])));
   expect(linksWronglyCut(layout, parted(cast, sidesOf([2])))).toEqual(["1-3 is cut", "2-3 is left whole"]);
 });
 
 describe("more than two sides", () => {
   it("are parted by walls that meet", () => {
     const cast = parted(castOf(5), sidesOf([1, 2], [3], [4, 5]));
-    const layout = stageLayout(DESK, cast);
+    const layout = wholeLayout(DESK, cast);
     const ends = present(layout.wall, "a wall").lines.flatMap((line) =>
       [line[0], line.at(-1)].map((end) => `${end?.x} ${end?.y}`),
     );
@@ -68,19 +69,19 @@ describe("more than two sides", () => {
         castOf(count, 3, "plain"),
         replicaIds(count).map((id) => [id]),
       );
-      const layout = stageLayout(stage, cast);
+      const layout = wholeLayout(stage, cast);
       expect([...stageFaults(layout), ...linksWronglyCut(layout, cast)]).toEqual([]);
     }
   });
 
   it("include one of all who are in no group", () => {
-    const layout = stageLayout(DESK, { ...castOf(3, 0), groups: sidesOf([2]) });
+    const layout = wholeLayout(DESK, { ...castOf(3, 0), groups: sidesOf([2]) });
     expect(layout.links.map(({ path }) => path.wallAt !== undefined)).toEqual([true, false, true]);
   });
 });
 
 it("interleaved sides have a short wall on every cut link", () => {
-  const { wall, tag } = stageLayout(DESK, { ...castOf(5, 0), groups: sidesOf([1, 3], [2, 4, 5]) });
+  const { wall, tag } = wholeLayout(DESK, { ...castOf(5, 0), groups: sidesOf([1, 3], [2, 4, 5]) });
   expect([wall?.lines.length, wall?.marks.length]).toEqual([0, 6]);
   expect(tag).toBeDefined();
 });
@@ -89,10 +90,10 @@ describe("a client that a partition separates from its home", () => {
   it.each([3, 4, 5])("moves to a replica on its own side, and no other client of %i replicas moves", (count) => {
     for (const scope of ["plain", "all"] as const) {
       const cast = castOf(count, 3, scope);
-      const whole = stageLayout(DESK, cast);
+      const whole = wholeLayout(DESK, cast);
       for (const alone of replicaIds(count)) {
         const cut = { ...cast, groups: [[alone]] };
-        const layout = stageLayout(DESK, cut);
+        const layout = wholeLayout(DESK, cut);
         expect([...stageFaults(layout), ...linksWronglyCut(layout, cut)]).toEqual([]);
         expect(layout.clients.filter(({ anchor }) => anchor === alone)).toEqual([]);
         const staying = (_: unknown, at: number) => whole.clients[at]?.anchor !== alone;
@@ -106,12 +107,12 @@ describe("a client that a partition separates from its home", () => {
   it("has the tag of the cut even in a column, where its line is not drawn", () => {
     const cast = castOf(3, 12);
     expect(
-      stageLayout(DESK, { ...cast, groups: [cast.clients.slice(0, 1).map(({ clientId }) => clientId)] }).tag,
+      wholeLayout(DESK, { ...cast, groups: [cast.clients.slice(0, 1).map(({ clientId }) => clientId)] }).tag,
     ).toBeDefined();
   });
 
   it("stays, with a short wall on its line, when no replica is on its side", () => {
-    const { wall, clients } = stageLayout(DESK, { ...castOf(3, 1), groups: [replicaIds(3)] });
+    const { wall, clients } = wholeLayout(DESK, { ...castOf(3, 1), groups: [replicaIds(3)] });
     expect([clients[0]?.anchor, wall?.lines.length, wall?.marks.length]).toEqual([1, 0, 1]);
   });
 });
@@ -119,7 +120,7 @@ describe("a client that a partition separates from its home", () => {
 it("the numbers on links stand beside the tag of a wall, not under it", () => {
   for (const count of [2, 3, 5, 7]) {
     for (const alone of replicaIds(count)) {
-      const { links, tag } = stageLayout(DESK, parted(castOf(count), [[alone]]));
+      const { links, tag } = wholeLayout(DESK, parted(castOf(count), [[alone]]));
       for (const { labelAt } of links.filter(({ hasRateRoom }) => hasRateRoom))
         expect(sharedArea(labelBox(labelAt), present(tag, "a tag"))).toBe(0);
     }
@@ -162,7 +163,7 @@ it.each([1, 2, 3, 5, 7, 9])(
     for (let round = 0; round < cases(100, 2); round += 1) {
       const stage = present(STAGES[nextBelow(rng, STAGES.length)], "a stage");
       const cast = anyCast(rng, count);
-      const layout = stageLayout(stage, cast);
+      const layout = wholeLayout(stage, cast);
       const parts = layout.links.filter(
         ({ from, to, path }) => path.wallAt !== undefined && groupOf(cast.groups, from) === groupOf(cast.groups, to),
       );

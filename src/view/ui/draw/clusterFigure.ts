@@ -88,7 +88,7 @@ export class ClusterFigure {
   #layout: StageLayout | undefined;
   #last: { runId: number; virtualNow: number; realNow: number } | undefined;
 
-  /** Replaces the content of `surface`. Without `changing` only voters are drawn. */
+  /** Replaces the content of `surface`. Without `changing` only voters are drawn, and no wall. */
   constructor(surface: HTMLElement, canvas: HTMLCanvasElement, hatchId: string, changing?: typeof CHANGING_RING) {
     surface.replaceChildren();
     const svg = append(surface, "svg", "stage-drawing");
@@ -175,7 +175,7 @@ export class ClusterFigure {
     const cast = { ...members, ...told, feeder: members.outside?.length ? leaderIn(frame) : undefined };
     const key = `${layoutKey(view.size, cast)} ${view.isTouch}`;
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
-    const layout = stageLayout(view.size, cast, this.#changing?.withOutside);
+    const layout = (this.#changing?.wholeLayout ?? stageLayout)(view.size, cast);
     const isSameRun = this.#last?.runId === frame.runId;
     this.#movement?.prepare(cast, isSameRun && !view.isStill);
     this.#layoutKey = key;

@@ -2,8 +2,9 @@
  * The one movement with which the ring makes room or closes. Replicas glide from the places where they are seen, those
  * that have left fade, and lines and messages come back once all have arrived. The layout is the new one from the start.
  */
-import { withOutside } from "../../layout/outside.ts";
+
 import { outsideKey, type StageCast } from "../../layout/stageCast.ts";
+import { wholeLayout } from "../../layout/wholeLayout.ts";
 
 const MOVE = { duration: 600, easing: "cubic-bezier(.3, 0, .1, 1)" };
 const FADE = { duration: 1_200, easing: "ease-out" };
@@ -77,5 +78,5 @@ class RingMovement {
   }
 }
 
-/** The code that a stage needs once members change. The first picture has no such change, and loads without it. */
-export const CHANGING_RING = { withOutside, RingMovement };
+/** The code that a stage needs once members change or the network is cut. The first picture has no such change, and loads without it. */
+export const CHANGING_RING = { wholeLayout, RingMovement };

@@ -1,5 +1,6 @@
 /** The wall of a partition: a hatched band with two edges, or short pieces when the groups are interleaved. */
-import { WALL_EDGES, type Wall } from "../../layout/wall.ts";
+import { WALL_EDGES } from "../../layout/stageSizes.ts";
+import type { Wall } from "../../layout/wall.ts";
 import { append, show, writeAll, writeStyle } from "./svg.ts";
 
 /** Adds the wall of a cut to `parent`, a faint one if the cut `isHealed`. `hatchId` is the id for its hatching. */

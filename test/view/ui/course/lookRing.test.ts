@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { replicaIds } from "../../../../src/base/ids.ts";
 import { distanceToBox } from "../../../../src/view/layout/geometry.ts";
-import { stageLayout } from "../../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../../src/view/layout/wholeLayout.ts";
 import { lookRadius } from "../../../../src/view/ui/course/CoursePins.tsx";
 
 it.each([
@@ -13,7 +13,7 @@ it.each([
   ["a large screen", 1604, 830],
 ])("ends before every card on %s", (_name, width, height) => {
   for (const replicaCount of [3, 4, 5]) {
-    const layout = stageLayout({ width, height }, { ring: replicaIds(replicaCount), clients: [], groups: [] });
+    const layout = wholeLayout({ width, height }, { ring: replicaIds(replicaCount), clients: [], groups: [] });
     for (const replica of layout.replicas) {
       const free = distanceToBox(replica, replica.card);
       expect(lookRadius(layout.sizes), `r${replica.replicaId} of ${replicaCount}`).toBeLessThanOrEqual(free + 0.5);

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { replicaIds } from "../../../../src/base/ids.ts";
 import { centreOf, distance, distanceToBox, sharedArea } from "../../../../src/view/layout/geometry.ts";
-import { stageLayout } from "../../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../../src/view/layout/wholeLayout.ts";
 import { placedPins } from "../../../../src/view/ui/course/CoursePins.tsx";
 import { replicaNode } from "../../../../src/view/ui/draw/replicaNode.ts";
 import { castOf } from "../../../support/stages.ts";
@@ -13,7 +13,7 @@ it.each([
   { width: 887, height: 605, replicas: 5 },
   { width: 390, height: 420, replicas: 3 },
 ])("on a stage of $width by $height with $replicas replicas", ({ width, height, replicas: count }) => {
-  const layout = stageLayout({ width, height }, { ...castOf(count, 3, "plain"), faulty: replicaIds(count) });
+  const layout = wholeLayout({ width, height }, { ...castOf(count, 3, "plain"), faulty: replicaIds(count) });
   const { replicas, clients, sizes } = layout;
   const pins = placedPins(
     layout,

@@ -1,7 +1,7 @@
 // Lost messages on a real canvas.
 import { expect, it } from "vitest";
 import { replicaIds } from "../../../../src/base/ids.ts";
-import { stageLayout } from "../../../../src/view/layout/stageLayout.ts";
+import { wholeLayout } from "../../../../src/view/layout/wholeLayout.ts";
 import { FlightCanvas } from "../../../../src/view/ui/draw/flightCanvas.ts";
 import { readPalette } from "../../../../src/view/ui/draw/palette.ts";
 import { aFrame, aLostFlight, r1, r2 } from "../../../support/frames.ts";
@@ -10,7 +10,7 @@ it("moves the burst of a lost message along with its link while time stands stil
   const frame = aFrame({ playing: false });
   const lost = { ...frame, flights: [aLostFlight(r1, r2, frame.virtualNow)] };
   const layoutFor = (width: number, height: number) =>
-    stageLayout({ width, height }, { ring: replicaIds(3), clients: [], groups: [], scope: "plain" });
+    wholeLayout({ width, height }, { ring: replicaIds(3), clients: [], groups: [], scope: "plain" });
   const options = {
     ...{ palette: readPalette(document.body), tooQuick: false, isStill: false },
     ...{ chosen: undefined, resolution: 1 },
