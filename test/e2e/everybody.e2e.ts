@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
 import { translateTexts } from "../support/translator.ts";
-import { dismiss, openStill, replica, resize, standAt, stillLink } from "./app.ts";
+import { clock, dismiss, goTo, openStill, replica, resize, stillLink } from "./app.ts";
 import { expect, test } from "./page.ts";
 import { pageFaults } from "./pageFaults.ts";
 
@@ -20,7 +20,8 @@ test("a translated page goes on saying what happens, and the focus stays at its 
   await expect(replica(page, "r1", "down")).toContainText("«r1 is down»");
   await page.getByRole("button", { name: /Pause/ }).dispatchEvent("click");
   await expect(page.getByRole("region", { name: "What happens" }).locator(":focus")).toHaveCount(1);
-  await standAt(page, 7);
+  await goTo(page, "7.000");
+  await expect(clock(page)).toHaveText("«7.000 s»");
   await expect(sentence).toHaveText(/^«r[23] took over/);
   await expect(step).toHaveText(/^«Start r1 again»/);
   await expect(page.locator(".only-read[aria-live]")).toHaveText(/r[23] took over.*\?/);
