@@ -138,7 +138,7 @@ export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow
   const lag = isBehind ? duration(replica.lag) : "";
   const stands = shape === "candidate" && status.role === "candidate";
   const faults = machineFaultsOf(replica);
-  // Of two groups of voters, the one counts that lacks more.
+  // The group of voters that lacks more votes counts, where there are two.
   const rows = stands ? voterRows(replica, cluster.frame, status.votes) : [];
   const [lacking] = rows.toSorted((a, b) => a.held - a.needed - (b.held - b.needed));
   const votes = lacking && { held: lacking.held, needed: lacking.needed };
