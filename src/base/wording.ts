@@ -18,3 +18,8 @@ export function percent(share: number): string {
 export function withCapital(words: string): string {
   return /^[rc]\d/.test(words) ? words : words.charAt(0).toUpperCase() + words.slice(1);
 }
+
+/** The message of an error, or the thrown value as text if it is no error. */
+export function errorWords(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,5 +1,6 @@
 /** Types for reading a person's file of vectors in another thread. */
 import type { HashText } from "../base/hash.ts";
+import { errorWords } from "../base/wording.ts";
 import type { FileChoices } from "../model/protocol/dataset.ts";
 import type { LoadedTable } from "./loaded.ts";
 import type { ReadProblem } from "./readers/table.ts";
@@ -44,7 +45,7 @@ export type ReadElsewhere = (
 
 /** The result for a file that could not be read, with a sentence about the reason `why`. */
 export function unreadable(name: string, why: unknown): DataFileResult {
-  const message = `${name} cannot be read: ${why instanceof Error ? why.message : String(why)}`;
+  const message = `${name} cannot be read: ${errorWords(why)}`;
   return { ok: false, problem: { message } };
 }
 

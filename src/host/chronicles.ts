@@ -12,7 +12,7 @@ import type { Timeline } from "../model/history/timeline.ts";
 import { explain } from "../model/history/why.ts";
 import type { ChronicleSpan, Explanation, WhyQuestion } from "../model/protocol/chronicle.ts";
 import { monitorOf } from "../model/watch/monitor.ts";
-import type { RealClock } from "./realClock.ts";
+import { afterOtherWork, type RealClock } from "./realClock.ts";
 
 /** Milliseconds of real time for one slice of work: shorter than the time between two frames. */
 const SLICE = 6;
@@ -117,7 +117,7 @@ export class Chronicles {
     let end = this.#clock.now() + SLICE;
     const enough = everyFewEvents(() => this.#clock.now() >= end, EVENTS_PER_LOOK);
     while (!advance(enough)) {
-      await new Promise<void>((resolve) => this.#clock.after(0, resolve));
+      await afterOtherWork(this.#clock);
       end = this.#clock.now() + SLICE;
     }
   }

@@ -6,6 +6,7 @@
 import { type HashText, hashText } from "../base/hash.ts";
 import type { ReplicaId } from "../base/ids.ts";
 import { after, earlier, type Micros, NEVER, seconds } from "../base/units.ts";
+import { errorWords } from "../base/wording.ts";
 import { memberOf } from "../model/cluster/absorb.ts";
 import { problemNow, recordedForm } from "../model/cluster/aim.ts";
 import { applyCommand, applyStrike } from "../model/cluster/command.ts";
@@ -39,7 +40,7 @@ export class ReplicaError extends Error {
   readonly replicaId: ReplicaId;
 
   constructor(replicaId: ReplicaId, cause: unknown) {
-    super(cause instanceof Error ? cause.message : String(cause), { cause });
+    super(errorWords(cause), { cause });
     this.replicaId = replicaId;
   }
 }

@@ -3,6 +3,7 @@ import { expose, transfer } from "comlink";
 import type { HashText } from "../base/hash.ts";
 import { type ReplicaId, replicaIds } from "../base/ids.ts";
 import { type Micros, ZERO } from "../base/units.ts";
+import { errorWords } from "../base/wording.ts";
 import { copyOfTable, type LoadedTable } from "../data/loaded.ts";
 import { withOwnCommand } from "../model/history/script.ts";
 import type { PersonalCommand } from "../model/protocol/commands.ts";
@@ -267,7 +268,7 @@ class LoopSession implements PageSession {
 
 /** The last frame of an event loop that has ended, with the error. */
 function stopped(last: Frame, error: unknown): Frame {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorWords(error);
   const { virtualNow: at, config } = last;
   return {
     ...last,

@@ -4,7 +4,7 @@ import { everyFewEvents } from "../model/cluster/run.ts";
 import type { Replay } from "../model/history/replay.ts";
 import type { Opening } from "../model/protocol/frame.ts";
 import type { IndexProgress } from "../model/protocol/searchIndex.ts";
-import type { RealClock } from "./realClock.ts";
+import { afterOtherWork, type RealClock } from "./realClock.ts";
 import type { Travel } from "./travel.ts";
 
 /** Milliseconds of real time for the first slice of work: enough for an ordinary opening. */
@@ -82,7 +82,7 @@ export class Opener {
     try {
       while (this.#underWay === journey) {
         if (this.#slice(journey, SLICE)) return true;
-        await new Promise<void>((resolve) => this.#clock.after(0, resolve));
+        await afterOtherWork(this.#clock);
       }
       return false;
     } finally {

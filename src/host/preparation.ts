@@ -7,7 +7,7 @@ import type { PersonalCommand } from "../model/protocol/commands.ts";
 import type { SearchIndexConfig } from "../model/protocol/config.ts";
 import type { Indexing } from "../model/protocol/frame.ts";
 import type { IndexProgress } from "../model/protocol/searchIndex.ts";
-import type { RealClock } from "./realClock.ts";
+import { afterOtherWork, type RealClock } from "./realClock.ts";
 import type { RecordedOutcome } from "./steerable.ts";
 
 /** Builds the index for `budget` milliseconds of real time. Returns its progress; undefined without a run for it. */
@@ -62,7 +62,7 @@ export class Preparation {
         this.#progress = progress;
         isBuilt = progress === undefined || progress.done === progress.total;
         // Other work of this thread runs between two slices.
-        if (!isBuilt) await new Promise<void>((resolve) => this.#clock.after(0, resolve));
+        if (!isBuilt) await afterOtherWork(this.#clock);
       }
       return count === this.#count ? await take() : GIVEN_UP;
     } finally {

@@ -18,7 +18,7 @@ import { monitorOf } from "../model/watch/monitor.ts";
 import type { AnyHostedRun } from "./hostedStore.ts";
 import { indexReportOf } from "./indexReport.ts";
 import { checkedQuery, compareSearch, itemsOfTruth, QuestionError } from "./observer.ts";
-import type { RealClock } from "./realClock.ts";
+import { afterOtherWork, type RealClock } from "./realClock.ts";
 import type { Travel } from "./travel.ts";
 
 export interface QuestionedRun {
@@ -60,7 +60,7 @@ export class Questions implements Answering {
         return isBuilt ? { answer: await answer() } : undefined;
       });
       if (built !== undefined) return built.answer;
-      await new Promise<void>((resolve) => this.#clock.after(0, resolve));
+      await afterOtherWork(this.#clock);
     }
   }
 

@@ -32,3 +32,8 @@ export const systemClock: RealClock = {
     return () => clearTimeout(timer);
   },
 };
+
+/** Resolves after other waiting work, such as a message from the page, has had its turn. */
+export function afterOtherWork(clock: RealClock): Promise<void> {
+  return new Promise((resolve) => clock.after(0, resolve));
+}

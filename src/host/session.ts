@@ -5,6 +5,7 @@
 import { lateScript } from "../base/lateScripts.ts";
 import { Turns } from "../base/turns.ts";
 import { earlier, type Micros, NEVER, seconds, ZERO } from "../base/units.ts";
+import { errorWords } from "../base/wording.ts";
 import { traceLines } from "../model/cluster/absorb.ts";
 import { keepIndexesOf } from "../model/cluster/indexes.ts";
 import type { Replay } from "../model/history/replay.ts";
@@ -390,7 +391,7 @@ export class HostedSession implements SteerableSession {
         replicaId,
         at: run.at,
         seed: run.state.config.seed,
-        message: error instanceof Error ? error.message : String(error),
+        message: errorWords(error),
         trace: traceLines(run.state),
       };
       return undefined;

@@ -1,6 +1,7 @@
 /** `npm run -s check -- HISTORY`: checks whether a history of operations on registers is linearizable. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { errorWords } from "../base/wording.ts";
 import { textOfFile } from "../data/scenarios/fileText.ts";
 import { checkHistory } from "../model/verdict/wingGongLowe.ts";
 import { reportProblem, runCommand } from "./ending.ts";
@@ -8,7 +9,6 @@ import { asksForHelp, callOf, helpText, type Options, refusalIn } from "./help.t
 import { brief, briefValue } from "./histories/brief.ts";
 import { ANY, type HistoryFile, readHistory } from "./histories/historyFile.ts";
 import { verdictLine } from "./histories/words.ts";
-import { messageOf } from "./readFile.ts";
 
 const PIECE = 1 << 20;
 
@@ -88,7 +88,7 @@ function load({ path, initial }: Asked): HistoryFile | string {
   try {
     bytes = readBytes(path, MOST_MEGABYTES * 1_000_000);
   } catch (error) {
-    return `${name} cannot be read: ${messageOf(error)}`;
+    return `${name} cannot be read: ${errorWords(error)}`;
   }
   if (bytes === undefined)
     return `${name}: is larger than ${MOST_MEGABYTES} MB: check a part of the registers, or less time`;

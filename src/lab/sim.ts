@@ -1,5 +1,6 @@
 /** `npm run -s sim -- <scenario>`: runs a scenario and reports on it. `judge` in report.ts decides the exit code. */
 import { closeSync, openSync, writeFileSync, writeSync } from "node:fs";
+import { errorWords } from "../base/wording.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import type { Observer } from "../model/watch/observers.ts";
@@ -8,7 +9,6 @@ import { findScenario } from "./findScenario.ts";
 import { asksForHelp } from "./help.ts";
 import { History } from "./history.ts";
 import { LAST_SEED, readOptions, SIM_HELP, type SimOptions } from "./options.ts";
-import { messageOf } from "./readFile.ts";
 import { TRIED_SEEDS, tryLesson } from "./scenes.ts";
 import { trySeeds } from "./seeds.ts";
 import { traceTo } from "./trace.ts";
@@ -95,7 +95,7 @@ async function main(args: readonly string[]): Promise<number> {
   try {
     opened = openFiles(options);
   } catch (error) {
-    return reportProblem(`cannot write: ${messageOf(error)}`);
+    return reportProblem(`cannot write: ${errorWords(error)}`);
   }
   for (const warning of found.value.warnings) console.error(`Warning: ${warning}`);
   const { reports, warnings, exitCode, reasons } = await trySeeds(found.value, options, opened.observers);

@@ -53,7 +53,8 @@ function oneWay({ roundTrip, jitter }: RoundTrip): LatencyModel {
   return { kind: "uniform", low, high: micros(low + jitter) };
 }
 
-function pairKey(one: string, other: string): string {
+/** The key of a pair of regions, which does not depend on their order. */
+export function pairKey(one: string, other: string): string {
   return JSON.stringify([one, other].sort());
 }
 

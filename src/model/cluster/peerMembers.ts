@@ -4,7 +4,7 @@
  */
 import { logIndex, type ReplicaId, slotOf, term } from "../../base/ids.ts";
 import { quorumAmong } from "../protocol/inForce.ts";
-import { everyoneOf, type MemberOrder, type Members, unionOf } from "../protocol/members.ts";
+import { everyoneOf, type MemberOrder, type Members, mayHideWrite, unionOf } from "../protocol/members.ts";
 import { reportWorld } from "./facts.ts";
 import { configureReplicas } from "./faults.ts";
 import { membersNow, noteCommittedMembers, takeOrders } from "./group.ts";
@@ -55,7 +55,7 @@ function isEnough(
 ): boolean {
   const isLost = (id: ReplicaId) =>
     !isUp(state, id) && orders.some((order) => order.kind === "members" && order.leaving.includes(id));
-  return unheard.length < quorumOf(state, voters) || (unheard.length < voters.length && unheard.every(isLost));
+  return !mayHideWrite(voters, unheard, quorumOf(state, voters), isLost);
 }
 
 function joinStep(state: ClusterState, group: Group, id: ReplicaId, learns: boolean): Step | undefined {

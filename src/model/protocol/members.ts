@@ -111,3 +111,16 @@ export function everyoneOf({ voters, learners, outgoing = [] }: Members): readon
 export function isMajorityOf(electorates: readonly (readonly ReplicaId[])[], ids: readonly ReplicaId[]): boolean {
   return electorates.every((voters) => voters.filter((id) => ids.includes(id)).length >= majorityOf(voters.length));
 }
+
+/**
+ * Without a leader: true if only the `unheard` voters may have a write that needed `quorum` copies, so that a change of
+ * members has to wait for them. It does not wait if they are lost, which means down and to be removed.
+ */
+export function mayHideWrite<Voter>(
+  voters: readonly Voter[],
+  unheard: readonly Voter[],
+  quorum: number,
+  isLost: (voter: Voter) => boolean,
+): boolean {
+  return unheard.length >= quorum && !(unheard.length < voters.length && unheard.every(isLost));
+}

@@ -1,9 +1,7 @@
 /** Handles errors in actions that a person started: a notice over the stage shows the error, and nothing is thrown. */
-import type { AppServices } from "./services.ts";
 
-export function errorWords(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}
+import { errorWords } from "../../base/wording.ts";
+import type { AppServices } from "./services.ts";
 
 /** Runs `work` and returns its result. After a failure it returns undefined, and a notice shows the reason. */
 export async function attempt<Result>(

@@ -1,7 +1,6 @@
 /** Menu entries that change the members of a group. Each says what the change would cost. */
 import { majorityOf, type ReplicaId, replicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
-import type { PersonalCommand } from "../../model/protocol/commands.ts";
 import { kindOfCluster } from "../../model/protocol/config.ts";
 import { names } from "../store/format.ts";
 import { orderWords } from "../store/memberWords.ts";
@@ -24,6 +23,11 @@ export interface MemberEntry {
 
 /** The facts from which these entries are made. */
 export type MemberFacts = Pick<ViewState, "config" | "cuts" | "group" | "replicas" | "store">;
+
+/** These facts alone, so that a component renders again only when one of them changes. */
+export function memberFactsOf({ config, cuts, group, replicas, store }: ViewState): MemberFacts {
+  return { config, cuts, group, replicas, store };
+}
 
 /** An entry with the effect of a story's button, except that a paused run stays paused. */
 function entryOf(id: string, { label, action }: Step, note?: string): MemberEntry {
@@ -79,13 +83,14 @@ export function memberEntries(replica: ReplicaSummary, facts: MemberFacts): read
   ];
 }
 
-const RESTARTS: PersonalCommand = {
+/** A restart of all servers or machines, each down for a second, with every precaution. */
+export const RESTART_ALL = {
   kind: "restartAll",
   lasts: seconds(1),
   caughtUp: true,
   leaderLast: true,
   handOver: true,
-};
+} as const;
 
 /** Entries for the whole group: one more server, and a restart of all. */
 export function groupEntries(facts: MemberFacts): readonly MemberEntry[] {
@@ -93,7 +98,7 @@ export function groupEntries(facts: MemberFacts): readonly MemberEntry[] {
   if (config === undefined || store !== undefined) return [];
   const restarting: Step = {
     label: "Restart all, one after another",
-    action: { kind: "give", commands: [RESTARTS], isReal: true },
+    action: { kind: "give", commands: [RESTART_ALL], isReal: true },
   };
   return [
     changeEntry(facts, "add", changingMembers("Add a server", { kind: "addReplica" }), { joining: 1, leaving: [] }),

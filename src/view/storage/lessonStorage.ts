@@ -1,5 +1,5 @@
 /** Stores a person's lessons in localStorage. IndexedDB has only runs, so that older pages can still read it. */
-import { storageHere } from "./storageHere.ts";
+import { isStorageFull, storageHere } from "./storageHere.ts";
 
 const PREFIX = "replicascope-lesson-";
 
@@ -31,7 +31,7 @@ export function storeLesson(
     storage.setItem(PREFIX + id, text);
     return undefined;
   } catch (error) {
-    const isFull = error instanceof DOMException && error.name === "QuotaExceededError";
+    const isFull = isStorageFull(error);
     const why = isFull ? "This browser has no more room for lessons." : "This browser does not keep this lesson.";
     return `${why} ${rescue}${isFull ? " Then delete others under Lessons." : ""}`;
   }

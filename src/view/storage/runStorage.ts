@@ -4,6 +4,7 @@
  */
 import { type DBSchema, openDB } from "idb";
 import { Connection } from "./connection.ts";
+import { isStorageFull } from "./storageHere.ts";
 import type { StoredRun, StoredRunSummary } from "./storedRun.ts";
 
 interface RunSchema extends DBSchema {
@@ -27,10 +28,6 @@ export class StorageFullError extends Error {
       cause,
     });
   }
-}
-
-function isFull(error: unknown): boolean {
-  return error instanceof DOMException && error.name === "QuotaExceededError";
 }
 
 function oldestFirst(a: StoredRunSummary, b: StoredRunSummary): number {
@@ -96,7 +93,7 @@ export class RunStorage {
         await this.#write(run);
         return;
       } catch (error) {
-        if (!isFull(error)) throw error;
+        if (!isStorageFull(error)) throw error;
         if (await this.#makeRoom()) continue;
         const oldest = others.shift();
         if (oldest === undefined) throw new StorageFullError(error);

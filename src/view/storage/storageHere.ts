@@ -6,3 +6,8 @@ export function storageHere(): Storage | undefined {
     return undefined;
   }
 }
+
+/** True if the browser refused to store something because it has no more room. */
+export function isStorageFull(error: unknown): boolean {
+  return error instanceof DOMException && error.name === "QuotaExceededError";
+}

@@ -2,13 +2,14 @@
  * Makes the inputs of a run that repeats another run in a store of shards, or the run of such a store in a single
  * cluster. No database can change between the two while it runs. `view/page/changeShards.ts` opens the run.
  */
-import { type Address, isClient, replicaIds } from "../../base/ids.ts";
+import { isClient, replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { isAboutMembers, isForOneShard, type TimedCommand } from "../../model/protocol/commands.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, PAGE_HEALS_AFTER, type ShardsConfig, shardName } from "../../model/protocol/shards.ts";
 import { withRemainingMembers } from "./machineCommands.ts";
+import { amongFirst, networkAmong } from "./runChange.ts";
 
 /** Kinds of commands for a single message or request, which does not exist in another run. */
 const SINGLE: ReadonlySet<TimedCommand["command"]["kind"]> = new Set(["message", "retry"]);
@@ -99,11 +100,8 @@ export function inZones(inputs: RunInputs, at: Micros, count: number): RunInputs
 
 /** The command for one cluster of `count` replicas; undefined for a machine that is missing there, or another shard. */
 function inGroup({ command, shard }: TimedCommand, count: number): TimedCommand["command"] | undefined {
-  const isThere = (member: Address) => isClient(member) || member <= count;
   if ((shard ?? 0) !== 0 || OF_STORES.has(command.kind)) return undefined;
-  if ("replicaId" in command) return isThere(command.replicaId) ? command : undefined;
-  if ("from" in command) return isThere(command.from) && isThere(command.to) ? command : undefined;
-  if (command.kind === "write" && command.to !== undefined && !isThere(command.to)) {
+  if (command.kind === "write" && command.to !== undefined && command.to > count) {
     const { to: _, ...write } = command;
     return write;
   }
@@ -111,20 +109,18 @@ function inGroup({ command, shard }: TimedCommand, count: number): TimedCommand[
     const { byZone: _, ...restart } = command;
     return restart;
   }
-  if (command.kind !== "partition") return command;
-  const groups = command.groups.map((group) => group.filter(isThere)).filter((group) => group.length > 0);
-  return groups.some((group) => group.some((one) => !isClient(one))) ? { ...command, groups } : undefined;
+  const kept = amongFirst(command, count);
+  return kept?.kind === "partition" && kept.groups.flat().every(isClient) ? undefined : kept;
 }
 
 /** The run of a store of shards, repeated in a single cluster that holds all items. */
 export function inOneGroup(inputs: RunInputs, at: Micros): RunInputs {
   const { shards: _, ...config } = inputs.config;
-  const isThere = (member: Address) => isClient(member) || member <= config.cluster.replicaCount;
-  const overrides = config.network.overrides.filter(({ from, to }) => isThere(from) && isThere(to));
+  const network = networkAmong(config.network, config.cluster.replicaCount);
   const commands = told(inputs, at).flatMap((timed): readonly TimedCommand[] => {
     const command = inGroup(timed, config.cluster.replicaCount);
     const { shard: _one, original: _was, ...kept } = timed;
     return command === undefined ? [] : [{ ...kept, command }];
   });
-  return { ...inputs, config: { ...config, network: { ...config.network, overrides } }, commands };
+  return { ...inputs, config: { ...config, network }, commands };
 }

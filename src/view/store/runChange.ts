@@ -84,32 +84,37 @@ export function freshRun(config: RunConfig): RunInputs {
   return { modelVersion: MODEL_VERSION, config, commands: [] };
 }
 
+/** The network without the settings of links to replicas beyond `count`. */
+export function networkAmong(network: RunConfig["network"], count: number): RunConfig["network"] {
+  const isThere = (address: Address) => isClient(address) || address <= count;
+  return { ...network, overrides: network.overrides.filter(({ from, to }) => isThere(from) && isThere(to)) };
+}
+
 /** The open run with some changes. All settings are kept, except those of links to replicas that no longer exist. */
 export function patchedRun(before: RunConfig, { replicaCount, seed, dataset }: RunPatch): RunInputs {
   const total = replicaCount ?? before.cluster.replicaCount;
   const config = withNewcomers(before, total);
-  const isThere = (address: Address) => isClient(address) || address <= total;
   return freshRun({
     seed: seed ?? config.seed,
     cluster: resized(config.cluster, total),
-    network: {
-      ...config.network,
-      overrides: config.network.overrides.filter(({ from, to }) => isThere(from) && isThere(to)),
-    },
+    network: networkAmong(config.network, total),
     workload: { ...config.workload, dataset: dataset ?? config.workload.dataset },
   });
 }
 
-/** A command of the script, adapted to `now` replicas; undefined when it is for a replica that no longer exists. */
-function stepWith(command: TimedCommand["command"], before: number, now: number): TimedCommand["command"] | undefined {
-  const isThere = (address: Address) => isClient(address) || address <= now;
+/** The command without replicas beyond `count`; undefined when it is for such replicas only. */
+export function amongFirst(command: TimedCommand["command"], count: number): TimedCommand["command"] | undefined {
+  const isThere = (address: Address) => isClient(address) || address <= count;
   if ("replicaId" in command) return isThere(command.replicaId) ? command : undefined;
   if ("from" in command) return isThere(command.from) && isThere(command.to) ? command : undefined;
-  if (command.kind === "partition") {
-    const groups = command.groups.map((group) => group.filter(isThere)).filter((group) => group.length > 0);
-    return groups.length === 0 ? undefined : { ...command, groups };
-  }
-  if (command.kind !== "setQuorum") return command;
+  if (command.kind !== "partition") return command;
+  const groups = command.groups.map((group) => group.filter(isThere)).filter((group) => group.length > 0);
+  return groups.length === 0 ? undefined : { ...command, groups };
+}
+
+/** A command of the script, adapted to `now` replicas; undefined when it is for a replica that no longer exists. */
+function stepWith(command: TimedCommand["command"], before: number, now: number): TimedCommand["command"] | undefined {
+  if (command.kind !== "setQuorum") return amongFirst(command, now);
   const { writeQuorum, readQuorum } = command;
   return {
     ...command,

@@ -5,6 +5,7 @@
  * requested about once per second, so that no event is lost.
  */
 import { type Micros, micros } from "../../base/units.ts";
+import { errorWords } from "../../base/wording.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import type { ClusterSession } from "../../model/protocol/session.ts";
@@ -170,7 +171,7 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
 function reportLost(store: ViewStore, error: unknown): void {
   const { failure, virtualNow, config } = store.getState();
   if (failure !== undefined) return;
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorWords(error);
   store.setState({
     failure: { replicaId: undefined, at: virtualNow, seed: config?.seed ?? 0, message, trace: [] },
     playing: false,

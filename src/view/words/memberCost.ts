@@ -3,6 +3,7 @@ import { majorityOf, type ReplicaId } from "../../base/ids.ts";
 import { withCapital } from "../../base/wording.ts";
 import { type ClusterConfig, kindOfCluster } from "../../model/protocol/config.ts";
 import { requiredCopies } from "../../model/protocol/inForce.ts";
+import { mayHideWrite } from "../../model/protocol/members.ts";
 import { currentLeader, isConnected } from "../store/clusterShape.ts";
 import { votersAmong } from "../store/roster.ts";
 import type { ReplicaSummary, RunFacts } from "../store/runFacts.ts";
@@ -35,10 +36,15 @@ function answering(servers: Servers, cuts: Cuts): number {
   return Math.max(0, ...servers.filter(isAwake).map((hub) => heardBy(hub, servers, cuts)));
 }
 
-/** Without a leader: true if only the `silent` voters may have a write, and one of them may still be asked for it. */
-function mayHideWrite(config: ClusterConfig, voters: Servers, silent: Servers, leaving: readonly ReplicaId[]): boolean {
-  const areLost = silent.length < voters.length && silent.every((one) => !one.alive && leaving.includes(one.replicaId));
-  return silent.length >= requiredCopies(config, voters.length) && !areLost;
+/** Without a leader: true if a change has to wait for the `silent` voters. */
+function waitsForSilent(
+  config: ClusterConfig,
+  voters: Servers,
+  silent: Servers,
+  leaving: readonly ReplicaId[],
+): boolean {
+  const isLost = ({ alive, replicaId }: ReplicaSummary) => !alive && leaving.includes(replicaId);
+  return mayHideWrite(voters, silent, requiredCopies(config, voters.length), isLost);
 }
 
 /** Without a leader: what keeps the removal of `leaving` from `voters` waiting; undefined if it can go on. */
@@ -55,7 +61,7 @@ export function removalWaitsFor(
   if (!running.every(isAwake)) return running.filter((one) => !isAwake(one));
   if (running.length < requiredCopies(config, staying.length)) return staying.filter(({ alive }) => !alive);
   const silent = voters.filter((one) => !isAwake(one) || isCutOff(one));
-  if (!mayHideWrite(config, voters, silent, leaving)) return undefined;
+  if (!waitsForSilent(config, voters, silent, leaving)) return undefined;
   return silent.some(isAwake) ? "cut" : silent;
 }
 
@@ -83,7 +89,7 @@ function lackOf(config: ClusterConfig, facts: CostFacts, change: Regrouping): st
   const silent = voters.filter((one) => !isAwake(one) || heardBy(one, voters, cuts) < answering(voters, cuts));
   const waits =
     change.joining > 0
-      ? mayHideWrite(config, voters, silent, change.leaving)
+      ? waitsForSilent(config, voters, silent, change.leaving)
       : removalWaitsFor(config, voters, cuts, change.leaving) !== undefined;
   return waits ? "This waits until more servers answer." : undefined;
 }

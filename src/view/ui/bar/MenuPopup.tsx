@@ -2,7 +2,7 @@
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
-import { groupEntries } from "../../page/memberEntries.ts";
+import { groupEntries, memberFactsOf } from "../../page/memberEntries.ts";
 import { isAsking } from "../../store/course.ts";
 import type { ThemeChoice } from "../../store/interfaceState.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -40,9 +40,7 @@ function ThemeItems() {
 /** The entries that change the members of the group, each with its cost. */
 function GroupItems() {
   const services = useServices();
-  const facts = useView(
-    useShallow(({ config, cuts, group, replicas, store }) => ({ config, cuts, group, replicas, store })),
-  );
+  const facts = useView(useShallow(memberFactsOf));
   const isHeld = useView((state) => state.failure !== undefined || isAsking(state));
   return groupEntries(facts).map(({ id, name, note, perform }) => (
     <Menu.Item key={id} className="menu-item" disabled={isHeld} onClick={() => void perform(services)}>

@@ -1,8 +1,8 @@
 /** Computes comparisons in a thread, which keeps its columns if only some columns of the request change. */
 import { useCallback, useEffect, useRef, useState } from "react";
 import { isSame } from "../../../base/equality.ts";
+import { errorWords } from "../../../base/wording.ts";
 import type { ComparedRun, ComparisonOrder, PerColumn, RunComparison } from "../../../model/protocol/comparison.ts";
-import { errorWords } from "../../page/attempt.ts";
 import { useServices } from "../appContext.ts";
 import { Playhead } from "./playhead.ts";
 

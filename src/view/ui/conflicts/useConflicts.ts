@@ -2,8 +2,8 @@
  * Loads the conflicts for the comparison of rules: those at the end of the last cut, or the present ones during a cut.
  */
 import { useEffect, useState } from "react";
+import { errorWords } from "../../../base/wording.ts";
 import type { Conflicts } from "../../../model/protocol/conflict.ts";
-import { errorWords } from "../../page/attempt.ts";
 import { useServices, useView } from "../appContext.ts";
 import { pollWhenMoved } from "../pollWhenMoved.ts";
 

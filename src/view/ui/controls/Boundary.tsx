@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from "react";
-import { errorWords } from "../../page/attempt.ts";
+import { errorWords } from "../../../base/wording.ts";
 import { MissingPart } from "./MissingPart.tsx";
 
 interface BoundaryProps {

@@ -10,13 +10,19 @@ function excessOf(row: HTMLElement): number {
   return Math.round(Math.max(...parts.map((part) => part.getBoundingClientRect().right)) - end);
 }
 
-/** Calls `changed` whenever a row or one of its parts has another size. The returned function ends this. */
-function watchRow(row: HTMLElement, changed: () => void): () => void {
+/**
+ * Calls `changed` whenever a row or one of its parts has another size, and `refilled` when parts come or go. The
+ * returned function ends this.
+ */
+export function watchRow(row: HTMLElement, changed: () => void, refilled?: () => void): () => void {
   const sizes = new ResizeObserver(changed);
   const watchAll = () => {
     for (const element of [row, ...row.children]) sizes.observe(element);
   };
-  const parts = new MutationObserver(watchAll);
+  const parts = new MutationObserver(() => {
+    watchAll();
+    refilled?.();
+  });
   parts.observe(row, { childList: true });
   watchAll();
   return () => {

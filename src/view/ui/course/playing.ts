@@ -1,10 +1,11 @@
 /** Plays a chapter: the run continues to the next stop of the lesson, and waits there until the person goes on. */
 import type { Micros } from "../../../base/units.ts";
+import { errorWords } from "../../../base/wording.ts";
 import { guessWords } from "../../../data/scenarios/answers.ts";
 import { inputsDigest } from "../../../data/scenarios/scenarioOf.ts";
 import type { ToldRun } from "../../../data/scenarios/trial.ts";
 import type { Guess } from "../../../model/protocol/scene.ts";
-import { attempt, errorWords } from "../../page/attempt.ts";
+import { attempt } from "../../page/attempt.ts";
 import { startLesson } from "../../page/runChanges.ts";
 import { noteChapter } from "../../storage/courseProgress.ts";
 import {

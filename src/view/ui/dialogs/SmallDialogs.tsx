@@ -1,7 +1,7 @@
 import { useId } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { withCapital } from "../../../base/wording.ts";
-import { type MemberEntry, resizeEntry } from "../../page/memberEntries.ts";
+import { type MemberEntry, memberFactsOf, resizeEntry } from "../../page/memberEntries.ts";
 import { confirmRun, startRun } from "../../page/runChanges.ts";
 import type { RunChange } from "../../store/interfaceState.ts";
 import { configForNewRun } from "../../store/roster.ts";
@@ -69,9 +69,7 @@ function Way({ name, note, onChoose }: Pick<MemberEntry, "name" | "note"> & { re
 /** Asks the person before a change that needs another run. The open run can get another number of servers too. */
 export function NewRunDialog({ change, onClose }: ClosableProps & { readonly change: RunChange }) {
   const services = useServices();
-  const facts = useView(
-    useShallow(({ config, cuts, group, replicas, store }) => ({ config, cuts, group, replicas, store })),
-  );
+  const facts = useView(useShallow(memberFactsOf));
   const { replicaCount: count, sentence } = change;
   const resize =
     count === undefined ? undefined : resizeEntry(facts, count, services.frames.latest?.replicas.length ?? 0);

@@ -1,6 +1,7 @@
 /** The run's answers to the questions of a lesson, computed again only after a change that can affect them. */
 import { useEffect, useMemo, useState } from "react";
 import type { Micros } from "../../../base/units.ts";
+import { errorWords } from "../../../base/wording.ts";
 import {
   type AnsweredQuestion,
   askablesOf,
@@ -8,7 +9,6 @@ import {
   sensibleQuestions,
 } from "../../../data/scenarios/askable.ts";
 import { AWAITED, type PlannedScene, type Scene, type SceneTime } from "../../../model/protocol/scene.ts";
-import { errorWords } from "../../page/attempt.ts";
 import type { OwnLesson } from "../../store/ownLesson.ts";
 import { useServices } from "../appContext.ts";
 

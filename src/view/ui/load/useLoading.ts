@@ -1,11 +1,11 @@
 /** The state of the dialog that loads a file of vectors, which is read in another thread. */
 import { useEffect, useRef, useState } from "react";
+import { errorWords } from "../../../base/wording.ts";
 import type { LoadedTable } from "../../../data/loaded.ts";
 import { ordinal, type ReadProblem } from "../../../data/readers/table.ts";
 import { baseName, type FileReading } from "../../../data/reading.ts";
 import { otherFileProblem } from "../../../data/scenarios/wantedData.ts";
 import { choicesIn, type FileChoices } from "../../../model/protocol/dataset.ts";
-import { errorWords } from "../../page/attempt.ts";
 import { count } from "../../store/format.ts";
 import type { LoadRequest } from "../../store/interfaceState.ts";
 import { useServices } from "../appContext.ts";

@@ -2,8 +2,9 @@
  * Asks the session for the items, about four times per second while the run plays. Products have places that were
  * computed ahead. Others are placed on a plane, until a better arrangement is found.
  */
+
+import { errorWords } from "../../../base/wording.ts";
 import { shopPlaces } from "../../../data/places/shopPlaces.ts";
-import { errorWords } from "../../page/attempt.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import type { AppServices } from "../appContext.ts";
 import { findPlane } from "./findPlane.ts";

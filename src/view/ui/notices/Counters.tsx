@@ -10,6 +10,7 @@ import { barFiguresOf } from "../../store/signs.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useView } from "../appContext.ts";
 import { Tip } from "../controls/Tip.tsx";
+import { watchRow } from "../controls/useCrowding.ts";
 
 interface Counter {
   readonly name: string;
@@ -88,19 +89,9 @@ function keepCountersInside(cell: HTMLElement): () => void {
     const last = cell.lastElementChild?.getBoundingClientRect() ?? room;
     cell.toggleAttribute("data-tight", last.right > room.right + 1 || last.bottom > room.bottom + 1);
   };
+  measure();
   // Fitting changes sizes too, which an observer of sizes must leave to the next frame.
-  const sizes = new ResizeObserver(() => requestAnimationFrame(measure));
-  const watch = () => {
-    for (const element of [cell, ...cell.children]) sizes.observe(element);
-    measure();
-  };
-  const counters = new MutationObserver(watch);
-  counters.observe(cell, { childList: true });
-  watch();
-  return () => {
-    sizes.disconnect();
-    counters.disconnect();
-  };
+  return watchRow(cell, () => requestAnimationFrame(measure), measure);
 }
 
 /** The counters at the upper right of the stage. `isWrong` adds a mark that the search result beside them is wrong. */

@@ -1,10 +1,11 @@
 import { Plus, X } from "lucide-react";
+import { pairKey } from "../../../data/scenarios/configOf.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../model/protocol/config.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
 import { Section } from "../controls/Section.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
-import { distanceIn, MOST_REGIONS, pairKey, pairsOf, type RegionDraft, type RegionRow } from "./draft.ts";
+import { distanceIn, MOST_REGIONS, pairsOf, type RegionDraft, type RegionRow } from "./draft.ts";
 import { PLACES } from "./places.ts";
 
 interface RegionFieldsProps {

@@ -1,7 +1,7 @@
 /** The placement of replicas in regions, and the run that follows from it. */
 import { nameOf, type ReplicaId, replicaIds } from "../../../base/ids.ts";
 import { millis, toMillis } from "../../../base/units.ts";
-import { configOf } from "../../../data/scenarios/configOf.ts";
+import { configOf, pairKey } from "../../../data/scenarios/configOf.ts";
 import { durationText } from "../../../data/scenarios/duration.ts";
 import { network as networkForm, wholeQuality } from "../../../data/scenarios/networkSchema.ts";
 import { usualPatience } from "../../../data/scenarios/patience.ts";
@@ -41,11 +41,6 @@ export const MOST_REGIONS = 5;
 
 /** Round trip in milliseconds between two places without a measurement. */
 const UNKNOWN_DISTANCE = 100;
-
-/** The key of a pair of regions, which does not depend on their order. */
-export function pairKey(one: string, other: string): string {
-  return JSON.stringify([one, other].sort());
-}
 
 /** The round trip between two regions in milliseconds: as the person has changed it, or else as measured. */
 export function distanceIn({ own }: RegionDraft, one: string, other: string): number {

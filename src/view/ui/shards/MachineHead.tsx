@@ -1,12 +1,11 @@
 /** The head of a column in the picture of all shards: a machine with its state, and a menu of actions. */
-import { useRef, useState } from "react";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
 import type { MachineSummary } from "../../store/wholeStore.ts";
 import { secondsLeft } from "../../words/storeHealing.ts";
 import { canLeave } from "../../words/storePlan.ts";
 import { useServices, useView } from "../appContext.ts";
-import { EntryList } from "../stage/FigureMenu.tsx";
+import { HeadButton } from "./HeadButton.tsx";
 import { entriesOfMachine, restartWarning } from "./machineEntries.ts";
 import { Pile } from "./Work.tsx";
 
@@ -43,11 +42,8 @@ interface MachineHeadProps {
  */
 export function MachineHead({ machine, isCutOff, isDying, isHidden, square, supposed }: MachineHeadProps) {
   const { store } = useServices();
-  const button = useRef<HTMLButtonElement>(null);
-  const [opened, setOpened] = useState<"pointer" | "key">();
   const isHealable = useView(({ cuts }) => cuts.length > 0);
   const isSpare = useView(({ store, config }) => canLeave(store, config?.cluster, machine.id));
-  const warning = useView(({ store }) => opened && store && restartWarning(store));
   const left = useView(({ store, virtualNow }) =>
     secondsLeft(store?.missing.filter((one) => one.machine === machine.id) ?? [], virtualNow),
   );
@@ -55,57 +51,36 @@ export function MachineHead({ machine, isCutOff, isDying, isHidden, square, supp
   const fate = supposed !== undefined && "machine" in supposed ? supposed : undefined;
   const isChoice = fate !== undefined && fate.machine !== machine.id && machine.isUp && machine.shards.length > 0;
   const isSupposed = fate?.machine === machine.id;
-  const { current: element } = button;
   const trouble = isDying ? "dies" : (troubleWords(machine, isCutOff) ?? (left === undefined ? undefined : "silent"));
   const state = isSupposed ? `if it ${fate.what}` : stateWords(machine);
   // A narrow table has no room for what the frame of a column or the ring of a copy shows.
   const isSeen = isSupposed || state.startsWith("leads");
-  const press = (isByKey: boolean) => {
-    if (isChoice) store.setState({ supposed: { ...fate, machine: machine.id } });
-    else setOpened(isByKey ? "key" : "pointer");
-  };
   return (
-    <>
-      <button
-        ref={button}
-        type="button"
-        className="shards-machine wide to-middle unbroken"
-        data-machine={machine.id}
-        aria-haspopup={isChoice ? undefined : "menu"}
-        aria-expanded={isChoice ? undefined : opened !== undefined}
-        // Pressing a key causes a click without a pointer.
-        onClick={({ detail }) => press(detail === 0)}
-      >
-        <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>{name}</strong>{" "}
-        {trouble === undefined || isSupposed ? (
-          <span className={`shards-line ${isSupposed ? "strong" : "quiet"} ${isSeen ? "if-room" : "block"}`}>
-            {state}
-          </span>
-        ) : (
-          <span className="shards-line block">
-            {left === undefined || isHidden ? (
-              <span className="flagged">{trouble}</span>
-            ) : (
-              <span className="flagged">
-                <span className="only-read">{trouble}, given up in </span>
-                {left} s
-              </span>
-            )}
-          </span>
-        )}
-        {square === undefined ? null : <Pile machine={machine} size={square} />}
-      </button>
-      {opened === undefined || element === null ? null : (
-        <EntryList
-          name={name}
-          entries={entriesOfMachine(machine, { isHealable, canLeave: isSpare, warning })}
-          element={element}
-          anchor={element}
-          isByKey={opened === "key"}
-          isOpen
-          onClose={() => setOpened(undefined)}
-        />
+    <HeadButton
+      className="shards-machine wide to-middle unbroken"
+      data-machine={machine.id}
+      name={name}
+      entriesIn={(now) => entriesOfMachine(machine, { isHealable, canLeave: isSpare, warning: restartWarning(now) })}
+      onChoose={isChoice ? () => store.setState({ supposed: { ...fate, machine: machine.id } }) : undefined}
+    >
+      <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>{name}</strong>{" "}
+      {trouble === undefined || isSupposed ? (
+        <span className={`shards-line ${isSupposed ? "strong" : "quiet"} ${isSeen ? "if-room" : "block"}`}>
+          {state}
+        </span>
+      ) : (
+        <span className="shards-line block">
+          {left === undefined || isHidden ? (
+            <span className="flagged">{trouble}</span>
+          ) : (
+            <span className="flagged">
+              <span className="only-read">{trouble}, given up in </span>
+              {left} s
+            </span>
+          )}
+        </span>
       )}
-    </>
+      {square === undefined ? null : <Pile machine={machine} size={square} />}
+    </HeadButton>
   );
 }

@@ -1,11 +1,10 @@
 /** The zones of a store: a bracket above the machines of each, with the verbs of a machine for all of them. */
-import { useRef, useState } from "react";
 import type { StoreFrame } from "../../../model/protocol/frame.ts";
 import { type MachineId, type ShardsConfig, zoneOf } from "../../../model/protocol/shards.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
 import { runningIn } from "../../store/wholeStore.ts";
 import { useServices } from "../appContext.ts";
-import { EntryList } from "../stage/FigureMenu.tsx";
+import { HeadButton } from "./HeadButton.tsx";
 import { entriesOfZone } from "./machineEntries.ts";
 
 interface ZoneProps {
@@ -16,41 +15,19 @@ interface ZoneProps {
 /** A press opens the menu of the zone. While a person considers that another zone goes dark, it considers this one. */
 function Bracket({ store, supposed, zone }: ZoneProps & { readonly zone: string }) {
   const services = useServices();
-  const button = useRef<HTMLButtonElement>(null);
-  const [opened, setOpened] = useState<"pointer" | "key">();
   const isSupposed = supposed?.what === "dark" && supposed.zone === zone;
   const isChoice = supposed?.what === "dark" && !isSupposed && runningIn(store, zone).length > 0;
-  const { current: element } = button;
-  const press = (isByKey: boolean) => {
-    if (isChoice) services.store.setState({ supposed: { what: "dark", zone } });
-    else setOpened(isByKey ? "key" : "pointer");
-  };
+  const choose = () => services.store.setState({ supposed: { what: "dark", zone } });
   return (
-    <>
-      <button
-        ref={button}
-        type="button"
-        className={`shards-zone wide to-middle one-line ${isSupposed ? "bold" : "strong"}`}
-        aria-label={`Zone ${zone}`}
-        aria-haspopup={isChoice ? undefined : "menu"}
-        aria-expanded={isChoice ? undefined : opened !== undefined}
-        // Pressing a key causes a click without a pointer.
-        onClick={({ detail }) => press(detail === 0)}
-      >
-        {zone.length > 2 ? zone : `zone ${zone}`}
-      </button>
-      {opened === undefined || element === null ? null : (
-        <EntryList
-          name={`zone ${zone}`}
-          entries={entriesOfZone(store, zone)}
-          element={element}
-          anchor={element}
-          isByKey={opened === "key"}
-          isOpen
-          onClose={() => setOpened(undefined)}
-        />
-      )}
-    </>
+    <HeadButton
+      className={`shards-zone wide to-middle one-line ${isSupposed ? "bold" : "strong"}`}
+      aria-label={`Zone ${zone}`}
+      name={`zone ${zone}`}
+      entriesIn={(now) => entriesOfZone(now, zone)}
+      onChoose={isChoice ? choose : undefined}
+    >
+      {zone.length > 2 ? zone : `zone ${zone}`}
+    </HeadButton>
   );
 }
 

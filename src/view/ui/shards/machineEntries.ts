@@ -1,7 +1,7 @@
 /** Menu entries for a machine or a zone in a store of shards. Its faults affect every copy on it. */
-import { seconds } from "../../../base/units.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import type { StoreFrame } from "../../../model/protocol/frame.ts";
+import { RESTART_ALL } from "../../page/memberEntries.ts";
 import { takeStep } from "../../page/steps.ts";
 import { whyNotCompared } from "../../store/course.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
@@ -21,15 +21,6 @@ export function supposing(supposed: Supposed | undefined): (services: AppService
     else store.getState().notify(held);
   };
 }
-
-/** A restart of all machines, each down for a second, with every precaution. */
-const RESTART_ALL = {
-  kind: "restartAll",
-  lasts: seconds(1),
-  caughtUp: true,
-  leaderLast: true,
-  handOver: true,
-} as const;
 
 /** The warning for a restart of all machines while a machine with copies is away; undefined otherwise. */
 export function restartWarning(store: StoreFrame): string | undefined {

@@ -1,7 +1,8 @@
 import { Pencil, Play, Save } from "lucide-react";
 import { type FormEvent, useCallback, useEffect, useId, useState } from "react";
+import { errorWords } from "../../../base/wording.ts";
 import { FILE_ENDINGS } from "../../../data/readers/endings.ts";
-import { attempt, errorWords } from "../../page/attempt.ts";
+import { attempt } from "../../page/attempt.ts";
 import type { StoredRunSummary } from "../../storage/storedRun.ts";
 import { clockWords, plural } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";

@@ -3,9 +3,10 @@
  * `?data=files/items.jsonl` or `?lesson=who-leads`. If a value is wrong, a sentence gives the reason, and the page
  * opens as if there were no query.
  */
+
+import { errorWords } from "../../../base/wording.ts";
 import { builtIn } from "../../../data/scenarios/lessons.ts";
 import { usualRun as usualConfig } from "../../../model/protocol/config.ts";
-import { errorWords } from "../../page/attempt.ts";
 import { startLesson, startRun } from "../../page/runChanges.ts";
 import type { Lesson, SavedRun } from "../../store/interfaceState.ts";
 import { freshRun, OPENING_INSTANT } from "../../store/runChange.ts";

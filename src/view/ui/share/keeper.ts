@@ -1,9 +1,10 @@
 /** Saves the open run about once per second, so that a reload or a crash of the tab loses no more. */
+
+import { errorWords } from "../../../base/wording.ts";
 import type { RunContent } from "../../../data/link/content.ts";
 import { documentText, readDocument } from "../../../data/link/document.ts";
 import { inputsDigest } from "../../../data/scenarios/scenarioOf.ts";
 import type { WantedData } from "../../../model/protocol/dataset.ts";
-import { errorWords } from "../../page/attempt.ts";
 import { askToKeep } from "../../storage/persistence.ts";
 import { RunStorage } from "../../storage/runStorage.ts";
 import type { StoredKind, StoredRun, StoredRunSummary } from "../../storage/storedRun.ts";

@@ -1,11 +1,12 @@
 /** Opens the first run of the page: from a link, the query, or the autosave of this tab before a reload. */
 import { Turns } from "../../../base/turns.ts";
+import { errorWords } from "../../../base/wording.ts";
 import type { LinkResult, RunContent } from "../../../data/link/content.ts";
 import { readDocument } from "../../../data/link/document.ts";
 import { contentFromLink } from "../../../data/link/handing.ts";
 import { LINK_KEY, readLink } from "../../../data/link/link.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
-import { attempt, errorWords } from "../../page/attempt.ts";
+import { attempt } from "../../page/attempt.ts";
 import { RunStorage } from "../../storage/runStorage.ts";
 import { autosaveOfEntry, formerAutosave } from "../../storage/tab.ts";
 import type { AppServices } from "../appContext.ts";

@@ -1,11 +1,11 @@
 import "./searchWay.css";
 import { useEffect, useMemo, useState } from "react";
 import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
+import { errorWords } from "../../../../base/wording.ts";
 import { indexSettingsOf } from "../../../../model/protocol/inForce.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
 import type { SearchPath } from "../../../../model/protocol/searchIndex.ts";
 import { type LayerMark, layersPicture } from "../../../layout/indexLayers.ts";
-import { errorWords } from "../../../page/attempt.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { usePresent } from "../../usePresent.ts";

@@ -1,5 +1,5 @@
 import { useEffect } from "react";
-import { errorWords } from "../../../page/attempt.ts";
+import { errorWords } from "../../../../base/wording.ts";
 import { showsShards } from "../../../store/shownShard.ts";
 import { type AppServices, useServices, useView } from "../../appContext.ts";
 import { pollWhenMoved } from "../../pollWhenMoved.ts";

@@ -1,13 +1,12 @@
 import { useShallow } from "zustand/react/shallow";
 import { nameOf } from "../../../../base/ids.ts";
-import { type ClusterConfig, kindOfCluster, type Rules } from "../../../../model/protocol/config.ts";
+import { type ClusterConfig, kindOfCluster } from "../../../../model/protocol/config.ts";
 import type { ChangeCounts, MembershipChange } from "../../../../model/protocol/members.ts";
 import { changeConfig, giveCommand } from "../../../page/giveCommand.ts";
-import { RULE_WORDS } from "../../../store/commandWords.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
-import { SwitchField } from "../../controls/SwitchField.tsx";
+import { type RuleNotes, RuleSwitches } from "./RulesSection.tsx";
 
 interface Choice<Value> {
   readonly value: Value;
@@ -30,7 +29,7 @@ const COUNTS: readonly Choice<ChangeCounts>[] = [
   { value: "committed", label: "once committed", note: "As in etcd. Fixed from the first order on." },
 ];
 
-const RULES: readonly (readonly [rule: keyof Rules, note: string])[] = [
+const RULES: RuleNotes = [
   ["oneChangeAtATime", "Off: two changes overlap, and two majorities may share no voter."],
   ["commitBeforeChange", "Off: a new leader may change members beside a change of the last one (the bug of 2015)."],
   ["learnersFirst", "Off: a newcomer votes with an empty disk, and the majority grows before it can help."],
@@ -68,15 +67,7 @@ function MemberRules({ cluster }: { readonly cluster: ClusterConfig }) {
           onChoose={(when) => set({ changeCounts: when })}
         />
         <p className="note">{COUNTS.find(({ value }) => value === changeCounts)?.note}</p>
-        {RULES.map(([rule, note]) => (
-          <SwitchField
-            key={rule}
-            label={RULE_WORDS[rule]}
-            note={note}
-            on={rules[rule]}
-            onChange={(on) => void giveCommand(services, { kind: "setRule", rule, on })}
-          />
-        ))}
+        <RuleSwitches notes={RULES} rules={rules} />
       </div>
     </details>
   );

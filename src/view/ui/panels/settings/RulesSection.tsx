@@ -12,8 +12,10 @@ import { useServices } from "../../appContext.ts";
 import { Section } from "../../controls/Section.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
 
+export type RuleNotes = readonly (readonly [rule: keyof Rules, note: string])[];
+
 /** The effect of switching each safety rule off, or of switching it on for the two that are off at first. */
-const RULE_NOTES: readonly (readonly [rule: keyof Rules, note: string])[] = [
+const RULE_NOTES: RuleNotes = [
   ["logUpToDateCheck", "Off: a replica that slept for a week may lead, and what was committed is gone."],
   ["commitCurrentTermOnly", "Off: an entry of an older term may count as committed and be overwritten (figure 8)."],
   ["keepVoteForTerm", "Off: a replica may vote twice, and one term may get two leaders."],
@@ -26,6 +28,20 @@ const RULE_NOTES: readonly (readonly [rule: keyof Rules, note: string])[] = [
   ["preVote", "On: a replica that returns asks first, and does not depose a leader that works."],
   ["checkQuorum", "On: a leader that hears no majority steps down."],
 ];
+
+/** A switch for each rule in `notes`. */
+export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; readonly rules: Rules }) {
+  const services = useServices();
+  return notes.map(([rule, note]) => (
+    <SwitchField
+      key={rule}
+      label={RULE_WORDS[rule]}
+      note={note}
+      on={rules[rule]}
+      onChange={(on) => void giveCommand(services, { kind: "setRule", rule, on })}
+    />
+  ));
+}
 
 /** A switch for each safety rule of the cluster. One button sets the elections that most tutorials describe. */
 export function RulesSection({ cluster }: { readonly cluster: ClusterConfig }) {
@@ -41,15 +57,7 @@ export function RulesSection({ cluster }: { readonly cluster: ClusterConfig }) {
   return (
     <Section title="Safety rules">
       <p className="note">Turning one off withdraws what it promised, for the rest of the run.</p>
-      {notes.map(([rule, note]) => (
-        <SwitchField
-          key={rule}
-          label={RULE_WORDS[rule]}
-          note={note}
-          on={rules[rule]}
-          onChange={(on) => void giveCommand(services, { kind: "setRule", rule, on })}
-        />
-      ))}
+      <RuleSwitches notes={notes} rules={rules} />
       {notes.length < RULE_NOTES.length ? null : (
         <button type="button" className="button" onClick={() => void tutorial()}>
           Elections as in a tutorial

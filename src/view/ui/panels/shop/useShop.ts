@@ -1,10 +1,10 @@
 /** The data of the shop panel, which are updated while it is open. */
 
 import { useEffect, useMemo, useState } from "react";
+import { errorWords } from "../../../../base/wording.ts";
 import { type DatasetName, isLoaded } from "../../../../model/protocol/dataset.ts";
 import type { Item } from "../../../../model/protocol/item.ts";
 import type { SearchComparison } from "../../../../model/protocol/searchComparison.ts";
-import { errorWords } from "../../../page/attempt.ts";
 import { shownDataset } from "../../../page/questions.ts";
 import { useServices, useView } from "../../appContext.ts";
 import { pollWhenMoved } from "../../pollWhenMoved.ts";

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from "react";
+import { errorWords } from "../../../../base/wording.ts";
 import type { Item } from "../../../../model/protocol/item.ts";
-import { errorWords } from "../../../page/attempt.ts";
 import { useServices, useView } from "../../appContext.ts";
 
 interface ItemList {
