@@ -17,6 +17,7 @@ import {
   type Segment,
   turn,
 } from "./geometry.ts";
+import type { StageSize } from "./stageSizes.ts";
 
 /** A path from `a` to `b`: a quadratic curve if there is a `control` point, otherwise a straight line. */
 export interface LinkPath {
@@ -42,9 +43,16 @@ const PIECES = 8;
 
 /**
  * The path between two figures: the disc of a replica, or the box of a client. It keeps `gap` away from both. Where one
- * of the other `discs` is in its way it bends around that, rather towards the middle of the stage.
+ * of the other `discs` is in its way it bends around that, rather towards the middle of the stage. It never leaves the
+ * `stage`: if no path on it is clear, it is the one that keeps furthest from the discs.
  */
-export function linkPath(from: Circle | Box, to: Circle | Box, discs: readonly Circle[], gap: number): LinkPath {
+export function linkPath(
+  from: Circle | Box,
+  to: Circle | Box,
+  discs: readonly Circle[],
+  gap: number,
+  stage: StageSize,
+): LinkPath {
   const [start, end] = [centreOfEnd(from), centreOfEnd(to)];
   const through = (control: Point | undefined): LinkPath => ({
     a: leave(from, control ?? end, gap),
@@ -52,14 +60,25 @@ export function linkPath(from: Circle | Box, to: Circle | Box, discs: readonly C
     control,
     wallAt: undefined,
   });
-  const isClear = (path: LinkPath) =>
-    straightPieces(path).every((piece) => discs.every((disc) => distanceToSegment(disc, piece) >= disc.radius));
+  const airOf = (path: LinkPath) =>
+    Math.min(
+      0,
+      ...straightPieces(path).flatMap((piece) => discs.map((disc) => distanceToSegment(disc, piece) - disc.radius)),
+    );
   const straight = through(undefined);
-  if (isClear(straight)) return straight;
+  if (airOf(straight) === 0) return straight;
   const { x, y } = direction(start, end);
   const inwards = turn(start, end, centroid(discs)) < 0 ? -1 : 1;
   const bends = BENDS.flatMap((bend) => [inwards * bend, -inwards * bend]);
-  return bends.map((bend) => through(moved(middle(start, end), { x: -y, y: x }, bend))).find(isClear) ?? straight;
+  const isOnStage = ({ b }: Segment) => Math.min(b.x, b.y, stage.width - b.x, stage.height - b.y) >= 0;
+  let best = { path: straight, air: airOf(straight) };
+  for (const bend of bends) {
+    const path = through(moved(middle(start, end), { x: -y, y: x }, bend));
+    const air = airOf(path);
+    if (air > best.air && straightPieces(path).every(isOnStage)) best = { path, air };
+    if (best.air === 0) break;
+  }
+  return best.path;
 }
 
 function centreOfEnd(end: Circle | Box): Point {

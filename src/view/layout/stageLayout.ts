@@ -108,7 +108,7 @@ export function stageLayout(size: StageSize, cast: StageCast, late?: LateParts):
   const { field, sizes, mapScale, stands, cards, shops } = placed;
   const isCrowd = placed.seating === "columns";
   const isOverWindow = sizes.scope === "window";
-  const bare = linksOf(placed, pathsOf(placed, [], []));
+  const bare = linksOf(placed, pathsOf(size, placed, [], []));
   const standing: Occupied = {
     size,
     discs: stands.map((stand) => discOf(stand, sizes)),
@@ -122,7 +122,7 @@ export function stageLayout(size: StageSize, cast: StageCast, late?: LateParts):
   const tag = wall === undefined || isOverWindow ? undefined : placeTag(wall.lines, standing);
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
-  const pathBetween = pathsOf(placed, lines, cast.groups);
+  const pathBetween = pathsOf(size, placed, lines, cast.groups);
   const drawn = linksOf(placed, pathBetween);
   const distances = distancesOf(drawn, cast, walled);
   const regions = placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, distances.taken);
@@ -207,6 +207,7 @@ function linksOf(
 
 /** Returns a function for the path between two figures. It computes each path once, when it is needed. */
 function pathsOf(
+  size: StageSize,
   { stands, shops, sizes, seating }: StageFit,
   walls: readonly Segment[],
   groups: StageCast["groups"],
@@ -229,7 +230,7 @@ function pathsOf(
     );
     // A client in a column has no line, so the wall may cross the way to a replica of its own side. It stops nothing there.
     const passes = seating === "columns" && isClient(first) && groupOf(groups, from) === groupOf(groups, to);
-    const path = withFirstWall(linkPath(a, b, others, sizes.linkGap), passes ? [] : walls);
+    const path = withFirstWall(linkPath(a, b, others, sizes.linkGap, size), passes ? [] : walls);
     return known.set(`${first}-${second}`, path).set(`${second}-${first}`, reversed(path)).get(name);
   };
 }

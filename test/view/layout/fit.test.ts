@@ -3,8 +3,15 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { millis } from "../../../src/base/units.ts";
-import { distance, distanceToBox, inflated, linesBetween, sharedArea } from "../../../src/view/layout/geometry.ts";
-import { lengthOf } from "../../../src/view/layout/linkPaths.ts";
+import {
+  distance,
+  distanceToBox,
+  distanceToSegment,
+  inflated,
+  linesBetween,
+  sharedArea,
+} from "../../../src/view/layout/geometry.ts";
+import { lengthOf, straightPieces } from "../../../src/view/layout/linkPaths.ts";
 import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
 import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 import { cases } from "../../support/cases.ts";
@@ -44,6 +51,22 @@ it("the search for faults finds things on one another, off the stage and under a
   const wall = { lines: [[first, { x: x + 5, y: y + 5 }]], marks: [], width: 8 };
   expect(stageFaults({ ...layout, wall })).toEqual(["wall on card of r1", "wall on r1"]);
 });
+
+it.each([PHONE, { width: 521, height: 282 }])(
+  "the messages of a client stay on the stage and pass under none of nine replicas, $width x $height",
+  (stage) => {
+    const { replicas, clients, sizes, pathBetween } = wholeLayout(stage, castOf(9, 3, "plain"));
+    expect(clients).toHaveLength(3);
+    for (const { clientId } of clients) {
+      for (const target of replicas) {
+        const pieces = straightPieces(present(pathBetween(clientId, target.replicaId), "a path"));
+        expect(pieces.filter(({ b }) => distanceToBox(b, { x: 0, y: 0, ...stage }) > 0)).toEqual([]);
+        const passed = replicas.filter((one) => pieces.some((piece) => distanceToSegment(one, piece) < sizes.reach));
+        expect(passed.filter((one) => one !== target)).toEqual([]);
+      }
+    }
+  },
+);
 
 describe("the ring", () => {
   it("has r1 on top and goes clockwise", () => {
