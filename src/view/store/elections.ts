@@ -1,32 +1,13 @@
-/**
- * Groups elections that a replica repeats without success. A replica that hears from no other one starts an election
- * every few hundred milliseconds. The feed shows all of them in one row, and the time axis marks only the first.
- */
+/** The events of elections: to which candidate they belong, when a series ends, and which elections are repeated. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { ClusterEvent, ReplicaEvent } from "../../model/protocol/events.ts";
 
 /** The event that a replica asks for votes, or, with pre-vote, asks whether it would get them. */
-type ElectionEvent = Extract<ClusterEvent, { readonly source: "replica" }> & {
+export type ElectionEvent = Extract<ClusterEvent, { readonly source: "replica" }> & {
   readonly fact: Extract<ReplicaEvent, { readonly kind: "electionStarted" }>;
 };
 
-/** Two or more elections of one replica in which it never got a majority. */
-export interface VainElections {
-  readonly replicaId: ReplicaId;
-  readonly elections: readonly [ElectionEvent, ...ElectionEvent[]];
-  /** The events of these elections, with the votes and refusals, the oldest first. */
-  readonly events: readonly [ClusterEvent, ...ClusterEvent[]];
-  /** True for the first group of this replica. The feed may then have dropped earlier elections of the same series. */
-  readonly isFirst: boolean;
-}
-
-/** One election with the events that belong to it so far. */
-interface Attempt {
-  asks: ElectionEvent;
-  readonly events: [ClusterEvent, ...ClusterEvent[]];
-}
-
-function isElection(event: ClusterEvent): event is ElectionEvent {
+export function isElection(event: ClusterEvent): event is ElectionEvent {
   return event.fact.kind === "electionStarted";
 }
 
@@ -48,7 +29,7 @@ export function candidateOf(event: ClusterEvent): ReplicaId | undefined {
 }
 
 /** The replica whose series of elections ends with `event`: it becomes leader or follower, crashes or starts again. */
-function settledBy(event: ClusterEvent): ReplicaId | undefined {
+export function settledBy(event: ClusterEvent): ReplicaId | undefined {
   if (event.source === "replica") {
     const { kind } = event.fact;
     return kind === "becameLeader" || kind === "promoted" || kind === "leaderHeard" ? event.replicaId : undefined;
@@ -58,74 +39,6 @@ function settledBy(event: ClusterEvent): ReplicaId | undefined {
   return command.kind === "crash" || command.kind === "restart" || command.kind === "wipe"
     ? command.replicaId
     : undefined;
-}
-
-/** True when the event is the election that follows a successful pre-vote in the same term. */
-function goesOn({ asks }: Attempt, { fact }: ElectionEvent): boolean {
-  return asks.fact.preVote && !fact.preVote && asks.fact.term === fact.term;
-}
-
-/** Successive elections that are counted together. Pre-votes without an election are in groups of their own. */
-function alike(attempts: readonly Attempt[]): readonly (readonly Attempt[])[] {
-  const groups: Attempt[][] = [];
-  for (const attempt of attempts) {
-    const group = groups.at(-1);
-    if (group?.[0]?.asks.fact.preVote === attempt.asks.fact.preVote) group.push(attempt);
-    else groups.push([attempt]);
-  }
-  return groups;
-}
-
-/**
- * Elections without success among `events`, which are in order of time; an unfinished one counts. `fact` is the number
- * of the last event up to the playhead: elections before and after it are in separate groups.
- */
-export function vainElections(events: readonly ClusterEvent[], fact?: number): readonly VainElections[] {
-  const found: VainElections[] = [];
-  const open = new Map<ReplicaId, Attempt[]>();
-  const known = new Set<ReplicaId>();
-  const close = (replicaId: ReplicaId, isWon: boolean) => {
-    const attempts = open.get(replicaId) ?? [];
-    open.delete(replicaId);
-    for (const group of alike(isWon ? attempts.slice(0, -1) : attempts)) {
-      const [first, second, ...more] = group;
-      const isFirst = !known.has(replicaId);
-      known.add(replicaId);
-      if (first === undefined || second === undefined) continue;
-      const later = [second, ...more];
-      found.push({
-        replicaId,
-        elections: [first.asks, ...later.map(({ asks }) => asks)],
-        events: [...first.events, ...later.flatMap((attempt) => attempt.events)],
-        isFirst,
-      });
-    }
-  };
-  const closeAll = () => {
-    for (const replicaId of [...open.keys()]) close(replicaId, false);
-  };
-  let isPast = true;
-  for (const event of events) {
-    if (isPast && fact !== undefined && event.sequence > fact) {
-      isPast = false;
-      closeAll();
-    }
-    const settled = settledBy(event);
-    if (settled !== undefined) close(settled, event.fact.kind === "becameLeader");
-    const candidate = candidateOf(event);
-    if (candidate === undefined) continue;
-    const attempts = open.get(candidate) ?? [];
-    open.set(candidate, attempts);
-    const last = attempts.at(-1);
-    if (isElection(event) && (last === undefined || !goesOn(last, event))) {
-      attempts.push({ asks: event, events: [event] });
-    } else if (last !== undefined) {
-      last.events.push(event);
-      if (isElection(event)) last.asks = event;
-    }
-  }
-  closeAll();
-  return found;
 }
 
 /** Elections that a replica repeats although its previous one had no result. Pre-votes are counted separately. */

@@ -4,9 +4,9 @@
  */
 import { nameOf } from "../../base/ids.ts";
 import { type ClientEvent, type ClusterEvent, isNextFact, type WorldEvent } from "../../model/protocol/events.ts";
-import { type VainElections, vainElections } from "./elections.ts";
 import { count, list, plural } from "./format.ts";
 import { itemWords } from "./itemWords.ts";
+import { type VainElections, vainElections } from "./vainElections.ts";
 import { sentenceOf, versionWordsIn, type WordContext } from "./words.ts";
 
 export type LossEvent = Extract<ClusterEvent, { readonly source: "world" }> & {

@@ -9,9 +9,10 @@ import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD } from "../../../src
 import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
 import { buildFrame } from "../../../src/model/watch/frame.ts";
 import { frameApplier } from "../../../src/view/store/applyFrame.ts";
-import { candidateOf, repeatedElections, vainElections } from "../../../src/view/store/elections.ts";
+import { candidateOf, repeatedElections } from "../../../src/view/store/elections.ts";
 import { endsOf, eventsOf, feedRows, rowWords } from "../../../src/view/store/feedRows.ts";
 import { turnAfter } from "../../../src/view/store/turns.ts";
+import { vainElections } from "../../../src/view/store/vainElections.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { weightOf } from "../../../src/view/store/words.ts";
 import { storyOf } from "../../../src/view/words/story.ts";
