@@ -9,6 +9,7 @@ import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { allFiles, lateFiles, lateFilesOfWorkers } from "./src/build/lateFiles.ts";
 import { namedWindows } from "./src/build/namedWindows.ts";
 import { offline } from "./src/build/offline.ts";
+import { phonePage } from "./src/build/phonePage.ts";
 import { filesOf } from "./src/build/scriptFiles.ts";
 import { singleFile } from "./src/build/singleFile.ts";
 import { WINDOWS } from "./src/view/ui/windows.ts";
@@ -55,6 +56,19 @@ const keptAssets: Plugin = {
       if (request.url?.startsWith("/assets/"))
         response.setHeader("Cache-Control", "public, max-age=31536000, immutable");
       next();
+    });
+  },
+};
+
+// The preview only hands out files. A lecturer who opens it to the network may expect the phones' page there.
+const noRoom: Plugin = {
+  name: "replicascope:no-room",
+  configurePreviewServer: ({ config, middlewares }) => {
+    const words = 'This server has no room for the phones of a class: "npx --no -- replicascope --share" opens one.';
+    if (config.preview.host === true) config.logger.info(words);
+    middlewares.use((request, response, next) => {
+      if (request.url !== "/v") return next();
+      return void response.writeHead(404, { "Content-Type": "text/plain; charset=utf-8" }).end(words);
     });
   },
 };
@@ -208,13 +222,28 @@ const forNode: ViteUserConfig = {
   },
 };
 
+/** `--mode phone`: the page of a class's phones. Only the command serves it, so it lies in the command's folder. */
+const forPhones: ViteUserConfig = {
+  root: "src/phone",
+  base: "./",
+  publicDir: false,
+  plugins: [namedWindows(WINDOWS), phonePage],
+  build: {
+    target: ["safari14", "chrome80"],
+    outDir: "../../dist/node/phone",
+    emptyOutDir: true,
+    modulePreload: false,
+    rolldownOptions: { input: "src/phone/phone.html" },
+  },
+};
+
 const forBrowsers = (mode: string): ViteUserConfig => ({
   // Relative addresses: dist/ works below any path of any static host.
   base: "./",
   plugins: [
     react(),
     namedWindows(WINDOWS),
-    ...(mode === "single" ? singleFile : [strictContentSecurityPolicy, keptAssets, lateFiles, offline]),
+    ...(mode === "single" ? singleFile : [strictContentSecurityPolicy, keptAssets, noRoom, lateFiles, offline]),
   ],
   worker: {
     format: "es",
@@ -250,4 +279,4 @@ const forBrowsers = (mode: string): ViteUserConfig => ({
   },
 });
 
-export default defineConfig(({ mode }) => (mode === "node" ? forNode : forBrowsers(mode)));
+export default defineConfig(({ mode }) => ({ node: forNode, phone: forPhones })[mode] ?? forBrowsers(mode));

@@ -14,6 +14,7 @@ import { keepReserve } from "./host/runWorkers.ts";
 import type { ClusterSession } from "./model/protocol/session.ts";
 import { SLOW_RATE } from "./view/layout/timeSpeed.ts";
 import { attempt } from "./view/page/attempt.ts";
+import { takeClassKey } from "./view/storage/classKey.ts";
 import { formerAutosave } from "./view/storage/tab.ts";
 import { FrameSource } from "./view/store/frameSource.ts";
 import { createViewStore, type ViewStore } from "./view/store/viewStore.ts";
@@ -168,6 +169,8 @@ async function show(place: HTMLElement, { isUsual, session, goOn }: Beginning): 
 
 async function start(): Promise<void> {
   const place = present(document.getElementById("root"), "the root element");
+  takeClassKey();
+  addEventListener("hashchange", takeClassKey);
   growWithScreen();
   keepTrueWhenTranslated(document.body);
   const lecture = new URLSearchParams(location.search).get("lecturer");

@@ -137,6 +137,8 @@ const layers: readonly Layer[] = [
   },
   { path: "host", layers: ["base", "model", "data"], packages: ["comlink"] },
   { path: "lab", layers: ["base", "model", "data", "host"], packages: ["node:"] },
+  // Of the view the phones have only its colours.
+  { path: "phone", layers: ["base", "data"], packages: [] },
   { path: "build", layers: [], packages: ["node:", "vite"] },
 
   // Of the model, the view knows what crosses the border and nothing else.

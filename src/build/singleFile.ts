@@ -2,10 +2,10 @@
  * Builds the whole page as one HTML file that opens from a folder. Browsers load neither modules nor workers from
  * there, so the file contains all scripts, and each worker starts from a copy of its own.
  */
-import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
-import type { Plugin, Rolldown } from "vite";
+import type { Plugin } from "vite";
+import { insideScript, takeBuilt, withBuiltFiles, withPolicy } from "./inlined.ts";
 
 const FILE_NAME = "replicascope.html";
 
@@ -45,11 +45,6 @@ const withoutReaders: Plugin = {
   },
 };
 
-/** `code` for use between script tags, where a browser takes any end tag for the end, even inside a string. */
-function insideScript(code: string): string {
-  return code.replace(/<(?=\/script|!--)/gi, "\\x3C");
-}
-
 /** Returns the page with the files from public/ that `index.html` refers to inside it. */
 function withPublicFiles(html: string, folder: string): string {
   const read = (name: string) => readFileSync(posix.join(folder, name), "utf8");
@@ -61,46 +56,6 @@ function withPublicFiles(html: string, folder: string): string {
     })
     .replace(/<link rel="stylesheet" href="\/([^"]+)">/, (_, name: string) => `<style>${read(name)}</style>`)
     .replace(/<script src="\/([^"]+)">/, (_, name: string) => `<script>${insideScript(read(name))}`);
-}
-
-/** Removes the built file `name` from the bundle and returns its text. */
-function take(bundle: Rolldown.OutputBundle, name: string): string {
-  const file = bundle[name];
-  if (file === undefined) throw new Error(`The page asks for ${name}, which was not built.`);
-  delete bundle[name];
-  return file.type === "chunk" ? file.code : String(file.source);
-}
-
-function withBuiltFiles(html: string, bundle: Rolldown.OutputBundle): string {
-  return html
-    .replace(/<script type="module"[^>]* src="\.\/([^"]+)">/, (_, name: string) => {
-      return `<script type="module">${insideScript(take(bundle, name))}`;
-    })
-    .replace(/<link rel="stylesheet"[^>]* href="\.\/([^"]+)">/g, (_, name: string) => {
-      return `<style>${take(bundle, name)}</style>`;
-    });
-}
-
-/** Hashes of the texts between tags, in the form in which a content security policy lists them. */
-function hashes(texts: Iterable<RegExpMatchArray>): string {
-  return [...texts].map(([, text = ""]) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`).join(" ");
-}
-
-/** Adds a content security policy that allows only the scripts and styles of this file, and workers made from them. */
-function withPolicy(html: string): string {
-  const script = /<script[^>]*>([\s\S]*?)<\/script>/g;
-  const policy = [
-    "default-src 'none'",
-    `script-src ${hashes(html.matchAll(script))} 'wasm-unsafe-eval'`,
-    `style-src ${hashes(html.replace(script, "").matchAll(/<style>([\s\S]*?)<\/style>/g))}`,
-    "img-src data: blob:",
-    "font-src data:",
-    "connect-src 'self'",
-    "worker-src blob:",
-    "base-uri 'none'",
-    "form-action 'none'",
-  ].join("; ");
-  return html.replace("<head>", () => `<head>\n    <meta http-equiv="Content-Security-Policy" content="${policy}">`);
 }
 
 const oneFile: Plugin = {
@@ -129,9 +84,9 @@ const oneFile: Plugin = {
   generateBundle: {
     order: "post",
     handler(_, bundle) {
-      const page = withPolicy(withBuiltFiles(take(bundle, "index.html"), bundle));
+      const page = withPolicy(withBuiltFiles(takeBuilt(bundle, "index.html"), bundle), "blob:");
       // The licences of bundled libraries have to be in the file. An end of comment inside them is broken up.
-      const source = `${page}<!--\n${take(bundle, "LICENSES.md").replace(/--(?=!?>)/g, "-- ")}\n-->\n`;
+      const source = `${page}<!--\n${takeBuilt(bundle, "LICENSES.md").replace(/--(?=!?>)/g, "-- ")}\n-->\n`;
       const left = Object.keys(bundle);
       if (left.length > 0) throw new Error(`Not in the one file: ${left.join(", ")}.`);
       this.emitFile({ type: "asset", fileName: FILE_NAME, source });

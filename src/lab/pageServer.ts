@@ -1,8 +1,9 @@
-/** Serves the files of the built page over HTTP, and nothing else. Each is read once, at the start, and compressed once. */
+/** Serves the files of the built page over HTTP. Each is read once, at the start, and compressed once. */
 import { readdirSync, readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
+import type { ClassServer } from "./class/classServer.ts";
 
 /** Content types of all files of a built page. Browsers refuse scripts and styles without the right type. */
 const TYPES: Readonly<Record<string, string>> = {
@@ -43,17 +44,25 @@ function takesGzip(accepted: string | string[] | undefined): boolean {
   return /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i.test(String(accepted ?? ""));
 }
 
-/** A server for `files` that does not listen yet. */
-export function pageServer(files: ReadonlyMap<string, Uint8Array>): Server {
+/** The files behind the addresses that people type. */
+const PAGES: ReadonlyMap<string, string> = new Map([
+  ["/", "/index.html"],
+  ["/v", "/phone.html"],
+]);
+
+/** A server for `files`, and for the routes of `room` if there is one. It does not listen yet. */
+export function pageServer(files: ReadonlyMap<string, Uint8Array>, room?: ClassServer): Server {
   const compressed = new Map<string, Uint8Array>();
   const compress = (path: string, file: Uint8Array) => {
     const bytes = compressed.get(path) ?? gzipSync(file);
     compressed.set(path, bytes);
     return bytes;
   };
-  return createServer(({ method, url = "", headers: asks }, response) => {
+  const server = createServer((request, response) => {
+    const { method, url = "", headers: asks } = request;
     const [asked = ""] = url.split(/[?#]/, 1);
-    const path = asked === "/" ? "/index.html" : asked;
+    if (room?.takes(asked, request, response) === true) return;
+    const path = PAGES.get(asked) ?? asked;
     const file = files.get(path);
     const refuse = (status: number, why: string, headers = {}) =>
       response.writeHead(status, { "Content-Type": "text/plain; charset=utf-8", ...headers }).end(why);
@@ -75,4 +84,5 @@ export function pageServer(files: ReadonlyMap<string, Uint8Array>): Server {
       response.end(method === "HEAD" ? undefined : body);
     }
   });
+  return server.once("close", () => room?.close());
 }

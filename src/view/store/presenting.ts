@@ -1,4 +1,4 @@
-/** A lecture: the effect of each press on a remote or in the lecturer's window, and the counts of raised hands. */
+/** A lecture: the effect of each press on a remote or in the lecturer's window, and the counts of hands and phones. */
 import type { Brand } from "../../base/brand.ts";
 import { type Chapter, type CoursePlay, isOnItsWay, isWhatIf, playOf, sceneQuestion } from "./course.ts";
 
@@ -13,12 +13,31 @@ export function isLectureId(text: string): text is LectureId {
 /** Numbers of raised hands for each answer, in the order of the answers; undefined when they were not counted. */
 export type Count = readonly (number | undefined)[];
 
+/** The places of one phone's answers in the first vote and in the second; null for a vote in which it gave none. */
+export type PhoneVotes = readonly [first: number | null, second: number | null];
+
 export interface Votes {
+  /** The hands of the first vote. */
   readonly first: Count;
   /** The second count, after the class has discussed the question; undefined before that. */
   readonly second: Count | undefined;
   /** Real time, in milliseconds since 1970, at which the discussion began. */
   readonly talkingSince: number | undefined;
+  /** The answers of the phones, by the tag that the room has for each. */
+  readonly phones?: Readonly<Record<string, PhoneVotes>> | undefined;
+}
+
+/** The room in which the phones of the class answer. */
+export interface ClassRoom {
+  /** `lost`: its server does not answer. `refused`: the server was started again, and has another key. */
+  readonly line: "open" | "lost" | "refused";
+  /** The addresses of the phones' page, one for each network. The projector shows the first. */
+  readonly addresses: readonly string[];
+  /** Number of phones that were here in the last ten minutes. */
+  readonly here: number;
+  readonly isDoorOpen: boolean;
+  /** True while the code of the room fills the screen. */
+  readonly showsCode: boolean;
 }
 
 /** The state of a lecture, which lasts as long as its page is open. */
@@ -36,6 +55,8 @@ export interface Presenting {
   readonly course: { readonly began: number; readonly minute: number } | undefined;
   /** Counts for each question, by {@link questionKey}. */
   readonly votes: Readonly<Record<string, Votes>>;
+  /** Undefined unless the page was opened by `--share`, and its server has answered. */
+  readonly room?: ClassRoom | undefined;
 }
 
 export interface LectureState {
@@ -47,8 +68,8 @@ export interface LectureState {
   readonly presenting: Presenting | undefined;
 }
 
-/** Buttons of a presentation remote, and keys that control the run between two stops. */
-export const PRESSES = ["next", "back", "black", "pause", "slow", "try"] as const;
+/** Buttons of a presentation remote, keys that control the run between two stops, and those of the room. */
+export const PRESSES = ["next", "back", "black", "pause", "slow", "try", "code", "door"] as const;
 export type Press = (typeof PRESSES)[number];
 
 export type PressEffect =
@@ -65,6 +86,8 @@ export type PressEffect =
   | "tryMistake"
   | "pause"
   | "slow"
+  | "code"
+  | "door"
   | "wait";
 
 /** True while a chapter is being opened; the screen still shows the run before it. */
@@ -75,8 +98,12 @@ export function isOpening(state: LectureState): boolean {
 
 /** The effect of a button. On a black screen each only shows the picture again, so that nothing changes unseen. */
 export function effectOfPress(state: LectureState, press: Press): PressEffect {
-  if (state.presenting?.isBlack === true) return "lift";
+  const { isBlack, room } = state.presenting ?? {};
+  if (isBlack === true) return "lift";
   if (press === "black") return "darken";
+  if (press === "door") return press;
+  // The code hides the stage, so each press only takes it away.
+  if (press === "code" || room?.showsCode === true) return "code";
   if (isOpening(state)) return "wait";
   if (isWhatIf(state) && (press === "next" || press === "back")) return "backToLesson";
   const play = playOf(state);
@@ -116,6 +143,36 @@ export function handsIn(hands: Count | undefined): number | undefined {
   return counted.length === 0 ? undefined : counted.reduce((sum, some) => sum + some, 0);
 }
 
+/** The count of each vote, with hands and phones together. */
+export function allCounted({ first, second, phones = {} }: Votes): Pick<Votes, "first" | "second"> {
+  const withPhones = (hands: Count, vote: 0 | 1): Count => {
+    const count = [...hands];
+    for (const { [vote]: place } of Object.values(phones)) if (place !== null) count[place] = (count[place] ?? 0) + 1;
+    return [...count];
+  };
+  return { first: withPhones(first, 0), second: second && withPhones(second, 1) };
+}
+
+/**
+ * The lecture with the answers that the room has for the question `key`. Phones that the room does not know any more
+ * keep theirs. Answers are taken after the reveal too: the room has closed the vote, and these were just in time.
+ */
+export function withPhoneVotes(
+  presenting: Presenting,
+  key: string,
+  heard: Readonly<Record<string, PhoneVotes>>,
+): Presenting {
+  const votes = presenting.votes[key] ?? NO_VOTES;
+  const changed = Object.entries(heard).flatMap(([tag, [first, second]]) => {
+    const known = votes.phones?.[tag] ?? [null, null];
+    const newest: PhoneVotes = [first ?? known[0], second ?? known[1]];
+    return newest[0] === known[0] && newest[1] === known[1] ? [] : [[tag, newest] as const];
+  });
+  if (changed.length === 0) return presenting;
+  const phones = { ...votes.phones, ...Object.fromEntries(changed) };
+  return { ...presenting, votes: { ...presenting.votes, [key]: { ...votes, phones } } };
+}
+
 function withVotes(state: LectureState, change: (votes: Votes) => Votes): Presenting | undefined {
   const { presenting } = state;
   const key = questionKey(state);
@@ -138,7 +195,7 @@ export function withCountedHands(
 
 /** The vote to which the lecturer can switch: the second after hands were counted, or back while it has no counts. */
 export function otherVote(state: LectureState): "first" | "second" | undefined {
-  const { first, second } = votesOf(state);
+  const { first, second } = allCounted(votesOf(state));
   if (!isVoting(state) || handsIn(second) !== undefined || handsIn(first) === undefined) return undefined;
   return second === undefined ? "second" : "first";
 }

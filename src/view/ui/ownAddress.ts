@@ -1,4 +1,4 @@
-/** Checks addresses that people enter. The page only loads files from its own site. */
+/** The page's own address, and the check of addresses that people enter. The page only loads files from its own site. */
 
 /** An address on this site, or a sentence about the problem with it. */
 export type OwnAddress = { readonly ok: true; readonly url: URL } | { readonly ok: false; readonly problem: string };
@@ -24,4 +24,18 @@ export function plainAddress(page: string): string {
   for (const key of ASKING) url.searchParams.delete(key);
   url.hash = "";
   return url.href;
+}
+
+/** Names with which a computer addresses only itself. */
+const THIS_COMPUTER = /^(.*\.)?localhost\.?$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?\]$/;
+
+/** The address of this page without query and fragment. */
+export function pageHere(): string {
+  return new URL(location.pathname, location.href).href;
+}
+
+/** True when phones and other computers can open this page. */
+export function isReachable(page: string): boolean {
+  const { protocol, hostname } = new URL(page);
+  return /^https?:$/.test(protocol) && !THIS_COMPUTER.test(hostname);
 }

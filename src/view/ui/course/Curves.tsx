@@ -1,4 +1,4 @@
-import { FIELD } from "./curve.ts";
+import { CURVE_FIELD } from "../../../data/scenarios/curveField.ts";
 
 interface CurvesProps {
   /** The drawn curve and the curve of the run, as SVG paths in the units of `curve.ts`; empty for no curve. */
@@ -14,7 +14,7 @@ export function Curves({ drawn, truth = "", name }: CurvesProps) {
   return (
     <svg
       className="relative block wide tall"
-      viewBox={`0 0 ${FIELD.width} ${FIELD.height}`}
+      viewBox={`0 0 ${CURVE_FIELD.width} ${CURVE_FIELD.height}`}
       preserveAspectRatio="none"
       role="img"
       aria-label={name}
@@ -23,7 +23,7 @@ export function Curves({ drawn, truth = "", name }: CurvesProps) {
       {truth === "" ? null : (
         <path
           {...line}
-          d={`${truth}V${FIELD.height}H0Z`}
+          d={`${truth}V${CURVE_FIELD.height}H0Z`}
           fill="var(--amber)"
           fillOpacity="0.55"
           stroke="var(--amber-text)"

@@ -1,14 +1,12 @@
 /** The shape of a drawn curve: its points, the changes by strokes and handles, and its SVG path. */
 import { curveAt } from "../../../data/scenarios/answers.ts";
+import { CURVE_FIELD } from "../../../data/scenarios/curveField.ts";
 import type { SceneQuestion } from "../../../model/protocol/scene.ts";
 
 /** The unit of the curve that `question` asks for. */
 export function curveUnit({ measure }: SceneQuestion): string {
   return measure.of === "queue" ? "entries" : "s";
 }
-
-/** Size of the picture of a curve, in the units of its SVG path. */
-export const FIELD = { width: 600, height: 120 } as const;
 
 /** Number of handles on the curve. */
 export const HANDLES = 9;
@@ -32,7 +30,7 @@ export function pointsOf(drawn: readonly number[] | undefined): readonly number[
 
 /** The SVG path of `values` at equal distances. `highest` is the value at the upper edge. */
 export function curvePath(values: readonly number[], highest: number): string {
-  const step = FIELD.width / Math.max(1, values.length - 1);
+  const step = CURVE_FIELD.width / Math.max(1, values.length - 1);
   return values
     .map((value, at) => `${at === 0 ? "M" : "L"}${(at * step).toFixed(1)} ${heightOf(value, highest).toFixed(1)}`)
     .join("");
@@ -40,7 +38,7 @@ export function curvePath(values: readonly number[], highest: number): string {
 
 /** Distance of a value from the upper edge, in the units of the SVG path. */
 function heightOf(value: number, highest: number): number {
-  return FIELD.height * (1 - shareOf(value / highest));
+  return CURVE_FIELD.height * (1 - shareOf(value / highest));
 }
 
 function shareOf(value: number): number {

@@ -13,6 +13,8 @@ const ONE_COLUMN = 4;
 
 interface HandsProps {
   readonly lecture: LectureView;
+  /** True on the projector, which shows no answers of phones before the reveal. */
+  readonly isPublic?: boolean;
   readonly onCount: (place: number, hands: number | undefined) => void;
 }
 
@@ -30,12 +32,13 @@ function onEnter(event: KeyboardEvent<HTMLInputElement>): void {
 
 interface FieldProps {
   readonly option: LectureOption;
-  readonly hands: number | null;
+  readonly placeholder: string | undefined;
   readonly onHands: (hands: number | undefined) => void;
 }
 
 /** The field for the number of raised hands. While a person types, the late value from the other window is ignored. */
-function HandsField({ option, hands, onHands }: FieldProps) {
+function HandsField({ option, placeholder, onHands }: FieldProps) {
+  const hands = option.typed;
   const [typed, setTyped] = useState<string>();
   return (
     <input
@@ -44,6 +47,7 @@ function HandsField({ option, hands, onHands }: FieldProps) {
       inputMode="numeric"
       autoComplete="off"
       aria-label={`Hands for ${option.say}`}
+      placeholder={placeholder}
       value={typed ?? hands ?? ""}
       onChange={({ target }) => {
         const digits = target.value.replace(/\D/g, "").slice(0, 3);
@@ -84,6 +88,8 @@ interface RowProps {
   readonly lecture: LectureView;
   readonly full: FullBars;
   readonly hasCounts: boolean;
+  /** True when phones answer too, so that a count is more than the hands in the field. */
+  readonly hasPhones: boolean;
   readonly onHands: (hands: number | undefined) => void;
 }
 
@@ -92,6 +98,7 @@ function Bar({
   option: { first, second },
   lecture: { isVoting, hasSecond },
   full,
+  hasPhones,
   onHands,
 }: Omit<RowProps, "hasCounts">) {
   const votes = [{ vote: "first", hands: first ?? 0, all: full.first }];
@@ -101,7 +108,7 @@ function Bar({
       {votes.map(({ vote, hands, all }) => (
         <span key={vote} className="hands-fill" style={{ width: `${(100 * hands) / all}%` }} />
       ))}
-      {isVoting ? (
+      {isVoting && !hasPhones ? (
         // The slider is only for pointers. With the keyboard and with screen readers, people use the field beside it.
         <input
           type="range"
@@ -128,7 +135,8 @@ function CountOf({ vote, hands }: { readonly vote: string; readonly hands: numbe
 }
 
 function Row({ hasCounts, ...row }: RowProps) {
-  const { option, lecture, onHands } = row;
+  const { option, lecture, hasPhones, onHands } = row;
+  const isInField = lecture.isVoting && !hasPhones;
   const { isVoting, hasSecond, truth, curveTop } = lecture;
   const { digit, say, curve, first, second, isRight } = option;
   return (
@@ -145,9 +153,9 @@ function Row({ hasCounts, ...row }: RowProps) {
         {isRight ? <Check size="1em" aria-label="right" /> : null}
       </span>
       {hasCounts && curve === "" ? <Bar {...row} /> : null}
-      {hasCounts && (hasSecond || !isVoting) ? <CountOf vote="first vote" hands={first} /> : null}
-      {hasCounts && hasSecond && !isVoting ? <CountOf vote="after talking" hands={second} /> : null}
-      {isVoting ? <HandsField option={option} hands={hasSecond ? second : first} onHands={onHands} /> : null}
+      {hasCounts && (hasSecond || !isInField) ? <CountOf vote="first vote" hands={first} /> : null}
+      {hasCounts && hasSecond && !isInField ? <CountOf vote="after talking" hands={second} /> : null}
+      {isVoting ? <HandsField option={option} placeholder={hasPhones ? "+" : undefined} onHands={onHands} /> : null}
     </li>
   );
 }
@@ -165,14 +173,21 @@ export function Refutation({ lecture, onTry }: { readonly lecture: LectureView; 
 }
 
 /** The answers to the open question with their numbers of raised hands; nothing if there are none to choose from. */
-export function Hands({ lecture, onCount }: HandsProps) {
-  const { options, isVoting, question } = lecture;
+export function Hands({ lecture, isPublic = false, onCount }: HandsProps) {
+  const { options, isVoting, question, room } = lecture;
   if (options.length === 0) return null;
   const full = fullBars(options, isVoting);
-  const hasCounts = isVoting || options.some(({ first, second }) => first !== null || second !== null);
+  const hasPhones =
+    (room?.here ?? 0) > 0 || options.some(({ first, second, typed }) => (lecture.hasSecond ? second : first) !== typed);
+  const isSecret = isPublic && isVoting && (hasPhones || room !== null);
+  const hasCounts = isVoting ? !isSecret : options.some(({ first, second }) => first !== null || second !== null);
   const isWide = options.length > ONE_COLUMN || options.some(({ curve }) => curve !== "");
   return (
-    <ol className={isWide ? "hands-halves rows halves gap-1" : "rows gap-1"} aria-label="Answers">
+    <ol
+      className={isWide ? "hands-halves rows halves gap-1" : "rows gap-1"}
+      aria-label="Answers"
+      data-secret={isSecret ? "" : undefined}
+    >
       {options.map((option, place) => (
         <Row
           key={`${question} ${option.digit}`}
@@ -180,6 +195,7 @@ export function Hands({ lecture, onCount }: HandsProps) {
           lecture={lecture}
           full={full}
           hasCounts={hasCounts}
+          hasPhones={hasPhones}
           onHands={(hands) => onCount(place, hands)}
         />
       ))}

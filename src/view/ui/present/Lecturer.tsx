@@ -8,8 +8,9 @@ import { resolveTheme } from "../theme.ts";
 import { useMedia } from "../useMedia.ts";
 import { listenToClicker } from "./clicker.ts";
 import { Hands, Refutation } from "./Hands.tsx";
-import { type LectureView, lineOfLecturer, type WindowLine, type Wish } from "./messages.ts";
+import { type LectureRoom, type LectureView, lineOfLecturer, type WindowLine, type Wish } from "./messages.ts";
 import { ElapsedTime, Times } from "./Times.tsx";
+import { hereWords } from "./tally.ts";
 import "./hands.css";
 import "./lecturer.css";
 
@@ -41,7 +42,7 @@ interface SideProps {
 }
 
 function ClassSide({ lecture, say }: SideProps) {
-  const { title, more, place, question, isBlack, next, otherVote, talkingSince } = lecture;
+  const { title, more, place, question, isBlack, next, otherVote, talkingSince, room, isVoting, advice } = lecture;
   const press = (pressed: Press) => () => say({ kind: "press", press: pressed });
   return (
     <section className="column gap-4" aria-labelledby="lecturer-class">
@@ -53,6 +54,7 @@ function ClassSide({ lecture, say }: SideProps) {
       </div>
       <div className="lecturer-words box pad-y-4 pad-x-4" role="status" data-black={isBlack ? "" : undefined}>
         {isBlack ? <p className="large bold">A black screen.</p> : null}
+        {room?.showsCode === true && !isBlack ? <p className="large bold">The code of the room.</p> : null}
         <p className="large bold">{title}</p>
         <p>{more}</p>
         <Refutation lecture={lecture} onTry={press("try")} />
@@ -66,6 +68,12 @@ function ClassSide({ lecture, say }: SideProps) {
         lecture={lecture}
         onCount={(at, hands) => say({ kind: "count", question, place: at, hands: hands ?? null })}
       />
+      {isVoting && (room !== null || advice !== "") ? (
+        <p className="lecturer-advice">
+          {room === null ? null : `${room.answered} of ${room.here} answered by phone. `}
+          <strong>{advice}</strong>
+        </p>
+      ) : null}
       <div className="lecturer-verbs rows halves gap-3">
         <button type="button" className="button" onClick={press("back")}>
           Back
@@ -89,8 +97,27 @@ function ClassSide({ lecture, say }: SideProps) {
   );
 }
 
-function NotesSide({ lecture }: { readonly lecture: LectureView }) {
-  const { answer, notes, coming } = lecture;
+function Phones({ room, say }: { readonly room: LectureRoom } & Pick<SideProps, "say">) {
+  return (
+    <section className="part" aria-labelledby="lecturer-phones">
+      <h2 id="lecturer-phones" className="small">
+        Phones
+      </h2>
+      <p className={room.trouble === "" ? undefined : "late"}>{room.trouble || hereWords(room)}</p>
+      <div className="lecturer-verbs rows halves gap-3 pad-y-2">
+        <button type="button" className="button" onClick={() => say({ kind: "press", press: "code" })}>
+          {room.showsCode ? "Hide the code" : "Show the code"}
+        </button>
+        <button type="button" className="button" onClick={() => say({ kind: "press", press: "door" })}>
+          {room.isDoorOpen ? "Close the door" : "Open the door"}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function NotesSide({ lecture, say }: SideProps) {
+  const { answer, notes, coming, room } = lecture;
   return (
     <div className="column gap-4 large">
       <section className="part" aria-labelledby="lecturer-notes">
@@ -112,6 +139,7 @@ function NotesSide({ lecture }: { readonly lecture: LectureView }) {
           <p>{coming}</p>
         </section>
       )}
+      {room === null ? null : <Phones room={room} say={say} />}
     </div>
   );
 }
@@ -133,16 +161,19 @@ function Missing({ id, lesson }: { readonly id: LectureId; readonly lesson: stri
 
 function LectureWindow({ id }: { readonly id: LectureId }) {
   const [{ lecture, isThere }, say] = useLine(id);
-  const isBlack = useRef(false);
+  const shown = useRef(lecture);
   useEffect(() => {
-    isBlack.current = lecture?.isBlack === true;
+    shown.current = lecture;
   }, [lecture]);
   useEffect(
     () =>
       listenToClicker({
-        isBlack: () => isBlack.current,
+        isBlack: () => shown.current?.isBlack === true,
         onPress: (press) => say({ kind: "press", press }),
-        onKey: () => false,
+        onKey: (key) => {
+          if (key === "v") say({ kind: "voteAgain", question: shown.current?.question ?? "" });
+          return key === "v";
+        },
       }),
     [say],
   );
@@ -154,7 +185,7 @@ function LectureWindow({ id }: { readonly id: LectureId }) {
         <>
           <Times lecture={lecture} />
           <ClassSide lecture={lecture} say={say} />
-          <NotesSide lecture={lecture} />
+          <NotesSide lecture={lecture} say={say} />
         </>
       )}
     </main>

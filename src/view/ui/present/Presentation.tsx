@@ -1,5 +1,5 @@
 /** The part of the page below the stage during a presentation: text, answers and buttons. */
-import { NotebookText, X } from "lucide-react";
+import { NotebookText, QrCodeIcon, X } from "lucide-react";
 import { useEffect } from "react";
 import { takeStep } from "../../page/steps.ts";
 import { isTaught, isWhatIf, playOf, sceneQuestion, whyHeld } from "../../store/course.ts";
@@ -17,7 +17,9 @@ import { useCustomerStory } from "../customer/useCustomerStory.ts";
 import { stopPresenting } from "../layers.ts";
 import { classStory, isWithoutLesson } from "./freeRun.ts";
 import { Hands, Refutation } from "./Hands.tsx";
+import { canDrawMoves, Moves } from "./Moves.tsx";
 import type { LectureView } from "./messages.ts";
+import { AnswerCount, RoomScreen } from "./PhonesInRoom.tsx";
 import { carryOutPress, countHands, voteAgain } from "./presses.ts";
 import { openLecturerWindow } from "./start.ts";
 import { TermLine } from "./TermLine.tsx";
@@ -94,11 +96,28 @@ function StorySteps({ story: { question, step, note } }: { readonly story: Story
   );
 }
 
+/** The answers with their counts; after two votes with phones, who changed to what. */
+function Counted({ lecture }: { readonly lecture: LectureView }) {
+  const services = useServices();
+  const moves = { options: lecture.options, moves: lecture.room?.moves ?? [] };
+  if (canDrawMoves(moves)) return <Moves {...moves} />;
+  return <Hands lecture={lecture} isPublic onCount={(place, hands) => countHands(services, place, hands)} />;
+}
+
 function Tools() {
   const services = useServices();
   const lecture = useView(({ presenting }) => presenting?.lecture);
+  const hasRoom = useView(({ presenting }) => presenting?.room !== undefined);
   return (
     <>
+      {hasRoom ? (
+        <IconButton
+          name="Show the code of the room"
+          title="The code of the room (S)"
+          Icon={QrCodeIcon}
+          onClick={() => carryOutPress(services, "code")}
+        />
+      ) : null}
       <IconButton
         name="Open the lecturer’s window"
         title="The lecturer’s window (L)"
@@ -125,11 +144,11 @@ export default function Presentation() {
   const ofRun = useEqualView((state) => (isWithoutLesson(state) ? classStory(state) : undefined));
   const story = ofRun && (told ?? ofRun);
   const lecture = usePresentation(story?.step);
-  const isDark = lecture?.isBlack === true;
-  // Elements behind the black screen cannot have the focus.
-  useEffect(() => void document.querySelector(".app-stage")?.toggleAttribute("inert", isDark), [isDark]);
+  const isCovered = lecture?.isBlack === true || lecture?.room?.showsCode === true;
+  // Elements behind the black screen or the code cannot have the focus.
+  useEffect(() => void document.querySelector(".app-stage")?.toggleAttribute("inert", isCovered), [isCovered]);
   if (lecture === undefined) return null;
-  const { title, more, talkingSince, isBlack, options } = lecture;
+  const { title, more, talkingSince, isBlack, isVoting, options, room } = lecture;
   const isChangeable = isFree || story !== undefined;
   const hasAnswers = isChangeable || options.length > 0;
   return (
@@ -137,7 +156,7 @@ export default function Presentation() {
       <section
         className="present column fixed line-above"
         aria-label="Presentation"
-        inert={isBlack}
+        inert={isCovered}
         data-story={story === undefined ? undefined : ""}
       >
         <div className="row gap-4 grow low">
@@ -158,13 +177,10 @@ export default function Presentation() {
           <Found />
           {hasAnswers ? (
             <div className="present-choices grow">
-              {isChangeable ? (
-                <WhatIfButtons isNarrow={!isFree} />
-              ) : (
-                <Hands lecture={lecture} onCount={(place, hands) => countHands(services, place, hands)} />
-              )}
+              {isChangeable ? <WhatIfButtons isNarrow={!isFree} /> : <Counted lecture={lecture} />}
             </div>
           ) : null}
+          {room !== null && isVoting ? <AnswerCount room={room} /> : null}
           {story === undefined ? <Steps lecture={lecture} /> : <StorySteps story={story} />}
         </div>
         <Refutation lecture={lecture} onTry={() => carryOutPress(services, "try")} />
@@ -173,6 +189,7 @@ export default function Presentation() {
           <Tools />
         </div>
       </section>
+      {room?.showsCode === true && !isBlack ? <RoomScreen room={room} /> : null}
       {isBlack ? (
         <button
           type="button"

@@ -15,6 +15,7 @@ const STEPS: Readonly<Record<string, Press>> = {
   p: "pause",
   w: "slow",
   r: "try",
+  s: "code",
 };
 
 /** Selector of open menus and dialogs, which have keys of their own. */

@@ -13,6 +13,7 @@ import { contentOfLesson, lessonInContent } from "../course/lessonContent.ts";
 const LONGEST_BREAK = 6 * 3_600_000;
 
 const count = z.array(z.nullable(z.number()));
+const answerPlace = z.nullable(z.int().check(z.minimum(0)));
 const guess = z.union([z.number(), z.array(z.number())]);
 
 const place = z.object({
@@ -32,7 +33,12 @@ const kept = z.object({
   course: z.nullable(z.object({ began: z.number(), minute: z.number() })),
   votes: z.record(
     z.string(),
-    z.object({ first: count, second: z.nullish(count), talkingSince: z.nullish(z.number()) }),
+    z.object({
+      first: count,
+      second: z.nullish(count),
+      talkingSince: z.nullish(z.number()),
+      phones: z.optional(z.record(z.string(), z.tuple([answerPlace, answerPlace]))),
+    }),
   ),
   place: z.nullable(place),
 });
@@ -82,11 +88,16 @@ export function lectureIn(text: string | undefined, realNow: number): KeptLectur
   }
 }
 
-/** The numbers of hands in a saved lecture, by question. */
+/** The hands and phones in a saved lecture, by question. */
 export function votesIn({ votes }: KeptLecture): Readonly<Record<string, Votes>> {
-  const all = Object.entries(votes).map(([question, { first, second, talkingSince }]) => [
+  const all = Object.entries(votes).map(([question, { first, second, talkingSince, phones }]) => [
     question,
-    { first: read(first), second: second == null ? undefined : read(second), talkingSince: talkingSince ?? undefined },
+    {
+      first: read(first),
+      second: second == null ? undefined : read(second),
+      talkingSince: talkingSince ?? undefined,
+      phones,
+    },
   ]);
   return Object.fromEntries(all);
 }

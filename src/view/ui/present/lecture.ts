@@ -2,66 +2,47 @@
 import { answerWords, temptingWords } from "../../../data/scenarios/answers.ts";
 import { answerOf, type CoursePlay, isWhatIf, playOf, sceneOf, sceneQuestion, toldPlay } from "../../store/course.ts";
 import {
-  type Count,
+  allCounted,
   effectOfPress,
   handsIn,
   isOpening,
   isVoting,
   otherVote,
   questionKey,
-  type Votes,
   votesOf,
 } from "../../store/presenting.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { sentenceAt, stepWords } from "../course/CourseWords.tsx";
-import { curvePath, curveUnit } from "../course/curve.ts";
+import { curveUnit } from "../course/curve.ts";
 import { returnOf } from "../course/playing.ts";
 import { whatIfWords } from "../course/WhatIf.tsx";
 import { countableOf } from "./countable.ts";
 import { classStory } from "./freeRun.ts";
 import type { LectureOption, LectureView } from "./messages.ts";
 import { mistakeOfClass } from "./mistake.ts";
+import { truthOf } from "./phoneQuestion.ts";
+import { adviceOn, countLine, roomOf, tally } from "./tally.ts";
 import { chapterAfter, timesOf } from "./timetable.ts";
 
 function optionsOf(state: ViewState, play: CoursePlay): readonly LectureOption[] {
   const question = sceneQuestion(play);
   if (question === undefined || (play.step !== "asking" && play.step !== "answered")) return [];
   const truth = play.step === "answered" ? answerOf(play) : undefined;
-  const { first, second } = votesOf(state);
+  const votes = votesOf(state);
+  const { first, second } = allCounted(votes);
   return countableOf(question, state.replicas).map(({ digit, say, curve, isRight }, at) => ({
     digit,
     say,
     curve,
     first: first[at] ?? null,
     second: second?.[at] ?? null,
+    typed: (votes.second ?? votes.first)[at] ?? null,
     isRight: truth !== undefined && isRight(truth),
   }));
 }
 
-function share(count: Count | undefined, options: readonly LectureOption[]): string {
-  const all = handsIn(count);
-  if (all === undefined || all === 0) return "";
-  const right = options.reduce((sum, { isRight: holds }, at) => sum + (holds ? (count?.[at] ?? 0) : 0), 0);
-  return `${right} of ${all}`;
-}
-
-/** The number of people who raised their hands for the right answer; empty when no hands were counted. */
-function tally({ first, second }: Votes, options: readonly LectureOption[]): string {
-  const [before, after] = [share(first, options), share(second, options)];
-  if (before === "" && after === "") return "";
-  if (after === "") return `${before} saw it coming.`;
-  return before === "" ? `${after} saw it coming.` : `${before} saw it coming, and ${after} after talking.`;
-}
-
 /** A note that only the lecturer sees. The class reads the question instead. */
 const HOW_TO_COUNT = "Count hands: type a number, then Enter for the next answer.";
-
-/** The line under the question once hands are counted; empty before. */
-function countLine({ first, second }: Votes): string {
-  if (second !== undefined && handsIn(second) === undefined) return "Talk to each other for a minute. Then vote again.";
-  const all = handsIn(second ?? first);
-  return all === undefined ? "" : `${all} hands counted.`;
-}
 
 const NEXT_WORDS = {
   lift: "Next",
@@ -77,6 +58,8 @@ const NEXT_WORDS = {
   tryMistake: "",
   pause: "",
   slow: "",
+  code: "",
+  door: "",
   wait: "",
 } as const;
 
@@ -91,7 +74,17 @@ function comingIn(play: CoursePlay, name: string | undefined): string {
 }
 
 /** Empty values for the texts that exist only while a chapter of a lesson is open. */
-const NONE = { place: "", options: [], truth: "", curveTop: "", refutation: "", trial: "", answer: "", coming: "" };
+const NONE = {
+  place: "",
+  options: [],
+  truth: "",
+  curveTop: "",
+  refutation: "",
+  trial: "",
+  advice: "",
+  answer: "",
+  coming: "",
+};
 
 /** The texts for a run without a lesson: its last events and the last notice. */
 function freeView(state: ViewState) {
@@ -121,13 +114,6 @@ function openingView({ opensLesson }: ViewState) {
   };
 }
 
-/** SVG path of the run's curve; empty while it would give away the answer. */
-function truthOf(play: CoursePlay): string {
-  const [question, truth] = [sceneQuestion(play), answerOf(play)];
-  if (play.step !== "answered" || question?.kind !== "draw" || truth === undefined) return "";
-  return curvePath(truth.curve, question.highest);
-}
-
 /** The texts about the class's most frequent wrong answer. Without counted hands only the lecturer reads the reason. */
 function mistakeView(state: ViewState, { step }: CoursePlay) {
   const mistake = step === "answered" ? mistakeOfClass(state) : undefined;
@@ -144,7 +130,8 @@ function chapterView(state: ViewState, play: CoursePlay) {
   const [question, truth, votes] = [sceneQuestion(play), answerOf(play), votesOf(state)];
   const options = optionsOf(state, play);
   const words = stepWords(play);
-  const hands = step === "asking" ? countLine(votes) : step === "answered" ? tally(votes, options) : "";
+  const hasPhones = (state.presenting?.room?.here ?? 0) > 0;
+  const hands = step === "asking" ? countLine(votes, hasPhones) : step === "answered" ? tally(votes, options) : "";
   const invitation = step === "asking" && question?.kind === "draw" ? " Which curve comes nearest?" : "";
   const { note, ...mistake } = mistakeView(state, play);
   return {
@@ -153,6 +140,7 @@ function chapterView(state: ViewState, play: CoursePlay) {
     more: state.notice?.text ?? (hands === "" ? `${words.more}${invitation}` : hands),
     place: step === "over" ? "The end" : `Scene ${at + 1} of ${chapter.scenes.length}`,
     options: [...options],
+    advice: step === "asking" ? adviceOn(state, play) : "",
     truth: truthOf(play),
     curveTop: question?.kind === "draw" ? `${question.highest} ${curveUnit(question)}` : "",
     answer: step === "over" || question === undefined || truth === undefined ? "" : answerWords(question, truth),
@@ -162,7 +150,9 @@ function chapterView(state: ViewState, play: CoursePlay) {
         : [
             sceneOf(play)?.notes ?? "",
             note,
-            ...(step === "asking" && question ? [temptingWords(question), hands === "" ? HOW_TO_COUNT : ""] : []),
+            ...(step === "asking" && question
+              ? [temptingWords(question), hands === "" && !hasPhones ? HOW_TO_COUNT : ""]
+              : []),
           ]
             .filter((words) => words !== "")
             .join(" "),
@@ -175,14 +165,16 @@ export function lectureOf(state: ViewState): LectureView | undefined {
   const { presenting } = state;
   if (presenting === undefined) return undefined;
   const course = state.course && toldPlay(state.course, state.awaitsPicture);
-  const told = { ...state, course, presenting: { ...presenting, isBlack: false } };
+  const told = { ...state, course, presenting: { ...presenting, isBlack: false, room: undefined } };
   const play = isOpening(state) ? undefined : playOf(told);
   const votes = votesOf(state);
   const free = isOpening(state) ? openingView : freeView;
   const effect = effectOfPress(told, "next");
   const next = NEXT_WORDS[returnOf(told) === undefined ? effect : "backToLesson"];
+  const view = play === undefined ? free(state) : chapterView(state, play);
   return {
-    ...(play === undefined ? free(state) : chapterView(state, play)),
+    ...view,
+    room: roomOf(presenting.room, votes, isVoting(state) ? 0 : view.options.length),
     lesson: play === undefined ? "" : (state.lesson?.name ?? ""),
     question: questionKey(state) ?? "",
     isVoting: isVoting(state),

@@ -10,9 +10,27 @@ const option = z.object({
   say: z.string(),
   /** SVG path of the curve; empty for answers without a curve. */
   curve: z.string(),
+  /** The counts of both votes, with hands and phones together. */
   first: hands,
   second: hands,
+  /** The hands alone, in the open vote. */
+  typed: hands,
   isRight: z.boolean(),
+});
+
+/** The room in which the phones answer. */
+const room = z.object({
+  /** The address of the phones' page; empty when the server is in no network. */
+  address: z.string(),
+  here: z.number(),
+  /** Number of phones that have answered in the open vote. */
+  answered: z.number(),
+  /** After the reveal of two votes: the number of phones that went from each answer to each; empty otherwise. */
+  moves: z.array(z.array(z.number())),
+  isDoorOpen: z.boolean(),
+  showsCode: z.boolean(),
+  /** The reason why phones cannot answer now, and what to do; empty while they can. */
+  trouble: z.string(),
 });
 
 /** The timetable, in minutes since the start of the lecturer's clock. */
@@ -55,6 +73,9 @@ const lecture = z.object({
   /** Label of the button for the next step; empty after the last chapter. */
   next: z.string(),
   isBlack: z.boolean(),
+  room: z.nullable(room),
+  /** For the lecturer alone, while the class votes: the number of right answers, and what to do next. */
+  advice: z.string(),
   /** The computed answer. It is shown only to the lecturer, like the notes and the text of the next scene. */
   answer: z.string(),
   notes: z.string(),
@@ -62,6 +83,7 @@ const lecture = z.object({
 });
 
 export type LectureOption = z.infer<typeof option>;
+export type LectureRoom = z.infer<typeof room>;
 export type LecturePlan = z.infer<typeof plan>;
 export type LectureView = z.infer<typeof lecture>;
 

@@ -2,14 +2,14 @@
 import { reasonOf } from "../../../data/scenarios/answers.ts";
 import type { GuessReason } from "../../../model/protocol/scene.ts";
 import { answerOf, playOf, sceneQuestion } from "../../store/course.ts";
-import { handsIn, votesOf } from "../../store/presenting.ts";
+import { allCounted, handsIn, votesOf } from "../../store/presenting.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { countableOf } from "./countable.ts";
 
 interface Mistake {
   /** The answer in words; a curve by its number. */
   readonly say: string;
-  /** Number of hands for it in the last vote; undefined when no hands were counted. */
+  /** Number of hands and phones for it in the last vote; undefined when none were counted. */
   readonly hands: number | undefined;
   readonly reason: GuessReason;
 }
@@ -22,7 +22,7 @@ export function mistakeOfClass(state: ViewState): Mistake | undefined {
   const play = playOf(state);
   const [question, truth] = play?.step === "answered" ? [sceneQuestion(play), answerOf(play)] : [];
   if (question === undefined || truth === undefined) return undefined;
-  const { first, second } = votesOf(state);
+  const { first, second } = allCounted(votesOf(state));
   const count = [second, first].find((vote) => handsIn(vote) !== undefined);
   const wrong = countableOf(question, state.replicas)
     .map((answer, at) => ({ ...answer, hands: count && (count[at] ?? 0) }))

@@ -7,6 +7,7 @@ import type { AppServices } from "../appContext.ts";
 import { giveAnswer, goBack, goOn, startChapter } from "../course/playing.ts";
 import { backToChapter, tryGuess } from "../course/whatIf.ts";
 import { performAction } from "../performAction.ts";
+import { changeRoom } from "./leadRoom.ts";
 import type { Wish } from "./messages.ts";
 import { mistakeOfClass } from "./mistake.ts";
 import { chapterAfter } from "./timetable.ts";
@@ -46,6 +47,13 @@ function setBlack({ store }: AppServices, isBlack: boolean): void {
   store.setState(({ presenting }) => ({ presenting: presenting && { ...presenting, isBlack } }));
 }
 
+function flipInRoom(flag: "showsCode" | "isDoorOpen"): (services: AppServices) => void {
+  return ({ store }) => {
+    if (store.getState().presenting?.room !== undefined) changeRoom(store, (room) => ({ [flag]: !room[flag] }));
+    else store.getState().notify("This page has no room for phones. “npx --no -- replicascope --share” opens one.");
+  };
+}
+
 async function openNextChapter(services: AppServices): Promise<void> {
   const chapter = chapterAfter(services.store.getState().lesson?.name);
   if (chapter !== undefined) await attempt(services, () => startChapter(services, chapter));
@@ -70,6 +78,8 @@ const DEEDS: Readonly<Record<PressEffect, (services: AppServices) => void>> = {
   tryMistake,
   pause: (services) => void performAction(actionById("playPause"), services),
   slow: (services) => void performAction(actionById("slowReal"), services),
+  code: flipInRoom("showsCode"),
+  door: flipInRoom("isDoorOpen"),
   wait: () => undefined,
 };
 

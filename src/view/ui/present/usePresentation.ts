@@ -18,6 +18,7 @@ import { performAction } from "../performAction.ts";
 import { listenToClicker } from "./clicker.ts";
 import { pressInFreeRun } from "./freeRun.ts";
 import { noteLecture } from "./keptLecture.ts";
+import { leadRoom } from "./leadRoom.ts";
 import { lectureOf } from "./lecture.ts";
 import { type LectureView, lineOfClass, type ShownToLecturer, type WindowLine } from "./messages.ts";
 import { carryOutPress, carryOutWish, voteAgain } from "./presses.ts";
@@ -71,10 +72,11 @@ function canSearch(state: ViewState): boolean {
 }
 
 function onOtherKey(services: AppServices, key: string): boolean {
-  const { lecture, isBlack = false } = services.store.getState().presenting ?? {};
+  const { lecture, isBlack = false, room } = services.store.getState().presenting ?? {};
   const kept = KEPT.find((action) => action?.key === key);
   // Behind a black screen nobody sees open windows, so Escape ends the presentation instead of closing one of them.
-  if (key === "Escape") (isBlack ? stopPresenting : closeTopmost)(services);
+  if (key === "Escape" && !isBlack && room?.showsCode === true) carryOutPress(services, "code");
+  else if (key === "Escape") (isBlack ? stopPresenting : closeTopmost)(services);
   else if (key === "f") fillScreen();
   else if (key === "v") voteAgain(services);
   else if (pressWhatIf(services, key) || pressInFreeRun(services, key)) return true;
@@ -98,6 +100,7 @@ function useKeys(step: Step | undefined): void {
       onPress: (pressed) => carryOutPress(services, pressed),
       hasSingleKeys: () => services.store.getState().singleKeys,
       onEnter: () => {
+        if (services.store.getState().presenting?.room?.showsCode === true) return false;
         if (offered.current !== undefined) void takeStep(services, offered.current.action);
         return offered.current !== undefined;
       },
@@ -197,6 +200,7 @@ export function usePresentation(step: Step | undefined): LectureView | undefined
     [store, chapter, isBegun],
   );
   useKeeping();
+  useEffect(() => (isBegun ? leadRoom(store) : undefined), [store, isBegun]);
   const lecture = useLecture();
   useLecturer(lecture);
   return lecture;

@@ -2,7 +2,7 @@ import { Check, Copy, Share2 } from "lucide-react";
 import { type RefObject, useRef, useState } from "react";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { Field } from "../controls/Field.tsx";
-import { pageHere } from "./place.ts";
+import { pageHere } from "../ownAddress.ts";
 
 /** The address of this page with `fragment` after "#", without a query that would ask for another run. */
 export function addressOf(fragment: string): string {

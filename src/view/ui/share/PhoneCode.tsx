@@ -3,17 +3,11 @@ import { Maximize, X } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { InputField } from "../controls/InputField.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
+import { type LinkCode, linkCode, MOST_LETTERS } from "../controls/linkCode.ts";
+import { QrCode } from "../controls/QrCode.tsx";
+import { isReachable, pageHere } from "../ownAddress.ts";
 import { fillScreen, leaveScreen, listenToScreen } from "../present/start.ts";
-import { type LinkCode, linkCode, MOST_LETTERS } from "./linkCode.ts";
-import { isReachable, pageAt, pageHere, type Target } from "./place.ts";
-
-function Squares({ code, className }: { readonly code: LinkCode; readonly className: string }) {
-  return (
-    <svg className={className} viewBox={`0 0 ${code.size} ${code.size}`} role="img" aria-label="The link as a QR code">
-      <path d={code.path} />
-    </svg>
-  );
-}
+import { pageAt, type Target } from "./place.ts";
 
 const MOST_TYPED = 100;
 
@@ -35,7 +29,7 @@ function CodeScreen({ code, address, onClose }: CodeProps & { readonly onClose: 
   }, [onClose]);
   return (
     <Dialog.Popup className="share-screen centre rows gap-0" aria-label="The link as a QR code, on the whole screen">
-      <Squares code={code} className="share-code wide tall" />
+      <QrCode code={code} name="The link as a QR code" className="wide tall" />
       {address.length > MOST_TYPED ? null : (
         // The address is as large as possible on one line.
         <p className="mono" style={{ fontSize: `min(5dvh, ${150 / address.length}vw)` }}>
@@ -59,7 +53,7 @@ function Code({ code, address, takesFocus }: CodeProps & { readonly takesFocus: 
   const [close] = useState(() => () => setOpen(false));
   return (
     <Dialog.Root open={isOpen} onOpenChange={setOpen}>
-      <Squares code={code} className="share-code frame wide" />
+      <QrCode code={code} name="The link as a QR code" className="frame wide" />
       <Dialog.Trigger className="button" ref={button}>
         <Maximize size={16} aria-hidden="true" />
         Fill the screen

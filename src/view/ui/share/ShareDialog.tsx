@@ -9,18 +9,20 @@ import { contentToShare } from "../../../data/link/handing.ts";
 import { linkFragment } from "../../../data/link/link.ts";
 import { isLoaded } from "../../../model/protocol/dataset.ts";
 import { attempt } from "../../page/attempt.ts";
+import { classKey } from "../../storage/classKey.ts";
 import { settingsWords } from "../../store/settingsWords.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { download } from "../controls/download.ts";
+import { MOST_LETTERS } from "../controls/linkCode.ts";
 import { frameAddress } from "../framed.ts";
+import { pageHere } from "../ownAddress.ts";
 import { storyToTell } from "../shownStory.ts";
 import { fileName, fileText } from "./files.ts";
 import { LinkField } from "./LinkField.tsx";
-import { MOST_LETTERS } from "./linkCode.ts";
 import { PhoneCode } from "./PhoneCode.tsx";
 import { type Caption, stagePng, stageSvg } from "./picture.ts";
-import { pageHere, queryOf, targetOf } from "./place.ts";
+import { queryOf, targetOf } from "./place.ts";
 import { contentAtRest } from "./runContent.ts";
 
 const SIGNS: Readonly<Record<string, string>> = { "&": "&amp;", '"': "&quot;", "<": "&lt;", ">": "&gt;" };
@@ -62,6 +64,19 @@ function VectorNote({ content }: { readonly content: RunContent }) {
     <p className="note">
       The link and the file hold no vectors. The page asks for {dataset.file} when one of them is opened; the command
       line looks for it beside the scenario.
+    </p>
+  );
+}
+
+/** One line on the room for a class: how to open one, or how to use the one that is open. */
+function RoomNote() {
+  if (classKey() !== undefined) {
+    return <p className="note">The phones of a class can answer: present (F), and S shows the code of the room.</p>;
+  }
+  return (
+    <p className="note">
+      This page has no room in which the phones of a class answer.{" "}
+      <code className="unbroken mono">npx --no -- replicascope --share</code> opens one.
     </p>
   );
 }
@@ -199,6 +214,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
             Run hash <span className="breaks mono">{content.place.hash}</span>
           </p>
           <Files content={content} page={page} />
+          <RoomNote />
           <p className="note">
             The file is a scenario: drop it on this page, or run it without a browser, up to here and to this very hash,
             with <code className="breaks mono">npm run -s sim -- file.json</code>.

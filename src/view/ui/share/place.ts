@@ -5,20 +5,7 @@ import type { Chapter } from "../../store/course.ts";
 import type { Lesson } from "../../store/interfaceState.ts";
 import { chapterLesson } from "../course/chapters.ts";
 import { contentOfLesson } from "../course/lessonContent.ts";
-
-/** Names with which a computer addresses only itself. */
-const THIS_COMPUTER = /^(.*\.)?localhost\.?$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?\]$/;
-
-/** The address of this page without query and fragment. */
-export function pageHere(): string {
-  return new URL(location.pathname, location.href).href;
-}
-
-/** True when phones and other computers can open this page. */
-export function isReachable(page: string): boolean {
-  const { protocol, hostname } = new URL(page);
-  return /^https?:$/.test(protocol) && !THIS_COMPUTER.test(hostname);
-}
+import { isReachable } from "../ownAddress.ts";
 
 function parsed(text: string): URL | undefined {
   try {

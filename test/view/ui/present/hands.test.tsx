@@ -8,7 +8,7 @@ import type { LectureView } from "../../../../src/view/ui/present/messages.ts";
 function asked(counts: readonly (readonly [first: number | null, second: number | null])[], isVoting = false) {
   const options = counts.map(([first, second], at) => ({
     ...{ digit: at + 1, say: `answer ${at + 1}`, curve: "", isRight: !isVoting && at === 1 },
-    ...{ first, second },
+    ...{ first, second, typed: second ?? first },
   }));
   const texts = {
     lesson: "",
@@ -22,6 +22,8 @@ function asked(counts: readonly (readonly [first: number | null, second: number 
     otherVote: "",
     next: "",
     answer: "",
+    advice: "",
+    room: null,
   };
   const lecture: LectureView = {
     ...{ ...texts, notes: "", coming: "", question: "q", talkingSince: null, began: 0, plan: null, isBlack: false },

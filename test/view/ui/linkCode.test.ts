@@ -1,6 +1,6 @@
 // A link as a code for cameras: what stands around it matters as much as what is in it.
 import { describe, expect, it } from "vitest";
-import { linkCode } from "../../../../src/view/ui/share/linkCode.ts";
+import { linkCode } from "../../../src/view/ui/controls/linkCode.ts";
 
 describe("the code of a link", () => {
   it.each([30, 200, 500])(

@@ -1,0 +1,97 @@
+/** The messages of a room. Events go down as server-sent events, and all else goes up as JSON by POST. */
+import * as z from "zod/mini";
+import { MOST_PHONES } from "./limits.ts";
+
+/** The most answers that a question can have: each replica of the largest run, and "nobody". */
+const MOST_ANSWERS = 51;
+
+/** The position of an answer among the answers of its question. */
+const place = z.int().check(z.minimum(0), z.maximum(MOST_ANSWERS - 1));
+
+/** Id of a question within one lecture. The server keeps the answers by it, so a question that comes again has them. */
+const questionId = z.string().check(z.regex(/^[\w-]{1,64}$/));
+
+/** The first vote, or the second after talking. */
+const vote = z.literal([1, 2]);
+
+const askedAnswer = z.object({
+  /** The number that the projector shows beside the answer. */
+  digit: z.int(),
+  say: z.string(),
+  /** SVG path of the curve; empty for answers without a curve. */
+  curve: z.string(),
+});
+
+/** The verdict on one answer. `fact` and `cost` refute a wrong one; each may be empty. */
+const verdict = z.object({ isRight: z.boolean(), fact: z.string(), cost: z.string() });
+
+const askedQuestion = z.object({
+  id: questionId,
+  vote,
+  /** False from the press that reveals. The question stays on the phones, closed, until its outcome is there. */
+  isOpen: z.boolean(),
+  words: z.string(),
+  /** The sentence of the scene, below the question; may be empty. */
+  more: z.string(),
+  answers: z.array(askedAnswer).check(z.maxLength(MOST_ANSWERS)),
+  /** The sentence after the reveal, the curve of the run, and a verdict for each answer; null before. */
+  outcome: z.nullable(z.object({ words: z.string(), curve: z.string(), verdicts: z.array(verdict) })),
+});
+
+/** The answers of one phone to one question; null for a vote in which it gave none. */
+const ballot = z.object({ first: z.nullable(place), second: z.nullable(place) });
+
+/** A phone, as the window of the class knows it. Its answers are those to the roster's question. */
+const rosterPhone = z.extend(ballot, {
+  /** A digest of the phone's cookie. It stays the same when the server is started again. */
+  tag: z.string().check(z.regex(/^[0-9a-f]{12}$/)),
+  /** The phones are numbered from 1 as they come. */
+  number: z.int().check(z.minimum(1), z.maximum(MOST_PHONES)),
+  isConnected: z.boolean(),
+  /** True for `HERE_FOR` after its last sign of life. */
+  isHere: z.boolean(),
+});
+
+const roster = z.object({
+  question: z.nullable(questionId),
+  isDoorOpen: z.boolean(),
+  phones: z.array(rosterPhone).check(z.maxLength(MOST_PHONES)),
+});
+
+/** The message of a phone to `/class/answer`. */
+export const phoneAnswerSchema = z.strictObject({ question: questionId, vote, place });
+
+/** A message of the window of the class to `/class/lead`. */
+export const leadOrderSchema = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("asks"), question: z.nullable(askedQuestion) }),
+  z.object({ kind: z.literal("door"), isOpen: z.boolean() }),
+  /** Fills a server that was started again with the last roster of the one before. */
+  z.object({ kind: z.literal("restore"), roster }),
+]);
+
+/** An event of `/class/lead`. */
+export const leadEventSchema = z.discriminatedUnion("kind", [
+  /** The addresses under which phones may reach `/v`, one for each network of the server. */
+  z.object({ kind: z.literal("room"), addresses: z.array(z.string()) }),
+  /** A roster comes after each change, and at least every `PULSE_EVERY`. */
+  z.object({ kind: z.literal("roster"), roster }),
+]);
+
+export type MessageSchema<Message> = z.ZodMiniType<Message>;
+export type AskedQuestion = z.infer<typeof askedQuestion>;
+export type Ballot = z.infer<typeof ballot>;
+export type RosterPhone = z.infer<typeof rosterPhone>;
+export type Roster = z.infer<typeof roster>;
+export type PhoneAnswer = z.infer<typeof phoneAnswerSchema>;
+export type LeadOrder = z.infer<typeof leadOrderSchema>;
+export type LeadEvent = z.infer<typeof leadEventSchema>;
+
+/** The reason why a connection of a phone ends: a closed door, a full room, a browser without cookies, a newer tab. */
+export type TurnedAway = "door" | "full" | "cookie" | "tabs";
+
+/** An event of `/class/phone`. A server that the page has not filled yet sends no `asks`. */
+export type PhoneEvent =
+  | { readonly kind: "you"; readonly number: number }
+  | { readonly kind: "asks"; readonly question: AskedQuestion | null; readonly ballot: Ballot }
+  | { readonly kind: "away"; readonly why: TurnedAway }
+  | { readonly kind: "pulse" };

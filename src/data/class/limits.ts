@@ -1,0 +1,27 @@
+/** The limits of a room, which server, page and phones share. */
+
+export const MOST_PHONES = 300;
+
+/** Two tabs of one browser are one phone. A third one takes the place of the oldest. */
+export const CONNECTIONS_OF_PHONE = 2;
+
+export const PHONE_MESSAGES_A_SECOND = 5;
+
+export const PHONE_MESSAGE_BYTES = 256;
+
+export const LEAD_MESSAGE_BYTES = 210_000;
+
+/** A connection that lets more bytes wait is cut off. It comes back, and begins with the last message of each kind. */
+export const MOST_WAITING_BYTES = 64_000;
+
+/** Real milliseconds for which a phone counts as here after its last sign of life, since phones lock after answering. */
+export const HERE_FOR = 10 * 60_000;
+
+/** Real milliseconds between two signs of life on a silent connection. Proxies close one after a minute of silence. */
+export const PULSE_EVERY = 15_000;
+
+/** Real milliseconds without an event after which a connection counts as dead. */
+export const LONGEST_SILENCE = 2.5 * PULSE_EVERY;
+
+/** The header in which the window of the class sends the lecturer's key. */
+export const KEY_HEADER = "x-class-key";

@@ -1,0 +1,65 @@
+/** Leads the room of a class while the page presents: the question goes to the phones, and their answers into the store. */
+import { isSame } from "../../../base/equality.ts";
+import type { LeadEvent, Roster } from "../../../data/class/classMessages.ts";
+import { type ClassRoom, questionKey, withPhoneVotes } from "../../store/presenting.ts";
+import type { ViewStore } from "../../store/viewStore.ts";
+import { isReachable, pageHere } from "../ownAddress.ts";
+import { phoneQuestionOf } from "./phoneQuestion.ts";
+import { RoomLine } from "./roomLine.ts";
+
+/** Changes the room of the lecture, if it has one. */
+export function changeRoom(store: ViewStore, change: (room: ClassRoom) => Partial<ClassRoom>): void {
+  const { presenting } = store.getState();
+  if (presenting?.room === undefined) return;
+  const room = { ...presenting.room, ...change(presenting.room) };
+  if (!isSame(room, presenting.room)) store.setState({ presenting: { ...presenting, room } });
+}
+
+/** Behind a proxy the server does not know the address by which it is reached, but this page was opened by it. */
+function addressesFor(ofServer: readonly string[]): readonly string[] {
+  const own = isReachable(pageHere()) ? [new URL("v", pageHere()).href] : [];
+  return [...new Set([...own, ...ofServer])];
+}
+
+/** Leads the room until the returned function is called. */
+export function leadRoom(store: ViewStore): () => void {
+  /** The keys of the questions that were asked, by their ids in the room. */
+  const keys = new Map<string, string>();
+  let addresses: readonly string[] = [];
+
+  const takeRoster = ({ question, isDoorOpen, phones }: Roster) => {
+    const { presenting } = store.getState();
+    if (presenting === undefined) return;
+    const key = keys.get(question ?? "");
+    const heard = Object.fromEntries(phones.map(({ tag, first, second }) => [tag, [first, second] as const]));
+    const counted = key === undefined ? presenting : withPhoneVotes(presenting, key, heard);
+    // The first roster says how the door stands, for a page that was loaded again. From then on the page decides.
+    const known = presenting.room ?? { isDoorOpen, showsCode: false, addresses };
+    const room: ClassRoom = { ...known, line: "open", here: phones.filter(({ isHere }) => isHere).length };
+    if (counted !== presenting || !isSame(room, presenting.room)) store.setState({ presenting: { ...counted, room } });
+  };
+  const onEvent = (event: LeadEvent) => {
+    if (event.kind === "roster") return takeRoster(event.roster);
+    addresses = addressesFor(event.addresses);
+    // The lecturer may have chosen another network than the first.
+    return changeRoom(store, (room) => (isSame(room.addresses.toSorted(), addresses.toSorted()) ? {} : { addresses }));
+  };
+  const line = new RoomLine({ onEvent, onEnd: (why) => changeRoom(store, () => ({ line: why })) });
+
+  const tell = () => {
+    const state = store.getState();
+    const room = state.presenting?.room;
+    if (room === undefined) return;
+    const [question, key] = [phoneQuestionOf(state), questionKey(state)];
+    if (question !== null && key !== undefined) keys.set(question.id, key);
+    line.say({ kind: "asks", question });
+    line.say({ kind: "door", isOpen: room.isDoorOpen });
+  };
+  const stop = store.subscribe(tell);
+  tell();
+  return () => {
+    stop();
+    line.say({ kind: "asks", question: null });
+    line.close();
+  };
+}
