@@ -78,8 +78,6 @@ const notForEveryRun = ["test/long/**", "test/e2e/**", "test/bench/**", "node_mo
 const inNode = {
   // The files of one worker share what they import, and none changes it: a third of the time goes otherwise into loading it anew.
   isolate: false,
-  // Nothing here measures time.
-  maxWorkers: "100%",
   // Node loads the modules, through test/support/nodeHooks.js.
   experimental: { viteModuleRunner: false, nodeLoader: false },
   execArgv: [
@@ -152,6 +150,8 @@ const browserTests = {
   },
   test: {
     name: "browser",
+    // The files share one page, which asks the server for each module once.
+    isolate: false,
     setupFiles: ["test/support/waits.ts"],
     include: ["test/**/*.browser.test.{ts,tsx}"],
     exclude: notForEveryRun,

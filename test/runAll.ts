@@ -33,6 +33,8 @@ interface Step {
 /** Steps that run two at a time, begun in this order. */
 type Phase = readonly Step[];
 
+const ALL_CORES = "--maxWorkers=100%";
+
 let built = false;
 
 const build: Step = {
@@ -52,8 +54,8 @@ const phasesOfCommit = (): readonly Phase[] => [
     build,
     script("types", "typecheck"),
     script("lint", "lint"),
-    vitest("view", ["--project=view"]),
-    vitest("unit", ["--project=unit"]),
+    vitest("view", ["--project=view", ALL_CORES]),
+    vitest("unit", ["--project=unit", ALL_CORES]),
   ],
   [playwright([])],
 ];
@@ -61,11 +63,12 @@ const phasesOfCommit = (): readonly Phase[] => [
 async function phasesOfLongRun(): Promise<readonly Phase[]> {
   const { importsOfTests, withMoreCases } = await import("./support/moreCases.ts");
   const files = withMoreCases(importsOfTests(root));
-  const allCasesOf = (project: string) => vitest(project, [`--project=${project}`, ...files.filter(isVitestFile)]);
+  const allCasesOf = (project: string) =>
+    vitest(project, [`--project=${project}`, ALL_CORES, ...files.filter(isVitestFile)]);
   const pages = files.filter((file) => file.endsWith(".e2e.ts")).map((file) => posix.basename(file));
   return [
     [
-      vitest("sweeps", ["--project=sweeps"]),
+      vitest("sweeps", ["--project=sweeps", ALL_CORES]),
       build,
       vitest("package", ["--project=package"]),
       ...["browser", "view", "unit"].map(allCasesOf),
