@@ -25,7 +25,7 @@ async function isRunning(page: Page): Promise<void> {
   await expect(clock(page)).not.toHaveText(now);
 }
 
-test("without a network everything opens that the page has, and killed replicas start again", async ({
+test("without a network everything opens that the page has, and killed replicas start again", { tag: "@long" }, async ({
   page,
   mishaps,
 }) => {

@@ -4,14 +4,21 @@ import type { Page } from "@playwright/test";
 import { openStill } from "./app.ts";
 import { expect, test } from "./page.ts";
 
-/** The visible canvases: pixels for each CSS pixel, and the picture, which is undefined for an empty one. */
-function canvasesOf(page: Page) {
+/** The pixels for each CSS pixel of the visible canvases. */
+function resolutionsOf(page: Page): Promise<readonly number[]> {
+  return page
+    .locator("canvas:visible")
+    .evaluateAll((all: HTMLCanvasElement[]) => all.map(({ width, clientWidth }) => Math.round(width / clientWidth)));
+}
+
+/** The pictures of the visible canvases that are not empty. */
+function picturesOf(page: Page): Promise<readonly string[]> {
   return page.locator("canvas:visible").evaluateAll((canvases: HTMLCanvasElement[]) =>
-    canvases.map((canvas) => {
+    canvases.flatMap((canvas) => {
       const { width, height } = canvas;
       const empty = Object.assign(document.createElement("canvas"), { width, height }).toDataURL();
       const picture = canvas.toDataURL();
-      return { resolution: Math.round(width / canvas.clientWidth), picture: picture === empty ? undefined : picture };
+      return picture === empty ? [] : picture;
     }),
   );
 }
@@ -19,7 +26,7 @@ function canvasesOf(page: Page) {
 /** Changes the screen and then the theme, and waits until at least `least` canvases, and all that there are, have followed. */
 async function allFollow(page: Page, least: number): Promise<void> {
   const browser = await page.context().newCDPSession(page);
-  const resolutions = async () => new Set((await canvasesOf(page)).map(({ resolution }) => resolution));
+  const resolutions = async () => new Set(await resolutionsOf(page));
   await expect.poll(() => page.locator("canvas:visible").count()).toBeGreaterThanOrEqual(least);
   for (const deviceScaleFactor of [2, 1]) {
     const screen = { width: 1440, height: 900, mobile: false, deviceScaleFactor };
@@ -28,11 +35,10 @@ async function allFollow(page: Page, least: number): Promise<void> {
     await page.emulateMedia({ media: deviceScaleFactor === 2 ? "screen" : null });
     await expect.poll(resolutions).toEqual(new Set([deviceScaleFactor]));
   }
-  const painted = async () => (await canvasesOf(page)).flatMap(({ picture }) => picture ?? []);
-  const light = new Set(await painted());
+  const light = new Set(await picturesOf(page));
   expect(light.size).toBeGreaterThan(0);
   await page.emulateMedia({ colorScheme: "dark" });
-  await expect.poll(async () => (await painted()).filter((picture) => light.has(picture)).length).toBe(0);
+  await expect.poll(async () => (await picturesOf(page)).filter((picture) => light.has(picture)).length).toBe(0);
   await page.emulateMedia({ colorScheme: "light" });
   await expect(page.locator("html")).toHaveAttribute("data-theme", "light");
 }

@@ -41,7 +41,7 @@ async function guess(page: Page): Promise<void> {
     .press("Enter");
 }
 
-/** This one is answered on a scale. Tests below answer with a replica and with a curve. */
+/** This one is answered on a scale. Other tests answer with a replica and with a curve. */
 const WITH_EVERY_COMMIT: readonly string[] = ["far-copy"];
 
 for (const name of chapterNames) {
@@ -125,7 +125,7 @@ test("a chapter leads to the next one, and the gallery marks what was played", {
   await expect(played.getByText("done")).toBeVisible();
 });
 
-test("nothing on the page goes past an open question", async ({ page }) => {
+test("nothing on the page goes past an open question", { tag: "@long" }, async ({ page }) => {
   await page.goto("./?lesson=who-leads");
   while ((await stop(page)) === "say") await page.keyboard.press("Enter");
   const clock = page.getByRole("timer", { name: "Virtual time" });
@@ -154,7 +154,7 @@ test("nothing on the page goes past an open question", async ({ page }) => {
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("a chapter is played to its end by touch", async ({ page }) => {
+  test("a chapter is played to its end by touch", { tag: "@long" }, async ({ page }) => {
     await page.goto("./?lesson=six-seconds");
     const press = (name: string) => band(page).getByRole("button", { name, exact: true }).tap();
     /** Goes to where `there` is seen; a quick page is there by itself. */

@@ -11,7 +11,9 @@ async function translateFromNowOn(page: Page): Promise<void> {
   await page.evaluate(`{ const translate = ${translateTexts}; setInterval(() => translate(document.body), 100); }`);
 }
 
-test("a translated page goes on saying what happens, and the focus stays at its story", async ({ page }) => {
+test("a translated page goes on saying what happens, and the focus stays at its story", { tag: "@long" }, async ({
+  page,
+}) => {
   await openStill(page, "./");
   await translateFromNowOn(page);
   const [sentence, step] = [page.locator(".steps-sentence"), page.locator(".steps-button")];
@@ -50,10 +52,10 @@ test("words for a search field that is not there yet are no keys", async ({ page
 });
 
 test("a lesson takes the focus, keeps it after an answer, and says whether the guess was right", async ({ page }) => {
-  await page.goto("./?lesson=who-can-save");
+  await page.goto("./?lesson=who-leads");
   const lesson = page.getByRole("region", { name: "Lesson" });
   await expect(lesson.getByRole("heading")).toBeFocused();
-  const answers = lesson.getByRole("group", { name: /^Which shops/ });
+  const answers = lesson.getByRole("group", { name: /Who leads next/ });
   const onwards = lesson.getByRole("button", { name: /^(Next|Skip to the .*)$/ });
   while (!(await answers.isVisible())) {
     await expect(onwards.or(answers).first()).toBeVisible();

@@ -70,9 +70,9 @@ test("elects nobody without a majority, and says so", { tag: "@long" }, async ({
   await expect(leader(page)).toHaveCount(0);
 });
 
-test("cut off with its clients, a leader acknowledges nothing in quorum mode; healing rolls it back and loses nothing", async ({
-  still: page,
-}) => {
+test("cut off with its clients, a leader acknowledges nothing in quorum mode; healing rolls it back and loses nothing", {
+  tag: "@long",
+}, async ({ still: page }) => {
   await cutNetwork(page, "Leader and its shops");
   await expect(wall(page)).toBeVisible();
   const minority = replica(page, "r1");

@@ -81,7 +81,10 @@ for (const isFinished of [true, false]) {
   });
 }
 
-test("says that the controls could not be loaded, and asks for them again", async ({ page, mishaps }) => {
+test("says that the controls could not be loaded, and asks for them again", { tag: "@long" }, async ({
+  page,
+  mishaps,
+}) => {
   await page.route(script, (route) => route.abort());
   await page.goto("./", { waitUntil: "commit" });
   await expect(page.getByRole("status")).toContainText("The controls could not be loaded.");

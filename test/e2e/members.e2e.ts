@@ -2,7 +2,7 @@
 import { chooseVerb, counter, leader, replica, replicas, standAt, workersAre } from "./app.ts";
 import { expect, test } from "./page.ts";
 
-test("replaces a dead server, after which another one may die", async ({ still: page }) => {
+test("replaces a dead server, after which another one may die", { tag: "@long" }, async ({ still: page }) => {
   const story = page.locator(".steps-sentence");
   await chooseVerb(page, replica(page, "r3"), /^Kill/);
   await expect(story).toHaveText("r1 and r2 save. If one more dies, nobody does.");

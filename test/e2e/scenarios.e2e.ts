@@ -6,9 +6,9 @@ import { builtIn } from "../../src/data/scenarios/lessons.ts";
 import { clock, dismiss, events, leader, replica, replicas, standAt, stillLink, virtualNow, wall } from "./app.ts";
 import { expect, test } from "./page.ts";
 
-test("the gallery offers every lesson, and each opens as a run of its own that can be undone", async ({
-  still: page,
-}) => {
+test("the gallery offers every lesson, and each opens as a run of its own that can be undone", {
+  tag: "@long",
+}, async ({ still: page }) => {
   await page.keyboard.press("l");
   const gallery = page.getByRole("dialog", { name: "Lessons" });
   await expect(gallery.getByRole("listitem")).toHaveCount(46);

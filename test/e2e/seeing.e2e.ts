@@ -33,9 +33,9 @@ async function cutTheLeaderOff(page: Page): Promise<void> {
   await cutNetwork(page, "Leader and its shops");
 }
 
-test("a write behind the wall: the others miss it, and the recall says so, then and looking back", async ({
-  still: page,
-}) => {
+test("a write behind the wall: the others miss it, and the recall says so, then and looking back", {
+  tag: "@long",
+}, async ({ still: page }) => {
   await cutTheLeaderOff(page);
   await expect(wall(page)).toBeVisible();
   await standAt(page, 5.01);

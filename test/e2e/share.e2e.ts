@@ -83,7 +83,7 @@ test("a link opens at the very moment, with the same run hash, in another browse
   await expect(elsewhere).not.toHaveURL(/#/);
 });
 
-test("a reload finds the run again, where it stood", async ({ still: page }) => {
+test("a reload finds the run again, where it stood", { tag: "@long" }, async ({ still: page }) => {
   const victim = await makeHistory(page);
   await standing(page);
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();

@@ -76,9 +76,9 @@ test("five replicas are another run; undo brings the old one back to the bit", {
   await expect(replicas(page)).toHaveCount(5);
 });
 
-test("goes back over a crash, sees the dead replica alive, branches there, and switches back", async ({
-  still: page,
-}) => {
+test("goes back over a crash, sees the dead replica alive, branches there, and switches back", {
+  tag: "@long",
+}, async ({ still: page }) => {
   await standAt(page, 5.5);
   await expect(leader(page)).toHaveCount(1);
   const { name } = await told(leader(page).first());

@@ -54,7 +54,7 @@ describe("the acceptance suite", () => {
 
   // Every commit writes these histories in line and behind a channel, and compares hashes in workers by other tests of the suite.
   describeSession("in workers", subject, histories.slice(0, cases(histories.length, 0)));
-  itFollowsChanges(subject, cases(30, 3));
+  itFollowsChanges(subject, cases(30, 1));
 });
 
 async function aPage(): Promise<PageSession> {

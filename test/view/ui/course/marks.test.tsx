@@ -11,6 +11,7 @@ import { lookOf } from "../../../../src/view/ui/course/CoursePins.tsx";
 import type { ChapterLesson } from "../../../../src/view/ui/course/chapters.ts";
 import { searchIn } from "../../../../src/view/ui/course/reveal.ts";
 import { Stage } from "../../../../src/view/ui/stage/Stage.tsx";
+import { everyCase } from "../../../support/cases.ts";
 import { lessonNamed, lessonStops } from "../../../support/lessonStops.ts";
 import { beOnDesk } from "../../../support/phone.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
@@ -87,7 +88,10 @@ async function marksOfCluster(lesson: ChapterLesson) {
   return found;
 }
 
-it.each(chapterNames.filter((name) => !thirdPart.includes(name)))(
+/** Every commit tries a chapter of each kind: with a ring, a search, a map, peers, and changes of members. */
+const WITH_EVERY_COMMIT = ["who-leads", "just-saved", "what-is-an-embedding", "deleted-shoe", "never-starts"];
+
+it.each(everyCase ? chapterNames.filter((name) => !thirdPart.includes(name)) : WITH_EVERY_COMMIT)(
   "%s marks its answer, and not before",
   async (name) => {
     const questions = await marksOfCluster(lessonNamed(name));
