@@ -3,6 +3,7 @@ import { MAX_REPLICAS, replicaIds } from "../../base/ids.ts";
 import { LIMITS } from "../../model/protocol/limits.ts";
 import { partsOf } from "../../model/protocol/settings.ts";
 import { machineName, shardName, shardNamed } from "../../model/protocol/shards.ts";
+import { NOT_IN_STORES } from "../../model/shards/orders.ts";
 import type { ActionFile, ActionOf } from "./actionSchema.ts";
 import { clientCountOf, defaultQuorum, replicaCountOf } from "./defaults.ts";
 import { durationOf, durationText } from "./duration.ts";
@@ -313,7 +314,10 @@ function verbProblem(cast: Cast, path: Path, action: ActionFile): Problem {
   }
 }
 
-function shardProblem({ shards }: ScenarioFile, path: Path, { shard }: ActionFile): Problem {
+function shardProblem({ shards }: ScenarioFile, path: Path, { shard, do: verb }: ActionFile): Problem {
+  // The verb is checked before the names, since no name would make such an action right.
+  const refusal = shards && NOT_IN_STORES.get(verb === "setMembers" ? "changeMembers" : verb);
+  if (refusal !== undefined) return problemAt(path, refusal.replace(/\.$/, ""));
   if (shard === undefined) return undefined;
   if (shards === undefined) return problemAt([...path, "shard"], `is for a scenario with "shards"`, shard);
   const { count } = shardsOfFile(shards);

@@ -28,6 +28,8 @@ function inputsWith(seed: number): RunInputs {
   };
 }
 
+const inStore = (action: object) => ({ shards: {}, actions: [{ at: "1s", ...action }] });
+
 describe("a store of shards", () => {
   it.each([1, 2, 3, 4, 5].slice(0, cases(5, 2)))(
     "comes back from its file and from its link as it was, seed %i",
@@ -134,6 +136,12 @@ describe("a store of shards", () => {
     [{ shards: {}, actions: [{ at: "1s", do: "promote", machine: "m1" }] }, "this is for one copy: name its shard"],
     [{ shards: {}, actions: [{ ...crash, replica: "r1", shard: "A" }] }, "this is for machines, and names no shard"],
     [{ shards: {}, require: [{ "replicas.r1.lagSeconds": { most: 1 } }] }, "the nearest is replicas.A.r1.lagSeconds"],
+    [inStore({ do: "addReplica", shard: "A" }), 'Set that, or spread the copies with "addMachine"'],
+    [inStore({ do: "removeReplica", shard: "A", replica: "r2" }), 'empty a machine with "removeMachine"'],
+    [inStore({ do: "setMembers", shard: "A", voters: ["r1", "r9"] }), 'as many copies as "cluster.replicas" says'],
+    [inStore({ do: "replaceReplica", replica: "r2" }), 'replaces lost copies itself: set "shards.healAfter"'],
+    [inStore({ do: "forceNewCluster", machine: "m2" }), 'Give one of its machines a "restart"'],
+    [inStore({ do: "restartAll", shard: "A" }), "this is for machines, and names no shard"],
     [{ shards: {}, actions: [{ at: "1s", do: "reembed" }] }, "cannot change its embedding model yet"],
     [{ shards: {}, actions: [{ at: "1s", do: "gameDay", fault: "crash" }] }, "has no game day yet"],
     [{ shards: {}, cluster: { regions: [{ name: "east", replicas: ["r1"] }] } }, 'its machines have "zones"'],
