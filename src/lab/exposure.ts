@@ -1,5 +1,6 @@
 /** Measures for how long the shards of a store had fewer copies than they should, and how near they were to a stop. */
 import { between, later, type Micros, micros, toSeconds, ZERO } from "../base/units.ts";
+import { membersNow } from "../model/cluster/group.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import type { Strength } from "../model/protocol/healing.ts";
 import { strengthOf } from "../model/shards/strength.ts";
@@ -9,7 +10,7 @@ import type { Report } from "./promised.ts";
 interface Span extends Strength {
   readonly from: Micros;
   readonly to: Micros;
-  /** Number of copies that run, together or not. */
+  /** Number of voters that run, together or not. A new copy that still learns, or a removed one, is none. */
   readonly running: number;
 }
 
@@ -44,7 +45,8 @@ export class Exposure {
     const from = this.#changedAt;
     if (from === undefined) return;
     this.#changedAt = undefined;
-    const running = this.#state.members.filter(({ alive }) => alive).length;
+    const { voters } = membersNow(this.#state);
+    const running = this.#state.members.filter(({ id, alive }) => alive && voters.includes(id)).length;
     this.#changes.push({ ...strengthOf(this.#state), running, from });
   }
 }

@@ -41,6 +41,19 @@ describe("six shards on six machines: one dies, and another 35 s later", () => {
   });
 });
 
+describe("the time on the last copy", () => {
+  it("does not count a new copy that is still empty", () => {
+    const actions = [
+      { at: "0s", do: "link", from: "m1", to: "m4", latency: { constant: "2s" } },
+      { at: "100ms", do: "crash", machine: "m3" },
+      { at: "1s", do: "crash", machine: "m2" },
+    ];
+    const parts = { shards: { count: 1, machines: 4, healAfter: "500ms" }, cluster: { leader: "r1" }, actions };
+    const { healing, exposure } = runScenario(scenarioOf({ ...file, ...parts, until: "1500ms" })).report;
+    expect([healing?.begun, healing?.rebuilt, exposure?.lastCopySeconds]).toEqual([1, 0, 0.5]);
+  });
+});
+
 describe("a zone that goes dark and comes back", () => {
   it("has the same history behind channels, and its new copies in the trace", async () => {
     const scenario = scenarioOf({
