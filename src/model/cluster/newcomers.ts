@@ -5,7 +5,7 @@ import { linkKey, replaceCuts } from "../network/network.ts";
 import type { RunConfig } from "../protocol/config.ts";
 import { BLANK_SNAPSHOT } from "./disk.ts";
 import { reportWorld } from "./facts.ts";
-import { membersNow } from "./group.ts";
+import { membersNow, remainingIn } from "./group.ts";
 import { worldOf } from "./kinds.ts";
 import { type ClusterState, newMember } from "./state.ts";
 import { liveLeader } from "./world.ts";
@@ -51,10 +51,10 @@ function link(state: ClusterState, id: ReplicaId): void {
 export function addNewcomer(state: ClusterState, beside = inSmallestRegion(state)): ReplicaId {
   const id = replicaId(state.members.length + 1);
   link(state, id);
-  state.members = [
-    ...state.members,
-    newMember(id, worldOf(state.config.cluster).firstDisk(BLANK_SNAPSHOT, state.config.cluster)),
-  ];
+  const { cluster } = state.config;
+  const elders = remainingIn(state).map((member) => member.id);
+  const disk = worldOf(cluster).firstDisk(BLANK_SNAPSHOT, cluster);
+  state.members = [...state.members, newMember(id, disk, state.now, elders)];
   if (beside !== undefined) state.config = placedBeside(state.config, id, beside);
   reportWorld(state, state.now, { kind: "replicaAdded", replicaId: id });
   return id;

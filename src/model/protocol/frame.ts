@@ -14,7 +14,15 @@ import type { Members, Membership, Order } from "./members.ts";
 import type { MessageShape } from "./messages.ts";
 import type { AskedSearch, Receipt } from "./receipt.ts";
 import type { IndexProgress } from "./searchIndex.ts";
-import type { CopyMove, MachineId, MergedAnswer, MoveNews, ShardsConfig, StoreService } from "./shards.ts";
+import type {
+  CopyMove,
+  MachineId,
+  MergedAnswer,
+  MoveNews,
+  RestartPhase,
+  ShardsConfig,
+  StoreService,
+} from "./shards.ts";
 import type { ReplicaStatus } from "./step.ts";
 import type { Verdict } from "./verdict.ts";
 
@@ -104,6 +112,8 @@ export interface DiskFrame {
 export interface GroupFrame {
   readonly members: Members;
   readonly orders: readonly Order[];
+  /** For each replica that the run has had, those that were there when it was added. */
+  readonly elders?: readonly (readonly ReplicaId[])[];
 }
 
 export interface GameDayFrame {
@@ -424,7 +434,7 @@ export interface StoreFrame {
     /** The machines that are still to restart, and those whose turn it is. */
     readonly open: readonly MachineId[];
     readonly turn: readonly MachineId[];
-    readonly phase: "handsOver" | "stops" | "down" | "catchesUp";
+    readonly phase: RestartPhase;
   };
   readonly shards: readonly ShardFrame[];
   /** The results of checking all shards: for each property that of the worst one. */

@@ -248,3 +248,9 @@ export interface StoreService {
   readonly partial: number;
   readonly none: number;
 }
+
+/** The steps of a turn in a restart of all machines. "spares": every next turn would stop a shard, so none begins. */
+export type RestartPhase = "handsOver" | "stops" | "down" | "catchesUp" | "spares";
+
+/** Longest time for which a restart of all machines waits before a turn. Then it is given up. */
+export const RESTART_PATIENCE = seconds(30);

@@ -9,7 +9,7 @@ import { openWrite, readTarget, writeTargets } from "../client/state.ts";
 import { membershipOf, membersNow, remainingIn, standsBeside } from "../cluster/group.ts";
 import type { Seen } from "../cluster/observer.ts";
 import type { ClusterState } from "../cluster/state.ts";
-import type { Flight, LostFlight, Member } from "../cluster/world.ts";
+import type { Flight, Group, LostFlight, Member } from "../cluster/world.ts";
 import type {
   ClientFrame,
   CutLink,
@@ -17,6 +17,7 @@ import type {
   FlightFrame,
   Frame,
   GameDayFrame,
+  GroupFrame,
   Indexing,
   Opening,
   ReplicaFrame,
@@ -152,6 +153,10 @@ function cutsOf(state: Seen): readonly CutLink[] {
   return cuts;
 }
 
+function groupFrame(seen: Seen, { orders }: Group): GroupFrame {
+  return { members: membersNow(seen), orders, elders: seen.members.map(({ elders }) => elders) };
+}
+
 function gameDayFrame({ gameDay: { plan, nextAt, struck } }: Seen): GameDayFrame | undefined {
   return plan === undefined ? undefined : { plan, nextAt, struck };
 }
@@ -186,7 +191,7 @@ export function buildFrame(state: ClusterState, playback: Playback): Frame {
     replicas: state.members.map((member, slot) =>
       replicaFrame(state, monitor, leader, member, indices, doomed[slot] ?? []),
     ),
-    ...(state.group === undefined ? {} : { group: { members: membersNow(state), orders: state.group.orders } }),
+    ...(state.group === undefined ? {} : { group: groupFrame(state, state.group) }),
     clients: state.clients.map((client) => clientFrame(state, client, customers)),
     stripIndices: indices,
     flights: flightsOf(state, monitor, playback.playbackRate),

@@ -1,7 +1,7 @@
 /** Lag and queue depth, derived from the disks and from the last status of each replica. */
 
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
-import { between, type Micros, ZERO } from "../../base/units.ts";
+import { between, later, type Micros, ZERO } from "../../base/units.ts";
 import type { Seen } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import { liveLeader } from "../cluster/world.ts";
@@ -40,7 +40,8 @@ function knowsNoCommit({ incarnation, status, disk }: Member): boolean {
  * Age at `at` of the oldest entry of the leader's log that `member` has not applied, and the number of such entries.
  * Entries that a restarted replica has on disk count as applied for the moment until the leader tells it which are
  * committed, but not if the leader cannot reach it: it then answers searches without them for as long as the cut lasts.
- * Entries that a leader has appended since its restart count as soon as they are in its log.
+ * Entries that a leader has appended since its restart count as soon as they are in its log. A newcomer lacks nothing
+ * for longer than it exists.
  */
 export function lagOf(
   { network, now, group }: Pick<Seen, "network" | "now" | "group">,
@@ -59,7 +60,7 @@ export function lagOf(
   const entries = lastLogIndex(leader.disk) - applied;
   if (entries <= 0) return { lag: ZERO, entries: 0 };
   const oldest = entryAt(leader.disk, applied + 1) ?? leader.disk.entries[0];
-  return { lag: oldest === undefined ? ZERO : between(oldest.appendedAt, at), entries };
+  return { lag: oldest === undefined ? ZERO : between(later(oldest.appendedAt, member.addedAt), at), entries };
 }
 
 /** Number of the leader's entries that `member` has not confirmed, or lacks if a new leader has not heard from it. */

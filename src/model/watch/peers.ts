@@ -1,6 +1,6 @@
 /** The newest version of every written item on any disk, and the replicas without it, in a cluster without a leader. */
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
-import { between, type Micros, ZERO } from "../../base/units.ts";
+import { between, later, type Micros, ZERO } from "../../base/units.ts";
 import type { Seen } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import { leafOf, RANGES } from "../leaderless/tree.ts";
@@ -150,12 +150,12 @@ function sortBySince(lacking: Map<string, Micros>): void {
 /** Longest time for which a replica has lacked an item's newest version, and the number of such items. */
 export function behindBy(
   { missing }: PeersState,
-  { id }: Member,
+  { id, addedAt }: Member,
   now: Micros,
 ): { readonly lag: Micros; readonly entries: number } {
   const lacking = missing[slotOf(id)];
   const oldest = lacking?.values().next().value;
-  return { lag: oldest === undefined ? ZERO : between(oldest, now), entries: lacking?.size ?? 0 };
+  return { lag: oldest === undefined ? ZERO : between(later(oldest, addedAt), now), entries: lacking?.size ?? 0 };
 }
 
 function copiesOf({ missing, gone }: PeersState, id: string): number {

@@ -4,8 +4,8 @@
  */
 import { type Address, isClient, type ReplicaId } from "../../base/ids.ts";
 import type { PersonalCommand } from "../../model/protocol/commands.ts";
-import { MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
-import type { Frame, ReplicaFrame } from "../../model/protocol/frame.ts";
+import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
+import type { Frame, GroupFrame, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { clusterOfSize } from "../../model/protocol/inForce.ts";
 import { firstMembers, type Members, type Membership } from "../../model/protocol/members.ts";
 
@@ -40,6 +40,9 @@ export function configAtFirst({ config }: Pick<Frame, "config">): RunConfig {
   return configAmong(config, replicaCount, (id) => id <= replicaCount);
 }
 
+/** The settings of a cluster in {@link frameNow}. The colours of writers follow from `elders`. */
+export type ShownCluster = ClusterConfig & { readonly elders?: GroupFrame["elders"] };
+
 const shown = new WeakMap<object, Pick<Frame, "config" | "replicas">>();
 
 /**
@@ -56,7 +59,9 @@ export function frameNow<Part extends Pick<Frame, "config" | "replicas" | "group
     .filter(({ membership }) => membership !== "left")
     .map((replica) => ({ ...replica, status: { ...replica.status, members: replica.status.members ?? first } }));
   const isThere = (id: ReplicaId) => replicas.some(({ replicaId }) => replicaId === id);
-  const now = { replicas, config: store ? config : configAmong(config, group.members.voters.length, isThere) };
+  const among = configAmong(config, group.members.voters.length, isThere);
+  const cluster: ShownCluster = { ...among.cluster, elders: group.elders };
+  const now = { replicas, config: store ? config : { ...among, cluster } };
   shown.set(frame, now);
   return { ...frame, ...now };
 }

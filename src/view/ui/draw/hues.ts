@@ -16,7 +16,7 @@ export function hueOf(term: number): number {
 }
 
 /** The first colour from `wanted` on, in the cycle, that is not taken. */
-function freeHue(wanted: number, taken: readonly number[]): number {
+export function freeHue(wanted: number, taken: readonly number[]): number {
   for (let step = 0; step < HUES; step += 1) if (!taken.includes(hueOf(wanted + step))) return hueOf(wanted + step);
   return GREY_HUE;
 }

@@ -1,6 +1,6 @@
 // What must stay apart without colour: the outlines of cells, and whose hue is whose.
 import { describe, expect, it } from "vitest";
-import { replicaIds } from "../../../../src/base/ids.ts";
+import { replicaId, replicaIds } from "../../../../src/base/ids.ts";
 import { cellPaths, type ItemLook } from "../../../../src/view/ui/draw/itemShapes.ts";
 import { writerHue } from "../../../../src/view/ui/draw/writerHues.ts";
 import { aConfig, r1, r2, r7, r8 } from "../../../support/frames.ts";
@@ -37,6 +37,13 @@ describe("the cell of an item", () => {
 describe("the hue of a write", () => {
   it("is one of the six for a replica that joined later", () => {
     expect(replicaIds(10).map((id) => writerHue(id, aConfig(3).cluster))).toEqual([1, 2, 3, 4, 5, 6, 1, 2, 3, 4]);
+  });
+
+  it("is none that a replica had when the newcomer was added", () => {
+    // r1 and r2 stay, and the third replica is replaced again and again.
+    const elders = replicaIds(9).map((id) => (id <= 3 ? [] : [r1, r2, replicaId(id - 1)]));
+    const cluster = { ...aConfig(3).cluster, elders };
+    expect(replicaIds(9).map((id) => writerHue(id, cluster))).toEqual([1, 2, 3, 4, 5, 6, 3, 4, 3]);
   });
 
   it("is that of one replica among six, and of one region among more", () => {
