@@ -14,5 +14,6 @@ export function ignoredWords({ at, command, problem }: IgnoredAction, config: Ru
   const [action] = actionsOf([{ at, command }], config);
   const keys = ["machine", "replica", "from"].flatMap((key) => (action === undefined ? [] : Reflect.get(action, key)));
   const whose = keys.find((value) => typeof value === "string");
-  return `${action?.do}${whose === undefined ? "" : ` of ${whose}`} at ${toSeconds(at)} s was ignored: ${problem.message}`;
+  const how = problem.isLate ? "ended" : "was ignored";
+  return `${action?.do}${whose === undefined ? "" : ` of ${whose}`} at ${toSeconds(at)} s ${how}: ${problem.message}`;
 }

@@ -74,6 +74,14 @@ export const MEMBER_CLAIMS: readonly Claim[] = [
     /^The servers restart, one after another$|^Does a shop notice$|^Watch the shops$/,
     (t) => orderOf(t)?.kind === "restarts",
   ],
+  [/^The restart of all servers is held up$|^How can it go on$/, (t) => orderOf(t)?.kind === "restarts" && t.hasCut],
+  [
+    /^The restart waits until (r\d) has caught up$/,
+    (t, [, who = ""]) => {
+      const order = orderOf(t);
+      return order?.kind === "restarts" && order.stopped.at(-1) === idIn(who);
+    },
+  ],
   [
     /^The restarts are over$|^A shop could notice a pause: nobody led for [\d.]+ ms$|^No shop had to wait for an election$/,
     (t) => isGrouped(t) && orderOf(t) === undefined && t.dead === 0,

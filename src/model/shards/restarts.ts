@@ -1,15 +1,18 @@
 /** Restarts all machines of a store, one after another or zone by zone, as for a new version. */
-import { slotOf } from "../../base/ids.ts";
-import { after, type Micros } from "../../base/units.ts";
+import { type ReplicaId, slotOf } from "../../base/ids.ts";
+import { after, between, type Micros, toSeconds } from "../../base/units.ts";
 import { carryOut } from "../cluster/command.ts";
+import { reportWorld } from "../cluster/facts.ts";
 import { membersNow } from "../cluster/group.ts";
 import { AFTER_HANDOVER, hasCaughtUp } from "../cluster/operator.ts";
 import { problem } from "../cluster/problems.ts";
+import type { ClusterState } from "../cluster/state.ts";
 import { type Command, type CommandProblem, killOf } from "../protocol/commands.ts";
-import { type MachineId, zoneOf } from "../protocol/shards.ts";
+import { type MachineId, machineName, RESTART_PATIENCE, zoneOf } from "../protocol/shards.ts";
 import { leadsOf } from "./aims.ts";
 import { machineOf, reaches } from "./machines.ts";
 import type { Restarts, StoreState, WholeStore } from "./state.ts";
+import { strengthOf } from "./strength.ts";
 
 /** The reason why a store cannot begin or end a restart of all machines now; undefined for other commands. */
 export function restartsProblem({ restarts }: StoreState, { kind }: Command): CommandProblem | undefined {
@@ -23,18 +26,35 @@ export function orderRestarts(state: StoreState, command: Command): void {
   if (command.kind !== "restartAll") return;
   const { kind: _, ...plan } = command;
   const open = state.machines.map(({ id }) => id);
-  state.restarts = { plan, open, turn: [], phase: "catchesUp", waiting: [], targets: [], nextAt: state.now };
+  const { now } = state;
+  state.restarts = { plan, open, turn: [], phase: "catchesUp", waitsFrom: now, waiting: [], targets: [], nextAt: now };
 }
 
-/** The running machines whose turn is next. With `leaderLast`, those that lead the fewest shards. */
-function nextTurn(store: WholeStore, { plan, open }: Restarts): readonly MachineId[] {
+/** The turns that are left for running machines, the next first. With `leaderLast`, that which leads the fewest shards. */
+function turnsLeft(store: WholeStore, { plan, open }: Restarts): readonly (readonly MachineId[])[] {
   const { state } = store;
   const running = open.filter((id) => machineOf(state, id)?.isUp === true);
   const zoneAt = (id: MachineId) => (plan.byZone ? zoneOf(state.config.shards, id) : undefined);
   const turns = running.map((id) => running.filter((one) => one === id || zoneAt(id)?.machines.includes(one)));
   const leads = leadsOf(store);
   const led = (turn: readonly MachineId[]) => leads.filter((lead) => lead !== undefined && turn.includes(lead)).length;
-  return (plan.leaderLast ? turns.toSorted((a, b) => led(a) - led(b)) : turns)[0] ?? [];
+  return plan.leaderLast ? turns.toSorted((a, b) => led(a) - led(b)) : turns;
+}
+
+function votersOn(state: StoreState, cluster: ClusterState, shard: number, turn: readonly MachineId[]): ReplicaId[] {
+  return membersNow(cluster).voters.filter((id) => turn.some((one) => one === state.table[shard]?.[slotOf(id)]));
+}
+
+/**
+ * True if a shard would have too few copies during this turn while others of them are away. A shard that stops with all
+ * its other copies there, such as one with a single copy, gains nothing by waiting.
+ */
+function wouldStopShard({ state, clusters }: WholeStore, turn: readonly MachineId[]): boolean {
+  return clusters.some((cluster, shard) => {
+    const stopped = votersOn(state, cluster, shard, turn);
+    const { together, needed, voters } = strengthOf(cluster, stopped);
+    return stopped.length > 0 && together < needed && together < voters - stopped.length;
+  });
 }
 
 /** Makes the leaders on the machines of this turn hand over, if possible to restarted machines. Returns true if any does. */
@@ -59,7 +79,7 @@ function handOver(store: WholeStore, { turn, open }: Restarts): boolean {
 /** True once every voter on the machines of this turn has caught up. */
 function haveCaughtUp({ state, clusters }: WholeStore, { turn, targets }: Restarts): boolean {
   const behind = clusters.filter((cluster, shard) => {
-    const own = membersNow(cluster).voters.filter((id) => turn.some((one) => one === state.table[shard]?.[slotOf(id)]));
+    const own = votersOn(state, cluster, shard, turn);
     const work = targets[shard] ?? { target: undefined };
     targets[shard] = work;
     return !own.every((id) => hasCaughtUp(cluster, work, id));
@@ -67,20 +87,45 @@ function haveCaughtUp({ state, clusters }: WholeStore, { turn, targets }: Restar
   return behind.length === 0;
 }
 
+/** Ends a restart that has waited too long, and reports the machines that it leaves out. */
+function abandon({ state, clusters, onIgnored }: WholeStore, { plan, open, turn, phase }: Restarts): void {
+  state.restarts = undefined;
+  const names = (machines: readonly MachineId[]) => machines.map(machineName).join(", ");
+  const why = phase === "spares" ? "A further turn would stop a shard" : `${names(turn)} did not catch up`;
+  const ended = `The restart is given up after ${toSeconds(RESTART_PATIENCE)} s without a turn for ${names(open)}`;
+  const late = { ...problem("caughtUp", `${why}. ${ended}.`), isLate: true } as const;
+  const told = { command: { kind: "restartAll", ...plan }, problem: late } as const;
+  onIgnored?.(told.command, told.problem);
+  for (const cluster of clusters) reportWorld(cluster, state.now, { kind: "commandIgnored", ...told });
+}
+
+/** Begins the next turn unless the restart has to wait, and returns the instant of the next step. */
+function beginTurn(store: WholeStore, restarts: Restarts): Micros {
+  const { state } = store;
+  const { plan, open } = restarts;
+  const { now } = state;
+  const turns = turnsLeft(store, restarts);
+  if (turns.length === 0) {
+    state.restarts = undefined;
+    return now;
+  }
+  const isBehind = plan.caughtUp && !haveCaughtUp(store, restarts);
+  const turn = isBehind ? undefined : turns.find((one) => !plan.caughtUp || !wouldStopShard(store, one));
+  if (turn === undefined) {
+    if (!isBehind) Object.assign(restarts, { phase: "spares", turn: [] });
+    if (between(restarts.waitsFrom, now) >= RESTART_PATIENCE) abandon(store, restarts);
+    return after(now, state.config.cluster.heartbeatInterval);
+  }
+  Object.assign(restarts, { phase: "handsOver", turn, open: open.filter((id) => !turn.includes(id)), targets: [] });
+  return plan.handOver && handOver(store, restarts) ? after(now, AFTER_HANDOVER) : now;
+}
+
 /** Goes to the next phase if this one is over, and returns the instant of the next step. */
 function advance(store: WholeStore, restarts: Restarts): Micros {
-  const { state } = store;
   const { plan, phase, turn } = restarts;
-  const { now } = state;
-  if (phase === "catchesUp") {
-    const waits = plan.caughtUp && restarts.open.length > 0 && !haveCaughtUp(store, restarts);
-    if (waits) return after(now, state.config.cluster.heartbeatInterval);
-    const next = nextTurn(store, restarts);
-    if (next.length === 0) state.restarts = undefined;
-    const open = restarts.open.filter((id) => !next.includes(id));
-    Object.assign(restarts, { phase: "handsOver", turn: next, open, targets: [] });
-    return plan.handOver && handOver(store, restarts) ? after(now, AFTER_HANDOVER) : now;
-  }
+  const { now } = store.state;
+  if (phase === "catchesUp" || phase === "spares") return beginTurn(store, restarts);
+  restarts.waitsFrom = now;
   restarts.phase = phase === "handsOver" ? "stops" : phase === "stops" ? "down" : "catchesUp";
   if (phase === "stops") return after(now, plan.lasts);
   restarts.waiting = turn.map((replicaId) => (phase === "down" ? { kind: "restart", replicaId } : killOf(replicaId)));

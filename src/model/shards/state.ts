@@ -8,7 +8,7 @@ import { type ClusterState, catalogueOf } from "../cluster/state.ts";
 import type { Lifecycle } from "../cluster/world.ts";
 import type { Link } from "../network/link.ts";
 import { networkWithoutLinks } from "../network/network.ts";
-import type { Command, TimedCommand } from "../protocol/commands.ts";
+import type { Command, CommandProblem, TimedCommand } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import type { Rebuild, RebuildNews } from "../protocol/healing.ts";
@@ -20,6 +20,7 @@ import {
   type MergedAnswer,
   type MoveNews,
   type MovePhase,
+  type RestartPhase,
   type StoreService,
 } from "../protocol/shards.ts";
 import { type Homes, shardOfItem } from "./items.ts";
@@ -89,7 +90,9 @@ export interface Restarts {
   /** The machines that are still to restart, and those whose turn it is. */
   open: readonly MachineId[];
   turn: readonly MachineId[];
-  phase: "handsOver" | "stops" | "down" | "catchesUp";
+  phase: RestartPhase;
+  /** Instant at which the restart began or took its last step. Its patience counts from there. */
+  waitsFrom: Micros;
   /** The commands of this phase that are still to be given. */
   waiting: readonly Command[];
   /** For each shard, the index up to which its restarted copies have to apply their logs. */
@@ -139,6 +142,8 @@ export interface WholeStore {
   readonly onMove?: ((news: MoveNews) => void) | undefined;
   /** Called with every event of a lost copy's replacement. */
   readonly onRebuild?: ((news: RebuildNews) => void) | undefined;
+  /** Called with a command that the store does not carry out, or not to its end, and the reason. */
+  readonly onIgnored?: ((command: Command, problem: CommandProblem) => void) | undefined;
 }
 
 /** Orders to start and stop copies of one shard. The code that runs the copies carries them out. */

@@ -209,7 +209,7 @@ function worldSentence(event: ClusterEvent, fact: WorldEvent, context: WordConte
     case "cutEnded":
       return "One cut of the network is over, others last";
     case "commandIgnored":
-      return `Nothing changed: ${fact.problem.message}`;
+      return `${fact.problem.isLate ? "" : "Nothing changed: "}${fact.problem.message}`;
     case "stepLeftOut":
       return leftOutSentence(fact.command, fact.holds);
     case "verdictBroken":

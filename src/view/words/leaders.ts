@@ -8,6 +8,7 @@ import { wholeClusterStory } from "./calm.ts";
 import { lossStory } from "./lossStory.ts";
 import { canWin, whoAsks } from "./noLeader.ts";
 import { isCut } from "./past.ts";
+import { remedyFor } from "./remedy.ts";
 import { awaited, awaitedChange, OTHERS_SAVE, type StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
 import { canSave, copiesOf, isAwake, neededBy, reachOf, type Situation } from "./situation.ts";
@@ -141,7 +142,11 @@ export function leaderCutOff(scene: StoryScene, leader: ReplicaSummary): Story {
     return { sentence, reason: `The cut works one way only: others hear ${who}, and it does not hear them.`, ...back };
   }
   if (!beyond.some((replica) => canWin(situation, replica))) {
-    return { sentence, reason: "The others are too few to choose a new leader.", ...back };
+    const reason = "The others are too few to choose a new leader.";
+    // With servers that are down, the leader may be cut off from a single one: then it is not the one that comes back.
+    const isShort = situation.dead.length > 0 && !canSave(situation, leader);
+    const step = isShort ? remedyFor(situation, (after) => canSave(after, leader)) : undefined;
+    return { sentence, reason, ...(step === undefined ? back : { question: "How can the shops save again?", step }) };
   }
   return {
     sentence,

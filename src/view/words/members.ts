@@ -18,7 +18,7 @@ import type { ReplicaSummary } from "../store/runFacts.ts";
 import { removalWaitsFor } from "./memberCost.ts";
 import { awaited, hurryingOver, type StoryScene } from "./scene.ts";
 import type { Next, Step, Story } from "./shape.ts";
-import { canSave, isAwake } from "./situation.ts";
+import { canSave, isAwake, reachOf } from "./situation.ts";
 import { callingOff, goingOnAlone, healing, removing, resuming, starting } from "./steps.ts";
 import { answerShare, fittingSentence, isOrAre, mustAnswer, namesOf, numberWord } from "./wording.ts";
 
@@ -66,10 +66,26 @@ function takingBack({ orders: [order], members }: GroupFrame): Pick<Story, "more
   return order !== undefined && isOpen ? { more: callingOff(order.number) } : {};
 }
 
-function restarting(scene: StoryScene, group: GroupFrame, { stopped }: RestartOrder): Story | undefined {
-  const { facts, situation } = scene;
-  const others = situation.facts.replicas.filter(({ replicaId }) => replicaId !== stopped.at(-1));
-  if (facts.cuts.length > 0 || !others.every(isAwake)) return undefined;
+function restarting(scene: StoryScene, group: GroupFrame, { stopped, plan }: RestartOrder): Story | undefined {
+  const { facts, situation, losses } = scene;
+  const { replicas } = situation.facts;
+  const last = replicas.find(({ replicaId }) => replicaId === stopped.at(-1));
+  if (!replicas.every((one) => one === last || isAwake(one))) return undefined;
+  if (facts.cuts.length > 0) {
+    const [leader, rival] = situation.leaders;
+    if (leader === undefined || rival !== undefined || !canSave(situation, leader) || losses.doomed > 0)
+      return undefined;
+    if (plan.caughtUp && last?.alive === true && !reachOf(situation, leader).includes(last.replicaId)) {
+      const who = nameOf(last.replicaId);
+      return {
+        sentence: "The restart of all servers is held up.",
+        reason: `${who} is cut off. The restart waits until ${who} has caught up.`,
+        ...takingBack(group),
+        question: "How can it go on?",
+        step: healing(),
+      };
+    }
+  }
   const [down] = situation.dead;
   return {
     sentence: "The servers restart, one after another.",

@@ -132,7 +132,7 @@ export interface Death {
   readonly zone: string | undefined;
   /** The effect on each shard, by the number of the shard. */
   readonly fates: readonly ShardFate[];
-  /** For each other running machine: the shards in which no shop could save if both machines were dead. */
+  /** For each other running machine: the shards that would stop if both died. Those that have stopped do not count. */
   readonly seconds: readonly { readonly machine: MachineId; readonly stopped: readonly number[] }[];
   /** Number of all pairs of running machines, and of those pairs whose death would stop some shard. */
   readonly pairs: { readonly all: number; readonly bad: number };
@@ -156,10 +156,11 @@ export function deathOf(store: StoreFrame, cluster: ClusterConfig, supposed: Sup
     .filter(({ isUp, shards }) => isUp && shards.length > 0)
     .map(({ id }) => id);
   if (machine === undefined || !up.includes(machine)) return undefined;
+  const already = stoppedIn(fatesWithout(store, cluster, []));
+  const stoppedBy = (pair: readonly MachineId[]) =>
+    stoppedIn(fatesWithout(store, cluster, pair)).filter((shard) => !already.includes(shard));
   const pairs = up.flatMap((one, at) =>
-    up
-      .slice(at + 1)
-      .map((other) => ({ pair: [one, other], stopped: stoppedIn(fatesWithout(store, cluster, [one, other])) })),
+    up.slice(at + 1).map((other) => ({ pair: [one, other], stopped: stoppedBy([one, other]) })),
   );
   return {
     machines: [machine],

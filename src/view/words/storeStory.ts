@@ -214,12 +214,13 @@ function shardStory({ store, config }: Pick<StoreFacts, "store" | "config">): St
   const places = copies.flatMap(({ machine, membership }, slot) =>
     machine && membership !== "removed" ? `r${slot + 1} on ${machineName(machine)}` : [],
   );
-  return {
+  const story: Story = {
     sentence: KINDS[kindOfCluster(config.cluster)].shard(name, leader),
     reason: places.length > 6 ? `It has ${places.length} copies.` : `Its copies are ${list(places)}.`,
     question: "What do the other shards do?",
     step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
   };
+  return withRestarts(story, store.restarts);
 }
 
 /** The story for the part of the store that the page shows: all shards, or a single one. */

@@ -1,7 +1,11 @@
 // All machines of a store restart, one after another or zone by zone, and its shards go on saving.
 import { describe, expect, it } from "vitest";
+import { replicaId as m } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
+import type { Command } from "../../../src/model/protocol/commands.ts";
+import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
 import type { RestartPlan } from "../../../src/model/protocol/members.ts";
+import { StoreRun } from "../../../src/model/shards/storeRun.ts";
 import { strengthOf } from "../../../src/model/shards/strength.ts";
 import { faultsOfMended, zonesOf } from "../../support/healingStores.ts";
 import { storeConfig, watchedStore } from "../../support/stores.ts";
@@ -44,6 +48,43 @@ describe("a restart of all machines", () => {
     const { down, fewest, unled } = restarted({ byZone: true, handOver: false });
     expect([down, fewest]).toEqual([["1+2", "3+4", "5+6"], 2]);
     expect(unled).toBeGreaterThan(0);
+  });
+
+  /** One shard on three machines, with slow heartbeats, whose restart is ordered after `fault`. */
+  function orderedAfter(fault: Command) {
+    const cluster = { heartbeatInterval: millis(500), electionTimeout: { min: seconds(2), max: seconds(3) } };
+    const parts = {
+      cluster: { ...DEFAULT_CLUSTER, ...cluster, initialLeader: m(1) },
+      workload: { writesPerSecond: 0, searchesPerSecond: 0 },
+    };
+    const run = new StoreRun(storeConfig(1, { count: 1, machines: 3 }, parts), tinyDataset);
+    const told: string[] = [];
+    run.store.onIgnored = (_, { message }) => told.push(message);
+    run.runUntil(seconds(1));
+    run.command(fault);
+    run.command({ kind: "restartAll", ...CAREFUL });
+    const starts = () => run.store.clusters[0]?.members.map(({ incarnation }) => incarnation);
+    return { run, told, starts };
+  }
+
+  it("takes no majority: it waits for a machine that is down, and goes on when that is back", () => {
+    const { run, told, starts } = orderedAfter({ kind: "crash", replicaId: m(3) });
+    run.runUntil(seconds(5));
+    expect([run.store.state.restarts?.phase, starts()]).toEqual(["spares", [1, 1, 1]]);
+    run.command({ kind: "restart", replicaId: m(3) });
+    run.runUntil(seconds(20));
+    expect([run.store.state.restarts, starts(), told]).toEqual([undefined, [2, 2, 3], []]);
+  });
+
+  it.each([
+    ["crash", "A further turn would stop a shard. The restart is given up after 30 s without a turn for m1, m2, m3."],
+    ["isolate", "m3 did not catch up. The restart is given up after 30 s without a turn for m1, m2."],
+  ] as const)("is given up when a machine stays away after a %s", (kind, sentence) => {
+    const { run, told } = orderedAfter({ kind, replicaId: m(3) });
+    run.runUntil(seconds(30));
+    expect(told).toEqual([]);
+    run.runUntil(seconds(33));
+    expect([run.store.state.restarts, told]).toEqual([undefined, [sentence]]);
   });
 
   it("ends with the machine that is down when it is taken back", () => {

@@ -83,8 +83,9 @@ it("without a leader, the story of a removal names the server that it waits for"
 });
 
 describe("the story after an order", () => {
-  function storyAfter(command: Command, time: Micros, cluster: Partial<ClusterConfig> = {}) {
+  function storyAfter(command: Command, time: Micros, cluster: Partial<ClusterConfig> = {}, fault?: Command) {
     const run = monitored(new InlineRun(groupConfig({ cluster, workload: { writesPerSecond: 2 } }), tinyDataset));
+    if (fault !== undefined) run.command(fault);
     run.runFor(seconds(1));
     run.command(command);
     run.runFor(time);
@@ -105,6 +106,19 @@ describe("the story after an order", () => {
     );
     expect(storyAfter(all, seconds(5), { mode: "synchronous" }).reason).toMatch(/every server is needed/);
     expect(storyAfter(all, seconds(5), PEERS).reason).toBe("No shop had to wait for an election.");
+  });
+
+  it("says that a restart of all waits for a server that is cut off, and offers the way on", () => {
+    const all: Command = { kind: "restartAll", lasts: millis(200), caughtUp: true, leaderLast: true, handOver: true };
+    const cut: Command = { kind: "isolate", replicaId: r2 };
+    expect(storyAfter(all, millis(100), {}, cut).reason).toBe("r2 is down for its turn.");
+    expect(storyAfter(all, seconds(1), {}, cut)).toMatchObject({
+      reason: "r2 is cut off. The restart waits until r2 has caught up.",
+      question: "How can it go on?",
+      step: { label: "Heal the network" },
+    });
+    const { question, step } = storyAfter(all, millis(100), {}, { kind: "isolate", replicaId: r3 });
+    expect([question, step?.label]).toEqual(["How can the shops save again?", "Heal the network"]);
   });
 
   it("says why the others vote after the removal of the leader", () => {

@@ -52,7 +52,7 @@ describe("a store that heals", () => {
     const { table, user } = await shown({ healAfter: seconds(wait) });
     await user.click(table.getByRole("button", { name: /^m2/ }));
     const entry = await screen.findByRole("menuitem", { name: /^Restart all/ });
-    expect(entry.textContent?.includes("A machine is away. The restart may stop saves.")).toBe(warns);
+    expect(entry.textContent?.includes("A machine is away. The restart may have to wait for it.")).toBe(warns);
   });
 
   it("shows beforehand what a dark zone stops, and kills its machines from its menu", async () => {

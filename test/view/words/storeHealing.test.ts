@@ -6,11 +6,14 @@ import { after, seconds } from "../../../src/base/units.ts";
 import { membersNow } from "../../../src/model/cluster/group.ts";
 import { type ShardsConfig, shardName } from "../../../src/model/protocol/shards.ts";
 import type { StoreRun } from "../../../src/model/shards/storeRun.ts";
+import { metricsOf } from "../../../src/view/store/exportSeries.ts";
 import type { Supposed } from "../../../src/view/store/interfaceState.ts";
+import { noFacts } from "../../../src/view/store/runFacts.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { healingReason, mendingAfter } from "../../../src/view/words/storeHealing.ts";
 import { machinePlanOf } from "../../../src/view/words/storePlan.ts";
-import { storeStory } from "../../../src/view/words/storeStory.ts";
+import { deathOf } from "../../../src/view/words/storeScene.ts";
+import { storeStory, storyInStore } from "../../../src/view/words/storeStory.ts";
 import { cases } from "../../support/cases.ts";
 import { troubledStore, zonesOf } from "../../support/healingStores.ts";
 import { pictureOfStore, storeConfig, watchedStore } from "../../support/stores.ts";
@@ -55,6 +58,27 @@ describe("the story of a store that heals", () => {
     kill(run, [], 1.5);
     expect(seen(run).story.more).toBeUndefined();
     expect(seen(run).story.reason).toBe("Every shard has all its copies. Three copies were made anew.");
+  });
+
+  it("counts no pair of machines for shards that have stopped already", () => {
+    const run = healing({ healAfter: seconds(60) });
+    kill(run, [1, 2], 0.7);
+    const { store, config } = seen(run);
+    const death = deathOf(store, config.cluster, { what: "dies", machine: m(4) });
+    // A and F have stopped. C on m3 to m5 and D on m4 to m6 are whole; B needs m3 and m4, and E needs m5 and m6.
+    expect(death?.seconds.map(({ stopped }) => stopped.map(shardName).join(""))).toEqual(["BC", "BCDE", "BDE"]);
+  });
+
+  it("has series for the shards that lack a copy, those that have stopped, and the new copies", () => {
+    const run = healing();
+    const series = () =>
+      metricsOf({ ...noFacts(), store: seen(run).store }, [])
+        .filter(({ name }) => /^shards_|rebuilt/.test(name))
+        .map(({ name, values }) => `${name} ${values[0]?.value}`);
+    kill(run, [1, 2], 0.2);
+    expect(series()).toEqual(["shards_underreplicated 4", "shards_unavailable 2", "replicas_rebuilt_total 0"]);
+    kill(run, [], 2);
+    expect(series()).toEqual(["shards_underreplicated 2", "shards_unavailable 2", "replicas_rebuilt_total 2"]);
   });
 
   it("asks for a machine where there is no room, and shows beforehand what that takes", () => {
@@ -138,6 +162,9 @@ describe("the story of a restart of all machines", () => {
     expect(said).toMatch(/^The machines restart in turns\. (m\d) is down\. The restart has come to \1\.$/);
     expect(story.more).toEqual({ label: "Call off", action: CALL_OFF });
     expect(styleFaults(story)).toEqual([]);
+    const opened = storyInStore({ ...createViewStore().getState(), ...seen(run), shard: 0 });
+    expect(opened).toMatchObject({ sentence: expect.stringMatching(/^Shard A/), more: { action: CALL_OFF } });
+    expect(opened?.note).toMatch(/^The restart has come to m\d\.$/);
     run.command({ kind: "cancelOrder" });
     expect(seen(run).story.reason).toContain("The restart ends with");
     expect(seen(run).story.more).toBeUndefined();
@@ -161,11 +188,11 @@ describe("the story of a restart of all machines", () => {
 
   it("says that it waits while shards have no majority, and can be called off then", () => {
     const run = healing();
-    kill(run, [1, 2], 3);
+    kill(run, [1, 2], 0.7);
     run.command(RESTART);
-    kill(run, [], 10);
+    kill(run, [], 0.2);
     const { story } = seen(run);
-    expect(story.note).toMatch(/The restart waits until m\d has caught up\.$/);
+    expect(story.note).toMatch(/The restart waits: a further turn would stop a shard\.$/);
     expect(story.more?.action).toEqual(CALL_OFF);
     expect(styleFaults(story)).toEqual([]);
     run.command({ kind: "cancelOrder" });

@@ -1,10 +1,12 @@
 /** Menu entries for a machine or a zone in a store of shards. Its faults affect every copy on it. */
 import type { Command } from "../../../model/protocol/commands.ts";
 import type { StoreFrame } from "../../../model/protocol/frame.ts";
+import type { MachineId } from "../../../model/protocol/shards.ts";
 import { RESTART_ALL } from "../../page/memberEntries.ts";
 import { takeStep } from "../../page/steps.ts";
 import { whyNotCompared } from "../../store/course.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
+import { hasVote } from "../../store/roster.ts";
 import { type MachineSummary, machinesIn, machinesOf, runningIn, storeSides } from "../../store/wholeStore.ts";
 import type { AppServices } from "../appContext.ts";
 import { givingCommands, type MenuEntry, type MenuGroup } from "../stage/menuEntry.ts";
@@ -22,12 +24,25 @@ export function supposing(supposed: Supposed | undefined): (services: AppService
   };
 }
 
-/** The warning for a restart of all machines while a machine with copies is away; undefined otherwise. */
-export function restartWarning(store: StoreFrame): string | undefined {
+/** True if a shard cannot save while these machines are down, even with all others there. */
+function needsOneOf({ shards }: StoreFrame, turn: readonly MachineId[]): boolean {
+  return shards.some(({ copies, strength: { voters, needed } }) => {
+    const stopped = copies.filter((copy) => hasVote(copy) && turn.some((id) => id === copy.machine));
+    return voters - stopped.length < needed;
+  });
+}
+
+/** The warning for a restart in these turns, by default one for each machine; undefined if it goes on unnoticed. */
+export function restartWarning(
+  store: StoreFrame,
+  turns = store.machines.map(({ id }): readonly MachineId[] => [id]),
+): string | undefined {
+  if (store.restarts !== undefined) return undefined;
+  if (turns.some((turn) => needsOneOf(store, turn))) return "Some shards stop saving during their turn.";
   const cutOff = storeSides(store).slice(1).flat();
   const isAway = ({ id, isUp, isPaused }: MachineSummary) => !isUp || isPaused || cutOff.includes(id);
-  const isRisky = store.restarts === undefined && machinesOf(store).some((one) => one.shards.length > 0 && isAway(one));
-  return isRisky ? "A machine is away. The restart may stop saves." : undefined;
+  const isRisky = machinesOf(store).some((one) => one.shards.length > 0 && isAway(one));
+  return isRisky ? "A machine is away. The restart may have to wait for it." : undefined;
 }
 
 interface Possible {
@@ -91,6 +106,7 @@ export function entriesOfZone(store: StoreFrame, zone: string): readonly MenuGro
   const up = runningIn(store, zone);
   const kills = up.map((replicaId) => ({ kind: "crash", replicaId }) as const);
   const restarts = all.filter((id) => !up.includes(id)).map((replicaId) => ({ kind: "restart", replicaId }) as const);
+  const zones = (store.config.zones ?? []).map(({ name }) => machinesIn(store, name).map(({ id }) => id));
   const groups = [
     [
       ...entry("kill", "Kill its machines", kills),
@@ -98,7 +114,7 @@ export function entriesOfZone(store: StoreFrame, zone: string): readonly MenuGro
       ...entry("isolate", "Cut off from all others", [{ kind: "partition", groups: [all] }]),
       ...entry("restartAll", "Restart all, zone by zone", [{ ...RESTART_ALL, byZone: true }]).map((one) => ({
         ...one,
-        note: restartWarning(store),
+        note: restartWarning(store, zones),
       })),
     ],
     up.length === 0 ? [] : [{ id: "dark", name: "What if it goes dark?", perform: supposing({ what: "dark", zone }) }],
