@@ -9,6 +9,7 @@ import {
   distanceToBox,
   distanceToSegment,
   hullOf,
+  inflated,
   isWithin,
   type Point,
   segmentMeetsBox,
@@ -37,8 +38,11 @@ function sizesFor({ isSpent }: Outsider, ring: StageSizes): readonly StageSizes[
   return forms.flatMap((form) => [...new Set(scales)].map((smaller) => stageSizes(scope, form, smaller)));
 }
 
+/** The replica whose line to an outsider must pass no client; undefined if any line will do. */
+type Feeder = StageCast["feeder"];
+
 /** The centres at which a glyph of this radius is free and outside the ring, the best first. */
-function centresFor({ near }: Outsider, reach: number, fit: StageFit): readonly Point[] {
+function centresFor({ near }: Outsider, reach: number, fit: StageFit, feeder: Feeder): readonly Point[] {
   const { field, sizes, stands, links, cards, shops } = fit;
   const ring = stands.filter(({ own }) => own === undefined);
   const hull = hullOf(ring);
@@ -46,6 +50,8 @@ function centresFor({ near }: Outsider, reach: number, fit: StageFit): readonly 
   const boxes = [...cards, ...shops.flatMap(boxesOf)];
   const lines = [...links, ...shops.map(lineOf)];
   const mate = ring.find(({ replicaId }) => replicaId === near);
+  const sender = ring.find(({ replicaId }) => replicaId === feeder);
+  const pills = shops.map(({ pill }) => inflated(pill, sizes.air));
   const corner = { x: field.x + field.width, y: field.y + field.height };
   const found: (Point & { readonly cost: number })[] = [];
   for (let x = corner.x - reach - 1; x >= field.x + reach; x -= GRID) {
@@ -58,8 +64,10 @@ function centresFor({ near }: Outsider, reach: number, fit: StageFit): readonly 
         ...lines.map((line) => distanceToSegment(at, line)),
       );
       if (nearest < reach + sizes.air || (ring.length > 2 && isWithin(hull, at))) continue;
-      // Any voter may come to lead, and its line to this place should not run under a card.
-      const hidden = ring.filter((a) => boxes.some((box) => segmentMeetsBox({ a, b: at }, box))).length / ring.length;
+      if (sender !== undefined && pills.some((pill) => segmentMeetsBox({ a: sender, b: at }, pill))) continue;
+      // Any voter may come to lead, and its line to this place should not run under a card: least of all the present one.
+      const behind = ring.filter((a) => boxes.some((box) => segmentMeetsBox({ a, b: at }, box)));
+      const hidden = behind.length / ring.length + (behind.some((a) => a === sender) ? 2 : 0);
       const toEdge = Math.min(x - field.x, corner.x - x, y - field.y, corner.y - y);
       const room = Math.min(nearest, 2 * toEdge, 2.6 * reach);
       const away = mate === undefined ? 0.1 * distance(corner, at) : distance(mate, at);
@@ -70,9 +78,9 @@ function centresFor({ near }: Outsider, reach: number, fit: StageFit): readonly 
 }
 
 /** The places with one more outsider; undefined if it has no room. */
-function withOutsider(fit: StageFit, outsider: Outsider): StageFit | undefined {
+function withOutsider(fit: StageFit, outsider: Outsider, feeder: Feeder): StageFit | undefined {
   for (const own of sizesFor(outsider, fit.sizes)) {
-    for (const { x, y } of centresFor(outsider, own.reach, fit)) {
+    for (const { x, y } of centresFor(outsider, own.reach, fit, outsider.isSpent ? undefined : feeder)) {
       const stand: Stand = { replicaId: outsider.replicaId, x: Math.round(x), y: Math.round(y), own };
       const stands = [...fit.stands, stand];
       const card = cardPlace(stand, own.card, { ...fit, stands });
@@ -83,31 +91,41 @@ function withOutsider(fit: StageFit, outsider: Outsider): StageFit | undefined {
 }
 
 /** The places with the outsiders; undefined if one that is not spent has no room. */
-function withAll(ring: StageFit, outside: readonly Outsider[]): StageFit | undefined {
+function withAll(ring: StageFit, outside: readonly Outsider[], feeder: Feeder): StageFit | undefined {
   let fit = ring;
   for (const outsider of outside) {
-    const next = withOutsider(fit, outsider);
+    const next = withOutsider(fit, outsider, feeder);
     if (next === undefined && !outsider.isSpent) return undefined;
     fit = next ?? fit;
   }
   return fit;
 }
 
-/** The places of `ring`, which has the members of `cast` on a stage of this size, and those of the outsiders. */
-export function withOutside(size: StageSize, cast: StageCast, ring: StageFit): StageFit {
+/** The places with the outsiders in the free room, or else in a strip; undefined if they have room in neither. */
+function beside(size: StageSize, cast: StageCast, ring: StageFit, feeder: Feeder): StageFit | undefined {
   const { outside = [] } = cast;
   const needed = outside.filter(({ isSpent }) => !isSpent);
-  const unmoved = withAll(ring, outside) ?? withAll(ring, needed);
+  const unmoved = withAll(ring, outside, feeder) ?? withAll(ring, needed, feeder);
   if (unmoved !== undefined) return unmoved;
   const side = size.width > 1.5 * size.height && ring.seating !== "columns" ? "width" : "height";
   for (const strip of STRIPS.filter((width) => 2 * width < size[side])) {
     const smaller = bestFit({ ...size, [side]: size[side] - strip }, cast);
     // Columns of clients stand at the edges of the whole stage.
     if (side === "width" && smaller.seating === "columns") continue;
-    const fit = withAll({ ...smaller, field: { ...smaller.field, [side]: smaller.field[side] + strip } }, needed);
+    const field = { ...smaller.field, [side]: smaller.field[side] + strip };
+    const fit = withAll({ ...smaller, field }, needed, feeder);
     if (fit !== undefined) return fit;
   }
+  return undefined;
+}
+
+/** The places of `ring`, which has the members of `cast` on a stage of this size, and those of the outsiders. */
+export function withOutside(size: StageSize, cast: StageCast, ring: StageFit): StageFit {
+  const { feeder, outside = [] } = cast;
+  // A copy that passed through a client would seem to come from it.
+  const fit = (feeder && beside(size, cast, ring, feeder)) ?? beside(size, cast, ring, undefined);
+  if (fit !== undefined) return fit;
   // More newcomers than any strip has room for take their places on the ring at once.
-  const all = [...cast.ring, ...needed.map(({ replicaId }) => replicaId)];
+  const all = [...cast.ring, ...outside.flatMap(({ replicaId, isSpent }) => (isSpent ? [] : replicaId))];
   return bestFit(size, { ...cast, ring: all.sort((a, b) => a - b) });
 }

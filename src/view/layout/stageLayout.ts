@@ -79,7 +79,7 @@ function fitOf(size: StageSize, cast: StageCast, placeOutside: typeof withOutsid
   const key = membersKey(size, cast);
   if (last?.key !== key) last = { key, fit: bestFit(size, cast) };
   if (placeOutside === undefined) return last.fit;
-  const wholeKey = `${key} ${outsideKey(cast)}`;
+  const wholeKey = `${key} ${outsideKey(cast)} ${cast.feeder}`;
   if (lastWhole?.key !== wholeKey) lastWhole = { key: wholeKey, fit: placeOutside(size, cast, last.fit) };
   return lastWhole.fit;
 }

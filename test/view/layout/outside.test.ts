@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { micros } from "../../../src/base/units.ts";
-import { hullOf, isWithin } from "../../../src/view/layout/geometry.ts";
+import { hullOf, isWithin, segmentMeetsBox } from "../../../src/view/layout/geometry.ts";
 import type { StageCast } from "../../../src/view/layout/stageCast.ts";
 import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
 import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
@@ -54,6 +54,18 @@ describe("a replica without a vote", () => {
       expect(placesOf(layout)).toEqual(placesOf(wholeLayout(LARGE, cast)));
       expect(layout.links.filter(({ to }) => to === r12).map(({ from }) => from)).toEqual([r1]);
     }
+  });
+
+  it("gets its copy on a line that passes no client, also on a phone", () => {
+    const crossed = [430, 340].flatMap((height) =>
+      [r1, r2, r3].filter((feeder) => {
+        const { replicas, clients } = wholeLayout({ width: 390, height }, { ...joined(castOf(3, 3, "plain")), feeder });
+        const [a, b] = [feeder, r12].map((id) => replicas.find(({ replicaId: own }) => own === id));
+        const line = { a: present(a, "the leader"), b: present(b, "the newcomer") };
+        return clients.some(({ pill }) => segmentMeetsBox(line, pill));
+      }),
+    );
+    expect(crossed).toEqual([]);
   });
 
   it("never moves the ring once it is removed and down", () => {

@@ -7,8 +7,8 @@ import type { LaneMark } from "../../store/viewStore.ts";
 import { show } from "../draw/svg.ts";
 import { MARK_SHAPES, MARK_WORDS } from "./markShapes.ts";
 
-/** Shortest distance between two marks, in CSS pixels. Marks that are closer together form a group. */
-const REACH = 11;
+/** Shortest distance between two marks in CSS pixels: their width and a gap. Marks that are closer form a group. */
+const REACH = 15;
 
 /** Estimated width of the widest letter in a label, in CSS pixels. */
 const LETTER = 8;
@@ -217,8 +217,10 @@ function shape(
   const word = (chief.kind === "members" && alike > 1 ? undefined : chief.label) ?? MARK_WORDS[chief.kind];
   const needed = 24 + LETTER * (word.length + count.length + 1);
   // If the word would extend beyond the end of the axis, it is on the left of its mark.
-  const isLeft = width - x < needed;
-  const hasRoom = (isLeft ? before - needed : after) > needed;
+  const isAtEnd = width - x < needed;
+  const hasRoom = (isAtEnd ? before - needed : after) > needed;
+  // A count alone stays on the right, since the mark before may have its own on the left.
+  const isLeft = isAtEnd && hasRoom;
   element
     .select(".time-mark-shape")
     .attr("d", filled ?? stroked ?? "")
