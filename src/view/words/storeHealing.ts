@@ -59,10 +59,11 @@ export function healingReason(store: StoreFrame, config: RunConfig, away: readon
     return `Every shard has all its copies.${length === 0 ? "" : ` ${made} made anew.`}`;
   }
   const brink = short.filter(({ together, needed }) => together <= needed).map(({ name }) => name);
+  const isAny = brink.length === all.length && all.length > 2;
   const danger =
     brink.length === 0
       ? `${withCapital(numberWord(short.length))} ${short.length === 1 ? "shard lacks" : "shards lack"} a copy.`
-      : `One more death can stop ${list(brink).replace(" and ", " or ")}.`;
+      : `One more death can stop ${isAny ? "any shard" : list(brink).replace(" and ", " or ")}.`;
   const hasSilent = short.some(({ together, voters }) => together < voters);
   return hasSilent || store.rebuilds.length > 0 ? `${danger} ${nextCopies(store, healAfter)}` : danger;
 }

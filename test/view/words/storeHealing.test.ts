@@ -142,7 +142,8 @@ describe("the story of a store that heals", () => {
         const [, named] = /can stop ([^.]+)\./.exec(story.reason) ?? [];
         if (named === undefined) return;
         told += 1;
-        expect(named.split(/, | or /)).toEqual(expect.arrayContaining(lacking));
+        const all = run.store.clusters.map((_, shard) => shardName(shard));
+        expect(named === "any shard" ? all : named.split(/, | or /)).toEqual(expect.arrayContaining(lacking));
       });
     }
     expect(told).toBeGreaterThan(0);

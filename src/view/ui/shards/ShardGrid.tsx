@@ -88,10 +88,11 @@ type Aside = { readonly name: string; readonly head: ReactNode } & (
   | { readonly whole: ReactNode }
 );
 
-function titled(title: string, more = ""): ReactNode {
+function titled(title: ReactNode, more = ""): ReactNode {
   return (
     <>
-      <strong className="one-line block">{title}</strong> <span className="quiet">{more}</span>
+      <strong className={more === "" ? "two-lines" : "one-line block"}>{title}</strong>{" "}
+      <span className="quiet">{more}</span>
     </>
   );
 }
@@ -104,7 +105,12 @@ function deathAside({ machines, zone, fates }: Death, mending: Mending | undefin
 
 function planAside({ config }: StoreFrame, plan: MachinePlan): Aside {
   const whole = <HowMuchMoves plan={plan} placement={config.placement} />;
-  return { name: "plan", head: titled("How much moves?", `copies of ${plan.copies}`), whole };
+  const question = (
+    <>
+      How much<span className="shards-more"> moves</span>?
+    </>
+  );
+  return { name: "plan", head: titled(question, `copies of ${plan.copies}`), whole };
 }
 
 function savesAside({ shards }: StoreFrame, asked: number): Aside {

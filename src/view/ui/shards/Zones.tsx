@@ -12,8 +12,14 @@ interface ZoneProps {
   readonly supposed: Supposed | undefined;
 }
 
+interface BracketProps extends ZoneProps {
+  readonly zone: string;
+  /** True above a single machine, where only the name has room. */
+  readonly isNarrow: boolean;
+}
+
 /** A press opens the menu of the zone. While a person considers that another zone goes dark, it considers this one. */
-function Bracket({ store, supposed, zone }: ZoneProps & { readonly zone: string }) {
+function Bracket({ store, supposed, zone, isNarrow }: BracketProps) {
   const services = useServices();
   const isSupposed = supposed?.what === "dark" && supposed.zone === zone;
   const isChoice = supposed?.what === "dark" && !isSupposed && runningIn(store, zone).length > 0;
@@ -26,7 +32,7 @@ function Bracket({ store, supposed, zone }: ZoneProps & { readonly zone: string 
       entriesIn={(now) => entriesOfZone(now, zone)}
       onChoose={isChoice ? choose : undefined}
     >
-      {zone.length > 2 ? zone : `zone ${zone}`}
+      {zone.length > 2 || isNarrow ? zone : `zone ${zone}`}
     </HeadButton>
   );
 }
@@ -48,7 +54,7 @@ export function ZoneRow({ config, machines, asides, ...bracket }: ZoneRowProps) 
       <td />
       {starts.map(({ zone, at }, place) => (
         <th key={machines[at]} scope="col" colSpan={(starts[place + 1]?.at ?? names.length) - at}>
-          <Bracket {...bracket} zone={zone} />
+          <Bracket {...bracket} zone={zone} isNarrow={names[at + 1] !== zone} />
         </th>
       ))}
       {asides.map((name) => (
