@@ -167,7 +167,14 @@ export class FakeSession implements ClusterSession {
     at: ZERO,
     known: { epoch: 1, revision: 0 },
     size: 0,
-    news: { positions: new Uint32Array(), ids: [], payloads: [], embeddings: new Float32Array(), dimension: 0 },
+    news: {
+      positions: new Uint32Array(),
+      ids: [],
+      payloads: [],
+      embeddings: new Float32Array(),
+      dimension: 0,
+      areReembedded: [],
+    },
     truth: new Uint8Array(),
     replicas: [],
   };

@@ -46,6 +46,8 @@ export interface ItemNews {
   /** The embeddings of all these items in one array, {@link dimension} numbers for each. */
   readonly embeddings: Float32Array;
   readonly dimension: number;
+  /** For each item: true if the second embedding model made its embedding. */
+  readonly areReembedded: readonly boolean[];
 }
 
 export interface ReplicaHoldings {

@@ -281,6 +281,7 @@ export class Ledger {
       payloads: items.map(({ payload }) => payload),
       embeddings,
       dimension,
+      areReembedded: items.map(({ embedding }) => embedding.model === 2),
     };
   }
 }

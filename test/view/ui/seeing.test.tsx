@@ -63,6 +63,7 @@ function someHoldings(rows: Readonly<Record<number, readonly Holding[]>>, down?:
       payloads: items.map(({ payload }) => payload),
       embeddings: Float32Array.from(items.flatMap(({ embedding }) => [...embedding.values])),
       dimension: 3,
+      areReembedded: [],
     },
     truth: Uint8Array.from([1, 1, 1, 2]),
     replicas: [r1, r2, r3].map((replicaId) => {

@@ -3,7 +3,7 @@ import { useStore } from "zustand";
 import type { Holding } from "../../../model/protocol/holdings.ts";
 import { count, percent } from "../../store/format.ts";
 import { useView } from "../appContext.ts";
-import type { MapModel } from "./mapModel.ts";
+import { type MapModel, REEMBEDDED } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 import type { Arrangement } from "./mapStore.ts";
 import { Sign } from "./Sign.tsx";
@@ -44,6 +44,25 @@ function Legend({ scene }: { readonly scene: MapScene }) {
   );
 }
 
+/** The legend of products with old and new embeddings, with their numbers; empty while all have the old one. */
+export function ModelsLegend({ scene }: { readonly scene: MapScene }) {
+  useStore(scene.store, (state) => state.version);
+  const { reembedded, size, isOfColours } = scene.model;
+  if (reembedded.size === 0 || isOfColours) return null;
+  return (
+    <ul className="map-models gap-4 line wrap ink" aria-label="Embeddings of the products">
+      <li className="row">
+        <span style={{ background: REEMBEDDED }} />
+        {count(reembedded.size)} new embeddings
+      </li>
+      <li className="row">
+        <span data-old="" />
+        {count(size - reembedded.size)} old
+      </li>
+    </ul>
+  );
+}
+
 /** The progress of the work that brings similar items together on the map, with a button that cancels it. */
 export function Arranging({ scene }: { readonly scene: MapScene }) {
   const arrangement = useStore(scene.store, (state) => state.arrangement);
@@ -74,6 +93,7 @@ export function MapFoot({ scene }: { readonly scene: MapScene }) {
   return (
     <div className="map-foot quiet" data-over="">
       <Legend scene={scene} />
+      <ModelsLegend scene={scene} />
       <Arranging scene={scene} />
       <p>
         {showsAll && model.dimension > 2 && !model.isOfColours

@@ -1,6 +1,6 @@
 /** The map of a cluster. React renders containers and texts; {@link LargeMap} and the small maps draw. */
 import "./map.css";
-import { useMemo, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { playOf } from "../../store/course.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -13,10 +13,21 @@ import { MapServers } from "./MapServers.tsx";
 import { MapSurface } from "./MapSurface.tsx";
 import { MapTools } from "./MapTools.tsx";
 import { LessonMapWords, MapWords } from "./MapWords.tsx";
-import { lookOfCopies } from "./mapLook.ts";
+import { lookOfCopies, type MapLook } from "./mapLook.ts";
 import type { MapScene } from "./mapScene.ts";
 import { NearestNames } from "./NearestNames.tsx";
 import { useMapScene } from "./useMapScene.ts";
+
+/** Moves close to a lesson's search while two embedding models are in use, so that old and new points can be told apart. */
+function CloseLook({ scene, look, map }: { readonly scene: MapScene; readonly look: MapLook; readonly map: LargeMap }) {
+  // The place of the search depends on these values.
+  useView((state) => state.question);
+  useView((state) => state.comparison);
+  useStore(scene.store, (state) => state.version);
+  const { x, y } = (scene.model.reembedded.size === 0 ? undefined : look.asked(scene.model)?.cross) ?? {};
+  useEffect(() => map.lookAt(x === undefined || y === undefined ? undefined : { x, y }), [map, x, y]);
+  return null;
+}
 
 function MapScreen({ scene }: { readonly scene: MapScene }) {
   const [map, setMap] = useState<LargeMap>();
@@ -30,7 +41,7 @@ function MapScreen({ scene }: { readonly scene: MapScene }) {
   };
   return (
     <section className="map cover" aria-label="Map of what the replicas hold" data-listed={showsList ? "" : undefined}>
-      {isTold ? <LessonMapWords /> : <MapWords scene={scene} />}
+      {isTold ? <LessonMapWords scene={scene} /> : <MapWords scene={scene} />}
       <MapSurface
         scene={scene}
         look={look}
@@ -40,6 +51,7 @@ function MapScreen({ scene }: { readonly scene: MapScene }) {
         key={String(isTold)}
       />
       <NearestNames scene={scene} isTold={isTold} asked={look.asked} isOwn />
+      {isTold && map !== undefined ? <CloseLook scene={scene} look={look} map={map} /> : null}
       {isTold ? null : (
         <>
           <MapTools scene={scene} map={map} />

@@ -10,6 +10,7 @@ import { useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { SearchField } from "../panels/search/SearchField.tsx";
 import { droppedIn, WORDS_END } from "./askedOnMap.ts";
+import { ModelsLegend } from "./MapFoot.tsx";
 import type { MapScene } from "./mapScene.ts";
 
 /** True if the run has a person's own vectors. A text cannot get a position among them. */
@@ -100,13 +101,16 @@ export function MapWords({ scene }: { readonly scene: MapScene }) {
 }
 
 /** The words of a customer in a lesson. Their room is kept free from the start, so that the map does not move. */
-export function LessonMapWords() {
+export function LessonMapWords({ scene }: { readonly scene: MapScene }) {
   const text = useView((state) => state.question.text);
   return (
     <div className="map-told" data-told="" data-over="">
       <p className="map-hint large strong" id={WORDS_END}>
         <span>{text === "" ? "" : `“${text}”`}</span>
       </p>
+      <div className="large">
+        <ModelsLegend scene={scene} />
+      </div>
     </div>
   );
 }

@@ -83,7 +83,8 @@ export function askedOnMap(model: MapModel, shown: ShownHoldings, asked: MapQues
     const id = model.ids[position] ?? "";
     const passedOver =
       note === "" && dropped === undefined && comparison !== undefined && isPassedOver(comparison, shown, id);
-    const told = passedOver ? "was passed over by its search" : note;
+    const isOld = note === "" && model.reembedded.size > 0 && !model.reembedded.has(position);
+    const told = isOld ? "still has its old embedding" : passedOver ? "was passed over by its search" : note;
     return { position, name, note: told, tone: told === "" ? "ink" : "amberText" };
   };
   if (dropped !== undefined) {

@@ -2,7 +2,7 @@
  * Names of islands on the large map, which are areas of points. Their places are computed once for each layout and
  * window.
  */
-import { type Box, type Point, sharedArea } from "../../layout/geometry.ts";
+import { type Box, centreOf, distance, distanceToBox, type Point, sharedArea } from "../../layout/geometry.ts";
 import { type Fit, pixelOf } from "../../layout/mapLayout.ts";
 import { islandNames, type PlacedName } from "../../layout/mapNames.ts";
 import type { MapModel } from "./mapModel.ts";
@@ -14,6 +14,8 @@ import { type Paper, paintText, widthOf } from "./paintAsked.ts";
 const SIZE = { usual: 21, small: 18, low: 15 } as const;
 /** Height of the map in CSS pixels below which its window is low. */
 const LOW = 400;
+/** Distance of a name's baseline from the top of its box, as a share of the height. */
+export const BASELINE = 0.77;
 
 export interface NameStyle {
   /**
@@ -63,18 +65,23 @@ interface NamedMap {
   readonly standings: Uint8Array;
 }
 
+/** A name on the whole map, with the nearest point of its island. */
+interface AnchoredName extends PlacedName {
+  readonly anchor: Point;
+}
+
 export class IslandNames {
   readonly #style: NameStyle;
   #home: Fit | undefined;
   #key: string | undefined;
-  #names: readonly PlacedName[] = [];
+  #names: readonly AnchoredName[] = [];
 
   constructor(style: NameStyle) {
     this.#style = style;
   }
 
-  /** The names of the islands, with their boxes for the present zoom and position of the map. */
-  at(paper: Paper, model: MapModel, map: NamedMap, fit: Fit): readonly PlacedName[] {
+  /** The names of the islands, with their boxes for the present zoom and position of the map, and its `reach`. */
+  at(paper: Paper, model: MapModel, map: NamedMap, fit: Fit, reach: number): readonly PlacedName[] {
     const { home } = map;
     const key = this.#style.keyOf?.();
     // The positions are computed again for another window, layout or theme.
@@ -83,14 +90,18 @@ export class IslandNames {
       this.#key = key;
       this.#names = this.#placed(paper, model, map);
     }
-    // The centre of a name moves with the map, but its letters keep their size.
-    return this.#names.map(({ name, x, y, width, height }) => ({
-      name,
-      width,
-      height,
-      x: ((x + width / 2 - home.shiftX) / home.scaleX) * fit.scaleX + fit.shiftX - width / 2,
-      y: ((y + height / 2 - home.shiftY) / home.scaleY) * fit.scaleY + fit.shiftY - height / 2,
-    }));
+    // A name moves with its point, and gives way to the growing ground. So it stays at the shore of its island.
+    return this.#names.map(({ anchor, ...name }) => {
+      const middle = centreOf(name);
+      const stretch = (reach - map.reach) / Math.max(1, distance(anchor, middle));
+      const x = ((anchor.x - home.shiftX) / home.scaleX) * fit.scaleX + fit.shiftX;
+      const y = ((anchor.y - home.shiftY) / home.scaleY) * fit.scaleY + fit.shiftY;
+      return {
+        ...name,
+        x: x + name.x - anchor.x + (middle.x - anchor.x) * stretch,
+        y: y + name.y - anchor.y + (middle.y - anchor.y) * stretch,
+      };
+    });
   }
 
   /** Draws the names that do not overlap the boxes in `covered`, or all if needed. With `isQuiet` they are fainter. */
@@ -99,12 +110,12 @@ export class IslandNames {
     paper.context.globalAlpha = isQuiet && !isNeeded ? 0.66 : 1;
     for (const { name, ...box } of names) {
       if (!isNeeded && covered.some((other) => sharedArea(box, other) > 0)) continue;
-      paint(paper, name, { x: box.x, y: box.y + box.height * 0.77 });
+      paint(paper, name, { x: box.x, y: box.y + box.height * BASELINE });
     }
     paper.context.globalAlpha = 1;
   }
 
-  #placed(paper: Paper, model: MapModel, { home, reach, taken, standings }: NamedMap): readonly PlacedName[] {
+  #placed(paper: Paper, model: MapModel, { home, reach, taken, standings }: NamedMap): readonly AnchoredName[] {
     const shown = Array.from({ length: model.size }, (_, position) => position)
       .filter((position) => (standings[position] ?? 0) > 0)
       .map((position) => ({ ...pixelOf(model.places, position, home), position }));
@@ -115,6 +126,10 @@ export class IslandNames {
     });
     const { width, height } = paper;
     const room = { width, height, reach, taken, isNeeded: this.#style.isNeeded };
-    return islandNames(points, room, (island) => this.#style.sizeOf(paper, island));
+    return islandNames(points, room, (island) => this.#style.sizeOf(paper, island)).map((name) => {
+      const own = points.filter(({ kind }) => kind === name.name);
+      const [anchor = centreOf(name)] = own.sort((a, b) => distanceToBox(a, name) - distanceToBox(b, name));
+      return { ...name, anchor };
+    });
   }
 }

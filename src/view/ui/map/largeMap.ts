@@ -65,7 +65,7 @@ function wordsEnd(): HTMLElement | null {
 }
 
 /** The zoom with which a lesson shows one place, and the real time of the way there. */
-const CLOSE = { zoom: 3.2, narrowZoom: 4.6, milliseconds: 1_200 } as const;
+const CLOSE = { zoom: 3.7, narrowZoom: 4, milliseconds: 1_200 } as const;
 
 interface LargeMapParts {
   readonly scene: MapScene;
@@ -358,9 +358,8 @@ export class LargeMap {
     const crossAt = cross && pixelAt(cross, fit);
     const standings = model.standingsOf(large);
     const named = { home, reach: this.#reachOf(model), taken: this.#taken, standings };
-    const names = this.#names.at(paper, model, named, fit);
-    // On a phone there is too little room to keep the names apart from those of the nearest items.
-    const taken = look.names.isNeeded && width >= 600 ? [...this.#taken, ...names] : this.#taken;
+    const names = this.#names.at(paper, model, named, fit, isBare ? named.reach : reach);
+    const taken = look.names.isNeeded ? [...this.#taken, ...names] : this.#taken;
     const laidOut = asked && crossAt && layOutAsked(paper, model, fit, asked, crossAt, taken);
     const pointed = this.#pointedAt(paper, model, fit);
     const covered = [...(laidOut?.lit ?? []), ...(pointed === undefined ? [] : [pointed])].map(({ box }) => box);

@@ -2,7 +2,7 @@
 import type { Fit } from "../../layout/mapLayout.ts";
 import { type AskedOnMap, askedOnMap, type LitItem } from "./askedOnMap.ts";
 import { NAMES_BY_KIND, type NameStyle } from "./islandNames.ts";
-import type { MapModel, Points } from "./mapModel.ts";
+import { type MapModel, type Points, REEMBEDDED } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 import { type Paper, paintNeighbour } from "./paintAsked.ts";
 import { paintSearchPath } from "./paintWay.ts";
@@ -35,7 +35,10 @@ export function lookOfCopies({ store, services }: MapScene): MapLook {
         paintSearchPath(paper, model, fit, way);
       }
     },
-    paintLit: (paper, model, { position }) => paintNeighbour(paper, model.standingAt(shown(), position)),
+    paintLit: (paper, model, { position, tone }) => {
+      const colour = model.reembedded.has(position) ? REEMBEDDED : tone === "ink" ? undefined : paper.colours.amberText;
+      paintNeighbour(paper, model.standingAt(shown(), position), colour);
+    },
     noteOf: (model, position) => standingWords(model, "all", position),
   };
 }

@@ -25,7 +25,7 @@ export interface Points {
   readonly size: number;
   /** A text that changes with the positions or states. */
   readonly key: string;
-  /** Returns the colour of an item when the data set contains colours. Other items have the colour of their state. */
+  /** Returns the own colour of an item that is a colour, or is re-embedded. Others have the colour of their state. */
   readonly fillOf?: (position: number) => string | undefined;
   /** Draws the items in their normal state, and the coloured areas below them, in place of the usual grey points. */
   readonly paintHeld?: (layer: HeldLayer) => void;
@@ -43,6 +43,9 @@ export interface HeldLayer {
 
 /** Returns the position of an item in an arrangement; undefined for an item that is newer than the arrangement. */
 export type Spots = (id: string, payload: ItemPayload) => readonly [number, number] | undefined;
+
+/** The colour of a product with an embedding of the second model, in both themes. Its point is also larger. */
+export const REEMBEDDED = "#2f7bee";
 
 /** Number of similar items between which an item is placed if the arrangement has no position for it. */
 const NEIGHBOURS = 5;
@@ -109,6 +112,8 @@ export class MapModel {
   readonly ids: string[] = [];
   readonly payloads: ItemPayload[] = [];
   readonly positions = new Map<string, number>();
+  /** Numbers of the items whose embedding the second model made. */
+  readonly reembedded = new Set<number>();
   /** The positions of all items in map units, with two numbers for each. */
   places = new Float64Array(0);
   extent: Extent = { left: 0, top: 0, right: 1, bottom: 1 };
@@ -175,6 +180,8 @@ export class MapModel {
       this.ids[position] = id;
       this.payloads[position] = payload;
       this.positions.set(id, position);
+      if (news.areReembedded[at] === true) this.reembedded.add(position);
+      else this.reembedded.delete(position);
       this.#rows.set(
         news.embeddings.subarray(at * news.dimension, (at + 1) * news.dimension),
         position * news.dimension,
@@ -216,10 +223,11 @@ export class MapModel {
     const { places, size, payloads } = this;
     const fillOf = (position: number) => {
       const payload = payloads[position];
-      return payload?.kind === "colour" ? payload.hex : undefined;
+      if (payload?.kind === "colour") return payload.hex;
+      return this.reembedded.has(position) ? REEMBEDDED : undefined;
     };
     const points = { places, standings: this.standingsOf(shown), size, key: this.keyOf(shown) };
-    return this.isOfColours ? { ...points, fillOf } : points;
+    return this.isOfColours || this.reembedded.size > 0 ? { ...points, fillOf } : points;
   }
 
   countOf(replicaId: ReplicaId, holding: Holding): number {
@@ -351,6 +359,7 @@ export class MapModel {
     this.ids.length = 0;
     this.payloads.length = 0;
     this.positions.clear();
+    this.reembedded.clear();
     this.size = 0;
     this.plane = undefined;
     this.#spots = undefined;

@@ -125,13 +125,13 @@ export function layOutAsked(
   return { lit: all, crossAt };
 }
 
-/** Draws an item that a server has as a disc, and any other item as the sign of its fault. */
-export function paintNeighbour({ context, colours, mark }: Paper, holding: Holding): void {
+/** Draws an item that a server has as a disc of this `colour`, and any other item as the sign of its fault. */
+export function paintNeighbour({ context, colours, mark }: Paper, holding: Holding, colour = colours.ink): void {
   if (holding !== "held") {
     paintSign(context, holding, SIGN * mark, colours);
     return;
   }
-  context.fillStyle = colours.ink;
+  context.fillStyle = colour;
   context.beginPath();
   context.arc(0, 0, POINT * mark, 0, 2 * Math.PI);
   context.fill();

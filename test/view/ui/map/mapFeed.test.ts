@@ -30,6 +30,7 @@ const two: Holdings = {
     payloads: ["a", "b"].map((name) => ({ kind: "row" as const, name, text: "" })),
     embeddings: Float32Array.of(1, 0, 0, 1),
     dimension: 2,
+    areReembedded: [],
   },
   truth: Uint8Array.of(1, 1),
   replicas: [

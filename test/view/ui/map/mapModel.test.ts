@@ -39,6 +39,7 @@ function told({ epoch = 1, size, news = {}, truth, first, second }: Told): Holdi
       payloads: positions.map((position) => ({ kind: "row" as const, name: `Item ${position}`, text: "" })),
       embeddings: Float32Array.from(positions.flatMap((position) => news[position] ?? [])),
       dimension: 2,
+      areReembedded: [],
     },
     truth: Uint8Array.from(truth, (one) => TRUTHS.indexOf(one)),
     replicas: [
@@ -57,6 +58,16 @@ const three = {
 } as const;
 
 describe("what the map knows", () => {
+  it("colours the items of the second embedding model, as long as they have such an embedding", () => {
+    const model = new MapModel(false);
+    const first = told(three);
+    const filled = () => [0, 1, 2].map((position) => model.pointsOf("all").fillOf?.(position) !== undefined);
+    model.take({ ...first, news: { ...first.news, areReembedded: [false, true, false] } });
+    expect(filled()).toEqual([false, true, false]);
+    model.take(first);
+    expect(filled()).toEqual([false, false, false]);
+  });
+
   it("is red where the newest write is lost, and amber where it heals", () => {
     const model = new MapModel(false);
     model.take(told(three));
