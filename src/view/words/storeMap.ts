@@ -81,6 +81,11 @@ export function askedWords(shard: number, { asked, isReal }: SearchOnMap): strin
   return isReal ? `${not}asked` : `would ${not}be asked`;
 }
 
+/** True if each shard that the search asks has one of the nearest items, so that a close look shows all these shards. */
+export function asksOnlyHomes({ asked, nearest }: SearchOnMap): boolean {
+  return asked.every((shard) => nearest.some((item) => item.shard === shard));
+}
+
 function homesOfItems(items: readonly NearItem[]): string {
   return list([...new Set(items.map(({ shard }) => shard))].sort((a, b) => a - b).map(shardName));
 }

@@ -8,10 +8,8 @@ import type { MergedAnswer } from "../../../model/protocol/shards.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { hasOpenQuestion, isOnMap, playOf } from "../../store/course.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { termOfShard } from "../../store/wholeStore.ts";
-import { searchOnMap } from "../../words/storeMap.ts";
+import { asksOnlyHomes, searchOnMap } from "../../words/storeMap.ts";
 import { useServices, useView } from "../appContext.ts";
-import { hueOf } from "../draw/hues.ts";
 import type { LargeMap } from "../map/largeMap.ts";
 import { MapSurface } from "../map/MapSurface.tsx";
 import { MapTools } from "../map/MapTools.tsx";
@@ -23,6 +21,7 @@ import { NearShards } from "../shards/NearShards.tsx";
 import { useAsking } from "../shards/useAsking.ts";
 import { useHeldAnswer } from "../shards/useHeldAnswer.ts";
 import { ownSearch, useShownAnswer } from "../shards/useShownAnswer.ts";
+import { ShardKey } from "./ShardKey.tsx";
 import { StoreMapFoot } from "./StoreMapFoot.tsx";
 import { StoreMapList } from "./StoreMapList.tsx";
 import { StoreMapWords } from "./StoreMapWords.tsx";
@@ -60,7 +59,6 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
   const showsList = useStore(scene.store, (state) => state.showsList);
   useStore(scene.store, (state) => state.version);
   const config = useView(({ store }) => store?.config);
-  const hues = useView(({ store }) => store?.shards.map((shard) => hueOf(termOfShard(shard) ?? 0)).join(" ") ?? "");
   const isOwn = useView((state) => ownSearch(state) !== undefined);
   const isTold = useView((state) => playOf(state) !== undefined);
   const isScene = useView((state) => isTold && isOnMap(state));
@@ -75,13 +73,12 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
   );
   const isNear = config?.by === "nearness";
   const toldWords = useView((state) => (isTold && search !== undefined ? wordsInScript(state, search.answer) : ""));
-  const shown = useMemo(
-    () => ({ search, isOwn, isNear, hues: hues.split(" ").map(Number) }),
-    [search, isOwn, isNear, hues],
-  );
+  const hasKey = isScene && isNear;
+  const isFar = hasKey && search !== undefined && !asksOnlyHomes(search);
+  const shown = useMemo(() => ({ search, isOwn, isNear, hasKey, isFar }), [search, isOwn, isNear, hasKey, isFar]);
   useEffect(() => look.show(shown), [look, shown]);
   // A lesson shows its own search from near, where a border and the products on both sides of it can be told apart.
-  const { x, y } = (toldWords === "" ? undefined : look.asked(scene.model, shown)?.cross) ?? {};
+  const { x, y } = (toldWords === "" || isFar ? undefined : look.middleOf(scene.model, shown)) ?? {};
   useEffect(() => map?.lookAt(x === undefined || y === undefined ? undefined : { x, y }), [map, x, y]);
   const digits = isNear && !isTold ? "1 to 9 say how many shards a search asks." : "";
   return (
@@ -103,7 +100,8 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
           </div>
         </>
       )}
-      <StoreMapFoot scene={scene} search={search} isNear={isNear} />
+      {hasKey ? <ShardKey scene={scene} search={search} shards={config?.count ?? 0} /> : null}
+      <StoreMapFoot scene={scene} search={search} isNear={isNear} hasKey={hasKey} />
       <StoreMapList scene={scene} search={search} shards={config?.count ?? 0} />
     </section>
   );

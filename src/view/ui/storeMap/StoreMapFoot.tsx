@@ -12,16 +12,18 @@ interface StoreMapFootProps {
   readonly scene: MapScene;
   readonly search: SearchOnMap | undefined;
   readonly isNear: boolean;
+  /** True if a key says which shards are asked. */
+  readonly hasKey: boolean;
 }
 
-export function StoreMapFoot({ scene, search, isNear }: StoreMapFootProps) {
+export function StoreMapFoot({ scene, search, isNear, hasKey }: StoreMapFootProps) {
   useStore(scene.store, (state) => state.version);
   const { dimension } = scene.model;
   const hasLost = scene.model.standingsOf("all").includes(HOLDINGS.indexOf("lost"));
   const isMissed = search?.nearest.some(({ fault }) => fault === "notAsked") === true;
   const known = [
     ["border", "border of two shards"],
-    ...(search === undefined
+    ...(search === undefined || hasKey
       ? []
       : [
           ["asked", "asked"],

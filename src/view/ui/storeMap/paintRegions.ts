@@ -4,17 +4,16 @@ import { shardName } from "../../../model/protocol/shards.ts";
 import { distance, type Point } from "../../layout/geometry.ts";
 import { mapRegions, nearBorders, type RegionPoint } from "../../layout/mapRegions.ts";
 import type { HeldLayer } from "../map/mapModel.ts";
-
-/** The colour number of each shard; undefined for a shard that the search does not ask. */
-export type AskedHues = readonly (number | undefined)[];
+import { shardColour } from "./shardColours.ts";
 
 /** Least number of items in a piece of a region that has a name. The items of smaller pieces are drawn as letters. */
 export const FEWEST_NAMED = 4;
 
-const TINT = 0.2;
+/** Shares of a shard's colour in its ground, and in the shore and items of a shard that the search does not ask. */
+const TINT = { asked: 0.32, other: 0.06, otherLines: 0.55 } as const;
 const SHORE = { asked: 2.5, other: 1.25 } as const;
 /** Width in CSS pixels of the line where two regions meet. */
-const BORDER = { asked: 4, other: 2 } as const;
+const BORDER = { asked: 3, other: 1.25 } as const;
 /** Size of a letter that stands for an item, and least distance between two letters, in CSS pixels. */
 const LETTER = 13;
 const APART = 12;
@@ -66,19 +65,19 @@ export function paintScattered(layer: HeldLayer, points: readonly RegionPoint[])
 }
 
 /**
- * Draws each shard as a region. The regions that the search asks have a thick border and a colour, which stands for the
- * term of the shard's leader; the others are grey.
+ * Draws each shard as a region in its colour. The regions that a search has not `asked` are pale, and have a thin shore.
+ * Without a search, all are drawn as asked.
  */
-export function paintRegions(layer: HeldLayer, points: readonly RegionPoint[], hues: AskedHues): void {
+export function paintRegions(layer: HeldLayer, points: readonly RegionPoint[], asked?: readonly number[]): void {
   const { context, colours, reach, radius } = layer;
   const outer = nearBorders(points, reach);
   const isOuter = new Set(outer);
   const { borders, drawCells } = mapRegions(outer, reach);
-  const edgeOf = (shard: number) => {
-    const hue = hues[shard];
-    return hue === undefined ? undefined : (colours.edge[hue] ?? colours.ink);
-  };
-  for (const shard of new Set(points.map(({ region }) => region))) {
+  const isAsked = (shard: number) => asked?.includes(shard) ?? true;
+  const tinted = (shard: number, share: number) => interpolateRgb(colours.surface, shardColour(shard))(share);
+  const lineOf = (shard: number) => tinted(shard, isAsked(shard) ? 1 : TINT.otherLines);
+  const shards = new Set(points.map(({ region }) => region));
+  for (const shard of shards) {
     const own = points.filter(({ region }) => region === shard);
     const cells = new Path2D();
     drawCells(shard, cells);
@@ -99,19 +98,17 @@ export function paintRegions(layer: HeldLayer, points: readonly RegionPoint[], h
       );
       context.restore();
     };
-    const hue = hues[shard];
-    const edge = edgeOf(shard);
-    fill(reach, edge ?? colours.lineStrong);
-    const ground = hue === undefined ? colours.panel : interpolateRgb(colours.surface, colours.hue[hue] ?? "")(TINT);
-    fill(reach - (edge === undefined ? SHORE.other : SHORE.asked), ground);
+    const look = isAsked(shard) ? "asked" : "other";
+    fill(reach, lineOf(shard));
+    fill(reach - SHORE[look], tinted(shard, TINT[look]));
   }
   context.lineCap = "round";
   for (const isStrong of [false, true]) {
     for (const { a, b, between } of borders) {
-      const edge = between.map(edgeOf).find((one) => one !== undefined);
-      if ((edge !== undefined) !== isStrong) continue;
-      context.strokeStyle = edge ?? colours.ink3;
-      context.lineWidth = isStrong ? BORDER.asked * colours.grow : BORDER.other * colours.grow;
+      if (between.some(isAsked) !== isStrong) continue;
+      context.strokeStyle = isStrong ? colours.ink2 : colours.lineStrong;
+      // On a small map a thick border would hide the smallest pieces.
+      context.lineWidth = Math.min(reach / 8, BORDER[isStrong ? "asked" : "other"] * colours.grow);
       context.beginPath();
       context.moveTo(a.x, a.y);
       context.lineTo(b.x, b.y);
@@ -122,16 +119,10 @@ export function paintRegions(layer: HeldLayer, points: readonly RegionPoint[], h
   const hasRoom = reach >= LETTER * colours.grow;
   const pieces = hasRoom ? mapRegions(points, reach).pieces : [];
   const strays = new Set(pieces.filter(({ length }) => length < FEWEST_NAMED).flat());
-  for (const isAsked of [false, true]) {
-    const isThese = ({ region }: RegionPoint) => (hues[region] !== undefined) === isAsked;
-    const colour = isAsked ? colours.ink3 : colours.lineStrong;
-    fillDiscs(
-      context,
-      points.filter((point, at) => isThese(point) && !strays.has(at)),
-      radius,
-      colour,
-    );
-    const alone = points.filter((point, at) => isThese(point) && strays.has(at));
-    paintLetters(layer, alone, colour);
+  for (const shard of shards) {
+    const discs = points.filter(({ region }, at) => region === shard && !strays.has(at));
+    fillDiscs(context, discs, radius, lineOf(shard));
+    const alone = points.filter(({ region }, at) => region === shard && strays.has(at));
+    paintLetters(layer, alone, isAsked(shard) ? colours.ink : colours.ink3);
   }
 }

@@ -1,16 +1,17 @@
 /** The appearance of the large map when it shows all shards of a store. */
 import { shardName } from "../../../model/protocol/shards.ts";
-import type { Point } from "../../layout/geometry.ts";
+import { distance, type Point } from "../../layout/geometry.ts";
 import { betweenPoints } from "../../layout/mapNeighbours.ts";
 import { mapRegions, type RegionPoint } from "../../layout/mapRegions.ts";
 import { nearNote, type SearchOnMap } from "../../words/storeMap.ts";
 import { type AskedOnMap, LIT, type LitItem, nearestPlaces, placeAt } from "../map/askedOnMap.ts";
-import { type IslandPoint, kindAt, type NameStyle } from "../map/islandNames.ts";
+import { BASELINE, type IslandPoint, kindAt, type NameStyle } from "../map/islandNames.ts";
 import type { MapLook } from "../map/mapLook.ts";
 import type { HeldLayer, MapModel, Points } from "../map/mapModel.ts";
 import type { MapScene } from "../map/mapScene.ts";
 import { type Paper, paintNeighbour, paintText, widthOf } from "../map/paintAsked.ts";
 import { FEWEST_NAMED, paintRegions, paintScattered } from "./paintRegions.ts";
+import { ON_SHARD, shardColour } from "./shardColours.ts";
 
 export interface StoreOnMap {
   readonly search: SearchOnMap | undefined;
@@ -18,36 +19,50 @@ export interface StoreOnMap {
   readonly isOwn: boolean;
   /** True if items live with their neighbours, so that each shard is a region of the map. */
   readonly isNear: boolean;
-  /** The colour number of each shard. */
-  readonly hues: readonly number[];
+  /** True if a key beside the map has the kinds of products in each shard, so that regions have only their letters. */
+  readonly hasKey: boolean;
+  /** True if a lesson shows a search on the whole map, where only the items with a fault have room for their names. */
+  readonly isFar: boolean;
 }
 
-/** Type sizes in CSS pixels of a region's letter and product categories. Narrow maps show only the letter. */
-const TYPE = { letter: 30, narrowLetter: 24, kinds: 17, gap: 8, leastWidth: 600 } as const;
+/** Sizes in CSS pixels of the disc with a region's letter, and of its categories. Narrow maps show only the disc. */
+const TYPE = { disc: 32, narrowDisc: 26, kinds: 17, gap: 8, leastWidth: 600 } as const;
+/** Size of a letter as a share of its disc. */
+const LETTER_SHARE = 0.66;
 /** Radii of the two rings around a missed item, and the width of a ring, in CSS pixels. */
 const RINGS = { outer: 12, inner: 7, line: 2.4 } as const;
+
+/** Shares of the way from the cross to the farthest neighbour at which a close look has its middle. Names are wide. */
+const TOWARDS = { x: 0.85, y: 0.5 } as const;
 
 interface RegionName {
   readonly shard: number;
   readonly kinds: string;
 }
 
-function letterSize({ width }: Paper): number {
-  return width < TYPE.leastWidth ? TYPE.narrowLetter : TYPE.letter;
+function discSize({ width, unit }: Paper): number {
+  return unit * (width < TYPE.leastWidth ? TYPE.narrowDisc : TYPE.disc);
 }
 
-function kindsOf(model: MapModel, positions: readonly number[]): string {
+/** The categories that have at least this `share` of the items at `positions`, the most frequent first. */
+function kindsOf(model: MapModel, positions: readonly number[], share: number): readonly string[] {
   const tally = new Map<string, number>();
   for (const position of positions) {
     const kind = kindAt(model, position);
     if (kind !== "") tally.set(kind, (tally.get(kind) ?? 0) + 1);
   }
   return [...tally]
-    .filter(([, count]) => count >= positions.length / 4)
+    .filter(([, count]) => count >= positions.length * share)
     .sort((a, b) => b[1] - a[1])
-    .slice(0, 2)
-    .map(([kind]) => kind)
-    .join(", ");
+    .map(([kind]) => kind);
+}
+
+/** The two most frequent categories of a shard, as in "tents, jackets, …". */
+export function kindsOfShard(model: MapModel, shard: number): string {
+  const all = Array.from({ length: model.size }, (_, position) => position);
+  const own = all.filter((position) => model.shards?.[position] === shard);
+  const kinds = kindsOf(model, own, 1 / 8);
+  return (kinds.length > 2 ? [...kinds.slice(0, 2), "…"] : kinds).join(", ");
 }
 
 export class StoreLook implements MapLook {
@@ -61,14 +76,13 @@ export class StoreLook implements MapLook {
     this.names = {
       islandsOf: (model, points, reach) => this.#regionsOf(model, points, reach),
       sizeOf: (paper, region) => {
-        const { letter, kinds } = this.#textsOf(region, paper);
-        const width = widthOf(paper, letter, { size: letterSize(paper), weight: 750 });
+        const kinds = this.#kindsBeside(region, paper);
         const more = kinds === "" ? 0 : TYPE.gap * paper.unit + widthOf(paper, kinds, { size: TYPE.kinds });
-        return { width: width + more, height: letterSize(paper) * 1.1 * paper.unit };
+        return { width: discSize(paper) + more, height: discSize(paper) };
       },
       paint: (paper, region, left) => this.#paintName(paper, region, left),
       isNeeded: true,
-      keyOf: () => String(this.#store?.isNear),
+      keyOf: () => `${this.#store?.isNear} ${this.#store?.hasKey}`,
     };
   }
 
@@ -81,14 +95,13 @@ export class StoreLook implements MapLook {
     const points = model.pointsOf("all");
     const store = this.#store;
     if (store === undefined) return points;
-    const asked = store.search?.asked ?? [];
-    const hues = store.hues.map((hue, shard) => (asked.includes(shard) ? hue : undefined));
+    const asked = store.search?.asked;
     const paintHeld = (layer: HeldLayer) => {
       const items = layer.items.map(({ x, y, position }) => ({ x, y, region: model.shards?.[position] ?? 0 }));
-      if (store.isNear) paintRegions(layer, items, hues);
+      if (store.isNear) paintRegions(layer, items, asked);
       else paintScattered(layer, items);
     };
-    return { ...points, key: `${points.key} ${store.isNear} ${hues.join()}`, paintHeld };
+    return { ...points, key: `${points.key} ${store.isNear} ${asked?.toSorted().join()}`, paintHeld };
   }
 
   /**
@@ -105,7 +118,7 @@ export class StoreLook implements MapLook {
       const lit = near.map((position) => ({ position, name: nameAt(position), note: "", tone: "ink" as const }));
       return { cross: dropped, lit, isOfWords: false };
     }
-    const { search, isOwn = false, isNear = true } = store ?? {};
+    const { search, isOwn = false, isNear = true, isFar = false } = store ?? {};
     const { question } = services.store.getState();
     const lit = (search?.nearest ?? []).flatMap((near): readonly LitItem[] => {
       const position = model.positions.get(near.id);
@@ -121,7 +134,20 @@ export class StoreLook implements MapLook {
     // A search in words has no position on the map until its answer has arrived.
     if (own === undefined && lit.length === 0) return undefined;
     const cross = own ?? betweenPoints(lit.map(({ position }) => placeAt(model, position)));
-    return { cross, lit, isOfWords: isOwn && question.text !== "" };
+    const named = isFar ? lit.filter(({ note }) => note !== "") : lit;
+    return { cross, lit: named, isOfWords: isOwn && question.text !== "" };
+  }
+
+  /**
+   * The middle of a close look at the search. It is near the farthest neighbour, which is the one behind a border, so
+   * that its name has room on its own side.
+   */
+  middleOf(model: MapModel, store: StoreOnMap): Point | undefined {
+    const { cross, lit = [] } = this.asked(model, store) ?? {};
+    if (cross === undefined) return undefined;
+    const places = lit.map(({ position }) => placeAt(model, position));
+    const [far = cross] = places.sort((a, b) => distance(b, cross) - distance(a, cross));
+    return { x: cross.x + TOWARDS.x * (far.x - cross.x), y: cross.y + TOWARDS.y * (far.y - cross.y) };
   }
 
   /** An item in a shard that the search does not ask has two rings: it is neither late nor lost. */
@@ -174,26 +200,45 @@ export class StoreLook implements MapLook {
       seen.add(shard);
       const name = `${shard} ${at}`;
       const positions = piece.flatMap((one) => points[one]?.position ?? []);
-      this.#named.set(name, { shard, kinds: kindsOf(model, positions) });
+      this.#named.set(name, {
+        shard,
+        kinds: kindsOf(model, positions, 1 / 4)
+          .slice(0, 2)
+          .join(", "),
+      });
       for (const one of piece) names[one] = name;
     }
     return names;
   }
 
-  #textsOf(region: string, { width }: Paper): { readonly letter: string; readonly kinds: string } {
-    const { shard = 0, kinds = "" } = this.#named.get(region) ?? {};
-    return { letter: shardName(shard), kinds: width < TYPE.leastWidth ? "" : kinds };
+  #kindsBeside(region: string, { width }: Paper): string {
+    return width < TYPE.leastWidth || this.#store?.hasKey === true ? "" : (this.#named.get(region)?.kinds ?? "");
   }
 
+  /** Draws the letter of a region on a disc, which is hollow if the search does not ask it, and its categories. */
   #paintName(paper: Paper, region: string, { x, y }: Point): void {
-    const { letter, kinds } = this.#textsOf(region, paper);
-    const { search } = this.#store ?? {};
-    const isAsked = search === undefined || search.asked.includes(this.#named.get(region)?.shard ?? -1);
-    const colour = isAsked ? paper.colours.ink : paper.colours.ink3;
-    const type = { size: letterSize(paper), weight: 750, colour };
-    paintText(paper, letter, { x, y }, type);
-    const right = x + widthOf(paper, letter, type) + TYPE.gap * paper.unit;
-    if (kinds !== "")
-      paintText(paper, kinds, { x: right, y }, { size: TYPE.kinds, weight: isAsked ? 600 : 450, colour });
+    const { context, colours, unit, width, height } = paper;
+    const shard = this.#named.get(region)?.shard ?? 0;
+    const isAsked = this.#store?.search?.asked.includes(shard) ?? true;
+    const size = discSize(paper);
+    const top = y - BASELINE * size;
+    // The edge of an enlarged map would cut the disc.
+    if (x < 0 || top < 0 || x + size > width || top + size > height) return;
+    const middle = { x: x + size / 2, y: top + size / 2 };
+    context.beginPath();
+    context.arc(middle.x, middle.y, size / 2 - unit, 0, 2 * Math.PI);
+    context.fillStyle = isAsked ? shardColour(shard) : colours.surface;
+    context.fill();
+    context.strokeStyle = shardColour(shard);
+    context.lineWidth = 2 * unit;
+    context.stroke();
+    context.font = `750 ${Math.round(LETTER_SHARE * size)}px ${colours.font}`;
+    context.fillStyle = isAsked ? ON_SHARD : colours.ink3;
+    context.textAlign = "center";
+    context.fillText(shardName(shard), middle.x, middle.y + 0.36 * LETTER_SHARE * size);
+    context.textAlign = "left";
+    const left = { x: x + size + TYPE.gap * unit, y: middle.y + 0.36 * TYPE.kinds * unit };
+    const type = { size: TYPE.kinds, weight: isAsked ? 600 : 450, colour: isAsked ? colours.ink : colours.ink3 };
+    paintText(paper, this.#kindsBeside(region, paper), left, type);
   }
 }
