@@ -35,10 +35,10 @@ async function guess(page: Page): Promise<void> {
   }
   const scale = band(page).getByRole("slider");
   if ((await scale.count()) === 0) return await page.keyboard.press("1");
-  await scale.press("ArrowUp");
-  await band(page)
-    .getByRole("button", { name: /^I say/ })
-    .press("Enter");
+  await page.keyboard.press("Enter");
+  await expect(scale).toBeFocused();
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.press("Enter");
 }
 
 /** This one is answered on a scale. Other tests answer with a replica and with a curve. */

@@ -64,7 +64,8 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
       }}
     >
       <div className="row gap-3">
-        {low} {question.unit}
+        {/* The button names the unit. Here it would leave no room for the slider on a phone. */}
+        {low}
         <input
           className="grow narrow target"
           type="range"
@@ -75,11 +76,20 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
           step={step}
           value={value}
           onChange={(event) => setValue(event.target.valueAsNumber)}
+          onKeyDown={(event) => {
+            if (event.key !== "Enter") return;
+            // A key that is held would answer with the value at which the slider begins.
+            event.preventDefault();
+            if (!event.repeat) giveAnswer(services, value);
+          }}
         />
-        {high} {question.unit}
+        {high}
       </div>
       <button type="submit" className="button large course-next at-start" data-kind="main">
-        I say {guessWords(question, value)}
+        I say {guessWords(question, value)}{" "}
+        <span aria-hidden="true">
+          <kbd>↵</kbd>
+        </span>
       </button>
     </form>
   );

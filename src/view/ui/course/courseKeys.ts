@@ -24,6 +24,14 @@ function guessOf(services: AppServices, digit: number): number | undefined {
   return undefined;
 }
 
+/** Goes on. At a question with a scale it moves the focus there instead, where the next Enter gives the answer. */
+function pressEnter(services: AppServices): void {
+  const scale = document.querySelector<HTMLElement>(".course-act :is(input[type=range], [role=slider])");
+  if (scale !== null) scale.focus();
+  else if (playOf(services.store.getState())?.step === "over") goOnwards(services);
+  else goOn(services);
+}
+
 /** Makes the keys of lessons work until the returned function is called. */
 export function listenToCourseKeys(services: AppServices): () => void {
   const onKey = (event: KeyboardEvent) => {
@@ -40,8 +48,7 @@ export function listenToCourseKeys(services: AppServices): () => void {
     if (!event.repeat && services.store.getState().singleKeys && pressWhatIf(services, key))
       return take(() => undefined);
     if (playOf(services.store.getState()) === undefined) return;
-    if (event.key === "Enter" && !focused?.closest(PRESSABLE))
-      take(() => (playOf(services.store.getState())?.step === "over" ? goOnwards(services) : goOn(services)));
+    if (event.key === "Enter" && !focused?.closest(PRESSABLE)) take(() => pressEnter(services));
     else if (key === "b") take(() => goBack(services));
     else if (/^\d$/.test(event.key)) {
       const guess = guessOf(services, Number(event.key));
