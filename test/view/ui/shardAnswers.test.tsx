@@ -13,7 +13,7 @@ import "../../../src/view/ui/storeMap/StoreMap.tsx";
 
 beforeEach(beOnDesk);
 
-/** The page with a lesson's own run. `show` moves both to a question, or to its answer. */
+/** The page with a lesson's own run. `show` moves both to a stop, or to the answer of its question. */
 async function opened(name: string) {
   const lesson = chapterLesson(name);
   if ("problem" in lesson) throw new Error(lesson.problem);
@@ -31,9 +31,10 @@ async function opened(name: string) {
   const run = watchedStore({ ...inputs.config, shards }, datasetByName("products"));
   const left = [...inputs.commands];
   const page = await renderApp({ frame: pictureOfStore(run), shows: "plain" });
-  return async (at: number, step: "asking" | "answered") => {
-    const until = step === "asking" ? plan[at]?.at : plan[at]?.answer?.reveal;
-    if (until === undefined || chapter.scenes[at]?.ask === undefined) throw new Error("The scene asks nothing.");
+  return async (at: number, step: "said" | "asking" | "answered") => {
+    const until = step === "answered" ? plan[at]?.answer?.reveal : plan[at]?.at;
+    if (until === undefined || (step !== "said" && chapter.scenes[at]?.ask === undefined))
+      throw new Error("The scene asks nothing.");
     for (const timed of left.splice(0, left.findLastIndex((one) => one.at <= until) + 1)) {
       run.runUntil(timed.at);
       run.command(timed.command);
@@ -103,6 +104,11 @@ it("shows a search on the map, with a neighbour behind the border", async () => 
   expect(await map.findByText("Search: “birds in the garden”")).toBeVisible();
   expect(map.getByRole("heading", { name: /^One shard asked, four of five found. The other one lives/ })).toBeVisible();
   expect(map.getByText("near, and not asked")).toBeVisible();
+  const key = within(map.getByRole("list", { name: "Shards on the map" }));
+  expect(key.getAllByText("asked")).toHaveLength(1);
+  await show(2, "said");
+  expect(await map.findByRole("heading", { name: /^Two shards asked, all five found/ })).toBeVisible();
+  expect(key.getAllByText("asked")).toHaveLength(2);
 });
 
 it("marks both shards that cannot save, the one that has a leader too", async () => {
@@ -112,4 +118,5 @@ it("marks both shards that cannot save, the one that has a leader too", async ()
   await show(1, "answered");
   const stuck = ["C", "D"].flatMap((shard) => [`${shard} | cannot save: 1 of 3`, `${shard} | alone`]);
   expect(await marks()).toEqual(["m4 | down", "m5 | down", ...stuck]);
+  expect(screen.getByText("election")).toHaveAttribute("data-sign", "votes");
 });

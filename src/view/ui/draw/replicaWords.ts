@@ -30,10 +30,11 @@ export function plainWords(story: ReplicaStory, facts: PlainFacts): CardWords {
   const late = hasQueue && story.late !== "" ? `lag ${story.late}` : "";
   const isGoneTold = gone > 0 && !hasGoneLine;
   const loss = isGoneTold ? goneWord(story.name, gone, true) : { text: story.lossWords, look: "lost" };
+  // A loss is told even where there is room for one word only, unless the squares show a leader that still decides.
+  const isLossFirst = (isGoneTold || (isTerse && !hasMajority(story))) && loss.text !== "";
   return {
     title: [
-      // A loss is told even where there is room for one word only.
-      ...((isTerse || isGoneTold) && loss.text !== "" ? [] : withVoters(stateOf(story), story, isTerse)),
+      ...(isLossFirst ? [] : withVoters(stateOf(story), story, isTerse)),
       loss,
       { text: late, look: "late small" },
       { text: depth, look: "faint small" },
@@ -55,14 +56,18 @@ function withVoters(state: string, { answering }: ReplicaStory, isTerse: boolean
   return [{ text: isTerse ? "" : state }, { text: "", signs: rowSigns(answering, width, height) }];
 }
 
+/** True for a leader whose squares show that enough of its voters answer. */
+function hasMajority({ answering }: ReplicaStory): boolean {
+  return answering.length > 0 && answering.every(({ held, needed }) => held >= needed);
+}
+
 /** The text about the state of a replica: leader, down, or asking for votes. */
 function stateOf(story: ReplicaStory): string {
   if (story.apart && (story.apart.isRemoved || story.shape === "follower")) return story.apart.words;
   if (story.shape === "dead") return `${story.name} is down`;
   if (story.votes !== undefined) return `${story.votes.held} of ${story.votes.needed} votes`;
   // After an unsafe change of members a former leader may still have its majority. Its squares need the room to show that.
-  const decides = story.answering.length > 0 && story.answering.every(({ held, needed }) => held >= needed);
-  if (story.shape === "leader") return story.roleWords === "leader" || decides ? "leader" : "old leader";
+  if (story.shape === "leader") return story.roleWords === "leader" || hasMajority(story) ? "leader" : "old leader";
   return "";
 }
 

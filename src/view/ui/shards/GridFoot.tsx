@@ -8,9 +8,11 @@ import { runningIn } from "../../store/wholeStore.ts";
 import { canJoin } from "../../words/storePlan.ts";
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
+import { shapeOfRole } from "../draw/replicaStory.ts";
 import { isFramed } from "../framed.ts";
 import { keyLabel, performAction } from "../performAction.ts";
 import { supposing } from "./machineEntries.ts";
+import { useMessageSigns } from "./useMessageSigns.ts";
 import { squareSize } from "./Work.tsx";
 
 interface FootProps {
@@ -70,6 +72,8 @@ export function GridFoot({ store, supposed, answers, isCompared, hasNewCopies }:
   // A lesson in front of a class has its own way to ask what if, and needs the room.
   const hasButtons = useView((state) => !(state.presents && playOf(state) !== undefined));
   const size = squareSize(store);
+  const { hasVotes, hasPieces, mostCounted } = useMessageSigns();
+  const hasCandidate = store.shards.some(({ copies }) => copies.some((copy) => shapeOfRole(copy) === "candidate"));
   const signs = [
     [copySign.sign, copySign.words, true],
     ["asked", "was asked", answers.length > 0],
@@ -78,6 +82,9 @@ export function GridFoot({ store, supposed, answers, isCompared, hasNewCopies }:
     ["waited", "waited in vain", answers.some(hasWaited)],
     ["new", "new copy", hasNewCopies],
     ["pile", size === 1 ? "a message waits" : `${size} messages wait`, store.machines.some(({ busy }) => busy > 0)],
+    ["votes", "election", hasCandidate || hasVotes],
+    ["piece", "piece of a copy", hasPieces],
+    ["counted", `×${mostCounted}: changes in one message`, mostCounted > 0],
   ] as const;
   return (
     <div className="shards-foot row wrap quiet pad-y-1" data-buttons={hasButtons ? "" : undefined}>

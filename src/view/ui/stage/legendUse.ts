@@ -15,6 +15,7 @@ export type LegendMark =
   | "committed"
   | "appended"
   | "elsewhere"
+  | "covered"
   | "commit"
   | "applied"
   | "waiting"
@@ -115,10 +116,18 @@ function marksOf(frame: Frame, tooQuick: boolean): readonly LegendMark[] {
   }
   if (frame.group !== undefined && hasLeader) marks.push("voters");
   if (replicas.some(({ strip }) => strip.some(({ voters }) => voters !== undefined))) marks.push("members");
+  if (hasCoveredCells(frame)) marks.push("covered");
   if (termsOfCells(frame, "appended").length > 0) marks.push("appended");
   if (termsOfCells(frame, "committed").length > 0) marks.push("committed");
   marks.push("commit", "applied");
   return marks;
+}
+
+/** True if a drawn log has grey cells: entries that the replica has only in its snapshot. */
+function hasCoveredCells({ replicas, stripIndices }: Frame): boolean {
+  return replicas.some(({ strip, status }) =>
+    strip.some(({ term }, at) => term === 0 && (stripIndices[at] ?? 0) <= status.lastLogIndex),
+  );
 }
 
 type CellMark = Extract<LegendMark, "committed" | "appended" | "doomed">;

@@ -47,3 +47,13 @@ it("draws each cell of the legend in the colour of most cells that it explains",
   const frame = aFrame({ replicas, stripIndices: [1, 2, 3, 4].map(logIndex) });
   expect(legendEntriesOf(frame, new Map(), false).cellHues).toMatchObject({ committed: 1, appended: 3 });
 });
+
+it("explains grey cells where a replica has entries only in its snapshot", () => {
+  const marksWith = (lastLogIndex: number) => {
+    const strip = [{ term: term(0), doomed: false }];
+    const replicas = [aReplica(r1, { strip, status: { lastLogIndex: logIndex(lastLogIndex) } })];
+    return legendEntriesOf(aFrame({ replicas, stripIndices: [logIndex(5)] }), new Map(), false).marks;
+  };
+  expect(marksWith(5)).toContain("covered");
+  expect(marksWith(4)).not.toContain("covered");
+});
