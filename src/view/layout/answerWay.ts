@@ -1,6 +1,6 @@
 /** The arrow from the replica that answered a shop to that shop's window, which is below the stage or to its right. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { distanceToSegment, inflated, type Point, type Segment, segmentMeetsBox } from "./geometry.ts";
+import { distance, distanceToSegment, inflated, type Point, type Segment, segmentMeetsBox } from "./geometry.ts";
 import type { StageLayout } from "./stageLayout.ts";
 
 interface AnswerWay {
@@ -53,9 +53,14 @@ export function answerWay(layout: StageLayout, server: ReplicaId, isBeside: bool
 }
 
 /** The label beside the end of the arrow; undefined where it would lie on a card or leave the stage. */
-function labelAt({ replicas, size }: StageLayout, foot: Point, isRight: boolean): AnswerWay["label"] {
-  const a = { x: foot.x + (isRight ? 16 : -16), y: foot.y - 16 };
-  const b = { ...a, x: foot.x + (isRight ? LABEL_WIDTH : -LABEL_WIDTH) };
+function labelAt({ replicas, size, sizes }: StageLayout, foot: Point, isRight: boolean): AnswerWay["label"] {
+  const side = isRight ? 1 : -1;
+  const y = foot.y - 16;
+  // Below a short arrow the label moves aside, off the rings of its replica.
+  const isClose = replicas.some((one) => distance(one, { x: foot.x + side * 16, y }) < sizes.reach + 2 * LABEL_HEIGHT);
+  const aside = isClose ? sizes.reach : 0;
+  const a = { x: foot.x + side * (16 + aside), y };
+  const b = { ...a, x: foot.x + side * (LABEL_WIDTH + aside) };
   const isTaken = replicas.some(({ card }) => segmentMeetsBox({ a, b }, inflated(card, LABEL_HEIGHT)));
   return isTaken || b.x < 0 || b.x > size.width ? undefined : { ...a, anchor: isRight ? "start" : "end" };
 }
