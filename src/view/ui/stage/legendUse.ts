@@ -125,8 +125,8 @@ function marksOf(frame: Frame, tooQuick: boolean): readonly LegendMark[] {
 
 /** True if a drawn log has grey cells: entries that the replica has only in its snapshot. */
 function hasCoveredCells({ replicas, stripIndices }: Frame): boolean {
-  return replicas.some(({ strip, status }) =>
-    strip.some(({ term }, at) => term === 0 && (stripIndices[at] ?? 0) <= status.lastLogIndex),
+  return replicas.some(({ strip, lastLogIndex }) =>
+    strip.some(({ term }, at) => term === 0 && (stripIndices[at] ?? Infinity) <= lastLogIndex),
   );
 }
 

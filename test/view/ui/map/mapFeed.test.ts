@@ -159,6 +159,7 @@ const thirty: Holdings = {
     payloads: Array.from({ length: 30 }, (_, at) => ({ kind: "row" as const, name: `Row ${at}`, text: "" })),
     embeddings: Float32Array.from({ length: 60 }, (_, at) => Math.sin(at)),
     dimension: 2,
+    areReembedded: [],
   },
   truth: new Uint8Array(30).fill(1),
   replicas: two.replicas.map((replica) => ({ ...replica, standings: new Uint8Array(30).fill(held) })),

@@ -51,7 +51,7 @@ it("draws each cell of the legend in the colour of most cells that it explains",
 it("explains grey cells where a replica has entries only in its snapshot", () => {
   const marksWith = (lastLogIndex: number) => {
     const strip = [{ term: term(0), doomed: false }];
-    const replicas = [aReplica(r1, { strip, status: { lastLogIndex: logIndex(lastLogIndex) } })];
+    const replicas = [aReplica(r1, { strip, lastLogIndex: logIndex(lastLogIndex) })];
     return legendEntriesOf(aFrame({ replicas, stripIndices: [logIndex(5)] }), new Map(), false).marks;
   };
   expect(marksWith(5)).toContain("covered");
