@@ -17,7 +17,6 @@ import {
   type Segment,
   turn,
 } from "./geometry.ts";
-import type { StageSize } from "./stageSizes.ts";
 
 /** A path from `a` to `b`: a quadratic curve if there is a `control` point, otherwise a straight line. */
 export interface LinkPath {
@@ -43,15 +42,15 @@ const PIECES = 8;
 
 /**
  * The path between two figures: the disc of a replica, or the box of a client. It keeps `gap` away from both. Where one
- * of the other `discs` is in its way it bends around that, rather towards the middle of the stage. It never leaves the
- * `stage`: if no path on it is clear, it is the one that keeps furthest from the discs.
+ * of the other `discs` is in its way it bends around that, rather towards the middle of the stage. It takes only bends
+ * that `isAllowed` accepts: if none of them is clear, it is the path that keeps furthest from the discs.
  */
 export function linkPath(
   from: Circle | Box,
   to: Circle | Box,
   discs: readonly Circle[],
   gap: number,
-  stage: StageSize,
+  isAllowed: (bent: LinkPath) => boolean,
 ): LinkPath {
   const [start, end] = [centreOfEnd(from), centreOfEnd(to)];
   const through = (control: Point | undefined): LinkPath => ({
@@ -70,12 +69,11 @@ export function linkPath(
   const { x, y } = direction(start, end);
   const inwards = turn(start, end, centroid(discs)) < 0 ? -1 : 1;
   const bends = BENDS.flatMap((bend) => [inwards * bend, -inwards * bend]);
-  const isOnStage = ({ b }: Segment) => Math.min(b.x, b.y, stage.width - b.x, stage.height - b.y) >= 0;
   let best = { path: straight, air: airOf(straight) };
   for (const bend of bends) {
     const path = through(moved(middle(start, end), { x: -y, y: x }, bend));
     const air = airOf(path);
-    if (air > best.air && straightPieces(path).every(isOnStage)) best = { path, air };
+    if (air > best.air && isAllowed(path)) best = { path, air };
     if (best.air === 0) break;
   }
   return best.path;

@@ -228,9 +228,14 @@ function pathsOf(
     const others = [...discs.values()].flatMap((disc) =>
       disc === a || disc === b ? [] : [{ ...disc, radius: disc.radius + sizes.air }],
     );
+    const isOneSide = groupOf(groups, from) === groupOf(groups, to);
+    // A bend stays on the stage, and takes no message of one side through the wall.
+    const isAllowed = (bent: LinkPath) =>
+      straightPieces(bent).every(({ b: { x, y } }) => Math.min(x, y, size.width - x, size.height - y) >= 0) &&
+      !(isOneSide && withFirstWall(bent, walls).wallAt !== undefined);
     // A client in a column has no line, so the wall may cross the way to a replica of its own side. It stops nothing there.
-    const passes = seating === "columns" && isClient(first) && groupOf(groups, from) === groupOf(groups, to);
-    const path = withFirstWall(linkPath(a, b, others, sizes.linkGap, size), passes ? [] : walls);
+    const passes = seating === "columns" && isClient(first) && isOneSide;
+    const path = withFirstWall(linkPath(a, b, others, sizes.linkGap, isAllowed), passes ? [] : walls);
     return known.set(`${first}-${second}`, path).set(`${second}-${first}`, reversed(path)).get(name);
   };
 }

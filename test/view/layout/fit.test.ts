@@ -1,7 +1,7 @@
 // One rule finds a place for everything on any stage: nothing lies on anything, and nothing is given up without need.
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
-import { replicaId, replicaIds } from "../../../src/base/ids.ts";
+import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { millis } from "../../../src/base/units.ts";
 import {
   distance,
@@ -67,6 +67,22 @@ it.each([PHONE, { width: 521, height: 282 }])(
     }
   },
 );
+
+it("the messages of a client bend through no wall on their way to a replica of its own side", () => {
+  const cast = castOf(9, 3, "plain");
+  const [c1, c2, c3] = [clientId(1), clientId(2), clientId(3)];
+  const others = replicaIds(9).slice(2);
+  const groups = [
+    [...replicaIds(2), c1, c2],
+    [...others, c3],
+  ];
+  const bent = [PHONE, { width: 824, height: 396 }, { width: 964, height: 440 }].flatMap((stage) => {
+    const { pathBetween } = wholeLayout(stage, { ...cast, groups });
+    return others.map((id) => present(pathBetween(c3, id), "a path")).filter(({ control }) => control !== undefined);
+  });
+  expect(bent.length).toBeGreaterThan(0);
+  expect(bent.filter(({ wallAt }) => wallAt !== undefined)).toEqual([]);
+});
 
 describe("the ring", () => {
   it("has r1 on top and goes clockwise", () => {
