@@ -89,7 +89,9 @@ export function firstMembers(replicaCount: number): Members {
 
 /** The replicas of all these lists, each once and in rising order. */
 export function unionOf(...lists: readonly (readonly ReplicaId[])[]): readonly ReplicaId[] {
-  return [...new Set(lists.flat())].sort((a, b) => a - b);
+  const all: ReplicaId[] = [];
+  for (const list of lists) for (const id of list) if (!all.includes(id)) all.push(id);
+  return all.sort((a, b) => a - b);
 }
 
 /** The groups of voters of which each has to agree: one, or two during joint consensus. */
