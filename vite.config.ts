@@ -96,6 +96,8 @@ const unitTests = {
     name: "unit",
     environment: "node",
     ...inNode,
+    // Each kind of run makes the engine compile the model anew, which takes a third less time if it inlines less.
+    execArgv: [...inNode.execArgv, "--max-inlined-bytecode-size-cumulative=100"],
     setupFiles: [
       "test/support/waits.ts",
       "test/support/sameSeed.ts",

@@ -9,6 +9,7 @@ import { bringWords } from "../../src/data/words/wordTable.ts";
 import type { ShopEmbedding } from "../../src/model/protocol/config.ts";
 import { embeddingOf } from "../../src/model/vector/embedding.ts";
 import { finishedTexts } from "../generate/words/finishedTexts.ts";
+import { everyCase } from "../support/cases.ts";
 import { cosine } from "../support/cosine.ts";
 import { HELD_BACK, TUNED } from "./questions.ts";
 import { lengthOf, rankedIds } from "./ranking.ts";
@@ -68,19 +69,22 @@ function fulfilled(ranks: readonly number[]): string {
 describe("the shop by meaning", () => {
   const [letters, meaning] = [shopBy(undefined), shopBy("meaning")];
 
-  it("answers twice as many questions as by letters, and has more neighbours of the same category", () => {
-    const figures = [letters, meaning].map((shop) => ({
-      tuned: `${shop.answered(TUNED).length} of 96`,
-      heldBack: `${shop.answered(HELD_BACK).length} of 64`,
-      neighbours: `${(100 * shop.sameCategory()).toFixed(0)} % of the same category`,
-      "tuned wishes, fitting product first, in three, in five": fulfilled(shop.ranks(TUNED_WISHES)),
-      "held back wishes": fulfilled(shop.ranks(HELD_BACK_WISHES)),
-    }));
-    console.info("letters", figures[0], "meaning", figures[1]);
-    expect(meaning.answered(TUNED).length).toBeGreaterThan(2 * letters.answered(TUNED).length);
-    expect(meaning.answered(HELD_BACK).length).toBeGreaterThan(1.5 * letters.answered(HELD_BACK).length);
-    expect(meaning.sameCategory()).toBeGreaterThan(0.8);
-  });
+  it.runIf(everyCase)(
+    "answers twice as many questions as by letters, and has more neighbours of the same category",
+    () => {
+      const figures = [letters, meaning].map((shop) => ({
+        tuned: `${shop.answered(TUNED).length} of 96`,
+        heldBack: `${shop.answered(HELD_BACK).length} of 64`,
+        neighbours: `${(100 * shop.sameCategory()).toFixed(0)} % of the same category`,
+        "tuned wishes, fitting product first, in three, in five": fulfilled(shop.ranks(TUNED_WISHES)),
+        "held back wishes": fulfilled(shop.ranks(HELD_BACK_WISHES)),
+      }));
+      console.info("letters", figures[0], "meaning", figures[1]);
+      expect(meaning.answered(TUNED).length).toBeGreaterThan(2 * letters.answered(TUNED).length);
+      expect(meaning.answered(HELD_BACK).length).toBeGreaterThan(1.5 * letters.answered(HELD_BACK).length);
+      expect(meaning.sameCategory()).toBeGreaterThan(0.8);
+    },
+  );
 
   it("knows the products that its wishes name", () => {
     const known = new Set(meaning.names.values());

@@ -93,7 +93,7 @@ describe("a run with approximate indexes", () => {
     const plain = plainHash();
     const forgetful = monitored(
       new InlineRun(config, datasetByName("products"), "event", ({ state }) => {
-        if (state.counters.eventsProcessed % cases(40, 400) !== 0) return;
+        if (state.counters.eventsProcessed % cases(40, 1_000) !== 0) return;
         dropOtherGraphs([]);
       }),
     );
@@ -235,7 +235,7 @@ describe("an index over much data", () => {
       drafts: [{ text: id, payload, embedding: embedding.values }],
     })),
   };
-  const index: SearchIndexConfig = { kind: "hnsw", m: 16, efConstruction: 200, ef: 32, replicas: "all" };
+  const index: SearchIndexConfig = { kind: "hnsw", m: 16, efConstruction: cases(200, 48), ef: 32, replicas: "all" };
 
   async function opened(): Promise<HostedSession> {
     const session = new HostedSession({ host: new InlineHost(), datasetByName: () => large });

@@ -105,10 +105,13 @@ describe("the kernel with SIMD", () => {
 });
 
 describe("a run", () => {
-  it.each(histories)("has the same history with either kernel: $name", (history) => {
-    const plain = hashesInOneThread(history, "event");
-    installFastestKernel();
-    expect(newKernel().constructor).toBe(simdKernel().constructor);
-    expect(hashesInOneThread(history, "event")).toEqual(plain);
-  });
+  it.each(histories.slice(0, cases(histories.length, 2)))(
+    "has the same history with either kernel: $name",
+    (history) => {
+      const plain = hashesInOneThread(history, "event");
+      installFastestKernel();
+      expect(newKernel().constructor).toBe(simdKernel().constructor);
+      expect(hashesInOneThread(history, "event")).toEqual(plain);
+    },
+  );
 });

@@ -108,7 +108,7 @@ describe("a run with a script in which a person acts", () => {
       if (!file.ok) throw new Error(file.problem);
       expect(runScenario(file.value).report.runHash).toBe(content.place.hash);
     });
-    await fc.assert(run, { numRuns: cases(25, 3) });
+    await fc.assert(run, { numRuns: cases(25, 1) });
   });
 
   it("comes to the cut and the crash of “2 AM” after quorum was chosen, and loses nothing", async () => {

@@ -144,17 +144,20 @@ describe.each(places.slice(0, cases(places.length, 1)))("a store of shards %s", 
     expect((await session.ask("hashNow")).runHash).toBe(replay(own, tinyDataset, seconds(2.5)).hash());
   });
 
-  it.each(["random", "leastBusy"] as const)("chooses the same copies, %s, with a dead machine", async (routing) => {
-    const workload = { searchesPerSecond: 30, askAgainAfter: millis(60) };
-    const own = {
-      ...inputs,
-      config: storeConfig(4, { count: 4, machines: 4, routing }, { cluster, workload }),
-      commands: [{ at: seconds(1.2), command: { kind: "crash", replicaId: replicaId(2) } as const }],
-    };
-    const session = await opened(own);
-    await session.runTo(seconds(2.5));
-    expect((await session.ask("hashNow")).runHash).toBe(replay(own, tinyDataset, seconds(2.5)).hash());
-  });
+  it.each((["leastBusy", "random"] as const).slice(0, cases(2, 1)))(
+    "chooses the same copies, %s, with a dead machine",
+    async (routing) => {
+      const workload = { searchesPerSecond: 30, askAgainAfter: millis(60) };
+      const own = {
+        ...inputs,
+        config: storeConfig(4, { count: 4, machines: 4, routing }, { cluster, workload }),
+        commands: [{ at: seconds(1.2), command: { kind: "crash", replicaId: replicaId(2) } as const }],
+      };
+      const session = await opened(own);
+      await session.runTo(seconds(2.5));
+      expect((await session.ask("hashNow")).runHash).toBe(replay(own, tinyDataset, seconds(2.5)).hash());
+    },
+  );
 
   it("ends a single step where nothing ever happens again", async () => {
     const still = storeConfig(1, { count: 2, machines: 3 }, { workload: { writesPerSecond: 0, searchesPerSecond: 0 } });

@@ -19,6 +19,14 @@ async function hashWith(relay: Relay): Promise<string> {
   return (await session.ask("hashNow")).runHash;
 }
 
+let untouched: Promise<string> | undefined;
+
+/** The hash behind a relay that leaves everything alone. */
+function untouchedHash(): Promise<string> {
+  untouched ??= hashWith((message) => message);
+  return untouched;
+}
+
 type Fields = Record<string, unknown>;
 
 /** The first object inside `value` that `fits`, depth first. */
@@ -136,12 +144,11 @@ describe("the run hash", () => {
     onTestFinished(() => plain.close());
     await plain.pause();
     await plain.open(defaultInputs(), END);
-    expect(await hashWith((message) => message)).toBe((await plain.ask("hashNow")).runHash);
+    expect(await untouchedHash()).toBe((await plain.ask("hashNow")).runHash);
   });
 
   it.each(changes)("changes with %s", async (_what, { relay, done }) => {
-    const untouched = await hashWith((message) => message);
-    expect(await hashWith(relay)).not.toBe(untouched);
+    expect(await hashWith(relay)).not.toBe(await untouchedHash());
     expect(done()).toBe(true);
   });
 
@@ -150,7 +157,7 @@ describe("the run hash", () => {
       const embedding = find(entry, ({ digestLow }) => digestLow !== undefined);
       if (embedding !== undefined) embedding.digestLow = 12345;
     });
-    expect(await hashWith(relay)).toBe(await hashWith((message) => message));
+    expect(await hashWith(relay)).toBe(await untouchedHash());
     expect(done()).toBe(true);
   });
 });

@@ -9,6 +9,7 @@ import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
 import { SOUGHT } from "../../src/model/protocol/session.ts";
+import { cases } from "../support/cases.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
 const r1 = replicaId(1);
@@ -122,7 +123,7 @@ describe("a session that goes back", () => {
     const { runId } = await session.pull();
     const { inputs } = await session.inputs();
     const isolated = { at: seconds(50), command: { kind: "isolate", replicaId: r1 } } as const;
-    for (const commands of [[isolated], inputs.commands, []]) {
+    for (const commands of [[isolated], inputs.commands, []].slice(0, cases(3, 1))) {
       await session.open({ ...inputs, commands }, seconds(53));
       const picture = await session.pull();
       const straight = replay({ ...inputs, commands }, dataset, seconds(53));

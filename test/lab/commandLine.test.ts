@@ -16,7 +16,8 @@ import { HostedSession } from "../../src/host/session.ts";
 import { readOptions } from "../../src/lab/options.ts";
 import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import { ChannelSupply } from "../host/channels.ts";
-import { commandScript, runCommand } from "../support/commandLine.ts";
+import { cases, everyCase } from "../support/cases.ts";
+import { commandScript, type Ended, runCommand } from "../support/commandLine.ts";
 import { ownJsonLines, tableIn } from "../support/ownVectors.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -39,9 +40,17 @@ async function hashInThePage(): Promise<string> {
   return runHash;
 }
 
+let shortEnding: Promise<Ended> | undefined;
+
+/** The ending of one short run, whose report several tests read. */
+function shortRun(): Promise<Ended> {
+  shortEnding ??= runCommand("sim", ["two-am", "--seed", "3", "--until", "4s"]);
+  return shortEnding;
+}
+
 describe("replicascope sim", () => {
   it("runs a built-in scenario and prints the report", async () => {
-    const { code, out } = await runCommand("sim", ["two-am", "--seed", "3", "--until", "4s"]);
+    const { code, out } = await shortRun();
     const report = JSON.parse(out);
     expect(report).toMatchObject({ seed: 3, virtualSeconds: 4, writes: { lost: 0 } });
     expect(report.recallAtK).toMatchObject({ queries: 32, replicas: { r1: { mean: expect.any(Number) } } });
@@ -83,7 +92,7 @@ describe("replicascope sim", () => {
         [{ file: "data/items.jsonl", digest: "0123456789abcdef" }, "is not the file that this run was made with"],
         [{ file: "own.json" }, "own.json: "],
       ] as const;
-      for (const [dataset, words] of refused) {
+      for (const [dataset, words] of refused.slice(0, cases(refused.length, 1))) {
         const ended = await scenario(dataset);
         expect(ended).toMatchObject({ code: 2, out: "", err: expect.stringContaining(words) });
         expect(ended.err.trim().split("\n")).toHaveLength(1);
@@ -120,7 +129,8 @@ describe("--help", () => {
     // It leads to pages that are there.
     for (const [page] of out.matchAll(/docs\/[a-z-]+\.md/g)) expect(existsSync(join(root, page))).toBe(true);
     // Whatever else is asked for.
-    expect(await runCommand(script, ["two-am", "--no-such", "-h"])).toEqual({ code, out, err });
+    if (everyCase || script === "sim")
+      expect(await runCommand(script, ["two-am", "--no-such", "-h"])).toEqual({ code, out, err });
   });
 });
 
@@ -133,7 +143,7 @@ function keysIn(value: unknown): readonly string[] {
 
 describe("what the commands print", () => {
   it("is documented, key by key", async () => {
-    const { out } = await runCommand("sim", ["two-am", "--until", "3s"]);
+    const { out } = await shortRun();
     const text = readFileSync(join(root, "docs/scenario-format.md"), "utf8");
     const report = JSON.parse(out);
     const names = new Set([...Object.keys(report.verdicts), ...Object.keys(report.replicas)]);

@@ -17,7 +17,7 @@ import { piecesOf } from "../../src/lab/pieces.ts";
 import { resultsText } from "../../src/lab/results.ts";
 import { mergeParts, partText, rangeOf } from "../../src/lab/shares.ts";
 import { quantilesOf, spreadOf } from "../../src/model/watch/quantiles.ts";
-import { cases } from "../support/cases.ts";
+import { cases, everyCase } from "../support/cases.ts";
 
 describe("--set", () => {
   it("makes every combination of plain values, texts and JSON", () => {
@@ -153,7 +153,7 @@ describe("what is told of many seeds", () => {
     );
   });
 
-  it("may be of as many trials as the command takes", () => {
+  it.runIf(everyCase)("may be of as many trials as the command takes", () => {
     const trials = Array(200_000).fill({ leastRecall: 0.5, lost: 2 });
     expect(comparedSummary(trials)).toMatchObject({ searchRecallAtKLeast: 0.5 });
     expect(lossSummary(trials).mostLost).toBe(2);

@@ -22,7 +22,7 @@ describe("the write latency of the tutorial's model", () => {
     ["two near followers, three copies", ["near", "near"], 3, 73.3],
   ])("with %s is within two per cent", (_, followers, writeQuorum, published) => {
     const setting: LatencySetting = { followers, mode: "quorum", writeQuorum };
-    const { mean } = writeLatencySummary(seeds(20).map((seed) => writeLatencyTrial(setting, seed)));
+    const { mean } = writeLatencySummary(seeds(cases(20, 8)).map((seed) => writeLatencyTrial(setting, seed)));
     expect(Math.abs(mean / published - 1)).toBeLessThan(0.02);
   });
 

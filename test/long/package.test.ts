@@ -41,6 +41,9 @@ describe.each([
 ])("the package from %s", (from, address) => {
   const folder = join(place, from.replaceAll(" ", "-"));
 
+  // Both ways install the same build, so its dearest uses are tried once.
+  const itOnce = it.runIf(address === tarball);
+
   beforeAll(async () => {
     mkdirSync(folder);
     writeFileSync(join(folder, "package.json"), '{ "private": true }');
@@ -70,7 +73,7 @@ describe.each([
     expect(answers).toMatchObject([{ ids: ["a"] }, { ids: ["b"] }]);
   });
 
-  it("compares settings, in one go and in parts that are merged", async () => {
+  itOnce("compares settings, in one go and in parts that are merged", async () => {
     const compare = "npx --no -- replicascope experiment compare rejoin --set cluster.mode=async,sync --seeds 4";
     const whole = await output(`${compare} --json`, folder);
     expect(JSON.parse(whole)).toMatchObject({ conclusion: expect.any(String) });
@@ -121,7 +124,7 @@ describe.each([
     expect(await output(`"${compiler}" ${options} typed.mts`, folder)).toBe("");
   });
 
-  it("is a library that a bundler puts into a page, where it gives the same run", async () => {
+  itOnce("is a library that a bundler puts into a page, where it gives the same run", async () => {
     const script = `import { parseScenario, run } from "replicascope";
       const scenario = parseScenario(${JSON.stringify(SHORT_SCENARIO)});
       const { runHash } = run(scenario, { seed: 1 }).report;`;

@@ -12,6 +12,7 @@ import { checkScenario, compileScenario } from "../../src/data/scenarios/scenari
 import { InlineRun } from "../../src/model/cluster/inline.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { type ClusterConfig, defaultRun, MODEL_VERSION, type WorkloadConfig } from "../../src/model/protocol/config.ts";
+import { everyCase } from "../support/cases.ts";
 import { judgedConfig, type RunParts } from "../support/judgedRuns.ts";
 import { tinyDataset } from "../support/tinyDataset.ts";
 
@@ -242,12 +243,16 @@ const now: Readonly<Record<string, string>> = {
   paused: "209b1587cd908b11",
 };
 
+/** These runs have thousands of writes in a second. */
+const DEAR: ReadonlySet<string> = new Set(["write-ceiling", "folded log"]);
+const tried = [...runs.keys()].filter((name) => everyCase || !DEAR.has(name));
+
 describe("run hashes", () => {
   it.each(Object.keys(now))("%s: as it goes today", (name) => {
     expect(present(runs.get(name), "a run")("now")).toBe(now[name]);
   });
 
-  it.each([...runs.keys()])("%s: as model 3 had it, or as a correction left it", (name) => {
+  it.each(tried)("%s: as model 3 had it, or as a correction left it", (name) => {
     const hash = present(runs.get(name), "a run")("before");
     expect(hash).toBe(corrected[name]?.hash ?? model3[name]);
   });

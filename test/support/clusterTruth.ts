@@ -11,6 +11,7 @@ import { leaderlessOf, requiredCopies } from "../../src/model/protocol/inForce.t
 import { compareVersions, type Version } from "../../src/model/protocol/item.ts";
 import { meanLatency } from "../../src/model/protocol/latency.ts";
 import type { StoredVersion } from "../../src/model/protocol/leaderless.ts";
+import type { Entry } from "../../src/model/protocol/log.ts";
 import { monitorOf } from "../../src/model/watch/monitor.ts";
 
 const NUMBERS = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
@@ -34,6 +35,8 @@ export function idIn(words: string): ReplicaId {
 /** Who ever had which change on disk, as far as it was looked at. */
 export class Holders {
   readonly #ever = new Map<string, Set<ReplicaId>>();
+  /** The entries of each disk at the last look, which are noted already. */
+  readonly #last = new Map<ReplicaId, readonly Entry[]>();
   /** Texts that a disk had where nobody leads, by product. */
   readonly #texts = new Map<string, Set<StoredVersion>>();
 
@@ -44,7 +47,11 @@ export class Holders {
         if (known === undefined) this.#texts.set(stored.id, new Set([stored]));
         else known.add(stored);
       }
-      for (const { index, term } of disk.entries) {
+      const before = this.#last.get(id);
+      this.#last.set(id, [...disk.entries]);
+      for (const [at, entry] of disk.entries.entries()) {
+        if (entry === before?.[at]) continue;
+        const { index, term } = entry;
         const key = `${index} ${term}`;
         const known = this.#ever.get(key);
         if (known === undefined) this.#ever.set(key, new Set([id]));

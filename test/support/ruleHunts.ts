@@ -10,7 +10,6 @@ import type { LatencyModel } from "../../src/model/protocol/latency.ts";
 import type { Verdict, VerdictName } from "../../src/model/protocol/verdict.ts";
 import type { GuardingRule } from "../../src/model/verdict/ruleBreaks.ts";
 import { monitorOf, type Readers } from "../../src/model/watch/monitor.ts";
-import { cases } from "./cases.ts";
 import { judgedConfig } from "./judgedRuns.ts";
 import { fiveInACut, r1, twoRemovals } from "./memberStories.ts";
 import { monitored } from "./monitored.ts";
@@ -151,17 +150,17 @@ export interface Catch {
   readonly outOfTurn: readonly string[];
 }
 
-/** Looks at every seed, or from where every commit begins, or until the quarry has broken once. */
+/** Looks at the seeds that every commit tries, or at others; with `first`, only until the quarry has broken once. */
 export function search(
   hunt: Hunt,
   rules: Partial<Rules>,
   quarry: VerdictName,
   first: boolean,
-  seeds = hunt.seeds,
+  { from = hunt.begins ?? 1, to = hunt.seeds }: { readonly from?: number; readonly to?: number } = {},
 ): Catch {
   const broken: number[] = [];
   const outOfTurn: string[] = [];
-  for (let seed = cases(1, hunt.begins ?? 1); seed <= seeds && !(first && broken.length > 0); seed += 1) {
+  for (let seed = from; seed <= to && !(first && broken.length > 0); seed += 1) {
     const verdicts = huntSeed(hunt, rules, seed, quarry);
     if (countOf(verdicts, quarry) > 0) broken.push(seed);
     for (const { name, brokenPromise, message } of verdicts) {

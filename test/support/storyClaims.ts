@@ -70,11 +70,11 @@ function sentencesIn(words: string): readonly string[] {
 export function wrongClaims(claims: readonly Claim[], truth: ClusterTruth, story: Story): readonly string[] {
   const { sentence, reason, question = "", note = "" } = story;
   return [sentence, reason, question, note].flatMap(sentencesIn).filter((claim) => {
-    const [known] = claims.flatMap(([pattern, holds]) => {
+    for (const [pattern, holds] of claims) {
       const match = pattern.exec(claim);
-      return match === null ? [] : [{ match, holds }];
-    });
-    return known === undefined || known.holds(truth, known.match) !== true;
+      if (match !== null) return holds(truth, match) !== true;
+    }
+    return true;
   });
 }
 
@@ -326,7 +326,7 @@ export function readStories(
   const store = createViewStore();
   const apply = frameApplier(store);
   const wrong: Wrong[] = [];
-  const met = new Set<string>();
+  const sentences = new Set<string>();
   const [holders, needs] = [new Holders(), new Needs()];
   const saved: Saved[] = [];
   let troubleAt = seconds(1);
@@ -349,8 +349,7 @@ export function readStories(
     apply({ ...frame, frame, cut: undefined });
     const state = store.getState();
     story = storyOf(state);
-    met.add(situationIn(story.sentence));
-    met.add(situationIn(story.reason));
+    sentences.add(story.sentence).add(story.reason);
     holders.look(run);
     const told = state.feed.flatMap(({ fact }) => (fact.kind === "writeLost" ? [fact.version] : []));
     for (const { at: savedAt, fact } of frame.events) {
@@ -368,7 +367,7 @@ export function readStories(
     ];
     if (said.length > 0) wrong.push({ at, claims: said, story });
   }
-  return { wrong, met };
+  return { wrong, met: new Set([...sentences].map(situationIn)) };
 }
 
 /** Whether a number that is written in a story is the one that is true. */

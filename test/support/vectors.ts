@@ -7,7 +7,7 @@ import { anItem } from "./replica.ts";
 /** Endless unit vectors of `dimension` numbers. */
 export function* unitVectors(seed: number, dimension: number): Generator<Float32Array, never> {
   const rng = rngStream(seed, 1);
-  for (;;) yield unitVector(Float32Array.from({ length: dimension }, () => nextFraction(rng) - 0.5));
+  for (;;) yield unitVector(new Float32Array(dimension).map(() => nextFraction(rng) - 0.5));
 }
 
 /** Unit embeddings, `count` of them. */

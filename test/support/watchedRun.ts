@@ -2,6 +2,7 @@
 import { present } from "../../src/base/assert.ts";
 import { slotOf } from "../../src/base/ids.ts";
 import { InlineRun } from "../../src/model/cluster/inline.ts";
+import { hasLog } from "../../src/model/cluster/machines.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
 import type { RunConfig } from "../../src/model/protocol/config.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
@@ -89,7 +90,12 @@ export class WatchedRun {
   }
 
   #observe(run: InlineRun): void {
-    for (const replica of replicasWithLog(run)) this.safety.observe(observationOf(run, replica));
+    for (const replica of run.replicas.values()) {
+      if (!hasLog(replica)) continue;
+      const { incarnation } = present(run.state.members[slotOf(replica.id)], "a member");
+      if (this.safety.isUnchanged(replica.id, incarnation, replica, replica.log)) continue;
+      this.safety.observe(observationOf(run, replica));
+    }
     this.#noteReads(run);
     const { outbox } = monitorOf(run.state);
     for (const event of outbox.events) {

@@ -87,7 +87,7 @@ describe("a link", () => {
         expect(text).toMatch(/^run=1\.[A-Za-z0-9_-]+$/);
         expect(told(opened(readLink(text)))).toEqual(told(content));
       }),
-      { numRuns: cases(150, 20) },
+      { numRuns: cases(150, 10) },
     );
   });
 
@@ -119,7 +119,7 @@ describe("a link", () => {
   it("opens at the run hash of the moment that it was made", () => {
     const inputs = lessonRun();
     const dataset = datasetByName("products");
-    const at = seconds(45);
+    const at = seconds(cases(45, 15));
     const hash = hashText(replay(inputs, dataset, at).state.hash);
     const there = opened(readLink(linkFragment(contentOf(inputs, { place: { at, events: undefined, hash } }))));
     expect(hashText(replay(there.inputs, dataset, there.place.at).state.hash)).toBe(there.place.hash);
@@ -151,7 +151,7 @@ describe("a link that is broken", () => {
         if (result.ok) expect(told(result.content)).toEqual(whole);
         else expect(result.problem).toMatch(/\. The usual run is open instead; nothing that was kept has changed\.$/);
       }),
-      { numRuns: cases(2_000, 200) },
+      { numRuns: cases(2_000, 60) },
     );
   });
 
@@ -170,7 +170,7 @@ describe("a link that is broken", () => {
   });
 
   it("because it unpacks to more than a run can be is left alone early", () => {
-    const bomb = fragmentOf("[".repeat(30_000_000));
+    const bomb = fragmentOf("[".repeat(cases(30_000_000, 3_000_000)));
     expect(bomb.length).toBeLessThan(LONGEST_LINK);
     expect(readLink(bomb)).toMatchObject({ ok: false, fault: "oversized" });
   });
@@ -197,7 +197,11 @@ describe("a link that is broken", () => {
 
   it("keeps the newest of more branches than a run has", () => {
     const { inputs } = opened(readLink(linkFragment(contentOf({ ...lessonRun(), commands: [] }))));
-    const branches = Array.from({ length: 2_000 }, (_, at) => ({ name: `b${at}`, inputs, at: seconds(1) }));
+    const branches = Array.from({ length: cases(2_000, BRANCH_BOUND + 5) }, (_, at) => ({
+      name: `b${at}`,
+      inputs,
+      at: seconds(1),
+    }));
     const names = opened(readDocument(documentText(contentOf(inputs, { branches })))).branches.map(({ name }) => name);
     expect(names).toEqual(branches.slice(-BRANCH_BOUND).map(({ name }) => name));
   });

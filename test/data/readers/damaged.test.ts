@@ -138,7 +138,7 @@ describe("in every format", () => {
           else expect(read.problem.message).toMatch(/^\S.*[.?]$/);
         },
       ),
-      { numRuns: cases(2_000, 50) },
+      { numRuns: cases(2_000, 25) },
     );
   });
 });
@@ -347,27 +347,24 @@ describe("more than the limit", () => {
   const wide = [Array.from({ length: MAX_DIMENSION + 1 }, (_, column) => column + 0.5)];
   const lines = (line: (row: number) => string) => Array.from({ length: many }, (_, row) => line(row)).join("\n");
 
-  it.each([
+  const texts: readonly (readonly [name: string, text: () => string])[] = [
+    ["a.csv", () => `id,x,y\n${lines((row) => `${row},1,2`)}`],
     ["a.jsonl", () => lines(() => "[1,2]")],
     ["a.json", () => `[${lines(() => "[1,2],").slice(0, -1)}]`],
-    ["a.csv", () => `id,x,y\n${lines((row) => `${row},1,2`)}`],
     ["a.csv", () => lines(() => "0.5,1")],
     ["a.tsv", () => lines((row) => `${row}\t1\t0.5`)],
     ["a.txt", () => lines((row) => `w${row} 1 2`)],
     ["a.vec", () => `${many} 2\n${lines((row) => `w${row} 1 2`)}`],
-  ])("rows of %s", async (name, text) => {
+  ];
+
+  it.each(texts.slice(0, cases(texts.length, 1)))("rows of %s", async (name, text) => {
     expect(await problemOf(textFile(name, text()))).toBe(tooMany("2 numbers"));
   });
 
   it("rows of the formats of bytes", async () => {
     const rowsOf = (length: number) => Array.from({ length }, () => [1]);
-    for (const make of [
-      made.fvecs,
-      made.bvecs,
-      made.fbin,
-      made.parquet,
-      (given: made.Content) => made.npy(given, "<f4"),
-    ]) {
+    const makers = [made.fbin, made.fvecs, made.bvecs, made.parquet, (given: made.Content) => made.npy(given, "<f4")];
+    for (const make of makers.slice(0, cases(makers.length, 1))) {
       expect(await problemOf(make({ rows: rowsOf(many) }))).toBe(tooMany("1 number"));
       expect(await problemOf(make({ rows: rowsOf(MAX_ROWS) }))).toBe("none");
     }

@@ -5,6 +5,7 @@ import { MAX_DIMENSION } from "../../../src/data/readers/table.ts";
 import { endOfAll } from "../../../src/data/scenarios/scenarioOf.ts";
 import { vectorText } from "../../../src/data/scenarios/values.ts";
 import { bringWords } from "../../../src/data/words/wordTable.ts";
+import { everyCase } from "../../support/cases.ts";
 import { readScenario } from "../../support/scenarioText.ts";
 
 // Texts are embedded by what they mean.
@@ -328,7 +329,7 @@ describe("however much a scenario file asks for or holds", () => {
     expect(readScenario(text, { until: seconds(3_600) })).toMatchObject({ ok: false });
   });
 
-  it("a long list is read, and told of its first wrong entry", () => {
+  it.runIf(everyCase)("a long list is read, and told of its first wrong entry", () => {
     const actions = Array(130_000).fill({ at: "2s", do: "heal" });
     expect(problemWith({ actions, until: "1s" })).toBe("nothing");
     expect(endOfAll(Array(130_000).fill({ at: seconds(2) }), seconds(1))).toBe(seconds(2));
@@ -358,7 +359,7 @@ describe("however much a scenario file asks for or holds", () => {
     expect([vectors.length, new Set(vectors).size]).toEqual([1_998, 2]);
   });
 
-  it("a requirement of any length, or one of very many, is told with the nearest name", () => {
+  it.runIf(everyCase)("a requirement of any length, or one of very many, is told with the nearest name", () => {
     const long = "writes.lots".padEnd(3_000_000, "x");
     expect(line(problemWith({ require: [{ [long]: { most: 1 } }] }))).toEqual(short);
     expect(line(problemWith({ require: [long] }))).toEqual(short);

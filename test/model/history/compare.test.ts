@@ -34,7 +34,8 @@ import { convertedRun } from "../../../src/view/store/otherCluster.ts";
 import { cases, everyCase } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 
-const dataset = datasetByName("products");
+// Colours have three numbers each: what is searched is not what this is about.
+const dataset = datasetByName("colours");
 /** Each mode with a leader, and the rest of the settings as they are. */
 const EVERY_MODE = {
   kind: "settings",
@@ -46,7 +47,10 @@ function inputsOf(commands: readonly TimedCommand[], seed = 47): RunInputs {
   const config = defaultRun(seed);
   return {
     modelVersion: MODEL_VERSION,
-    config: { ...config, workload: { ...DEFAULT_WORKLOAD, writesPerSecond: 20, readsPerSecond: 20 } },
+    config: {
+      ...config,
+      workload: { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond: 20, readsPerSecond: cases(20, 4) },
+    },
     commands,
   };
 }
@@ -114,7 +118,7 @@ describe("a comparison after a change of members", () => {
 });
 
 describe("the modes from here", () => {
-  const span = { from: seconds(5.5), to: seconds(25) };
+  const span = { from: seconds(5.5), to: seconds(cases(25, 17)) };
   const order = { ...EVERY_MODE, inputs: inputsOf(darkSite), since: "here", ...span } as const;
   const comparer = computed(order);
   const runs = present(comparer.result, "the result");
@@ -263,7 +267,7 @@ describe("other columns", () => {
 });
 
 describe("the modes from the beginning", () => {
-  const until = seconds(20);
+  const until = seconds(cases(20, 16));
   const setMode = { at: seconds(7), command: { kind: "setMode", mode: "asynchronous" } } as const;
   const runs = compared({
     ...EVERY_MODE,
@@ -458,7 +462,7 @@ describe("a column of the other kind of cluster", () => {
     },
   );
 
-  it.each(["here", "beginning"] as const)("says how far it is, from %s", (since) => {
+  it.each((["here", "beginning"] as const).slice(0, cases(2, 1)))("says how far it is, from %s", (since) => {
     const columns = [leaderless, ...EVERY_MODE.columns.slice(0, 1)];
     const comparer = new Comparer({ kind: "settings", columns, inputs: open, since, ...span }, datasetByName);
     const shares: number[] = [];

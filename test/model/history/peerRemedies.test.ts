@@ -18,7 +18,7 @@ import { cases } from "../../support/cases.ts";
 import { FEW, peerConfig } from "../../support/peerSweep.ts";
 import { recordChronicle } from "../../support/recorded.ts";
 
-const SEEDS = [1, 2];
+const SEEDS = [1, 2].slice(0, cases(2, 1));
 const REPLICAS = 6;
 
 interface Case {

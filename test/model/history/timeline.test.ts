@@ -20,8 +20,8 @@ import { monitorOf } from "../../../src/model/watch/monitor.ts";
 import { cases, everyCase } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 
-const dataset = datasetByName("products");
-const SPACING = cases(700, 210);
+const dataset = datasetByName("colours");
+const SPACING = cases(700, 500);
 /** The instants below are shares of this: every commit has a shorter run, with checkpoints that are as many. */
 const END = seconds(cases(40, 12));
 const modes: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous"];
@@ -32,7 +32,10 @@ function inputsOf(seed: number): RunInputs {
   const config = defaultRun(seed);
   return {
     modelVersion: MODEL_VERSION,
-    config: { ...config, workload: { ...DEFAULT_WORKLOAD, writesPerSecond: 20, readsPerSecond: 10 } },
+    config: {
+      ...config,
+      workload: { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond: 20, readsPerSecond: 10 },
+    },
     commands: chaosCommands(seed, { replicaCount: 3, clients: 3, until: share(0.875), modes }),
   };
 }

@@ -2,18 +2,26 @@
 import { describe, expect, it } from "vitest";
 import { InlineRun } from "../../../src/model/cluster/inline.ts";
 import { copyRun } from "../../../src/model/history/sharing.ts";
+import type { RunConfig } from "../../../src/model/protocol/config.ts";
 import { cases } from "../../support/cases.ts";
 import { changingConfig, changingRun, faultsAtRest } from "../../support/changingMembers.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
 const seeds = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 
+/** Clients make most of a run's events: every commit has them ask less often. */
+function sweptConfig(seed: number): RunConfig {
+  const config = changingConfig(seed);
+  const perSecond = cases(20, 6);
+  return { ...config, workload: { ...config.workload, writesPerSecond: perSecond, readsPerSecond: perSecond } };
+}
+
 describe("random changes of members", () => {
   it("lose nothing that is promised, break no promise, and come to an end", () => {
     let configurations = 0;
     const runs = seeds(cases(3_000, 300));
     const faults = runs.flatMap((seed) => {
-      const group = changingRun(seed, cases(30, 12));
+      const group = changingRun(seed, cases(30, 12), sweptConfig(seed));
       configurations += group.facts("membersWritten").length;
       return faultsAtRest(group).map((fault) => `seed ${seed}: ${fault}`);
     });
@@ -26,7 +34,7 @@ describe("random changes of members", () => {
   });
 
   it("give one hash event by event, in windows, and in a copy made among the changes", () => {
-    for (const seed of seeds(cases(60, 4))) {
+    for (const seed of seeds(cases(60, 2))) {
       const { run } = changingRun(seed);
       const { commands, now } = run.state;
       let again: Pick<InlineRun, "runUntil" | "take" | "hash"> = new InlineRun(

@@ -10,6 +10,7 @@ import {
   type Table,
 } from "../../../src/model/protocol/placement.ts";
 import { DEFAULT_SHARDS, type Placement, shardName, shardNamed } from "../../../src/model/protocol/shards.ts";
+import { cases } from "../../support/cases.ts";
 
 const placement = fc.constantFrom<Placement>("emptiest", "ring", "modulo");
 
@@ -45,7 +46,7 @@ describe("a table of copies", () => {
       const load = loads(tables[1] ?? [], machines);
       expect(Math.max(...load) - Math.min(...load)).toBeLessThan(2);
     });
-    fc.assert(property, { numRuns: 200 });
+    fc.assert(property, { numRuns: cases(200, 40) });
   });
 
   const six: Placing = { ...DEFAULT_SHARDS, seed: 1, copies: 3 };
@@ -62,10 +63,12 @@ describe("a table of copies", () => {
     expect(copiesToMove(six, placementTable(six), replicaIds(6), left)).toEqual({ emptiest: 3, ring: 3, modulo: 9 });
   });
 
-  it.each([
-    [6, 3],
-    [9, 2],
-  ])("expects of random placements on %i machines what a thousand of them move in the mean", (machines, copies) => {
+  it.each(
+    [
+      [6, 3],
+      [9, 2],
+    ].slice(0, cases(2, 1)),
+  )("expects of random placements on %i machines what a thousand of them move in the mean", (machines, copies) => {
     const all = replicaIds(machines);
     for (const placement of ["ring", "modulo"] as const) {
       for (const after of [replicaIds(machines + 1), all.slice(1)]) {

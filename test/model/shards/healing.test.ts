@@ -183,7 +183,7 @@ describe("random deaths, cuts and joins in stores that heal", () => {
 
   it("lose nothing that is promised, and end with three equal copies of each shard", () => {
     let rebuilt = 0;
-    const runs = seeds(cases(100, 10));
+    const runs = seeds(cases(100, 3));
     const faults = runs.flatMap((seed) => {
       const run = troubledStore(seed, cases(20, 10));
       rebuilt += run.store.state.healing.rebuilt.length;

@@ -78,16 +78,12 @@ describe("a graph", () => {
   const graph = graphOf(journal);
 
   it("keeps to its widths, links nothing to itself or twice, and only what is in the layer", () => {
-    for (const [node, layers] of linksOf(graph).entries()) {
-      for (const [layer, links] of layers.entries()) {
-        expect(links.length).toBeLessThanOrEqual(layer === 0 ? 16 : 8);
-        expect(new Set(links).size).toBe(links.length);
-        expect(links).not.toContain(node);
-        for (const other of links) {
-          expect(levelOf(graph.insertion(other).levelDraw, SHAPE.m)).toBeGreaterThanOrEqual(layer);
-        }
-      }
-    }
+    const lists = linksOf(graph).flatMap((layers, node) => layers.map((links, layer) => ({ node, layer, links })));
+    const levelAt = (node: number) => levelOf(graph.insertion(node).levelDraw, SHAPE.m);
+    expect(lists.filter(({ layer, links }) => links.length > (layer === 0 ? 16 : 8))).toEqual([]);
+    expect(lists.filter(({ links }) => new Set(links).size < links.length)).toEqual([]);
+    expect(lists.filter(({ node, links }) => links.includes(node))).toEqual([]);
+    expect(lists.filter(({ layer, links }) => links.some((other) => levelAt(other) < layer))).toEqual([]);
     expect(graph.layerSizes()[0]).toBe(1_500);
   });
 

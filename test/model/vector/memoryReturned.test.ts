@@ -48,9 +48,10 @@ it.each([
   ["in plain script", scalarKernel],
 ])("the memory of a matrix %s stays while its owner does, and goes with it", async (_, make) => {
   const kept = searched(make);
-  expect(await collected(kept.kernel)).toBe(false);
-  expect(kept.owner).toEqual({});
   expect(await collected(searchedOnce(make))).toBe(true);
+  // The collection that has taken the later one has left this one.
+  expect(kept.kernel.deref()).toBeDefined();
+  expect(kept.owner).toEqual({});
 });
 
 it("dropping what was derived returns the memory while the owner stays", async () => {

@@ -6,7 +6,6 @@ import { DEFAULT_NETWORK, DEFAULT_RULES, defaultRun } from "../../../src/model/p
 import { JUDGED } from "../../../src/model/protocol/verdict.ts";
 import { noteRules, noWithdrawals, whyNotPromised } from "../../../src/model/verdict/promises.ts";
 import { RULE_BREAKS } from "../../../src/model/verdict/ruleBreaks.ts";
-import { cases } from "../../support/cases.ts";
 import { HUNTS, search } from "../../support/ruleHunts.ts";
 
 const table = RULE_BREAKS.map(({ rule, breaks }) => ({ rule, known: breaks[0] }));
@@ -19,8 +18,9 @@ describe("every rule, both ways", () => {
       expect(without.broken).toHaveLength(1);
       expect(without.outOfTurn).toEqual([]);
       const { seeds } = HUNTS[rule];
-      const tried = cases(seeds, Math.min(seeds, (without.broken[0] ?? seeds) + 1));
-      const kept = search(HUNTS[rule], { [rule]: true }, known, false, tried);
+      // test/long/rules.test.ts tries all seeds, and many more.
+      const to = Math.min(seeds, (without.broken[0] ?? seeds) + 1);
+      const kept = search(HUNTS[rule], { [rule]: true }, known, false, { to });
       expect(kept.broken).toEqual([]);
       expect(kept.outOfTurn).toEqual([]);
     },

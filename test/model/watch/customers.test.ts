@@ -258,7 +258,7 @@ describe("customers", () => {
   });
 
   it("are told apart where only an approximate index fell short: nothing that it passes over is stale", () => {
-    for (const seed of [7, 47]) {
+    for (const seed of [7, 47].slice(0, cases(2, 1))) {
       const config = defaultRun(seed);
       const searchIndex = { kind: "hnsw", m: 4, efConstruction: 16, ef: 5, replicas: "all" } as const;
       // The leader is asked, and has applied all that it has acknowledged.

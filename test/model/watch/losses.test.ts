@@ -85,21 +85,24 @@ function holdersSeen(run: InlineRun): Map<string, Set<string>> {
 }
 
 describe("who had what is lost", () => {
-  it.each([3, 4])("is named truthfully and nobody else, under random trouble, seed %i", (seed) => {
-    let seen: Map<string, Set<string>> | undefined;
-    let told = 0;
-    shake(seed, seconds(8), (run) => {
-      seen ??= holdersSeen(run);
-      const { truth } = monitorOf(run.state);
-      for (const write of unsettledWrites(truth).filter(({ lost }) => lost)) {
-        const { term, logIndex } = write.version;
-        const named = holdersOf(truth, write).map((slot) => nameOf(replicaId(slot + 1)));
-        expect(new Set(named)).toEqual(seen.get(`${term} ${logIndex}`));
-        told += 1;
-      }
-    });
-    expect(told).toBeGreaterThan(0);
-  });
+  it.each([3, 4].slice(0, cases(2, 1)))(
+    "is named truthfully and nobody else, under random trouble, seed %i",
+    (seed) => {
+      let seen: Map<string, Set<string>> | undefined;
+      let told = 0;
+      shake(seed, seconds(8), (run) => {
+        seen ??= holdersSeen(run);
+        const { truth } = monitorOf(run.state);
+        for (const write of unsettledWrites(truth).filter(({ lost }) => lost)) {
+          const { term, logIndex } = write.version;
+          const named = holdersOf(truth, write).map((slot) => nameOf(replicaId(slot + 1)));
+          expect(new Set(named)).toEqual(seen.get(`${term} ${logIndex}`));
+          told += 1;
+        }
+      });
+      expect(told).toBeGreaterThan(0);
+    },
+  );
 
   it("is told in one sentence, of all replicas and of one too", () => {
     const words = (slots: readonly number[], count = 5) =>

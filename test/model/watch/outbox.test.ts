@@ -7,33 +7,37 @@ import { replay } from "../../../src/model/history/replay.ts";
 import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
 import { keepRecall, newOutbox, OUTBOX_LIMIT } from "../../../src/model/watch/outbox.ts";
+import { everyCase } from "../../support/cases.ts";
 
-it("keeps the crash of the beginning and the peak of lag over twenty minutes that nobody pulled", () => {
-  const commands = [
-    { at: seconds(100), command: { kind: "crash", replicaId: replicaId(2) } },
-    { at: seconds(103), command: { kind: "restart", replicaId: replicaId(2) } },
-  ] as const;
-  const usual = defaultRun(7);
-  // Colours have three numbers each: what is searched is not what this is about.
-  const config = { ...usual, workload: { ...usual.workload, dataset: "colours" as const } };
-  const inputs = { modelVersion: MODEL_VERSION, config, commands };
-  const { outbox } = monitorOf(replay(inputs, datasetByName("colours"), seconds(1_200)).state);
-  for (const list of [outbox.events, outbox.lanes, outbox.writes])
-    expect(list.length).toBeLessThanOrEqual(OUTBOX_LIMIT);
-  expect(outbox.eventsOmitted).toBeGreaterThan(0);
-  expect(outbox.events.filter(({ fact }) => fact.kind === "commandDone").map(({ at }) => at)).toEqual([
-    seconds(100),
-    seconds(103),
-  ]);
-  expect(outbox.events.some(({ fact, at }) => fact.kind === "becameLeader" && at < seconds(5))).toBe(true);
-  const times = outbox.lanes.map(({ at }) => at);
-  expect(times).toEqual(times.toSorted((a, b) => a - b));
-  expect(times[0]).toBeLessThan(seconds(2));
-  expect(times.at(-1)).toBeGreaterThanOrEqual(micros(seconds(1_200) - millis(100)));
-  // r2 was down for three seconds, so its lag grew to about as much.
-  const peak = Math.max(...outbox.lanes.map(({ lag }) => lag[1] ?? 0));
-  expect(peak).toBeGreaterThan(millis(2_500));
-});
+it.runIf(everyCase)(
+  "keeps the crash of the beginning and the peak of lag over twenty minutes that nobody pulled",
+  () => {
+    const commands = [
+      { at: seconds(100), command: { kind: "crash", replicaId: replicaId(2) } },
+      { at: seconds(103), command: { kind: "restart", replicaId: replicaId(2) } },
+    ] as const;
+    const usual = defaultRun(7);
+    // Colours have three numbers each: what is searched is not what this is about.
+    const config = { ...usual, workload: { ...usual.workload, dataset: "colours" as const } };
+    const inputs = { modelVersion: MODEL_VERSION, config, commands };
+    const { outbox } = monitorOf(replay(inputs, datasetByName("colours"), seconds(1_200)).state);
+    for (const list of [outbox.events, outbox.lanes, outbox.writes])
+      expect(list.length).toBeLessThanOrEqual(OUTBOX_LIMIT);
+    expect(outbox.eventsOmitted).toBeGreaterThan(0);
+    expect(outbox.events.filter(({ fact }) => fact.kind === "commandDone").map(({ at }) => at)).toEqual([
+      seconds(100),
+      seconds(103),
+    ]);
+    expect(outbox.events.some(({ fact, at }) => fact.kind === "becameLeader" && at < seconds(5))).toBe(true);
+    const times = outbox.lanes.map(({ at }) => at);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+    expect(times[0]).toBeLessThan(seconds(2));
+    expect(times.at(-1)).toBeGreaterThanOrEqual(micros(seconds(1_200) - millis(100)));
+    // r2 was down for three seconds, so its lag grew to about as much.
+    const peak = Math.max(...outbox.lanes.map(({ lag }) => lag[1] ?? 0));
+    expect(peak).toBeGreaterThan(millis(2_500));
+  },
+);
 
 it("keeps the lowest recall of a replica over hours that nobody pulled, and that another was dead", () => {
   const outbox = newOutbox(true);

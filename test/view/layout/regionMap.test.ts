@@ -70,9 +70,17 @@ function byGap({ links }: StageLayout): readonly (readonly LinkPlace[])[] {
 }
 
 describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) => {
+  const layouts = new Map<Cast, StageLayout>();
+  /** Several tests look at the layout of one cast. */
+  const layoutOf = (cast: Cast) => {
+    const layout = layouts.get(cast) ?? wholeLayout(stage, castOf(cast));
+    layouts.set(cast, layout);
+    return layout;
+  };
+
   it("draws every way between single replicas as long as it takes", () => {
     const rng = rngStream(stage.width, 1);
-    for (let round = 0; round < cases(60, 4); round += 1) {
+    for (let round = 0; round < cases(60, 2); round += 1) {
       const [a, b] = [nextBetween(rng, 100, 200), nextBetween(rng, 100, 200)];
       const cast = castOf({ counts: [1, 1, 1], trips: [a, b, nextBetween(rng, 100, Math.min(200, a + b))] });
       const layout = wholeLayout(stage, cast);
@@ -84,7 +92,7 @@ describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) 
   });
 
   it.each(measured)("%s: the ways between two regions are as long as they take, in the mean", (_name, cast) => {
-    const layout = wholeLayout(stage, castOf(cast));
+    const layout = layoutOf(cast);
     const scale = present(layout.mapScale, "a map");
     for (const links of byGap(layout)) {
       const mean = links.reduce((sum, { path }) => sum + lengthOf(path), 0) / links.length;
@@ -95,7 +103,7 @@ describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) 
   });
 
   it.each(measured)("%s: no card hides a link, a glyph or another card, and all is on the stage", (_name, cast) => {
-    const layout = wholeLayout(stage, castOf(cast));
+    const layout = layoutOf(cast);
     const { replicas, links, sizes } = layout;
     const field = { x: 0, y: 0, width: stage.width, height: stage.height };
     for (const { card, replicaId: id } of replicas) {
@@ -114,7 +122,7 @@ describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) 
   });
 
   it.each(measured)("%s: no link runs through a glyph, and no distance is written over a name", (_name, cast) => {
-    const { replicas, links, sizes, regions } = wholeLayout(stage, castOf(cast));
+    const { replicas, links, sizes, regions } = layoutOf(cast);
     for (const { from, to, path, labelAt, tellsGap } of links) {
       for (const other of replicas.filter(({ replicaId: id }) => id !== from && id !== to)) {
         const room = Math.min(...straightPieces(path).map((piece) => distanceToSegment(other, piece)));

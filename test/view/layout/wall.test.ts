@@ -160,7 +160,7 @@ it.each([1, 2, 3, 5, 7, 9])(
   "nothing lies on anything with %i replicas, whatever the regions and the cut are",
   (count) => {
     const rng = rngStream(count, 1);
-    for (let round = 0; round < cases(100, 2); round += 1) {
+    for (let round = 0; round < cases(100, 1); round += 1) {
       const stage = present(STAGES[nextBelow(rng, STAGES.length)], "a stage");
       const cast = anyCast(rng, count);
       const layout = wholeLayout(stage, cast);
