@@ -61,6 +61,11 @@ describe("an order", () => {
     expect([config.cluster.regions[1]?.replicas, qualityOf(config.network, r1, r4)]).toEqual([[r3, r4], quality]);
   });
 
+  it("gives its newcomer no lag from before it existed", () => {
+    const lag = frameOf(groupOf().at(2, ADD).at(2.01)).replicas[3]?.lag;
+    expect(lag).toBe(millis(10));
+  });
+
   it("starts a newcomer on the leader's side of a cut", () => {
     expect(
       groupOf()
