@@ -7,3 +7,17 @@ window.matchMedia = (list) =>
     configurable: true,
     get: () => list.split(",").some((query) => matchOne(query).matches),
   });
+
+// happy-dom ignores the signal that ends listening to such a list. The window would keep each page that a test has rendered.
+const lists: MediaQueryList = Object.getPrototypeOf(matchOne("all"));
+const listen = lists.addEventListener;
+lists.addEventListener = function (
+  this: MediaQueryList,
+  type: string,
+  listener: EventListenerOrEventListenerObject,
+  options?: boolean | AddEventListenerOptions,
+) {
+  listen.call(this, type, listener, options);
+  if (typeof options !== "object") return;
+  options.signal?.addEventListener("abort", () => this.removeEventListener(type, listener));
+};

@@ -1,6 +1,6 @@
-// The shortcuts of test/support/quickerDom.ts change no answer of the document.
+// The shortcuts of test/support/quickerDom.ts change no answer of the document, and the window keeps no page that has gone.
 import { render, screen } from "@testing-library/react";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 
 it("follows each change of what hides an element", () => {
   const { container } = render(
@@ -30,4 +30,14 @@ it("finds an element by its attributes as they are now", () => {
   expect(found()).toEqual([1, 0]);
   rerender(<p title="r2" />);
   expect(found()).toEqual([0, 1]);
+});
+
+it("stops telling of a media query when the listener's signal ends", () => {
+  const [list, changed, listening] = [matchMedia("(min-width: 1px)"), vi.fn(), new AbortController()];
+  list.addEventListener("change", changed, { signal: listening.signal });
+  list.dispatchEvent(new Event("change"));
+  listening.abort();
+  list.dispatchEvent(new Event("change"));
+  window.dispatchEvent(new Event("resize"));
+  expect(changed).toHaveBeenCalledOnce();
 });
