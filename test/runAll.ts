@@ -46,15 +46,16 @@ const build: Step = {
   },
 };
 
-// The last step of the first phase has a worker for each core, so that none is idle at its end. The end-to-end tests have the machine
-// to themselves: a page that plays costs for as long as it is open.
+// Each worker loads and compiles the whole page anew, so the view tests have few of them and begin first. The last step of the first
+// phase has a worker for each core, so that none is idle at its end. The end-to-end tests have the machine to themselves: a page that
+// plays costs for as long as it is open.
 const phasesOfCommit = (): readonly Phase[] => [
   [
+    vitest("view", ["--project=view", "--maxWorkers=50%"]),
     vitest("browser", ["--project=browser"]),
     build,
     script("types", "typecheck"),
     script("lint", "lint"),
-    vitest("view", ["--project=view", ALL_CORES]),
     vitest("unit", ["--project=unit", ALL_CORES]),
   ],
   [playwright([])],
