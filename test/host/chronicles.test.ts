@@ -12,10 +12,10 @@ import { InlineHost } from "../support/inlineHost.ts";
 
 const LIMIT = 100_000;
 
-async function opened(): Promise<HostedSession> {
+async function opened(inputs = defaultInputs()): Promise<HostedSession> {
   const session = new HostedSession({ host: new InlineHost(), datasetByName });
   onTestFinished(() => session.close());
-  await session.open(defaultInputs(), OPENING);
+  await session.open(inputs, OPENING);
   await session.pause();
   return session;
 }
@@ -68,7 +68,10 @@ describe("a session's chronicle", () => {
   });
 
   it("says where looking back has ended, and looks further back when asked to", async () => {
-    const session = await opened();
+    // Minutes have to pass, and heartbeats are all that has to happen in them.
+    const usual = defaultInputs();
+    const workload = { ...usual.config.workload, writesPerSecond: 0, searchesPerSecond: 0 };
+    const session = await opened({ ...usual, config: { ...usual.config, workload } });
     await session.runTo(seconds(6));
     await session.command({ kind: "isolate", replicaId: replicaId(3) });
     await session.runTo(seconds(140));

@@ -15,7 +15,9 @@ import { cases, everyCase } from "../support/cases.ts";
 import { clusteredData } from "../support/clusters.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
-const data = clusteredData(9, 8, 1_650);
+/** More than a search builds by itself. */
+const ITEMS = cases(1_600, 700);
+const data = clusteredData(9, 8, ITEMS + 50);
 const index: SearchIndexConfig = { kind: "hnsw", m: 8, efConstruction: 64, ef: 16, replicas: "all" };
 const base = defaultRun(21);
 const inputs: RunInputs = {
@@ -121,7 +123,7 @@ describe("machines that have no index yet", () => {
     }
     expect(seen.length).toBeGreaterThan(1);
     expect(seen.every(({ done, total }) => total > 0 && done <= total)).toBe(true);
-    expect((await session.ask("searchPath", replicaId(1), query, 5))?.layers[0]).toBe(1_600);
+    expect((await session.ask("searchPath", replicaId(1), query, 5))?.layers[0]).toBe(ITEMS);
   });
 
   it.runIf(everyCase)(

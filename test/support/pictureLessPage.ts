@@ -3,6 +3,7 @@ import { onTestFinished } from "vitest";
 import { seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
+import { type RealClock, systemClock } from "../../src/host/realClock.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { frameApplier } from "../../src/view/store/applyFrame.ts";
 import { FrameCollector } from "../../src/view/store/frameCollector.ts";
@@ -12,9 +13,17 @@ import { InlineHost } from "./inlineHost.ts";
 import { measureHere, planHere } from "./planHere.ts";
 import { readHere } from "./readHere.ts";
 
+const HURRY = 10;
+
+/** A clock for tests that wait for a lesson, which plays in slow motion. */
+export const hurriedClock: RealClock = {
+  now: () => HURRY * systemClock.now(),
+  after: (delay, then) => systemClock.after(delay / HURRY, then),
+};
+
 /** The services of a page that shows the usual run at two seconds, paused. */
-export async function pictureLessPage() {
-  const session = new HostedSession({ host: new InlineHost(), datasetByName });
+export async function pictureLessPage(clock = systemClock) {
+  const session = new HostedSession({ host: new InlineHost(), datasetByName, clock });
   await session.pause();
   await session.open(defaultInputs(), seconds(2));
   const [frames, store, collector] = [new FrameSource(), createViewStore(), new FrameCollector()];

@@ -49,7 +49,7 @@ describe("a gesture on the leader", () => {
       expect(made.hash).toBe(straight);
       expect(replay(inputsOf(config, made.commands), dataset, END).hash()).toBe(straight);
     });
-    fc.assert(property, { numRuns: cases(15, 2) });
+    fc.assert(property, { numRuns: cases(15, 1) });
     expect(aimed).toBeGreaterThan(10);
   });
 

@@ -1,5 +1,5 @@
 // "Why?" where nobody leads: what it says of a loss and of an old answer is held to the run, and what would have prevented it does.
-import { describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../../src/base/rng.ts";
@@ -26,9 +26,18 @@ function inputsOf(parts: PeerParts, commands: readonly TimedCommand[]): RunInput
   return { modelVersion: MODEL_VERSION, config: peerConfig(parts), commands };
 }
 
+const chronicles = new Map<string, WrittenChronicle>();
+
+/** Several tests ask about one run, whose chronicle is written once. */
 function written(inputs: RunInputs): WrittenChronicle {
-  return recordChronicle(new Timeline(inputs, FEW), { from: ZERO, to: END, limit: 1_000_000 });
+  const key = JSON.stringify(inputs);
+  const chronicle =
+    chronicles.get(key) ?? recordChronicle(new Timeline(inputs, FEW), { from: ZERO, to: END, limit: 1_000_000 });
+  chronicles.set(key, chronicle);
+  return chronicle;
 }
+
+afterAll(() => chronicles.clear());
 
 function factsOf(chronicle: WrittenChronicle, kind: ClusterEvent["fact"]["kind"]): readonly ClusterEvent[] {
   return chronicle.events.flatMap(({ facts }) => facts.filter(({ fact }) => fact.kind === kind));
@@ -157,7 +166,7 @@ function walls(seed: number): readonly TimedCommand[] {
 describe("an old answer", () => {
   const parts = { cluster: { writeQuorum: 1, readQuorum: 1 }, leaderless: { readRepair: "off" } } as const;
 
-  it.each([4, 5])(
+  it.each([4, 5].slice(0, cases(2, 1)))(
     "is told with those who were asked, those who had the write, and what would have helped, seed %i",
     (seed) => {
       const inputs = inputsOf({ seed, ...parts }, walls(seed));

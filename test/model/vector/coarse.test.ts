@@ -18,7 +18,7 @@ const shapes = ["random", "clusters", "duplicates", "equal", "spikes", "ascendin
 type Shape = (typeof shapes)[number];
 
 function noise(rng: RngState, dimension: number, size: number): Float32Array {
-  return Float32Array.from({ length: dimension }, () => (nextFraction(rng) - 0.5) * size);
+  return new Float32Array(dimension).map(() => (nextFraction(rng) - 0.5) * size);
 }
 
 function near(rng: RngState, centre: Float32Array, size: number): Float32Array {
@@ -106,6 +106,7 @@ describe("a search that passes over rows", () => {
     const short = new Map<Shape, number>();
     const dimension = fc.oneof(fc.integer({ min: 1, max: 70 }), fc.constant(384));
     const k = fc.integer({ min: 1, max: 50 });
+    const examples = shapes.map((shape): [Shape, number, number, number, number] => [shape, 1, 64, 600, 3]);
     fc.assert(
       fc.property(
         fc.constantFrom(...shapes),
@@ -122,7 +123,7 @@ describe("a search that passes over rows", () => {
           short.set(shape, (short.get(shape) ?? 0) + alike.short);
         },
       ),
-      { numRuns: 150 },
+      { numRuns: cases(150, 24), examples },
     );
     // Of rows that are all equal none can be passed over; of all others some were.
     for (const shape of shapes) {

@@ -146,7 +146,7 @@ describe("the holdings", () => {
       let looks = 0;
       shake(seed, seconds(6), (run) => {
         looks += 1;
-        if (looks % cases(4, 12) !== 0) return;
+        if (looks % cases(4, 24) !== 0) return;
         const holdings = ledger.holdings(run.state, monitorOf(run.state).truth, reader.known);
         reader.take(holdings);
         expectRight(run, holdings, reader, seen);

@@ -11,13 +11,24 @@ import { freshRun } from "../../../src/view/store/runChange.ts";
 import { type Story, storyOf } from "../../../src/view/words/story.ts";
 import { type PictureLessPage, pictureLessPage } from "../../support/pictureLessPage.ts";
 
-/** Shows the run at `at`, standing still, and resolves once the store knows it. */
-async function standAt({ session, store }: PictureLessPage, at: Micros): Promise<void> {
-  await session.seek(at);
+async function untilShown({ store }: PictureLessPage, at: Micros): Promise<void> {
   await vi.waitFor(() => {
     const { virtualNow, playing } = store.getState();
     expect({ virtualNow, playing }).toEqual({ virtualNow: at, playing: false });
   });
+}
+
+/** Shows the run at `at`, standing still, and resolves once the store knows it. */
+async function standAt(page: PictureLessPage, at: Micros): Promise<void> {
+  await page.session.seek(at);
+  await untilShown(page, at);
+}
+
+/** Lets `span` pass, and resolves once the store knows it. */
+async function goOnFor(page: PictureLessPage, span: Micros): Promise<void> {
+  const at = after((await page.session.ask("hashNow")).at, span);
+  await page.session.runTo(at);
+  await untilShown(page, at);
 }
 
 /** The story, as it is told while time goes on. */
@@ -28,11 +39,11 @@ function told({ store }: PictureLessPage): Story {
 /** Lets time go on until there is a button, and a while longer: what it says stays. */
 async function untilAsked(page: PictureLessPage): Promise<Story> {
   for (let tries = 0; tries < 40; tries += 1) {
-    await standAt(page, after((await page.session.ask("hashNow")).at, millis(200)));
+    await goOnFor(page, millis(200));
     if (told(page).step !== undefined) break;
   }
   const asked = told(page);
-  await standAt(page, after((await page.session.ask("hashNow")).at, millis(600)));
+  await goOnFor(page, millis(600));
   expect(told(page)).toEqual(asked);
   return asked;
 }

@@ -7,7 +7,7 @@ import { actionById } from "../../../../src/view/ui/actions.ts";
 import { chapterLesson } from "../../../../src/view/ui/course/chapters.ts";
 import { followRun, giveAnswer, goBack, goOn, startChapter } from "../../../../src/view/ui/course/playing.ts";
 import { performAction } from "../../../../src/view/ui/performAction.ts";
-import { type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
+import { hurriedClock, type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
 
 async function begun(): Promise<PictureLessPage> {
   const page = await pictureLessPage();
@@ -94,7 +94,7 @@ it("goes to its stop once, however often a person presses on the way", async () 
 });
 
 it("stops at its first scene though the run has passed it since the last frame", async () => {
-  const page = await pictureLessPage();
+  const page = await pictureLessPage(hurriedClock);
   const lesson = chapterLesson("one-write");
   if ("problem" in lesson) throw new Error(lesson.problem);
   const hold = page.session.hold.bind(page.session);

@@ -16,13 +16,13 @@ import {
   tryInRun,
 } from "../../../../src/view/ui/course/whatIf.ts";
 import { everyCase } from "../../../support/cases.ts";
-import { type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
+import { hurriedClock, type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
 
 const play = ({ store }: PictureLessPage) => playOf(store.getState());
 
 /** A chapter at the first step that is `wanted`. */
 async function playedTo(name: string, wanted: "asking" | "over"): Promise<PictureLessPage> {
-  const page = await pictureLessPage();
+  const page = await pictureLessPage(hurriedClock);
   const lesson = chapterLesson(name);
   if ("problem" in lesson) throw new Error(lesson.problem);
   onTestFinished(followRun(page));
