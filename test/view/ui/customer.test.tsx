@@ -79,7 +79,7 @@ describe("the window of a shop", () => {
   it("opens with / and a question that is asked already, and closes with Escape", async () => {
     const { user, session, store } = await opened();
     const field = shopWindow().getByRole("textbox", { name: "Search products in words" });
-    expect(field).toHaveFocus();
+    await waitFor(() => expect(field).toHaveFocus());
     expect(field).toHaveValue("warm jacket for rain");
     expect(session.searches).toHaveLength(1);
     await user.keyboard("{Escape}");
