@@ -14,7 +14,9 @@ let worker: EventTarget;
 
 beforeEach(() => {
   localStorage.clear();
-  worker = Object.assign(new EventTarget(), { register: async () => undefined });
+  // The document outlives this file, and so do the tabs' listeners, which look for a newer version.
+  const none = async () => undefined;
+  worker = Object.assign(new EventTarget(), { register: none, getRegistration: none });
   vi.stubEnv("MODE", "production");
   vi.stubGlobal("navigator", { serviceWorker: worker });
 });

@@ -108,9 +108,7 @@ export function LessonMapWords({ scene }: { readonly scene: MapScene }) {
       <p className="map-hint large strong" id={WORDS_END}>
         <span>{text === "" ? "" : `“${text}”`}</span>
       </p>
-      <div className="large">
-        <ModelsLegend scene={scene} />
-      </div>
+      <ModelsLegend scene={scene} />
     </div>
   );
 }
