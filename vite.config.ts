@@ -9,7 +9,7 @@ import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { allFiles, lateFiles, lateFilesOfWorkers } from "./src/build/lateFiles.ts";
 import { namedWindows } from "./src/build/namedWindows.ts";
 import { offline } from "./src/build/offline.ts";
-import { phonePage } from "./src/build/phonePage.ts";
+import { phonePage, withoutUnused } from "./src/build/phonePage.ts";
 import { filesOf } from "./src/build/scriptFiles.ts";
 import { singleFile } from "./src/build/singleFile.ts";
 import { WINDOWS } from "./src/view/ui/windows.ts";
@@ -178,7 +178,9 @@ const browserTests = {
 const allCases = { REPLICASCOPE_ALL_CASES: "yes" };
 
 /** These install the package, or start browsers of their own. */
-const ofThePackage = ["package", "singleFile", "engines", "jankyMinute"].map((name) => `test/long/${name}.test.ts`);
+const ofThePackage = ["package", "singleFile", "engines", "phoneEngines", "jankyMinute"].map(
+  (name) => `test/long/${name}.test.ts`,
+);
 
 const longTests = { environment: "node", env: allCases, testTimeout: 60 * 60_000, hookTimeout: 60 * 60_000 };
 
@@ -230,12 +232,16 @@ const forPhones: ViteUserConfig = {
   base: "./",
   publicDir: false,
   plugins: [namedWindows(WINDOWS), phonePage],
+  // The model needs a newer browser than the page does, so its syntax is not lowered.
+  worker: { format: "iife", plugins: () => [withoutUnused], rolldownOptions: { transform: { target: "es2022" } } },
   build: {
     target: ["safari14", "chrome80"],
     outDir: "../../dist/node/phone",
     emptyOutDir: true,
     modulePreload: false,
-    rolldownOptions: { input: "src/phone/phone.html" },
+    chunkSizeWarningLimit: LARGEST_SCRIPT,
+    // The script goes into the page, so its addresses of other files have to begin beside the page.
+    rolldownOptions: { input: "src/phone/phone.html", output: { entryFileNames: "[name].js" } },
   },
 };
 

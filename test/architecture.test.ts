@@ -137,8 +137,14 @@ const layers: readonly Layer[] = [
   },
   { path: "host", layers: ["base", "model", "data"], packages: ["comlink"] },
   { path: "lab", layers: ["base", "model", "data", "host"], packages: ["node:"] },
-  // Of the view the phones have only its colours.
-  { path: "phone", layers: ["base", "data"], packages: [] },
+  // The worker of a phone computes the run, and judges an answer with the page's own pure functions.
+  {
+    path: "phone/run",
+    layers: ["base", "model", "data", "host", "view/store", "view/words", inUi("goods")],
+    packages: [],
+  },
+  // Of the view the phones' page has only its colours and drawings.
+  { path: "phone", layers: ["base", "data", "phone/run", inUi("goods")], packages: [] },
   { path: "build", layers: [], packages: ["node:", "vite"] },
 
   // Of the model, the view knows what crosses the border and nothing else.

@@ -1,6 +1,6 @@
 /** Questions about the open run that change nothing in it. Each is answered between two windows of the run. */
 import { transfer } from "comlink";
-import type { HashText } from "../base/hash.ts";
+import { type HashText, hashText } from "../base/hash.ts";
 import { type ReplicaId, slotOf } from "../base/ids.ts";
 import type { Turns } from "../base/turns.ts";
 import type { Micros } from "../base/units.ts";
@@ -10,10 +10,11 @@ import { buffersOf, type Holdings, type HoldingsKnown, type StoreItems } from ".
 import type { Item } from "../model/protocol/item.ts";
 import type { SearchComparison } from "../model/protocol/searchComparison.ts";
 import type { IndexReport, SearchPath } from "../model/protocol/searchIndex.ts";
-import type { Answering } from "../model/protocol/session.ts";
+import type { Answering, RunProgress } from "../model/protocol/session.ts";
 import { embeddingOf } from "../model/vector/embedding.ts";
 import { conflictsIn } from "../model/watch/conflicts.ts";
 import { Ledger } from "../model/watch/holdings.ts";
+import { outcomesOf } from "../model/watch/losses.ts";
 import { monitorOf } from "../model/watch/monitor.ts";
 import type { AnyHostedRun } from "./hostedStore.ts";
 import { indexReportOf } from "./indexReport.ts";
@@ -151,6 +152,22 @@ export class Questions implements Answering {
     const asked = this.#asked();
     if (asked.run.clusters.length === 1) return asked;
     throw new QuestionError("The events of a store of shards cannot be looked through yet.");
+  }
+
+  progress(): Promise<RunProgress> {
+    return this.#turns.take(async () => {
+      const { run } = this.#asked();
+      const { at, event: events, state } = run;
+      const outcomes = outcomesOf(state, monitorOf(state));
+      return {
+        inputs: run.inputs().inputs,
+        at,
+        events,
+        commands: state.commands.length,
+        hash: hashText(state.hash),
+        outcomes,
+      };
+    });
   }
 
   /** The run hash, and the instant that it belongs to. */

@@ -1,13 +1,11 @@
 /** Draws the screen of a voter into the elements of `phone.html`. */
 import { present } from "../base/assert.ts";
 import { CURVE_FIELD } from "../data/scenarios/curveField.ts";
-import { fillAnew, htmlNode, svgNode } from "./elements.ts";
+import { fillAnew, htmlNode, pagePart, svgNode } from "./elements.ts";
 import type { AnswerButton, VoterScreen } from "./voterWords.ts";
 
 /** Largest number of answers that stand in one column. */
 const ONE_COLUMN = 5;
-
-const part = (id: string) => present(document.getElementById(id), id);
 
 function wordsOf({ title, more, verdict }: VoterScreen): readonly Node[] {
   const line = (className: string, text: string) => (text === "" ? [] : [htmlNode("p", className, text)]);
@@ -42,8 +40,8 @@ function buttonOf(answer: AnswerButton, truth: string, onPress: () => void): Ele
 
 export function drawVoter(screen: VoterScreen, onPress: (place: number) => void): void {
   const { title, more, verdict, answers, truth, isOpen, foot, warns } = screen;
-  fillAnew(part("words"), [title, more, verdict], () => wordsOf(screen));
-  const list = part("answers");
+  fillAnew(pagePart("words"), [title, more, verdict], () => wordsOf(screen));
+  const list = pagePart("answers");
   fillAnew(list, [truth, answers.map(({ digit, say, curve }) => [digit, say, curve])], () =>
     answers.map((answer, place) => buttonOf(answer, truth, () => onPress(place))),
   );
@@ -56,6 +54,6 @@ export function drawVoter(screen: VoterScreen, onPress: (place: number) => void)
     button.toggleAttribute("data-dark", isDark);
     fillAnew(present(button.lastElementChild, "a mark"), mark, () => [mark]);
   }
-  fillAnew(part("foot"), foot, () => [foot]);
-  part("foot").toggleAttribute("data-warns", warns);
+  fillAnew(pagePart("foot"), foot, () => [foot]);
+  pagePart("foot").toggleAttribute("data-warns", warns);
 }

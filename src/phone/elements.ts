@@ -1,6 +1,13 @@
 /** Elements without React. A text is always a text node. */
 
+import { present } from "../base/assert.ts";
+
 type Part = Node | string;
+
+/** The element of `phone.html` with this id. */
+export function pagePart(id: string): HTMLElement {
+  return present(document.getElementById(id), id);
+}
 
 export function htmlNode<Name extends keyof HTMLElementTagNameMap>(
   name: Name,

@@ -1,26 +1,77 @@
-/** Composition root of the phones' page: it connects the state of a voter with the room and the screen. */
+/** Composition root of the phones' page: it connects voter and customer with the room, the run and the screen. */
+import {
+  afterRunEvent,
+  afterSight,
+  type Customer,
+  checkToSend,
+  NEW_CUSTOMER,
+  wishOf,
+  wordsBetween,
+} from "./customer.ts";
+import { drawShop } from "./drawShop.ts";
 import { drawVoter } from "./drawVoter.ts";
+import { pagePart } from "./elements.ts";
 import { listenToRoom, sendToRoom } from "./phoneLine.ts";
+import { openRunLine } from "./runLine.ts";
 import { afterEvent, afterPress, newVoter, unsentAnswer, type Voter } from "./voter.ts";
 import { screenOfVoter } from "./voterWords.ts";
 
 /** Real milliseconds between two tries to send an answer. */
 const SEND_AGAIN = 1_000;
 
+/** Real milliseconds between two tries to send an order. It may have to wait until its shop has room. */
+const ORDER_AGAIN = 3_000;
+
 /** The entry in the browser's history keeps the last press, since a phone may throw a sleeping tab away. */
 let voter = newVoter(history.state?.pressed);
 let isSending = false;
+let customer = NEW_CUSTOMER;
+let isReporting = false;
+let isOrdering = false;
+
+const pause = (wait: number) => new Promise((resolve) => setTimeout(resolve, wait));
+
+const askRun = openRunLine((sight) => changeCustomer(afterSight(customer, sight)));
+
+/** A question comes before the shop, and so does the word that this phone is not in the room. */
+function draw(): void {
+  const isFree = !voter.question && (voter.line === "open" || voter.line === "lost");
+  const screen = isFree && customer.shop && customer.run ? customer.sight?.screen : undefined;
+  pagePart("voter").hidden = screen !== undefined;
+  pagePart("shop").hidden = screen === undefined;
+  if (screen === undefined) {
+    drawVoter(screenOfVoter(voter, wordsBetween(customer)), (place) => change(afterPress(voter, place)));
+    return;
+  }
+  drawShop(screen, {
+    order: customer.order,
+    isLost: voter.line === "lost",
+    onSearch: (search) => changeCustomer({ ...customer, search }),
+    onOrder: (product) => changeCustomer({ ...customer, order: { product } }),
+  });
+}
+
+function changeCustomer(next: Customer): void {
+  customer = next;
+  askRun(wishOf(customer));
+  draw();
+  void sendCheck();
+  void sendOrder();
+}
 
 function change(next: Voter): void {
   if (JSON.stringify(next.pressed) !== JSON.stringify(voter.pressed))
     history.replaceState({ pressed: next.pressed }, "");
   voter = next;
-  drawVoter(screenOfVoter(voter), (place) => change(afterPress(voter, place)));
+  draw();
   void sendAnswer();
 }
 
 const connectAnew = listenToRoom({
-  onEvent: (event) => change(afterEvent(voter, event)),
+  onEvent: (event) => {
+    change(afterEvent(voter, event));
+    changeCustomer(afterRunEvent(customer, event));
+  },
   onLost: () => change({ ...voter, line: "lost" }),
 });
 
@@ -32,11 +83,33 @@ async function sendAnswer(): Promise<void> {
     const status = await sendToRoom("answer", answer);
     if (status === undefined) change({ ...voter, line: "lost" });
     if (status === 204 && unsentAnswer(voter) !== answer) continue;
-    await new Promise((resolve) => setTimeout(resolve, SEND_AGAIN));
+    await pause(SEND_AGAIN);
     // The server has answered, and no event has told why: the connection for events is dead.
     if (status !== undefined && unsentAnswer(voter) === answer) connectAnew();
   }
   isSending = false;
+}
+
+/** Tells the room how the last comparison of hashes ended, at most once a second. */
+async function sendCheck(): Promise<void> {
+  if (isReporting) return;
+  isReporting = true;
+  for (let check = checkToSend(customer); check !== undefined; check = checkToSend(customer)) {
+    if ((await sendToRoom("check", check)) === 204) customer = { ...customer, reported: check };
+    await pause(SEND_AGAIN);
+  }
+  isReporting = false;
+}
+
+/** Sends the order until this phone finds it in its own run. */
+async function sendOrder(): Promise<void> {
+  if (isOrdering) return;
+  isOrdering = true;
+  while (typeof customer.order === "object") {
+    await sendToRoom("order", customer.order);
+    await pause(ORDER_AGAIN);
+  }
+  isOrdering = false;
 }
 
 const dark = matchMedia("(prefers-color-scheme: dark)");

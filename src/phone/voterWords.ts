@@ -93,7 +93,11 @@ function voteScreen(voter: Voter, question: AskedQuestion): Omit<VoterScreen, "w
   };
 }
 
-export function screenOfVoter(voter: Voter): VoterScreen {
+/** `between` has other words for the time between two questions. */
+export function screenOfVoter(
+  voter: Voter,
+  between: Partial<Pick<VoterScreen, "title" | "more" | "foot">> = {},
+): VoterScreen {
   const { line, question } = voter;
   if (line !== "opening" && line !== "open" && line !== "lost") {
     const [title, more] = TURNED_AWAY[line];
@@ -104,6 +108,7 @@ export function screenOfVoter(voter: Voter): VoterScreen {
     title: "Look to the front.",
     more: "The next question comes here by itself.",
     foot: line === "open" ? "You are in the room. It knows no names." : "This page is looking for the room.",
+    ...between,
   };
   const screen = question ? voteScreen(voter, question) : waits;
   const trouble = troubleOf(voter);

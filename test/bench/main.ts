@@ -3,7 +3,7 @@
  * calibration loop. A change is judged by the ratio on one machine, never by an absolute time.
  *
  *     npm run bench                  everything
- *     npm run bench -- headless      one part: headless, memory, comlink, page, search, hnsw, map, link
+ *     npm run bench -- headless      one part: headless, memory, comlink, page, search, hnsw, map, link, phones
  *     npm run bench -- against DIR   the speed of headless runs beside that of another checkout
  *     npm run bench -- loading DIST...   the cost of a visit, for each folder with a built page
  *     npm run bench -- frames DIST...    the processor time of a frame, for each folder with a built page
@@ -19,6 +19,7 @@ import { map } from "./map.ts";
 import { type Figure, machine, row } from "./measure.ts";
 import { memory } from "./memory.ts";
 import { page } from "./page.ts";
+import { phones } from "./phones.ts";
 import { search } from "./search.ts";
 
 const parts: Readonly<Record<string, () => Promise<readonly Figure[]>>> = {
@@ -30,6 +31,7 @@ const parts: Readonly<Record<string, () => Promise<readonly Figure[]>>> = {
   hnsw,
   map,
   link,
+  phones,
 };
 
 const given = process.argv.slice(2);

@@ -1,8 +1,8 @@
-// A vote with phones, from the command to the refutation, during which the server is killed and started again.
-import { readFileSync } from "node:fs";
+// A class with phones, from the command on: a vote during which the server is killed and started again, and customers.
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page, test } from "@playwright/test";
 import { skipAhead } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { pageFaults } from "./pageFaults.ts";
@@ -13,7 +13,7 @@ const answered = (page: Page) => show(page).getByRole("region", { name: "Phones"
 
 /** Presses Next until the button `name` stands there. */
 async function goOnTo(page: Page, name: string): Promise<void> {
-  const stop = show(page).getByRole("button", { name: /^(Next|Reveal)$/ });
+  const stop = show(page).getByRole("button", { name: /^(Next|Reveal|Next chapter)$/ });
   for (;;) {
     await expect(stop.or(show(page).getByRole("button", { name: "Skip ahead" }))).toBeVisible();
     await skipAhead(page, "PageDown");
@@ -38,8 +38,8 @@ test("phones vote twice, and no answer is lost to sleep, a missing network or a 
   page.on("pageerror", (error) => errors.push(error.message));
   const [sleeper, patient] = [await openPhone(browser, room, errors), await openPhone(browser, room, errors)];
   try {
-    await page.goto(room.lead("?lesson=cut-off-shop&present=1"));
     await expect(sleeper.getByRole("heading", { name: "Look to the front." })).toBeVisible();
+    await page.goto(room.lead("?lesson=cut-off-shop&present=1"));
     await goOnTo(page, "Reveal");
     expect(page.url()).not.toContain("lead");
     await answer(sleeper, "an error");
@@ -89,6 +89,98 @@ test("phones vote twice, and no answer is lost to sleep, a missing network or a 
   } finally {
     await Promise.all([room.kill(), sleeper.context().close(), patient.context().close()]);
   }
+});
+
+const customers = (page: Page) => show(page).getByRole("region", { name: "Customers" });
+
+/** Runs `lecture` with `count` phones in a room whose page has opened `query`. */
+async function withPhones(
+  { browser, page }: { readonly browser: Browser; readonly page: Page },
+  count: number,
+  query: string,
+  lecture: (phones: readonly Page[]) => Promise<void>,
+): Promise<void> {
+  const room = await startRoom();
+  const errors: string[] = [];
+  page.on("pageerror", (error) => errors.push(error.message));
+  const phones: Page[] = [];
+  try {
+    while (phones.length < count) {
+      const phone = await openPhone(browser, room, errors);
+      phones.push(phone);
+      await expect(phone.getByText("You are in the room.")).toBeVisible();
+    }
+    await page.goto(room.lead(query));
+    await lecture(phones);
+    expect(errors).toEqual([]);
+  } finally {
+    await Promise.all([room.kill(), ...phones.map((phone) => phone.context().close())]);
+  }
+}
+
+test("as many phones show an old price as the projector says", async ({ browser, page }) => {
+  await withPhones({ browser, page }, 3, "?lesson=cut-off-shop&present=1", async (phones) => {
+    await goOnTo(page, "Reveal");
+    for (const phone of phones) await expect(phone.getByRole("list", { name: "Products" })).toBeHidden();
+    await goOnTo(page, "Next chapter");
+    await expect(customers(page)).toContainText("1 of 3 sees an old price.");
+    const prices = () => Promise.all(phones.map((phone) => phone.locator(".price").allInnerTexts()));
+    const onProjector = await customers(page).getByRole("listitem").locator("strong").allInnerTexts();
+    await expect.poll(async () => (await prices()).map(([first]) => first)).toEqual(onProjector);
+    const marked = () => Promise.all(phones.map(async (phone) => (await phone.locator(".old").count()) > 0));
+    expect(await marked()).toEqual([false, false, false]);
+    await customers(page).getByRole("button", { name: "Tell the phones" }).click();
+    await expect.poll(marked).toEqual([false, false, true]);
+    for (const phone of phones.slice(2)) await axeFindsNothing(phone, "a shop whose old prices are marked");
+    expect(await pageFaults(page)).toEqual([]);
+    const opened = page.waitForEvent("popup");
+    await page.keyboard.press("l");
+    await expect((await opened).getByText("3 are here, all with the run hash of this run.")).toBeVisible();
+  });
+});
+
+test("phones order, and find their orders gone @long", async ({ browser, page }) => {
+  await withPhones({ browser, page }, 2, "?lesson=forty-orders&present=1", async (phones) => {
+    await goOnTo(page, "Next");
+    for (const phone of phones)
+      await phone
+        .getByRole("button", { name: /^Order / })
+        .first()
+        .tap();
+    await expect(customers(page)).toContainText("2 phones have ordered.");
+    await goOnTo(page, "Reveal");
+    await goOnTo(page, "Next");
+    await expect(show(page)).toContainText("Of 42 orders 0 are left");
+    for (const next of [/goes on without the orders/, /has dropped all 42/]) {
+      await page.keyboard.press("PageDown");
+      await expect(show(page).getByRole("heading")).toHaveText(next);
+      await goOnTo(page, "Next");
+    }
+    await expect(customers(page)).toContainText("2 of 2 orders are gone.");
+    for (const phone of phones) await expect(phone.getByRole("heading")).toHaveText("Your order is gone.");
+  });
+});
+
+test("the shop of a free run goes to the phones, which search and order there @long", async ({ browser, page }) => {
+  await withPhones({ browser, page }, 1, "?present=1", async (phones) => {
+    await expect(show(page).getByRole("button", { name: "Show the code of the room" })).toBeVisible();
+    await page.keyboard.press("/");
+    await page.getByRole("button", { name: "To the phones" }).click();
+    for (const phone of phones) {
+      await phone.getByRole("combobox", { name: "Search" }).selectOption("birds in the garden");
+      await phone.getByRole("button", { name: "Order Bird feeder" }).first().tap();
+      await expect(phone.getByRole("heading")).toHaveText("Your order is saved.");
+      await customers(page).getByRole("button", { name: "Close the shop" }).click();
+      await expect(phone.getByRole("heading")).toHaveText("Look to the front.");
+    }
+  });
+});
+
+test("the phones' worker is one script of at most 170 kB compressed", () => {
+  const folder = join(process.env.REPLICASCOPE_DIST ?? "dist", "node/phone/assets");
+  const scripts = readdirSync(folder).filter((name) => name.endsWith(".js"));
+  expect(scripts).toHaveLength(1);
+  for (const name of scripts) expect(gzipSync(readFileSync(join(folder, name))).length).toBeLessThanOrEqual(170_000);
 });
 
 test("the phones' page has at most 10 kB compressed", () => {

@@ -218,6 +218,10 @@ export class FakeSession implements ClusterSession {
       this.whyAsked.push(question);
       return this.explanationNow;
     },
+    progress: async () => {
+      const { runHash: hash, counters } = this.#frame;
+      return { ...(await this.inputs()), events: counters.eventsProcessed, commands: 0, hash, outcomes: new Map() };
+    },
     hashNow: async () => ({ at: this.#frame.virtualNow, runHash: this.#frame.runHash }),
   };
 

@@ -1,6 +1,7 @@
 /** The messages of a room. Events go down as server-sent events, and all else goes up as JSON by POST. */
 import * as z from "zod/mini";
-import { MOST_PHONES } from "./limits.ts";
+import { LONGEST_FOLLOWED_LINK, MOST_PHONES } from "./limits.ts";
+import { PHONE_SEARCHES } from "./searches.ts";
 
 /** The most answers that a question can have: each replica of the largest run, and "nobody". */
 const MOST_ANSWERS = 51;
@@ -41,15 +42,50 @@ const askedQuestion = z.object({
 /** The answers of one phone to one question; null for a vote in which it gave none. */
 const ballot = z.object({ first: z.nullable(place), second: z.nullable(place) });
 
+const natural = z.int().check(z.minimum(0));
+
+const runHash = z.string().check(z.regex(/^[0-9a-f]{16}$/));
+
+/** The commit mark of the lecturer's run. No phone computes beyond it. */
+const runMark = z.object({
+  /** The instant, in microseconds. */
+  at: natural,
+  /** Number of the link's commands that the run has taken. Several may be given at one instant. */
+  commands: natural,
+  /** The number of events and the run hash, which a phone compares with its own; null while the run plays. */
+  stand: z.nullable(z.object({ events: natural, hash: runHash })),
+});
+
+/** The lecturer's run. Link and mark are one message, since a mark means nothing beside another link. */
+const followedRun = z.object({ link: z.string().check(z.maxLength(LONGEST_FOLLOWED_LINK)), mark: runMark });
+
+/** The shop on the phones. */
+const openShop = z.object({
+  search: z.enum(PHONE_SEARCHES),
+  takesOrders: z.boolean(),
+  /** True once the lecturer has told the phones: they then mark what is wrong in their answers. */
+  isTold: z.boolean(),
+});
+
+/** A phone's run has the lecturer's hash; it had another one twice; or the phone cannot compute it. */
+const runCheck = z.enum(["same", "other", "cannot"]);
+
+const phoneNumber = z.int().check(z.minimum(1), z.maximum(MOST_PHONES));
+
+/** The position of a product in the catalogue. */
+const product = z.int().check(z.minimum(0), z.maximum(999));
+
 /** A phone, as the window of the class knows it. Its answers are those to the roster's question. */
 const rosterPhone = z.extend(ballot, {
   /** A digest of the phone's cookie. It stays the same when the server is started again. */
   tag: z.string().check(z.regex(/^[0-9a-f]{12}$/)),
   /** The phones are numbered from 1 as they come. */
-  number: z.int().check(z.minimum(1), z.maximum(MOST_PHONES)),
+  number: phoneNumber,
   isConnected: z.boolean(),
   /** True for `HERE_FOR` after its last sign of life. */
   isHere: z.boolean(),
+  /** Null while the phone is on its way to the mark, or the run plays. */
+  check: z.nullable(runCheck),
 });
 
 const roster = z.object({
@@ -61,10 +97,19 @@ const roster = z.object({
 /** The message of a phone to `/class/answer`. */
 export const phoneAnswerSchema = z.strictObject({ question: questionId, vote, place });
 
+/** The message of a phone to `/class/check`. `hash` is that of the mark at which it has compared. */
+export const phoneCheckSchema = z.strictObject({ check: runCheck, hash: z.nullable(runHash) });
+
+/** The message of a phone to `/class/order`. */
+export const phoneOrderSchema = z.strictObject({ product });
+
 /** A message of the window of the class to `/class/lead`. */
 export const leadOrderSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("asks"), question: z.nullable(askedQuestion) }),
   z.object({ kind: z.literal("door"), isOpen: z.boolean() }),
+  /** The run is null while the phones have votes only. */
+  z.object({ kind: z.literal("run"), run: z.nullable(followedRun) }),
+  z.object({ kind: z.literal("shop"), shop: z.nullable(openShop) }),
   /** Fills a server that was started again with the last roster of the one before. */
   z.object({ kind: z.literal("restore"), roster }),
 ]);
@@ -75,6 +120,8 @@ export const leadEventSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("room"), addresses: z.array(z.string()) }),
   /** A roster comes after each change, and at least every `PULSE_EVERY`. */
   z.object({ kind: z.literal("roster"), roster }),
+  /** The server keeps no orders. A phone sends its order again until it finds it in the run. */
+  z.object({ kind: z.literal("orders"), orders: z.array(z.object({ number: phoneNumber, product })) }),
 ]);
 
 export type MessageSchema<Message> = z.ZodMiniType<Message>;
@@ -83,15 +130,24 @@ export type Ballot = z.infer<typeof ballot>;
 export type RosterPhone = z.infer<typeof rosterPhone>;
 export type Roster = z.infer<typeof roster>;
 export type PhoneAnswer = z.infer<typeof phoneAnswerSchema>;
+export type RunMark = z.infer<typeof runMark>;
+export type FollowedRun = z.infer<typeof followedRun>;
+export type OpenShop = z.infer<typeof openShop>;
+export type RunCheck = z.infer<typeof runCheck>;
+export type PhoneCheck = z.infer<typeof phoneCheckSchema>;
 export type LeadOrder = z.infer<typeof leadOrderSchema>;
 export type LeadEvent = z.infer<typeof leadEventSchema>;
 
 /** The reason why a connection of a phone ends: a closed door, a full room, a browser without cookies, a newer tab. */
 export type TurnedAway = "door" | "full" | "cookie" | "tabs";
 
-/** An event of `/class/phone`. A server that the page has not filled yet sends no `asks`. */
+/** An event of `/class/phone`. A server that the page has not filled yet sends only `you`. */
 export type PhoneEvent =
   | { readonly kind: "you"; readonly number: number }
   | { readonly kind: "asks"; readonly question: AskedQuestion | null; readonly ballot: Ballot }
+  | { readonly kind: "run"; readonly run: FollowedRun | null }
+  /** Another mark for the link of the last `run`. */
+  | { readonly kind: "at"; readonly mark: RunMark }
+  | { readonly kind: "shop"; readonly shop: OpenShop | null }
   | { readonly kind: "away"; readonly why: TurnedAway }
   | { readonly kind: "pulse" };

@@ -25,3 +25,12 @@ export const LONGEST_SILENCE = 2.5 * PULSE_EVERY;
 
 /** The header in which the window of the class sends the lecturer's key. */
 export const KEY_HEADER = "x-class-key";
+
+/** Real milliseconds between two marks of a run that plays. */
+export const MARK_EVERY = 250;
+
+/** Most letters of a link that phones follow. It has to pass a connection at once. */
+export const LONGEST_FOLLOWED_LINK = 48_000;
+
+/** Most events of a run that phones follow. A laptop computes so many in about a second, and a phone in several. */
+export const MOST_FOLLOWED_EVENTS = 100_000;

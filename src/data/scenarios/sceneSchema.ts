@@ -8,8 +8,9 @@ import {
   type SceneQuestion,
   type SceneTime,
 } from "../../model/protocol/scene.ts";
+import { PHONE_SEARCHES, phoneSearchFor } from "../class/searches.ts";
 import { action, actionsIn } from "./actionSchema.ts";
-import { manyOf, numberWithin, oneOf, orMissing, recordOf, wholeWithin, words } from "./checks.ts";
+import { flag, manyOf, numberWithin, oneOf, orMissing, recordOf, wholeWithin, words } from "./checks.ts";
 import { durationOf, durationText, durationTextProblem } from "./duration.ts";
 import { fields, form, kinds, many, maybe, renamed, usually } from "./forms.ts";
 import { replicaNamed } from "./names.ts";
@@ -235,6 +236,8 @@ const ask = kinds("kind", [
   }),
 ]);
 
+const phoneSearch = form(oneOf(PHONE_SEARCHES), (search): string => search, phoneSearchFor);
+
 /** One scene: an instant at which the run stops, with a text and perhaps a question. */
 export const scene = fields({
   at: time,
@@ -255,6 +258,8 @@ export const scene = fields({
       label: prose,
     }),
   ),
+  /** The shop on the phones of a class, from this stop to the next. */
+  customers: maybe(fields({ search: phoneSearch, orders: z.optional(flag) })),
   /** Notes that only the lecturer sees. */
   notes: usually(words, ""),
   ask: maybe(ask),

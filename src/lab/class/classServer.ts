@@ -2,10 +2,14 @@
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import {
+  type FollowedRun,
   type LeadEvent,
+  type LeadOrder,
   leadOrderSchema,
   type PhoneEvent,
   phoneAnswerSchema,
+  phoneCheckSchema,
+  phoneOrderSchema,
   type TurnedAway,
 } from "../../data/class/classMessages.ts";
 import {
@@ -62,11 +66,15 @@ export class ClassServer {
   readonly #phoneLines = new Map<Phone, readonly EventStream<PhoneEvent>[]>();
   readonly #leadLines = new Set<EventStream<LeadEvent>>();
   readonly #pulse = setInterval(() => this.#sendPulse(), PULSE_EVERY).unref();
+  /** The products that phones have ordered since the last roster, by the number of the phone. */
+  readonly #orders = new Map<number, number>();
   #dueRoster: NodeJS.Timeout | undefined;
 
   readonly #routes: ReadonlyMap<string, Route> = new Map<string, Route>([
     ["GET /class/phone", (request, response) => this.#connectPhone(request, response)],
     ["POST /class/answer", (request) => this.#takeAnswer(request)],
+    ["POST /class/check", (request) => this.#takeCheck(request)],
+    ["POST /class/order", (request) => this.#takePhoneOrder(request)],
     ["GET /class/lead", (request, response) => this.#connectLead(request, response)],
     ["POST /class/lead", (request) => this.#takeOrder(request)],
   ]);
@@ -123,7 +131,7 @@ export class ClassServer {
     const lines = [...(this.#phoneLines.get(phone) ?? []), line];
     for (const old of lines.splice(0, lines.length - CONNECTIONS_OF_PHONE)) turnAway(old, "tabs");
     this.#phoneLines.set(phone, lines);
-    for (const event of this.#room.eventsFor(phone)) line.send(event);
+    for (const event of [...this.#room.eventsFor(phone), ...this.#room.eventsOfRun]) line.send(event);
     this.#sendRosterSoon();
   }
 
@@ -151,6 +159,20 @@ export class ClassServer {
     this.#sendRosterSoon();
   }
 
+  async #takeCheck(request: IncomingMessage): Promise<void> {
+    const phone = this.#senderOf(request);
+    phone.checked = await postedMessage(request, phoneCheckSchema, PHONE_MESSAGE_BYTES);
+    this.#sendRosterSoon();
+  }
+
+  async #takePhoneOrder(request: IncomingMessage): Promise<void> {
+    const phone = this.#senderOf(request);
+    const { product } = await postedMessage(request, phoneOrderSchema, PHONE_MESSAGE_BYTES);
+    if (this.#room.shop?.takesOrders !== true) throw new HttpRefusal(409, "The shop takes no orders now.");
+    this.#orders.set(phone.number, product);
+    this.#sendRosterSoon();
+  }
+
   #checkKey({ headers }: IncomingMessage): void {
     const isRight = timingSafeEqual(sha256(String(headers[KEY_HEADER])), sha256(this.#settings.key));
     if (!isRight) throw new HttpRefusal(403, "This is not the key of this room.");
@@ -167,6 +189,20 @@ export class ClassServer {
   async #takeOrder(request: IncomingMessage): Promise<void> {
     this.#checkKey(request);
     const order = await postedMessage(request, leadOrderSchema, LEAD_MESSAGE_BYTES);
+    if (order.kind === "run") this.#takeRun(order.run);
+    else if (order.kind === "shop") {
+      this.#room.shop = order.shop;
+      this.#tellAll(order);
+    } else this.#changeRoom(order);
+  }
+
+  #takeRun(run: FollowedRun | null): void {
+    const before = this.#room.standsAt;
+    this.#tellAll(this.#room.follow(run));
+    if (this.#room.standsAt !== before) this.#sendRosterSoon();
+  }
+
+  #changeRoom(order: Exclude<LeadOrder, { readonly kind: "run" | "shop" }>): void {
     // The window of the class gets the last answers to a question before the next one takes its place in the roster.
     if (this.#dueRoster !== undefined) this.#sendRoster();
     if (order.kind === "asks") this.#room.question = order.question;
@@ -182,6 +218,10 @@ export class ClassServer {
     }
   }
 
+  #tellAll(event: PhoneEvent): void {
+    for (const lines of this.#phoneLines.values()) for (const line of lines) line.send(event);
+  }
+
   #sendRosterSoon(): void {
     this.#dueRoster ??= setTimeout(() => this.#sendRoster(), ROSTER_AFTER).unref();
   }
@@ -191,11 +231,14 @@ export class ClassServer {
     this.#dueRoster = undefined;
     const roster = this.#room.roster(this.#settings.now());
     for (const line of this.#leadLines) line.send({ kind: "roster", roster });
+    const orders = [...this.#orders].map(([number, product]) => ({ number, product }));
+    this.#orders.clear();
+    if (orders.length > 0) for (const line of this.#leadLines) line.send({ kind: "orders", orders });
   }
 
   /** The pulse of a phone is an event and no comment, so that its page can tell a dead connection from a silent one. */
   #sendPulse(): void {
-    for (const line of [...this.#phoneLines.values()].flat()) line.send({ kind: "pulse" });
+    this.#tellAll({ kind: "pulse" });
     this.#sendRoster();
   }
 }

@@ -1,5 +1,15 @@
 /** The state of a room. All times are real milliseconds, which the caller reads from its clock. */
-import type { AskedQuestion, Ballot, PhoneAnswer, PhoneEvent, Roster } from "../../data/class/classMessages.ts";
+import type {
+  AskedQuestion,
+  Ballot,
+  FollowedRun,
+  OpenShop,
+  PhoneAnswer,
+  PhoneCheck,
+  PhoneEvent,
+  Roster,
+  RunCheck,
+} from "../../data/class/classMessages.ts";
 import { HERE_FOR, MOST_PHONES, PHONE_MESSAGES_A_SECOND } from "../../data/class/limits.ts";
 
 export interface Phone {
@@ -11,6 +21,8 @@ export interface Phone {
   sentAt: readonly number[];
   /** Its answers, by the id of their question. */
   readonly ballots: Map<string, Ballot>;
+  /** The last comparison of its run with the lecturer's. */
+  checked?: PhoneCheck;
 }
 
 /** The fate of an answer. It is early while the page has not filled a server that was started again. */
@@ -26,6 +38,10 @@ export class Room {
   isDoorOpen = true;
   /** Null between two questions, and undefined until the page has said either. */
   question: AskedQuestion | null | undefined;
+  /** Null while the phones have votes only, and undefined until the page has said either. */
+  #run: FollowedRun | null | undefined;
+  /** Null while the phones are no customers, and undefined until the page has said either. */
+  shop: OpenShop | null | undefined;
   readonly #phones = new Map<string, Phone>();
 
   phoneOf(tag: string): Phone | undefined {
@@ -63,7 +79,28 @@ export class Room {
     return "taken";
   }
 
-  /** The events that tell `phone` all that it has to know. */
+  /** Takes the lecturer's run, and returns the event that tells the phones. A link is not sent twice. */
+  follow(run: FollowedRun | null): PhoneEvent {
+    const isKnown = run !== null && run.link === this.#run?.link;
+    this.#run = run;
+    return isKnown ? { kind: "at", mark: run.mark } : { kind: "run", run };
+  }
+
+  /** The run hash at which the lecturer's run stands; undefined while it plays. */
+  get standsAt(): string | undefined {
+    return this.#run?.mark.stand?.hash;
+  }
+
+  /** The events that tell a new connection of the run and the shop. */
+  get eventsOfRun(): readonly PhoneEvent[] {
+    const [run, shop] = [this.#run, this.shop];
+    return [
+      ...(run === undefined ? [] : [{ kind: "run", run } as const]),
+      ...(shop === undefined ? [] : [{ kind: "shop", shop } as const]),
+    ];
+  }
+
+  /** The events that tell `phone` its number, the question and its answers. */
   eventsFor(phone: Phone): readonly PhoneEvent[] {
     const { question } = this;
     const you: PhoneEvent = { kind: "you", number: phone.number };
@@ -76,6 +113,7 @@ export class Room {
       number: phone.number,
       isConnected: phone.connections > 0,
       isHere: isHere(phone, now),
+      check: this.#checkOf(phone),
       ...this.#ballotOf(phone),
     }));
     return { question: this.question?.id ?? null, isDoorOpen: this.isDoorOpen, phones };
@@ -96,6 +134,12 @@ export class Room {
       const newer = phone.ballots.get(question) ?? NO_BALLOT;
       phone.ballots.set(question, { first: newer.first ?? first, second: newer.second ?? second });
     }
+  }
+
+  /** An equal hash counts only at its own mark. A fault counts until the phone says something else. */
+  #checkOf({ checked }: Phone): RunCheck | null {
+    if (checked === undefined) return null;
+    return checked.check !== "same" || checked.hash === this.standsAt ? checked.check : null;
   }
 
   #ballotOf({ ballots }: Phone): Ballot {

@@ -10,7 +10,7 @@ import { impossibleProblem } from "./impossible.ts";
 import { hasItem } from "./items.ts";
 import { orderProblem } from "./orders.ts";
 import { memberProblem, type Problem, problem } from "./problems.ts";
-import type { World } from "./world.ts";
+import { type World, writeToRepeat } from "./world.ts";
 
 function flightProblem(state: World, { flight }: Extract<Command, { kind: "message" }>): Problem {
   const isUnderWay = state.queue.unordered().some((queued) => queued.kind === "message" && queued.id === flight);
@@ -54,7 +54,7 @@ function draftProblem(state: World, draft: WriteDraft): Problem {
 }
 
 function retryProblem(state: World, requestId: RequestId): Problem {
-  const write = state.writes.find((candidate) => candidate.requestId === requestId);
+  const write = writeToRepeat(state, requestId);
   if (write?.outcome === "unknown") return undefined;
   return problem("requestId", "Only a write whose outcome is unknown can be sent again.");
 }

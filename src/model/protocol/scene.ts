@@ -137,6 +137,14 @@ export interface SceneFigure {
   readonly label: string;
 }
 
+/** The shop that the phones of a class show. */
+export interface SceneCustomers {
+  /** The search with which the shop opens. */
+  readonly search: string;
+  /** True if each phone may order once. An order is a write, so it changes the run. */
+  readonly orders?: boolean | undefined;
+}
+
 export interface Scene {
   readonly at: SceneTime;
   /** The sentence at the stop. The names in `provided` are replaced by their numbers. */
@@ -156,6 +164,8 @@ export interface Scene {
   readonly speed: number;
   /** The number that this scene is about; undefined if no number is shown. */
   readonly figure?: SceneFigure | undefined;
+  /** The shop on the phones of a class, from this stop to the next. A question on the phones comes first. */
+  readonly customers?: SceneCustomers | undefined;
   /** Notes for the lecturer alone. */
   readonly notes: string;
   readonly ask?: SceneQuestion | undefined;

@@ -9,6 +9,7 @@ import type { ConflictQuestion, Conflicts } from "./conflict.ts";
 import type { Frame } from "./frame.ts";
 import type { Holdings, HoldingsKnown, StoreItems } from "./holdings.ts";
 import type { Item } from "./item.ts";
+import type { Receipt } from "./receipt.ts";
 import type { SearchComparison } from "./searchComparison.ts";
 import type { IndexReport, SearchPath } from "./searchIndex.ts";
 
@@ -91,6 +92,18 @@ export interface ClusterSession {
   ask: AskRun;
 }
 
+/** The inputs of a run with the exact point that it has reached, all of one moment. */
+export interface RunProgress {
+  readonly inputs: RunInputs;
+  readonly at: Micros;
+  /** Numbers of the events that it has processed, and of the commands that it has taken. */
+  readonly events: number;
+  readonly commands: number;
+  readonly hash: HashText;
+  /** The outcome of each personal write that has a receipt, by the id of its item. */
+  readonly outcomes: ReadonlyMap<string, Receipt["outcome"]>;
+}
+
 /** The questions about a run, each with its parameters and the type of its answer. */
 export interface RunAnswers {
   /** Asks every replica for the `k` items nearest to `query`, outside the run. `query` has the data set's dimension. */
@@ -111,6 +124,8 @@ export interface RunAnswers {
   chronicle(span: ChronicleSpan): Chronicle;
   /** The reasons for an event; undefined if it did not happen. */
   why(question: WhyQuestion): Explanation | undefined;
+  /** The point that a single cluster has reached, for others who compute the same run. */
+  progress(): RunProgress;
   /** The hash of the run at its present instant, for tests and comparisons. */
   hashNow(): { readonly at: Micros; readonly runHash: HashText };
 }

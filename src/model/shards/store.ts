@@ -18,7 +18,7 @@ import { feedCommand } from "../cluster/feed.ts";
 import { impossibleProblem } from "../cluster/impossible.ts";
 import { findEnd, noteRefused } from "../cluster/lasting.ts";
 import { type ClusterState, comesBefore } from "../cluster/state.ts";
-import type { Flight } from "../cluster/world.ts";
+import { type Flight, writeToRepeat } from "../cluster/world.ts";
 import { hasCut } from "../network/network.ts";
 import type { AimedCommand, Command, CommandProblem, NextCommand, PersonalCommand } from "../protocol/commands.ts";
 import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
@@ -348,7 +348,7 @@ export class ShardedStore implements WholeStore {
       const near = search && query && surveyShards(this, shards, query, search.k);
       feedQuestion(hash, openQuestion(router, { client: command.client, askedAt, k: search?.k, near }, shards));
     } else if (command.kind === "retry") {
-      const write = this.#cluster(shards[0] ?? 0).writes.find(({ requestId }) => requestId === command.requestId);
+      const write = writeToRepeat(this.#cluster(shards[0] ?? 0), command.requestId);
       if (write === undefined) return;
       const question = { client: write.clientId, askedAt, k: undefined };
       feedQuestion(hash, openQuestion(router, question, shards, command.requestId));

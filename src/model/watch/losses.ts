@@ -5,12 +5,14 @@
 import { type LogIndex, logIndex, type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { Seen } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
+import type { Receipt } from "../protocol/receipt.ts";
 import { lastLogIndex, termAt } from "../replica/log.ts";
 import { holdersOf, isHeldBy, unsettledAt, unsettledWrites } from "./acknowledged.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { Acknowledged } from "./itemTruth.ts";
 import { leadingMember } from "./metrics.ts";
 import { itemsWritten, writesAbsentFrom } from "./peerTruth.ts";
+import type { ReceiptRecord } from "./receipts.ts";
 
 /** The parts of a run's {@link RunMonitor} that losses are computed from. */
 export interface Followed {
@@ -72,6 +74,20 @@ export interface Losses {
 export function lossesOf(seen: Seen, followed: Followed, byReplica = doomedByReplica(seen, followed)): Losses {
   const doomed = new Set(byReplica.flat().filter(({ lost }) => !lost));
   return { count: followed.lostWrites + doomed.size, doomed };
+}
+
+/** The outcome of the newest personal write of each item, by the id of the item. A doomed write counts as lost. */
+export function outcomesOf(
+  seen: Seen,
+  followed: Followed & { readonly receipts: readonly ReceiptRecord[] },
+): ReadonlyMap<string, Receipt["outcome"]> {
+  const doomed = new Set([...lossesOf(seen, followed).doomed].map(({ requestId }) => requestId));
+  return new Map(
+    followed.receipts.map(({ write: { operation, requestId, outcome }, isLost }) => [
+      operation.id,
+      isLost || doomed.has(requestId) ? "lost" : outcome,
+    ]),
+  );
 }
 
 /** Slots (numbers from 0) of the replicas that have or had any of `writes`. */

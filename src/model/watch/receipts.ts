@@ -1,7 +1,7 @@
 /** Receipts of a person's writes: the replicas that hold the entry, those that have rolled it back, and the latency. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { Member, PersonalWrite } from "../cluster/world.ts";
+import { type Member, type PersonalWrite, WRITES_KEPT } from "../cluster/world.ts";
 import type { ClientEvent } from "../protocol/events.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
 import type { StoredVersion } from "../protocol/leaderless.ts";
@@ -20,13 +20,10 @@ export interface ReceiptRecord {
   readonly rolledBack: Set<ReplicaId>;
 }
 
-/** Largest number of receipts, equal to the number of personal writes that the run keeps. */
-const KEPT = 100;
-
 /** Adds the receipt of a `write` that a client is about to send. */
 export function openReceipt(receipts: ReceiptRecord[], write: PersonalWrite): void {
   receipts.push({ write, isLost: false, redirects: 0, version: undefined, latency: undefined, rolledBack: new Set() });
-  if (receipts.length > KEPT) receipts.shift();
+  if (receipts.length > WRITES_KEPT) receipts.shift();
 }
 
 function receiptOf(receipts: readonly ReceiptRecord[], requestId: RequestId): ReceiptRecord | undefined {

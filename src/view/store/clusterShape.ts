@@ -31,13 +31,18 @@ export function candidatesOf(replicas: readonly ReplicaSummary[]): readonly Repl
     .sort((one, other) => other.term - one.term || one.replicaId - other.replicaId);
 }
 
+/** The facts that say which replicas reach each other. The store has them, and so does a frame. */
+export interface Reach extends Pick<RunFacts, "cuts"> {
+  readonly replicas: readonly Pick<ReplicaSummary, "replicaId" | "alive">[];
+}
+
 /** True when the link between `a` and `b` carries messages both ways. */
 export function isConnected(cuts: RunFacts["cuts"], a: Address, b: Address): boolean {
   return !cuts.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
 }
 
 /** Live replicas that can exchange messages with `from`, including `from` itself. */
-export function reachableFrom(facts: Pick<RunFacts, "replicas" | "cuts">, from: ReplicaId): readonly ReplicaId[] {
+export function reachableFrom(facts: Reach, from: ReplicaId): readonly ReplicaId[] {
   return facts.replicas
     .filter(({ replicaId, alive }) => alive && isConnected(facts.cuts, from, replicaId))
     .map(({ replicaId }) => replicaId);

@@ -27,6 +27,27 @@ export interface Votes {
   readonly phones?: Readonly<Record<string, PhoneVotes>> | undefined;
 }
 
+/** The phones at one shop, and what the lecturer's run says that they see. */
+export interface ShopCrowd {
+  readonly name: string;
+  /** The name of the server that the shop asks; empty without one. */
+  readonly server: string;
+  readonly phones: number;
+  readonly sees: "fresh" | "old" | "nothing";
+  /** The price of the product that the projector names; empty if this shop does not show it. */
+  readonly price: string;
+}
+
+/** The phones as customers. All is computed from the lecturer's run: phones report none of it. */
+export interface ClassCustomers {
+  readonly search: string;
+  /** The name of a product whose price is old somewhere, or else of the first that is found. */
+  readonly product: string;
+  readonly shops: readonly ShopCrowd[];
+  /** Numbers of the phones' orders in the run. A lost one is not counted as saved. Undefined where nobody can order or has. */
+  readonly orders: { readonly given: number; readonly saved: number; readonly lost: number } | undefined;
+}
+
 /** The room in which the phones of the class answer. */
 export interface ClassRoom {
   /** `lost`: its server does not answer. `refused`: the server was started again, and has another key. */
@@ -38,6 +59,16 @@ export interface ClassRoom {
   readonly isDoorOpen: boolean;
   /** True while the code of the room fills the screen. */
   readonly showsCode: boolean;
+  /** Numbers of phones that have the run's hash, that have another one, and that cannot compute the run. */
+  readonly checks?: { readonly same: number; readonly other: number; readonly cannot: number } | undefined;
+  /** The reason why phones do not follow this run; undefined while they do. */
+  readonly whyVotesOnly?: string | undefined;
+  /** The search with which the lecturer has sent the shop of a free run to the phones. */
+  readonly sentSearch?: string | undefined;
+  /** Key of the shop in which the lecturer has told the phones what is wrong. */
+  readonly toldIn?: string | undefined;
+  /** Undefined while the phones show no shop. */
+  readonly customers?: ClassCustomers | undefined;
 }
 
 /** The state of a lecture, which lasts as long as its page is open. */
@@ -69,7 +100,7 @@ export interface LectureState {
 }
 
 /** Buttons of a presentation remote, keys that control the run between two stops, and those of the room. */
-export const PRESSES = ["next", "back", "black", "pause", "slow", "try", "code", "door"] as const;
+export const PRESSES = ["next", "back", "black", "pause", "slow", "try", "code", "door", "tell"] as const;
 export type Press = (typeof PRESSES)[number];
 
 export type PressEffect =
@@ -88,6 +119,7 @@ export type PressEffect =
   | "slow"
   | "code"
   | "door"
+  | "tell"
   | "wait";
 
 /** True while a chapter is being opened; the screen still shows the run before it. */
@@ -101,7 +133,7 @@ export function effectOfPress(state: LectureState, press: Press): PressEffect {
   const { isBlack, room } = state.presenting ?? {};
   if (isBlack === true) return "lift";
   if (press === "black") return "darken";
-  if (press === "door") return press;
+  if (press === "door" || press === "tell") return press;
   // The code hides the stage, so each press only takes it away.
   if (press === "code" || room?.showsCode === true) return "code";
   if (isOpening(state)) return "wait";

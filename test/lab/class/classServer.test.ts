@@ -3,7 +3,7 @@ import { once } from "node:events";
 import type { Server } from "node:http";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { LeadEvent } from "../../../src/data/class/classMessages.ts";
-import { KEY_HEADER, LEAD_MESSAGE_BYTES } from "../../../src/data/class/limits.ts";
+import { KEY_HEADER, LEAD_MESSAGE_BYTES, LONGEST_FOLLOWED_LINK } from "../../../src/data/class/limits.ts";
 import { ClassServer, newSecret } from "../../../src/lab/class/classServer.ts";
 import { pageServer } from "../../../src/lab/pageServer.ts";
 import { classQuestion } from "../../support/classQuestion.ts";
@@ -109,6 +109,72 @@ it("refuses a sixth message in a second, and one that is too long", async () => 
   expect(await phone.post("answer", JSON.stringify(answer(0)).padEnd(256))).toBe(204);
   expect(await phone.post("answer", JSON.stringify(answer(0)).padEnd(257))).toBe(413);
   expect(await lead.post("lead", " ".repeat(LEAD_MESSAGE_BYTES + 1))).toBe(413);
+});
+
+const HASH = "0123456789abcdef";
+const markAt = (at: number, hash?: string) => ({ at, commands: 0, stand: hash ? { events: 1, hash } : null });
+const follow = (link: string, mark = markAt(1)) => lead.post("lead", { kind: "run", run: { link, mark } });
+const openShop = (takesOrders: boolean) =>
+  lead.post("lead", { kind: "shop", shop: { search: "headlamp", takesOrders, isTold: false } });
+
+it("sends a link once, and begins each connection with the link and its newest mark", async () => {
+  const early = await joinRoom(port);
+  for (const [link, at] of [
+    ["one", 1],
+    ["one", 2],
+    ["two", 1],
+    ["two", 3],
+  ] as const)
+    await follow(link, markAt(at));
+  await openShop(false);
+  const late = await joinRoom(port);
+  await expect.poll(() => early.events.map(({ kind }) => kind)).toEqual(["you", "run", "at", "run", "at", "shop"]);
+  await expect.poll(() => late.events.map(({ kind }) => kind)).toEqual(["you", "run", "shop"]);
+  expect(late.last("run")?.run).toEqual({ link: "two", mark: markAt(3) });
+  expect(await follow("x".repeat(LONGEST_FOLLOWED_LINK + 1))).toBe(400);
+});
+
+it("counts an equal hash only at its own mark, and a fault until the phone takes it back", async () => {
+  const phone = await joinRoom(port);
+  const check = () => lead.last("roster")?.roster.phones[0]?.check;
+  await follow("one", markAt(1, HASH));
+  expect(await phone.post("check", { check: "same", hash: HASH })).toBe(204);
+  await expect.poll(check).toBe("same");
+  await follow("one", markAt(2, "f".repeat(16)));
+  await expect.poll(check).toBe(null);
+  await phone.post("check", { check: "other", hash: HASH });
+  await expect.poll(check).toBe("other");
+});
+
+it("passes on orders only while the shop takes them, and takes no words with an order or a check", async () => {
+  await joinRoom(port);
+  const phone = await joinRoom(port);
+  expect(await phone.post("order", { product: 1 })).toBe(409);
+  await openShop(false);
+  expect(await phone.post("order", { product: 1 })).toBe(409);
+  await openShop(true);
+  const wrong = [
+    ["order", { product: "rude" }],
+    ["order", { product: 1, name: "rude" }],
+    ["order", { product: 1, number: 1 }],
+    ["order", { product: -1 }],
+    ["order", { product: 1_000 }],
+    ["check", { check: "rude", hash: null }],
+    ["check", { check: "same", hash: "rude" }],
+    ["check", { check: "same", hash: HASH, old: 27 }],
+  ] as const;
+  for (const [route, message] of wrong) {
+    now += 1_000;
+    expect(await phone.post(route, message), JSON.stringify(message)).toBe(400);
+    expect(await phone.post(route, message, { Cookie: "" })).toBe(401);
+    expect(await phone.post(route, " ".repeat(257))).toBe(413);
+  }
+  now += 1_000;
+  const statuses = [];
+  for (let sent = 0; sent < 6; sent += 1) statuses.push(await phone.post("order", { product: 7 }));
+  expect(statuses).toEqual([204, 204, 204, 204, 204, 429]);
+  await expect.poll(() => lead.last("orders")?.orders).toEqual([{ number: 2, product: 7 }]);
+  expect(JSON.stringify(lead.events)).not.toContain("rude");
 });
 
 it("lets only the key lead", async () => {

@@ -51,12 +51,14 @@ interface CustomerFrameProps {
   readonly title: string;
   /** True where each search is a command, so that only Enter sends one. */
   readonly needsEnter: boolean;
+  /** A button beside the search field. */
+  readonly tool?: ReactNode;
   /** The answer. A question that cannot be asked puts the reason in its place. */
   readonly children: ReactNode;
 }
 
 /** The window of a shop. Its field gets the focus when a person chooses to search, not when the window only opens. */
-export function CustomerFrame({ className, name, title, needsEnter, children }: CustomerFrameProps) {
+export function CustomerFrame({ className, name, title, needsEnter, tool, children }: CustomerFrameProps) {
   const services = useServices();
   const watched = useView((state) => state.watched);
   const problem = useView(({ question }) => question.problem);
@@ -72,6 +74,7 @@ export function CustomerFrame({ className, name, title, needsEnter, children }: 
             <div className="grow narrow">
               <SearchField wanted={watched?.typed ?? 0} needsEnter={needsEnter} showsLabel describedBy={PROBLEM} />
             </div>
+            {tool}
             <IconButton className="last" name="Close the window" Icon={X} onClick={() => closeWindow(services)} />
           </div>
         </div>

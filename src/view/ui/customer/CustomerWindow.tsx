@@ -15,6 +15,7 @@ import { writerHue } from "../draw/writerHues.ts";
 import { useRootMark } from "../rootMark.ts";
 import { CustomerFrame, NoProducts } from "./CustomerFrame.tsx";
 import { ProductCard } from "./ProductCard.tsx";
+import { ToPhones } from "./ToPhones.tsx";
 import { useCustomer } from "./useCustomer.ts";
 import "./customer.css";
 
@@ -115,7 +116,7 @@ export default function CustomerWindow() {
   const name = `${withCapital(shopName(watched.shop))}’s customer`;
   const title = `${name} ${watched.server === undefined ? "sees" : "would see"}`;
   return (
-    <CustomerFrame className="customer relative" name={name} title={title} needsEnter={false}>
+    <CustomerFrame className="customer relative" name={name} title={title} needsEnter={false} tool={<ToPhones />}>
       <Products watching={watching} isBare={watched.isBare === true} />
       <p className="only-read" role="status">
         {watching === undefined || label === "" ? "" : spokenWords(watching, label)}

@@ -1,14 +1,13 @@
 /** The newest answer that the customer in the open window of a shop gets. */
 import { useMemo } from "react";
 import type { ReplicaId } from "../../../base/ids.ts";
-import { kindOfCluster, type RunConfig } from "../../../model/protocol/config.ts";
-import { leaderlessOf } from "../../../model/protocol/inForce.ts";
-import { nearestCopies } from "../../../model/protocol/roundTrips.ts";
-import type { ReplicaAnswer, SearchComparison } from "../../../model/protocol/searchComparison.ts";
-import { currentLeader, reachableFrom } from "../../store/clusterShape.ts";
-import { answersTogether, customerAnswer } from "../../store/customerAnswer.ts";
+import type { RunConfig } from "../../../model/protocol/config.ts";
+import type { SearchComparison } from "../../../model/protocol/searchComparison.ts";
+import { currentLeader } from "../../store/clusterShape.ts";
+import { customerAnswer } from "../../store/customerAnswer.ts";
 import type { WatchedShop } from "../../store/interfaceState.ts";
 import type { PolicyAnswer } from "../../store/policyAnswer.ts";
+import { answerOfServer } from "../../store/shopSight.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { Watching } from "../../words/customer.ts";
 import { isAwake } from "../../words/situation.ts";
@@ -18,17 +17,6 @@ import { usePolicyAnswer } from "../usePolicyAnswer.ts";
 interface Facts extends Pick<ViewState, "replicas" | "cuts"> {
   readonly config: RunConfig;
   readonly policy: PolicyAnswer | undefined;
-}
-
-/** The answer of the replica `server` to a customer. Without a leader, it also asks the replicas nearest to it. */
-function answerOf(comparison: SearchComparison, facts: Facts, server: ReplicaId): ReplicaAnswer | undefined {
-  const { config } = facts;
-  const own = comparison.answers.find(({ replicaId }) => replicaId === server);
-  if (own?.alive !== true || kindOfCluster(config.cluster) === "led") return own;
-  const reached = reachableFrom(facts, server);
-  const asked = nearestCopies(config, server).filter((id) => id === server || reached.includes(id));
-  const { confirmNeighbours } = leaderlessOf(config.cluster);
-  return answersTogether(comparison, asked.slice(0, config.cluster.readQuorum), confirmNeighbours);
 }
 
 /** Another replica that would answer right, preferably the leader; undefined if every other answer is wrong too. */
@@ -55,7 +43,7 @@ export function customerFacts(
 ): Watching {
   const { policy } = facts;
   const server = instead ?? policy?.replicaId;
-  const own = server === undefined ? undefined : answerOf(comparison, facts, server);
+  const own = server === undefined ? undefined : answerOfServer(comparison, facts, server);
   const isInstead = instead !== undefined;
   const waits = !isInstead && own?.alive === true && policy?.waits === "yes";
   const answer = own?.alive === true && !waits ? customerAnswer(comparison, own) : undefined;

@@ -103,7 +103,8 @@ function Phones({ room, say }: { readonly room: LectureRoom } & Pick<SideProps, 
       <h2 id="lecturer-phones" className="small">
         Phones
       </h2>
-      <p className={room.trouble === "" ? undefined : "late"}>{room.trouble || hereWords(room)}</p>
+      <p className={room.trouble === "" ? undefined : "late"}>{room.trouble || room.following || hereWords(room)}</p>
+      {room.customers === "" ? null : <p className="bold">{room.customers}</p>}
       <div className="lecturer-verbs rows halves gap-3 pad-y-2">
         <button type="button" className="button" onClick={() => say({ kind: "press", press: "code" })}>
           {room.showsCode ? "Hide the code" : "Show the code"}
@@ -111,6 +112,11 @@ function Phones({ room, say }: { readonly room: LectureRoom } & Pick<SideProps, 
         <button type="button" className="button" onClick={() => say({ kind: "press", press: "door" })}>
           {room.isDoorOpen ? "Close the door" : "Open the door"}
         </button>
+        {room.tell === "" ? null : (
+          <button type="button" className="button whole-row" onClick={() => say({ kind: "press", press: "tell" })}>
+            {room.tell}
+          </button>
+        )}
       </div>
     </section>
   );

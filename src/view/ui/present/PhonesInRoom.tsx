@@ -1,12 +1,12 @@
 /** The room of the class on the projector: its code, and the number of phones that have answered. */
 import { X } from "lucide-react";
 import { type ReactNode, useMemo } from "react";
+import { changeRoom } from "../../store/changeRoom.ts";
 import { useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { linkCode } from "../controls/linkCode.ts";
 import { QrCode } from "../controls/QrCode.tsx";
-import { changeRoom } from "./leadRoom.ts";
 import type { LectureRoom } from "./messages.ts";
 import { carryOutPress } from "./presses.ts";
 import { hereWords } from "./tally.ts";

@@ -15,6 +15,7 @@ import "../course/course.css";
 import type { Story } from "../../words/story.ts";
 import { useCustomerStory } from "../customer/useCustomerStory.ts";
 import { stopPresenting } from "../layers.ts";
+import { Crowd } from "./Crowd.tsx";
 import { classStory, isWithoutLesson } from "./freeRun.ts";
 import { Hands, Refutation } from "./Hands.tsx";
 import { canDrawMoves, Moves } from "./Moves.tsx";
@@ -159,7 +160,8 @@ export default function Presentation() {
         inert={isCovered}
         data-story={story === undefined ? undefined : ""}
       >
-        <div className="row gap-4 grow low">
+        {room === null ? null : <Crowd room={room} />}
+        <div className="present-main row gap-4 grow low">
           <div className="grow breaks">
             <div role="status">
               <h1 className="present-title bold balanced" data-alone={hasAnswers ? undefined : ""}>

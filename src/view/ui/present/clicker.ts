@@ -16,6 +16,7 @@ const STEPS: Readonly<Record<string, Press>> = {
   w: "slow",
   r: "try",
   s: "code",
+  o: "tell",
 };
 
 /** Selector of open menus and dialogs, which have keys of their own. */

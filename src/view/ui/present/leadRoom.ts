@@ -1,19 +1,13 @@
-/** Leads the room of a class while the page presents: the question goes to the phones, and their answers into the store. */
+/** Leads the room of a class while the page presents: question and run go to the phones, and their answers into the store. */
 import { isSame } from "../../../base/equality.ts";
-import type { LeadEvent, Roster } from "../../../data/class/classMessages.ts";
+import type { LeadEvent, Roster, RunCheck } from "../../../data/class/classMessages.ts";
+import { changeRoom } from "../../store/changeRoom.ts";
 import { type ClassRoom, questionKey, withPhoneVotes } from "../../store/presenting.ts";
-import type { ViewStore } from "../../store/viewStore.ts";
+import type { AppServices } from "../appContext.ts";
 import { isReachable, pageHere } from "../ownAddress.ts";
 import { phoneQuestionOf } from "./phoneQuestion.ts";
 import { RoomLine } from "./roomLine.ts";
-
-/** Changes the room of the lecture, if it has one. */
-export function changeRoom(store: ViewStore, change: (room: ClassRoom) => Partial<ClassRoom>): void {
-  const { presenting } = store.getState();
-  if (presenting?.room === undefined) return;
-  const room = { ...presenting.room, ...change(presenting.room) };
-  if (!isSame(room, presenting.room)) store.setState({ presenting: { ...presenting, room } });
-}
+import { RunLead } from "./runLead.ts";
 
 /** Behind a proxy the server does not know the address by which it is reached, but this page was opened by it. */
 function addressesFor(ofServer: readonly string[]): readonly string[] {
@@ -22,7 +16,9 @@ function addressesFor(ofServer: readonly string[]): readonly string[] {
 }
 
 /** Leads the room until the returned function is called. */
-export function leadRoom(store: ViewStore): () => void {
+export function leadRoom(services: AppServices): () => void {
+  const { store } = services;
+  const run = new RunLead(services, (order) => line.say(order));
   /** The keys of the questions that were asked, by their ids in the room. */
   const keys = new Map<string, string>();
   let addresses: readonly string[] = [];
@@ -35,16 +31,21 @@ export function leadRoom(store: ViewStore): () => void {
     const counted = key === undefined ? presenting : withPhoneVotes(presenting, key, heard);
     // The first roster says how the door stands, for a page that was loaded again. From then on the page decides.
     const known = presenting.room ?? { isDoorOpen, showsCode: false, addresses };
-    const room: ClassRoom = { ...known, line: "open", here: phones.filter(({ isHere }) => isHere).length };
+    const here = phones.filter(({ isHere }) => isHere);
+    const withCheck = (wanted: RunCheck) => here.filter(({ check }) => check === wanted).length;
+    const checks = { same: withCheck("same"), other: withCheck("other"), cannot: withCheck("cannot") };
+    const room: ClassRoom = { ...known, line: "open", here: here.length, checks };
     if (counted !== presenting || !isSame(room, presenting.room)) store.setState({ presenting: { ...counted, room } });
+    run.takePhones(phones);
   };
   const onEvent = (event: LeadEvent) => {
     if (event.kind === "roster") return takeRoster(event.roster);
+    if (event.kind === "orders") return run.takeOrders(event.orders);
     addresses = addressesFor(event.addresses);
     // The lecturer may have chosen another network than the first.
     return changeRoom(store, (room) => (isSame(room.addresses.toSorted(), addresses.toSorted()) ? {} : { addresses }));
   };
-  const line = new RoomLine({ onEvent, onEnd: (why) => changeRoom(store, () => ({ line: why })) });
+  const line: RoomLine = new RoomLine({ onEvent, onEnd: (why) => changeRoom(store, () => ({ line: why })) });
 
   const tell = () => {
     const state = store.getState();
@@ -59,6 +60,7 @@ export function leadRoom(store: ViewStore): () => void {
   tell();
   return () => {
     stop();
+    run.close();
     line.say({ kind: "asks", question: null });
     line.close();
   };

@@ -60,6 +60,7 @@ const NEXT_WORDS = {
   slow: "",
   code: "",
   door: "",
+  tell: "",
   wait: "",
 } as const;
 
@@ -174,7 +175,7 @@ export function lectureOf(state: ViewState): LectureView | undefined {
   const view = play === undefined ? free(state) : chapterView(state, play);
   return {
     ...view,
-    room: roomOf(presenting.room, votes, isVoting(state) ? 0 : view.options.length),
+    room: roomOf(state, votes, isVoting(state) ? 0 : view.options.length),
     lesson: play === undefined ? "" : (state.lesson?.name ?? ""),
     question: questionKey(state) ?? "",
     isVoting: isVoting(state),

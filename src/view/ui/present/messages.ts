@@ -31,6 +31,11 @@ const room = z.object({
   showsCode: z.boolean(),
   /** The reason why phones cannot answer now, and what to do; empty while they can. */
   trouble: z.string(),
+  /** For the lecturer: the phones that have the run's hash, or the reason why they do not follow; may be empty. */
+  following: z.string(),
+  /** The sentence about the phones as customers, and the label of the button that tells them; each may be empty. */
+  customers: z.string(),
+  tell: z.string(),
 });
 
 /** The timetable, in minutes since the start of the lecturer's clock. */

@@ -1,15 +1,16 @@
 /** Carries out the presses of a lecture, from either of its windows. */
 import { Turns } from "../../../base/turns.ts";
 import { attempt } from "../../page/attempt.ts";
+import { changeRoom } from "../../store/changeRoom.ts";
 import { effectOfPress, type Press, type PressEffect, votedAgain, withCountedHands } from "../../store/presenting.ts";
 import { actionById } from "../actions.ts";
 import type { AppServices } from "../appContext.ts";
 import { giveAnswer, goBack, goOn, startChapter } from "../course/playing.ts";
 import { backToChapter, tryGuess } from "../course/whatIf.ts";
 import { performAction } from "../performAction.ts";
-import { changeRoom } from "./leadRoom.ts";
 import type { Wish } from "./messages.ts";
 import { mistakeOfClass } from "./mistake.ts";
+import { shopOnPhones } from "./phoneShop.ts";
 import { chapterAfter } from "./timetable.ts";
 
 /** The queue of moves to turning points for each session. Each move starts where the previous one has ended. */
@@ -54,6 +55,12 @@ function flipInRoom(flag: "showsCode" | "isDoorOpen"): (services: AppServices) =
   };
 }
 
+/** Lets the phones mark what is wrong in their answers, or takes the marks away again. */
+function tellPhones({ store }: AppServices): void {
+  const key = shopOnPhones(store.getState())?.key;
+  if (key !== undefined) changeRoom(store, ({ toldIn }) => ({ toldIn: toldIn === key ? undefined : key }));
+}
+
 async function openNextChapter(services: AppServices): Promise<void> {
   const chapter = chapterAfter(services.store.getState().lesson?.name);
   if (chapter !== undefined) await attempt(services, () => startChapter(services, chapter));
@@ -80,6 +87,7 @@ const DEEDS: Readonly<Record<PressEffect, (services: AppServices) => void>> = {
   slow: (services) => void performAction(actionById("slowReal"), services),
   code: flipInRoom("showsCode"),
   door: flipInRoom("isDoorOpen"),
+  tell: tellPhones,
   wait: () => undefined,
 };
 

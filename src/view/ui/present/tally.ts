@@ -3,6 +3,7 @@ import { answerOf, type CoursePlay, sceneQuestion } from "../../store/course.ts"
 import { allCounted, type ClassRoom, type Count, handsIn, type Votes, votesOf } from "../../store/presenting.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { countableOf } from "./countable.ts";
+import { customerWords } from "./crowdWords.ts";
 import type { LectureRoom } from "./messages.ts";
 
 type Verdicts = readonly { readonly isRight: boolean }[];
@@ -77,7 +78,8 @@ const TROUBLES: Readonly<Record<ClassRoom["line"], string>> = {
 };
 
 /** The room for both windows. `revealed` is the number of answers once they are revealed, and 0 before. */
-export function roomOf(room: ClassRoom | undefined, votes: Votes, revealed: number): LectureRoom | null {
+export function roomOf(state: ViewState, votes: Votes, revealed: number): LectureRoom | null {
+  const room = state.presenting?.room;
   if (room === undefined) return null;
   const { line, addresses, isDoorOpen, showsCode } = room;
   const [address = ""] = addresses;
@@ -86,7 +88,8 @@ export function roomOf(room: ClassRoom | undefined, votes: Votes, revealed: numb
   const trouble = TROUBLES[line] || (address === "" ? "This computer is in no network that phones can reach." : "");
   // A phone that has answered and then slept for a long time is still one of all.
   const here = revealed === 0 ? Math.max(room.here, answered) : room.here;
-  return { address, here, answered, moves: movesIn(votes, revealed), isDoorOpen, showsCode, trouble };
+  const moves = movesIn(votes, revealed);
+  return { address, here, answered, moves, isDoorOpen, showsCode, trouble, ...customerWords(state, room) };
 }
 
 /** The number of phones in the room, and its door if that is closed. */

@@ -200,7 +200,7 @@ export function usePresentation(step: Step | undefined): LectureView | undefined
     [store, chapter, isBegun],
   );
   useKeeping();
-  useEffect(() => (isBegun ? leadRoom(store) : undefined), [store, isBegun]);
+  useEffect(() => (isBegun ? leadRoom(services) : undefined), [services, isBegun]);
   const lecture = useLecture();
   useLecturer(lecture);
   return lecture;
