@@ -26,6 +26,8 @@ test("what a replica lacks is seen, named and beside everything else in every wi
   for (const [width, height, colorScheme] of WINDOWS) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height });
+    // The same address again would be a reload, which finds the paused run once that is saved.
+    await page.goto("about:blank");
     await page.goto("./?scenario=leaderless.json");
     await expect(replica(page, "r4", /cut off, lacks the newest version of \d+ items/)).toBeVisible();
     await pause(page);

@@ -140,7 +140,7 @@ function Row({ hasCounts, ...row }: RowProps) {
   const { isVoting, hasSecond, truth, curveTop } = lecture;
   const { digit, say, curve, first, second, isRight } = option;
   return (
-    <li className={isRight ? "row target medium bold" : "row target medium"} data-right={isRight ? "" : undefined}>
+    <li className={`row medium${isVoting ? " target" : ""}${isRight ? " bold" : ""}`} data-right={isRight ? "" : undefined}>
       <span className="hands-digit quiet digits fixed to-middle">{digit}</span>
       <span className="hands-say row gap-1 narrow">
         {curve === "" ? null : (

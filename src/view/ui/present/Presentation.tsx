@@ -152,6 +152,9 @@ export default function Presentation() {
   const { title, more, talkingSince, isBlack, isVoting, options, room } = lecture;
   const isChangeable = isFree || story !== undefined;
   const hasAnswers = isChangeable || options.length > 0;
+  // A refutation needs a row of its own. Its link alone does not, and so the stage keeps its size.
+  const isRefuted = lecture.refutation !== "";
+  const refutation = <Refutation lecture={lecture} onTry={() => carryOutPress(services, "try")} />;
   return (
     <>
       <section
@@ -170,6 +173,7 @@ export default function Presentation() {
               <p className="pad-y-1 small quiet balanced">{told?.reason ?? more}</p>
             </div>
             <CourseFigure />
+            {isRefuted ? null : refutation}
             {talkingSince === null ? null : (
               <p className="large bold">
                 <ElapsedTime since={talkingSince} name="Talking for" />
@@ -185,7 +189,7 @@ export default function Presentation() {
           {room !== null && isVoting ? <AnswerCount room={room} /> : null}
           {story === undefined ? <Steps lecture={lecture} /> : <StorySteps story={story} />}
         </div>
-        <Refutation lecture={lecture} onTry={() => carryOutPress(services, "try")} />
+        {isRefuted ? refutation : null}
         <div className="row">
           <TermLine />
           <Tools />
