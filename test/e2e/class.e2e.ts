@@ -17,10 +17,13 @@ async function goOnTo(page: Page, name: string): Promise<void> {
   for (;;) {
     await expect(stop.or(show(page).getByRole("button", { name: "Skip ahead" }))).toBeVisible();
     await skipAhead(page, "PageDown");
-    if ((await stop.innerText()) === name) return;
+    const offered = await stop.innerText();
+    if (offered === name) return;
     const before = await show(page).getByRole("heading").innerText();
     await page.keyboard.press("PageDown");
-    await expect(show(page).getByRole("heading")).not.toHaveText(before);
+    // A question stays on the screen while the run goes to its answer.
+    if (offered === "Reveal") await expect(stop.filter({ hasText: offered })).toHaveCount(0);
+    else await expect(show(page).getByRole("heading")).not.toHaveText(before);
   }
 }
 
