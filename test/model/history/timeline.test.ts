@@ -20,9 +20,11 @@ import { monitorOf } from "../../../src/model/watch/monitor.ts";
 import { cases, everyCase } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 
-const dataset = datasetByName("colours");
+/** Colours are cheaper to search. The long run takes the products of the usual run. */
+const DATASET = everyCase ? "products" : "colours";
+const dataset = datasetByName(DATASET);
 const SPACING = cases(700, 500);
-/** The instants below are shares of this: every commit has a shorter run, with checkpoints that are as many. */
+/** The instants below are shares of this: every commit has a shorter run. */
 const END = seconds(cases(40, 12));
 const modes: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous"];
 
@@ -34,7 +36,7 @@ function inputsOf(seed: number): RunInputs {
     modelVersion: MODEL_VERSION,
     config: {
       ...config,
-      workload: { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond: 20, readsPerSecond: 10 },
+      workload: { ...DEFAULT_WORKLOAD, dataset: DATASET, writesPerSecond: 20, readsPerSecond: 10 },
     },
     commands: chaosCommands(seed, { replicaCount: 3, clients: 3, until: share(0.875), modes }),
   };
