@@ -13,7 +13,7 @@ import { drawVoter } from "./drawVoter.ts";
 import { pagePart } from "./elements.ts";
 import { listenToRoom, sendToRoom } from "./phoneLine.ts";
 import { openRunLine } from "./runLine.ts";
-import { afterEvent, afterPress, newVoter, unsentAnswer, type Voter } from "./voter.ts";
+import { afterEvent, afterPress, afterTaken, newVoter, unsentAnswer, type Voter } from "./voter.ts";
 import { screenOfVoter } from "./voterWords.ts";
 
 /** Real milliseconds between two tries to send an answer. */
@@ -59,9 +59,17 @@ function changeCustomer(next: Customer): void {
   void sendOrder();
 }
 
+function keepPress(pressed: Voter["pressed"]): void {
+  try {
+    history.replaceState({ pressed }, "");
+  } catch (error) {
+    // Safari throws after a hundred changes in 30 s. The press has to be sent all the same.
+    console.error(error);
+  }
+}
+
 function change(next: Voter): void {
-  if (JSON.stringify(next.pressed) !== JSON.stringify(voter.pressed))
-    history.replaceState({ pressed: next.pressed }, "");
+  if (JSON.stringify(next.pressed) !== JSON.stringify(voter.pressed)) keepPress(next.pressed);
   voter = next;
   draw();
   void sendAnswer();
@@ -82,6 +90,7 @@ async function sendAnswer(): Promise<void> {
   for (let answer = unsentAnswer(voter); answer !== undefined; answer = unsentAnswer(voter)) {
     const status = await sendToRoom("answer", answer);
     if (status === undefined) change({ ...voter, line: "lost" });
+    if (status === 204) change(afterTaken(voter, answer));
     if (status === 204 && unsentAnswer(voter) !== answer) continue;
     await pause(SEND_AGAIN);
     // The server has answered, and no event has told why: the connection for events is dead.

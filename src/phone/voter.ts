@@ -7,8 +7,8 @@ export interface Voter {
   readonly question: AskedQuestion | null | undefined;
   /** This phone's answers to the question, as the server has them. */
   readonly ballot: Ballot;
-  /** The last answer that was pressed here, and whether the server has had it. */
-  readonly pressed: { readonly answer: PhoneAnswer; readonly hasArrived: boolean } | undefined;
+  /** The last answer that was pressed here. `isTaken` is the server's reply to it, until an event says more. */
+  readonly pressed: { readonly answer: PhoneAnswer; readonly hasArrived: boolean; readonly isTaken?: true } | undefined;
 }
 
 export function newVoter(pressed: Voter["pressed"]): Voter {
@@ -31,6 +31,14 @@ export function afterPress(voter: Voter, place: number): Voter {
   return { ...voter, pressed: { answer: { question: question.id, vote: question.vote, place }, hasArrived: false } };
 }
 
+/** The voter after the server has taken `answer`. A phone that locks now misses the event that says so. */
+export function afterTaken(voter: Voter, answer: PhoneAnswer): Voter {
+  const { pressed } = voter;
+  return pressed?.answer === answer && !pressed.hasArrived
+    ? { ...voter, pressed: { ...pressed, isTaken: true } }
+    : voter;
+}
+
 /**
  * The voter after an event of the room. An answer that had arrived has to be sent again if the server has none, because
  * it was started again; if the server has another one, that came from another tab and is newer.
@@ -43,7 +51,7 @@ export function afterEvent(voter: Voter, event: PhoneEvent): Voter {
   if (pressed === undefined || pressed.answer.question !== question?.id) return { ...voter, question, ballot };
   const counted = placeInVote(ballot, pressed.answer.vote);
   const hasArrived = counted === pressed.answer.place || (pressed.hasArrived && counted !== null);
-  return { ...voter, question, ballot, pressed: { ...pressed, hasArrived } };
+  return { ...voter, question, ballot, pressed: { answer: pressed.answer, hasArrived } };
 }
 
 /** The answer that has to be sent, again and again until the server has it or the vote closes. */
@@ -53,5 +61,6 @@ export function unsentAnswer({ pressed, question }: Voter): PhoneAnswer | undefi
 
 /** True when the vote closed before the last answer had arrived. It stays so until the next press. */
 export function hasMissedVote({ pressed, question }: Voter): boolean {
-  return question !== undefined && pressed?.hasArrived === false && !isForOpenVote(pressed.answer, question);
+  if (pressed === undefined || pressed.hasArrived || pressed.isTaken) return false;
+  return question !== undefined && !isForOpenVote(pressed.answer, question);
 }

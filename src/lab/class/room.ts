@@ -120,13 +120,13 @@ export class Room {
   }
 
   /**
-   * Takes over the phones that were here before the server was started again, with their numbers and answers. Phones
+   * Takes over the phones that were known before the server was started again, with their numbers and answers. Phones
    * come back sooner than the page, so a new phone may have the number of a former one: the two then trade numbers.
    */
   restore({ question, isDoorOpen, phones }: Roster, now: number): void {
     this.isDoorOpen = isDoorOpen;
-    for (const { tag, number, first, second } of phones.filter((former) => former.isHere)) {
-      const phone = this.#phones.get(tag) ?? this.#admit(tag, now);
+    for (const { tag, number, first, second, isHere: wasHere } of phones) {
+      const phone = this.#phones.get(tag) ?? this.#admit(tag, wasHere ? now : now - HERE_FOR);
       if (phone === "full") continue;
       for (const other of this.#phones.values()) if (other.number === number) other.number = phone.number;
       phone.number = number;

@@ -12,7 +12,11 @@ import type { AppServices } from "./appContext.ts";
 export function stopPresenting({ store }: Pick<AppServices, "store">): void {
   store.setState(({ presenting }) => ({
     presents: false,
-    presenting: presenting && { ...presenting, isBlack: false },
+    presenting: presenting && {
+      ...presenting,
+      isBlack: false,
+      room: presenting.room && { ...presenting.room, showsCode: false },
+    },
   }));
 }
 

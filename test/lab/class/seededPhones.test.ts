@@ -1,10 +1,19 @@
 // 300 seeded phones with the logic of their page, a room, and the counts of the lecturer's page, over a network that loses messages.
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
 import { nextBelow, nextChance, rngStream } from "../../../src/base/rng.ts";
 import type { AskedQuestion, Ballot, PhoneAnswer } from "../../../src/data/class/classMessages.ts";
 import { HERE_FOR, MOST_PHONES } from "../../../src/data/class/limits.ts";
 import { type Phone, Room } from "../../../src/lab/class/room.ts";
-import { afterEvent, afterPress, newVoter, placeInVote, unsentAnswer, type Voter } from "../../../src/phone/voter.ts";
+import {
+  afterEvent,
+  afterPress,
+  afterTaken,
+  newVoter,
+  placeInVote,
+  unsentAnswer,
+  type Voter,
+} from "../../../src/phone/voter.ts";
 import { screenOfVoter } from "../../../src/phone/voterWords.ts";
 import { allCounted, isLectureId, type Presenting, withPhoneVotes } from "../../../src/view/store/presenting.ts";
 import { cases } from "../../support/cases.ts";
@@ -160,6 +169,17 @@ describe("a room", () => {
     expect(room.connect("next", HERE_FOR - 1)).toBe("full");
     expect(connected(room, "next", HERE_FOR).number).toBe(8);
   });
+
+  it("knows a phone that has slept for long after a new start, behind a closed door too", () => {
+    const former = new Room();
+    connected(former, "awake", 0);
+    former.disconnect(connected(former, "asleep", 0), 0);
+    former.isDoorOpen = false;
+    const room = new Room();
+    room.restore(former.roster(HERE_FOR), 0);
+    expect(room.roster(0).phones.map(({ isHere }) => isHere)).toEqual([true, false]);
+    expect(connected(room, "asleep", 1).number).toBe(2);
+  });
 });
 
 describe("a phone", () => {
@@ -171,6 +191,15 @@ describe("a phone", () => {
     expect(unsentAnswer(counted)).toBeUndefined();
     expect(unsentAnswer(afterEvent(counted, asks(null)))).toEqual({ question: "q1", vote: 1, place: 2 });
     expect(unsentAnswer(afterEvent(counted, asks(0)))).toBeUndefined();
+  });
+
+  it("does not call an answer late that the server took just before the phone slept", () => {
+    const pressed = afterPress(afterEvent({ ...newVoter(undefined), line: "open" }, asks(null)), 2);
+    const taken = afterTaken(pressed, present(unsentAnswer(pressed), "an answer"));
+    const isLate = (voter: Voter) => screenOfVoter(afterEvent(voter, asks(null, null))).foot.includes("too late");
+    expect([pressed, taken, afterPress(taken, 1)].map(isLate)).toEqual([true, false, true]);
+    // A server that was started again has lost the answer.
+    expect(isLate(afterEvent(taken, asks(null)))).toBe(true);
   });
 
   it("shows the refutation of its own guess, and no verdict before the outcome", () => {

@@ -6,16 +6,16 @@ import { playOf } from "../../store/course.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
 
-function canSend(state: ViewState): boolean {
-  const { presenting, config } = state;
-  const isFollowed = presenting?.room !== undefined && presenting.room.whyVotesOnly === undefined;
+export function canSendToPhones(state: ViewState): boolean {
+  const { presents, presenting, config } = state;
+  const isFollowed = presents && presenting?.room !== undefined && presenting.room.whyVotesOnly === undefined;
   return isFollowed && playOf(state) === undefined && config !== undefined && hasShops(config.workload);
 }
 
 export function ToPhones() {
   const services = useServices();
   const { store } = services;
-  if (!useView(canSend)) return null;
+  if (!useView(canSendToPhones)) return null;
   const send = () => {
     changeRoom(store, () => ({ sentSearch: store.getState().question.label, toldIn: undefined }));
     // The count of the phones takes the room of the window.

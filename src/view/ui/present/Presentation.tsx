@@ -147,7 +147,11 @@ export default function Presentation() {
   const lecture = usePresentation(story?.step);
   const isCovered = lecture?.isBlack === true || lecture?.room?.showsCode === true;
   // Elements behind the black screen or the code cannot have the focus.
-  useEffect(() => void document.querySelector(".app-stage")?.toggleAttribute("inert", isCovered), [isCovered]);
+  useEffect(() => {
+    const stage = isCovered ? document.querySelector(".app-stage") : null;
+    stage?.setAttribute("inert", "");
+    return () => stage?.removeAttribute("inert");
+  }, [isCovered]);
   if (lecture === undefined) return null;
   const { title, more, talkingSince, isBlack, isVoting, options, room } = lecture;
   const isChangeable = isFree || story !== undefined;

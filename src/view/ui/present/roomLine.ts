@@ -52,6 +52,8 @@ export class RoomLine {
 
   constructor(listener: RoomListener) {
     this.#listener = listener;
+    // Another tab may have led the room meanwhile, or emptied it when its presentation ended.
+    window.addEventListener("focus", this.#sayAllAgain);
     void this.#keepConnected();
   }
 
@@ -66,8 +68,14 @@ export class RoomLine {
   /** Ends the line once the last orders are sent. */
   close(): void {
     this.#isClosed = true;
+    window.removeEventListener("focus", this.#sayAllAgain);
     void this.#send();
   }
+
+  readonly #sayAllAgain = (): void => {
+    for (const kind of this.#last.keys()) this.#unsent.add(kind);
+    void this.#send();
+  };
 
   async #keepConnected(): Promise<void> {
     while (!this.#isClosed) {
@@ -93,8 +101,7 @@ export class RoomLine {
       }
       const response = await askRoom(key, end.signal);
       this.#connection = { key, end, isSending: false };
-      for (const kind of this.#last.keys()) this.#unsent.add(kind);
-      void this.#send();
+      this.#sayAllAgain();
       for await (const event of eventsIn(response)) {
         clearTimeout(silence);
         silence = watch();

@@ -2,6 +2,8 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { canSendToPhones } from "../../../../src/view/ui/customer/ToPhones.tsx";
+import { stopPresenting } from "../../../../src/view/ui/layers.ts";
 import "../../../../src/view/ui/present/Presentation.tsx";
 import { keepScreenOn } from "../../../../src/view/ui/present/wakeLock.ts";
 import { healthyTrio } from "../../../support/frames.ts";
@@ -36,6 +38,20 @@ it("says what minus did", async () => {
   await user.keyboard("-");
   expect(await panel.findByText("“Saved” now comes after 1 of 3 copies, no longer after 2.")).toBeVisible();
   expect(session.commands).toMatchObject([{ kind: "setQuorum", writeQuorum: 1 }]);
+});
+
+it("leaves the page usable when the full screen ends behind the code of the room", async () => {
+  const { services } = await presented();
+  const { store } = services;
+  const room = { line: "open", addresses: [], here: 0, isDoorOpen: true, showsCode: true } as const;
+  act(() => store.setState(({ presenting }) => ({ presenting: presenting && { ...presenting, room } })));
+  const stage = document.querySelector(".app-stage");
+  expect(stage).toHaveAttribute("inert");
+  expect(canSendToPhones(store.getState())).toBe(true);
+  act(() => stopPresenting(services));
+  expect.soft(stage).not.toHaveAttribute("inert");
+  expect.soft(store.getState().presenting?.room?.showsCode).toBe(false);
+  expect.soft(canSendToPhones(store.getState())).toBe(false);
 });
 
 it("keeps the screen on, asks again when the page is back in sight, and lets go at the end", async () => {
