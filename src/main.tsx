@@ -8,7 +8,7 @@ import { ZERO } from "./base/units.ts";
 import { openComparison } from "./host/compareLine.ts";
 import { defaultInputs, OPENING } from "./host/firstRun.ts";
 import { openSession } from "./host/openSession.ts";
-import { measureElsewhere, planElsewhere } from "./host/planLine.ts";
+import { measureElsewhere, planElsewhere, turnsElsewhere } from "./host/planLine.ts";
 import { readElsewhere } from "./host/readerLine.ts";
 import { keepReserve } from "./host/runWorkers.ts";
 import type { ClusterSession } from "./model/protocol/session.ts";
@@ -27,7 +27,13 @@ import { keepTrueWhenTranslated } from "./view/ui/translation.ts";
 import { untilThere } from "./view/ui/untilThere.ts";
 
 /** Functions with which the page computes something in a worker. */
-const elsewhere = { openComparison, planScenes: planElsewhere, measureStores: measureElsewhere, readElsewhere };
+const elsewhere = {
+  openComparison,
+  planScenes: planElsewhere,
+  measureStores: measureElsewhere,
+  measureTurns: turnsElsewhere,
+  readElsewhere,
+};
 
 /** Milliseconds of real time for which the first picture waits for the run that the address names. */
 const PATIENCE = 600;

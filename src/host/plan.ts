@@ -1,12 +1,14 @@
-/** The thread that computes extra runs: for the answers to a lesson's questions, and to measure what shards gain. */
+/** The thread that computes extra runs: for the answers to a lesson's questions, for the presses of a turn, and to measure what shards gain. */
 import { expose } from "comlink";
 import type { Micros } from "../base/units.ts";
 import { datasetByName } from "../data/dataset.ts";
 import { type LoadedTable, provideData } from "../data/loaded.ts";
 import { planScenes } from "../model/history/scenePlan.ts";
+import { turnOutcome } from "../model/history/turnOutcome.ts";
 import type { RunConfig } from "../model/protocol/config.ts";
 import type { PlannedScene, Scene } from "../model/protocol/scene.ts";
 import type { RunInputs } from "../model/protocol/session.ts";
+import type { TurnGauging, TurnOutcome } from "../model/protocol/turn.ts";
 import type { StoreSize, StoreWorth } from "../model/protocol/worth.ts";
 import { storeWorth } from "../model/shards/worth.ts";
 import "../model/shards/storeRun.ts";
@@ -22,6 +24,7 @@ export interface PlanStart {
 
 export interface PlanApi {
   plan(inputs: RunInputs, scenes: readonly Scene[], until: Micros): Promise<readonly PlannedScene[]>;
+  turns(runs: readonly RunInputs[], gauging: TurnGauging): Promise<readonly TurnOutcome[]>;
   worth(config: RunConfig, size: StoreSize): Promise<StoreWorth>;
 }
 
@@ -33,6 +36,8 @@ export function bootPlan({ service, table }: PlanStart): () => void {
     plan: async (inputs, scenes, until) => {
       return planScenes(inputs, datasetByName(inputs.config.workload.dataset), scenes, until);
     },
+    turns: async (runs, gauging) =>
+      runs.map((inputs) => turnOutcome(inputs, datasetByName(inputs.config.workload.dataset), gauging)),
     worth: async (config, size) => storeWorth(config, datasetByName(config.workload.dataset), size),
   };
   expose(api, service);

@@ -2,6 +2,7 @@
 import { copyOfTable } from "../data/loaded.ts";
 import { type DatasetName, isLoaded } from "../model/protocol/dataset.ts";
 import type { GivenUp, PlanScenes } from "../model/protocol/scene.ts";
+import type { MeasureTurns } from "../model/protocol/turn.ts";
 import type { MeasureStores } from "../model/protocol/worth.ts";
 import { FOREVER, Line } from "./line.ts";
 import type { PlanApi, PlanStart } from "./plan.ts";
@@ -39,6 +40,13 @@ export const planElsewhere: PlanScenes = (inputs, scenes, until, givenUp) =>
     (line) => line.call((thread) => thread.plan(inputs, scenes, until)),
     givenUp,
   );
+
+/** Computes the runs of a turn in one worker. */
+export const turnsElsewhere: MeasureTurns = async (runs, gauging) => {
+  const dataset = runs[0]?.config.workload.dataset;
+  if (dataset === undefined) return [];
+  return await elsewhere(dataset, (line) => line.call((thread) => thread.turns(runs, gauging)), undefined);
+};
 
 /** Measures stores with different numbers of shards, one after the other, in a worker. */
 export const measureElsewhere: MeasureStores = (config, sizes, tell, givenUp) =>

@@ -4,7 +4,16 @@ import { datasetByName } from "../data/dataset.ts";
 import { afterWords, answerWords, faultsOf, isSameAnswer, sayFaults, sayWords } from "../data/scenarios/answers.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
 import { type ToldRun, trialRun } from "../data/scenarios/trial.ts";
+import {
+  gaugingOf,
+  outcomeSentences,
+  placeTurn,
+  pressedInputs,
+  pressWords,
+  samplePresses,
+} from "../data/scenarios/turnRuns.ts";
 import { planScenes } from "../model/history/scenePlan.ts";
+import { turnOutcome } from "../model/history/turnOutcome.ts";
 import { MODEL_VERSION } from "../model/protocol/config.ts";
 import type { PlannedScene, Scene, SceneAnswer, SceneQuestion } from "../model/protocol/scene.ts";
 // Lessons about shards need the code of stores.
@@ -56,6 +65,25 @@ function trialsIn(run: ToldRun, scene: Scene, planned: PlannedScene | undefined)
   });
 }
 
+/** The outcome of each action of the scene's turn, pressed early and late, with the faults of the turn. */
+function turnIn({ inputs }: ToldRun, { turn, ask }: Scene, planned: PlannedScene | undefined) {
+  if (turn === undefined || planned?.at === undefined) return { lines: [], faults: [] };
+  if (ask !== undefined) return { lines: [], faults: ["its question takes the place of its turn"] };
+  const placed = placeTurn(inputs, turn, planned.at);
+  const dataset = datasetByName(inputs.config.workload.dataset);
+  const tried = samplePresses(placed, 2).map((press) => {
+    const { readings } = turnOutcome(pressedInputs(placed, press), dataset, gaugingOf(placed));
+    return { press, words: outcomeSentences(placed, readings.at(-1) ?? []) };
+  });
+  const idle = turn.actions.filter((_, action) =>
+    tried.every(({ press, words }) => press.action !== action || words === tried.at(-1)?.words),
+  );
+  return {
+    lines: [`    ${turn.task}`, ...tried.map(({ press, words }) => `    ${pressWords(placed, press)}. ${words}`)],
+    faults: idle.map(({ say }) => `“${say}” changes neither measure of the turn`),
+  };
+}
+
 /** The plan of a lesson in one run, and for each scene its lines and its faults. */
 function played(lesson: Scenario) {
   const run = runOf(lesson);
@@ -63,12 +91,15 @@ function played(lesson: Scenario) {
   const scenes = run.scenes.map((scene, at) => {
     const planned = plan[at];
     const trials = trialsIn(run, scene, planned);
+    const turn = turnIn(run, scene, planned);
     const lines = [
       `${at + 1}. ${momentWords(planned?.at)}: ${sayWords(scene, planned)}`,
       ...(scene.ask === undefined ? [] : questionLines(scene.ask, planned?.answer)),
       ...trials.map(({ line }) => line),
+      ...turn.lines,
     ];
-    return { scene, lines, faults: [...faultsIn(scene, planned), ...trials.flatMap(({ faults }) => faults)] };
+    const faults = [...faultsIn(scene, planned), ...[...trials, turn].flatMap((one) => one.faults)];
+    return { scene, lines, faults };
   });
   return { plan, scenes };
 }

@@ -72,13 +72,16 @@ const TROUBLES = {
   cannot: "This phone cannot compute the lecturer’s run.",
 } as const;
 
-/** The words of the page between two questions, while it shows no shop. */
-export function wordsBetween({ run, shop, sight }: Customer): Partial<Pick<VoterScreen, "title" | "more" | "foot">> {
+/** The words of the page between two questions, while it shows no shop and no turn. */
+export function wordsBetween(
+  { run, shop, sight }: Customer,
+  hasTurn = false,
+): Partial<Pick<VoterScreen, "title" | "more" | "foot">> {
   if (run === null) return {};
   const { check, hash } = sight?.checked ?? {};
   if (check === "other" || check === "cannot") {
     const words = `${TROUBLES[check]} You can still vote.`;
-    return shop === null ? { foot: words } : { title: "Look at your neighbour’s phone.", more: words };
+    return shop === null && !hasTurn ? { foot: words } : { title: "Look at your neighbour’s phone.", more: words };
   }
   if (shop !== null) return { title: "The shop opens.", more: "This phone is computing the lecturer’s run." };
   if (check === undefined || hash !== run.mark.stand?.hash) return {};

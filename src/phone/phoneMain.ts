@@ -1,4 +1,5 @@
-/** Composition root of the phones' page: it connects voter and customer with the room, the run and the screen. */
+/** Composition root of the phones' page: it connects voter, customer and player with the room, the run and the screen. */
+import { TURN_STEPS_A_SECOND } from "../data/class/limits.ts";
 import {
   afterRunEvent,
   afterSight,
@@ -8,10 +9,22 @@ import {
   wishOf,
   wordsBetween,
 } from "./customer.ts";
+import { drawPlayer } from "./drawPlayer.ts";
 import { drawShop } from "./drawShop.ts";
 import { drawVoter } from "./drawVoter.ts";
 import { pagePart } from "./elements.ts";
 import { listenToRoom, sendToRoom } from "./phoneLine.ts";
+import {
+  afterAction,
+  afterControl,
+  afterTick,
+  afterTurnEvent,
+  newPlayer,
+  type Player,
+  turnWishOf,
+  unsentPress,
+} from "./player.ts";
+import { screenOfPlayer } from "./playerWords.ts";
 import { openRunLine } from "./runLine.ts";
 import { afterEvent, afterPress, afterTaken, newVoter, unsentAnswer, type Voter } from "./voter.ts";
 import { screenOfVoter } from "./voterWords.ts";
@@ -28,19 +41,40 @@ let isSending = false;
 let customer = NEW_CUSTOMER;
 let isReporting = false;
 let isOrdering = false;
+let player = newPlayer(history.state?.own);
+let isHandingIn = false;
 
 const pause = (wait: number) => new Promise((resolve) => setTimeout(resolve, wait));
 
-const askRun = openRunLine((sight) => changeCustomer(afterSight(customer, sight)));
+const askRun = openRunLine((sight) => {
+  player = { ...player, played: sight.played };
+  changeCustomer(afterSight(customer, sight));
+});
 
-/** A question comes before the shop, and so does the word that this phone is not in the room. */
+function askWorker(): void {
+  const wish = wishOf(customer);
+  askRun(wish && { ...wish, turn: turnWishOf(player) });
+}
+
+/** A question comes before a turn, and a turn before the shop. Before all comes the word that this phone is not in the room. */
 function draw(): void {
   const isFree = !voter.question && (voter.line === "open" || voter.line === "lost");
-  const screen = isFree && customer.shop && customer.run ? customer.sight?.screen : undefined;
-  pagePart("voter").hidden = screen !== undefined;
+  const turn = isFree && (customer.sight?.checked?.check ?? "same") === "same" ? player.turn : null;
+  const screen = isFree && !turn && customer.shop && customer.run ? customer.sight?.screen : undefined;
+  pagePart("voter").hidden = screen !== undefined || turn !== null;
   pagePart("shop").hidden = screen === undefined;
+  pagePart("turn").hidden = turn === null;
+  if (turn !== null) {
+    drawPlayer(
+      screenOfPlayer(player, turn, voter.line === "lost"),
+      () => changePlayer(afterControl(player)),
+      (place) => changePlayer(afterAction(player, place)),
+    );
+    return;
+  }
   if (screen === undefined) {
-    drawVoter(screenOfVoter(voter, wordsBetween(customer)), (place) => change(afterPress(voter, place)));
+    const between = wordsBetween(customer, player.turn !== null);
+    drawVoter(screenOfVoter(voter, between), (place) => change(afterPress(voter, place)));
     return;
   }
   drawShop(screen, {
@@ -53,15 +87,15 @@ function draw(): void {
 
 function changeCustomer(next: Customer): void {
   customer = next;
-  askRun(wishOf(customer));
+  askWorker();
   draw();
   void sendCheck();
   void sendOrder();
 }
 
-function keepPress(pressed: Voter["pressed"]): void {
+function keepPress(pressed: Voter["pressed"], own: Player["own"]): void {
   try {
-    history.replaceState({ pressed }, "");
+    history.replaceState({ pressed, own }, "");
   } catch (error) {
     // Safari throws after a hundred changes in 30 s. The press has to be sent all the same.
     console.error(error);
@@ -69,16 +103,29 @@ function keepPress(pressed: Voter["pressed"]): void {
 }
 
 function change(next: Voter): void {
-  if (JSON.stringify(next.pressed) !== JSON.stringify(voter.pressed)) keepPress(next.pressed);
+  if (JSON.stringify(next.pressed) !== JSON.stringify(voter.pressed)) keepPress(next.pressed, player.own);
   voter = next;
   draw();
   void sendAnswer();
 }
 
+function changePlayer(next: Player): void {
+  if (next === player) return;
+  if (JSON.stringify(next.own) !== JSON.stringify(player.own)) keepPress(voter.pressed, next.own);
+  player = next;
+  askWorker();
+  draw();
+  void handIn();
+}
+
+// The run of a phone that sleeps stands still.
+setInterval(() => document.hidden || changePlayer(afterTick(player)), 1_000 / TURN_STEPS_A_SECOND);
+
 const connectAnew = listenToRoom({
   onEvent: (event) => {
     change(afterEvent(voter, event));
     changeCustomer(afterRunEvent(customer, event));
+    changePlayer(afterTurnEvent(player, event));
   },
   onLost: () => change({ ...voter, line: "lost" }),
 });
@@ -97,6 +144,19 @@ async function sendAnswer(): Promise<void> {
     if (status !== undefined && unsentAnswer(voter) === answer) connectAnew();
   }
   isSending = false;
+}
+
+/** Sends the press of a turn until an event of the room says that it is counted. */
+async function handIn(): Promise<void> {
+  if (isHandingIn) return;
+  isHandingIn = true;
+  for (let own = unsentPress(player); own !== undefined; own = unsentPress(player)) {
+    const status = await sendToRoom("turn", own);
+    if (status === undefined) change({ ...voter, line: "lost" });
+    await pause(SEND_AGAIN);
+    if (status !== undefined && unsentPress(player) === own) connectAnew();
+  }
+  isHandingIn = false;
 }
 
 /** Tells the room how the last comparison of hashes ended, at most once a second. */

@@ -56,7 +56,7 @@ export function openRunLine(onSight: (sight: Sight) => void): (wish: RunWish | u
   setTimeout(begin, Math.random() * LONGEST_WAIT);
   return (wish) => {
     newest = wish;
-    if (wish?.shop) begin();
+    if (wish?.shop || wish?.turn) begin();
     ask();
   };
 }

@@ -179,6 +179,61 @@ test("the shop of a free run goes to the phones, which search and order there @l
   });
 });
 
+test("each phone has one press, also across a killed server, and its mark opens on the stage @long", async ({
+  browser,
+  page,
+}) => {
+  let room = await startRoom();
+  const errors: string[] = [];
+  page.on("pageerror", (error) => errors.push(error.message));
+  const [first, second] = [await openPhone(browser, room, errors), await openPhone(browser, room, errors)];
+  const button = (phone: Page, name: string) => phone.getByRole("button", { name, disabled: false });
+  try {
+    await page.goto(room.lead("?lesson=one-press&present=1"));
+    await goOnTo(page, "Reveal");
+    await button(first, "Begin").tap();
+    await button(first, "Pause").tap();
+    await axeFindsNothing(first, "a phone in its turn");
+    await button(first, "Kill r1").tap();
+    await expect(answered(page)).toContainText("1 of 2 played");
+    await button(second, "Begin").tap();
+    await button(second, "Pause").tap();
+    await room.kill();
+    await button(second, "Wait for all copies").tap();
+    await expect(second.getByText("Your run has not arrived yet.")).toBeVisible();
+    await setAsleep(second, true);
+    room = await startRoom(room.port);
+    await page.evaluate((address) => location.assign(new URL(address).hash), room.lead(""));
+    await setAsleep(second, false);
+    await expect(answered(page)).toContainText("2 of 2 played");
+    await first.reload();
+
+    const marks = page.getByRole("region", { name: "The runs of the turn" }).getByRole("button");
+    await expect(marks).toHaveCount(0);
+    await page.keyboard.press("PageDown");
+    await expect(marks).toHaveCount(2);
+    let outcome = "";
+    for (const [at, phone] of [first, second].entries()) {
+      await expect(phone.getByText(/^At the end, /)).toBeVisible();
+      const [lost, refused] = await phone.locator("#figures b").allInnerTexts();
+      outcome = `Orders lost: ${lost}. Orders refused: ${refused}.`;
+      await expect(marks.nth(at)).toHaveAccessibleName(new RegExp(outcome));
+    }
+    await axeFindsNothing(page, "the marks of a turn");
+    await marks.first().focus();
+    await page.keyboard.press("ArrowRight");
+    await page.keyboard.press("Enter");
+    await expect(show(page).getByRole("heading")).toContainText("What if: “Wait for all copies”");
+    await page.keyboard.press("PageDown");
+    await expect(show(page).getByRole("heading")).toContainText(outcome);
+    await show(page).getByRole("button", { name: "Back to the lesson" }).click();
+    await expect(marks).toHaveCount(2);
+    expect(errors).toEqual([]);
+  } finally {
+    await Promise.all([room.kill(), first.context().close(), second.context().close()]);
+  }
+});
+
 test("the phones' worker is one script of at most 170 kB compressed", () => {
   const folder = join(process.env.REPLICASCOPE_DIST ?? "dist", "node/phone/assets");
   const scripts = readdirSync(folder).filter((name) => name.endsWith(".js"));

@@ -1,7 +1,9 @@
 /** Works out in the calling thread what the page has other threads for. */
 import { datasetByName } from "../../src/data/dataset.ts";
 import { planScenes } from "../../src/model/history/scenePlan.ts";
+import { turnOutcome } from "../../src/model/history/turnOutcome.ts";
 import type { PlanScenes } from "../../src/model/protocol/scene.ts";
+import type { MeasureTurns } from "../../src/model/protocol/turn.ts";
 import type { MeasureStores } from "../../src/model/protocol/worth.ts";
 import { storeWorth } from "../../src/model/shards/worth.ts";
 
@@ -11,3 +13,6 @@ export const planHere: PlanScenes = async (inputs, scenes, until) =>
 export const measureHere: MeasureStores = async (config, sizes, tell) => {
   for (const size of sizes) tell(storeWorth(config, datasetByName(config.workload.dataset), size));
 };
+
+export const turnsHere: MeasureTurns = async (runs, gauging) =>
+  runs.map((inputs) => turnOutcome(inputs, datasetByName(inputs.config.workload.dataset), gauging));

@@ -1,6 +1,7 @@
 /** The messages of a room. Events go down as server-sent events, and all else goes up as JSON by POST. */
 import * as z from "zod/mini";
-import { LONGEST_FOLLOWED_LINK, MOST_PHONES } from "./limits.ts";
+import { TURN_MEASURES } from "../../model/protocol/turn.ts";
+import { LONGEST_FOLLOWED_LINK, LONGEST_TURN_LINK, MOST_PHONES, MOST_TURN_ACTIONS } from "./limits.ts";
 import { PHONE_SEARCHES } from "./searches.ts";
 
 /** The most answers that a question can have: each replica of the largest run, and "nobody". */
@@ -67,6 +68,28 @@ const openShop = z.object({
   isTold: z.boolean(),
 });
 
+/** A turn. Its run is that of `link`, and begins at the instant `from`, in microseconds. */
+const offeredTurn = z.object({
+  id: questionId,
+  /** False from the press that reveals. */
+  isOpen: z.boolean(),
+  task: z.string(),
+  /** The sentence of the scene; may be empty. */
+  more: z.string(),
+  link: z.string().check(z.maxLength(LONGEST_TURN_LINK)),
+  from: natural,
+  /** Number of steps in which a phone may press, and number of steps until the outcome. */
+  pressSteps: natural,
+  steps: natural,
+  actions: z
+    .array(z.object({ say: z.string(), actions: z.array(z.readonly(z.record(z.string(), z.unknown()))) }))
+    .check(z.maxLength(MOST_TURN_ACTIONS)),
+  measures: z.array(z.object({ of: z.enum(TURN_MEASURES), label: z.string() })),
+});
+
+/** The place of an action and the step at which it was pressed. A phone that let the span pass has null and 0. */
+const turnPress = z.strictObject({ action: z.nullable(natural), step: natural });
+
 /** A phone's run has the lecturer's hash; it had another one twice; or the phone cannot compute it. */
 const runCheck = z.enum(["same", "other", "cannot"]);
 
@@ -86,10 +109,13 @@ const rosterPhone = z.extend(ballot, {
   isHere: z.boolean(),
   /** Null while the phone is on its way to the mark, or the run plays. */
   check: z.nullable(runCheck),
+  /** Its press in the roster's turn. */
+  press: z.optional(turnPress),
 });
 
 const roster = z.object({
   question: z.nullable(questionId),
+  turn: z.optional(questionId),
   isDoorOpen: z.boolean(),
   phones: z.array(rosterPhone).check(z.maxLength(MOST_PHONES)),
 });
@@ -103,9 +129,13 @@ export const phoneCheckSchema = z.strictObject({ check: runCheck, hash: z.nullab
 /** The message of a phone to `/class/order`. */
 export const phoneOrderSchema = z.strictObject({ product });
 
+/** The message of a phone to `/class/turn`. It is no link, since a link can carry words and any commands. */
+export const phoneTurnSchema = z.strictObject({ turn: questionId, press: turnPress });
+
 /** A message of the window of the class to `/class/lead`. */
 export const leadOrderSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("asks"), question: z.nullable(askedQuestion) }),
+  z.object({ kind: z.literal("turn"), turn: z.nullable(offeredTurn) }),
   z.object({ kind: z.literal("door"), isOpen: z.boolean() }),
   /** The run is null while the phones have votes only. */
   z.object({ kind: z.literal("run"), run: z.nullable(followedRun) }),
@@ -135,6 +165,9 @@ export type FollowedRun = z.infer<typeof followedRun>;
 export type OpenShop = z.infer<typeof openShop>;
 export type RunCheck = z.infer<typeof runCheck>;
 export type PhoneCheck = z.infer<typeof phoneCheckSchema>;
+export type OfferedTurn = z.infer<typeof offeredTurn>;
+export type TurnPress = z.infer<typeof turnPress>;
+export type PhoneTurn = z.infer<typeof phoneTurnSchema>;
 export type LeadOrder = z.infer<typeof leadOrderSchema>;
 export type LeadEvent = z.infer<typeof leadEventSchema>;
 
@@ -149,5 +182,6 @@ export type PhoneEvent =
   /** Another mark for the link of the last `run`. */
   | { readonly kind: "at"; readonly mark: RunMark }
   | { readonly kind: "shop"; readonly shop: OpenShop | null }
+  | { readonly kind: "turn"; readonly turn: OfferedTurn | null; readonly press: TurnPress | null }
   | { readonly kind: "away"; readonly why: TurnedAway }
   | { readonly kind: "pulse" };

@@ -34,3 +34,14 @@ export const LONGEST_FOLLOWED_LINK = 48_000;
 
 /** Most events of a run that phones follow. A laptop computes so many in about a second, and a phone in several. */
 export const MOST_FOLLOWED_EVENTS = 100_000;
+
+export const MOST_TURN_ACTIONS = 4;
+
+/** A turn has this many moments for a press in each virtual second. */
+export const TURN_STEPS_A_SECOND = 10;
+
+/** Most virtual seconds of the span of a turn, and of the time from there to its outcome. */
+export const LONGEST_TURN_SECONDS = 60;
+
+/** Most letters of the link of a turn. It has to pass a connection together with that of the run. */
+export const LONGEST_TURN_LINK = 12_000;

@@ -14,6 +14,7 @@ import cutOffShop from "./cut-off-shop.json" with { type: "json" };
 import farCopy from "./far-copy.json" with { type: "json" };
 import fortyOrders from "./forty-orders.json" with { type: "json" };
 import justSaved from "./just-saved.json" with { type: "json" };
+import { ofClassAgain, turnChapters } from "./ofClass.ts";
 import { memberChapters, ofMembersAgain } from "./ofMembers.ts";
 import { ofShardsAgain, shardChapters } from "./ofShards.ts";
 import oneMoreReplica from "./one-more-replica.json" with { type: "json" };
@@ -40,6 +41,7 @@ const files: Readonly<Record<string, unknown>> = {
   ...leaderlessChapters,
   ...shardChapters,
   ...memberChapters,
+  ...turnChapters,
 };
 
 /** Second runs of chapters: the same question about another cluster. A chapter names its second run by `another`. */
@@ -58,6 +60,7 @@ const others: Readonly<Record<string, unknown>> = {
   ...withoutLeaderAgain,
   ...ofShardsAgain,
   ...ofMembersAgain,
+  ...ofClassAgain,
 };
 
 export const chapterNames: readonly string[] = Object.keys(files);
@@ -70,6 +73,9 @@ export const thirdPart: readonly string[] = Object.keys(shardChapters);
 
 /** Names of the chapters of the fourth part, on servers that join, leave and restart, in order. */
 export const fourthPart: readonly string[] = Object.keys(memberChapters);
+
+/** Names of the chapters of the fifth part, in which a class decides. */
+export const fifthPart: readonly string[] = Object.keys(turnChapters);
 
 /** The unchecked file of a chapter or a second run; undefined for an unknown name. */
 export function chapterFile(name: string): unknown {

@@ -31,6 +31,7 @@ export const textbookTerms: Readonly<Record<string, string>> = {
   "three-become-five": "Configuration change",
   "all-restart": "Rolling restart",
   "plugged-in-again": "Pre-vote",
+  "one-press": "Consistency or availability",
 };
 
 /** Formulas of textbooks, for the printed page. N servers keep a copy, a save waits for W, and a search asks R. */

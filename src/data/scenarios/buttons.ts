@@ -22,7 +22,10 @@ function buttonsIn({ lesson, scenes = [] }: ScenarioFile): readonly (readonly [P
       (reason, at) => [["scenes", scene, "ask", "wrong", at, "try", "do"], reason.try?.do ?? []] as const,
     ),
   );
-  return [[["lesson", "firstStep"], lesson?.firstStep ?? []], ...trials];
+  const ofTurns = scenes.flatMap(({ turn }, scene) =>
+    (turn?.actions ?? []).map((action, at) => [["scenes", scene, "turn", "actions", at, "do"], action.do] as const),
+  );
+  return [[["lesson", "firstStep"], lesson?.firstStep ?? []], ...trials, ...ofTurns];
 }
 
 /** The problem of the first button action that is never possible in a run with this configuration. */

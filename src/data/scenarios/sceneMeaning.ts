@@ -1,6 +1,9 @@
 /** Checks whether the values of a lesson fit together: replicas exist, and sentences use only known names. */
+import { seconds } from "../../base/units.ts";
 import { STORE_MEASURES } from "../../model/protocol/scene.ts";
+import { LONGEST_TURN_SECONDS, MOST_TURN_ACTIONS } from "../class/limits.ts";
 import type { ActionFile } from "./actionSchema.ts";
+import { durationOf } from "./duration.ts";
 import { firstWrong, type Path, problemAt, type ScenarioProblem, VALUE, valueAt } from "./problem.ts";
 import type { AskFile, MeasureFile, ReasonFile, SceneFile } from "./sceneSchema.ts";
 import type { ScenarioFile } from "./schema.ts";
@@ -140,6 +143,23 @@ function askProblem(member: MemberProblem, action: ActionProblem, path: Path, as
   return found;
 }
 
+function turnProblem(action: ActionProblem, path: Path, turn: NonNullable<SceneFile["turn"]>): Problem {
+  const { actions, measures } = turn;
+  if (actions.length > MOST_TURN_ACTIONS) {
+    return problemAt([...path, "actions"], `must have at most ${MOST_TURN_ACTIONS} entries`);
+  }
+  if (measures.length > 2 || measures[0]?.of === measures[1]?.of) {
+    return problemAt([...path, "measures"], "must be two different measures");
+  }
+  const wrong = (["span", "outcomeAfter"] as const).find(
+    (key) => durationOf(turn[key]) < seconds(1) || durationOf(turn[key]) > seconds(LONGEST_TURN_SECONDS),
+  );
+  if (wrong !== undefined) {
+    return problemAt([...path, wrong], `must be from 1s to ${LONGEST_TURN_SECONDS}s`, turn[wrong]);
+  }
+  return firstWrong(actions, (one, at) => buttonProblemAt(action, [...path, "actions", at, "do"], one.do));
+}
+
 /** The first contradiction in a lesson whose keys and types are correct. */
 export function scenesProblem(
   member: MemberProblem,
@@ -150,7 +170,7 @@ export function scenesProblem(
     return problemAt(["lesson"], "is missing: a scenario with scenes says what they are about");
   }
   const ofScene = firstWrong(scenes, (scene, at) => {
-    const { say, provided, look, figure, ask } = scene;
+    const { say, provided, look, figure, turn, ask } = scene;
     const path = ["scenes", at];
     const measures = measuresIn(path, scene);
     return (
@@ -159,6 +179,8 @@ export function scenesProblem(
       // Braces are plain text in a sentence without conditions.
       (provided && unknownName([...path, "say"], say, Object.keys(provided))) ??
       firstWrong(measures, ([where, measure]) => measureProblem(member, where, measure)) ??
+      (turn && shards && problemAt([...path, "turn"], "is for one cluster, and this is a store of shards")) ??
+      (turn && turnProblem(action, [...path, "turn"], turn)) ??
       (ask && askProblem(member, action, [...path, "ask"], ask)) ??
       firstWrong(measures, ([where, measure]) => storeProblem(shards !== undefined, where, measure))
     );

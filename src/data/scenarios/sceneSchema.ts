@@ -8,6 +8,7 @@ import {
   type SceneQuestion,
   type SceneTime,
 } from "../../model/protocol/scene.ts";
+import { TURN_MEASURES } from "../../model/protocol/turn.ts";
 import { PHONE_SEARCHES, phoneSearchFor } from "../class/searches.ts";
 import { action, actionsIn } from "./actionSchema.ts";
 import { flag, manyOf, numberWithin, oneOf, orMissing, recordOf, wholeWithin, words } from "./checks.ts";
@@ -76,6 +77,7 @@ const measure = kinds("of", [
   measured("lacks", { replica }),
   measured("leader", {}),
   measured("saved", { clients: maybe(many(client, 1)) }),
+  measured("refused", {}),
   measured("served", {}),
   measured("lost", {}),
   measured("kept", {}),
@@ -238,6 +240,18 @@ const ask = kinds("kind", [
 
 const phoneSearch = form(oneOf(PHONE_SEARCHES), (search): string => search, phoneSearchFor);
 
+const turn = fields({
+  task: prose,
+  /** Two to four actions, of which each phone may press one. */
+  actions: many(fields({ say: prose, do: renamed("actions", buttonActions) }), 2),
+  /** The time from the stop in which a phone may press. */
+  span: timeSpan,
+  /** The time from the end of the span until the measures are read. */
+  outcomeAfter: timeSpan,
+  /** Two counts from the stop on. The first is drawn upwards, and the second to the right. */
+  measures: many(fields({ of: oneOf(TURN_MEASURES), label: prose }), 2),
+});
+
 /** One scene: an instant at which the run stops, with a text and perhaps a question. */
 export const scene = fields({
   at: time,
@@ -260,6 +274,8 @@ export const scene = fields({
   ),
   /** The shop on the phones of a class, from this stop to the next. */
   customers: maybe(fields({ search: phoneSearch, orders: z.optional(flag) })),
+  /** The decision that a presentation hands to the phones of a class. */
+  turn: maybe(turn),
   /** Notes that only the lecturer sees. */
   notes: usually(words, ""),
   ask: maybe(ask),

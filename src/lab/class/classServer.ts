@@ -10,6 +10,7 @@ import {
   phoneAnswerSchema,
   phoneCheckSchema,
   phoneOrderSchema,
+  phoneTurnSchema,
   type TurnedAway,
 } from "../../data/class/classMessages.ts";
 import {
@@ -19,16 +20,19 @@ import {
   PHONE_MESSAGE_BYTES,
   PULSE_EVERY,
 } from "../../data/class/limits.ts";
-import { type AnswerFate, type Phone, Room } from "./room.ts";
+import { type AnswerFate, type Phone, type PressFate, Room } from "./room.ts";
 import { type EventStream, HttpRefusal, openEvents, postedMessage } from "./wire.ts";
 
 /** Real milliseconds for which changes are collected before the window of the class gets a new roster. */
 const ROSTER_AFTER = 200;
 
-const REFUSALS: Readonly<Record<Exclude<AnswerFate, "taken">, readonly [number, string]>> = {
+const REFUSALS: Readonly<Record<Exclude<AnswerFate | PressFate, "taken">, readonly [number, string]>> = {
   early: [503, "The lecturer's page is not back yet."],
   late: [409, "This vote is closed."],
   noSuchAnswer: [400, "The question has no such answer."],
+  turnClosed: [409, "This turn is closed."],
+  noSuchPress: [400, "The turn has no such action or moment."],
+  second: [409, "This phone has had its turn."],
 };
 
 export interface RoomSettings {
@@ -75,6 +79,7 @@ export class ClassServer {
     ["POST /class/answer", (request) => this.#takeAnswer(request)],
     ["POST /class/check", (request) => this.#takeCheck(request)],
     ["POST /class/order", (request) => this.#takePhoneOrder(request)],
+    ["POST /class/turn", (request) => this.#takePress(request)],
     ["GET /class/lead", (request, response) => this.#connectLead(request, response)],
     ["POST /class/lead", (request) => this.#takeOrder(request)],
   ]);
@@ -159,6 +164,14 @@ export class ClassServer {
     this.#sendRosterSoon();
   }
 
+  async #takePress(request: IncomingMessage): Promise<void> {
+    const phone = this.#senderOf(request);
+    const fate = this.#room.press(phone, await postedMessage(request, phoneTurnSchema, PHONE_MESSAGE_BYTES));
+    if (fate !== "taken") throw new HttpRefusal(...REFUSALS[fate]);
+    this.#tell(phone);
+    this.#sendRosterSoon();
+  }
+
   async #takeCheck(request: IncomingMessage): Promise<void> {
     const phone = this.#senderOf(request);
     phone.checked = await postedMessage(request, phoneCheckSchema, PHONE_MESSAGE_BYTES);
@@ -206,6 +219,7 @@ export class ClassServer {
     // The window of the class gets the last answers to a question before the next one takes its place in the roster.
     if (this.#dueRoster !== undefined) this.#sendRoster();
     if (order.kind === "asks") this.#room.question = order.question;
+    else if (order.kind === "turn") this.#room.turn = order.turn;
     else if (order.kind === "door") this.#room.isDoorOpen = order.isOpen;
     else this.#room.restore(order.roster, this.#settings.now());
     if (order.kind !== "door") for (const phone of this.#phoneLines.keys()) this.#tell(phone);

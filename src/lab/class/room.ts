@@ -3,12 +3,15 @@ import type {
   AskedQuestion,
   Ballot,
   FollowedRun,
+  OfferedTurn,
   OpenShop,
   PhoneAnswer,
   PhoneCheck,
   PhoneEvent,
+  PhoneTurn,
   Roster,
   RunCheck,
+  TurnPress,
 } from "../../data/class/classMessages.ts";
 import { HERE_FOR, MOST_PHONES, PHONE_MESSAGES_A_SECOND } from "../../data/class/limits.ts";
 
@@ -21,12 +24,17 @@ export interface Phone {
   sentAt: readonly number[];
   /** Its answers, by the id of their question. */
   readonly ballots: Map<string, Ballot>;
+  /** Its presses, by the id of their turn. */
+  readonly presses: Map<string, TurnPress>;
   /** The last comparison of its run with the lecturer's. */
   checked?: PhoneCheck;
 }
 
 /** The fate of an answer. It is early while the page has not filled a server that was started again. */
 export type AnswerFate = "taken" | "early" | "late" | "noSuchAnswer";
+
+/** The fate of a press. It is a second one if the phone has handed in another. */
+export type PressFate = "taken" | "early" | "turnClosed" | "noSuchPress" | "second";
 
 const NO_BALLOT: Ballot = { first: null, second: null };
 
@@ -42,6 +50,8 @@ export class Room {
   #run: FollowedRun | null | undefined;
   /** Null while the phones are no customers, and undefined until the page has said either. */
   shop: OpenShop | null | undefined;
+  /** Null between two turns, and undefined until the page has said either. */
+  turn: OfferedTurn | null | undefined;
   readonly #phones = new Map<string, Phone>();
 
   phoneOf(tag: string): Phone | undefined {
@@ -79,6 +89,19 @@ export class Room {
     return "taken";
   }
 
+  /** The first press of a phone in the open turn counts. It may be sent again. */
+  press(phone: Phone, { turn: id, press }: PhoneTurn): PressFate {
+    const { turn } = this;
+    if (turn === undefined) return "early";
+    const known = phone.presses.get(id);
+    if (known !== undefined) return known.action === press.action && known.step === press.step ? "taken" : "second";
+    if (turn?.id !== id || !turn.isOpen) return "turnClosed";
+    const { action, step } = press;
+    if (action === null ? step !== 0 : action >= turn.actions.length || step >= turn.pressSteps) return "noSuchPress";
+    phone.presses.set(id, press);
+    return "taken";
+  }
+
   /** Takes the lecturer's run, and returns the event that tells the phones. A link is not sent twice. */
   follow(run: FollowedRun | null): PhoneEvent {
     const isKnown = run !== null && run.link === this.#run?.link;
@@ -100,11 +123,14 @@ export class Room {
     ];
   }
 
-  /** The events that tell `phone` its number, the question and its answers. */
+  /** The events that tell `phone` its number, the question with its answers, and the turn with its press. */
   eventsFor(phone: Phone): readonly PhoneEvent[] {
-    const { question } = this;
-    const you: PhoneEvent = { kind: "you", number: phone.number };
-    return question === undefined ? [you] : [you, { kind: "asks", question, ballot: this.#ballotOf(phone) }];
+    const { question, turn } = this;
+    return [
+      { kind: "you", number: phone.number },
+      ...(question === undefined ? [] : [{ kind: "asks", question, ballot: this.#ballotOf(phone) } as const]),
+      ...(turn === undefined ? [] : [{ kind: "turn", turn, press: this.#pressOf(phone) ?? null } as const]),
+    ];
   }
 
   roster(now: number): Roster {
@@ -114,22 +140,24 @@ export class Room {
       isConnected: phone.connections > 0,
       isHere: isHere(phone, now),
       check: this.#checkOf(phone),
+      press: this.#pressOf(phone),
       ...this.#ballotOf(phone),
     }));
-    return { question: this.question?.id ?? null, isDoorOpen: this.isDoorOpen, phones };
+    return { question: this.question?.id ?? null, turn: this.turn?.id, isDoorOpen: this.isDoorOpen, phones };
   }
 
   /**
-   * Takes over the phones that were known before the server was started again, with their numbers and answers. Phones
+   * Takes over the phones that were known before the server was started again, with numbers, answers and presses. Phones
    * come back sooner than the page, so a new phone may have the number of a former one: the two then trade numbers.
    */
-  restore({ question, isDoorOpen, phones }: Roster, now: number): void {
+  restore({ question, turn, isDoorOpen, phones }: Roster, now: number): void {
     this.isDoorOpen = isDoorOpen;
-    for (const { tag, number, first, second, isHere: wasHere } of phones) {
+    for (const { tag, number, first, second, press, isHere: wasHere } of phones) {
       const phone = this.#phones.get(tag) ?? this.#admit(tag, wasHere ? now : now - HERE_FOR);
       if (phone === "full") continue;
       for (const other of this.#phones.values()) if (other.number === number) other.number = phone.number;
       phone.number = number;
+      if (turn !== undefined && press !== undefined) phone.presses.set(turn, press);
       if (question === null) continue;
       const newer = phone.ballots.get(question) ?? NO_BALLOT;
       phone.ballots.set(question, { first: newer.first ?? first, second: newer.second ?? second });
@@ -140,6 +168,10 @@ export class Room {
   #checkOf({ checked }: Phone): RunCheck | null {
     if (checked === undefined) return null;
     return checked.check !== "same" || checked.hash === this.standsAt ? checked.check : null;
+  }
+
+  #pressOf({ presses }: Phone): TurnPress | undefined {
+    return this.turn ? presses.get(this.turn.id) : undefined;
   }
 
   #ballotOf({ ballots }: Phone): Ballot {
@@ -157,7 +189,15 @@ export class Room {
     const taken = new Set([...this.#phones.values()].map((phone) => phone.number));
     let number = 1;
     while (taken.has(number)) number += 1;
-    const phone: Phone = { tag, number, connections: 0, lastSeen: now, sentAt: [], ballots: new Map() };
+    const phone: Phone = {
+      tag,
+      number,
+      connections: 0,
+      lastSeen: now,
+      sentAt: [],
+      ballots: new Map(),
+      presses: new Map(),
+    };
     this.#phones.set(tag, phone);
     return phone;
   }

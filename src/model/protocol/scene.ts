@@ -3,6 +3,7 @@ import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ReplicationMode } from "./config.ts";
 import type { RunInputs, Sought } from "./session.ts";
+import type { TurnMeasure } from "./turn.ts";
 
 /** The kinds of facts that a scene can wait for. */
 export const AWAITED = ["election", "leader", "lost", "broken", "turn"] as const satisfies readonly Sought[];
@@ -29,6 +30,7 @@ export type Measure = {
   | { readonly of: "lacks"; readonly replica: ReplicaId } // Log entries that the replica lacks at the end; in a cluster without a leader, items.
   | { readonly of: "leader" } // The number of the replica that leads at the end; 0 for nobody.
   | { readonly of: "saved"; readonly clients?: readonly ClientId[] | undefined } // Writes that these clients heard to be saved.
+  | { readonly of: "refused" } // Writes that ended without "saved": the client got a refusal, or gave up waiting.
   | { readonly of: "served" } // Clients that had at least one write acknowledged.
   | { readonly of: "lost" | "kept" } // Acknowledged writes that are lost or about to be lost when the answer is shown; "kept": all others.
   | { readonly of: "downAtSave" } // Replicas that were down when the last write was saved.
@@ -145,6 +147,17 @@ export interface SceneCustomers {
   readonly orders?: boolean | undefined;
 }
 
+/** A decision that each phone of a class takes in a run of its own. */
+export interface SceneTurn {
+  readonly task: string;
+  readonly actions: readonly { readonly say: string; readonly actions: FileActions }[];
+  /** The time from the stop in which one may press, and the time from its end until the outcome. */
+  readonly span: Micros;
+  readonly outcomeAfter: Micros;
+  /** Two measures, counted from the stop. The projector draws the first upwards and the second to the right. */
+  readonly measures: readonly TurnMeasure[];
+}
+
 export interface Scene {
   readonly at: SceneTime;
   /** The sentence at the stop. The names in `provided` are replaced by their numbers. */
@@ -166,6 +179,8 @@ export interface Scene {
   readonly figure?: SceneFigure | undefined;
   /** The shop on the phones of a class, from this stop to the next. A question on the phones comes first. */
   readonly customers?: SceneCustomers | undefined;
+  /** The decision that a presentation hands to the class at this stop. A question takes its place. */
+  readonly turn?: SceneTurn | undefined;
   /** Notes for the lecturer alone. */
   readonly notes: string;
   readonly ask?: SceneQuestion | undefined;

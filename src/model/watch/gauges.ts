@@ -58,6 +58,14 @@ function saved(span: GaugeSpan, clients: readonly ClientId[] | undefined): Looki
   return { observer, read: () => count };
 }
 
+function refused({ from, to }: GaugeSpan): LookingGauge {
+  let count = 0;
+  const fact = ({ at, fact: { kind } }: ClusterEvent) => {
+    if ((kind === "writeFailed" || kind === "writeUnknown") && at >= from && at < to) count += 1;
+  };
+  return { observer: { fact }, read: () => count };
+}
+
 function served(span: GaugeSpan): LookingGauge {
   const clients = new Set<ClientId>();
   const observer = whenSaved(span, (_, client) => clients.add(client));
@@ -160,6 +168,8 @@ export function gaugeOf(state: ClusterState, { measure, span }: Gauged, judge: J
       return { observer: {}, read: () => liveLeader(state)?.id ?? 0 };
     case "saved":
       return saved(span, measure.clients);
+    case "refused":
+      return refused(span);
     case "served":
       return served(span);
     case "lost":

@@ -2,6 +2,7 @@
 import type { FollowedRun, OpenShop, PhoneCheck } from "../../data/class/classMessages.ts";
 import { hasShops } from "../../data/class/customers.ts";
 import type { LinkFollower } from "./linkFollower.ts";
+import type { PlayedTurn, TurnWish } from "./playedTurn.ts";
 import { type ShopScreen, shopScreen } from "./shopScreen.ts";
 
 /** All that the page knows. Each wish is a whole, so only the newest one has to be answered. */
@@ -11,6 +12,7 @@ export interface RunWish {
   readonly shop: OpenShop | null;
   /** The search that this phone's owner has chosen; undefined for that of the shop. */
   readonly search: string | undefined;
+  readonly turn?: TurnWish | undefined;
 }
 
 export interface Sight {
@@ -18,6 +20,8 @@ export interface Sight {
   readonly checked: PhoneCheck | undefined;
   /** Undefined while no shop is open. */
   readonly screen: ShopScreen | undefined;
+  /** Undefined outside a turn. */
+  readonly played?: PlayedTurn | undefined;
 }
 
 export async function sightOf(

@@ -3,6 +3,7 @@ import type { ReadElsewhere } from "../../data/reading.ts";
 import type { OpenComparison } from "../../model/protocol/comparison.ts";
 import type { PlanScenes } from "../../model/protocol/scene.ts";
 import type { ClusterSession } from "../../model/protocol/session.ts";
+import type { MeasureTurns } from "../../model/protocol/turn.ts";
 import type { MeasureStores } from "../../model/protocol/worth.ts";
 import type { FrameSource } from "../store/frameSource.ts";
 import type { ViewStore } from "../store/viewStore.ts";
@@ -15,6 +16,7 @@ export interface AppServices {
   readonly openComparison: OpenComparison;
   readonly planScenes: PlanScenes;
   readonly measureStores: MeasureStores;
+  readonly measureTurns: MeasureTurns;
   /** Reads a person's file in another thread. */
   readonly readElsewhere: ReadElsewhere;
 }

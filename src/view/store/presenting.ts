@@ -71,6 +71,15 @@ export interface ClassRoom {
   readonly customers?: ClassCustomers | undefined;
 }
 
+/** The presses of a class in one turn. */
+export interface TurnTaken {
+  /** The place of each phone's action, or null, and the step of its press; by the tag that the room has for the phone. */
+  readonly presses: Readonly<Record<string, { readonly action: number | null; readonly step: number }>>;
+  /** The values of the measures for each press, as this page has computed them. */
+  readonly outcomes: Readonly<Record<string, readonly number[]>>;
+  readonly isRevealed: boolean;
+}
+
 /** The state of a lecture, which lasts as long as its page is open. */
 export interface Presenting {
   readonly lecture: LectureId;
@@ -86,6 +95,8 @@ export interface Presenting {
   readonly course: { readonly began: number; readonly minute: number } | undefined;
   /** Counts for each question, by {@link questionKey}. */
   readonly votes: Readonly<Record<string, Votes>>;
+  /** The turns, by their ids. */
+  readonly turns?: Readonly<Record<string, TurnTaken>> | undefined;
   /** Undefined unless the page was opened by `--share`, and its server has answered. */
   readonly room?: ClassRoom | undefined;
 }

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import type { Server } from "node:http";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { LeadEvent } from "../../../src/data/class/classMessages.ts";
+import type { LeadEvent, OfferedTurn } from "../../../src/data/class/classMessages.ts";
 import { KEY_HEADER, LEAD_MESSAGE_BYTES, LONGEST_FOLLOWED_LINK } from "../../../src/data/class/limits.ts";
 import { ClassServer, newSecret } from "../../../src/lab/class/classServer.ts";
 import { pageServer } from "../../../src/lab/pageServer.ts";
@@ -215,4 +215,69 @@ it("has no room without --share", async () => {
   for (const path of ["/v", "/class/phone", "/class/lead"])
     expect((await askRoom(other, path, {})).resume().statusCode).toBe(404);
   plain.close();
+});
+
+const TURN: OfferedTurn = {
+  id: "t1",
+  isOpen: true,
+  task: "Save the orders.",
+  more: "",
+  link: "",
+  from: 0,
+  pressSteps: 80,
+  steps: 110,
+  actions: ["Kill r1", "End the cut"].map((say) => ({ say, actions: [] })),
+  measures: [],
+};
+const offer = (more: Partial<OfferedTurn> = {}) => lead.post("lead", { kind: "turn", turn: { ...TURN, ...more } });
+const pressed = (action: unknown, step: unknown, more = {}) => ({ turn: "t1", press: { action, step }, ...more });
+const presses = () => lead.last("roster")?.roster.phones.map(({ press }) => press);
+
+it("takes one press of each phone, neither early nor late, and tells it again to a phone that comes back", async () => {
+  const [phone, slow] = [await joinRoom(port), await joinRoom(port)];
+  expect(await phone.post("turn", pressed(1, 79))).toBe(503);
+  await offer();
+  expect(await phone.post("turn", pressed(1, 79))).toBe(204);
+  expect(await phone.post("turn", pressed(1, 79))).toBe(204);
+  expect(await phone.post("turn", pressed(0, 3))).toBe(409);
+  expect(await slow.post("turn", pressed(0, 3, { turn: "t2" }))).toBe(409);
+  await offer({ isOpen: false });
+  expect(await slow.post("turn", pressed(0, 3))).toBe(409);
+  await expect.poll(presses).toEqual([{ action: 1, step: 79 }, undefined]);
+  const woken = await joinRoom(port, phone.headers);
+  await expect.poll(() => woken.last("turn")?.press).toEqual({ action: 1, step: 79 });
+});
+
+it("takes no press that the turn does not have, and neither words nor measures", async () => {
+  await offer();
+  const phone = await joinRoom(port);
+  const wrong = [
+    pressed(2, 0),
+    pressed(0, 80),
+    pressed(-1, 0),
+    pressed(0, 0.5),
+    pressed(null, 7),
+    pressed("rude", 0),
+    pressed(0, 0, { link: "rude" }),
+    { turn: "t1", press: { action: 0, step: 0, lost: 0 } },
+  ];
+  for (const message of wrong) {
+    now += 1_000;
+    expect(await phone.post("turn", message), JSON.stringify(message)).toBe(400);
+  }
+  expect(await phone.post("turn", JSON.stringify(pressed(0, 0)).padEnd(257))).toBe(413);
+  expect(await phone.post("turn", pressed(0, 0), { Cookie: `phone=${newSecret()}` })).toBe(401);
+  expect(await phone.post("turn", pressed(null, 0))).toBe(204);
+  await expect.poll(presses).toEqual([{ action: null, step: 0 }]);
+});
+
+it("has the presses of a former server, so that nobody gets a second turn", async () => {
+  const phone = await joinRoom(port);
+  await expect.poll(presses).toEqual([undefined]);
+  const known = lead.last("roster")?.roster;
+  const phones = known?.phones.map((one) => ({ ...one, press: { action: 0, step: 5 } }));
+  expect(await lead.post("lead", { kind: "restore", roster: { ...known, turn: "t1", phones } })).toBe(204);
+  await offer();
+  await expect.poll(() => phone.last("turn")?.press).toEqual({ action: 0, step: 5 });
+  expect(await phone.post("turn", pressed(1, 0))).toBe(409);
 });

@@ -1,7 +1,7 @@
 /** The chapters in the list of lessons: question, picture, length, and the person's guesses after it was played. */
 import { Check } from "lucide-react";
 import { type Ref, useMemo } from "react";
-import { fourthPart, secondPart, thirdPart } from "../../../data/course/course.ts";
+import { fifthPart, fourthPart, secondPart, thirdPart } from "../../../data/course/course.ts";
 import { textbookTerms } from "../../../data/course/textbookTerms.ts";
 import { shopPlaces } from "../../../data/places/shopPlaces.ts";
 import { chaptersDone } from "../../storage/courseProgress.ts";
@@ -110,7 +110,7 @@ interface ChapterListProps {
   readonly onClose: () => void;
 }
 
-/** The chapters in four groups: with a leader, without a leader, with shards, and with changes of members. */
+/** The chapters in five groups: with a leader, without a leader, with shards, with changes of members, and with a turn. */
 export function ChapterList({ next, onClose }: ChapterListProps) {
   const services = useServices();
   const current = useView((state) => state.lesson?.name);
@@ -144,13 +144,15 @@ export function ChapterList({ next, onClose }: ChapterListProps) {
   return (
     <>
       <p className="quiet">{lectureWords(chapters)}</p>
-      {cards(chapters.filter(({ name }) => ![...secondPart, ...thirdPart, ...fourthPart].includes(name)))}
+      {cards(chapters.filter(({ name }) => ![...secondPart, ...thirdPart, ...fourthPart, ...fifthPart].includes(name)))}
       <h3 className="large">Without a leader, and across continents</h3>
       {cards(chapters.filter(({ name }) => secondPart.includes(name)))}
       <h3 className="large">Many shards on several machines</h3>
       {cards(chapters.filter(({ name }) => thirdPart.includes(name)))}
       <h3 className="large">Servers come and go</h3>
       {cards(chapters.filter(({ name }) => fourthPart.includes(name)))}
+      <h3 className="large">Your turn</h3>
+      {cards(chapters.filter(({ name }) => fifthPart.includes(name)))}
     </>
   );
 }

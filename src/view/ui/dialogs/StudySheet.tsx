@@ -2,7 +2,7 @@
 import "./studySheet.css";
 import { useMemo } from "react";
 import { createPortal } from "react-dom";
-import { fourthPart, secondPart, thirdPart } from "../../../data/course/course.ts";
+import { fifthPart, fourthPart, secondPart, thirdPart } from "../../../data/course/course.ts";
 import { textbookFormulas, textbookTerms } from "../../../data/course/textbookTerms.ts";
 import { allChapters, type ChapterLesson } from "../course/chapters.ts";
 import { useRootMark } from "../rootMark.ts";
@@ -31,7 +31,7 @@ function Part({ title, lessons }: { readonly title: string; readonly lessons: re
 export function StudySheet() {
   const chapters = useMemo(allChapters, []);
   const among = (names: readonly string[]) => chapters.filter(({ name }) => names.includes(name));
-  const later = among([...secondPart, ...thirdPart, ...fourthPart]);
+  const later = among([...secondPart, ...thirdPart, ...fourthPart, ...fifthPart]);
   useRootMark("printsSheet", "");
   return createPortal(
     <article className="study-sheet">
@@ -42,6 +42,7 @@ export function StudySheet() {
         <Part title="Without a leader, and across continents" lessons={among(secondPart)} />
         <Part title="Many shards on several machines" lessons={among(thirdPart)} />
         <Part title="Servers come and go" lessons={among(fourthPart)} />
+        <Part title="Your turn" lessons={among(fifthPart)} />
       </table>
     </article>,
     document.body,

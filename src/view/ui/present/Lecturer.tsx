@@ -74,6 +74,9 @@ function ClassSide({ lecture, say }: SideProps) {
           <strong>{advice}</strong>
         </p>
       ) : null}
+      {room?.isPlaying === true ? (
+        <p className="lecturer-advice">{`${room.answered} of ${room.here} have played. Reveal closes the turn.`}</p>
+      ) : null}
       <div className="lecturer-verbs rows halves gap-3">
         <button type="button" className="button" onClick={press("back")}>
           Back

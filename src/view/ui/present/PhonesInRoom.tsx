@@ -51,17 +51,17 @@ function Squares({ here, answered }: LectureRoom) {
 
 /** The code and the count of answers, while a question is open. A class that sees bars follows them, so there are none. */
 export function AnswerCount({ room }: { readonly room: LectureRoom }) {
-  const { address, here, answered, isDoorOpen, trouble } = room;
+  const { address, here, answered, isDoorOpen, trouble, isPlaying } = room;
   if (trouble !== "" && here === 0) return <p className="room-answering small late fixed">{trouble}</p>;
   return (
     <section className="room-answering row gap-3 fixed" aria-label="Phones">
       {isDoorOpen && trouble === "" ? <RoomCode address={address} className="room-code fixed" /> : null}
       <div className="rows gap-1 grow">
         {here === 0 ? (
-          <p className="medium bold">Answer by phone</p>
+          <p className="medium bold">{isPlaying ? "Play" : "Answer"} by phone</p>
         ) : (
           <p className="small digits unbroken">
-            <strong className="room-count">{answered}</strong> of {here} answered
+            <strong className="room-count">{answered}</strong> of {here} {isPlaying ? "played" : "answered"}
           </p>
         )}
         {trouble === "" && here > 0 ? <Squares {...room} /> : null}

@@ -25,6 +25,7 @@ import { carryOutPress, countHands, voteAgain } from "./presses.ts";
 import { openLecturerWindow } from "./start.ts";
 import { TermLine } from "./TermLine.tsx";
 import { ElapsedTime } from "./Times.tsx";
+import { TurnChart } from "./TurnChart.tsx";
 import { usePresentation } from "./usePresentation.ts";
 import "./hands.css";
 import "./present.css";
@@ -190,7 +191,7 @@ export default function Presentation() {
               {isChangeable ? <WhatIfButtons isNarrow={!isFree} /> : <Counted lecture={lecture} />}
             </div>
           ) : null}
-          {room !== null && isVoting ? <AnswerCount room={room} /> : null}
+          {room !== null && (isVoting || room.isPlaying === true) ? <AnswerCount room={room} /> : null}
           {story === undefined ? <Steps lecture={lecture} /> : <StorySteps story={story} />}
         </div>
         {isRefuted ? refutation : null}
@@ -199,6 +200,7 @@ export default function Presentation() {
           <Tools />
         </div>
       </section>
+      <TurnChart />
       {room?.showsCode === true && !isBlack ? <RoomScreen room={room} /> : null}
       {isBlack ? (
         <button

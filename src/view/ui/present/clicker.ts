@@ -60,7 +60,7 @@ function isTaken(focused: Element | undefined, key: string, reachedByPointer: bo
     return !(key.startsWith("Page") || (isTyped && (STEPS[key] === "black" || key === " ")));
   }
   if (reachedByPointer) return false;
-  const isFigure = focused.closest("svg, .stage-figure") !== null;
+  const isFigure = focused.closest("svg, .stage-figure, .turn-field") !== null;
   return (
     focused.closest(PRESSABLE) !== null && (key === "Enter" || key === " " || (isFigure && key.startsWith("Arrow")))
   );

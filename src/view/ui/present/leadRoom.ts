@@ -8,6 +8,7 @@ import { isReachable, pageHere } from "../ownAddress.ts";
 import { phoneQuestionOf } from "./phoneQuestion.ts";
 import { RoomLine } from "./roomLine.ts";
 import { RunLead } from "./runLead.ts";
+import { computeTurns, offeredTurnOf, takePresses } from "./turnLead.ts";
 
 /** Behind a proxy the server does not know the address by which it is reached, but this page was opened by it. */
 function addressesFor(ofServer: readonly string[]): readonly string[] {
@@ -39,7 +40,10 @@ export function leadRoom(services: AppServices): () => void {
     run.takePhones(phones);
   };
   const onEvent = (event: LeadEvent) => {
-    if (event.kind === "roster") return takeRoster(event.roster);
+    if (event.kind === "roster") {
+      takeRoster(event.roster);
+      return takePresses(store, event.roster);
+    }
     if (event.kind === "orders") return run.takeOrders(event.orders);
     addresses = addressesFor(event.addresses);
     // The lecturer may have chosen another network than the first.
@@ -54,14 +58,18 @@ export function leadRoom(services: AppServices): () => void {
     const [question, key] = [phoneQuestionOf(state), questionKey(state)];
     if (question !== null && key !== undefined) keys.set(question.id, key);
     line.say({ kind: "asks", question });
+    line.say({ kind: "turn", turn: offeredTurnOf(state) });
     line.say({ kind: "door", isOpen: room.isDoorOpen });
   };
   const stop = store.subscribe(tell);
+  const stopTurns = computeTurns(services);
   tell();
   return () => {
     stop();
+    stopTurns();
     run.close();
     line.say({ kind: "asks", question: null });
+    line.say({ kind: "turn", turn: null });
     line.close();
   };
 }

@@ -23,6 +23,7 @@ import { mistakeOfClass } from "./mistake.ts";
 import { truthOf } from "./phoneQuestion.ts";
 import { adviceOn, countLine, roomOf, tally } from "./tally.ts";
 import { chapterAfter, timesOf } from "./timetable.ts";
+import { withTurnWords } from "./turnWords.ts";
 
 function optionsOf(state: ViewState, play: CoursePlay): readonly LectureOption[] {
   const question = sceneQuestion(play);
@@ -173,7 +174,7 @@ export function lectureOf(state: ViewState): LectureView | undefined {
   const effect = effectOfPress(told, "next");
   const next = NEXT_WORDS[returnOf(told) === undefined ? effect : "backToLesson"];
   const view = play === undefined ? free(state) : chapterView(state, play);
-  return {
+  return withTurnWords(state, {
     ...view,
     room: roomOf(state, votes, isVoting(state) ? 0 : view.options.length),
     lesson: play === undefined ? "" : (state.lesson?.name ?? ""),
@@ -185,5 +186,5 @@ export function lectureOf(state: ViewState): LectureView | undefined {
     ...timesOf(presenting, playOf(state)),
     next: play?.step === "over" && chapterAfter(state.lesson?.name) === undefined ? "" : next,
     isBlack: presenting.isBlack,
-  };
+  });
 }

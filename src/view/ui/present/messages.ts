@@ -23,8 +23,10 @@ const room = z.object({
   /** The address of the phones' page; empty when the server is in no network. */
   address: z.string(),
   here: z.number(),
-  /** Number of phones that have answered in the open vote. */
+  /** Number of phones that have answered in the open vote, or handed in their press. */
   answered: z.number(),
+  /** True while the phones play a turn. */
+  isPlaying: z.optional(z.boolean()),
   /** After the reveal of two votes: the number of phones that went from each answer to each; empty otherwise. */
   moves: z.array(z.array(z.number())),
   isDoorOpen: z.boolean(),

@@ -8,6 +8,7 @@ import type { AppServices } from "../appContext.ts";
 import { giveAnswer, goBack, goOn, startChapter } from "../course/playing.ts";
 import { backToChapter, tryGuess } from "../course/whatIf.ts";
 import { performAction } from "../performAction.ts";
+import { pressInTurn } from "./classTurn.ts";
 import type { Wish } from "./messages.ts";
 import { mistakeOfClass } from "./mistake.ts";
 import { shopOnPhones } from "./phoneShop.ts";
@@ -93,7 +94,8 @@ const DEEDS: Readonly<Record<PressEffect, (services: AppServices) => void>> = {
 
 /** Carries out one press of a presentation remote, a key or a button. */
 export function carryOutPress(services: AppServices, pressed: Press): void {
-  DEEDS[effectOfPress(services.store.getState(), pressed)](services);
+  const effect = effectOfPress(services.store.getState(), pressed);
+  if (!pressInTurn(services.store, effect)) DEEDS[effect](services);
 }
 
 /** Saves the number of raised hands for the answer at the index `place`. */

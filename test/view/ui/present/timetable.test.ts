@@ -21,7 +21,7 @@ function rowFrom(number: number): readonly (number | undefined)[] {
 it("goes through the chapters of the lecture, and through the others", () => {
   expect(rowFrom(1)).toEqual([1, 3, 5, 7, 8, 9]);
   // The lesson on embeddings has no number. It stands before the first that searches.
-  const later = Array.from({ length: 21 }, (_, at) => 10 + at);
+  const later = Array.from({ length: 22 }, (_, at) => 10 + at);
   expect(rowFrom(2)).toEqual([2, undefined, 4, 6, ...later]);
 });
 
