@@ -64,6 +64,8 @@ test("phones vote twice, and no answer is lost to sleep, a missing network or a 
     await page.keyboard.press("s");
     await page.getByRole("button", { name: "Close the door" }).click();
     await expect(page.getByText("2 phones are here. The door is closed.")).toBeVisible();
+    // Behind the code V does nothing. Otherwise the second one would lead back to the first vote.
+    await page.keyboard.press("v");
     await page.keyboard.press("Escape");
     await page.keyboard.press("v");
     await expect(patient.getByRole("heading", { name: "Convince your neighbour." })).toBeVisible();

@@ -78,9 +78,11 @@ function onOtherKey(services: AppServices, key: string): boolean {
   if (key === "Escape" && !isBlack && room?.showsCode === true) carryOutPress(services, "code");
   else if (key === "Escape") (isBlack ? stopPresenting : closeTopmost)(services);
   else if (key === "f") fillScreen();
+  else if (key === "l" && lecture !== undefined) void openLecturerWindow(lecture);
+  // Nothing changes unseen behind the code of the room.
+  else if (room?.showsCode === true) return key.length === 1;
   else if (key === "v") voteAgain(services);
   else if (pressWhatIf(services, key) || pressInFreeRun(services, key)) return true;
-  else if (key === "l" && lecture !== undefined) void openLecturerWindow(lecture);
   // During a lesson, shop windows open automatically together with the answers.
   else if (key === "/" && canSearch(services.store.getState())) void searchNow(services);
   else if (kept !== undefined) void performAction(kept, services);
