@@ -37,9 +37,11 @@ function answersOf({ question, truth, guess }: OutcomeProps): readonly Answer[] 
   const value = answerWords(question, truth);
   // The words for a time already contain its unit.
   const said = question.kind === "number" && !/[a-z]/.test(value) ? `${value} ${question.unit}` : value;
-  const right = { say: question.measure.of === "kept" ? `${said} left` : said, isRight: true, isYours: holds };
-  if (guess === undefined || holds) return [right];
-  return [right, { say: guessWords(question, guess), isRight: false, isYours: true }];
+  const right = { say: question.measure.of === "kept" ? `${said} left` : said, isRight: true, isYours: false };
+  if (guess === undefined) return [right];
+  // A number that is near enough is right, and still not the run's.
+  if (holds && (question.kind !== "number" || guess === truth.value)) return [{ ...right, isYours: true }];
+  return [right, { say: guessWords(question, guess), isRight: holds, isYours: true }];
 }
 
 function Results(props: OutcomeProps) {
@@ -47,7 +49,7 @@ function Results(props: OutcomeProps) {
     <ul className="course-results line wrap" aria-label="Answers">
       {answersOf(props).map(({ say, isRight: holds, isYours }) => (
         <li
-          key={`${say} ${holds}`}
+          key={`${say} ${isYours}`}
           className="row gap-1 box large pad-y-1 pad-x-3"
           data-right={holds ? "" : undefined}
           data-yours={isYours ? "" : undefined}

@@ -68,11 +68,11 @@ interface FullBars {
 
 /**
  * After the vote, a bar shows its share of all hands that were counted in that vote. While the class votes, all bars have
- * one fixed end: otherwise it would move with the pointer that drags a bar.
+ * one fixed end: the phones that are `here`, or without them a usual class, so that it does not move with a dragged bar.
  */
-function fullBars(options: readonly LectureOption[], isVoting: boolean): FullBars {
+function fullBars(options: readonly LectureOption[], isVoting: boolean, here: number): FullBars {
   const votes = [options.map((option) => option.first ?? 0), options.map((option) => option.second ?? 0)] as const;
-  const most = Math.max(USUAL_MOST, ...votes.flat());
+  const most = Math.max(here || USUAL_MOST, ...votes.flat());
   if (isVoting) return { first: most, second: most };
   const [first, second] = votes.map((counts) =>
     Math.max(
@@ -127,7 +127,7 @@ function Bar({
 
 function CountOf({ vote, hands }: { readonly vote: string; readonly hands: number | null }) {
   return (
-    <span className="hands-count to-right">
+    <span className="hands-count to-right" title={vote}>
       <span className="only-read">{vote} </span>
       {hands ?? "–"}
     </span>
@@ -140,7 +140,10 @@ function Row({ hasCounts, ...row }: RowProps) {
   const { isVoting, hasSecond, truth, curveTop } = lecture;
   const { digit, say, curve, first, second, isRight } = option;
   return (
-    <li className={`row medium${isVoting ? " target" : ""}${isRight ? " bold" : ""}`} data-right={isRight ? "" : undefined}>
+    <li
+      className={`row medium${isVoting ? " target" : ""}${isRight ? " bold" : ""}`}
+      data-right={isRight ? "" : undefined}
+    >
       <span className="hands-digit quiet digits fixed to-middle">{digit}</span>
       <span className="hands-say row gap-1 narrow">
         {curve === "" ? null : (
@@ -176,7 +179,7 @@ export function Refutation({ lecture, onTry }: { readonly lecture: LectureView; 
 export function Hands({ lecture, isPublic = false, onCount }: HandsProps) {
   const { options, isVoting, question, room } = lecture;
   if (options.length === 0) return null;
-  const full = fullBars(options, isVoting);
+  const full = fullBars(options, isVoting, room?.here ?? 0);
   const hasPhones =
     (room?.here ?? 0) > 0 || options.some(({ first, second, typed }) => (lecture.hasSecond ? second : first) !== typed);
   const isSecret = isPublic && isVoting && (hasPhones || room !== null);

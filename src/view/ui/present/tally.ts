@@ -74,7 +74,7 @@ export function adviceOn(state: ViewState, play: CoursePlay): string {
 const TROUBLES: Readonly<Record<ClassRoom["line"], string>> = {
   open: "",
   lost: "The room does not answer. Start its command again: the answers so far are kept.",
-  refused: "The room has a new key. Open the lecturer’s address that its command printed, in a new tab.",
+  refused: "The room has a new key. Open the lecturer’s address that its command printed, and come back.",
 };
 
 /** The room for both windows. `revealed` is the number of answers once they are revealed, and 0 before. */

@@ -24,6 +24,8 @@ interface FootProps {
   readonly isCompared: boolean;
   /** True if the table keeps places for new copies. */
   readonly hasNewCopies: boolean;
+  /** True when the grid marks places that copies have left. They have the ring of a new copy. */
+  readonly hasMoved: boolean;
 }
 
 function Buttons({ store, supposed }: Pick<FootProps, "store" | "supposed">) {
@@ -66,7 +68,7 @@ function hasMissed({ missing = [] }: MergedAnswer): boolean {
   return missing.some(({ why }) => why === "notAsked");
 }
 
-export function GridFoot({ store, supposed, answers, isCompared, hasNewCopies }: FootProps) {
+export function GridFoot({ store, supposed, answers, isCompared, hasNewCopies, hasMoved }: FootProps) {
   const { copySign } = useView(kindWordsOf);
   const isOpen = useView(hasOpenQuestion);
   // A lesson in front of a class has its own way to ask what if, and needs the room.
@@ -74,13 +76,14 @@ export function GridFoot({ store, supposed, answers, isCompared, hasNewCopies }:
   const size = squareSize(store);
   const { hasVotes, hasPieces, mostCounted } = useMessageSigns();
   const hasCandidate = store.shards.some(({ copies }) => copies.some((copy) => shapeOfRole(copy) === "candidate"));
+  const rings = [...(hasNewCopies ? ["new copy"] : []), ...(hasMoved ? ["a copy has moved away"] : [])];
   const signs = [
     [copySign.sign, copySign.words, true],
     ["asked", "was asked", answers.length > 0],
     ["found", "product found", answers.length > 0 && !isCompared],
     ["missed", "near, and missed", !isOpen && answers.some(hasMissed)],
     ["waited", "waited in vain", answers.some(hasWaited)],
-    ["new", "new copy", hasNewCopies],
+    ["new", rings.join(", or "), rings.length > 0],
     ["pile", size === 1 ? "a message waits" : `${size} messages wait`, store.machines.some(({ busy }) => busy > 0)],
     ["votes", "election", hasCandidate || hasVotes],
     ["piece", "piece of a copy", hasPieces],

@@ -299,6 +299,7 @@ export default function ShardGrid() {
         answers={[before ?? [], now ?? []].flat()}
         isCompared={before !== undefined}
         hasNewCopies={kept.some(({ to }) => to !== undefined)}
+        hasMoved={moved.length > 0}
       />
     </section>
   );
