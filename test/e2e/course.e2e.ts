@@ -218,8 +218,13 @@ test("every answer of a question is in sight in each window and pressed there, a
       await expect(answer, `${width}x${height}`).toBeInViewport({ ratio: 1 });
       await answer.click({ trial: true });
     }
-    const question = await band(page).getByRole("heading", { name: /^Which shops/ }).boundingBox();
-    const [end, top] = [(question?.y ?? 0) + (question?.height ?? height), (await answers.first().boundingBox())?.y ?? 0];
+    const question = await band(page)
+      .getByRole("heading", { name: /^Which shops/ })
+      .boundingBox();
+    const [end, top] = [
+      (question?.y ?? 0) + (question?.height ?? height),
+      (await answers.first().boundingBox())?.y ?? 0,
+    ];
     expect(end, `${width}x${height}: the answers cover no part of the question`).toBeLessThanOrEqual(top);
     const stage = page.getByRole("region", { name: "Stage" });
     expect((await stage.boundingBox())?.height, `${width}x${height}`).toBeGreaterThan(200);
