@@ -24,6 +24,7 @@ import { playTurn } from "../../src/phone/run/playedTurn.ts";
 import { isLectureId } from "../../src/view/store/presenting.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
 import { changeTurn, pressInTurn, pressKey, turnOnStage } from "../../src/view/ui/present/classTurn.ts";
+import { lectureIn, textOfLecture, turnsIn } from "../../src/view/ui/present/keptLecture.ts";
 import { lectureOf } from "../../src/view/ui/present/lecture.ts";
 import { computeTurns, offeredTurnOf, takePresses } from "../../src/view/ui/present/turnLead.ts";
 import { turnMarksOf, turnSentences } from "../../src/view/ui/present/turnWords.ts";
@@ -105,6 +106,22 @@ it("computes each press once, keeps a phone's first one, and shows no number bef
   expect(lectureOf(store.getState())?.title).toBe(`Orders lost: ${lost}. Orders refused: ${refused}.`);
   expect([offered().isOpen, pressInTurn(store, "nextScene")]).toEqual([false, false]);
   expect([pressInTurn(store, "sceneBefore"), offered().isOpen]).toEqual([true, true]);
+});
+
+it("is not revealed before the screen offers that", () => {
+  const { store, offered } = atTurn();
+  store.setState({ awaitsPicture: true });
+  expect(lectureOf(store.getState())?.next).toBe("Skip ahead");
+  expect([pressInTurn(store, "nextScene"), offered().isOpen]).toEqual([false, true]);
+});
+
+it("keeps its presses and stays closed in a page that is loaded again", () => {
+  const { store, turn } = atTurn();
+  takePresses(store, rosterOf(turn().id, spreadPresses(5)));
+  pressInTurn(store, "nextScene");
+  const presenting = present(store.getState().presenting, "a lecture");
+  const left = present(lectureIn(textOfLecture(store.getState(), presenting, 0), 0), "a saved lecture");
+  expect(turnsIn(left)).toEqual({ [turn().id]: { presses: turn().presses, outcomes: {}, isRevealed: true } });
 });
 
 it("tells once that the runs could not be computed", async () => {

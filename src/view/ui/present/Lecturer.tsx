@@ -75,7 +75,7 @@ function ClassSide({ lecture, say }: SideProps) {
         </p>
       ) : null}
       {room?.isPlaying === true ? (
-        <p className="lecturer-advice">{`${room.answered} of ${room.here} have played. Reveal closes the turn.`}</p>
+        <p className="lecturer-advice">{`${room.answered} of ${room.here} played. Reveal closes the turn.`}</p>
       ) : null}
       <div className="lecturer-verbs rows halves gap-3">
         <button type="button" className="button" onClick={press("back")}>

@@ -3,7 +3,7 @@ import { feedText, hashText, newHash } from "../../../base/hash.ts";
 import type { TurnPress } from "../../../data/class/classMessages.ts";
 import { type PlacedTurn, placeTurn, pressedRun, samplePresses } from "../../../data/scenarios/turnRuns.ts";
 import { attempt } from "../../page/attempt.ts";
-import { type CoursePlay, playOf, sceneOf } from "../../store/course.ts";
+import { arrived, type CoursePlay, playOf, sceneOf } from "../../store/course.ts";
 import type { Lesson } from "../../store/interfaceState.ts";
 import { isOpening, type PressEffect, type TurnTaken } from "../../store/presenting.ts";
 import type { ViewState, ViewStore } from "../../store/viewStore.ts";
@@ -69,10 +69,19 @@ export function shownPresses({ presses, placed }: ClassTurn): readonly TurnPress
 
 /** Next reveals a turn before it leaves the scene, and Back opens it again. Returns false for any other press. */
 export function pressInTurn(store: ViewStore, effect: PressEffect): boolean {
-  const turn = turnOnStage(store.getState());
+  // Until the picture of the stop stands, the screen does not offer "Reveal".
+  const turn = store.getState().awaitsPicture ? undefined : turnOnStage(store.getState());
   if (turn === undefined || effect !== (turn.isRevealed ? "sceneBefore" : "nextScene")) return false;
   changeTurn(store, turn.id, ({ isRevealed }) => ({ isRevealed: !isRevealed }));
   return true;
+}
+
+/** Opens the turn that the run is on its way to. A chapter that is played again must not arrive at its marks. */
+export function openComingTurn(store: ViewStore): void {
+  const state = store.getState();
+  const play = playOf(state);
+  const turn = play?.step === "coming" && state.lesson ? turnAt(state, state.lesson, arrived(play)) : undefined;
+  if (turn?.isRevealed === true) changeTurn(store, turn.id, () => ({ isRevealed: false }));
 }
 
 /** Plays the run of one press on the stage. Its last scene leads back to the marks. */

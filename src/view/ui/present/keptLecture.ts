@@ -1,4 +1,4 @@
-/** Saves a lecture in this browser: chapter, scene, clocks and counted hands. It continues there after a reload. */
+/** Saves a lecture in this browser: chapter, scene, clocks, votes and turns. It continues there after a reload. */
 import * as z from "zod/mini";
 import { documentText, readDocument } from "../../../data/link/document.ts";
 import { lectureText, markedLecture, storeLecture } from "../../storage/lectureStorage.ts";
@@ -13,7 +13,8 @@ import { contentOfLesson, lessonInContent } from "../course/lessonContent.ts";
 const LONGEST_BREAK = 6 * 3_600_000;
 
 const count = z.array(z.nullable(z.number()));
-const answerPlace = z.nullable(z.int().check(z.minimum(0)));
+const natural = z.int().check(z.minimum(0));
+const answerPlace = z.nullable(natural);
 const guess = z.union([z.number(), z.array(z.number())]);
 
 const place = z.object({
@@ -21,10 +22,16 @@ const place = z.object({
   seed: z.number(),
   /** The content of the lesson, if the page has no chapter with this name. */
   text: z.nullable(z.string()),
-  at: z.int().check(z.minimum(0)),
+  at: natural,
   step: z.enum(COURSE_STEPS),
   guesses: z.array(z.nullable(guess)),
   began: z.number(),
+});
+
+/** A turn without its outcomes, which the page computes anew. */
+const turn = z.object({
+  presses: z.record(z.string(), z.object({ action: z.nullable(natural), step: natural })),
+  isRevealed: z.boolean(),
 });
 
 const kept = z.object({
@@ -40,6 +47,7 @@ const kept = z.object({
       phones: z.optional(z.record(z.string(), z.tuple([answerPlace, answerPlace]))),
     }),
   ),
+  turns: z.optional(z.record(z.string(), turn)),
   place: z.nullable(place),
 });
 
@@ -70,7 +78,10 @@ function placeIn(state: ViewState, realNow: number) {
 /** The text that saves the lecture of `state`. `realNow` is the real time in milliseconds since 1970. */
 export function textOfLecture(state: ViewState, presenting: Presenting, realNow: number): string {
   const { began, course = null, votes } = presenting;
-  return JSON.stringify({ leftAt: realNow, began, course, votes, place: placeIn(state, realNow) });
+  const turns = Object.fromEntries(
+    Object.entries(presenting.turns ?? {}).map(([id, { presses, isRevealed }]) => [id, { presses, isRevealed }]),
+  );
+  return JSON.stringify({ leftAt: realNow, began, course, votes, turns, place: placeIn(state, realNow) });
 }
 
 /**
@@ -100,6 +111,11 @@ export function votesIn({ votes }: KeptLecture): Readonly<Record<string, Votes>>
     },
   ]);
   return Object.fromEntries(all);
+}
+
+/** The turns in a saved lecture, by their ids. */
+export function turnsIn({ turns = {} }: KeptLecture): Presenting["turns"] {
+  return Object.fromEntries(Object.entries(turns).map(([id, taken]) => [id, { ...taken, outcomes: {} }]));
 }
 
 /** The lesson of a saved lecture, or the reason why it cannot be opened. */

@@ -2,9 +2,10 @@
 import { isSame } from "../../../base/equality.ts";
 import type { LeadEvent, Roster, RunCheck } from "../../../data/class/classMessages.ts";
 import { changeRoom } from "../../store/changeRoom.ts";
-import { type ClassRoom, questionKey, withPhoneVotes } from "../../store/presenting.ts";
+import { type ClassRoom, isOpening, questionKey, withPhoneVotes } from "../../store/presenting.ts";
 import type { AppServices } from "../appContext.ts";
 import { isReachable, pageHere } from "../ownAddress.ts";
+import { openComingTurn } from "./classTurn.ts";
 import { phoneQuestionOf } from "./phoneQuestion.ts";
 import { RoomLine } from "./roomLine.ts";
 import { RunLead } from "./runLead.ts";
@@ -52,13 +53,15 @@ export function leadRoom(services: AppServices): () => void {
   const line: RoomLine = new RoomLine({ onEvent, onEnd: (why) => changeRoom(store, () => ({ line: why })) });
 
   const tell = () => {
+    openComingTurn(store);
     const state = store.getState();
     const room = state.presenting?.room;
     if (room === undefined) return;
     const [question, key] = [phoneQuestionOf(state), questionKey(state)];
     if (question !== null && key !== undefined) keys.set(question.id, key);
     line.say({ kind: "asks", question });
-    line.say({ kind: "turn", turn: offeredTurnOf(state) });
+    // The way back from a "what if" opens the chapter anew. A phone that lost its turn meanwhile would begin again.
+    if (!isOpening(state)) line.say({ kind: "turn", turn: offeredTurnOf(state) });
     line.say({ kind: "door", isOpen: room.isDoorOpen });
   };
   const stop = store.subscribe(tell);

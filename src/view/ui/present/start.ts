@@ -4,7 +4,7 @@ import { playOf } from "../../store/course.ts";
 import { isLectureId, type LectureId, type Presenting } from "../../store/presenting.ts";
 import type { AppServices } from "../appContext.ts";
 import { startChapter } from "../course/playing.ts";
-import { askedLecture, type KeptLecture, leftLecture, lessonOfLecture, votesIn } from "./keptLecture.ts";
+import { askedLecture, type KeptLecture, leftLecture, lessonOfLecture, turnsIn, votesIn } from "./keptLecture.ts";
 
 const KEY = "replicascope-lecture";
 
@@ -41,7 +41,8 @@ async function begin(services: AppServices): Promise<void> {
   const lecture = await claimLecture();
   const chapter = left && (await reopenChapter(services, left));
   const clocks = { began: left?.began ?? Date.now(), chapter, course: left?.course ?? undefined };
-  services.store.setState({ presenting: { lecture, isBlack: false, votes: left ? votesIn(left) : {}, ...clocks } });
+  const counts = { votes: left ? votesIn(left) : {}, turns: left && turnsIn(left) };
+  services.store.setState({ presenting: { lecture, isBlack: false, ...counts, ...clocks } });
   // A notice about the run does not fit the lecture, but one about a missing lesson must stay.
   if (left === undefined && services.store.getState().lesson !== undefined) services.store.getState().leaveNotice();
 }

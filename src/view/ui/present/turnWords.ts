@@ -2,7 +2,6 @@
 import type { TurnPress } from "../../../data/class/classMessages.ts";
 import { TURN_STEPS_A_SECOND } from "../../../data/class/limits.ts";
 import { outcomeSentences, type PlacedTurn, pressWords } from "../../../data/scenarios/turnRuns.ts";
-import { plural } from "../../store/format.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { type ClassTurn, pressKey, SAMPLE_MOMENTS, shownPresses, turnOnStage } from "./classTurn.ts";
 import type { LectureView } from "./messages.ts";
@@ -70,6 +69,11 @@ function timingWords({ pressSteps, measures }: PlacedTurn, runs: readonly TurnMa
   };
 }
 
+function playerWords(phones: number): string {
+  if (phones === 0) return `No phone has played, so this page tried each action at ${SAMPLE_MOMENTS} moments.`;
+  return phones === 1 ? "1 phone has played." : `${phones} phones played from the same moment on.`;
+}
+
 /** The sentences under the marks. They speak of all runs, so they wait for the last one. */
 export function turnSentences(turn: ClassTurn): Pick<LectureView, "title" | "more"> {
   const { placed, presses } = turn;
@@ -77,10 +81,7 @@ export function turnSentences(turn: ClassTurn): Pick<LectureView, "title" | "mor
   if (runs.length < all)
     return { title: "This page computes each run anew.", more: `${runs.length} of ${all} are done.` };
   const ranges = placed.measures.map((_, at) => rangeWords(valuesAt(runs, at)));
-  const who =
-    phones === 0
-      ? `No phone has played, so this page tried each action at ${SAMPLE_MOMENTS} moments.`
-      : `${plural(phones, "phone")} played from the same moment on.`;
+  const who = playerWords(phones);
   const timing = timingWords(placed, runs);
   if (timing === undefined) return { title: outcomeSentences(placed, ranges), more: who };
   return { title: timing.title, more: `${who} ${timing.more}` };
