@@ -230,6 +230,8 @@ function accessibleName(
   if (lag !== "") parts.push(`lag ${lag}`);
   parts.push(...faults.map(({ spoken }) => spoken));
   if (replica.doomedCount > 0) parts.push(`${replica.doomedCount} acknowledged writes will be rolled back`);
-  if (leftOut !== "") parts.push(`log ends at entry ${count(replica.lastLogIndex)}, its strip leaves out ${leftOut}`);
+  // The log of a newcomer ends before entry 0 until its snapshot has arrived.
+  const end = replica.lastLogIndex < 0 ? "has no log yet" : `log ends at entry ${count(replica.lastLogIndex)}`;
+  if (leftOut !== "") parts.push(`${end}, its strip leaves out ${leftOut}`);
   return parts.join(", ");
 }
