@@ -54,13 +54,10 @@ for (const engine of ENGINES) {
     /** The first check that the room has after `run`. A mark that plays comes first, which takes the former check away. */
     const checkAfter = async (run: FollowedRun) => {
       const check = () => lead.last("roster")?.roster.phones[0]?.check ?? null;
-      const until = async (isSo: () => boolean) => {
-        while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 20));
-      };
       await lead.post("lead", { kind: "run", run: { ...run, mark: { ...run.mark, stand: null } } });
-      await until(() => check() !== "same");
+      await expect.poll(check).not.toBe("same");
       await lead.post("lead", { kind: "run", run });
-      await until(() => check() !== null);
+      await expect.poll(check).not.toBeNull();
       return check();
     };
     await lead.post("lead", { kind: "shop", shop: { search: "headlamp", takesOrders: true, isTold: true } });
