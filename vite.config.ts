@@ -145,6 +145,7 @@ const browserTests = {
       "d3",
       "comlink",
       "zod/mini",
+      "jsonc-parser",
       "@testing-library/react",
       "@testing-library/dom",
       "@testing-library/user-event",

@@ -132,7 +132,7 @@ const layers: readonly Layer[] = [
     layers: ["base", "model"],
     packages: [
       ...["zod", "fflate", "d3-dsv", "hyparquet", "hyparquet-compressors", "@uwdata/flechette", "fzstd", "lz4js"],
-      "umap-js",
+      ...["umap-js", "jsonc-parser"],
     ],
   },
   { path: "host", layers: ["base", "model", "data"], packages: ["comlink"] },

@@ -8,7 +8,7 @@ import { reportProblem, runCommand } from "./ending.ts";
 import { asksForHelp, callOf, helpText, type Options, refusalIn } from "./help.ts";
 import { brief, briefValue } from "./histories/brief.ts";
 import { ANY, type HistoryFile, readHistory } from "./histories/historyFile.ts";
-import { verdictLine } from "./histories/words.ts";
+import { unansweredLine, verdictLine } from "./histories/words.ts";
 
 const PIECE = 1 << 20;
 
@@ -48,9 +48,9 @@ const OPTIONS = {
 const HELP = helpText({
   usage: `${callOf("check")} HISTORY [options]`,
   about:
-    "Says whether a history is linearizable: a file that sim --history has written, or the history.edn of a Jepsen test of registers.",
+    "Says whether a history is linearizable: a file that sim --history has written, or that of a Jepsen test of registers: history.edn, history.txt, jepsen.log, or the same in JSON.",
   groups: [{ heading: "Options", options: OPTIONS }],
-  more: "Exit code: 0 it is linearizable, 1 it is not, 2 bad input, 3 unknown. More: docs/command-line.md.",
+  more: "Exit code: 0 it is linearizable, 1 it is not, 2 bad input, 3 unknown, or nothing was answered. More: docs/command-line.md.",
 });
 
 interface Asked {
@@ -107,6 +107,11 @@ function main(args: readonly string[]): number {
   if (typeof asked === "string") return reportProblem(asked);
   const history = load(asked);
   if (typeof history === "string") return reportProblem(history);
+  const unanswered = unansweredLine(history);
+  if (unanswered !== undefined) {
+    console.log(unanswered);
+    return 3;
+  }
   const end = performance.now() + 1_000 * asked.seconds;
   const isOver = () => performance.now() > end;
   const verdict = checkHistory(history.operations, { ...history.beginning, isOver });

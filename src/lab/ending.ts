@@ -13,6 +13,11 @@ export function reportProblem(problem: string): 2 {
   return 2;
 }
 
+/** Prints a line for each thing that does not do what it seems to. The command goes on. */
+export function warn(warnings: readonly string[]): void {
+  for (const warning of warnings) console.error(`Warning: ${warning}`);
+}
+
 /** Reports an unexpected error. Returns the exit code of the command. */
 function stumble(error: unknown): 2 {
   debug("%s", error instanceof Error ? error.stack : error);

@@ -3,7 +3,7 @@
  * Progress goes to the error output, the result is printed as text, JSON or CSV. Exit code 2 with one line for bad
  * input.
  */
-import { reportProblem, runCommand } from "./ending.ts";
+import { reportProblem, runCommand, warn } from "./ending.ts";
 import { type AskedExperiment, EXPERIMENT_HELP, type Format, readExperimentOptions } from "./experimentOptions.ts";
 import { experimentNamed, openExperiment, openReport } from "./experiments/catalogue.ts";
 import type { Experiment, ExperimentReport, Flags, Trial } from "./experiments/experiment.ts";
@@ -56,6 +56,7 @@ async function compute(asked: Exclude<AskedExperiment, { kind: "merge" }>): Prom
   const { order } = asked;
   const opened = await ordered(order, openExperiment);
   if (!opened.ok) return reportProblem(opened.problem);
+  warn(opened.warnings ?? []);
   const all = order.trials * opened.cases.length;
   if (asked.kind === "run") return print(order, opened, await tryAll(order, 0, all), asked.format);
   const trials = await tryAll(order, ...rangeOf(asked.share, all));

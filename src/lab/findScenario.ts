@@ -13,9 +13,10 @@ import {
   type Scenario,
   type ScenarioChoices,
   type ScenarioResult,
-  scenarioInText,
 } from "../data/scenarios/scenario.ts";
+import { scenarioInText } from "../data/scenarios/scenarioText.ts";
 import type { ScenarioFile } from "../data/scenarios/schema.ts";
+import type { Typed } from "../data/scenarios/typedJson.ts";
 import { dataFileOf, otherFileProblem, readOtherwiseNote, withData } from "../data/scenarios/wantedData.ts";
 import { choicesIn, type WantedData } from "../model/protocol/dataset.ts";
 import { bytesIn } from "./readFile.ts";
@@ -24,10 +25,12 @@ import { loadWords } from "./withWords.ts";
 loadWords();
 
 /** The checked content of the scenario `name` (a path or a built-in name), after its vectors were loaded. */
-export async function findScenarioFile(name: string): Promise<ScenarioResult<ScenarioFile>> {
+export async function findScenarioFile(name: string): Promise<Typed<ScenarioFile>> {
   const builtIn = builtInScenario(name) ?? chapterFile(name);
-  const file = builtIn === undefined ? scenarioIn(name) : checkScenario(builtIn);
-  return file.ok ? await withVectors(file.value, dirname(name)) : file;
+  const file = builtIn === undefined ? scenarioIn(name) : { ...checkScenario(builtIn), warnings: [] };
+  if (!file.ok) return file;
+  const whole = await withVectors(file.value, dirname(name));
+  return whole.ok ? { ...file, value: whole.value } : whole;
 }
 
 /**
@@ -36,11 +39,13 @@ export async function findScenarioFile(name: string): Promise<ScenarioResult<Sce
  */
 export async function findScenario(name: string, choices: ScenarioChoices): Promise<ScenarioResult<Scenario>> {
   const whole = await findScenarioFile(name);
-  const result = whole.ok ? compileScenario(whole.value, choices) : whole;
-  return result.ok ? result : { ok: false, problem: `${name}: ${result.problem}` };
+  if (!whole.ok) return { ok: false, problem: `${name}: ${whole.problem}` };
+  const made = compileScenario(whole.value, choices);
+  if (!made.ok) return { ok: false, problem: `${name}: ${made.problem}` };
+  return { ok: true, value: { ...made.value, warnings: [...whole.warnings, ...made.value.warnings] } };
 }
 
-function scenarioIn(path: string): ScenarioResult<ScenarioFile> {
+function scenarioIn(path: string): Typed<ScenarioFile> {
   let bytes: Uint8Array;
   try {
     bytes = readFileSync(path);

@@ -1,11 +1,7 @@
 /** The library for programs: `import { parseScenario, run } from "replicascope"`, in Node and in browsers. */
 import { durationOf, durationTextProblem } from "../data/scenarios/duration.ts";
-import {
-  checkScenario,
-  compileScenario,
-  scenarioInText as parseText,
-  type ScenarioResult,
-} from "../data/scenarios/scenario.ts";
+import { checkScenario, compileScenario, type ScenarioResult } from "../data/scenarios/scenario.ts";
+import { scenarioInText } from "../data/scenarios/scenarioText.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import { runScenario } from "./headless.ts";
 import { History } from "./history.ts";
@@ -27,9 +23,15 @@ function valueIn<Value>(result: ScenarioResult<Value>): Value {
   throw new ScenarioError(result.problem);
 }
 
+/** The warnings about the text of each scenario that was parsed. The scenario itself stays plain data. */
+const textWarnings = new WeakMap<Scenario, readonly string[]>();
+
 /** Reads the text of a scenario file. Throws a `ScenarioError` if anything in it is wrong. */
 export function parseScenario(text: string): Scenario {
-  return valueIn(parseText(text));
+  const read = scenarioInText(text);
+  if (!read.ok) throw new ScenarioError(read.problem);
+  textWarnings.set(read.value, read.warnings);
+  return read.value;
 }
 
 function seedIn({ seed }: RunChoices): number | undefined {
@@ -65,7 +67,7 @@ export function run(scenario: Scenario, choices: RunChoices = {}): Run {
   };
   return {
     report,
-    warnings: [...inputs.warnings, ...leftOut],
+    warnings: [...(textWarnings.get(scenario) ?? []), ...inputs.warnings, ...leftOut],
     get trace() {
       return recorded().trace;
     },

@@ -4,7 +4,7 @@ import { errorWords } from "../base/wording.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import type { Observer } from "../model/watch/observers.ts";
-import { reportProblem, runCommand } from "./ending.ts";
+import { reportProblem, runCommand, warn } from "./ending.ts";
 import { findScenario } from "./findScenario.ts";
 import { asksForHelp } from "./help.ts";
 import { History } from "./history.ts";
@@ -67,6 +67,7 @@ async function tellScenes({ scenario, until }: SimOptions, own: Scenario): Promi
     if (!found.ok) return reportProblem(found.problem);
     others.push(found.value);
   }
+  warn(own.warnings);
   const { lines, faults } = tryLesson(own, others);
   process.stdout.write(`${lines.join("\n")}\n`);
   for (const fault of faults) console.error(fault);
@@ -97,9 +98,9 @@ async function main(args: readonly string[]): Promise<number> {
   } catch (error) {
     return reportProblem(`cannot write: ${errorWords(error)}`);
   }
-  for (const warning of found.value.warnings) console.error(`Warning: ${warning}`);
+  warn(found.value.warnings);
   const { reports, warnings, exitCode, reasons } = await trySeeds(found.value, options, opened.observers);
-  for (const warning of warnings) console.error(`Warning: ${warning}`);
+  warn(warnings);
   for (const file of opened.files) file.close();
   const text = `${JSON.stringify(options.seeds === undefined ? reports[0] : reports, undefined, 2)}\n`;
   if (options.report === "-") process.stdout.write(text);

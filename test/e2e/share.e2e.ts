@@ -213,7 +213,7 @@ test("the file runs without a browser to the same hash, and opens again when it 
   await expect(replica(page, victim, "down")).toBeVisible();
   expect(Number.parseFloat(await clock(page).innerText())).toBeGreaterThanOrEqual(Number.parseFloat(at));
   await drop(page, '{ "format": "replicascope-scenario", ', "broken.json");
-  await expect(page.getByText("“broken.json” is no scenario file: it is not JSON.")).toBeVisible();
+  await expect(page.getByText("“broken.json” cannot be opened: the file is not JSON: it ends too early")).toBeVisible();
   await expect(replica(page, victim, "down")).toBeVisible();
 });
 

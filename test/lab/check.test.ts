@@ -6,7 +6,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { seconds } from "../../src/base/units.ts";
-import { compileScenario, scenarioInText } from "../../src/data/scenarios/scenario.ts";
+import { compileScenario } from "../../src/data/scenarios/scenario.ts";
+import { scenarioInText } from "../../src/data/scenarios/scenarioText.ts";
 import { findScenario } from "../../src/lab/findScenario.ts";
 import { runScenario } from "../../src/lab/headless.ts";
 import { type HistoryFile, readHistory } from "../../src/lab/histories/historyFile.ts";
@@ -448,6 +449,7 @@ describe("replicascope check", () => {
         run(file("full.edn", alone(1, "read", "2")), "--initial", "2"),
         run(folder),
         run(large),
+        run(file("dead.edn", [line(0, "invoke", "write", "1"), line(0, "fail", "write", "1")])),
         run(file("long.edn", [`{:process 0 :type "${"a".repeat(10_000)}"}`])),
       ]);
       expect(ended).toMatchObject([
@@ -458,6 +460,7 @@ describe("replicascope check", () => {
         { code: 0, out: expect.stringMatching(/^Linearizable/), err: "" },
         { code: 2, out: "", err: expect.stringContaining("cannot be read") },
         { code: 2, out: "", err: expect.stringContaining("larger than 80 MB") },
+        { code: 3, out: expect.stringMatching(/^Unknown: nothing was answered/), err: "" },
         { code: 2, out: "", err: expect.stringMatching(/^.{1,400}\n$/) },
       ]);
     } finally {

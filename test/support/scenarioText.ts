@@ -4,8 +4,8 @@ import {
   type Scenario,
   type ScenarioChoices,
   type ScenarioResult,
-  scenarioInText,
 } from "../../src/data/scenarios/scenario.ts";
+import { scenarioInText } from "../../src/data/scenarios/scenarioText.ts";
 
 export function readScenario(text: string, choices: ScenarioChoices = {}): ScenarioResult<Scenario> {
   const checked = scenarioInText(text);

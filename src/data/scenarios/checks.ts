@@ -9,6 +9,12 @@ export function orMissing(message: string) {
   return ({ input }: { readonly input?: unknown }) => (input === undefined ? "is missing" : message);
 }
 
+/** The same for a word. `nearest` gives the end of the sentence, which names the word that was probably meant. */
+export function orNearest(message: string, nearest: (given: string) => string) {
+  return ({ input }: { readonly input?: unknown }): string =>
+    typeof input === "string" ? `${message}, not ${VALUE}${nearest(input)}` : orMissing(message)({ input });
+}
+
 /** A check for a number from `low` to `high`, both included. */
 export function numberWithin(low: number, high: number) {
   const message = high === Number.MAX_SAFE_INTEGER ? `must be at least ${low}` : `must be from ${low} to ${high}`;
@@ -47,7 +53,8 @@ export const flag = z.boolean({ error: orMissing("must be true or false") });
 
 /** A check for one of the words in `choices`. */
 export function oneOf<const Choices extends readonly [string, ...string[]]>(choices: Choices) {
-  return z.enum(choices, { error: orMissing(`must be one of ${choices.join(", ")}`) });
+  const message = `must be one of ${choices.join(", ")}`;
+  return z.enum(choices, { error: orNearest(message, (given) => nearestIs(given, choices)) });
 }
 
 /** A check for an object with only the keys in `shape`. `otherwise` is the message for any other value. */

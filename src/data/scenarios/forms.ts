@@ -111,8 +111,11 @@ export function many<Of extends Part>(
   ) as Form<never, never>;
 }
 
-/** Describes an object with only these keys. Keys without a value are left out, in the file and in the run. */
-export function fields<Of extends FormKeys>(shape: Of): RecordForm<Of> {
+/**
+ * Describes an object with only these keys. Keys without a value are left out, in the file and in the run. `otherwise`
+ * is the message for a value that is no object.
+ */
+export function fields<Of extends FormKeys>(shape: Of, otherwise?: string): RecordForm<Of> {
   const parts = Object.entries(shape).map(([key, part]) => {
     const name = "as" in part && typeof part.as === "string" ? part.as : key;
     return { key, name, ...formOf(part) };
@@ -133,7 +136,7 @@ export function fields<Of extends FormKeys>(shape: Of): RecordForm<Of> {
     }
     return file;
   };
-  const check = recordOf(Object.fromEntries(parts.map((part) => [part.key, part.check])));
+  const check = recordOf(Object.fromEntries(parts.map((part) => [part.key, part.check])), otherwise);
   return form(check, read, write) as Form<never, never>;
 }
 

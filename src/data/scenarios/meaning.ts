@@ -9,6 +9,7 @@ import { clientCountOf, defaultQuorum, replicaCountOf } from "./defaults.ts";
 import { durationOf, durationText } from "./duration.ts";
 import { inverseOf } from "./inverse.ts";
 import { isMessageKind, MESSAGE_KINDS, partKey } from "./names.ts";
+import { nearestName } from "./nearestWord.ts";
 import { highestReplica, setMembersProblem } from "./newcomers.ts";
 import { firstWrong, type Path, problemAt, type ScenarioProblem, VALUE } from "./problem.ts";
 import { requirementsProblem } from "./requirements.ts";
@@ -143,7 +144,11 @@ function groupsProblem(cast: Cast, path: Path, groups: ActionOf<"partition">["gr
   if (flat !== undefined) return flat;
   const seen = new Set<string>();
   const take = (where: Path, name: string): Problem => {
-    if (!/^[rmc][1-9]\d*$/.test(name)) return problemAt(where, "must be a replica, a client or a region", name);
+    if (!/^[rmc][1-9]\d*$/.test(name)) {
+      const regions = cast.regions.map((region) => region.name);
+      const near = nearestName(name, cast.machines === undefined ? /^[rc]/ : /^[mc]/, regions);
+      return problemAt(where, `must be a replica, a client or a region, not ${VALUE}${near}`, name);
+    }
     const unknown = memberProblem(cast, where, name);
     if (unknown !== undefined) return unknown;
     if (seen.has(name)) return problemAt(where, "must be in one group only, and is in two", name);

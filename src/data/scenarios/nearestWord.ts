@@ -1,3 +1,5 @@
+import { ourWord } from "./otherWords.ts";
+
 /** Cost of removing or replacing a letter. Adding one costs only 1, because people shorten long names. */
 const WRONG_LETTER = 6;
 
@@ -28,11 +30,33 @@ export function nearestWord(given: string, words: readonly string[]): string | u
   return words[far.indexOf(Math.min(...far))];
 }
 
-/** The end of a sentence that names the word that was probably meant; empty if more than a third of it is wrong. */
-export function nearestIs(given: string, words: readonly string[]): string {
+/** The word that `given` misspells; undefined if more than a third of it is wrong. */
+function misspelled(given: string, words: readonly string[]): string | undefined {
   const nearest = nearestWord(given, words);
   const most = WRONG_LETTER * Math.max(1, Math.floor(given.length / 3));
-  const isNear =
-    nearest !== undefined && distance(given.toLowerCase().slice(0, LETTERS), nearest.toLowerCase()) <= most;
-  return isNear ? `; the nearest is "${nearest}"` : "";
+  return nearest !== undefined && distance(given.toLowerCase(), nearest.toLowerCase()) <= most ? nearest : undefined;
+}
+
+function sentenceEnd(nearest: string | undefined): string {
+  return nearest === undefined ? "" : `; the nearest is "${nearest}"`;
+}
+
+/**
+ * The end of a sentence that names the word that was probably meant, or nothing: ours for the same thing, one with
+ * nearly the same letters, or ours for a part of it, as for `numNodes`.
+ */
+export function nearestIs(given: string, words: readonly string[]): string {
+  const letters = given.slice(0, LETTERS);
+  const parts = letters.split(/[\s_-]+|(?=[A-Z][a-z])/);
+  const [ofPart] = parts.flatMap((part) => ourWord(part, words) ?? []);
+  return sentenceEnd(ourWord(parts.join(""), words) ?? misspelled(letters, words) ?? ofPart);
+}
+
+/** The same for a name that has to match `pattern`, such as "r1" for "node1". `words` may stand in place of a name. */
+export function nearestName(given: string, pattern: RegExp, words: readonly string[]): string {
+  const [, initial = "", digits] = /^([a-z]?)\D*(\d+)$/.exec(given.slice(0, LETTERS).trim().toLowerCase()) ?? [];
+  if (digits === undefined) return nearestIs(given, words);
+  // Other tools count from 0.
+  const names = [initial, "r", "m", "c"].map((letter) => `${letter}${Math.max(1, Number(digits))}`);
+  return sentenceEnd(names.find((name) => pattern.test(name)));
 }

@@ -85,7 +85,10 @@ function partsOf({ parts }: Extract<LatencyModel, { kind: "mixture" }>, whole = 
 }
 
 const latency = into(
-  checked(fields({ ...distributions, mixture: maybe(many(part, 1)) }), exactlyOneForm),
+  checked(
+    fields({ ...distributions, mixture: maybe(many(part, 1)) }, 'must be an object such as { "constant": "10ms" }'),
+    exactlyOneForm,
+  ),
   ({ mixture, ...rest }): LatencyModel =>
     mixture === undefined
       ? modelOf(rest)

@@ -70,7 +70,7 @@ function valueText(value: unknown): string {
 /** A problem as one line: path, sentence and value. */
 export function problemText({ path, message, value }: ScenarioProblem): string {
   const where = path.length === 0 ? "" : `${pathText(path)}: `;
-  if (message.includes(VALUE)) return where + message.replace(VALUE, valueText(value));
+  if (message.includes(VALUE)) return where + message.replace(VALUE, () => valueText(value));
   return value === undefined ? `${where}${message}` : `${where}${message}, not ${valueText(value)}`;
 }
 

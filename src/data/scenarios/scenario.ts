@@ -1,4 +1,4 @@
-/** The entrance to this folder: the text of a scenario file becomes the inputs of a run, or a line on its problem. */
+/** The entrance to this folder: the content of a scenario file becomes the inputs of a run, or a line on its problem. */
 import { type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
 import { withAdjustedScript } from "../../model/history/script.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
@@ -6,7 +6,6 @@ import type { RunConfig } from "../../model/protocol/config.ts";
 import type { WantedData } from "../../model/protocol/dataset.ts";
 import type { LessonFacts, Scene } from "../../model/protocol/scene.ts";
 import type { VerdictName } from "../../model/protocol/verdict.ts";
-import { jsonFault } from "../readers/jsonFault.ts";
 import { buttonProblem } from "./buttons.ts";
 import { commandsOf } from "./commandsOf.ts";
 import { configOf } from "./configOf.ts";
@@ -63,25 +62,6 @@ export type ScenarioResult<Value> =
 
 function failed(problem: string): { readonly ok: false; readonly problem: string } {
   return { ok: false, problem };
-}
-
-function parseJson(text: string): ScenarioResult<unknown> {
-  if (text.trim() === "") return failed("the file is empty");
-  try {
-    return { ok: true, value: JSON.parse(text) };
-  } catch {
-    return failed(`the file is not JSON: ${faultPlace(text)}`);
-  }
-}
-
-function faultPlace(text: string): string {
-  const bytes = new TextEncoder().encode(text);
-  const before = new TextDecoder().decode(bytes.subarray(0, jsonFault(bytes) ?? bytes.length));
-  const lines = before.split("\n");
-  const place = `line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}`;
-  const [rest = ""] = text.slice(before.length).split("\n");
-  if (text.slice(before.length).trim() === "") return `it ends too early, at ${place}`;
-  return `${place}, does not fit${rest.trim() === "" ? "" : `: ${JSON.stringify(rest.slice(0, 20))}`}`;
 }
 
 /** The problem of a file with a newer version, which may also have unknown keys. */
@@ -146,13 +126,7 @@ export function compileScenario(file: ScenarioFile, choices: ScenarioChoices = {
   const scenes = (file.scenes ?? []).map(scene.read);
   const lesson = file.lesson && lessonForm.read(file.lesson);
   const require = requirementsOf(file.require ?? []);
-  const warnings = scenarioWarnings(file, { config, commands, until });
+  const warnings = scenarioWarnings(file, { config, commands, until, goesOn });
   const run = { title, about, config, commands, expect, require, until, events, view };
   return { ok: true, value: { ...run, lesson, scenes, warnings } };
-}
-
-/** Parses and checks the text of a scenario file. */
-export function scenarioInText(text: string): ScenarioResult<ScenarioFile> {
-  const json = parseJson(text);
-  return json.ok ? checkScenario(json.value) : json;
 }

@@ -5,10 +5,11 @@ import type { Aim } from "../../model/protocol/commands.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import { shardName, shardNamed } from "../../model/protocol/shards.ts";
 import { MAX_DIMENSION } from "../readers/table.ts";
-import { oneOf, orMissing } from "./checks.ts";
+import { oneOf, orMissing, orNearest } from "./checks.ts";
 import { DURATION_PATTERN, durationOf, durationText, durationTextProblem, offsetProblem } from "./duration.ts";
 import { form } from "./forms.ts";
 import { asMachine, clientNamed, memberNamed, replicaNamed } from "./names.ts";
+import { nearestName } from "./nearestWord.ts";
 
 const VECTOR_PATTERN = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
@@ -77,7 +78,9 @@ export const vector = form(
 );
 
 function name(pattern: RegExp, message: string) {
-  return z.string({ error: orMissing(message) }).check(z.regex(pattern, message));
+  const aims = ["leader", "random"].filter((aim) => pattern.test(aim));
+  const error = orNearest(message, (given) => nearestName(given, pattern, aims));
+  return z.string({ error }).check(z.regex(pattern, { error }));
 }
 
 export const replica = form(name(/^r[1-9][0-9]?$/, 'must be a replica: "r1", "r2"...'), replicaNamed, nameOf);

@@ -81,6 +81,16 @@ function inputsText(file: ScenarioFile): string {
   return JSON.stringify({ ...file, workload: { ...workload, dataset: workload.dataset.digest } });
 }
 
+const MOST_WARNINGS = 20;
+
+/** Each warning once, with the settings that it is about unless it is about `all` combinations. */
+function warningsAbout(warned: ReadonlyMap<string, readonly string[]>, all: number): readonly string[] {
+  return [...warned].slice(0, MOST_WARNINGS).map(([warning, [first, ...others]]) => {
+    if (others.length + 1 === all) return warning;
+    return `with ${first}${others.length === 0 ? "" : ` and ${others.length} more`}: ${warning}`;
+  });
+}
+
 async function open(name: string | undefined, combinations: Combinations): Promise<OpenedExperiment> {
   if (name === undefined) throw new FlagError("compare: no scenario is given, as in compare two-am");
   const found = await findScenarioFile(name);
@@ -88,15 +98,19 @@ async function open(name: string | undefined, combinations: Combinations): Promi
   if (!found.ok || !whole.ok) throw new FlagError(`${name}: ${whole.ok ? "cannot be read" : whole.problem}`);
   const inputs = newHash();
   const { cases: told, ...telling } = tell(name, combinations);
+  const warned = new Map<string, readonly string[]>();
   const cases = combinations.map((settings, at) => {
     const changed = withSettings(found.value, settings);
     if (!changed.ok) throw new FlagError(`${name} with these settings: ${changed.problem}`);
     // This call refuses settings that do not fit together before any trial runs.
-    scenarioOf(changed.value, 0);
+    for (const warning of new Set(scenarioOf(changed.value, 0).warnings)) {
+      warned.set(warning, [...(warned.get(warning) ?? []), present(told[at], "a case").label]);
+    }
     feedText(inputs, inputsText(changed.value));
     return { ...present(told[at], "a case"), trial: (seed: number) => comparedTrial(scenarioOf(changed.value, seed)) };
   });
-  return { ok: true, ...telling, cases, inputs: hashText(inputs) };
+  const warnings = [...found.warnings, ...warningsAbout(warned, cases.length)];
+  return { ok: true, ...telling, cases, inputs: hashText(inputs), warnings };
 }
 
 /** All combinations of the values in the `--set` flags. The text `set` has one line for each flag. */

@@ -26,7 +26,7 @@ export interface ExperimentReport<One extends ReportedCase = ReportedCase> {
 /** An experiment ready to run, or one line that says what is wrong with its flags. */
 export type OpenedExperiment =
   /** `inputs` is a hash of the files that the trials depend on; undefined if they need no files. */
-  | ({ readonly ok: true; readonly inputs?: string } & ExperimentReport<Case>)
+  | ({ readonly ok: true; readonly inputs?: string; readonly warnings?: readonly string[] } & ExperimentReport<Case>)
   | { readonly ok: false; readonly problem: string };
 
 /** The experiment's own flags, as given on the command line. A repeated flag has one line for each value. */

@@ -1,4 +1,7 @@
-/** Reads EDN (github.com/edn-format/edn) as histories of Jepsen use it. Equal values have equal texts (`ednText`). */
+/**
+ * Reads EDN (github.com/edn-format/edn) as histories of Jepsen use it. Equal values have equal texts (`ednText`). JSON
+ * is read as a dialect of it, so that its values have lines too, and its whole numbers keep every digit.
+ */
 import { brief } from "./brief.ts";
 import { WrongLine } from "./lines.ts";
 
@@ -22,9 +25,6 @@ const DEEPEST = 100;
 /** Largest number of values in one operation, which are all in memory at once. */
 const MOST_VALUES = 2_000_000;
 
-const SPACE = /[\s,]+|;[^\n]*/y;
-/** Matches every token except a text in quotes, which may be too long for a regular expression. */
-const TOKEN = /#_|#\{|[()[\]{}]|\\[^\s]\w*|[^\s,()[\]{}";\\]+/y;
 const LIST_BEGINS = /[\s,]*[[(]/y;
 const WHOLE_NUMBER = /^[+-]?\d+N?$/;
 const FLOATING_POINT = /^[+-]?\d+(\.\d+)?([eE][+-]?\d+)?$/;
@@ -52,15 +52,60 @@ function atomText(token: string): string {
   return /^-?\d+$/.test(text) ? `${text}.0` : text;
 }
 
+/** The same for JSON, which has one kind of number, and several ways to write a letter. Undefined for other words. */
+function jsonAtomText(token: string): string | undefined {
+  if (/^-?\d+$/.test(token)) return atomText(token);
+  try {
+    const value: unknown = JSON.parse(token);
+    return typeof value === "number" ? String(value) : JSON.stringify(value);
+  } catch {
+    return undefined;
+  }
+}
+
+/** All in which EDN and JSON differ. */
+export interface Notation {
+  readonly name: string;
+  readonly space: RegExp;
+  /** Matches every token except a text in quotes, which may be too long for a regular expression. */
+  readonly token: RegExp;
+  /** The text of an atom in a single form; undefined if the token is none. */
+  readonly atomText: (token: string) => string | undefined;
+  /** The text of the value that stands for no value. */
+  readonly nothing: string;
+  /** One of Jepsen's words, such as `invoke`, as a file has it. */
+  readonly spell: (word: string) => string;
+}
+
+export const EDN: Notation = {
+  name: "EDN",
+  space: /[\s,]+|;[^\n]*/y,
+  token: /#_|#\{|[()[\]{}]|\\[^\s]\w*|[^\s,()[\]{}";\\]+/y,
+  atomText,
+  nothing: "nil",
+  spell: (word) => `:${word}`,
+};
+
+export const JSON_NOTATION: Notation = {
+  name: "JSON",
+  space: /[\s,:]+|\/\/[^\n]*/y,
+  token: /[[\]{}]|[\w.+-]+/y,
+  atomText: jsonAtomText,
+  nothing: "null",
+  spell: (word) => `"${word}"`,
+};
+
 class Reader {
   readonly #text: string;
+  readonly #notation: Notation;
   #position = 0;
   #line = 1;
   /** Number of values in the operation that is being read. */
   #count = 0;
 
-  constructor(text: string) {
+  constructor(text: string, notation: Notation) {
     this.#text = text;
+    this.#notation = notation;
   }
 
   /** All values, one after the other. If a single list contains them all, its items are returned. */
@@ -80,6 +125,18 @@ class Reader {
         if (value !== undefined) yield value;
       }
     }
+  }
+
+  /** The first values, at `most` so many. A list is one value, and the text after them may be anything. */
+  first(most: number): readonly Edn[] {
+    const values: Edn[] = [];
+    while (values.length < most) {
+      const token = this.#next();
+      if (token === undefined) break;
+      const value = this.#valueOf(token, 0);
+      if (value !== undefined) values.push(value);
+    }
+    return values;
   }
 
   #fail(message: string): WrongLine {
@@ -118,12 +175,13 @@ class Reader {
 
   /** The next token; undefined at the end of the text. */
   #next(): string | undefined {
-    for (let space = this.#match(SPACE); space !== undefined; space = this.#match(SPACE)) this.#countLines(space);
+    const { name, space, token: pattern } = this.#notation;
+    for (let passed = this.#match(space); passed !== undefined; passed = this.#match(space)) this.#countLines(passed);
     if (this.#position === this.#text.length) return undefined;
     const isText = this.#text[this.#position] === '"';
-    const token = isText ? this.#matchText() : this.#match(TOKEN);
+    const token = isText ? this.#matchText() : this.#match(pattern);
     if (token !== undefined) return token;
-    throw this.#fail(isText ? "a text has no end" : "a character stands where none can be");
+    throw this.#fail(isText ? "a text has no end" : `${this.#text[this.#position]} cannot stand here in ${name}`);
   }
 
   #readUntil(closing: string, depth: number): readonly Edn[] {
@@ -157,7 +215,9 @@ class Reader {
     }
     if (isTag(token)) return { ...this.#readAfter(token, depth + 1), tag: token };
     this.#countLines(token);
-    return { kind: "atom", text: atomText(token), line };
+    const text = this.#notation.atomText(token);
+    if (text === undefined) throw new WrongLine(line, `${brief(token)} is no value of ${this.#notation.name}`);
+    return { kind: "atom", text, line };
   }
 
   /** The value that follows the prefix `before`, such as a tag. */
@@ -208,6 +268,16 @@ export function ednText(value: Edn): string {
 }
 
 /** The values in a text, or in a list that has them all, read one by one to save memory. Throws a {@link WrongLine}. */
-export function readEdn(text: string): Iterable<Edn> {
-  return new Reader(text).values();
+export function readEdn(text: string, notation: Notation): Iterable<Edn> {
+  return new Reader(text, notation).values();
+}
+
+/** The first values in a part of a line, at `most` so many; undefined if they cannot be read. */
+export function valuesIn(text: string, notation: Notation, most: number): readonly Edn[] | undefined {
+  try {
+    return new Reader(text, notation).first(most);
+  } catch (error) {
+    if (error instanceof WrongLine) return undefined;
+    throw error;
+  }
 }

@@ -1,10 +1,12 @@
-/** Reads a history in our own format, one JSON object a line, or in Jepsen's. The beginning of the text tells which. */
+/** Reads a history in our own words or in Jepsen's. The content of the file tells which, and in which notation. */
 import { type HistoryOperation, operationsOf, type RegisterValue } from "../../model/verdict/history.ts";
 import type { HistoryOptions } from "../../model/verdict/wingGongLowe.ts";
 import { briefValue } from "./brief.ts";
-import { NOTHING, readJepsen, valueIn } from "./jepsen.ts";
+import { EDN, ednText, JSON_NOTATION, type Notation, readEdn, valuesIn } from "./edn.ts";
+import { readJepsen } from "./jepsen.ts";
+import { hasOperationLines, readLog } from "./jepsenLog.ts";
 import { type Lines, WrongLine } from "./lines.ts";
-import { BEGINNINGS, readOwn } from "./own.ts";
+import { BEGINNINGS, hasOwnWords, readOwn } from "./own.ts";
 
 /** The value of `--initial` for registers whose first values are unknown. */
 export const ANY = "any";
@@ -29,31 +31,54 @@ interface Read {
   readonly beginnings: readonly RegisterValue[] | undefined;
 }
 
-function isOurs(text: string): boolean {
-  return /^\s*\{\s*"/.test(text);
+/** A way to write a history. */
+interface HistoryFormat {
+  /** The possible first values of a register, unless `--initial` gives one. */
+  readonly usual: readonly RegisterValue[];
+  /** The value of `--initial`; undefined if it is no single value. */
+  heldOf(initial: string): RegisterValue | undefined;
+  read(text: string, beginnings: Read["beginnings"]): Lines;
 }
 
-/** `initial` as a value in the notation of the file; undefined if it is no value. Our own format needs no quotes. */
-function heldOf(initial: string, ours: boolean): RegisterValue | undefined {
-  if (ours) return initial === "null" ? null : initial.replace(/^"(.*)"$/s, "$1");
-  try {
-    return valueIn(initial);
-  } catch (error) {
-    if (error instanceof WrongLine) return undefined;
-    throw error;
-  }
+const OURS: HistoryFormat = {
+  usual: BEGINNINGS,
+  // Our values are texts, which need no quotes.
+  heldOf: (initial) => (initial === "null" ? null : initial.replace(/^"(.*)"$/s, "$1")),
+  read: readOwn,
+};
+
+function ofJepsen(notation: Notation, mapsIn: typeof readEdn): HistoryFormat {
+  return {
+    usual: [notation.nothing],
+    heldOf: (initial) => {
+      const [value, surplus] = valuesIn(initial, notation, 2) ?? [];
+      return value === undefined || surplus !== undefined ? undefined : ednText(value);
+    },
+    read: (text, beginnings) => readJepsen(mapsIn(text, notation), notation, beginnings),
+  };
+}
+
+/** The format of a history; undefined for a text of other words. */
+function formatOf(text: string): HistoryFormat | undefined {
+  const beginning = text.slice(0, 10_000).replace(/^[ \t]*(;|\/\/).*/gm, "");
+  if (/^[\s[]*\{\s*"/.test(beginning)) return hasOwnWords(text) ? OURS : ofJepsen(JSON_NOTATION, readEdn);
+  // A log may begin with a bracket too, but not with a map or a tag.
+  if (!/^[\s[(]*(\{|#\S)/.test(beginning) && hasOperationLines(text)) return ofJepsen(EDN, readLog);
+  return /^\s*\w/.test(beginning) ? undefined : ofJepsen(EDN, readEdn);
 }
 
 function linesIn(text: string, initial: string | undefined): Read | string {
-  const ours = isOurs(text);
-  const given = initial === undefined || initial === ANY ? undefined : heldOf(initial, ours);
+  const format = formatOf(text);
+  if (format === undefined) {
+    return `is no history: it begins neither as EDN nor as JSON does, and has no line such as "0 :invoke :read nil"`;
+  }
+  const given = initial === undefined || initial === ANY ? undefined : format.heldOf(initial);
   if (initial !== undefined && initial !== ANY && given === undefined) {
     return `--initial: must be one value as in the history, or ${ANY}, not ${briefValue(initial)}`;
   }
-  const usual = ours ? BEGINNINGS : [NOTHING];
-  const beginnings = initial === ANY ? undefined : given === undefined ? usual : [given];
+  const beginnings = initial === ANY ? undefined : given === undefined ? format.usual : [given];
   try {
-    return { lines: ours ? readOwn(text) : readJepsen(text, beginnings), beginnings };
+    return { lines: format.read(text, beginnings), beginnings };
   } catch (error) {
     if (error instanceof WrongLine) return `line ${error.line}: ${error.message}`;
     throw error;

@@ -28,6 +28,12 @@ function whatWasThere(held: readonly RegisterValue[]): string {
   return ` It could then hold ${[...held.slice(0, NAMED).map(nameOf), ...more].join(" or ")}.`;
 }
 
+/** The line for a history that any order explains, since no operation in it has an answer; undefined for others. */
+export function unansweredLine({ operations }: HistoryFile): string | undefined {
+  if (operations.some(({ endedAt }) => Number.isFinite(endedAt))) return undefined;
+  return "Unknown: nothing was answered. Every operation failed or has an unknown outcome, so there is nothing to judge.";
+}
+
 /** The verdict in one line. If it is unknown, `timeIsUp` tells that time was the reason, and not memory. */
 export function verdictLine(verdict: HistoryVerdict, history: HistoryFile, timeIsUp: boolean): string {
   const { operations, lineOf } = history;

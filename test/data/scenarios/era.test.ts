@@ -3,8 +3,9 @@ import { describe, expect, it } from "vitest";
 import { millis, seconds, ZERO } from "../../../src/base/units.ts";
 import type { RunContent } from "../../../src/data/link/content.ts";
 import { documentText, readDocument } from "../../../src/data/link/document.ts";
-import { compileScenario, scenarioInText } from "../../../src/data/scenarios/scenario.ts";
+import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
 import { scenarioOf } from "../../../src/data/scenarios/scenarioOf.ts";
+import { scenarioInText } from "../../../src/data/scenarios/scenarioText.ts";
 import {
   DEFAULT_WORKLOAD,
   defaultRun,

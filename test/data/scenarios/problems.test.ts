@@ -38,14 +38,6 @@ describe("a scenario file", () => {
     expect(problemOf("  \n")).toBe("the file is empty");
   });
 
-  it("is told not to be JSON", () => {
-    expect(problemOf("{ format")).toBe('the file is not JSON: line 1, column 3, does not fit: "format"');
-    expect(problemOf('{\n  "seed": 1,\n  "until": \'4s\'\n}')).toBe(
-      `the file is not JSON: line 3, column 12, does not fit: "'4s'"`,
-    );
-    expect(problemOf('{ "seed": 1\n')).toBe("the file is not JSON: it ends too early, at line 2, column 1");
-  });
-
   it.each([
     ["a list", "[]", ": must be an object, not []"],
     ["another format", JSON.stringify({ ...head, format: "x" }), 'format: must be "replicascope-scenario", not "x"'],
@@ -143,6 +135,18 @@ describe("a scenario file", () => {
       action({ do: "chrash" }),
       'is no verb that is known: "chrash"; the nearest is "crash"',
     ],
+    ["another tool's verb", action({ do: "kill" }), 'is no verb that is known: "kill"; the nearest is "crash"'],
+    ["such a verb with more words", action({ do: "killLeader" }), '"killLeader"; the nearest is "crash"'],
+    ["another tool's key", { cluster: { nodes: 5 } }, 'its value is 5; the nearest is "replicas"'],
+    ["such a key with more words", { cluster: { num_nodes: 5 } }, 'its value is 5; the nearest is "replicas"'],
+    ["such a key of an action", action({ do: "crash", node: "r1" }), 'its value is "r1"; the nearest is "replica"'],
+    ["another tool's mode", { cluster: { mode: "Raft" } }, 'leaderless, not "Raft"; the nearest is "quorum"'],
+    ["another tool's name", action({ do: "crash", replica: "node2" }), 'not "node2"; the nearest is "r2"'],
+    ["another word for the leader", action({ do: "crash", replica: "primary" }), '; the nearest is "leader"'],
+    ["such a name of a client", action({ do: "cut", from: "client-2", to: "r1" }), '; the nearest is "c2"'],
+    ["such a name in a group", action({ do: "partition", groups: [["n3"]] }), 'not "n3"; the nearest is "r3"'],
+    ["such a name of a machine", { shards: {}, ...action({ do: "crash", machine: "n3" }) }, 'the nearest is "m3"'],
+    ["a latency without its form", { network: { latency: "10ms" } }, 'such as { "constant": "10ms" }, not "10ms"'],
     ["an action without a verb", action({ replica: "r1" }), "actions[0].do: is missing"],
     [
       "a part that the action does not set",

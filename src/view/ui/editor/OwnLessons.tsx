@@ -1,6 +1,6 @@
 import { Pencil, Play } from "lucide-react";
 import { useState } from "react";
-import { scenarioInText } from "../../../data/scenarios/scenario.ts";
+import { scenarioInText } from "../../../data/scenarios/scenarioText.ts";
 import { lessonPartOf } from "../../../data/scenarios/scenesFile.ts";
 import { attempt } from "../../page/attempt.ts";
 import { dropLesson, type StoredLesson, storedLessons } from "../../storage/lessonStorage.ts";

@@ -64,6 +64,8 @@ async function scenarioAt(name: string): Promise<string | Problem> {
 export interface AskedRun {
   readonly run: SavedRun;
   readonly notice: string;
+  /** A notice about a fault in the scenario file. It takes the place of the other, and stays. */
+  readonly warning?: string | undefined;
 }
 
 function usualRun(seed: number): AskedRun {
@@ -108,7 +110,7 @@ export async function runInAddress(query: string): Promise<AskedRun | undefined>
   const text = await scenarioAt(name);
   const found = typeof text === "string" ? runInFile(text, name, { seed }) : text;
   // A lesson with questions is opened by `openFromAddress`, after the page has loaded.
-  return "problem" in found || found.chapter !== undefined ? undefined : runOf(found);
+  return "problem" in found || found.chapter !== undefined ? undefined : { ...runOf(found), warning: found.warning };
 }
 
 /** Opens the run, lesson or data that the address asks for, if any. Undo returns to the run that was open. */

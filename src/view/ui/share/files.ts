@@ -3,8 +3,9 @@ import type { Micros } from "../../../base/units.ts";
 import type { RunContent } from "../../../data/link/content.ts";
 import { endingOf, FILE_ENDINGS } from "../../../data/readers/endings.ts";
 import { textOfFile } from "../../../data/scenarios/fileText.ts";
-import { checkScenario, compileScenario } from "../../../data/scenarios/scenario.ts";
+import { compileScenario } from "../../../data/scenarios/scenario.ts";
 import { inputsOf, scenarioOf } from "../../../data/scenarios/scenarioOf.ts";
+import { scenarioInText } from "../../../data/scenarios/scenarioText.ts";
 import { lessonPartOf } from "../../../data/scenarios/scenesFile.ts";
 import { SCENARIO_FORMAT, type ScenarioFile } from "../../../data/scenarios/schema.ts";
 import { asScript } from "../../../data/scenarios/script.ts";
@@ -17,6 +18,7 @@ import { attempt } from "../../page/attempt.ts";
 import type { Lesson } from "../../store/interfaceState.ts";
 import type { AppServices } from "../appContext.ts";
 import { startChapter } from "../course/playing.ts";
+import { isFramed } from "../framed.ts";
 import { openWithVectors } from "../load/storedVectors.ts";
 
 /** Size of the largest scenario file in bytes. Files that people write are much smaller. */
@@ -37,6 +39,11 @@ interface ScenarioFileChoices {
   readonly seed?: number | undefined;
   /** The vectors that the scenario needs. */
   readonly data?: LoadedData;
+}
+
+/** The run of a file, with a notice if something in the file does not do what it seems to. */
+interface FileRun extends Lesson {
+  readonly warning: string | undefined;
 }
 
 /** The reason why a file cannot be opened as a run, or the vectors that it needs first. */
@@ -67,20 +74,21 @@ export function unshownProblem({ config }: Pick<RunInputs, "config">): string | 
   return `the page shows up to ${MOST_SHARDS} shards on ${MOST_MACHINES} machines. The command line runs larger stores.`;
 }
 
+/** The notice about the warnings of the file `name`. It has room for one of them. */
+function warningWords(name: string, [first, ...others]: readonly string[]): string | undefined {
+  if (first === undefined) return undefined;
+  return `“${name}” runs, with ${others.length === 0 ? "a warning:" : `${others.length + 1} warnings. The first:`} ${first}`;
+}
+
 /** The run in the text of a scenario file, or the reason why it cannot be opened. Messages use `name`. */
-export function runInFile(text: string, name: string, choices: ScenarioFileChoices = {}): Lesson | NoRun {
+export function runInFile(text: string, name: string, choices: ScenarioFileChoices = {}): FileRun | NoRun {
   if (text.length > LARGEST_FILE) return { problem: `“${name}” is too large for a scenario file.` };
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch {
-    return { problem: `“${name}” is no scenario file: it is not JSON.` };
-  }
-  const checked = checkScenario(json);
-  const file = checked.ok ? { ok: true as const, value: changed(checked.value, choices) } : checked;
-  const made = file.ok ? compileScenario(file.value) : file;
-  const whole = file.ok ? inputsOf(file.value) : file;
-  if (!file.ok || !made.ok || !whole.ok) {
+  const checked = scenarioInText(text);
+  if (!checked.ok) return { problem: `“${name}” cannot be opened: ${checked.problem}` };
+  const file = changed(checked.value, choices);
+  const made = compileScenario(file, { goesOn: true });
+  const whole = inputsOf(file);
+  if (!made.ok || !whole.ok) {
     if (made.ok) return { problem: `“${name}” cannot be opened.` };
     const { problem, wanted } = made;
     return wanted === undefined ? { problem: `“${name}” cannot be opened: ${problem}` } : { problem, wanted };
@@ -89,6 +97,8 @@ export function runInFile(text: string, name: string, choices: ScenarioFileChoic
   if (unshown !== undefined) return { problem: `“${name}” cannot be opened: ${unshown}` };
   const { title, about, view } = made.value;
   const { config, commands } = whole.value;
+  // A lesson has bad settings on purpose, and those of a saved run were shown to the person who chose them.
+  const isMeant = file.scenes !== undefined || file.inclusive === true;
   return {
     name,
     title: title === "" ? name : title,
@@ -96,7 +106,8 @@ export function runInFile(text: string, name: string, choices: ScenarioFileChoic
     inputs: asScript({ modelVersion: MODEL_VERSION, config, commands }),
     at: view.at,
     speed: view.speed,
-    chapter: lessonPartOf(file.value),
+    chapter: lessonPartOf(file),
+    warning: warningWords(name, [...checked.warnings, ...(isMeant ? [] : made.value.warnings)]),
   };
 }
 
@@ -107,10 +118,15 @@ export async function openScenario(
   name: string,
   choices: ScenarioFileChoices = {},
 ): Promise<void> {
-  const { notify } = services.store.getState();
+  const { notify, notifyToStay } = services.store.getState();
   await bringWordsFor(text);
   const found = runInFile(text, name, choices);
-  if (!("problem" in found)) return startChapter(services, found);
+  if (!("problem" in found)) {
+    await startChapter(services, found);
+    // The readers of a site that shows the page in a frame cannot mend the file.
+    const isShown = services.store.getState().lesson === found && !isFramed(location.search);
+    return isShown && found.warning !== undefined ? notifyToStay(found.warning) : undefined;
+  }
   if (found.wanted === undefined) return notify(found.problem);
   const goOn = (data: LoadedData) => openScenario(services, text, name, { ...choices, data });
   await openWithVectors(services, { by: `“${name}”`, data: found.wanted, goOn });

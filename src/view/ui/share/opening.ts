@@ -158,13 +158,15 @@ async function goOnWith(services: AppServices, first: FirstRun): Promise<boolean
     if (opened.isOpen && isNews) store.getState().notify(openedWords(first.content, opened));
     return opened.isOpen;
   }
-  const { run, notice } = first.asked;
+  const { run, notice, warning } = first.asked;
   if (!(await session.open(run.inputs, run.at))) return false;
   store.setState({ lesson: run.lesson, hidesLesson: false });
   if (run.lesson !== undefined) await session.setPlaybackRate(run.lesson.speed);
   await session.play();
   // A frame needs no notice, because the site around it explains the run.
-  if (!isFramed(location.search)) store.getState().notify(notice);
+  if (isFramed(location.search)) return true;
+  if (warning === undefined) store.getState().notify(notice);
+  else store.getState().notifyToStay(warning);
   return true;
 }
 

@@ -3,7 +3,7 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import { beforeEach, expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
-import { scenarioInText } from "../../../../src/data/scenarios/scenario.ts";
+import { scenarioInText } from "../../../../src/data/scenarios/scenarioText.ts";
 import { lessonPartOf } from "../../../../src/data/scenarios/scenesFile.ts";
 import type { PlanScenes } from "../../../../src/model/protocol/scene.ts";
 import { storedLessons } from "../../../../src/view/storage/lessonStorage.ts";

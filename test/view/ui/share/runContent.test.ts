@@ -142,8 +142,25 @@ describe("a scenario file", () => {
     });
   });
 
+  it("may have comments, and tells of the first thing in it that has no effect", () => {
+    const warningOf = (parts: string) => {
+      const found = runInFile(`{ "format": "replicascope-scenario", "version": 1, // Mine.\n${parts}, }`, "a.json");
+      return "problem" in found ? found.problem : found.warning;
+    };
+    const [twice, rare] = ['"seed": 1,\n"seed": 2', '"cluster": { "heartbeatInterval": "500ms" }'];
+    expect(warningOf(twice)).toBe(
+      "“a.json” runs, with a warning: seed: is there twice, in lines 2 and 3: the first has no effect",
+    );
+    expect(warningOf(rare)).toContain("with a warning: A heartbeat every 500 ms comes too rarely");
+    expect(warningOf(`${rare}, ${twice}`)).toContain("with 2 warnings. The first: seed: ");
+    expect(warningOf(`${rare}, "inclusive": true`)).toBeUndefined();
+    // The page plays on after the end of the file's run.
+    expect(warningOf('"actions": [{ "at": "90s", "do": "heal" }]')).toBeUndefined();
+  });
+
   it.each([
-    ["{", "“a.json” is no scenario file: it is not JSON."],
+    ["{", "“a.json” cannot be opened: the file is not JSON: it ends too early, at line 1, column 2"],
+    ["format: replicascope-scenario", "“a.json” cannot be opened: the file is YAML"],
     ["[]", "“a.json” cannot be opened: must be an object, not []"],
     [`{"format":"replicascope-scenario","version":9}`, "“a.json” cannot be opened: version: is newer than 1"],
     [" ".repeat(4_000_001), "“a.json” is too large for a scenario file."],
