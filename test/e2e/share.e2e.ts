@@ -215,6 +215,14 @@ test("the file runs without a browser to the same hash, and opens again when it 
   await drop(page, '{ "format": "replicascope-scenario", ', "broken.json");
   await expect(page.getByText("“broken.json” cannot be opened: the file is not JSON: it ends too early")).toBeVisible();
   await expect(replica(page, victim, "down")).toBeVisible();
+  await drop(
+    page,
+    '// Mine.\n{ "format":\u00a0"replicascope-scenario", "version": 1, "seed": 1,\n"seed": 2, }',
+    "typed.json",
+  );
+  await expect(
+    page.getByText("“typed.json” runs, with a warning: seed: is there twice, in lines 2 and 3"),
+  ).toBeVisible();
 });
 
 /** Drops a file on the page, as from a folder. */

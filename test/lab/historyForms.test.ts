@@ -109,6 +109,7 @@ describe("a history in Jepsen's words", () => {
     ["0 :invoke :read nil\n0 :okay :read 1", "line 2: :type must be :invoke, :ok, :fail, :info, not :okay"],
     [done("txn", "[]"), 'line 1: "f" must be "read", "write", "cas": only registers can be checked, and "txn" is a'],
     [done("write", '[["w", 9, 1]]'), 'line 1: the "write" is a transaction'],
+    [done("write", "1") + done("incr", "1", '"process": "bob"'), 'line 3: "f" must be "read", "write", "cas"'],
     [done("write", "None"), "line 1: None is no value of JSON"],
     [`{"history": [${done("write", "1")}]}`, 'line 1: the operation has no "process": a history in JSON is a list'],
     ["process,type,f,value\n0,invoke,read,", "is no history: it begins neither as EDN nor as JSON does"],

@@ -1,7 +1,8 @@
 /** Checks for single values of a scenario file, with messages that tell its author what is wrong. */
 import * as z from "zod/mini";
 import type { Limit } from "../../model/protocol/limits.ts";
-import { nearestIs } from "./nearestWord.ts";
+import { nearestIs, sentenceEnd } from "./nearestWord.ts";
+import { ourWord } from "./otherWords.ts";
 import { VALUE } from "./problem.ts";
 
 /** The error message for a value of the wrong type; "is missing" when there is no value. */
@@ -57,12 +58,23 @@ export function oneOf<const Choices extends readonly [string, ...string[]]>(choi
   return z.enum(choices, { error: orNearest(message, (given) => nearestIs(given, choices)) });
 }
 
+/** The path of the key that means `given` one object deeper, such as `cluster.replicas` for `nodes`. */
+function innerKey(given: string, shape: z.core.$ZodShape): string | undefined {
+  const paths = Object.entries(shape).flatMap(([outer, check]) => {
+    const inner = check instanceof z.ZodMiniOptional ? check.def.innerType : check;
+    const key = inner instanceof z.ZodMiniObject ? ourWord(given, Object.keys(inner.shape)) : undefined;
+    return key === undefined ? [] : [`${outer}.${key}`];
+  });
+  return paths[0];
+}
+
 /** A check for an object with only the keys in `shape`. `otherwise` is the message for any other value. */
 export function recordOf<Shape extends z.core.$ZodLooseShape>(shape: Shape, otherwise = "must be an object") {
   return z.strictObject(shape, {
     error: (issue) => {
       if (issue.code === "unrecognized_keys") {
-        const near = nearestIs(issue.keys[0] ?? "", Object.keys(shape));
+        const [key = ""] = issue.keys;
+        const near = nearestIs(key, Object.keys(shape)) || sentenceEnd(innerKey(key, shape));
         return `is no key that is known here; its value is ${VALUE}${near}`;
       }
       return orMissing(otherwise)(issue);

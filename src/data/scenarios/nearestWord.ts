@@ -32,12 +32,13 @@ export function nearestWord(given: string, words: readonly string[]): string | u
 
 /** The word that `given` misspells; undefined if more than a third of it is wrong. */
 function misspelled(given: string, words: readonly string[]): string | undefined {
-  const nearest = nearestWord(given, words);
+  const nearest = given === "" ? undefined : nearestWord(given, words);
   const most = WRONG_LETTER * Math.max(1, Math.floor(given.length / 3));
   return nearest !== undefined && distance(given.toLowerCase(), nearest.toLowerCase()) <= most ? nearest : undefined;
 }
 
-function sentenceEnd(nearest: string | undefined): string {
+/** The end of a sentence that names `nearest`; empty without one. */
+export function sentenceEnd(nearest: string | undefined): string {
   return nearest === undefined ? "" : `; the nearest is "${nearest}"`;
 }
 

@@ -12,7 +12,7 @@ const ALIKE: readonly (readonly string[])[] = [
   "wipe erase reset",
   "slow throttle lag delay",
   "clock skew drift",
-  "write put insert upsert set",
+  "write put insert upsert",
   "delete remove",
   "search query",
   "addReplica join addnode addserver",

@@ -1,5 +1,6 @@
 import type * as z from "zod/mini";
 import { nearestIs } from "./nearestWord.ts";
+import { ourWord } from "./otherWords.ts";
 
 /** The path of a value in the file: names of keys, and positions in lists. */
 export type Path = readonly PropertyKey[];
@@ -89,6 +90,13 @@ function isOfPart({ path, code }: z.core.$ZodIssue): boolean {
   return path.length > 0 || code === "unrecognized_keys";
 }
 
+/** The words for a missing key, which name another tool's key that stands in its place. */
+function missingWords(file: unknown, path: Path): string {
+  const wanted = [String(path.at(-1))];
+  const other = Object.keys(valueAt(file, path.slice(0, -1)) ?? {}).find((key) => ourWord(key, wanted) !== undefined);
+  return other === undefined ? "is missing" : `is missing: it is the key for what "${other}" says`;
+}
+
 /** The first problem that the library zod found, in plain words. */
 export function firstProblem(file: unknown, issues: readonly z.core.$ZodIssue[]): ScenarioProblem {
   const issue = issues[0];
@@ -104,7 +112,7 @@ export function firstProblem(file: unknown, issues: readonly z.core.$ZodIssue[])
       path: issue.path,
       message:
         value === undefined
-          ? "is missing"
+          ? missingWords(file, issue.path)
           : `is no ${NOUNS.get(issue.discriminator ?? "") ?? "verb"} that is known: ${VALUE}${nearestIs(String(value), known)}`,
       value,
     };

@@ -1,5 +1,6 @@
 /** Reads JSON as people type it: with comments, a comma after the last entry, and any kind of space between values. */
 import { type JSONPath, printParseErrorCode, visit } from "jsonc-parser";
+import { foreignFormat } from "../readers/foreign.ts";
 import { problemAt, problemText } from "./problem.ts";
 
 /** A value that was read from a text, with a sentence for each key that is there twice; or one line on the problem. */
@@ -99,26 +100,18 @@ function misfit(rest: string, place: string, usual: string | undefined): string 
   return `${place}, does not fit: ${JSON.stringify(quoted)}${advice === undefined ? "" : `; ${advice}`}`;
 }
 
-/** True if the first line that is no comment begins a document of YAML, or has a key outside of all brackets. */
-function isYaml(text: string): boolean {
-  const [first = ""] = /^[ \t]*[^#\s].*/m.exec(text.slice(0, 10_000)) ?? [];
-  return /^\s*(---|%YAML|(- +)?[\w$-]+:(\s|$))/.test(first);
-}
-
 /** Reads the text of a file. Plain JSON has the value that `JSON.parse` gives it. */
 export function readTypedJson(text: string): Typed<unknown> {
   const spaced = text.replace(OTHER_SPACES, " ");
   if (spaced.trim() === "") return { ok: false, problem: "the file is empty" };
-  if (isYaml(spaced)) {
-    return {
-      ok: false,
-      problem: "the file is YAML, which is not read: convert it to JSON, which may have comments here",
-    };
-  }
   try {
     return parsed(text, spaced);
   } catch (error) {
-    if (error instanceof NotJson) return { ok: false, problem: error.message };
-    throw error;
+    if (!(error instanceof NotJson)) throw error;
+    const other = foreignFormat(new TextEncoder().encode(spaced.slice(0, 10_000)));
+    return {
+      ok: false,
+      problem: other === undefined ? error.message : `the file is ${other}, and a scenario must be JSON`,
+    };
   }
 }

@@ -63,11 +63,11 @@ function operationIn(element: Edn, { name: notation, nothing, spell }: Notation)
   }
   const name = textOf("f") ?? nothing;
   const f = OPERATIONS.get(wordIn(name));
-  // Other harnesses than Jepsen give their clients names.
-  const isNamedClient = f !== undefined && process.startsWith('"') && wordIn(process) !== "nemesis";
-  if (!/^\d+$/.test(wordIn(process)) && !isNamedClient) return undefined;
   const given = textOf("type") ?? nothing;
   const type = EVENT_TYPES.find((known) => known === wordIn(given));
+  // Other harnesses than Jepsen name their clients by texts. A nemesis of any name only informs, and of no register.
+  const isNemesis = wordIn(process) === "nemesis" || (f === undefined && type === "info");
+  if (!/^\d+$/.test(process) && (isNemesis || !process.startsWith('"'))) return undefined;
   if (type === undefined) {
     throw new WrongLine(line, `${spell("type")} must be ${EVENT_TYPES.map(spell).join(", ")}, not ${brief(given)}`);
   }

@@ -140,6 +140,12 @@ describe("a scenario file", () => {
     ["another tool's key", { cluster: { nodes: 5 } }, 'its value is 5; the nearest is "replicas"'],
     ["such a key with more words", { cluster: { num_nodes: 5 } }, 'its value is 5; the nearest is "replicas"'],
     ["such a key of an action", action({ do: "crash", node: "r1" }), 'its value is "r1"; the nearest is "replica"'],
+    ["such a key in the wrong place", { nodes: 5 }, 'its value is 5; the nearest is "cluster.replicas"'],
+    [
+      "such a key for the verb",
+      action({ type: "crash" }),
+      'actions[0].do: is missing: it is the key for what "type" says',
+    ],
     ["another tool's mode", { cluster: { mode: "Raft" } }, 'leaderless, not "Raft"; the nearest is "quorum"'],
     ["another tool's name", action({ do: "crash", replica: "node2" }), 'not "node2"; the nearest is "r2"'],
     ["another word for the leader", action({ do: "crash", replica: "primary" }), '; the nearest is "leader"'],

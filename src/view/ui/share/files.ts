@@ -132,7 +132,7 @@ export async function openScenario(
   await openWithVectors(services, { by: `“${name}”`, data: found.wanted, goOn });
 }
 
-const SAYS_SCENARIO = new RegExp(`"format"\\s*:\\s*"${SCENARIO_FORMAT}"`);
+const SAYS_SCENARIO = new RegExp(`"format"[^"]+"${SCENARIO_FORMAT}"`);
 
 /** True if a file names the format of scenarios. In every encoding, the letters of that name have the same bytes. */
 function saysScenario(bytes: Uint8Array): boolean {
