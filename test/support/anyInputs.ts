@@ -96,6 +96,7 @@ const verb: fc.Arbitrary<ReplicaVerb> = fc.oneof(
     offset: span(-600_000_000, 600_000_000),
     drift: fc.double({ min: -0.5, max: 1, noNaN: true }).map((value) => value + 0),
   }),
+  fc.record({ kind: fc.constant("distance" as const), extra: short }),
   fc.record({ kind: fc.constant("disk" as const), syncTime: short, lies: fc.boolean() }),
 );
 

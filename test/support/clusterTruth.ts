@@ -111,6 +111,7 @@ export interface Saved {
   readonly version: Version;
   readonly at: Micros;
   readonly latency: Micros;
+  readonly client: ClientId;
 }
 
 /** What a run was like before the instant at which a story is told. */
@@ -131,6 +132,10 @@ export class ClusterTruth {
   constructor(run: InlineRun, past = NO_PAST) {
     this.run = run;
     this.#past = past;
+  }
+
+  get saved(): readonly Saved[] {
+    return this.#past.saved;
   }
 
   /** How many copies a change needed when `id` died. */

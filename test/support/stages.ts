@@ -88,8 +88,8 @@ function signsOf({ replicas, clients, regions, links, tag, sizes }: StageLayout)
     ...clients.map(({ clientId, label }) => [`words of client ${clientId}`, label] as const),
     ...regions.map(({ name, label }) => [name, label] as const),
     ...links.map(
-      ({ from, to, labelAt, tellsGap }) =>
-        [`distance ${from}-${to}`, tellsGap ? labelBox(labelAt) : undefined] as const,
+      ({ from, to, labelAt, tellsGap, tellsFar }) =>
+        [`distance ${from}-${to}`, tellsGap || tellsFar ? labelBox(labelAt) : undefined] as const,
     ),
     ["tag", tag],
   ];

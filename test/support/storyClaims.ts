@@ -17,6 +17,7 @@ import {
   type RunConfig,
 } from "../../src/model/protocol/config.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
+import { partsOfRequest } from "../../src/model/protocol/log.ts";
 import { buildFrame } from "../../src/model/watch/frame.ts";
 import { frameApplier } from "../../src/view/store/applyFrame.ts";
 import { createViewStore, type ViewState } from "../../src/view/store/viewStore.ts";
@@ -126,6 +127,12 @@ const ORDERS: readonly (readonly [
       (command.kind === "slow" && command.factor === 1) ||
       (command.kind === "setLink" && command.quality === undefined),
   ],
+  [
+    /^Bring (r\d|them) back$/,
+    (command, [, who = ""]) =>
+      command.kind === "distance" && command.extra === 0 && (who === "them" || command.replicaId === idIn(who)),
+  ],
+  [/^Wait for all copies$/, (command) => command.kind === "setMode" && command.mode === "synchronous"],
   [/^Let the servers compare$/, (command) => command.kind === "setLeaderless" && command.settings.antiEntropy],
   [/^Ask before each change$/, (command) => command.kind === "setLeaderless" && command.settings.askBeforeWriting],
   [
@@ -353,7 +360,9 @@ export function readStories(
     holders.look(run);
     const told = state.feed.flatMap(({ fact }) => (fact.kind === "writeLost" ? [fact.version] : []));
     for (const { at: savedAt, fact } of frame.events) {
-      if (fact.kind === "writeAcknowledged") saved.push({ at: savedAt, version: fact.version, latency: fact.latency });
+      if (fact.kind !== "writeAcknowledged") continue;
+      const { version, latency, requestId } = fact;
+      saved.push({ at: savedAt, version, latency, client: partsOfRequest(requestId).client });
     }
     const truth = new ClusterTruth(run, { holders, needs, told, saved });
     const steps = [story.more, story.step, story.otherStep].flatMap((step) =>

@@ -19,6 +19,8 @@ export function inverseOf(action: ActionFile): ActionFile | undefined {
       return { do: "clock", ...whomOf(action) };
     case "disk":
       return { do: "disk", ...whomOf(action) };
+    case "distance":
+      return { do: "distance", ...whomOf(action) };
     case "cut":
       return { do: "restore", from: action.from, to: action.to };
     case "isolate":

@@ -297,6 +297,7 @@ function verbProblem(cast: Cast, path: Path, action: ActionFile): Problem {
     case "acceptWrites":
     case "clock":
     case "disk":
+    case "distance":
     case "corrupt":
     case "promote":
     case "transfer":

@@ -2,6 +2,7 @@
  * Applies the effects of one processed event to the run hash, the links, the disk and the facts. Every way of computing
  * a run ends here, with all events in their total order, so the history is the same.
  */
+
 import { InvariantError, present } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
 import { type Address, type ClientId, isReplica, nameOf, OPERATOR, type ReplicaId, slotOf } from "../../base/ids.ts";
@@ -16,6 +17,7 @@ import { type Message, messageClassOf, shapeOf } from "../protocol/messages.ts";
 import type { Effect, TimerKind } from "../protocol/step.ts";
 import type { ShownMachine, StepRecord } from "../protocol/work.ts";
 import { applyDiskChange, recordOwed } from "./disk.ts";
+import { extraBetween } from "./distances.ts";
 import { reportClient, reportReplica, reportWorld } from "./facts.ts";
 import { feedEffect, feedPlain } from "./feed.ts";
 import { hasLeft } from "./group.ts";
@@ -204,13 +206,14 @@ function sendMessage(
   const { minimumLatency } = config.network;
   const at = after(sentAt, heldFor);
   const heldUntil = heldFor === 0 ? undefined : at;
-  if (isPlain(link, quality) && state.queue.size < UNDER_WAY_LIMIT) {
+  const extra = extraBetween(state, from, to);
+  if (extra === 0 && isPlain(link, quality) && state.queue.size < UNDER_WAY_LIMIT) {
     const arriveAt = plainArrival(link, quality, minimumLatency, messageClassOf(message), at);
     enqueue(state, newFlight(state, link, message, sentAt, heldUntil, arriveAt, nextCounter(state, from)));
     return;
   }
   const bytes = quality.bandwidth === undefined ? 0 : bytesOf(message);
-  const sending = { at, messageClass: messageClassOf(message), bytes };
+  const sending = { at, messageClass: messageClassOf(message), bytes, extra };
   const { lost, arriveAt, leavesAt = heldUntil, copyArrivesAt } = transmit(link, quality, minimumLatency, sending);
   const flight = newFlight(state, link, message, sentAt, leavesAt, arriveAt, 0);
   if (state.queue.size >= UNDER_WAY_LIMIT) overflow(state, flight);

@@ -21,6 +21,7 @@ const ENDED_BY: Readonly<Partial<Record<ReplicaCommand["kind"], readonly Replica
   slow: [],
   clock: [],
   disk: [],
+  distance: [],
 };
 
 /** True if `one` is a fault of the same kind on the same replica as `fault`. */
@@ -57,7 +58,7 @@ export function findEnd(state: Faulty, number: number, asked: Command | AimedCom
   const left = state.lasting.findLastIndex((one) => isLike(one, ended.fault));
   const other = state.lasting[left];
   if (other === undefined) return { command: { ...(asked.kind === "aimed" ? asked.verb : asked), replicaId } };
-  const hasValues = kind === "slow" || kind === "clock" || kind === "disk";
+  const hasValues = kind === "slow" || kind === "clock" || kind === "disk" || kind === "distance";
   if (hasValues && left < place) return { command: other.fault };
   return { problem: problem("ends", "Another fault of this kind lasts longer there.") };
 }

@@ -47,11 +47,23 @@ export interface Sending {
   readonly at: Micros;
   readonly messageClass: MessageClass;
   readonly bytes: number;
+  /** Time that this message takes longer than the latency of the link; undefined: none. */
+  readonly extra?: Micros;
 }
 
 /** One random latency for this class of message, at least the network's minimum. */
 function draw(link: Link, quality: LinkQuality, minimumLatency: Micros, messageClass: MessageClass): Micros {
   return later(drawLatency(link.rng, quality.latencyByClass?.[messageClass] ?? quality.latency), minimumLatency);
+}
+
+/** The time that a message is under way once it has left. */
+function wayOf(
+  link: Link,
+  quality: LinkQuality,
+  minimumLatency: Micros,
+  { messageClass, extra = ZERO }: Sending,
+): Micros {
+  return after(draw(link, quality, minimumLatency, messageClass), extra);
 }
 
 /** Instant at which the last bit of a message leaves the sender, after all earlier messages. */
@@ -69,7 +81,7 @@ export function dropUnsent(link: Link, at: Micros, lastDeliverAt: Micros): void 
 
 /** Instant at which a message arrives. Requests keep their order, except for a random share; replies need not. */
 function arrival(link: Link, quality: LinkQuality, minimumLatency: Micros, sending: Sending): Micros {
-  const direct = after(leave(link, quality, sending), draw(link, quality, minimumLatency, sending.messageClass));
+  const direct = after(leave(link, quality, sending), wayOf(link, quality, minimumLatency, sending));
   if (nextChance(link.rng, quality.reordering)) {
     // The message is held back by up to the longest latency, without delaying others.
     return after(direct, micros(nextBelow(link.rng, longestLatency(quality.latency) + 1)));
@@ -107,7 +119,7 @@ export function plainArrival(
  */
 export function transmit(link: Link, quality: LinkQuality, minimumLatency: Micros, sending: Sending): Transmission {
   if (nextChance(link.rng, quality.loss) || link.cut) {
-    const arriveAt = after(sending.at, draw(link, quality, minimumLatency, sending.messageClass));
+    const arriveAt = after(sending.at, wayOf(link, quality, minimumLatency, sending));
     return { lost: true, arriveAt, leavesAt: undefined, copyArrivesAt: undefined };
   }
   const arriveAt = arrival(link, quality, minimumLatency, sending);

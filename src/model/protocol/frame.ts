@@ -262,6 +262,8 @@ export interface WriteSample {
   readonly at: Micros;
   readonly latency: Micros;
   readonly outcome: "acknowledged" | "unknown" | "failed";
+  /** The client that got the acknowledgement; undefined without one. */
+  readonly client?: ClientId | undefined;
   /** The replica that coordinated the write; only in a cluster without a leader. */
   readonly writer?: ReplicaId | undefined;
 }

@@ -29,6 +29,8 @@ export interface Conditions {
   readonly clockSince?: Micros | undefined;
   /** Time that is added to the cluster's `diskSync` on this replica. */
   readonly extraDiskSync: Micros;
+  /** Time that messages to and from the replica take longer, because it is far away; absent while it is not. */
+  readonly distance?: Micros;
 }
 
 /** The conditions of a replica without faults. */

@@ -222,8 +222,8 @@ function isCalm({ members, network, config }: Seen): boolean {
   if (config.network.overrides.some(({ quality }) => quality.loss > 0)) return false;
   for (const { cut } of network.links.values()) if (cut) return false;
   return members.every(({ alive, conditions, lying }) => {
-    const { paused, slowFactor, refusesWrites } = conditions;
-    return alive && !paused && slowFactor === 1 && !refusesWrites && lying === undefined;
+    const { paused, slowFactor, refusesWrites, distance } = conditions;
+    return alive && !paused && slowFactor === 1 && !refusesWrites && lying === undefined && distance === undefined;
   });
 }
 

@@ -35,8 +35,11 @@ const SMALLER = 0.96;
 /** Least lengths of links at a scale of 1. */
 const LINK = { few: 135, many: 44 };
 
-/** The places of the members on a stage of this size. */
-export function bestFit(size: StageSize, members: StageMembers): StageFit {
+/** Returns the centres of the replicas on a ring in a box. */
+type RingIn = (field: Box) => readonly Point[];
+
+/** The places of the members on a stage of this size. `ringIn` makes another ring than the even one. */
+export function bestFit(size: StageSize, members: StageMembers, ringIn?: RingIn): StageFit {
   const { ring, scope = "all" } = members;
   const largest = SCOPES[scope].largest * Math.sqrt(3 / Math.max(3, ring.length));
   let best: { readonly fit: StageFit; readonly worth: number } | undefined;
@@ -49,13 +52,13 @@ export function bestFit(size: StageSize, members: StageMembers): StageFit {
     const first = best === undefined ? 0 : fitting - 1;
     for (let step = first; tooLarge < step && step < fitting; step = Math.floor((tooLarge + fitting) / 2)) {
       const scale = largest * SMALLER ** step;
-      const found = placedBy(size, members, plan, stageSizes(scope, plan.form, scale));
+      const found = placedBy(size, members, plan, stageSizes(scope, plan.form, scale), ringIn);
       if (found === undefined) tooLarge = step;
       else [fitting, best] = [step, { fit: found, worth: scale * plan.worth }];
     }
   }
   // A stage that is too small for anything, as while a window changes its size, shows a part of a larger one.
-  return best?.fit ?? bestFit({ width: 1.2 * size.width + 20, height: 1.2 * size.height + 20 }, members);
+  return best?.fit ?? bestFit({ width: 1.2 * size.width + 20, height: 1.2 * size.height + 20 }, members, ringIn);
 }
 
 /** Everything at its place with these sizes; undefined when something finds none. */
@@ -64,6 +67,7 @@ function placedBy(
   members: StageMembers,
   { shape, seating, spacing }: StagePlan,
   sizes: StageSizes,
+  ringIn: RingIn | undefined,
 ): StageFit | undefined {
   const field = fieldOf(size, sizes, seating);
   const regions = members.gaps?.length ? (members.regions ?? []).map(({ replicas }) => replicas) : [];
@@ -71,7 +75,7 @@ function placedBy(
   const figures: Pick<StageFit, "stands" | "mapScale">[] =
     shape === "map"
       ? [...regionMaps(size, members.regions ?? [], members.gaps ?? [], sizes, inners)]
-      : inners.flatMap((inner) => inLine(inner, field, shape, sizes, members));
+      : inners.flatMap((inner) => inLine(inner, field, shape, sizes, members, ringIn));
   // With little room, the distances of a map count for more than room around it.
   if (sizes.isTerse) figures.sort((a, b) => (b.mapScale ?? 0) - (a.mapScale ?? 0));
   for (const { stands, mapScale } of figures) {
@@ -127,11 +131,20 @@ function innerFields(field: Box, sizes: StageSizes, shape: StageShape, seating: 
 }
 
 /** The replicas on a ring or in a row in `inner`, in the order of their ids; nothing where their links have no room. */
-function inLine(inner: Box, field: Box, shape: StageShape, sizes: StageSizes, { ring, regions = [] }: StageMembers) {
+function inLine(
+  inner: Box,
+  field: Box,
+  shape: StageShape,
+  sizes: StageSizes,
+  { ring, regions = [] }: StageMembers,
+  ringIn: RingIn | undefined,
+) {
   // A flat ring makes the links of a low stage longer.
   const widest = Math.max(1.35, (0.8 * field.width) / field.height);
   const isRing = shape === "ring";
-  const places = isRing ? ringPlaces(inner, ring.length, widest) : rowPlaces(inner, ring.length, 400 * sizes.scale);
+  const places = isRing
+    ? (ringIn?.(inner) ?? ringPlaces(inner, ring.length, widest))
+    : rowPlaces(inner, ring.length, 400 * sizes.scale);
   if (!hasRoomForLinks(places, sizes, isRing)) return [];
   const order = ringOrder(ring, regions);
   const stands = order.map(

@@ -12,6 +12,10 @@ export interface LinkPlace extends DrawnLink, LabelledLink {
   readonly gap?: Micros;
   /** True for the single link that shows the round trip between its two regions. */
   readonly tellsGap?: boolean;
+  /** Time that messages take longer than the settings of the link say, because an end is far away. */
+  readonly extra?: Micros;
+  /** Present if an end is far away: true for the few links that say their latency. */
+  readonly tellsFar?: boolean;
 }
 
 interface LabelledLink {
@@ -21,7 +25,8 @@ interface LabelledLink {
   readonly hasRateRoom: boolean;
 }
 
-interface Distances {
+/** The links whose labels have their places before all others. */
+export interface Distances {
   readonly distant: ReadonlyMap<DrawnLink, Partial<LinkPlace>>;
   /** All that is on the stage, with the labels of the distances. */
   readonly taken: Occupied;
@@ -42,7 +47,7 @@ export function labelBox(centre: Point): Box {
  * The free place for the label of a link that is nearest to it; undefined without one. Among places at one distance it
  * prefers those that keep off the labels `beside`.
  */
-function labelOf(path: LinkPath, taken: Occupied, beside: readonly Box[] = []): Box | undefined {
+export function labelRoom(path: LinkPath, taken: Occupied, beside: readonly Box[] = []): Box | undefined {
   const { x, y } = direction(path.a, path.b);
   const aside = (Math.abs(y) * LABEL.width + Math.abs(x) * LABEL.height) / 2 + 5;
   // The last places that are tried are on the link itself.
@@ -66,7 +71,7 @@ export function distancesOf(links: readonly DrawnLink[], members: StageMembers, 
     const joining = links.filter(({ from, to }) => ends.every((region) => region.has(from) || region.has(to)));
     let told: Box | undefined;
     for (const link of joining.sort((a, b) => lengthOf(a.path) - lengthOf(b.path))) {
-      const box = told === undefined ? labelOf(link.path, taken) : undefined;
+      const box = told === undefined ? labelRoom(link.path, taken) : undefined;
       distant.set(link, box ? { gap, tellsGap: true, labelAt: centreOf(box), hasRateRoom: false } : { gap });
       told ??= box;
     }
@@ -81,7 +86,7 @@ export function withLabels(links: readonly DrawnLink[], { distant, taken }: Dist
   const labels = new Map<Address, readonly Box[]>();
   return links.map((link) => {
     const beside = labels.get(link.from) ?? [];
-    const box = labelOf(link.path, taken, beside);
+    const box = labelRoom(link.path, taken, beside);
     if (box !== undefined) labels.set(link.from, [...beside, box]);
     const labelAt = box === undefined ? pointOn(link.path, 0.5) : centreOf(box);
     const hasRateRoom = box !== undefined && linksUnder(boxAt(labelAt, RATE), taken) === 0;

@@ -1,6 +1,6 @@
 /** The faults of a link, by the settings of the network and the present cuts, and the style and text for them. */
 import type { Address } from "../../base/ids.ts";
-import { later, type Micros, micros, toMillis } from "../../base/units.ts";
+import { after, later, type Micros, micros, toMillis, ZERO } from "../../base/units.ts";
 import { type LinkQuality, type NetworkConfig, ownQuality } from "../../model/protocol/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import { longestLatency, meanLatency, scaledLatency } from "../../model/protocol/latency.ts";
@@ -26,18 +26,19 @@ export interface LinkState {
 
 type LinkStyle = "healthy" | "slow" | "lossy" | "cutForth" | "cutBack" | "cutBoth" | "walled";
 
-/** The state of a link. `gap` is the usual round trip between the regions of its ends, which does not count as slow. */
+/** The state of a link. `gap` is the usual round trip between the regions of its ends, which does not count as slow. `extra` is the time that it takes longer because an end is far away. */
 export function linkState(
   frame: Pick<Frame, "config" | "groups">,
   isCut: (from: Address, to: Address) => boolean,
   from: Address,
   to: Address,
   gap?: Micros,
+  extra?: Micros,
 ): LinkState {
   const walled = frame.groups.length > 0 && groupOf(frame.groups, from) !== groupOf(frame.groups, to);
   const state = (a: Address, b: Address): DirectionState => ({
     cut: !walled && isCut(a, b),
-    ...departure(frame.config.network, a, b, gap),
+    ...departure(frame.config.network, a, b, gap, extra),
   });
   return { forth: state(from, to), back: state(to, from), walled };
 }
@@ -48,13 +49,20 @@ function usualLatency({ latency }: LinkQuality): Micros {
   return Number.isFinite(mean) ? micros(mean) : longestLatency(latency);
 }
 
-function departure(network: NetworkConfig, from: Address, to: Address, gap?: Micros): Omit<DirectionState, "cut"> {
+function departure(
+  network: NetworkConfig,
+  from: Address,
+  to: Address,
+  gap?: Micros,
+  extra = ZERO,
+): Omit<DirectionState, "cut"> {
   const own = ownQuality(network, from, to);
   const usual = gap === undefined ? usualLatency(network.quality) : micros(gap / 2);
-  if (own === undefined) return { slowness: 1, latency: usual, loss: 0 };
-  const latency = usualLatency(own);
+  if (own === undefined && extra === 0) return { slowness: 1, latency: usual, loss: 0 };
+  const { loss } = own ?? network.quality;
+  const latency = after(own === undefined ? usual : usualLatency(own), extra);
   const slowness = usual > 0 ? latency / usual : 1;
-  return { slowness, latency, loss: own.loss > network.quality.loss ? own.loss : 0 };
+  return { slowness, latency, loss: loss > network.quality.loss ? loss : 0 };
 }
 
 /** The quality of a link after its latency was multiplied by `factor`. */

@@ -2,7 +2,9 @@
  * Places of the replicas that have no vote. They stand in the room that the ring leaves free, and are smaller, so that
  * nothing moves when one appears. Only on a stage without such room does the ring give up a strip for them.
  */
+
 import { boxesOf, cardPlace, discOf, lineOf, type Stand } from "./belongings.ts";
+import { farFit } from "./farFit.ts";
 import { bestFit, type StageFit } from "./fit.ts";
 import {
   distance,
@@ -109,7 +111,7 @@ function beside(size: StageSize, cast: StageCast, ring: StageFit, feeder: Feeder
   if (unmoved !== undefined) return unmoved;
   const side = size.width > 1.5 * size.height && ring.seating !== "columns" ? "width" : "height";
   for (const strip of STRIPS.filter((width) => 2 * width < size[side])) {
-    const smaller = bestFit({ ...size, [side]: size[side] - strip }, cast);
+    const smaller = farFit({ ...size, [side]: size[side] - strip }, cast);
     // Columns of clients stand at the edges of the whole stage.
     if (side === "width" && smaller.seating === "columns") continue;
     const field = { ...smaller.field, [side]: smaller.field[side] + strip };

@@ -1,9 +1,12 @@
 /** The replicas and clients that the stage shows, and everything else on which their places depend. */
+
 import { type Address, type ClientId, type ReplicaId, replicaIds } from "../../base/ids.ts";
+import type { Micros } from "../../base/units.ts";
 import type { Region } from "../../model/protocol/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import { votersOf } from "../../model/protocol/members.ts";
 import type { RegionGap } from "../../model/protocol/roundTrips.ts";
+import type { Point } from "./geometry.ts";
 import { distantGaps } from "./regionMap.ts";
 import type { StageScope, StageSize } from "./stageSizes.ts";
 
@@ -11,6 +14,15 @@ import type { StageScope, StageSize } from "./stageSizes.ts";
 export interface ClientHome {
   readonly clientId: ClientId;
   readonly home: ReplicaId;
+}
+
+/** A replica whose messages take longer than those of the others. */
+export interface FarReplica {
+  readonly replicaId: ReplicaId;
+  /** The time that they take longer than the settings of its links say. */
+  readonly distance: Micros;
+  /** Number of steps by which it stands outside the ring. */
+  readonly step: number;
 }
 
 /** The members of a run. Only they and the size of the stage decide where the replicas stand. */
@@ -22,6 +34,7 @@ export interface StageMembers {
   readonly regions?: readonly Region[];
   /** Round trips between all pairs of regions; undefined when they are hardly longer than those within a region. */
   readonly gaps?: readonly RegionGap[];
+  readonly far?: readonly FarReplica[];
   /** Amount of detail. Absent: the whole picture. */
   readonly scope?: StageScope;
 }
@@ -49,6 +62,8 @@ export interface StageCast extends StageMembers {
   readonly outside?: readonly Outsider[];
   /** The replica from which a line leads to each outsider that is not spent. */
   readonly feeder?: ReplicaId | undefined;
+  /** The replica that a person holds at a point, and by how many steps that is beyond its distance, or short of it. */
+  readonly held?: { readonly replicaId: ReplicaId; readonly at: Point; readonly beyond: number } | undefined;
 }
 
 /** Number of replicas that stay on the stage although they are removed and down. */
@@ -96,7 +111,8 @@ export function membersKey({ width, height }: StageSize, members: StageMembers):
   const clients = members.clients.map(({ clientId, home }) => `${clientId}@${home}`);
   const regions = members.regions?.map(({ name, replicas }) => `${name}:${replicas}`).join(";");
   const gaps = members.gaps?.map(({ roundTrip }) => roundTrip);
-  return `${width}x${height} ${members.scope} ${members.ring} ${clients} ${regions} ${gaps}`;
+  const far = members.far?.map(({ replicaId, distance, step }) => `${replicaId}:${distance}:${step}`);
+  return `${width}x${height} ${members.scope} ${members.ring} ${clients} ${regions} ${gaps} ${far}`;
 }
 
 /** A key that changes exactly when the outsiders have to be placed again, while the members stay. */
@@ -106,7 +122,7 @@ export function outsideKey({ outside = [] }: StageCast): string {
 
 /** A key that changes exactly when the layout has to be computed again. */
 export function layoutKey(size: StageSize, cast: StageCast): string {
-  const { groups, healed, readsLogs, loser, faulty, feeder } = cast;
-  const figures = `${membersKey(size, cast)} ${outsideKey(cast)} ${feeder}`;
+  const { groups, healed, readsLogs, loser, faulty, feeder, held } = cast;
+  const figures = `${membersKey(size, cast)} ${outsideKey(cast)} ${feeder} ${held?.at.x} ${held?.at.y}`;
   return `${figures} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty}`;
 }

@@ -1,6 +1,9 @@
 /** The layout of the stage, the picture of replicas and links. It depends on size, replicas and groups, not on time. */
+
 import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
 import { boxesOf, type CardPlace, discOf, type Spot, type Stand, spotsAround } from "./belongings.ts";
+import type { farFit, withHeld } from "./farFit.ts";
+import type { withFarLinks } from "./farLinks.ts";
 import { bestFit, type StageFit, withCards } from "./fit.ts";
 import { bestFree, isFree, type Occupied, withBoxes } from "./freeRoom.ts";
 import {
@@ -75,12 +78,12 @@ let last: { readonly key: string; readonly fit: StageFit } | undefined;
 /** That result with the replicas outside the ring. */
 let lastWhole: typeof last;
 
-function fitOf(size: StageSize, cast: StageCast, placeOutside: typeof withOutside | undefined): StageFit {
+function fitOf(size: StageSize, cast: StageCast, late: LateParts | undefined): StageFit {
   const key = membersKey(size, cast);
-  if (last?.key !== key) last = { key, fit: bestFit(size, cast) };
-  if (placeOutside === undefined) return last.fit;
+  if (last?.key !== key) last = { key, fit: (cast.far && late ? late.farFit : bestFit)(size, cast) };
+  if (late === undefined) return last.fit;
   const wholeKey = `${key} ${outsideKey(cast)} ${cast.feeder}`;
-  if (lastWhole?.key !== wholeKey) lastWhole = { key: wholeKey, fit: placeOutside(size, cast, last.fit) };
+  if (lastWhole?.key !== wholeKey) lastWhole = { key: wholeKey, fit: late.withOutside(size, cast, last.fit) };
   return lastWhole.fit;
 }
 
@@ -97,14 +100,18 @@ function outsideLinks({ stands }: StageFit, { feeder, outside = [] }: StageCast)
 
 /** The parts of the layout that `wholeLayout.ts` brings. */
 interface LateParts {
+  readonly farFit: typeof farFit;
+  readonly withHeld: typeof withHeld;
+  readonly withFarLinks: typeof withFarLinks;
   readonly withOutside: typeof withOutside;
   readonly wallBetween: typeof wallBetween;
 }
 
-/** The layout for the replicas and clients in `cast`. Walls and those outside the ring get a place only with `late`. */
+/** The layout for the replicas and clients in `cast`. Walls, far replicas and those outside the ring get a place only with `late`. */
 export function stageLayout(size: StageSize, cast: StageCast, late?: LateParts): StageLayout {
-  const told = withStory(fitOf(size, cast, late?.withOutside), cast);
-  const placed = { ...told, shops: seated(size, told, cast), links: [...told.links, ...outsideLinks(told, cast)] };
+  const told = withStory(fitOf(size, cast, late), cast);
+  const resting = { ...told, shops: seated(size, told, cast), links: [...told.links, ...outsideLinks(told, cast)] };
+  const placed = late?.withHeld(size, cast, resting) ?? resting;
   const { field, sizes, mapScale, stands, cards, shops } = placed;
   const isCrowd = placed.seating === "columns";
   const isOverWindow = sizes.scope === "window";
@@ -124,7 +131,8 @@ export function stageLayout(size: StageSize, cast: StageCast, late?: LateParts):
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
   const pathBetween = pathsOf(size, placed, lines, cast.groups);
   const drawn = linksOf(placed, pathBetween);
-  const distances = distancesOf(drawn, cast, walled);
+  const gaps = distancesOf(drawn, cast, walled);
+  const distances = late?.withFarLinks(drawn, cast, gaps) ?? gaps;
   const regions = placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, distances.taken);
   const named = withBoxes(
     distances.taken,

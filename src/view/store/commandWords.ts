@@ -260,6 +260,10 @@ function faultWords(command: ReplicaFault, at: Micros, context: WordContext): st
       return clockWords(who, command);
     case "disk":
       return diskWords(who, command);
+    case "distance":
+      return command.extra === 0
+        ? `You brought ${who} back to the others`
+        : `You moved ${who} away: its messages take ${duration(command.extra)} longer`;
     case "corrupt":
       return `You damaged a record on ${who}'s disk; nobody has noticed`;
     case "promote":

@@ -37,6 +37,9 @@ export function whyNotInShards({ config, commands }: RunInputs): string | undefi
     return `A store of shards has up to ${MAX_INTERFACE_REPLICAS} machines on the page: fewer than a shard would have copies.`;
   }
   const kinds = new Set(commands.map(({ command }) => command.kind));
+  if (commands.some(({ command }) => (command.kind === "aimed" ? command.verb : command).kind === "distance")) {
+    return "In this run a server is moved away. The machines of a store of shards stay where they are.";
+  }
   if (kinds.has("reembed")) return "A store of shards cannot change its embedding model yet.";
   if (commands.some(({ command }) => isAboutMembers(command) && !OF_RESTARTS.has(command.kind))) {
     return "In this run an order adds or removes servers. A store of shards takes no such orders.";

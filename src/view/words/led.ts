@@ -1,9 +1,11 @@
 /** Chooses the story for a cluster with a leader. */
+
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { lostInAnswer, missedOwnChange, refusedChange } from "./asked.ts";
 import { withoutSome } from "./away.ts";
 import { wholeClusterStory } from "./calm.ts";
+import { farStory, isJustMoved } from "./far.ts";
 import { leaderChallenged, leaderCutOff, leaderPaused, oldAnswer, severalLeaders } from "./leaders.ts";
 import { lossStory } from "./lossStory.ts";
 import { canWin, withoutLeader } from "./noLeader.ts";
@@ -32,12 +34,15 @@ function underLeader(scene: StoryScene, leader: ReplicaSummary): Story {
   if (situation.candidates.some(isChallenger)) return leaderChallenged(scene, leader);
   const told = refusedChange(scene) ?? lostInAnswer(scene);
   if (told !== undefined) return told;
+  const far = farStory(scene, leader);
+  if (far !== undefined && isJustMoved(scene)) return far;
   const lost = canSave(situation, leader) ? lossStory(scene, leader) : undefined;
   return (
     lost ??
     withoutSome(scene, leader) ??
     missedOwnChange(scene) ??
     slowStory(scene, leader) ??
+    far ??
     wholeClusterStory(scene, leader)
   );
 }

@@ -3,6 +3,7 @@
 import { nameOf } from "../../base/ids.ts";
 import { withCapital } from "../../base/wording.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
+import { lateVotes } from "./far.ts";
 import { remedyFor } from "./remedy.ts";
 import { awaited, type StoryScene } from "./scene.ts";
 import type { Story } from "./shape.ts";
@@ -104,8 +105,10 @@ function electing(scene: StoryScene): Story {
       dead.length === 0
         ? choosing
         : fittingSentence(`${namesOf(dead)} ${isOrAre(dead)} down. The others choose a new leader.`, choosing),
-    reason: whoAsks(scene),
-    ...awaited(scene, isFirst ? "Who will it be?" : "Who takes over?", "Watch them vote."),
+    ...(lateVotes(scene) ?? {
+      reason: whoAsks(scene),
+      ...awaited(scene, isFirst ? "Who will it be?" : "Who takes over?", "Watch them vote."),
+    }),
   };
 }
 

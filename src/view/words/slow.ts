@@ -45,11 +45,15 @@ function ofLinks({ facts }: StoryScene, links: readonly (readonly [Address, Addr
   return { sentence, reason: "Every message there takes longer." };
 }
 
-/** True when a change can be saved without the help of slow servers. */
-function savesWithout(situation: Situation, leader: ReplicaSummary | undefined): boolean {
+/** True when a change can be saved without the help of the servers for which `isLate` is true. */
+export function savesWithout(
+  situation: Situation,
+  leader: ReplicaSummary | undefined,
+  isLate: (replica: ReplicaSummary) => boolean,
+): boolean {
   const { facts, config } = situation;
   const replicas = facts.replicas.map((replica) =>
-    isSlow(replica) ? { ...replica, conditions: { ...replica.conditions, paused: true } } : replica,
+    isLate(replica) ? { ...replica, conditions: { ...replica.conditions, paused: true } } : replica,
   );
   const quick = situationOf({ ...facts, replicas }, config);
   return leader === undefined ? everybodySaves(quick) : copiesOf(quick, leader) >= neededBy(situation, leader);
@@ -67,7 +71,7 @@ function ofServers({ situation, facts }: StoryScene, slow: readonly ReplicaSumma
       reason: "It leads, so every change passes through it.",
     };
   }
-  if (!savesWithout(situation, leader)) {
+  if (!savesWithout(situation, leader, isSlow)) {
     return { sentence: `${who}, and so is saving.`, reason: "Changes wait for an answer from there." };
   }
   const shops = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));

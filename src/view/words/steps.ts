@@ -157,6 +157,18 @@ export function quickening(
   return first && ordering("Make everything quick", first, ...others);
 }
 
+/** A button that brings far servers back to the others. */
+export function bringingBack(first: ReplicaSummary, ...others: readonly ReplicaSummary[]): Step {
+  const back = ({ replicaId }: ReplicaSummary): PersonalCommand => ({ kind: "distance", replicaId, extra: ZERO });
+  const who = others.length === 0 ? nameOf(first.replicaId) : "them";
+  return ordering(`Bring ${who} back`, back(first), ...others.map(back));
+}
+
+/** A button for the setting with which every write waits for a copy on each server. */
+export function waitingForAllCopies(): Step {
+  return ordering("Wait for all copies", { kind: "setMode", mode: "synchronous" });
+}
+
 /** A button that makes the servers compare their data regularly and send each other newer versions. */
 export function comparing(config: ClusterConfig): Step {
   const settings = { ...leaderlessOf(config), antiEntropy: true };

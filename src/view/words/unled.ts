@@ -8,6 +8,7 @@ import { list } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { lostInAnswer, missedOwnChange } from "./asked.ts";
 import { storyGoingOn, twoModels } from "./calm.ts";
+import { farStory, isJustMoved } from "./far.ts";
 import { oldAnswer, whenBack } from "./leaders.ts";
 import { showingLoss } from "./lossStory.ts";
 import { allDown } from "./noLeader.ts";
@@ -306,8 +307,10 @@ export function unledStory(scene: StoryScene): Story {
   const { situation } = scene;
   if (situation.alive.length === 0) return allDown(scene);
   const outlooks = outlooksOf(situation);
+  const far = farStory(scene);
   return (
     nobodySaves(scene, outlooks) ??
+    (isJustMoved(scene) ? far : undefined) ??
     rewritingShoe(scene) ??
     lostInAnswer(scene, clockWords(scene)) ??
     aftermath(scene) ??
@@ -315,6 +318,7 @@ export function unledStory(scene: StoryScene): Story {
     twoTexts(scene) ??
     missedOwnChange(scene) ??
     slowStory(scene) ??
+    far ??
     twoModels(scene) ??
     behind(scene) ??
     whole(scene)

@@ -3,19 +3,22 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { millis } from "../../../src/base/units.ts";
+import { DISTANCES } from "../../../src/view/layout/distances.ts";
 import {
   distance,
   distanceToBox,
   distanceToSegment,
   inflated,
   linesBetween,
+  type Point,
   sharedArea,
 } from "../../../src/view/layout/geometry.ts";
 import { lengthOf, straightPieces } from "../../../src/view/layout/linkPaths.ts";
+import type { StageCast } from "../../../src/view/layout/stageCast.ts";
 import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
 import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 import { cases } from "../../support/cases.ts";
-import { castOf, STAGES, stageFaults } from "../../support/stages.ts";
+import { castOf, cutsInTwo, parted, STAGES, stageFaults } from "../../support/stages.ts";
 
 const DESK = { width: 998, height: 754 };
 const PHONE = { width: 390, height: 430 };
@@ -37,6 +40,80 @@ it.each(COUNTS)("%i replicas, their cards and their clients lie on nothing, and 
       );
     });
   expect(faults).toEqual([]);
+});
+
+/** The cast with these replicas so many steps away. */
+function pulled(cast: StageCast, steps: Readonly<Record<number, number>>): StageCast {
+  const far = cast.ring.flatMap((id) => {
+    const step = steps[id] ?? 0;
+    return step === 0 ? [] : [{ replicaId: id, step, distance: present(DISTANCES[step], "a distance") }];
+  });
+  return { ...cast, far };
+}
+
+describe("with replicas far away", () => {
+  it.each(COUNTS.slice(1))("nothing of %i lies on anything or leaves the stage, also with a cut", (count) => {
+    const all = STAGES.flatMap((stage) =>
+      [3, 12].flatMap((clients) =>
+        (["plain", "all", "window"] as const).flatMap((scope) =>
+          [1, 2, 3].map((step) => ({ stage, clients, scope, step })),
+        ),
+      ),
+    );
+    const every = cases(1, 97);
+    const faults = all.flatMap(({ stage, clients, scope, step }, at) => {
+      if (at % every !== (11 * count) % every) return [];
+      // Each replica has its turn, alone and with another one.
+      const [one, other] = [1 + (at % count), 1 + ((at >> 2) % count)];
+      const cast = pulled(castOf(count, clients, scope), at % 4 === 0 ? { [other]: 2, [one]: step } : { [one]: step });
+      const side = present(cutsInTwo(count)[at % cutsInTwo(count).length], "a side");
+      const cut = parted(cast, [side, cast.ring.filter((id) => !side.includes(id))]);
+      const name = `${stage.width}x${stage.height}, ${clients} clients, ${scope}, r${one} ${step} away, case ${at}`;
+      const usual = wholeLayout(stage, { ...cast, far: [] });
+      const [whole, walled] = [wholeLayout(stage, cast), wholeLayout(stage, cut)];
+      expect(whole.clients, name).toHaveLength(usual.clients.length);
+      return [...stageFaults(whole), ...stageFaults(walled)].map((fault) => `${name}: ${fault}`);
+    });
+    expect(faults).toEqual([]);
+  });
+
+  it.each([3, 5])("each step takes one of %i further from the others, and a link of it says its latency", (count) => {
+    for (const stage of [DESK, PHONE]) {
+      for (const id of replicaIds(cases(count, 2))) {
+        const layouts = [0, 1, 2, 3].map((step) =>
+          wholeLayout(stage, pulled(castOf(count, 3, "plain"), { [id]: step })),
+        );
+        const remoteness = layouts.map(({ replicas }) => {
+          const lines = linesBetween(replicas);
+          const shortest = (isOwn: boolean) =>
+            Math.min(
+              ...lines
+                .filter(({ a, b }) => [a, b].some((end) => end.replicaId === id) === isOwn)
+                .map(({ a, b }) => distance(a, b)),
+            );
+          return shortest(true) / shortest(false);
+        });
+        expect(remoteness.slice(1)).toEqual([...new Set(remoteness.slice(1))].sort((a, b) => a - b));
+        expect(remoteness.at(-1)).toBeGreaterThan(1.4);
+        expect(layouts.map(({ links }) => links.some(({ tellsFar }) => tellsFar))).toEqual([false, true, true, true]);
+      }
+    }
+  });
+
+  it("one that a person holds is at the pointer as far as the stage goes, also on another one and across a wall", () => {
+    const cast = pulled(castOf(3, 3, "plain"), { 3: 1 });
+    const cut = parted(cast, [[replicaId(3)], replicaIds(2)]);
+    const { replicas, sizes } = wholeLayout(DESK, cast);
+    const heldAt = (at: Point) => {
+      const { x, y } = present(
+        wholeLayout(DESK, { ...cut, held: { replicaId: replicaId(3), at, beyond: 0 } }).replicas[2],
+        "r3",
+      );
+      return { x, y };
+    };
+    for (const { x, y } of replicas) expect(heldAt({ x, y })).toEqual({ x, y });
+    expect(heldAt({ x: -500, y: 5_000 })).toEqual({ x: sizes.reach, y: DESK.height - sizes.reach });
+  });
 });
 
 it("the search for faults finds things on one another, off the stage and under a wall", () => {

@@ -3,8 +3,10 @@
  * on a canvas above all. `draw` is called for every frame, and changes only what is different. The layout is computed
  * again only when the size, the replicas, the clients or the groups change.
  */
+
 import { type Address, type ClientId, isClient, type ReplicaId } from "../../../base/ids.ts";
 import type { FlightFrame, Frame } from "../../../model/protocol/frame.ts";
+import type { Pull } from "../../layout/distances.ts";
 import { flightPlace, isUnderWay } from "../../layout/flights.ts";
 import type { Point } from "../../layout/geometry.ts";
 import { type LinkPlace, readableRates } from "../../layout/linkLabels.ts";
@@ -47,6 +49,7 @@ export interface StageInterest {
   readonly trace?: Trace | undefined;
   /** The client whose shop window is open. */
   readonly watched?: ClientId | undefined;
+  readonly pull?: Pull | undefined;
 }
 
 /** The figure of each kind that the Tab key reaches: ids, and the key of a link. Arrow keys reach the other figures. */
@@ -166,12 +169,13 @@ export class ClusterFigure {
     });
   }
 
-  #layoutFor(frame: Frame, view: StageView, { scope, watched, trace, readsLogs }: StageInterest): StageLayout {
+  #layoutFor(frame: Frame, view: StageView, { scope, watched, trace, readsLogs, pull }: StageInterest): StageLayout {
     const faulty = frame.replicas.flatMap((replica) =>
       machineFaultsOf(replica).length > 0 ? [replica.replicaId] : [],
     );
     const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty };
-    const members = shownMembers(frame, scope, watched);
+    const shown = shownMembers(frame, scope, watched);
+    const members = this.#changing?.withDistances(shown, frame, pull) ?? shown;
     const cast = { ...members, ...told, feeder: members.outside?.length ? leaderIn(frame) : undefined };
     const key = `${layoutKey(view.size, cast)} ${view.isTouch}`;
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
@@ -210,10 +214,10 @@ export class ClusterFigure {
     const isCut = (from: Address, to: Address) => cuts.has(`${from}-${to}`);
     const selected = selection?.kind === "link" ? linkName(selection.from, selection.to) : "";
     const links = layout.links.map((link) => {
-      const { from, to, gap } = link;
+      const { from, to, gap, extra } = link;
       const key = linkName(from, to);
       const perSecond = tooQuick ? this.#traffic.rateOf(key) : 0;
-      return { ...link, key, perSecond, state: linkState(frame, isCut, from, to, gap) };
+      return { ...link, key, perSecond, state: linkState(frame, isCut, from, to, gap, extra) };
     });
     const readable = tooQuick ? ratesIn(links, leaderIn(frame)) : undefined;
     for (const link of links) {

@@ -76,7 +76,7 @@ export function linkFigure(parent: Element, labels: Element, from: Address, to: 
       "aria-label": `link ${one} to ${other}, ${far}${linkWords(state, one, other)}`,
     });
     drawLines(at.path, style, view, parts);
-    const wrong = linkLabel(state);
+    const wrong = at.tellsFar === false && style !== "lossy" ? "" : linkLabel(state);
     // On a cut link, a number would be understood as messages that arrive.
     const isClosed = style === "walled" || style === "cutBoth";
     const rate = view.tellsRate && !isClosed ? `${Math.round(perSecond)}/s` : "";

@@ -3,13 +3,14 @@
  * that have left fade, and lines and messages come back once all have arrived. The layout is the new one from the start.
  */
 
+import { withDistances } from "../../layout/distances.ts";
 import { outsideKey, type StageCast } from "../../layout/stageCast.ts";
 import { wholeLayout } from "../../layout/wholeLayout.ts";
 
 const MOVE = { duration: 600, easing: "cubic-bezier(.3, 0, .1, 1)" };
 const FADE = { duration: 1_200, easing: "ease-out" };
 
-/** Moves the replicas of a stage when its members change. */
+/** Moves the replicas of a stage when its members change, or their distances. */
 class RingMovement {
   readonly #surface: HTMLElement;
   readonly #servers: HTMLElement;
@@ -27,7 +28,8 @@ class RingMovement {
 
   /** To be called before the replicas get their places for `cast`. Without `glides` they are there at once. */
   prepare(cast: StageCast, glides: boolean): void {
-    const members = `${cast.ring} ${outsideKey(cast)}`;
+    const far = cast.far?.map(({ replicaId, step }) => `${replicaId}:${step}`);
+    const members = `${cast.ring} ${outsideKey(cast)} ${cast.held === undefined ? far : "held"}`;
     const isChanged = members !== this.#members;
     this.#members = members;
     if (!isChanged) return;
@@ -36,7 +38,7 @@ class RingMovement {
     const focused = replicas.find((element) => element.matches(":focus"));
     // The focus would be lost with its replica.
     if (focused && !present.includes(focused.dataset.replica ?? "")) this.#surface.focus({ preventScroll: true });
-    if (!glides || typeof this.#servers.animate !== "function") return;
+    if (!glides || cast.held !== undefined || typeof this.#servers.animate !== "function") return;
     this.#before = new Map(replicas.map((element) => [element, element.getBoundingClientRect()]));
   }
 
@@ -79,4 +81,4 @@ class RingMovement {
 }
 
 /** The code that a stage needs once members change or the network is cut. The first picture has no such change, and loads without it. */
-export const CHANGING_RING = { wholeLayout, RingMovement };
+export const CHANGING_RING = { wholeLayout, withDistances, RingMovement };

@@ -151,7 +151,7 @@ function Groups({ groups, isFirst = false }: { readonly groups: readonly MenuGro
 
 /** The parts of a replica's state that decide which entries its menu has, as one text. */
 function menuStateOf({ replicaId, alive, role, conditions }: ReplicaSummary): string {
-  return `${replicaId}${alive ? role : "down"}${conditions.paused}${conditions.refusesWrites}`;
+  return `${replicaId}${alive ? role : "down"}${conditions.paused}${conditions.refusesWrites}${conditions.distance}`;
 }
 
 const ITEM = "menu-item apart breaks";

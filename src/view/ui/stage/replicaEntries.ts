@@ -1,6 +1,7 @@
 /**
- * Menu entries for a replica: killing or starting it, cutting it off, faults of its machine, or making it the leader.
+ * Menu entries for a replica: killing or starting it, cutting it off, moving it away, faults of its machine, or making it the leader.
  */
+
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../base/units.ts";
 import { killOf } from "../../../model/protocol/commands.ts";
@@ -20,6 +21,7 @@ import {
   type MenuGroup,
   ordering,
 } from "./menuEntry.ts";
+import { distanceEntries } from "./pulling.ts";
 import { writeHere } from "./writeHere.ts";
 
 const SLOW_FACTORS = [2, 5, 20];
@@ -36,6 +38,7 @@ export function replicaEntries(replicaId: ReplicaId, state: ViewState, frame: Fr
       choices: others.map((other) => cutChoice(replicaId, other.replicaId, state)),
     });
   }
+  breaking.push(...distanceEntries(replicaId, state, frame));
   const looking: MenuEntry = {
     id: "search",
     name: "Search here",

@@ -1,0 +1,120 @@
+/** Pulling a replica away from the others: where that is possible, the gesture with its words, and the same in the menu. */
+import type { ReplicaId } from "../../../base/ids.ts";
+import { type Micros, ZERO } from "../../../base/units.ts";
+import type { Frame } from "../../../model/protocol/frame.ts";
+import { DISTANCES, givenDistance, type Pull, wayToOthers } from "../../layout/distances.ts";
+import { within } from "../../layout/geometry.ts";
+import type { StageLayout } from "../../layout/stageLayout.ts";
+import { giveCommand } from "../../page/giveCommand.ts";
+import { isAsking, whyHeld } from "../../store/course.ts";
+import { duration } from "../../store/format.ts";
+import { votersAmong } from "../../store/roster.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import type { AppServices } from "../appContext.ts";
+import { pullDrag } from "../behaviours/pullDrag.ts";
+import { appendNode, show, writeBox, writeStyle, writeText } from "../draw/svg.ts";
+import { type MenuGroup, ordering } from "./menuEntry.ts";
+import type { StageElements } from "./stagePainter.ts";
+
+/** The reason why no replica of this run can be pulled away; undefined if they can. */
+function whyFixed({ store, config }: ViewState): string | undefined {
+  if (store !== undefined) return "In a store of shards the machines stay where they are.";
+  return config?.cluster.regions.length
+    ? "These servers stand in regions. The settings have their distances."
+    : undefined;
+}
+
+/** The latency that a replica would have, in words. */
+function wayWords(frame: Frame, pull: Pull): string {
+  const voters = votersAmong(frame.replicas).map(({ replicaId }) => replicaId);
+  return `${duration(wayToOthers(frame, pull, voters))} to the next server`;
+}
+
+/** The menu entries that move a replica by one step. One that a file has sent away can always come nearer. */
+export function distanceEntries(replicaId: ReplicaId, state: ViewState, frame: Frame | undefined): MenuGroup {
+  const voters = votersAmong(state.replicas);
+  if (frame === undefined || voters.length < 2) return [];
+  const now = state.replicas.find((one) => one.replicaId === replicaId)?.conditions.distance ?? ZERO;
+  const mayLeave = whyFixed(state) === undefined && voters.some((one) => one.replicaId === replicaId);
+  const entry = (id: string, name: string, distance: Micros | undefined): MenuGroup => {
+    if (distance === undefined) return [];
+    const note = wayWords(frame, { replicaId, distance });
+    return [{ ...ordering(id, name, { kind: "distance", replicaId, extra: distance }), note }];
+  };
+  return [
+    ...entry("further", "Further away", mayLeave ? DISTANCES.find((one) => one > now) : undefined),
+    ...entry(
+      "nearer",
+      "Nearer",
+      DISTANCES.findLast((one) => one < now),
+    ),
+  ];
+}
+
+/** Distance in units of the stage from the edge of a disc to the middle of the words. */
+const WORDS_AWAY = 24;
+
+/** Lets a person pull the replicas of a stage. `redraw` draws the stage, which asks for `pullIn` its frame. */
+export function pulling(
+  services: AppServices,
+  { surface, plane }: StageElements,
+  layout: () => StageLayout | undefined,
+  redraw: () => void,
+) {
+  const { store, frames } = services;
+  const nodes = appendNode(surface, "div", "stage-nodes", { "aria-hidden": "true" });
+  const words = appendNode(nodes, "span", "stage-label stage-draft-words strong medium", { hidden: "" });
+  let pull: Pull | undefined;
+
+  const showPull = (next: Pull | undefined) => {
+    pull = next;
+    redraw();
+    const [now, frame] = [layout(), frames.latest];
+    const held = next?.hand && now?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
+    surface.toggleAttribute("data-pulling", held !== undefined);
+    show(words, held !== undefined);
+    if (next === undefined || held === undefined || now === undefined || frame === undefined) return;
+    writeText(words, wayWords(frame, next));
+    // The words stand above the disc, where no finger covers them, and stay on the stage however long they are.
+    const away = now.sizes.reach + WORDS_AWAY;
+    writeBox(words, { x: held.x, y: held.y - away > WORDS_AWAY ? held.y - away : held.y + away });
+    writeStyle(words, "translate", `${-100 * within(0, held.x / now.size.width, 1)}% -50%`);
+  };
+
+  const behaviour = pullDrag({
+    surface,
+    container: plane,
+    layout,
+    onTake: (replicaId) => {
+      const state = store.getState();
+      const why = whyFixed(state) ?? (isAsking(state) ? whyHeld(state) : undefined);
+      if (why !== undefined) state.notify(why);
+      return why === undefined && frames.latest !== undefined ? givenDistance(frames.latest, replicaId) : undefined;
+    },
+    onPull: showPull,
+    onDrop: async (dropped) => {
+      showPull(dropped);
+      const isTaken = await giveCommand(services, {
+        kind: "distance",
+        replicaId: dropped.replicaId,
+        extra: dropped.distance,
+      });
+      if (!isTaken && pull === dropped) showPull(undefined);
+    },
+  });
+
+  /** The pull that a frame is drawn with. A replica that was let go keeps its new place until the run has the command. */
+  const pullIn = (frame: Frame): Pull | undefined => {
+    if (pull !== undefined && pull.hand === undefined && givenDistance(frame, pull.replicaId) === pull.distance) {
+      pull = undefined;
+    }
+    return pull;
+  };
+
+  const destroy = () => {
+    behaviour.destroy();
+    nodes.remove();
+  };
+
+  return { pullIn, destroy };
+}
