@@ -48,14 +48,14 @@ function hasWaited(t: ClusterTruth, where: string, now: string, was: string | un
   const saves = t.saved.filter(({ client }) => shops.some(({ id }) => id === client));
   const moved = state.commands.findLast(({ command }) => command.kind === "distance")?.at ?? 0;
   const changed = state.commands.at(-1)?.at ?? 0;
-  const took = (words: string) => (save: Saved) => duration(save.latency) === words;
+  const took = (words: string) => (save: Saved) => duration(save.latency) === words.replace(/\s/, " ");
   return (
     saves.filter(({ at, latency }) => at - latency >= moved).some(took(now)) &&
     (was === undefined || saves.filter(({ at }) => at <= changed).some(took(was)))
   );
 }
 
-const TIME = "([\\d.]+ m?s)";
+const TIME = "([\\d.]+\\sm?s)";
 
 export const FAR_CLAIMS: readonly Claim[] = [
   [

@@ -38,7 +38,9 @@ function timeWords(scene: StoryScene, shops: readonly ClientSummary[]): string |
     shops.map(({ clientId }) => clientId),
   );
   if (now === undefined) return undefined;
-  return before === undefined ? duration(now) : `${duration(now)}, was ${duration(before)}`;
+  // A number stays on one line with its unit.
+  const [is, was] = [now, before].map((time) => time && duration(time).replace(" ", "\u00a0"));
+  return was === undefined ? `${is}` : `${is}, was ${was}`;
 }
 
 /** The time of a save at the shops that stayed, and at those beside `about`. */

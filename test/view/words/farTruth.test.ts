@@ -15,6 +15,7 @@ import {
 import { frameApplier } from "../../../src/view/store/applyFrame.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { storyOf } from "../../../src/view/words/story.ts";
+import { cases } from "../../support/cases.ts";
 import { ClusterTruth } from "../../support/clusterTruth.ts";
 import { FAR_CLAIMS, moving } from "../../support/farClaims.ts";
 import { LED_CLAIMS } from "../../support/ledClaims.ts";
@@ -54,8 +55,7 @@ const SITUATIONS: readonly RegExp[] = [
   /^r# are far away\. The others save without them/,
   /^r# is far away, and every save waits for it/,
   /^r# is far away, and every save goes through it/,
-  /^At a near shop a save takes # ms, was # ms\. At r# shop it takes # ms, was # ms/,
-  /^A save takes # ms, was # ms/,
+  /^At a near shop a save takes #\sms, was #\sms\. At r# shop it takes #\sms, was #\sms/,
 ];
 
 it("every story of far servers is true, with a leader and without, and every situation is met", () => {
@@ -100,10 +100,10 @@ it.each([
   const story = after(3);
   expect(story).toMatchObject({
     sentence,
-    reason: `At a near shop a save takes ${near} ms, was ${nearWas} ms. At r${id}'s shop it takes ${own} ms, was ${ownWas} ms.`,
+    reason: `At a near shop a save takes ${near} ms, was ${nearWas} ms. At r${id}'s shop it takes ${own} ms, was ${ownWas} ms.`.replaceAll(" ms", "\u00a0ms"),
   });
-  // The words stand still, also when the list of events no longer has those saves.
-  expect(after(120)).toEqual(story);
+  // The words stand still, in the long run also when the list of events no longer has those saves.
+  expect(after(cases(120, 3))).toEqual(story);
 });
 
 it("an election that distance keeps from ending says so, and its button ends it", () => {

@@ -75,7 +75,7 @@ export function linkFigure(parent: Element, labels: Element, from: Address, to: 
       tabindex: view.isFocusStop ? 0 : -1,
       "aria-label": `link ${one} to ${other}, ${far}${linkWords(state, one, other)}`,
     });
-    drawLines(at.path, style, view, parts);
+    drawLines(at, style, view, parts);
     const wrong = at.tellsFar === false && style !== "lossy" ? "" : linkLabel(state);
     // On a cut link, a number would be understood as messages that arrive.
     const isClosed = style === "walled" || style === "cutBoth";
@@ -107,14 +107,16 @@ function keyOf({ state, carries, perSecond, tellsRate, isSelected, isFocusStop, 
 
 type LineParts = Readonly<Record<"line" | "cutLine" | "bars" | "arrow", SVGPathElement>>;
 
-function drawLines(path: LinkPath, style: ReturnType<typeof linkStyle>, view: LinkView, parts: LineParts): void {
+function drawLines({ path, tellsFar }: LinkPlace, style: ReturnType<typeof linkStyle>, view: LinkView, parts: LineParts): void {
   const { line, cutLine, bars, arrow } = parts;
   const oneWay = style === "cutForth" || style === "cutBack";
   const isClosed = style === "walled" || style === "cutBoth";
   // The direction that still works is on its own side of the link, like the messages.
   const flowing = shifted(style === "cutForth" ? reversed(path) : path, oneWay ? LANE : 0);
   write(line, "d", pathData(flowing));
-  write(line, "stroke-dasharray", isClosed ? DOTS : linkDashes(view.state) || undefined);
+  // The link to a far replica is slow because it is long, and is drawn whole.
+  const dashes = style === "slow" && tellsFar !== undefined ? "" : linkDashes(view.state);
+  write(line, "stroke-dasharray", isClosed ? DOTS : dashes || undefined);
   writeStyle(line, "stroke-width", view.perSecond > 0 ? `${trafficWidth(view.perSecond).toFixed(1)}px` : "");
   show(cutLine, oneWay);
   show(arrow, oneWay);

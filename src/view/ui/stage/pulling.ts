@@ -24,10 +24,10 @@ function whyFixed({ store, config }: ViewState): string | undefined {
     : undefined;
 }
 
-/** The latency that a replica would have, in words. */
+/** The latency from a replica to the nearest other one after a pull, such as "53 ms". */
 function wayWords(frame: Frame, pull: Pull): string {
   const voters = votersAmong(frame.replicas).map(({ replicaId }) => replicaId);
-  return `${duration(wayToOthers(frame, pull, voters))} to the next server`;
+  return duration(wayToOthers(frame, pull, voters));
 }
 
 /** The menu entries that move a replica by one step. One that a file has sent away can always come nearer. */
@@ -38,8 +38,8 @@ export function distanceEntries(replicaId: ReplicaId, state: ViewState, frame: F
   const mayLeave = whyFixed(state) === undefined && voters.some((one) => one.replicaId === replicaId);
   const entry = (id: string, name: string, distance: Micros | undefined): MenuGroup => {
     if (distance === undefined) return [];
-    const note = wayWords(frame, { replicaId, distance });
-    return [{ ...ordering(id, name, { kind: "distance", replicaId, extra: distance }), note }];
+    const way = wayWords(frame, { replicaId, distance });
+    return [ordering(id, `${name}: ${way}`, { kind: "distance", replicaId, extra: distance })];
   };
   return [
     ...entry("further", "Further away", mayLeave ? DISTANCES.find((one) => one > now) : undefined),
@@ -74,7 +74,7 @@ export function pulling(
     surface.toggleAttribute("data-pulling", held !== undefined);
     show(words, held !== undefined);
     if (next === undefined || held === undefined || now === undefined || frame === undefined) return;
-    writeText(words, wayWords(frame, next));
+    writeText(words, `${wayWords(frame, next)} to the next server`);
     // The words stand above the disc, where no finger covers them, and stay on the stage however long they are.
     const away = now.sizes.reach + WORDS_AWAY;
     writeBox(words, { x: held.x, y: held.y - away > WORDS_AWAY ? held.y - away : held.y + away });
