@@ -162,6 +162,27 @@ test("a line dragged across the links cuts them, and leaves no ring around the s
   await expect(figure).toHaveCSS("outline-style", "none");
 });
 
+test("a server is dragged away, the story says what saves take since, and Undo brings it back", async ({
+  still: page,
+}) => {
+  const server = replica(page, "r2");
+  const before = await server.boundingBox();
+  if (before === null) throw new Error("The server has no box.");
+  const [x, y] = [before.x + before.width / 2, before.y + before.height / 2];
+  await page.mouse.move(x, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 200, y + 100, { steps: 3 });
+  await expect(page.getByText("93 ms to the next server")).toBeVisible();
+  await page.mouse.up();
+  await expect(headline(page)).toHaveText("r2 is far away. The others save without it.");
+  await expect(page.getByRole("menu")).toHaveCount(0);
+  await standAt(page, 7);
+  await expect(page.getByText(/At r2's shop it takes 2\d\d\sms, was \d\d\sms/).first()).toBeVisible();
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(page.getByRole("button", { name: "link r1 to r2, healthy" })).toBeVisible();
+  await expect.poll(() => server.boundingBox()).toEqual(before);
+});
+
 test("a message on its way is dropped by keyboard, from the list of its link", { tag: "@long" }, async ({
   still: page,
 }) => {

@@ -170,6 +170,8 @@ const commands: readonly Command[] = [
   { kind: "clock", replicaId: r1, offset: millis(0), drift: 0 },
   { kind: "disk", replicaId: r1, syncTime: millis(20), lies: false },
   { kind: "disk", replicaId: r1, syncTime: millis(1_000), lies: true },
+  { kind: "distance", replicaId: r1, extra: millis(40) },
+  { kind: "distance", replicaId: r1, extra: millis(0) },
   { kind: "corrupt", replicaId: r1 },
   { kind: "promote", replicaId: r1 },
   { kind: "isolate", replicaId: r1 },

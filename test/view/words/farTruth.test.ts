@@ -100,7 +100,11 @@ it.each([
   const story = after(3);
   expect(story).toMatchObject({
     sentence,
-    reason: `At a near shop a save takes ${near} ms, was ${nearWas} ms. At r${id}'s shop it takes ${own} ms, was ${ownWas} ms.`.replaceAll(" ms", "\u00a0ms"),
+    reason:
+      `At a near shop a save takes ${near} ms, was ${nearWas} ms. At r${id}'s shop it takes ${own} ms, was ${ownWas} ms.`.replaceAll(
+        " ms",
+        "\u00a0ms",
+      ),
   });
   // The words stand still, in the long run also when the list of events no longer has those saves.
   expect(after(cases(120, 3))).toEqual(story);

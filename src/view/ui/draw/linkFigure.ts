@@ -107,7 +107,12 @@ function keyOf({ state, carries, perSecond, tellsRate, isSelected, isFocusStop, 
 
 type LineParts = Readonly<Record<"line" | "cutLine" | "bars" | "arrow", SVGPathElement>>;
 
-function drawLines({ path, tellsFar }: LinkPlace, style: ReturnType<typeof linkStyle>, view: LinkView, parts: LineParts): void {
+function drawLines(
+  { path, tellsFar }: LinkPlace,
+  style: ReturnType<typeof linkStyle>,
+  view: LinkView,
+  parts: LineParts,
+): void {
   const { line, cutLine, bars, arrow } = parts;
   const oneWay = style === "cutForth" || style === "cutBack";
   const isClosed = style === "walled" || style === "cutBoth";

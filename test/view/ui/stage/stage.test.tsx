@@ -306,27 +306,81 @@ describe("the keyboard", () => {
   });
 });
 
-describe("a partition", () => {
-  /** Draws a line in the stage's own coordinates; without layout they are the page's. */
-  function drawLine(from: readonly [number, number], to: readonly [number, number], end: () => void) {
-    const stage = screen.getByRole("group", { name: "Cluster of 3 servers" });
-    const send = (
-      kind: "mouseDown" | "mouseMove" | "mouseUp",
-      target: Element | Window,
-      [clientX, clientY]: readonly [number, number],
-    ) => {
-      const event = createEvent[kind](target, { clientX, clientY, button: 0 });
-      // happy-dom knows no view; in a browser every event of the mouse has one.
-      Object.defineProperty(event, "view", { value: window });
-      fireEvent(target, event);
-    };
-    send("mouseDown", stage, from);
-    send("mouseMove", window, [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2]);
-    send("mouseMove", window, to);
-    end();
-    send("mouseUp", window, to);
-  }
+/** Drags the mouse in the stage's own coordinates, with the press on `pressed`; without layout they are the page's. */
+function drawLine(from: readonly [number, number], to: readonly [number, number], end: () => void, pressed?: Element) {
+  const stage = screen.getByRole("group", { name: "Cluster of 3 servers" });
+  const send = (
+    kind: "mouseDown" | "mouseMove" | "mouseUp",
+    target: Element | Window,
+    [clientX, clientY]: readonly [number, number],
+  ) => {
+    const event = createEvent[kind](target, { clientX, clientY, button: 0 });
+    // happy-dom knows no view; in a browser every event of the mouse has one.
+    Object.defineProperty(event, "view", { value: window });
+    fireEvent(target, event);
+  };
+  send("mouseDown", pressed ?? stage, from);
+  send("mouseMove", window, [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2]);
+  send("mouseMove", window, to);
+  end();
+  send("mouseUp", window, to);
+}
 
+describe("a replica that is pulled", () => {
+  const away = { conditions: { ...HEALTHY, distance: millis(40) } };
+  const far = aFrame({
+    replicas: [aReplica(r1, { status: leading([r2, r3]) }), aReplica(r2, { status: away }), aReplica(r3)],
+  });
+  const placeOf = (name: RegExp) => [figure(name).style.left, figure(name).style.top].map(Number.parseFloat);
+
+  it("follows the pointer, says its latency, and is one command when it is let go", async () => {
+    const { session } = await renderStage({ frame: healthyTrio });
+    const [x = 0, y = 0] = placeOf(/^server r2/);
+    const held = () => {
+      expect(placeOf(/^server r2/)).toEqual([x + 85, y]);
+      expect(screen.getByText("53 ms to the next server")).toBeVisible();
+      expect(figure(/^link r1 to r2, slow, 53 ms one way/)).toBeInTheDocument();
+      expect(session.commands).toEqual([]);
+    };
+    drawLine([x, y], [x + 85, y], held, figure(/^server r2/));
+    await waitFor(() => expect(session.commands).toEqual([{ kind: "distance", replicaId: r2, extra: millis(40) }]));
+  });
+
+  it("goes back with Escape, and when it is let go where it was", async () => {
+    const { session } = await renderStage({ frame: healthyTrio });
+    const [x = 0, y = 0] = placeOf(/^server r2/);
+    drawLine([x, y], [x + 200, y], () => fireEvent.keyDown(window, { key: "Escape" }), figure(/^server r2/));
+    drawLine([x, y], [x + 14, y], () => {}, figure(/^server r2/));
+    expect([placeOf(/^server r2/), session.commands]).toEqual([[x, y], []]);
+  });
+
+  it("stands where the frame has it, and its menu moves it by one step", async () => {
+    const { session, user, services } = await renderStage({ frame: far });
+    const there = placeOf(/^server r2/);
+    for (const name of ["Further away: 93 ms", "Nearer: 33 ms"]) {
+      act(() => figure(/^server r2/).focus());
+      await user.keyboard("{Enter}");
+      await user.click(await screen.findByRole("menuitem", { name }));
+      await waitFor(() => expect(screen.queryByRole("menu")).not.toBeInTheDocument());
+    }
+    expect(session.commands).toMatchObject([{ extra: millis(80) }, { extra: millis(20) }]);
+    act(() => services.frames.publish(healthyTrio));
+    expect(placeOf(/^server r2/)).not.toEqual(there);
+  });
+
+  it("stays in its region, and the page says why", async () => {
+    const { config } = healthyTrio;
+    const regions = [{ name: "Ireland", replicas: [r1, r2, r3] }];
+    const frame = { ...healthyTrio, config: { ...config, cluster: { ...config.cluster, regions } } };
+    const { session, services } = await renderStage({ frame });
+    const [x = 0, y = 0] = placeOf(/^server r2/);
+    drawLine([x, y], [x + 200, y], () => expect(placeOf(/^server r2/)).toEqual([x, y]), figure(/^server r2/));
+    expect(session.commands).toEqual([]);
+    expect(JSON.stringify(services.store.getState().notice)).toContain("These servers stand in regions.");
+  });
+});
+
+describe("a partition", () => {
   it("is ordered by a line across the links: everybody on either side of it, clients too", async () => {
     const { session } = await renderStage({ frame: { ...healthyTrio, clients: [] } });
     drawLine([60, 330], [1080, 330], () => {
