@@ -83,6 +83,8 @@ export interface Arranged {
    * keep no air to links, and the line of a client may cross one. Some cuts then have short walls.
    */
   readonly spacing: "airy" | "tight" | "cramped";
+  /** True when some replicas are far away. The middle of the stage is then not that of the ring. */
+  readonly isUneven?: boolean;
   /** The replicas of each distant region. A client is nearer to its own region than to any other. */
   readonly regions: readonly (readonly ReplicaId[])[];
 }
@@ -205,7 +207,7 @@ export function shopPlace(clientId: ClientId, owner: Stand, standing: Arranged):
   const centre = centreOf(field);
   const out = outwardsOf(owner, field);
   // A replica in the middle has its card on the right, and so its client on the left.
-  const sides = Math.abs(owner.x - centre.x) <= 2 ? [-1, 1] : [out];
+  const sides = Math.abs(owner.x - centre.x) <= 2 ? [-1, 1] : standing.isUneven ? [out, -out] : [out];
   const down = owner.y > centre.y ? 1 : -1;
   const card = sizes.shows === "nothing" ? undefined : standing.cards.find((one) => one.owner === owner);
   let underCard: ShopPlace | undefined;

@@ -81,7 +81,7 @@ function placedBy(
   for (const { stands, mapScale } of figures) {
     const links = linesBetween(stands);
     const bare = { field, sizes, stands, links, cards: [], shops: [], spacing, regions, shape, seating, mapScale };
-    const carded = withCards(bare, () => sizes.card);
+    const carded = withCards({ ...bare, isUneven: ringIn !== undefined }, () => sizes.card);
     if (carded === undefined) continue;
     if (seating === "columns" || seating === "none") return carded;
     // On a map, cards may stand in the only way that is left for a client. Then the clients choose first.

@@ -355,7 +355,7 @@ describe("a replica that is pulled", () => {
   });
 
   it("stands where the frame has it, and its menu moves it by one step", async () => {
-    const { session, user, services } = await renderStage({ frame: far });
+    const { session, user, services } = await renderApp({ frame: far });
     const there = placeOf(/^server r2/);
     for (const name of ["Further away: 93 ms", "Nearer: 33 ms"]) {
       act(() => figure(/^server r2/).focus());
