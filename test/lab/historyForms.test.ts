@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type HistoryFile, readHistory } from "../../src/lab/histories/historyFile.ts";
 import { unansweredLine, verdictLine } from "../../src/lab/histories/words.ts";
 import { checkHistory } from "../../src/model/verdict/wingGongLowe.ts";
-import { cases } from "../support/cases.ts";
+import { cases, everyCase } from "../support/cases.ts";
 
 function historyIn(text: string, initial?: string): HistoryFile {
   const read = readHistory(text, initial);
@@ -101,6 +101,10 @@ describe("a history in Jepsen's words", () => {
       "1 :ok :read [7 1]",
     ];
     expect(check(lines.join("\n"))).toMatch(/^Linearizable/);
+  });
+
+  it.runIf(everyCase)("is refused where it has more lines than fit into memory", () => {
+    expect(check("0 :invoke :read nil\n".repeat(1_000_001))).toMatch(/^line 1000001: is one too many: /);
   });
 
   it.each([

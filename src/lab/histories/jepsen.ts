@@ -108,16 +108,17 @@ function isKeyed(operations: readonly Operation[]): boolean {
 }
 
 /** An operation with the name of its register, and with a value that no longer has that name in it. */
-type Placed = Operation & { readonly id: string };
+type Placed = Omit<Operation, "key"> & { readonly id: string };
 
 /** Returns a function that finds the register of each operation, when it is called for them in their order. */
 function placer(operations: readonly Operation[], { spell }: Notation): (operation: Operation) => Placed {
   const inPairs = isKeyed(operations);
   const keys = new Set(operations.flatMap(({ type, key }) => (type === "invoke" ? (key ?? []) : [])));
-  if (!inPairs && keys.size < 2) return (operation) => ({ ...operation, id: "the register" });
+  if (!inPairs && keys.size < 2)
+    return ({ process, type, f, value, line }) => ({ process, type, f, value, line, id: "the register" });
   const asked = new Map<string, string>();
   return (operation) => {
-    const { process, type, value, line } = operation;
+    const { process, type, f, value, line } = operation;
     const pair = inPairs ? pairIn(value) : undefined;
     const own = inPairs ? pair && ednText(pair[0]) : operation.key;
     // An end need not name the register again, and a failure may have its reason in place of the pair.
@@ -128,7 +129,7 @@ function placer(operations: readonly Operation[], { spell }: Notation): (operati
       throw new WrongLine(line, `${what}, as in the other lines`);
     }
     asked.set(process, key);
-    return { ...operation, id: `register ${key}`, value: pair === undefined ? value : pair[1] };
+    return { process, type, f, value: pair === undefined ? value : pair[1], line, id: `register ${key}` };
   };
 }
 

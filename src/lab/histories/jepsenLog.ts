@@ -8,6 +8,9 @@ import { linesOf, WrongLine } from "./lines.ts";
 
 const KEYS = [":process", ":type", ":f", ":value"];
 
+/** These lines are so short that a file of the largest size would have more than fit into memory. */
+const MOST_LINES = 1_000_000;
+
 /** These match all that stands before the number of a client. */
 const IN_LOG = /\bjepsen\.[\w.-]{1,60}:?[ \t]+(?:-[ \t]+)?(?=\d+[ \t]+:)/;
 const IN_TABLE = /^[ \t]*(?=\d+[ \t]+(?::|invoke|ok|fail|info))/im;
@@ -29,8 +32,14 @@ function mapOf(text: string, line: number): Edn {
 /** The operations of clients, one after the other. Throws a {@link WrongLine}. */
 export function* readLog(text: string): Generator<Edn, void> {
   const before = IN_LOG.test(text) ? IN_LOG : IN_TABLE;
+  const rows: { readonly text: string; readonly line: number }[] = [];
   for (const { content, line } of linesOf(text)) {
     const found = before.exec(content);
-    if (found !== null) yield mapOf(content.slice(found.index + found[0].length), line);
+    if (found === null) continue;
+    if (rows.push({ text: content.slice(found.index + found[0].length), line }) > MOST_LINES) {
+      const advice = "check a part of the registers, or less time";
+      throw new WrongLine(line, `is one too many: at most ${MOST_LINES} lines may have operations; ${advice}`);
+    }
   }
+  for (const row of rows) yield mapOf(row.text, row.line);
 }
