@@ -8,7 +8,7 @@ import { ZERO } from "./base/units.ts";
 import { openComparison } from "./host/compareLine.ts";
 import { defaultInputs, OPENING } from "./host/firstRun.ts";
 import { openSession } from "./host/openSession.ts";
-import { measureElsewhere, planElsewhere, turnsElsewhere } from "./host/planLine.ts";
+import { judgeElsewhere, measureElsewhere, planElsewhere, turnsElsewhere } from "./host/planLine.ts";
 import { readElsewhere } from "./host/readerLine.ts";
 import { keepReserve } from "./host/runWorkers.ts";
 import type { ClusterSession } from "./model/protocol/session.ts";
@@ -32,6 +32,7 @@ const elsewhere = {
   planScenes: planElsewhere,
   measureStores: measureElsewhere,
   measureTurns: turnsElsewhere,
+  judgePuzzle: judgeElsewhere,
   readElsewhere,
 };
 

@@ -60,6 +60,7 @@ const rooms: Readonly<Record<string, readonly string[]>> = {
   share: ["draw", "load", "course", "present"],
   spacetime: ["draw", "share"],
   editor: ["load", "course", "share"],
+  puzzle: ["course", "present", "share"],
   dialogs: [
     "load",
     "regions",
@@ -71,8 +72,9 @@ const rooms: Readonly<Record<string, readonly string[]>> = {
     "shards",
     "share",
     "editor",
+    "puzzle",
   ],
-  embed: ["notices", "course", "map", "stage", "shards", "storeMap", "dialogs"],
+  embed: ["notices", "course", "map", "stage", "shards", "storeMap", "puzzle", "dialogs"],
 };
 
 /** The files at the top of view/ui that put the page together. All others there are the ground. */
@@ -126,6 +128,11 @@ const layers: readonly Layer[] = [
     packages: [],
   },
   { path: "model/history", layers: ["base", protocol, "model/cluster", "model/watch", "model/shards"], packages: [] },
+  {
+    path: "model/report",
+    layers: ["base", protocol, "model/cluster", "model/watch", "model/shards", "model/history"],
+    packages: [],
+  },
 
   {
     path: "data",

@@ -8,15 +8,15 @@ import { isBuilt } from "../src/build/unlessBuilt.ts";
 it("the page is built anew after a change to any of its sources, and not before", () => {
   const root = mkdtempSync(join(tmpdir(), "replicascope-built-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  const paths = ["src/view", "public", "dist/node"].map((folder) => join(root, folder));
+  const paths = ["src/view", "public", "dist/node/lab"].map((folder) => join(root, folder));
   for (const path of paths) mkdirSync(path, { recursive: true });
   const files = ["src/view/a.ts", "public/b.js", "index.html", "vite.config.ts", "package-lock.json"];
   const at = (name: string, second: number) => utimesSync(join(root, name), second, second);
   for (const name of files) writeFileSync(join(root, name), "");
   for (const name of [...files, "src/view", "src", "public"]) at(name, 1_000);
   expect(isBuilt(root)).toBe(false);
-  writeFileSync(join(root, "dist/node/scenarioFile.d.ts"), "");
-  at("dist/node/scenarioFile.d.ts", 2_000);
+  writeFileSync(join(root, "dist/node/lab/scenarioFile.d.ts"), "");
+  at("dist/node/lab/scenarioFile.d.ts", 2_000);
   expect(isBuilt(root)).toBe(true);
   // A file that was changed; a folder from which one was removed.
   for (const name of [...files, "src/view"]) {

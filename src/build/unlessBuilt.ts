@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 
 const MADE_FROM = ["src", "public", "index.html", "vite.config.ts", "package-lock.json"];
 
-const LAST_BUILT = "dist/node/scenarioFile.d.ts";
+const LAST_BUILT = "dist/node/lab/scenarioFile.d.ts";
 
 /** Latest change in `path` or below, in milliseconds since 1970. An added or removed file changes its folder. */
 function lastChange(path: string): number {

@@ -1,6 +1,8 @@
 /** The page's side of computing extra runs. Each request has a worker, until it is answered or given up. */
+
 import { copyOfTable } from "../data/loaded.ts";
 import { type DatasetName, isLoaded } from "../model/protocol/dataset.ts";
+import type { JudgePuzzle } from "../model/protocol/puzzle.ts";
 import type { GivenUp, PlanScenes } from "../model/protocol/scene.ts";
 import type { MeasureTurns } from "../model/protocol/turn.ts";
 import type { MeasureStores } from "../model/protocol/worth.ts";
@@ -47,6 +49,10 @@ export const turnsElsewhere: MeasureTurns = async (runs, gauging) => {
   if (dataset === undefined) return [];
   return await elsewhere(dataset, (line) => line.call((thread) => thread.turns(runs, gauging)), undefined);
 };
+
+/** Judges a run of a puzzle, in a worker. */
+export const judgeElsewhere: JudgePuzzle = (inputs, rules, givenUp) =>
+  elsewhere(inputs.config.workload.dataset, (line) => line.call((thread) => thread.judge(inputs, rules)), givenUp);
 
 /** Measures stores with different numbers of shards, one after the other, in a worker. */
 export const measureElsewhere: MeasureStores = (config, sizes, tell, givenUp) =>

@@ -1,9 +1,11 @@
 /** Finds a scenario by the path of its file or by its built-in name, and loads the file of vectors that it uses. */
+
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { chapterFile, chapterNames } from "../data/course/course.ts";
 import { readDataFile } from "../data/dataFile.ts";
 import { provideData } from "../data/loaded.ts";
+import { puzzleNamed, puzzleNames } from "../data/puzzles/puzzles.ts";
 import { builtInNames, builtInScenario } from "../data/scenarios/builtIns.ts";
 import { textOfFile } from "../data/scenarios/fileText.ts";
 import { nearestIs } from "../data/scenarios/nearestWord.ts";
@@ -26,7 +28,7 @@ loadWords();
 
 /** The checked content of the scenario `name` (a path or a built-in name), after its vectors were loaded. */
 export async function findScenarioFile(name: string): Promise<Typed<ScenarioFile>> {
-  const builtIn = builtInScenario(name) ?? chapterFile(name);
+  const builtIn = builtInScenario(name) ?? chapterFile(name) ?? puzzleNamed(name);
   const file = builtIn === undefined ? scenarioIn(name) : { ...checkScenario(builtIn), warnings: [] };
   if (!file.ok) return file;
   const whole = await withVectors(file.value, dirname(name));
@@ -53,7 +55,7 @@ function scenarioIn(path: string): Typed<ScenarioFile> {
     if (error instanceof Error && "code" in error && error.code !== "ENOENT") {
       return { ok: false, problem: `it cannot be read: ${error.message}` };
     }
-    const names = [...chapterNames, ...builtInNames];
+    const names = [...chapterNames, ...builtInNames, ...puzzleNames];
     const problem = "there is no such file, and no such built-in scenario; those are";
     return { ok: false, problem: `${problem} ${names.join(", ")}${nearestIs(path, names)}` };
   }

@@ -1,4 +1,5 @@
 /** Runs a scenario without the page, as fast as possible, and reports on it. */
+
 import { present } from "../base/assert.ts";
 import { nameOf } from "../base/ids.ts";
 import { after, type Micros, micros, toSeconds, ZERO } from "../base/units.ts";
@@ -7,25 +8,19 @@ import type { ScenarioRun } from "../data/scenarios/scenario.ts";
 import { HostedRun } from "../host/hostedRun.ts";
 import { HostedStore } from "../host/hostedStore.ts";
 import { PortHost, type PortSupply, type SuppliedPort, serveReplica } from "../host/portHost.ts";
-import type { LocalCluster, Run, RunPosition } from "../model/cluster/run.ts";
+import type { Run, RunPosition } from "../model/cluster/run.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import { newRun, replay } from "../model/history/replay.ts";
 import { isForOneShard } from "../model/protocol/commands.ts";
 import { MODEL_VERSION } from "../model/protocol/config.ts";
 import { shardName } from "../model/protocol/shards.ts";
+import { measureRun, REPORTED } from "../model/report/measuring.ts";
 import { StoreRun } from "../model/shards/storeRun.ts";
-import { Availability } from "../model/watch/availability.ts";
-import { RunLatencies } from "../model/watch/latencies.ts";
-import { monitorOf, type Readers } from "../model/watch/monitor.ts";
+import type { RunLatencies } from "../model/watch/latencies.ts";
+import { monitorOf } from "../model/watch/monitor.ts";
 import { type Observer, together } from "../model/watch/observers.ts";
-import { Outcomes } from "../model/watch/outcomes.ts";
-import { ReadQuality } from "../model/watch/readQuality.ts";
-import { RecallProbe } from "../model/watch/recall.ts";
-import { Exposure } from "./exposure.ts";
 import { ignoredWords } from "./ignored.ts";
 import type { Report } from "./promised.ts";
-import { reportOn } from "./report.ts";
-import { type MeasuredShard, reportOnStore, StoreCounts } from "./storeReport.ts";
 
 /** Makes replicas behind channels in this thread, so that messages are copied as they are for a worker. */
 class ChannelSupply implements PortSupply {
@@ -58,9 +53,6 @@ export interface Finished {
   readonly leftOut: readonly string[];
   readonly latencies: RunLatencies;
 }
-
-/** The parts of the run's monitor that a report needs: the verdicts, but nothing that only the page shows. */
-const REPORTED: Readers = { verdicts: true, customers: false, view: false };
 
 /** An instant before the first event. An observer that joins a run here also sees the events at virtual time 0. */
 const BEFORE_EVERYTHING = micros(-1);
@@ -97,79 +89,30 @@ function ignoring(state: ClusterState, { config }: ScenarioRun, sentences: strin
   };
 }
 
-interface Measured extends Finished, Omit<MeasuredShard, "exposure"> {}
-
-function measure(scenario: ScenarioRun, run: LocalCluster, others: readonly Observer[]): () => Measured {
-  const { state } = run;
-  monitorOf(state).endWaiting();
-  const latencies = new RunLatencies();
-  const readQuality = new ReadQuality(state);
-  const recall = new RecallProbe(state);
-  const outcomes = new Outcomes();
-  const availability = new Availability(run);
-  const measuring = [latencies, readQuality, recall, outcomes, availability].map(({ observer }) => observer);
-  const leftOut: string[] = [];
-  const missed = [leavingOut(state, leftOut), ignoring(state, scenario, leftOut)];
-  state.observer = together([...measuring, ...missed, ...others]);
-  const start = performance.now();
-  return () => {
-    const wallSeconds = (performance.now() - start) / 1_000;
-    const measured = { title: scenario.title, wallSeconds, latencies, readQuality, recall, outcomes, availability };
-    return { ...measured, state, report: reportOn(state, measured), leftOut };
-  };
-}
-
-function measureStore(
-  scenario: ScenarioRun,
-  { store, clusters }: StoreRun,
-  others: readonly Observer[],
-): () => Finished {
-  const finish = clusters.map((cluster, shard) => {
-    const own = others.flatMap((other) => other.ofShard?.(shard) ?? []);
-    const exposure = new Exposure(cluster.state);
-    const title = `${scenario.title}, shard ${shardName(shard)}`;
-    const end = measure({ ...scenario, title }, cluster, [exposure.observer, ...own]);
-    return () => ({ ...end(), exposure });
-  });
-  const latencies = new RunLatencies();
-  const counts = new StoreCounts(latencies);
-  store.onAnswer = (answer) => {
-    counts.note(answer);
-    for (const other of others) other.merged?.(answer);
-  };
-  store.onMove = (news) => {
-    counts.moves[news.what] += 1;
-    for (const other of others) other.moved?.(news);
-  };
-  store.onRebuild = (news) => {
-    counts.noteRebuild(news);
-    for (const other of others) other.rebuilt?.(news);
-  };
-  const ignored: string[] = [];
-  store.onIgnored = (command, problem) => {
-    ignored.push(ignoredWords({ at: store.state.now, command, problem }, store.state.config));
-  };
-  const start = performance.now();
-  return () => {
-    store.settle();
-    const wallSeconds = (performance.now() - start) / 1_000;
-    const shards = finish.map((end) => end());
-    const told = { title: scenario.title, wallSeconds };
-    return {
-      state: present(store.clusters[0], "a shard"),
-      latencies,
-      report: reportOnStore(store, shards, counts, latencies, told),
-      leftOut: [
-        ...ignored,
-        ...shards.flatMap(({ leftOut }, shard) => leftOut.map((line) => `shard ${shardName(shard)}: ${line}`)),
-      ],
-    };
-  };
-}
-
 /** Adds the observers that measure a run, and `others`. Returns a function that makes the report at the run's end. */
-function measureRun(scenario: ScenarioRun, run: Run, others: readonly Observer[]): () => Finished {
-  return run instanceof StoreRun ? measureStore(scenario, run, others) : measure(scenario, run, others);
+function measure(scenario: ScenarioRun, run: Run, others: readonly Observer[]): () => Finished {
+  const clusters = run.clusters.map(({ state }) => {
+    const lines: string[] = [];
+    const { fact } = together([leavingOut(state, lines), ignoring(state, scenario, lines)]);
+    return { state, lines, observer: { fact } };
+  });
+  const first = present(clusters[0], "a cluster");
+  const ofShard = (shard: number) => present(clusters[shard], "a shard").observer;
+  const isStore = run instanceof StoreRun;
+  const ignored: string[] = [];
+  if (isStore) {
+    const { store } = run;
+    store.onIgnored = (command, problem) => {
+      ignored.push(ignoredWords({ at: store.state.now, command, problem }, store.state.config));
+    };
+  }
+  const reportNow = measureRun(run, scenario.title, [isStore ? { ofShard } : first.observer, ...others]);
+  const start = performance.now();
+  return () => {
+    const inShards = clusters.flatMap(({ lines }, shard) => lines.map((line) => `shard ${shardName(shard)}: ${line}`));
+    const leftOut = isStore ? [...ignored, ...inShards] : first.lines;
+    return { ...reportNow((performance.now() - start) / 1_000), state: first.state, leftOut };
+  };
 }
 
 /** True if the run must process another event at the instant `until` to reach the given number of events. */
@@ -199,7 +142,7 @@ export function runScenario(
 ): Finished {
   const { config, commands, until, events = 0 } = scenario;
   const run = newRun({ config }, datasetByName(config.workload.dataset), REPORTED);
-  const finish = measureRun(scenario, run, others);
+  const finish = measure(scenario, run, others);
   const enough = hearing(scenario, run, listener);
   for (const timed of commands) {
     run.runUntil(timed.at, enough);
@@ -227,7 +170,7 @@ export async function runScenarioOverChannels(
       begun instanceof StoreRun
         ? new HostedStore(hosts, driving, inputs, begun)
         : new HostedRun(present(hosts[0], "a host"), driving, inputs, begun);
-    const finish = measureRun(scenario, begun, others);
+    const finish = measure(scenario, begun, others);
     await run.handOver();
     await run.advance(until, hearing(scenario, run, listener));
     while (goesOn(run, until, events)) await run.step();

@@ -1,7 +1,9 @@
 /** Reads the command line of `npm run sim`: the options, or one line about their problem. */
+
 import { parseArgs } from "node:util";
 import type { Micros } from "../base/units.ts";
 import { chapterNames } from "../data/course/course.ts";
+import { puzzleNames } from "../data/puzzles/puzzles.ts";
 import { builtInNames } from "../data/scenarios/builtIns.ts";
 import { durationOf, durationTextProblem } from "../data/scenarios/duration.ts";
 import { callOf, helpText, type Options, refusalIn } from "./help.ts";
@@ -59,9 +61,9 @@ const SEEDS_LIMIT = 10_000;
 
 export const SIM_HELP = helpText({
   usage: `${callOf("sim")} <scenario.json | built-in name> [options]`,
-  about: `Runs a scenario and prints a report, one JSON object. Built-in scenarios: ${builtInNames.join(", ")}. Chapters of the course: ${chapterNames.join(", ")}.`,
+  about: `Runs a scenario and prints a report, one JSON object. Built-in scenarios: ${builtInNames.join(", ")}. Chapters of the course: ${chapterNames.join(", ")}. Puzzles: ${puzzleNames.join(", ")}.`,
   groups: [{ heading: "Options", options: OPTIONS }],
-  more: "Exit code: 0 all promises hold, 1 some do not, 2 bad input, 3 the scenario requires more than the run keeps. Formats: docs/scenario-format.md.",
+  more: "Exit code: 0 all promises hold, 1 some do not, 2 bad input, 3 the scenario requires more than the run keeps, or misses its goal. Formats: docs/scenario-format.md.",
 });
 
 function failed(problem: string): OptionsResult {

@@ -1,10 +1,12 @@
 /** Runs a scenario with one seed or several for `sim`, and judges each run. */
+
 import { toSeconds } from "../base/units.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
 import type { Observer } from "../model/watch/observers.ts";
 import { runScenario, runScenarioOverChannels } from "./headless.ts";
 import type { SimOptions } from "./options.ts";
 import type { Report } from "./promised.ts";
+import { tryPuzzle } from "./puzzle.ts";
 import { type Judgement, judge } from "./report.ts";
 
 /** Milliseconds of real time before the line of progress appears, and between two updates. */
@@ -93,7 +95,7 @@ export async function trySeeds(
       progress.tell(() => `${which}${Math.floor(toSeconds(now))} of ${end} virtual seconds`),
     );
     reports.push(report);
-    const { exitCode, reasons } = judge(report, own.expect, own.require);
+    const { exitCode, reasons } = together([judge(report, own.expect, own.require), ...tryPuzzle(scenario)]);
     const named = (lines: readonly string[]) =>
       seeds === undefined ? lines : lines.map((line) => `seed ${report.seed}: ${line}`);
     judgements.push({ exitCode, reasons: named(reasons) });

@@ -1,4 +1,4 @@
-/** The step of `npm run build` that writes the package's type of scenarios, `dist/node/scenarioFile.d.ts`. */
+/** The step of `npm run build` that writes the package's type of scenarios, `dist/node/lab/scenarioFile.d.ts`. */
 import { scenarioSchema } from "../data/scenarios/schema.ts";
 import { typeText } from "./typeText.ts";
 

@@ -1,7 +1,8 @@
 // What a scenario requires of a run, and what a person sees who waits for it.
+import type { Unit } from "../../src/model/protocol/requirement.ts";
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { FIGURES, type Unit, unitOf } from "../../src/data/scenarios/figures.ts";
+import { FIGURES, unitOf } from "../../src/data/scenarios/figures.ts";
 import type { Scenario } from "../../src/data/scenarios/scenario.ts";
 import { runScenario } from "../../src/lab/headless.ts";
 import type { Report } from "../../src/lab/promised.ts";

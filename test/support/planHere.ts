@@ -1,10 +1,13 @@
 /** Works out in the calling thread what the page has other threads for. */
+
 import { datasetByName } from "../../src/data/dataset.ts";
 import { planScenes } from "../../src/model/history/scenePlan.ts";
 import { turnOutcome } from "../../src/model/history/turnOutcome.ts";
+import type { JudgePuzzle } from "../../src/model/protocol/puzzle.ts";
 import type { PlanScenes } from "../../src/model/protocol/scene.ts";
 import type { MeasureTurns } from "../../src/model/protocol/turn.ts";
 import type { MeasureStores } from "../../src/model/protocol/worth.ts";
+import { puzzleOutcome } from "../../src/model/report/puzzleOutcome.ts";
 import { storeWorth } from "../../src/model/shards/worth.ts";
 
 export const planHere: PlanScenes = async (inputs, scenes, until) =>
@@ -16,3 +19,6 @@ export const measureHere: MeasureStores = async (config, sizes, tell) => {
 
 export const turnsHere: MeasureTurns = async (runs, gauging) =>
   runs.map((inputs) => turnOutcome(inputs, datasetByName(inputs.config.workload.dataset), gauging));
+
+export const judgeHere: JudgePuzzle = async (inputs, rules) =>
+  puzzleOutcome(inputs, datasetByName(inputs.config.workload.dataset), rules);

@@ -40,7 +40,7 @@ import "../../src/view/ui/time/RunToMenu.tsx";
 import "../../src/view/ui/time/ValuesDialog.tsx";
 import { Stage } from "../../src/view/ui/stage/Stage.tsx";
 import { type FakeParts, FakeSession } from "./fakeSession.ts";
-import { measureHere, planHere, turnsHere } from "./planHere.ts";
+import { judgeHere, measureHere, planHere, turnsHere } from "./planHere.ts";
 import { readHere } from "./readHere.ts";
 
 /** The comparisons whose columns nobody has changed, by their order: most tests ask for the same one. */
@@ -83,6 +83,7 @@ export async function renderApp(parts: AppParts = {}) {
     planScenes: parts.planScenes ?? planHere,
     measureStores: parts.measureStores ?? measureHere,
     measureTurns: turnsHere,
+    judgePuzzle: judgeHere,
     readElsewhere: parts.readElsewhere ?? readHere,
   };
   const collector = new FrameCollector();

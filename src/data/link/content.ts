@@ -1,6 +1,7 @@
 import type { HashText } from "../../base/hash.ts";
 import type { Micros } from "../../base/units.ts";
 import type { WantedData } from "../../model/protocol/dataset.ts";
+import type { Puzzle } from "../../model/protocol/puzzle.ts";
 import type { Guess } from "../../model/protocol/scene.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { LessonPart } from "../scenarios/scenesFile.ts";
@@ -42,6 +43,8 @@ export interface RunContent {
   readonly branches: readonly KeptBranch[];
   /** The scenes and questions of a lesson. Absent for a plain run. */
   readonly chapter?: LessonPart | undefined;
+  /** The puzzle of the run, whose moves are the commands without a mark of the script. */
+  readonly puzzle?: Puzzle | undefined;
   /** The point at which the lesson was left. Absent: it starts from the beginning. */
   readonly scene?: KeptScene | undefined;
   /** The chapter of the course that the person left for this run, and the point where it continues. */

@@ -1,7 +1,9 @@
 /** The JSON document inside a link or an autosave: a scenario file and the state of the page. */
+
 import * as z from "zod/mini";
 import { micros } from "../../base/units.ts";
 import { MODEL_VERSION } from "../../model/protocol/config.ts";
+import type { Puzzle } from "../../model/protocol/puzzle.ts";
 import { BRANCH_BOUND, type RunInputs } from "../../model/protocol/session.ts";
 import { action } from "../scenarios/actionSchema.ts";
 import { actionsOf } from "../scenarios/actionsOf.ts";
@@ -9,6 +11,7 @@ import { flag, manyOf, numberWithin, oneOf, recordOf, wholeWithin, words } from 
 import { durationOf, durationText } from "../scenarios/duration.ts";
 import { eraOfModel } from "../scenarios/era.ts";
 import { firstProblem, problemText } from "../scenarios/problem.ts";
+import { moveCount, puzzleKeys, puzzleOf, puzzleShape } from "../scenarios/puzzleFile.ts";
 import { checkMeaning, type ScenarioResult } from "../scenarios/scenario.ts";
 import { configParts, inputsDigest, inputsOf, scenarioOf } from "../scenarios/scenarioOf.ts";
 import { lessonKeys, lessonPartOf } from "../scenarios/scenesFile.ts";
@@ -41,6 +44,16 @@ const keptScene = recordOf({
   guesses: manyOf(z.nullable(z.union([finite, manyOf(finite)]))),
 });
 
+/** A puzzle. The run beside it stands at the playhead, so the puzzle has its own instants. */
+const keptPuzzle = recordOf({
+  title: z.optional(words),
+  about: z.optional(words),
+  ...puzzleShape,
+  from: timeSpan.check,
+  until: timeSpan.check,
+  friend: z.optional(moveCount),
+});
+
 const document = recordOf({
   version: z.literal(DOCUMENT_VERSION),
   model: wholeWithin(1, 1_000_000),
@@ -58,6 +71,7 @@ const document = recordOf({
   branches: z.optional(manyOf(branch)),
   scene: z.optional(keptScene),
   within: z.optional(recordOf({ lesson: words, scene: keptScene })),
+  puzzle: z.optional(keptPuzzle),
 });
 
 type LinkDocument = z.infer<typeof document>;
@@ -99,10 +113,20 @@ function sceneOf({ guesses, ...scene }: NonNullable<LinkDocument["scene"]>): Kep
   return { ...scene, guesses: guesses.map((guess) => guess ?? undefined) };
 }
 
+function puzzleDocument(puzzle: Puzzle): z.infer<typeof keptPuzzle> {
+  const { from, until, friend } = puzzle;
+  return { ...puzzleKeys(puzzle), from: durationText(from), until: durationText(until), friend };
+}
+
+function puzzleIn({ puzzle: kept }: LinkDocument): Pick<RunContent, "puzzle"> {
+  const puzzle = kept && puzzleOf(kept, durationOf(kept.from), durationOf(kept.until));
+  return puzzle === undefined ? {} : { puzzle: { ...puzzle, friend: kept?.friend } };
+}
+
 /** The JSON text of the document for `content`, as a link or an autosave contains it. */
 export function documentText(content: RunContent): string {
   const { inputs, place, speed, playing, lesson, panel, picture, neighbours, branch: name, branches } = content;
-  const { reached, chapter, scene, within } = content;
+  const { reached, chapter, scene, within, puzzle } = content;
   const whole: LinkDocument = {
     version: DOCUMENT_VERSION,
     model: inputs.modelVersion,
@@ -123,6 +147,7 @@ export function documentText(content: RunContent): string {
     ...(branches.length === 0 ? {} : { branches: branches.map((kept) => branchDocument(kept, inputs)) }),
     ...(scene === undefined ? {} : { scene: sceneDocument(scene) }),
     ...(within === undefined ? {} : { within: { lesson: within.lesson, scene: sceneDocument(within.scene) } }),
+    ...(puzzle === undefined ? {} : { puzzle: puzzleDocument(puzzle) }),
   };
   return JSON.stringify(whole);
 }
@@ -193,6 +218,7 @@ function contentOf(found: LinkDocument): LinkResult {
       ...(chapter === undefined ? {} : { chapter }),
       ...(scene === undefined ? {} : { scene: sceneOf(scene) }),
       ...(within === undefined ? {} : { within: { lesson: within.lesson, scene: sceneOf(within.scene) } }),
+      ...puzzleIn(found),
     },
   };
 }

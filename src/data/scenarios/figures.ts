@@ -1,9 +1,7 @@
+import type { Unit } from "../../model/protocol/requirement.ts";
 import { shardName, shardNamed } from "../../model/protocol/shards.ts";
 import { VERDICT_NAMES } from "../../model/protocol/verdict.ts";
 import { nearestWord } from "./nearestWord.ts";
-
-/** Unit of a figure, which is a number in the report on a run. A share is a number from 0 to 1. */
-export type Unit = "ms" | "s" | "share" | "count";
 
 interface Units {
   readonly [key: string]: Unit | Units;
@@ -20,6 +18,7 @@ const ofCluster = {
   term: "count",
   leaderChanges: "count",
   unavailableSeconds: "s",
+  twoLeadersSeconds: "s",
   writes: {
     attempted: "count",
     acknowledged: "count",
@@ -57,6 +56,7 @@ const ofCluster = {
       vectors: "count",
       lagSeconds: "s",
       queueDepth: "count",
+      ownWritesFound: "count",
     },
   },
   members: { voters: "count", learners: "count", left: "count", openOrders: "count" },

@@ -1,4 +1,5 @@
 /** Checks whether the values of a scenario fit together: names exist, quorums are possible, groups do not overlap. */
+
 import { MAX_REPLICAS, replicaIds } from "../../base/ids.ts";
 import { LIMITS } from "../../model/protocol/limits.ts";
 import { partsOf } from "../../model/protocol/settings.ts";
@@ -12,6 +13,7 @@ import { isMessageKind, MESSAGE_KINDS, partKey } from "./names.ts";
 import { nearestName } from "./nearestWord.ts";
 import { highestReplica, setMembersProblem } from "./newcomers.ts";
 import { firstWrong, type Path, problemAt, type ScenarioProblem, VALUE } from "./problem.ts";
+import { puzzleProblem } from "./puzzleFile.ts";
 import { requirementsProblem } from "./requirements.ts";
 import { scenesProblem } from "./sceneMeaning.ts";
 import type { ScenarioFile } from "./schema.ts";
@@ -362,6 +364,8 @@ export function meaningProblem(file: ScenarioFile): Problem {
   });
   const actionProblem = (path: Path, action: ActionFile) =>
     shardProblem(file, path, action) ?? leftOutProblem(path, action) ?? verbProblem(castOf(action), path, action);
+  const store = file.shards && { shards: shardsOfFile(file.shards).count, machines: machinesIn(file, file.shards) };
+  const named = { replicas: ever.replicas, store };
   return (
     clusterProblem(file, cast) ??
     shardsProblem(file, cast.replicas) ??
@@ -370,11 +374,8 @@ export function meaningProblem(file: ScenarioFile): Problem {
       const path = ["actions", at];
       return timingProblem(path, action) ?? actionProblem(path, action);
     }) ??
-    requirementsProblem(file.require ?? [], {
-      replicas: ever.replicas,
-      store: file.shards && { shards: shardsOfFile(file.shards).count, machines: machinesIn(file, file.shards) },
-      expect: file.expect ?? [],
-    }) ??
+    requirementsProblem(file.require ?? [], { ...named, expect: file.expect ?? [] }) ??
+    puzzleProblem(file, named) ??
     scenesProblem((path, name) => memberProblem(ever, path, name), actionProblem, file)
   );
 }

@@ -1,10 +1,12 @@
 /** The key `require` of a scenario: verdicts and limits that count even if the cluster does not promise them. */
+
 import * as z from "zod/mini";
 import { toMillis, toSeconds } from "../../base/units.ts";
-import { VERDICT_NAMES, type VerdictName } from "../../model/protocol/verdict.ts";
+import type { Requirement, Unit } from "../../model/protocol/requirement.ts";
+import { VERDICT_NAMES } from "../../model/protocol/verdict.ts";
 import { manyOf, oneOf, recordOf } from "./checks.ts";
 import { durationOf, durationTextProblem } from "./duration.ts";
-import { figureIn, type Named, type Unit, unitOf } from "./figures.ts";
+import { figureIn, type Named, unitOf } from "./figures.ts";
 import { nearestWord } from "./nearestWord.ts";
 import { firstWrong, type Path, problemAt, type ScenarioProblem, VALUE } from "./problem.ts";
 
@@ -27,14 +29,9 @@ export const requirements = manyOf(
   z.union([oneOf(VERDICT_NAMES), z.record(z.string(), limit)], { error: ({ input }) => entryProblem(input) }),
 );
 
-type RequirementsFile = z.infer<typeof requirements>;
+export type RequirementsFile = z.infer<typeof requirements>;
 type LimitFile = z.infer<typeof limit>;
 type Bound = LimitFile["most"];
-
-export type Requirement =
-  | { readonly verdict: VerdictName }
-  /** Limits in the unit of the figure. `figure` is its path in the report. */
-  | { readonly figure: string; readonly unit: Unit; readonly most?: number; readonly least?: number };
 
 const EXAMPLES: Readonly<Record<Unit, string>> = {
   ms: 'must be a number of milliseconds, or a duration such as "100ms"',
@@ -68,9 +65,10 @@ function limitProblem(path: Path, figure: string, given: LimitFile, named: Named
 export function requirementsProblem(
   given: RequirementsFile,
   { expect, ...named }: Named & { readonly expect: readonly string[] },
+  key = "require",
 ): ScenarioProblem | undefined {
   return firstWrong(given, (one, at) => {
-    const path = ["require", at];
+    const path = [key, at];
     if (typeof one !== "string") {
       const limits = Object.entries(one);
       return firstWrong(limits, ([figure, limit]) => limitProblem([...path, figure], figure, limit, named));
@@ -100,4 +98,9 @@ export function requirementsOf(given: RequirementsFile): readonly Requirement[] 
       return unit === undefined ? [] : [{ figure, unit, ...limitOf(unit, limits) }];
     });
   });
+}
+
+/** Requirements as a file lists them. */
+export function requirementsFile(all: readonly Requirement[]): RequirementsFile {
+  return all.map((one) => ("verdict" in one ? one.verdict : { [one.figure]: { most: one.most, least: one.least } }));
 }

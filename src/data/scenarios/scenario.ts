@@ -4,17 +4,20 @@ import { withAdjustedScript } from "../../model/history/script.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { WantedData } from "../../model/protocol/dataset.ts";
+import type { Puzzle } from "../../model/protocol/puzzle.ts";
+import type { Requirement } from "../../model/protocol/requirement.ts";
 import type { LessonFacts, Scene } from "../../model/protocol/scene.ts";
 import type { VerdictName } from "../../model/protocol/verdict.ts";
 import { buttonProblem } from "./buttons.ts";
 import { commandsOf } from "./commandsOf.ts";
 import { configOf } from "./configOf.ts";
 import { untilOf } from "./defaults.ts";
-import { durationOf } from "./duration.ts";
+import { durationOf, durationText } from "./duration.ts";
 import { type Era, eraOfFile, withFormerMeaning } from "./era.ts";
 import { meaningProblem } from "./meaning.ts";
 import { firstProblem, problemText } from "./problem.ts";
-import { type Requirement, requirementsOf } from "./requirements.ts";
+import { puzzleOf } from "./puzzleFile.ts";
+import { requirementsOf } from "./requirements.ts";
 import { lesson as lessonForm, scene } from "./sceneSchema.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile, scenario as schema } from "./schema.ts";
 import { wantedData, wantedWords } from "./wantedData.ts";
@@ -40,6 +43,8 @@ export interface Scenario extends ScenarioRun {
   readonly require: readonly Requirement[];
   readonly lesson: LessonFacts | undefined;
   readonly scenes: readonly Scene[];
+  /** Undefined for a scenario without a goal. The commands of the run include the solution. */
+  readonly puzzle: Puzzle | undefined;
   /** One sentence for each thing in the file that does not do what it seems to. */
   readonly warnings: readonly string[];
 }
@@ -126,7 +131,11 @@ export function compileScenario(file: ScenarioFile, choices: ScenarioChoices = {
   const scenes = (file.scenes ?? []).map(scene.read);
   const lesson = file.lesson && lessonForm.read(file.lesson);
   const require = requirementsOf(file.require ?? []);
+  const puzzle = puzzleOf(file, view.at, until);
+  if (puzzle !== undefined && until <= view.at) {
+    return failed(`until: must be later than view.at, where a puzzle waits for its moves: ${durationText(view.at)}`);
+  }
   const warnings = scenarioWarnings(file, { config, commands, until, goesOn });
   const run = { title, about, config, commands, expect, require, until, events, view };
-  return { ok: true, value: { ...run, lesson, scenes, warnings } };
+  return { ok: true, value: { ...run, lesson, scenes, puzzle, warnings } };
 }

@@ -1,4 +1,5 @@
 /** The window of a shop, which shows a customer's answers. While all panels are shown, the search panel replaces it. */
+
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
 import { isInMemory, loadedContent } from "../../data/loaded.ts";
@@ -6,6 +7,7 @@ import { isLoaded } from "../../model/protocol/dataset.ts";
 import { currentLeader } from "../store/clusterShape.ts";
 import { isTaught, playOf } from "../store/course.ts";
 import type { MapPlace } from "../store/interfaceState.ts";
+import { isPuzzled } from "../store/puzzle.ts";
 import { showsShards } from "../store/shownShard.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { storyOf } from "../words/story.ts";
@@ -14,7 +16,7 @@ import type { AppServices } from "./services.ts";
 
 /** True if the page has room for a shop's window. Beside the picture of all shards, a lesson takes that room. */
 export function hasWindows(state: ViewState): boolean {
-  const hasRoom = state.store === undefined || (showsShards(state) && !isTaught(state));
+  const hasRoom = state.store === undefined || (showsShards(state) && !isTaught(state) && !isPuzzled(state));
   return !state.showsAll && state.picture === "stage" && state.clients.length > 0 && hasRoom;
 }
 

@@ -1,4 +1,5 @@
 /** Opens other runs and branches, and returns to earlier ones. A run that is left is kept, with the instant shown. */
+
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { formatClock } from "../../base/instants.ts";
 import { later, type Micros } from "../../base/units.ts";
@@ -12,6 +13,7 @@ import { SLOW_RATE } from "../layout/timeSpeed.ts";
 import type { Branch } from "../store/branch.ts";
 import type { GivenCommand } from "../store/branches.ts";
 import type { Lesson, RunChange, SavedRun } from "../store/interfaceState.ts";
+import { isPuzzled } from "../store/puzzle.ts";
 import { configForNewRun } from "../store/roster.ts";
 import {
   anewSentence,
@@ -37,6 +39,9 @@ async function openAs({ session, store }: AppServices, run: SavedRun, begins: bo
     rate: run.rate ?? now.playbackRate,
     playing: now.playing,
   };
+  // A puzzle waits for its player, exactly where it opens.
+  const waits = isPuzzled({ lesson: run.lesson });
+  if (waits) await session.pause();
   if (!(await session.open(run.inputs, run.at))) return false;
   // Notices about the former run are no longer valid.
   store.setState({
@@ -48,6 +53,7 @@ async function openAs({ session, store }: AppServices, run: SavedRun, begins: bo
   });
   const starts = begins && run.lesson !== undefined;
   await session.setPlaybackRate(starts ? run.lesson.speed : rate);
+  if (waits) return true;
   // A run that has failed, or that shows an earlier instant again, is paused, but the person did not pause it.
   await (starts || playing || failure !== undefined || lookBack?.wasPlaying ? session.play() : session.pause());
   return true;
@@ -74,6 +80,7 @@ async function openRetelling(services: AppServices, retell: Retell): Promise<voi
   if (retelling === undefined) return;
   const { lesson, currentBranch, noteCommandGiven, notify } = store.getState();
   if (typeof retelling === "string") return notify(retelling);
+  if (isPuzzled({ lesson })) return notify("That makes another run, so it is no move in this puzzle.");
   const { inputs, at = now, says, afterwards, ...change } = retelling;
   const seen = frames.latest?.travelled.end ?? now;
   if (!(await openAs(services, { inputs, at, lesson }, false))) return;
@@ -156,7 +163,12 @@ async function storyWith({ session, store }: AppServices, replicaCount: number):
   const inputs = resizedStory(story, replicaCount);
   const { lesson } = store.getState();
   const at = lesson?.at ?? OPENING_INSTANT;
-  return { sentence: anewSentence(replicaCount), inputs, at, lesson: lesson && { ...lesson, inputs } };
+  return {
+    sentence: anewSentence(replicaCount),
+    inputs,
+    at,
+    lesson: isPuzzled({ lesson }) ? undefined : lesson && { ...lesson, inputs },
+  };
 }
 
 /** Opens a new run in place of the open run, to which undo returns. `notice` is shown then. */
@@ -164,9 +176,9 @@ export async function startRun(services: AppServices, inputs: RunInputs, at: Mic
   await start(services, { inputs, at }, notice);
 }
 
-/** Opens a lesson or scenario in place of the open run, to which undo returns. */
-export async function startLesson(services: AppServices, lesson: Lesson): Promise<void> {
-  const { inputs, at } = lesson;
+/** Opens a lesson or scenario, at its beginning or at `place`, instead of the open run, to which undo returns. */
+export async function startLesson(services: AppServices, lesson: Lesson, place: SavedRun = lesson): Promise<void> {
+  const { inputs, at } = place;
   await start(services, { inputs, at, lesson }, `“${lesson.title}” runs. Your run is kept.`);
 }
 
@@ -212,7 +224,8 @@ async function start(services: AppServices, run: SavedRun, notice: string, opene
     if (!(await openAs(services, run, true))) return;
     // Undo restores the speed too, if the new run has its own.
     store.getState().rememberRun(run.watched === undefined ? left : { ...left, rate: left.watched?.rate });
-    store.getState().notify(notice, "undo");
+    // The panel of a puzzle says by itself where the run stands.
+    if (!isPuzzled(store.getState())) store.getState().notify(notice, "undo");
     opened?.();
   };
   await inPlace(services, async () => void (await attempt(services, begin)));

@@ -1,6 +1,8 @@
 /** The objects with which the page works: `main.tsx` makes them and passes them to the view. */
+
 import type { ReadElsewhere } from "../../data/reading.ts";
 import type { OpenComparison } from "../../model/protocol/comparison.ts";
+import type { JudgePuzzle } from "../../model/protocol/puzzle.ts";
 import type { PlanScenes } from "../../model/protocol/scene.ts";
 import type { ClusterSession } from "../../model/protocol/session.ts";
 import type { MeasureTurns } from "../../model/protocol/turn.ts";
@@ -17,6 +19,7 @@ export interface AppServices {
   readonly planScenes: PlanScenes;
   readonly measureStores: MeasureStores;
   readonly measureTurns: MeasureTurns;
+  readonly judgePuzzle: JudgePuzzle;
   /** Reads a person's file in another thread. */
   readonly readElsewhere: ReadElsewhere;
 }

@@ -1,4 +1,5 @@
 /** Sends a person's commands. Each can be undone, and a computed future that a command changes becomes a branch. */
+
 import { formatClock } from "../../base/instants.ts";
 import type { PersonalCommand } from "../../model/protocol/commands.ts";
 import type { CommandOutcome } from "../../model/protocol/session.ts";
@@ -6,6 +7,7 @@ import { type GivenCommand, leavesFuture } from "../store/branches.ts";
 import { commandName } from "../store/commandWords.ts";
 import { adaptedCommand, type PlacedCommand, remarkOn } from "../store/machineCommands.ts";
 import { nameOfGiven } from "../store/machineWords.ts";
+import { isPuzzled } from "../store/puzzle.ts";
 import { crowdProblem } from "../store/roster.ts";
 import type { AppServices } from "./services.ts";
 
@@ -37,7 +39,11 @@ export async function tryCommand(
   };
   const crowded = [command, ...more].map((one) => crowdProblem(frames.latest?.replicas ?? [], one)).find(Boolean);
   if (crowded !== undefined) return { taken: false, problem: { field: "replicaId", message: crowded } };
-  const { inputs: before } = await session.inputs();
+  const { inputs: before, at: now } = await session.inputs();
+  const puzzle = shown.lesson?.puzzle;
+  const moves = [command, ...more].map((one) => ({ at: now, ...placedOf(one) }));
+  const foul = puzzle && (await import("../../model/protocol/puzzleMoves.ts")).foulOfNext(before, moves, puzzle);
+  if (foul !== undefined) return { taken: false, problem: { field: "kind", message: foul } };
   const outcome = await give(command);
   if (!outcome.taken) return outcome;
   for (const next of more) {
@@ -64,6 +70,8 @@ export async function tryCommand(
 /** Shows a notice that another branch has started or, once for a run, that the script continues. `says` begins it. */
 function tell({ frames, store }: AppServices, given: GivenCommand, left: string, says: string | undefined): void {
   const { notify, scriptToldIn } = store.getState();
+  // The script of a puzzle cannot be ended, and the run after a move is no news.
+  if (isPuzzled(store.getState())) return;
   const goesOn = given.before.commands.some((timed) => timed.script === true && timed.at > given.at);
   if (leavesFuture(given)) {
     const story = goesOn ? " The story goes on in both." : "";

@@ -1,9 +1,11 @@
 /** Choices that a person has made on the page, such as selection, panel and theme. They do not belong to the run. */
+
 import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { LoadedData, WantedData } from "../../model/protocol/dataset.ts";
 import type { Item, ItemPayload } from "../../model/protocol/item.ts";
+import type { Puzzle } from "../../model/protocol/puzzle.ts";
 import type { SearchComparison } from "../../model/protocol/searchComparison.ts";
 import type { SearchPath } from "../../model/protocol/searchIndex.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
@@ -98,6 +100,8 @@ export interface Lesson {
   readonly speed: number;
   /** Scenes of a lesson with questions; absent for other scenarios. */
   readonly chapter?: Chapter | undefined;
+  /** The goal and the rules of a puzzle; absent for other scenarios. */
+  readonly puzzle?: Puzzle | undefined;
   /** The lesson that a person left to open this one, and the point where it continues. */
   readonly within?: { readonly lesson: Lesson; readonly left: CoursePlay } | undefined;
 }

@@ -1,6 +1,8 @@
 /** The whole page. It gives components the services, and arranges bar, stage, side panel and time panel. */
+
 import { CSPProvider } from "@base-ui/react/csp-provider";
 import { useEffect, useState } from "react";
+import { isPuzzled } from "../store/puzzle.ts";
 import { AppContext, type AppServices, useServices, useView } from "./appContext.ts";
 import "./app.css";
 import "./aroundStage.css";
@@ -42,6 +44,8 @@ import { CRAMPED, LARGE, PHONE } from "./windows.ts";
 const IndexingCard = part("The progress of the indexes", () => import("./notices/IndexingCard.tsx"));
 /** The texts of a lesson, and the fields for answers. */
 const CourseBand = part("The lesson", () => import("./course/CourseBand.tsx"));
+/** The task of a puzzle, its goal and its moves. */
+const PuzzlePanel = part("The puzzle", () => import("./puzzle/PuzzlePanel.tsx"));
 /** The presentation for a class. */
 const Presentation = part("The presentation", () => import("./present/Presentation.tsx"));
 /** The page as another site shows it in a frame. */
@@ -82,9 +86,9 @@ function OpenDialog() {
   return isOpen ? <Dialogs onClose={close} /> : null;
 }
 
-/** True when the text beside the stage belongs to a lesson, which may still be opening. */
+/** True when the text beside the stage belongs to a puzzle, or to a lesson, which may still be opening. */
 function hasLessonText(state: ViewState): boolean {
-  return isTaught(state) || state.opensLesson?.chapter !== undefined;
+  return isTaught(state) || isPuzzled(state) || state.opensLesson?.chapter !== undefined;
 }
 
 /** Messages and progress beside the stage, of which only one is visible at a time. */
@@ -163,7 +167,7 @@ function useKindOfWords(): "class" | "lesson" | "none" | "small" | "large" {
   const isLarge = useMedia(LARGE);
   return useView((state) => {
     const { presents, picture, showsAll, sheetOpen } = state;
-    if (presents) return "class";
+    if (presents && !isPuzzled(state)) return "class";
     if (hasLessonText(state)) return "lesson";
     if (isWholePicture(picture) || (picture !== "stage" && !isLarge)) return "none";
     if (isShopWindowOpen(state)) return "large";
@@ -205,7 +209,9 @@ function Page({ services }: { readonly services: AppServices }) {
   const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
   const isWatched = useView(isShopWindowOpen);
   const hasWindow = useView((state) => isShopWindowOpen(state) && state.store === undefined);
-  const isPresented = useView(({ presents }) => presents);
+  const isPuzzle = useView(isPuzzled);
+  // A puzzle is presented with its own panel, and with the keys of the page.
+  const isPresented = useView(({ presents }) => presents) && !isPuzzle;
   const isOfShards = useView(showsShards);
   useRootMark("computing", useView(isComputed) ? "" : undefined);
   useEffect(() => {
@@ -245,9 +251,7 @@ function Page({ services }: { readonly services: AppServices }) {
           <StageCards />
           {hasWindow ? <CustomerWindow /> : null}
           {words === "lesson" ? (
-            <div className="app-words">
-              <CourseBand canPresent={!isPhone} />
-            </div>
+            <div className="app-words">{isPuzzle ? <PuzzlePanel /> : <CourseBand canPresent={!isPhone} />}</div>
           ) : null}
         </main>
         {isPresented ? <Presentation /> : null}

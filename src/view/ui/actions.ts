@@ -1,4 +1,5 @@
 /** All actions of the page, for menus, keyboard shortcuts, the list of shortcuts and tests. */
+
 import { nameOf, replicaIds } from "../../base/ids.ts";
 import { killOf, type PersonalCommand } from "../../model/protocol/commands.ts";
 import { type ClusterKind, MAX_INTERFACE_REPLICAS } from "../../model/protocol/config.ts";
@@ -10,6 +11,7 @@ import { backToNow, goToTurnAfter, goToTurnBefore, stepBack } from "../page/trav
 import { replicaToKill } from "../store/clusterShape.ts";
 import { isWholePicture, type OpenDialog } from "../store/interfaceState.ts";
 import { kindOfRun } from "../store/kindOfRun.ts";
+import { isPuzzled } from "../store/puzzle.ts";
 import { showsShards } from "../store/shownShard.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { machinesOf, machineToKill } from "../store/wholeStore.ts";
@@ -133,7 +135,8 @@ async function giveToClass(services: AppServices, command: PersonalCommand): Pro
   const { presents, leaveNotice } = services.store.getState();
   if (presents) leaveNotice();
   const isTaken = await giveCommand(services, command);
-  if (isTaken && presents && !stateNow(services).playing) await services.session.play();
+  if (isTaken && presents && !isPuzzled(stateNow(services)) && !stateNow(services).playing)
+    await services.session.play();
 }
 
 const faultActions: readonly Ungrouped[] = [
@@ -195,7 +198,7 @@ const runActions: readonly Ungrouped[] = [
     id: "endScript",
     name: "Go on without the story",
     key: undefined,
-    isAllowed: (state) => hasRun(state) && state.travelled.scriptEnd !== undefined,
+    isAllowed: (state) => hasRun(state) && state.travelled.scriptEnd !== undefined && !isPuzzled(state),
     perform: endScript,
   },
   {

@@ -6,7 +6,7 @@
 import { createRoot } from "react-dom/client";
 import { present } from "../../../src/base/assert.ts";
 import { openComparison } from "../../../src/host/compareLine.ts";
-import { measureElsewhere, planElsewhere, turnsElsewhere } from "../../../src/host/planLine.ts";
+import { judgeElsewhere, measureElsewhere, planElsewhere, turnsElsewhere } from "../../../src/host/planLine.ts";
 import { readElsewhere } from "../../../src/host/readerLine.ts";
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
@@ -32,6 +32,7 @@ const services = {
   planScenes: planElsewhere,
   measureStores: measureElsewhere,
   measureTurns: turnsElsewhere,
+  judgePuzzle: judgeElsewhere,
   readElsewhere,
 };
 services.store.getState().setTheme(query.get("theme") === "dark" ? "dark" : "light");

@@ -8,7 +8,7 @@ import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import type { AppServices } from "../../../src/view/ui/appContext.ts";
 import { InlineHost } from "../../support/inlineHost.ts";
-import { measureHere, planHere, turnsHere } from "../../support/planHere.ts";
+import { judgeHere, measureHere, planHere, turnsHere } from "../../support/planHere.ts";
 
 async function aPage() {
   const session = new HostedSession({ host: new InlineHost(), datasetByName });
@@ -31,6 +31,7 @@ async function aPage() {
     planScenes: planHere,
     measureStores: measureHere,
     measureTurns: turnsHere,
+    judgePuzzle: judgeHere,
     readElsewhere,
   };
   const pictures = async (until: Promise<unknown>) => {

@@ -20,12 +20,13 @@ function leftAt({ at, step, guesses }: KeptScene): CourseLeft {
   return { at, step: step === "stop" ? "coming" : step === "free" ? "over" : step, guesses };
 }
 
-/** The saved run `content` with the progress in the open lesson, or in the lesson that a free run interrupts. */
+/** The saved run `content` with its puzzle, or the progress in the open lesson or in the lesson that a free run interrupts. */
 export function withPlace(content: RunContent, state: ViewState): RunContent {
   const { lesson } = state;
   const play = playOf(state);
   const within = lesson?.within;
   if (lesson === undefined) return content;
+  if (lesson.puzzle !== undefined) return { ...content, puzzle: lesson.puzzle };
   if (play === undefined) {
     if (within === undefined || lesson.chapter !== undefined) return content;
     const chapter = { ...within.left.chapter, title: lesson.title };

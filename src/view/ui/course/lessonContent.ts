@@ -4,8 +4,8 @@ import { asScript, withoutMarks } from "../../../data/scenarios/script.ts";
 import type { Chapter } from "../../store/course.ts";
 import type { Lesson } from "../../store/interfaceState.ts";
 
-/** A lesson as the content of a link or of a stored lecture. */
-export function contentOfLesson({ title, inputs, at, speed }: Lesson, chapter: Chapter): RunContent {
+/** The run of a lesson or puzzle at its beginning, as the content of a link. */
+export function contentAtStart({ inputs, at, speed }: Lesson): RunContent {
   return {
     inputs: withoutMarks(inputs),
     place: { at, events: undefined, hash: undefined },
@@ -16,8 +16,12 @@ export function contentOfLesson({ title, inputs, at, speed }: Lesson, chapter: C
     picture: undefined,
     branch: undefined,
     branches: [],
-    chapter: { ...chapter, title },
   };
+}
+
+/** A lesson as the content of a link or of a stored lecture. */
+export function contentOfLesson(lesson: Lesson, chapter: Chapter): RunContent {
+  return { ...contentAtStart(lesson), chapter: { ...chapter, title: lesson.title } };
 }
 
 /** The lesson in the content of a link or of a stored lecture; undefined if that is a run without questions. */

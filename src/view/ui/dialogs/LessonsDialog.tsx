@@ -10,6 +10,7 @@ import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { ChapterList } from "../course/ChapterList.tsx";
 import OwnLessons from "../editor/OwnLessons.tsx";
 import { lessonOf } from "../lessons.ts";
+import { PuzzleList } from "../puzzle/PuzzleList.tsx";
 import { useMedia } from "../useMedia.ts";
 import { PHONE } from "../windows.ts";
 import { StudySheet } from "./StudySheet.tsx";
@@ -99,6 +100,8 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
       focus={next}
       onClose={onClose}
     >
+      <PuzzleList onClose={onClose} />
+      <h3 className="large">The course</h3>
       <ChapterList next={next} onClose={onClose} />
       <div>
         <button type="button" className="button" onClick={() => window.print()}>

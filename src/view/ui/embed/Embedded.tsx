@@ -1,7 +1,9 @@
 /** The page in a frame of another site: the stage, a sentence or lesson beside it, and a link to the whole page. */
+
 import { ExternalLink, Pause, Play } from "lucide-react";
 import { useEffect, useState } from "react";
 import { playOf, sceneOf } from "../../store/course.ts";
+import { isPuzzled } from "../../store/puzzle.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { isComputed } from "../../words/story.ts";
@@ -18,6 +20,7 @@ import { Headline } from "../notices/Headline.tsx";
 import { LiveRegion } from "../notices/LiveRegion.tsx";
 import { NoticeCard } from "../notices/NoticeCard.tsx";
 import { performAction } from "../performAction.ts";
+import PuzzlePanel from "../puzzle/PuzzlePanel.tsx";
 import { useRootMark } from "../rootMark.ts";
 import { Stage } from "../stage/Stage.tsx";
 import { useTheme } from "../theme.ts";
@@ -66,10 +69,17 @@ function PlayButton() {
   );
 }
 
+/** The lesson, or else the story of the run. */
+function Words({ isTaught, isStore }: { readonly isTaught: boolean; readonly isStore: boolean }) {
+  if (isTaught) return <CourseBand canPresent={false} isFramed />;
+  return isStore ? <ShardHeadline /> : <Headline />;
+}
+
 /** The content of the frame: the stage with its text, or a lesson. */
 export default function Embedded() {
   const services = useServices();
   const isTaught = useView((state) => playOf(state) !== undefined || state.opensLesson?.chapter !== undefined);
+  const isPuzzle = useView(isPuzzled);
   const isMap = useView(({ picture }) => picture === "map");
   const isStore = useView(({ store }) => store !== undefined);
   const isOfShards = useView(showsShards);
@@ -90,12 +100,12 @@ export default function Embedded() {
         <FailureBanner />
       </main>
       <section className="embed-side column low" aria-label="What happens">
-        {isTaught ? <CourseBand canPresent={false} isFramed /> : isStore ? <ShardHeadline /> : <Headline />}
+        {isPuzzle ? <PuzzlePanel isFramed /> : <Words isTaught={isTaught} isStore={isStore} />}
         <div className="stage-notes">
           <NoticeCard />
         </div>
         <section className="gap-3 pad-y-1 pad-x-4 row wrap fixed" aria-label="This run">
-          {isTaught ? null : <PlayButton />}
+          {isTaught || isPuzzle ? null : <PlayButton />}
           {isTaught && isStore && !isOfShards ? <BackToShards /> : null}
           <GameDayTag />
           <a className="row gap-1 ink target" href={whole} target="_blank" rel="noopener">

@@ -43,7 +43,7 @@ function setSizes(): void {
 }
 
 /** Adapts the page to a projector. Afterwards, theme, sizes and focus are restored. */
-function useProjector(): void {
+export function useProjector(): void {
   const { store } = useServices();
   useLayoutEffect(() => {
     const { documentElement: root, activeElement } = document;

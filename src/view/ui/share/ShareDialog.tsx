@@ -198,7 +198,11 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
       onClose={onClose}
     >
       {framed.isLesson ? (
-        <LinkField address={`${page}${framed.rest}`} label="Link to the lesson" note={`It opens ${framed.opens}.`} />
+        <LinkField
+          address={`${page}${framed.rest}`}
+          label={`Link to the ${lesson?.puzzle === undefined ? "lesson" : "puzzle"}`}
+          note={`It opens ${framed.opens}.`}
+        />
       ) : null}
       <LinkField
         address={`${page}${fragment}`}

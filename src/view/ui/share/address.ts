@@ -16,6 +16,7 @@ import { startChapter } from "../course/playing.ts";
 import { lessonOf } from "../lessons.ts";
 import { ownAddress } from "../ownAddress.ts";
 import { bringWordsFor, openScenario, runInFile } from "./files.ts";
+import { builtInPuzzle, fromFriend, SOLVED_IN } from "./puzzleLessons.ts";
 
 const LARGEST_SEED = 4_294_967_295;
 
@@ -34,13 +35,15 @@ function isFile(name: string): boolean {
   return /[./]/.test(name);
 }
 
-/** The built-in scenario in the query, or the problem with it; undefined when the query names none, or a file. */
+/** The built-in scenario or puzzle in the query, or the problem with it; undefined when the query names none, or a file. */
 export function lessonIn(query: string): Lesson | Problem | undefined {
   const parameters = new URLSearchParams(query);
   const name = parameters.get("scenario");
   if (name === null || isFile(name)) return undefined;
   const seed = seedIn(parameters);
   if (typeof seed === "object") return seed;
+  const puzzle = builtInPuzzle(name, seed);
+  if (puzzle !== undefined) return fromFriend(puzzle, parameters.get(SOLVED_IN));
   const found = builtIn(name, seed);
   return found.ok ? lessonOf(found.value) : { problem: found.problem };
 }

@@ -1,8 +1,10 @@
 /** Saves the open run as a scenario file, and opens files that a person chooses or drops. */
+
 import type { Micros } from "../../../base/units.ts";
 import type { RunContent } from "../../../data/link/content.ts";
 import { endingOf, FILE_ENDINGS } from "../../../data/readers/endings.ts";
 import { textOfFile } from "../../../data/scenarios/fileText.ts";
+import { withoutSolution } from "../../../data/scenarios/puzzleFile.ts";
 import { compileScenario } from "../../../data/scenarios/scenario.ts";
 import { inputsOf, scenarioOf } from "../../../data/scenarios/scenarioOf.ts";
 import { scenarioInText } from "../../../data/scenarios/scenarioText.ts";
@@ -20,6 +22,7 @@ import type { AppServices } from "../appContext.ts";
 import { startChapter } from "../course/playing.ts";
 import { isFramed } from "../framed.ts";
 import { openWithVectors } from "../load/storedVectors.ts";
+import { puzzleLesson } from "./puzzleLessons.ts";
 
 /** Size of the largest scenario file in bytes. Files that people write are much smaller. */
 const LARGEST_FILE = 4_000_000;
@@ -95,15 +98,17 @@ export function runInFile(text: string, name: string, choices: ScenarioFileChoic
   }
   const unshown = unshownProblem(whole.value);
   if (unshown !== undefined) return { problem: `“${name}” cannot be opened: ${unshown}` };
-  const { title, about, view } = made.value;
+  const { title, about, view, puzzle } = made.value;
   const { config, commands } = whole.value;
+  const inputs = asScript({ modelVersion: MODEL_VERSION, config, commands });
+  if (puzzle !== undefined) return puzzleLesson(name, withoutSolution(inputs, puzzle), puzzle, view.speed);
   // A lesson has bad settings on purpose, and those of a saved run were shown to the person who chose them.
   const isMeant = file.scenes !== undefined || file.inclusive === true;
   return {
     name,
     title: title === "" ? name : title,
     about: about === "" ? "A scenario file. What is in it happens by itself." : about,
-    inputs: asScript({ modelVersion: MODEL_VERSION, config, commands }),
+    inputs,
     at: view.at,
     speed: view.speed,
     chapter: lessonPartOf(file),

@@ -1,4 +1,5 @@
 /** Opens the first run of the page: from a link, the query, or the autosave of this tab before a reload. */
+
 import { Turns } from "../../../base/turns.ts";
 import { errorWords } from "../../../base/wording.ts";
 import type { LinkResult, RunContent } from "../../../data/link/content.ts";
@@ -9,6 +10,7 @@ import type { RunInputs } from "../../../model/protocol/session.ts";
 import { attempt } from "../../page/attempt.ts";
 import { RunStorage } from "../../storage/runStorage.ts";
 import { autosaveOfEntry, formerAutosave } from "../../storage/tab.ts";
+import { isPuzzled } from "../../store/puzzle.ts";
 import type { AppServices } from "../appContext.ts";
 import type { ChapterLesson } from "../course/chapters.ts";
 import { lessonInContent } from "../course/lessonContent.ts";
@@ -63,6 +65,7 @@ async function openLink(services: AppServices, fragment: string, isNew: boolean)
   }
   const opened = await attempt(services, () => openContent(services, read.content, isNew));
   if (opened?.isOpen !== true) return false;
+  if (read.content.puzzle !== undefined) return true;
   services.store.getState().notify(openedWords(read.content, opened), isNew ? "undo" : undefined);
   return true;
 }
@@ -155,13 +158,15 @@ async function goOnWith(services: AppServices, first: FirstRun): Promise<boolean
   if (first.kind !== "query") {
     const opened = await openContent(services, first.content, false);
     const isNews = first.kind === "link" && !(isFramed(location.search) && opened.hash === "same");
-    if (opened.isOpen && isNews) store.getState().notify(openedWords(first.content, opened));
+    if (opened.isOpen && isNews && first.content.puzzle === undefined)
+      store.getState().notify(openedWords(first.content, opened));
     return opened.isOpen;
   }
   const { run, notice, warning } = first.asked;
   if (!(await session.open(run.inputs, run.at))) return false;
   store.setState({ lesson: run.lesson, hidesLesson: false });
   if (run.lesson !== undefined) await session.setPlaybackRate(run.lesson.speed);
+  if (isPuzzled(store.getState())) return true;
   await session.play();
   // A frame needs no notice, because the site around it explains the run.
   if (isFramed(location.search)) return true;

@@ -1,4 +1,5 @@
 /** The address at which others reach this page, and the run or lesson that they open there. */
+
 import { linkFragment } from "../../../data/link/link.ts";
 import { builtIn } from "../../../data/scenarios/lessons.ts";
 import type { Chapter } from "../../store/course.ts";
@@ -6,6 +7,7 @@ import type { Lesson } from "../../store/interfaceState.ts";
 import { chapterLesson } from "../course/chapters.ts";
 import { contentOfLesson } from "../course/lessonContent.ts";
 import { isReachable } from "../ownAddress.ts";
+import { isPuzzleLesson, puzzleAddress } from "./puzzleLessons.ts";
 
 function parsed(text: string): URL | undefined {
   try {
@@ -70,6 +72,7 @@ export function targetOf(fragment: string, lesson: Lesson | undefined, most = Nu
   const moment = { rest: fragment, opens: "this moment of the run", isLesson: false };
   if (lesson === undefined) return moment;
   const { chapter, title } = lesson;
+  if (isPuzzleLesson(lesson)) return { rest: puzzleAddress(lesson), opens: `“${title}”, unsolved`, isLesson: true };
   if (chapter === undefined && fragment.length <= most) return moment;
   const rest = queryOf(lesson) ?? (chapter && lessonFragment(lesson, chapter));
   return rest === undefined ? moment : { rest, opens: `“${title}” from its beginning`, isLesson: true };

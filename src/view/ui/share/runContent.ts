@@ -1,4 +1,5 @@
 /** The open run as the content of links, files and autosaves, and such content opened again at its exact instant. */
+
 import { formatClock } from "../../../base/instants.ts";
 import type { KeptBranch, RunContent, RunPlace } from "../../../data/link/content.ts";
 import { builtIn } from "../../../data/scenarios/lessons.ts";
@@ -12,6 +13,7 @@ import type { AppServices } from "../appContext.ts";
 import { lessonLeftIn } from "../course/keptPlace.ts";
 import { resumeChapter } from "../course/playing.ts";
 import { lessonOf } from "../lessons.ts";
+import { puzzleInContent } from "./puzzleLessons.ts";
 
 /** The first frame for which `isIt` returns true. */
 function frameThat(frames: FrameSource, isIt: (frame: Frame) => boolean): Promise<Frame> {
@@ -145,7 +147,7 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
   if (kept?.left !== undefined) await resumeChapter(services, kept.lesson, kept.left);
   else {
     if (kept !== undefined) store.setState({ lesson: kept.lesson });
-    await (content.playing ? session.play() : session.pause());
+    await (content.playing && content.puzzle === undefined ? session.play() : session.pause());
   }
   if (place.hash === undefined) return { isOpen: true, hash: "unknown" };
   return { isOpen: true, hash: there.runHash === place.hash ? "same" : "other" };
@@ -159,7 +161,7 @@ function takeView({ store }: AppServices, content: RunContent): void {
   leaveNotice();
   const panel = panels.find((known) => known === content.panel);
   store.setState({
-    lesson: lessonNamed(content.lesson),
+    lesson: puzzleInContent(content) ?? lessonNamed(content.lesson),
     hidesLesson: false,
     lookBack: undefined,
     ...(panel === undefined ? {} : { panel }),

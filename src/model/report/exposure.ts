@@ -1,11 +1,11 @@
 /** Measures for how long the shards of a store had fewer copies than they should, and how near they were to a stop. */
-import { between, later, type Micros, micros, toSeconds, ZERO } from "../base/units.ts";
-import { membersNow } from "../model/cluster/group.ts";
-import type { ClusterState } from "../model/cluster/state.ts";
-import type { Strength } from "../model/protocol/healing.ts";
-import { strengthOf } from "../model/shards/strength.ts";
-import type { Observer } from "../model/watch/observers.ts";
-import type { Report } from "./promised.ts";
+import { between, later, type Micros, micros, toSeconds, ZERO } from "../../base/units.ts";
+import { membersNow } from "../cluster/group.ts";
+import type { ClusterState } from "../cluster/state.ts";
+import type { Strength } from "../protocol/healing.ts";
+import type { Report } from "../protocol/report.ts";
+import { strengthOf } from "../shards/strength.ts";
+import type { Observer } from "../watch/observers.ts";
 
 interface Span extends Strength {
   readonly from: Micros;

@@ -1,16 +1,16 @@
 /** The report on a store of shards: figures of the whole store, as in a cluster's report, and a report per shard. */
-import { nameOf } from "../base/ids.ts";
-import { between, toMillis, toSeconds, ZERO } from "../base/units.ts";
-import type { RebuildNews } from "../model/protocol/healing.ts";
-import { type MergedAnswer, machineName, shardName, shareAsked } from "../model/protocol/shards.ts";
-import { effortAt } from "../model/shards/processors.ts";
-import type { ShardedStore } from "../model/shards/store.ts";
-import { worstVerdict } from "../model/shards/verdicts.ts";
-import type { RunLatencies } from "../model/watch/latencies.ts";
-import type { Outcomes } from "../model/watch/outcomes.ts";
-import type { ReadQuality } from "../model/watch/readQuality.ts";
+import { nameOf } from "../../base/ids.ts";
+import { between, type Micros, toMillis, toSeconds, ZERO } from "../../base/units.ts";
+import type { RebuildNews } from "../protocol/healing.ts";
+import type { Recall, Report } from "../protocol/report.ts";
+import { type MergedAnswer, machineName, shardName, shareAsked } from "../protocol/shards.ts";
+import { effortAt } from "../shards/processors.ts";
+import type { ShardedStore } from "../shards/store.ts";
+import { worstVerdict } from "../shards/verdicts.ts";
+import { RunLatencies } from "../watch/latencies.ts";
+import type { Outcomes } from "../watch/outcomes.ts";
+import type { ReadQuality } from "../watch/readQuality.ts";
 import { type Exposure, exposureOf } from "./exposure.ts";
-import type { Recall, Report } from "./promised.ts";
 
 export interface MeasuredShard {
   readonly report: Report;
@@ -27,18 +27,14 @@ export class StoreCounts {
   readonly lacked = { silent: 0, notAsked: 0, missing: 0, skipped: 0 };
   readonly moves = { begun: 0, arrived: 0, calledOff: 0 };
   readonly healing = { begun: 0, rebuilt: 0, calledOff: 0, bytes: 0, longestSeconds: 0 };
-  readonly #latencies: RunLatencies;
+  /** Times for which clients waited for the searches of the whole store. */
+  readonly waits: Micros[] = [];
   #recallSum = 0;
   #judged = 0;
   #leastRecall = 1;
   #readSum = 0;
   stale = 0;
   empty = 0;
-
-  /** `latencies` measures the searches of the whole store. */
-  constructor(latencies: RunLatencies) {
-    this.#latencies = latencies;
-  }
 
   note(answer: MergedAnswer): void {
     const { outcome, neighbours, missing = [], recall, askedAt, endedAt } = answer;
@@ -47,7 +43,7 @@ export class StoreCounts {
     if (neighbours.length === 0) this.empty += 1;
     if (outcome === "none") return;
     this.#readSum += shareAsked(answer);
-    this.#latencies.noteSearch(between(askedAt, endedAt));
+    this.waits.push(between(askedAt, endedAt));
     if (neighbours.some(({ fault }) => fault !== undefined) || missing.some(({ why }) => why === "missing"))
       this.stale += 1;
     for (const { why } of missing) this.lacked[why] += 1;
@@ -102,17 +98,23 @@ function together(recalls: readonly Recall[]): Recall {
   return { mean, least: Math.min(...recalls.flatMap(({ least }) => least ?? [])) };
 }
 
-/** The report on a store in its present state. `latencies` must already include every merged answer. */
+/** The latencies of all shards together, with the searches of the whole store in place of their parts. */
+export function latenciesOfStore(shards: readonly MeasuredShard[], { waits }: StoreCounts): RunLatencies {
+  const latencies = new RunLatencies();
+  for (const wait of waits) latencies.noteSearch(wait);
+  for (const shard of shards) latencies.takeOver(shard.latencies);
+  return latencies;
+}
+
+/** The report on a store in its present state. */
 export function reportOnStore(
   store: ShardedStore,
   shards: readonly MeasuredShard[],
   counts: StoreCounts,
-  latencies: RunLatencies,
   { title, wallSeconds }: Pick<Report, "title" | "wallSeconds">,
 ): Report {
   const { config, now } = store.state;
   const reports = shards.map(({ report }) => report);
-  for (const shard of shards) latencies.takeOver(shard.latencies);
   const total = (of: (report: Report) => number) => sum(shards, ({ report }) => of(report));
   const { whole, partial, none, skipped } = counts.answers;
   const searches = whole + partial;
@@ -128,6 +130,7 @@ export function reportOnStore(
     leaderChanges: total(({ leaderChanges }) => leaderChanges),
     unavailableSeconds: total(({ unavailableSeconds }) => unavailableSeconds) / reports.length,
     unavailableSecondsWorstShard: Math.max(...reports.map(({ unavailableSeconds }) => unavailableSeconds)),
+    twoLeadersSeconds: Math.max(...reports.map(({ twoLeadersSeconds }) => twoLeadersSeconds)),
     writes: {
       attempted: total(({ writes }) => writes.attempted),
       acknowledged: total(({ writes }) => writes.acknowledged),
@@ -158,7 +161,7 @@ export function reportOnStore(
       ...together(reports.map(({ recallAtK }) => recallAtK)),
       replicas: named(reports, ({ recallAtK }) => recallAtK.replicas),
     },
-    latencyMs: latencies.report(),
+    latencyMs: latenciesOfStore(shards, counts).report(),
     verdicts: verdictsOfAll(reports),
     replicas: named(reports, ({ replicas }) => replicas),
     messages: {

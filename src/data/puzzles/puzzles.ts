@@ -1,0 +1,23 @@
+import findTheShoe from "./find-the-shoe.json" with { type: "json" };
+import lightsOut from "./lights-out.json" with { type: "json" };
+import loseTen from "./lose-ten.json" with { type: "json" };
+import oneCut from "./one-cut.json" with { type: "json" };
+import saveTheOrder from "./save-the-order.json" with { type: "json" };
+import twoLeaders from "./two-leaders.json" with { type: "json" };
+
+const files: Readonly<Record<string, unknown>> = {
+  "two-leaders": twoLeaders,
+  "one-cut": oneCut,
+  "lose-ten": loseTen,
+  "save-the-order": saveTheOrder,
+  "find-the-shoe": findTheShoe,
+  "lights-out": lightsOut,
+};
+
+/** Names of the puzzles that come with the page, in the order in which they are offered. */
+export const puzzleNames: readonly string[] = Object.keys(files);
+
+/** The unchecked file of a puzzle; undefined for an unknown name. */
+export function puzzleNamed(name: string): unknown {
+  return Object.hasOwn(files, name) ? files[name] : undefined;
+}

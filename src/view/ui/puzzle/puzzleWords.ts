@@ -1,0 +1,109 @@
+/** The stage that an attempt at a puzzle has reached, and the words for its goal, its moves and its outcome. */
+import { nameOf } from "../../../base/ids.ts";
+import { formatClock } from "../../../base/instants.ts";
+import type { Micros } from "../../../base/units.ts";
+import type { Puzzle, PuzzleOutcome } from "../../../model/protocol/puzzle.ts";
+import { asGiven, type PuzzleMove } from "../../../model/protocol/puzzleMoves.ts";
+import { meets, type Requirement, subjectOf, type Unit } from "../../../model/protocol/requirement.ts";
+import { zoneOf } from "../../../model/protocol/shards.ts";
+import { PROMISES } from "../../../model/protocol/verdict.ts";
+import { count, countWord, percent } from "../../store/format.ts";
+import { nameOfGiven } from "../../store/machineWords.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import type { PuzzleAttempt } from "./attempts.ts";
+
+/** `judged`: the run is at its end, and its outcome is not computed yet. */
+export type PuzzleStage = "waiting" | "running" | "judged" | "solved" | "missed";
+
+export function stageOfPuzzle(
+  { until }: Puzzle,
+  { outcome, failure }: PuzzleAttempt,
+  { virtualNow, playing }: Pick<ViewState, "virtualNow" | "playing">,
+): PuzzleStage {
+  if (virtualNow < until) return playing ? "running" : "waiting";
+  if (outcome === undefined) return failure === undefined ? "judged" : "missed";
+  return outcome.isSolved ? "solved" : "missed";
+}
+
+/** The numbers of the goal at the instant `now`; undefined before the puzzle begins. */
+export function readingAt({ readings }: PuzzleOutcome, now: Micros): PuzzleOutcome["readings"][number] | undefined {
+  return readings.findLast(({ at }) => at <= now);
+}
+
+export function movesWords(moves: number): string {
+  return moves === 1 ? "one move" : `${countWord(moves)} moves`;
+}
+
+/** One requirement of a goal, as people read it. */
+export interface GoalFigure {
+  readonly value: string;
+  readonly label: string;
+  readonly wanted: string;
+  readonly isMet: boolean;
+  /** The part of the way to a least number that the run has gone, from 0 to 1; undefined for other requirements. */
+  readonly share: number | undefined;
+}
+
+function amountWords(unit: Unit, amount: number): string {
+  if (unit === "share") return percent(amount);
+  return unit === "count" ? count(amount) : `${amount} ${unit}`;
+}
+
+/** A time in tenths of its unit, rounded so that a time which misses its limit never looks as if it met it. */
+function rounded(requirement: Requirement, value: number): number {
+  if ("verdict" in requirement || requirement.unit === "count" || requirement.unit === "share") return value;
+  const round =
+    value < (requirement.least ?? value) ? Math.floor : value > (requirement.most ?? value) ? Math.ceil : Math.round;
+  return round(value * 10) / 10;
+}
+
+function wantedWords({ unit, least, most }: Exclude<Requirement, { verdict: unknown }>): string {
+  if (most === 0) return "none";
+  const limits = [
+    least === undefined ? "" : `at least ${amountWords(unit, least)}`,
+    most === undefined ? "" : `at most ${amountWords(unit, most)}`,
+  ];
+  return limits.filter(Boolean).join(", ");
+}
+
+export function goalFigure({ labels }: Puzzle, requirement: Requirement, reading: number | undefined): GoalFigure {
+  const subject = subjectOf(requirement);
+  const own = Object.hasOwn(labels, subject) ? labels[subject] : undefined;
+  const isMet = meets(requirement, reading);
+  if ("verdict" in requirement) {
+    const label = own ?? `breaks of “${PROMISES[requirement.verdict]}”`;
+    return { value: reading === undefined ? "–" : count(reading), label, wanted: "none", isMet, share: undefined };
+  }
+  const { unit, least = 0 } = requirement;
+  return {
+    value: reading === undefined ? "–" : amountWords(unit, rounded(requirement, reading)),
+    label: own ?? subject,
+    wanted: wantedWords(requirement),
+    isMet,
+    share: least === 0 ? undefined : Math.min(1, (reading ?? 0) / least),
+  };
+}
+
+/** The reason why an attempt has missed the goal, with the numbers at the end of its run. */
+export function missedWords(puzzle: Puzzle, { outcome, failure }: PuzzleAttempt): string {
+  if (outcome === undefined) return `The run could not be judged: ${failure}`;
+  const figures = puzzle.goal.map((one, place) => goalFigure(puzzle, one, outcome.readings.at(-1)?.values[place]));
+  const missed = figures.filter(({ isMet }) => !isMet);
+  return (
+    outcome.foul ?? missed.map(({ value, label, wanted }) => `${value} ${label}, and the goal is ${wanted}.`).join(" ")
+  );
+}
+
+/** A move in the words of the list of branches, with its instant if that is not the beginning of the puzzle. */
+export function moveName(move: PuzzleMove, { from }: Puzzle, state: ViewState): string {
+  const { at, shard, command: recorded } = move.at(-1) ?? move[0];
+  const command = asGiven(recorded);
+  if (command.kind === "aimed" || command.kind === "leftOut") return `A move at ${formatClock(at)}`;
+  const whole = nameOfGiven(state, { command, ...(shard === undefined ? {} : { shard }) }, at, state.lanes);
+  const name = at === from ? whole.replace(`, at ${formatClock(at)}`, "") : whole;
+  if (move.length === 1) return name;
+  if (command.kind === "cut") return `Cut the link between ${nameOf(command.to)} and ${nameOf(command.from)}`;
+  const zone =
+    state.store !== undefined && "replicaId" in command ? zoneOf(state.store.config, command.replicaId) : undefined;
+  return zone === undefined ? name : `${name}, and more in the zone ${zone.name}`;
+}
