@@ -1,5 +1,5 @@
 // What a scenario requires of a run, and what a person sees who waits for it.
-import type { Unit } from "../../src/model/protocol/requirement.ts";
+
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { FIGURES, unitOf } from "../../src/data/scenarios/figures.ts";
@@ -8,6 +8,7 @@ import { runScenario } from "../../src/lab/headless.ts";
 import type { Report } from "../../src/lab/promised.ts";
 import { judge } from "../../src/lab/report.ts";
 import { Progress, trySeeds } from "../../src/lab/seeds.ts";
+import type { Unit } from "../../src/model/protocol/requirement.ts";
 import { readScenario } from "../support/scenarioText.ts";
 
 const head = { format: "replicascope-scenario", version: 1 };

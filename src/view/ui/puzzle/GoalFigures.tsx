@@ -9,7 +9,7 @@ function Figure({ figure, isOver }: { readonly figure: GoalFigure; readonly isOv
   const { value, label, wanted, isMet, share } = figure;
   const isMissed = isOver && !isMet;
   return (
-    <li className="puzzle-figure" data-met={isMet ? "" : undefined} data-missed={isMissed ? "" : undefined}>
+    <li className="puzzle-figure" data-met={isMet && isOver ? "" : undefined} data-missed={isMissed ? "" : undefined}>
       <strong className="puzzle-value bold digits unbroken ink">{value}</strong>{" "}
       <span className="puzzle-label">
         <span className="strong ink block">{label}</span> <span className="quiet">goal: {wanted}</span>
@@ -17,7 +17,7 @@ function Figure({ figure, isOver }: { readonly figure: GoalFigure; readonly isOv
       <span className="puzzle-sign rows centre">
         {isMet ? <Check aria-hidden="true" /> : null}
         {isMissed ? <X aria-hidden="true" /> : null}
-        <span className="only-read">{isMet ? ", met" : ", not met"}</span>
+        <span className="only-read">{`, ${isMet ? "met" : "not met"}${isOver ? "" : " so far"}`}</span>
       </span>
       {share === undefined ? null : <span className="puzzle-meter" style={{ scale: `${share} 1` }} />}
     </li>
@@ -37,7 +37,7 @@ export function GoalFigures({ puzzle, outcome }: GoalProps) {
   const isPast = useView(({ virtualNow }) => last !== undefined && last.at <= virtualNow);
   const reading = isPast ? last : undefined;
   return (
-    <ul className="puzzle-goal rows gap-1" aria-label="Goal">
+    <ul className="puzzle-goal rows gap-1" aria-label="Goal" data-count={puzzle.goal.length}>
       {puzzle.goal.map((requirement, place) => (
         <Figure
           key={place}

@@ -7,6 +7,8 @@ import type { PuzzleLesson } from "../share/puzzleLessons.ts";
 import { takeBack } from "./attempts.ts";
 import { moveName } from "./puzzleWords.ts";
 
+const HOW = "Your move: press a server, drag a cut across links, or change the kind of store or a setting.";
+
 interface MovesProps {
   readonly lesson: PuzzleLesson;
   readonly moves: readonly PuzzleMove[];
@@ -23,7 +25,7 @@ export function MoveSlots({ lesson, moves, isOver }: MovesProps) {
     <ol className="puzzle-moves rows gap-1" aria-label="Moves">
       {numbers.map((number) => {
         const move = moves[number - 1];
-        const free = puzzle.moves === 1 ? "Your only move" : `Move ${number} of ${puzzle.moves}`;
+        const free = number === moves.length + 1 ? HOW : `Move ${number} of ${puzzle.moves}`;
         return (
           <li key={number} className="puzzle-move row target" data-made={move && ""}>
             <span className="puzzle-number rows centre fixed bold" aria-hidden="true">

@@ -1,14 +1,13 @@
 /** The open puzzle beside the stage: its task, the numbers of its goal, the moves, and the outcome. */
+
 import { Presentation, X } from "lucide-react";
 import { useEffect, useMemo, useState } from "react";
+import { micros, toSeconds } from "../../../base/units.ts";
 import { puzzleNames } from "../../../data/puzzles/puzzles.ts";
 import { attempt } from "../../page/attempt.ts";
 import { leaveLessons, startLesson } from "../../page/runChanges.ts";
 import { seekTo } from "../../page/travel.ts";
 import { noteSolved } from "../../storage/solvedPuzzles.ts";
-import type { ViewState } from "../../store/viewStore.ts";
-import { storyInStore } from "../../words/storeStory.ts";
-import { storyOf } from "../../words/story.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
@@ -31,7 +30,7 @@ import { PHONE } from "../windows.ts";
 import { followAttempts, type PuzzleAttempt } from "./attempts.ts";
 import { GoalFigures } from "./GoalFigures.tsx";
 import { MoveSlots } from "./MoveSlots.tsx";
-import { missedWords, moveName, movesWords, type PuzzleStage, stageOfPuzzle } from "./puzzleWords.ts";
+import { failureWords, missedWords, moveName, movesWords, type PuzzleStage, stageOfPuzzle } from "./puzzleWords.ts";
 import { Projected, usePuzzleKeys } from "./usePuzzlePage.ts";
 import "./puzzle.css";
 
@@ -43,6 +42,20 @@ interface Played {
   readonly stage: PuzzleStage;
   /** True in the frame of another web page, which has no panels, and no way to leave the puzzle. */
   readonly isFramed: boolean;
+}
+
+/** The time until the goal is judged, as a bar that runs out. */
+function TimeLeft({ lesson: { puzzle } }: Played) {
+  const whole = puzzle.until - puzzle.from;
+  const left = useView(({ virtualNow }) => Math.min(whole, Math.max(0, puzzle.until - virtualNow)));
+  return (
+    <p className="row quiet digits unbroken">
+      <span className="puzzle-time grow" aria-hidden="true">
+        <span className="puzzle-meter" style={{ scale: `${left / whole} 1` }} />
+      </span>
+      {Math.ceil(toSeconds(micros(left)))} s to go
+    </p>
+  );
 }
 
 function Head({ lesson, place, stage, isFramed }: Played) {
@@ -80,25 +93,21 @@ function Head({ lesson, place, stage, isFramed }: Played) {
   );
 }
 
-/** The sentence of the story on how the run has ended, without its suggestions. */
-function endingOf(state: ViewState): string {
-  return (storyInStore(state) ?? storyOf(state)).sentence;
-}
-
 /** The task, or at the end the outcome with its reason. Screen readers announce each change. */
 function Told({ lesson: { puzzle }, tried, stage }: Played) {
-  const ending = useView((state) => (stage === "missed" ? endingOf(state) : ""));
+  const ending = useView((state) => (stage === "missed" ? failureWords(tried, state) : ""));
   const friend = puzzle.friend === undefined ? "" : ` Your friend needed ${movesWords(puzzle.friend)}.`;
   const [title, more] =
     stage === "solved"
       ? [`Solved in ${movesWords(tried.moves.length)}.`, puzzle.why + friend]
       : stage === "missed"
-        ? ["Not yet.", `${ending} ${missedWords(puzzle, tried)}`]
+        ? ["Not yet.", ending]
         : [puzzle.task, puzzle.situation + friend];
   return (
     <div className="rows" role="status">
       <h2 className="course-title bold balanced">{title}</h2>
       <p className="puzzle-more quiet">{more}</p>
+      {stage === "missed" && tried.outcome ? <p className="only-read">{missedWords(puzzle, tried.outcome)}</p> : null}
     </div>
   );
 }
@@ -108,7 +117,7 @@ function Spoken({ lesson: { puzzle }, tried: { moves }, stage }: Played) {
   const { store } = useServices();
   const [last, left] = [moves.at(-1), puzzle.moves - moves.length];
   const made = last === undefined ? "" : `${moveName(last, puzzle, store.getState())}. `;
-  const waiting = `${made}You have ${left > 0 ? movesWords(left) : "no move"} left. The run waits.`;
+  const waiting = `${made}You have ${movesWords(Math.max(0, left))} left. The run waits.`;
   return (
     <p className="only-read" role="status">
       {stage === "waiting" ? waiting : stage === "running" ? "The run goes on." : ""}
@@ -196,9 +205,6 @@ function FriendLink({ lesson, tried: { moves } }: Played) {
   return <LinkField address={address} label="Link for a friend" note={note} isMain={false} />;
 }
 
-const HOW =
-  "A move is anything in the menu of a server, a cut drawn across links, or a change in the bar or the settings. The run waits for you.";
-
 function OpenPuzzle({ lesson, isFramed }: Pick<Played, "lesson" | "isFramed">) {
   const services = useServices();
   const { name, puzzle } = lesson;
@@ -222,10 +228,8 @@ function OpenPuzzle({ lesson, isFramed }: Pick<Played, "lesson" | "isFramed">) {
     <>
       <Told {...played} />
       <GoalFigures puzzle={puzzle} outcome={tried.outcome} />
+      {isOver ? null : <TimeLeft {...played} />}
       <MoveSlots lesson={lesson} moves={tried.moves} isOver={isOver} />
-      {stage === "waiting" && moves === 0 && hints === 0 && !presents ? (
-        <p className="puzzle-how quiet">{HOW}</p>
-      ) : null}
       {stage === "solved" ? null : <Hints hints={puzzle.hints.slice(0, hints)} />}
       {stage === "solved" && !presents ? <FriendLink {...played} /> : null}
       <Spoken {...played} />

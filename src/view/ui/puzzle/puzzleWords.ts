@@ -1,4 +1,5 @@
 /** The stage that an attempt at a puzzle has reached, and the words for its goal, its moves and its outcome. */
+
 import { nameOf } from "../../../base/ids.ts";
 import { formatClock } from "../../../base/instants.ts";
 import type { Micros } from "../../../base/units.ts";
@@ -10,6 +11,8 @@ import { PROMISES } from "../../../model/protocol/verdict.ts";
 import { count, countWord, percent } from "../../store/format.ts";
 import { nameOfGiven } from "../../store/machineWords.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { storyInStore } from "../../words/storeStory.ts";
+import { storyOf } from "../../words/story.ts";
 import type { PuzzleAttempt } from "./attempts.ts";
 
 /** `judged`: the run is at its end, and its outcome is not computed yet. */
@@ -31,7 +34,8 @@ export function readingAt({ readings }: PuzzleOutcome, now: Micros): PuzzleOutco
 }
 
 export function movesWords(moves: number): string {
-  return moves === 1 ? "one move" : `${countWord(moves)} moves`;
+  if (moves === 0) return "no move";
+  return moves === 1 ? "one move" : `${countWord(moves).toLowerCase()} moves`;
 }
 
 /** One requirement of a goal, as people read it. */
@@ -84,14 +88,19 @@ export function goalFigure({ labels }: Puzzle, requirement: Requirement, reading
   };
 }
 
-/** The reason why an attempt has missed the goal, with the numbers at the end of its run. */
-export function missedWords(puzzle: Puzzle, { outcome, failure }: PuzzleAttempt): string {
+/** The numbers that miss the goal at the end of a run, in sentences. */
+export function missedWords(puzzle: Puzzle, { readings }: PuzzleOutcome): string {
+  return puzzle.goal
+    .map((requirement, place) => goalFigure(puzzle, requirement, readings.at(-1)?.values[place]))
+    .flatMap(({ isMet, value, label, wanted }) => (isMet ? [] : `${value} ${label}, and the goal is ${wanted}.`))
+    .join(" ");
+}
+
+/** The reason why an attempt has failed: a rule that it broke, or else the story of its run without the suggestions. */
+export function failureWords({ outcome, failure }: PuzzleAttempt, state: ViewState): string {
   if (outcome === undefined) return `The run could not be judged: ${failure}`;
-  const figures = puzzle.goal.map((one, place) => goalFigure(puzzle, one, outcome.readings.at(-1)?.values[place]));
-  const missed = figures.filter(({ isMet }) => !isMet);
-  return (
-    outcome.foul ?? missed.map(({ value, label, wanted }) => `${value} ${label}, and the goal is ${wanted}.`).join(" ")
-  );
+  const { sentence, reason } = storyInStore(state) ?? storyOf(state);
+  return outcome.foul ?? `${sentence} ${reason}`;
 }
 
 /** A move in the words of the list of branches, with its instant if that is not the beginning of the puzzle. */

@@ -1,0 +1,116 @@
+// Puzzles on the built page, with its workers: played by keyboard, mouse and touch, kept, passed on and presented.
+import type { Page } from "@playwright/test";
+import { chooseVerb, isKept, replica } from "./app.ts";
+import { axeFindsNothing } from "./axe.ts";
+import { expect, test } from "./page.ts";
+
+const panel = (page: Page) => page.getByRole("region", { name: "Puzzle" });
+const button = (page: Page, name: string) => panel(page).getByRole("button", { name });
+const heading = (page: Page) => panel(page).getByRole("heading");
+const moves = (page: Page) => panel(page).getByRole("list", { name: "Moves" });
+
+/** Lets the run go, and waits until it stands at its end with this outcome. */
+async function runsTo(page: Page, outcome: string): Promise<void> {
+  await button(page, "Let it run").click();
+  await expect(heading(page)).toHaveText(outcome);
+}
+
+test("a puzzle is missed, tried again and solved by keyboard, and the list remembers it", async ({ page }) => {
+  await page.goto("./?scenario=two-leaders&solved=1");
+  await expect(heading(page)).toBeFocused();
+  await expect(panel(page)).toContainText("Your friend needed one move.");
+  await page.keyboard.press("k");
+  await expect(panel(page).getByRole("status").last()).toContainText("You have no move left. The run waits.");
+  await page.keyboard.press("Enter");
+  await expect(panel(page).getByRole("status").first()).toContainText(/Not yet.*took over.*0 s with two leaders/);
+  await page.keyboard.press("Enter");
+  await expect(moves(page)).toContainText("Your move");
+  await page.keyboard.press("1");
+  await page.keyboard.press("Enter");
+  await page.getByRole("menuitem", { name: "Isolate" }).press("Enter");
+  await expect(moves(page)).toContainText("Cut r1 off from everybody");
+  await button(page, "Let it run").press("Enter");
+  await expect(heading(page)).toHaveText("Solved in one move.");
+  await expect(page.getByLabel("Link for a friend")).toHaveValue(/\?scenario=two-leaders&solved=1$/);
+  await axeFindsNothing(page, "a solved puzzle");
+  await page.keyboard.press("l");
+  await expect(page.getByRole("button", { name: "Make two leaders solved in one move" })).toBeVisible();
+});
+
+test("a cut is drawn with the mouse, survives a reload, and is presented", { tag: "@long" }, async ({ page }) => {
+  await page.goto("./?scenario=one-cut");
+  const boxes = await Promise.all(["r1", "r2", "r3", "r4"].map((name) => replica(page, name).boundingBox()));
+  const [a, b, c, d] = boxes.map((box) => ({
+    x: (box?.x ?? 0) + (box?.width ?? 0) / 2,
+    y: (box?.y ?? 0) + (box?.height ?? 0) / 2,
+  }));
+  if (!(a && b && c && d)) throw new Error("A server is missing.");
+  // The line runs through the middles of two opposite links, and a little beyond them.
+  const along = (way: number) => {
+    const at = (key: "x" | "y") => ((a[key] + d[key]) * (1 - way) + (b[key] + c[key]) * way) / 2;
+    return [at("x"), at("y")] as const;
+  };
+  await page.mouse.move(...along(-0.25));
+  await page.mouse.down();
+  await page.mouse.move(...along(1.25), { steps: 6 });
+  await page.mouse.up();
+  await expect(button(page, "Take this move back")).toBeVisible();
+  await isKept(page, 1);
+  await page.reload();
+  await expect(button(page, "Take this move back")).toBeVisible();
+  await page.keyboard.press("f");
+  await expect(button(page, "End the presentation")).toBeVisible();
+  await axeFindsNothing(page, "a presented puzzle");
+  await page.keyboard.press("PageDown");
+  await expect(heading(page)).toHaveText("Solved in one move.");
+  await page.keyboard.press("PageDown");
+  await expect(heading(page)).toHaveText("Lose ten orders");
+  await expect(button(page, "End the presentation")).toBeVisible();
+});
+
+test("settings solve a puzzle of a cluster, and one of a store", { tag: "@long" }, async ({ page }) => {
+  await page.goto("./?scenario=find-the-shoe");
+  await button(page, "Settings").click();
+  await page.getByLabel("Who may answer").selectOption("session");
+  await expect(button(page, "Take this move back")).toBeVisible();
+  await runsTo(page, "Solved in one move.");
+  await button(page, "Next puzzle").click();
+  await expect(heading(page)).toContainText("Let a zone go dark");
+  await page.keyboard.press("c");
+  await page.getByRole("button", { name: /^Quorum/ }).click();
+  await expect(moves(page)).toContainText("quorum");
+  await runsTo(page, "Solved in one move.");
+});
+
+test("a puzzle from a file is played, and a friend gets it unsolved", { tag: "@long" }, async ({ page, elsewhere }) => {
+  const file = {
+    format: "replicascope-scenario",
+    version: 1,
+    cluster: { leader: "r1" },
+    view: { at: "1s" },
+    until: "2s",
+  };
+  const json = { ...file, goal: [{ leaderChanges: { least: 2 } }], moves: 2 };
+  await page.route("**/files/mine.json", (route) => route.fulfill({ json }));
+  await page.goto("./?scenario=files/mine.json");
+  await chooseVerb(page, replica(page, "r1"), "Kill");
+  await runsTo(page, "Solved in one move.");
+  await elsewhere.goto(await page.getByLabel("Link for a friend").inputValue());
+  await expect(panel(elsewhere)).toContainText("Your friend needed one move.");
+  await runsTo(elsewhere, "Not yet.");
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test("a puzzle is solved by touch, with reduced motion", { tag: "@long" }, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: "reduce", colorScheme: "dark" });
+    await page.goto("./?scenario=save-the-order");
+    await button(page, "A hint").tap();
+    await axeFindsNothing(page, "a puzzle on a phone");
+    await replica(page, "r4").tap();
+    await page.getByRole("menuitem", { name: "Kill" }).tap();
+    await button(page, "Let it run").tap();
+    await expect(heading(page)).toHaveText("Solved in one move.");
+  });
+});

@@ -1,0 +1,136 @@
+// A puzzle on a page without a picture: the run waits, moves are counted and refused, and links and reloads keep it.
+import { expect, it, onTestFinished, vi } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
+import { replicaId } from "../../../../src/base/ids.ts";
+import { seconds } from "../../../../src/base/units.ts";
+import { documentText, readDocument } from "../../../../src/data/link/document.ts";
+import { contentFromLink } from "../../../../src/data/link/handing.ts";
+import { readLink } from "../../../../src/data/link/link.ts";
+import { puzzleNamed, puzzleNames } from "../../../../src/data/puzzles/puzzles.ts";
+import { killOf } from "../../../../src/model/protocol/commands.ts";
+import { chooseMode } from "../../../../src/view/page/changeCluster.ts";
+import { giveCommand } from "../../../../src/view/page/giveCommand.ts";
+import { endScript, startLesson, undoRun } from "../../../../src/view/page/runChanges.ts";
+import { withPlace } from "../../../../src/view/ui/course/keptPlace.ts";
+import { followAttempts, type PuzzleAttempt, takeBack } from "../../../../src/view/ui/puzzle/attempts.ts";
+import { failureWords, goalFigure, stageOfPuzzle } from "../../../../src/view/ui/puzzle/puzzleWords.ts";
+import { lessonIn } from "../../../../src/view/ui/share/address.ts";
+import { runInFile } from "../../../../src/view/ui/share/files.ts";
+import {
+  builtInPuzzle,
+  isPuzzleLesson,
+  puzzleAddress,
+  puzzleInContent,
+} from "../../../../src/view/ui/share/puzzleLessons.ts";
+import { contentNow, openContent } from "../../../../src/view/ui/share/runContent.ts";
+import { type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
+
+const [r1, r2] = [replicaId(1), replicaId(2)];
+const puzzle = (name: string) => present(builtInPuzzle(name), "a puzzle");
+
+/** Follows the puzzle that is open on `page`, as its panel does. */
+function followed(page: PictureLessPage) {
+  const { lesson } = page.store.getState();
+  if (!isPuzzleLesson(lesson)) throw new Error("No puzzle is open.");
+  let tried: PuzzleAttempt = { moves: [] };
+  onTestFinished(followAttempts(page, lesson, (next) => (tried = next)));
+  const stands = (stage: string, moves: number) =>
+    vi.waitFor(() => {
+      expect([stageOfPuzzle(lesson.puzzle, tried, page.store.getState()), tried.outcome?.moves]).toEqual([
+        stage,
+        moves,
+      ]);
+    });
+  const notice = () => page.store.getState().notice?.text;
+  return { ...page, page, lesson, stands, notice, why: () => failureWords(tried, page.store.getState()) };
+}
+
+async function opened(name: string) {
+  const page = await pictureLessPage();
+  await page.session.play();
+  await startLesson(page, puzzle(name));
+  const open = followed(page);
+  await open.stands("waiting", 0);
+  return open;
+}
+
+it.each(puzzleNames)("%s opens without its solution, by name and as a file", (name) => {
+  const { inputs, at } = puzzle(name);
+  expect(inputs.commands.filter((timed) => timed.at === at || timed.script !== true)).toEqual([]);
+  expect(runInFile(JSON.stringify(puzzleNamed(name)), "mine.json")).toMatchObject({
+    inputs,
+    puzzle: puzzle(name).puzzle,
+  });
+});
+
+it("waits for its move, refuses a second one, and is held and judged at its end, also after undo", async () => {
+  const { page, session, stands, notice, why } = await opened("two-leaders");
+  expect(await session.pull()).toMatchObject({ virtualNow: seconds(2), playing: false });
+  await giveCommand(page, killOf(r1));
+  expect(await giveCommand(page, killOf(r2))).toBe(false);
+  expect(notice()).toBe("The puzzle allows only one move. Take one back first.");
+  await stands("waiting", 1);
+  await session.seek(seconds(60));
+  await stands("missed", 1);
+  expect(why()).toMatch(/^r\d took over\./);
+
+  await undoRun(page);
+  await stands("waiting", 0);
+  await giveCommand(page, { kind: "isolate", replicaId: r1 });
+  await stands("waiting", 1);
+  await session.seek(seconds(60));
+  await stands("solved", 1);
+  expect((await session.pull()).virtualNow).toBe(seconds(8));
+});
+
+it("refuses moves in its past and at its end, and changes that make another run", async () => {
+  const { page, session, lesson, notice } = await opened("save-the-order");
+  await session.seek(seconds(1));
+  await giveCommand(page, killOf(r1));
+  expect(notice()).toMatch(/^The puzzle begins at 2\.000 s/);
+  await session.seek(seconds(3));
+  for (const change of [() => chooseMode(page, "leaderless"), () => endScript(page)]) {
+    page.store.getState().dismissNotice();
+    await change();
+    expect(notice()).toBe("That makes another run, so it is no move in this puzzle.");
+  }
+  await session.seek(seconds(8));
+  await giveCommand(page, killOf(r2));
+  expect(notice()).toMatch(/^The time of the puzzle is over/);
+  expect((await session.inputs()).inputs).toEqual(lesson.inputs);
+});
+
+it("keeps its moves through a reload, where one can still be taken back", async () => {
+  const { page, session, lesson } = await opened("lose-ten");
+  await giveCommand(page, { kind: "setMode", mode: "asynchronous" });
+  await session.seek(seconds(3));
+  await giveCommand(page, killOf(r1));
+  const read = readDocument(documentText(withPlace(await contentNow(page), page.store.getState())));
+  if (!read.ok) throw new Error(read.problem);
+  const next = await pictureLessPage();
+  await openContent(next, read.content, false);
+  const again = followed(next);
+  expect(again.lesson).toMatchObject({ name: "lose-ten", puzzle: lesson.puzzle });
+  await again.stands("waiting", 2);
+  await takeBack(next, again.lesson, 1);
+  await again.stands("waiting", 1);
+  expect((await next.session.pull()).virtualNow).toBe(seconds(3));
+});
+
+it("has a link for a friend that opens it unsolved: by its name, or whole if it came from a file", () => {
+  const own = puzzle("save-the-order");
+  expect(puzzleAddress(own, 1)).toBe("?scenario=save-the-order&solved=1");
+  expect(lessonIn(puzzleAddress(own, 1))).toEqual({ ...own, puzzle: { ...own.puzzle, friend: 1 } });
+  expect(lessonIn("?scenario=save-the-order&solved=7")).toEqual(own);
+  const read = readLink(puzzleAddress({ ...own, name: "mine.json" }, 1).slice(1));
+  if (!read.ok) throw new Error(read.problem);
+  const sent = puzzleInContent(contentFromLink(read.content));
+  expect(sent).toMatchObject({ at: own.at, inputs: own.inputs, puzzle: { ...own.puzzle, friend: 1 } });
+});
+
+it("never shows a time that misses its limit as one that meets it", () => {
+  const { puzzle: rules } = puzzle("two-leaders");
+  const shown = (reading: number) => goalFigure(rules, present(rules.goal[0], "a requirement"), reading);
+  expect(shown(2.98)).toMatchObject({ value: "2.9 s", wanted: "at least 3 s", isMet: false });
+  expect(shown(3)).toMatchObject({ value: "3 s", isMet: true, share: 1 });
+});
