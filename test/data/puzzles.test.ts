@@ -91,7 +91,9 @@ const TRIED: Readonly<Record<string, { readonly solve: Ways; readonly fail: Ways
     },
   },
   "find-the-shoe": {
-    solve: { "a bound that r3 can just keep": [{ ...policy("bounded"), stalenessBound: "900ms" }] },
+    solve: {
+      "a search that is slower than the copy": [{ do: "link", from: "c3", to: "r3", latency: { constant: "1s" } }],
+    },
     fail: {
       "letting the leader answer": [policy("leader")],
       "waiting for every copy": [mode("sync")],
