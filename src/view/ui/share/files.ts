@@ -101,9 +101,12 @@ export function runInFile(text: string, name: string, choices: ScenarioFileChoic
   const { title, about, view, puzzle } = made.value;
   const { config, commands } = whole.value;
   const inputs = asScript({ modelVersion: MODEL_VERSION, config, commands });
-  if (puzzle !== undefined) return puzzleLesson(name, withoutSolution(inputs, puzzle), puzzle, view.speed);
-  // A lesson has bad settings on purpose, and those of a saved run were shown to the person who chose them.
-  const isMeant = file.scenes !== undefined || file.inclusive === true;
+  // A lesson or puzzle has bad settings on purpose, and those of a saved run were shown to the person who chose them.
+  const isMeant = (file.scenes ?? puzzle) !== undefined || file.inclusive === true;
+  const warning = warningWords(name, [...checked.warnings, ...(isMeant ? [] : made.value.warnings)]);
+  if (puzzle !== undefined) {
+    return { ...puzzleLesson(name, withoutSolution(inputs, puzzle), puzzle, view.speed), warning };
+  }
   return {
     name,
     title: title === "" ? name : title,
@@ -112,7 +115,7 @@ export function runInFile(text: string, name: string, choices: ScenarioFileChoic
     at: view.at,
     speed: view.speed,
     chapter: lessonPartOf(file),
-    warning: warningWords(name, [...checked.warnings, ...(isMeant ? [] : made.value.warnings)]),
+    warning,
   };
 }
 
