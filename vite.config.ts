@@ -84,9 +84,13 @@ const inNode = {
     `--import=${new URL("test/support/registerHooks.js", import.meta.url)}`,
     "--enable-source-maps",
     // Runs make many objects that live for a moment: with more room for the young ones, fewer have to be copied.
-    "--max-semi-space-size=64",
+    "--max-semi-space-size=128",
     // Every core has its worker. Threads that help to collect only take time from the others.
     "--single-threaded-gc",
+    // Each kind of run or page makes the engine compile its code anew. That costs less if it inlines less, and begins later.
+    "--max-inlined-bytecode-size-cumulative=100",
+    // Later versions of Node refuse this flag.
+    ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=200000"] : []),
   ],
 };
 
@@ -96,8 +100,6 @@ const unitTests = {
     name: "unit",
     environment: "node",
     ...inNode,
-    // Each kind of run makes the engine compile the model anew, which takes a third less time if it inlines less.
-    execArgv: [...inNode.execArgv, "--max-inlined-bytecode-size-cumulative=100"],
     setupFiles: [
       "test/support/waits.ts",
       "test/support/sameSeed.ts",

@@ -24,6 +24,7 @@ const reports = mkdtempSync(join(tmpdir(), "replicascope-test-"));
 const isLong = process.argv.includes("--long");
 
 type Print = (text: string) => void;
+type Environment = Readonly<Record<string, string>>;
 
 interface Step {
   readonly name: string;
@@ -34,31 +35,39 @@ interface Step {
 type Phase = readonly Step[];
 
 const ALL_CORES = "--maxWorkers=100%";
+const HALF_THE_CORES = "--maxWorkers=50%";
 
-let built = false;
+/** Whether this run has a build. The build begins before the steps that wait for it. */
+let isBuilt = Promise.resolve(false);
 
 const build: Step = {
   name: "build",
-  run: async (print) => {
-    const outcome = await script("build", "build").run(print);
-    built = outcome.failed === 0;
+  run: (print) => {
+    const outcome = script("build", "build").run(print);
+    isBuilt = outcome.then(({ failed }) => failed === 0);
     return outcome;
   },
 };
 
-// Each worker loads and compiles the whole page anew, so the view tests have few of them and begin first. The last step of the first
-// phase has a worker for each core, so that none is idle at its end. The end-to-end tests have the machine to themselves: a page that
-// plays costs for as long as it is open.
+/** The tests of the commands take them from the build. Without one they bundle them. */
+async function builtCommand(): Promise<Environment> {
+  return (await isBuilt) ? { REPLICASCOPE_COMMAND: join(root, "dist/node/main.js") } : {};
+}
+
+// Each worker loads and compiles the model or the page anew, so a step has few of them. The unit tests take half the cores for most of
+// the time, and the other steps follow one another on the rest. The end-to-end tests come last: a page that plays costs for as long as
+// it is open. They begin beside the end of the unit tests, as they leave a core idle while they load.
 const phasesOfCommit = (): readonly Phase[] => [
   [
-    vitest("view", ["--project=view", "--maxWorkers=50%"]),
-    vitest("browser", ["--project=browser"]),
     build,
-    script("types", "typecheck"),
+    vitest("view", ["--project=view", HALF_THE_CORES]),
+    vitest("unit", ["--project=unit", HALF_THE_CORES], builtCommand),
+    vitest("browser", ["--project=browser"]),
+    // The compiler keeps nearly all that it makes, so it need not look for garbage often.
+    script("types", "typecheck", { GOGC: "400" }),
     script("lint", "lint"),
-    vitest("unit", ["--project=unit", ALL_CORES]),
+    playwright([]),
   ],
-  [playwright([])],
 ];
 
 async function phasesOfLongRun(): Promise<readonly Phase[]> {
@@ -148,16 +157,19 @@ function row(name: string, { passed, failed, skipped, remarks }: Outcome, time: 
   return `${failed === 0 ? "ok  " : "FAIL"} ${name.padEnd(8)} ${numbers}${remark}, ${time}`;
 }
 
-function script(name: string, inPackage: string): Step {
-  return { name, run: async (print) => outcomeOfCheck(await npm(["run", "--silent", inPackage], print)) };
+function script(name: string, inPackage: string, environment?: Environment): Step {
+  return { name, run: async (print) => outcomeOfCheck(await npm(["run", "--silent", inPackage], print, environment)) };
 }
 
 /** One process per project: a project that finds no test then fails by itself instead of hiding behind the others. */
-function vitest(name: string, which: readonly string[]): Step {
+function vitest(name: string, which: readonly string[], environment?: () => Promise<Environment>): Step {
   const report = join(reports, `${name}.json`);
   const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${report}`];
   const args = ["exec", "--", "vitest", "run", ...(isLong ? ["--mode=long"] : []), ...which, ...reporters];
-  return { name, run: async (print) => outcomeOfTests(await npm(args, print), countsIn(report, vitestCounts)) };
+  return {
+    name,
+    run: async (print) => outcomeOfTests(await npm(args, print, await environment?.()), countsIn(report, vitestCounts)),
+  };
 }
 
 function playwright(which: readonly string[]): Step {
@@ -168,7 +180,8 @@ function playwright(which: readonly string[]): Step {
     name: "e2e",
     run: async (print) => {
       // An older build may still lie in dist: testing that one would prove nothing.
-      if (!built) return outcomeOfTests({ exitCode: null, mishap: "not run, as there is no build to test" }, undefined);
+      if (!(await isBuilt))
+        return outcomeOfTests({ exitCode: null, mishap: "not run, as there is no build to test" }, undefined);
       return outcomeOfTests(await npm([...args, ...which], print, environment), countsIn(report, playwrightCounts));
     },
   };
@@ -183,7 +196,7 @@ function countsIn(report: string, read: (report: unknown) => Counts | undefined)
 }
 
 /** The runners print a line for each file or test that ends, and a file of the long run may take many minutes. */
-function npm(args: readonly string[], print: Print, environment: Record<string, string> = {}): Promise<Ending> {
+function npm(args: readonly string[], print: Print, environment: Environment = {}): Promise<Ending> {
   return runNpm(args, { folder: root, environment, print, silentMinutes: isLong ? 120 : 20 });
 }
 

@@ -5,8 +5,11 @@ import { gzipSync } from "node:zlib";
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { skipAhead } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
+import { prepare } from "./page.ts";
 import { pageFaults } from "./pageFaults.ts";
 import { openPhone, setAsleep, startRoom } from "./room.ts";
+
+test.beforeEach(({ context }) => prepare(context, false));
 
 const show = (page: Page) => page.getByRole("region", { name: "Presentation" });
 const answered = (page: Page) => show(page).getByRole("region", { name: "Phones" });

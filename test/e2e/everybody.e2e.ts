@@ -2,7 +2,7 @@
 import type { Page } from "@playwright/test";
 import { defaultInputs, OPENING } from "../../src/host/firstRun.ts";
 import { translateTexts } from "../support/translator.ts";
-import { clock, dismiss, goTo, openStill, replica, resize, stillLink } from "./app.ts";
+import { clock, dismiss, goTo, openStill, replica, resize, skipAhead, stillLink } from "./app.ts";
 import { expect, test } from "./page.ts";
 import { pageFaults } from "./pageFaults.ts";
 
@@ -63,6 +63,9 @@ test("a lesson takes the focus, keeps it after an answer, and says whether the g
   }
   await answers.getByRole("button").first().press("Enter");
   await expect(lesson.getByRole("heading")).toBeFocused();
+  // The run would go to the answer in slow motion.
+  await expect(lesson.getByRole("button", { name: "Just watch" })).toHaveCount(0);
+  await skipAhead(page, "Enter");
   await expect(lesson.getByRole("status").first()).toContainText(/^Your guess was (right|wrong)\./);
 });
 

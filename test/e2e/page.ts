@@ -125,7 +125,8 @@ function noteMishaps(page: Page, baseURL: string | undefined, note: (mishap: str
   });
 }
 
-async function prepare(context: BrowserContext, loadsAhead: boolean): Promise<void> {
+/** Spares the pages of `context` the work that no test looks at. */
+export async function prepare(context: BrowserContext, loadsAhead: boolean): Promise<void> {
   await context.addInitScript(holdNotices, NOTICE_STAYS);
   await context.addInitScript(drawLess);
   if (!loadsAhead) await context.addInitScript(neverBeIdle);

@@ -26,8 +26,9 @@ async function bundle(): Promise<string> {
   return join(folder, "main.js");
 }
 
-/** The bundled command `replicascope`. */
+/** The bundled command `replicascope`. `npm test` names the one that it has just built. */
 export async function commandScript(): Promise<string> {
+  if (process.env.REPLICASCOPE_COMMAND !== undefined) return process.env.REPLICASCOPE_COMMAND;
   bundled ??= bundle();
   return await bundled;
 }

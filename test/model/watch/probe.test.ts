@@ -55,15 +55,17 @@ function recallSlowly(run: InlineRun, dataset: DatasetContent, slot: number): nu
   if (replica === undefined) return Number.NaN;
   const { k } = run.state.config.workload;
   const count = Math.min(PROBE_QUERIES, dataset.items.length);
+  const truth = [...monitorOf(run.state).truth.truth.values()].flatMap(({ item }): Item[] =>
+    item === undefined ? [] : [item],
+  );
+  // A search keeps its rows with their owner, so all queries of one look share them.
+  const [ofTruth, ofReplica] = [{}, {}];
   let sum = 0;
   for (let at = 0; at < count; at += 1) {
     const item = present(dataset.items[Math.floor((at * dataset.items.length) / count)], "an item");
     const query = embeddingOf(present(item.drafts[0], "a draft").embedding);
-    const truth = [...monitorOf(run.state).truth.truth.values()].flatMap(({ item: one }): Item[] =>
-      one === undefined ? [] : [one],
-    );
-    const best = nearestOf({}, () => truth, query, k).map((found) => found.item);
-    const found = nearestOf({}, () => replica.store.items.values(), query, k).map((one) => one.item);
+    const best = nearestOf(ofTruth, () => truth, query, k).map((found) => found.item);
+    const found = nearestOf(ofReplica, () => replica.store.items.values(), query, k).map((one) => one.item);
     // What it would answer if it lacked nothing that is true, and held nothing old beside its newer writes.
     const isAhead = (one: Item) => {
       const here = replica.store.items.get(one.id);
