@@ -10,7 +10,7 @@ import { commandsOfButton } from "../../src/data/scenarios/buttons.ts";
 import { checkScenario, compileScenario, type Scenario } from "../../src/data/scenarios/scenario.ts";
 import { TRIED_SEEDS, tryLesson } from "../../src/lab/scenes.ts";
 import type { Guess, SceneQuestion } from "../../src/model/protocol/scene.ts";
-import { cases } from "../support/cases.ts";
+import { cases, everyCase } from "../support/cases.ts";
 
 /** The chapter with `seed`, or its own; what is wrong with its file fails the test. */
 function chapter(name: string, seed?: number, change: (file: object) => object = (file) => file): Scenario {
@@ -62,19 +62,37 @@ it("a textbook's term belongs to a chapter, and to one alone", () => {
   expect(new Set(terms).size).toBe(terms.length);
 });
 
+/** The runs that take longest are for the long run: a week of one replica, and the second runs of busy stores. */
+const DEAR: ReadonlySet<string> = new Set([
+  "week-asleep",
+  ...[
+    "week-asleep",
+    "one-dead-machine",
+    "one-leader-of-six",
+    "six-times-the-saves",
+    "two-dead-machines",
+    "gone-for-good",
+  ].map((name) => `again/${name}`),
+]);
+
+const isTried = (name: string) => everyCase || !DEAR.has(name);
+
 describe("every chapter", () => {
-  it.each(chapterNames)("%s asks what its run answers, whatever the seed", (name) => {
+  it.each(chapterNames.filter(isTried))("%s asks what its run answers, whatever the seed", (name) => {
     expect(tried(name).faults).toEqual([]);
   });
 
-  it.each(chapterNames)("%s asks the same about another run after a missed guess", (name) => {
-    const other = chapter(name).lesson?.another ?? "";
-    expect(tried(other).faults).toEqual([]);
-    const [asked, again] = [name, other].map(firstAnswer);
-    if (asked === undefined || again === undefined) throw new Error(`${name} asks nothing.`);
-    // Whoever only repeats the answer of before is wrong.
-    expect(again.words).not.toBe(asked.words);
-  });
+  it.each(chapterNames.filter((name) => isTried(`again/${name}`)))(
+    "%s asks the same about another run after a missed guess",
+    (name) => {
+      const other = chapter(name).lesson?.another ?? "";
+      expect(tried(other).faults).toEqual([]);
+      const [asked, again] = [name, other].map(firstAnswer);
+      if (asked === undefined || again === undefined) throw new Error(`${name} asks nothing.`);
+      // Whoever only repeats the answer of before is wrong.
+      expect(again.words).not.toBe(asked.words);
+    },
+  );
 
   it.each(chapterNames)("%s says what the gallery shows, and ends with a sentence to take home", (name) => {
     const { lesson, scenes } = chapter(name);
@@ -98,7 +116,7 @@ function fewGuesses({ config }: Scenario, question: SceneQuestion): readonly Gue
 }
 
 describe("whoever guesses wrong", () => {
-  it.each(ALL)("is told why in %s, and what can be tried is a command of its run", (name) => {
+  it.each(ALL.filter(isTried))("is told why in %s, and what can be tried is a command of its run", (name) => {
     const made = chapter(name);
     const { config, scenes, lesson } = made;
     const { plan } = tried(name);

@@ -242,7 +242,9 @@ test("counters, card and next step have room beside the side panel and over the 
   }
 });
 
-test("a lesson has room with its answers and its outcome, in front of a class too", async ({ page }) => {
+test("a lesson has room with its answers and its outcome, in front of a class too", { tag: "@long" }, async ({
+  page,
+}) => {
   await stayInWindow(page);
   await page.goto("./?lesson=who-can-save");
   const lesson = page.getByRole("region", { name: "Lesson" });
@@ -262,7 +264,6 @@ test("a lesson has room with its answers and its outcome, in front of a class to
     await page.keyboard.press("Enter");
   }
   await inspectBoth("answers");
-  if (!everyCase) return;
   await page.keyboard.press("1");
   await expect(lesson.getByText(/, your guess/).first()).toBeVisible();
   await inspectBoth("outcome");
@@ -274,7 +275,9 @@ async function startGameDay(page: Page): Promise<void> {
   await expect(page.getByRole("button", { name: /^Stop game day/ })).toBeVisible();
 }
 
-test("the tag of a game day is on nothing, beside the side panel of a small window too", async ({ still: page }) => {
+test("the tag of a game day is on nothing, beside the side panel of a small window too", { tag: "@long" }, async ({
+  still: page,
+}) => {
   await startGameDay(page);
   await resize(page, 844, 390);
   expect.soft(await pageFaults(page), "844x390").toEqual([]);

@@ -200,7 +200,9 @@ test("a message on its way is dropped by keyboard, from the list of its link", {
   await expect(dropped).toHaveCount(1);
 });
 
-test("a message is found under the pointer, and time waits for the choice", async ({ still: page }) => {
+test("a message is found under the pointer, and time waits for the choice", { tag: "@long" }, async ({
+  still: page,
+}) => {
   const link = page.getByRole("button", { name: /^link r1 to r2/ });
   const menu = page.getByRole("menu", { name: /^Actions for the message/ });
   await stepUntilUnderWay(page, link);

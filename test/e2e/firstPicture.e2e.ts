@@ -61,7 +61,7 @@ for (const [width, height] of [
 
 for (const isFinished of [true, false]) {
   test(`cuts along a line that was ${isFinished ? "drawn" : "begun"} before the page could hear it`, {
-    tag: isFinished ? "@long" : [],
+    tag: "@long",
   }, async ({ page }) => {
     const letThrough = await openPicture(page);
     await page.mouse.move(560, 330);

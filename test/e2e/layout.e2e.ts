@@ -238,7 +238,9 @@ const SHARES = (
 ).slice(0, cases(4, 2));
 
 test.describe("smaller windows", () => {
-  test("the stage has its share, and its parts do not lie on one another", async ({ still: page }) => {
+  test("the stage has its share, and its parts do not lie on one another", { tag: "@long" }, async ({
+    still: page,
+  }) => {
     for (const [width, height, withWords, share] of SHARES) {
       await test.step(`${width}x${height}`, async () => {
         await resize(page, width, height);

@@ -21,7 +21,7 @@ import {
 } from "./app.ts";
 import { expect, test } from "./page.ts";
 
-test("steps one event at a time, goes on, and pauses", async ({ still: page }) => {
+test("steps one event at a time, goes on, and pauses", { tag: "@long" }, async ({ still: page }) => {
   const [hash, now] = [(await standing(page)).hash, await virtualNow(page)];
   await page.keyboard.press(".");
   await expect.poll(() => runHash(page)).not.toBe(hash);
@@ -175,7 +175,7 @@ test("the sheet of keys opens on ?, lists them, and closes with Escape", { tag: 
   await expect(sheet).toHaveCount(0);
 });
 
-test("the theme changes by key and by menu", async ({ still: page }) => {
+test("the theme changes by key and by menu", { tag: "@long" }, async ({ still: page }) => {
   const html = page.locator("html");
   await expect(html).toHaveAttribute("data-theme", "light");
   await page.keyboard.press("t");

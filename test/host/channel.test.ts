@@ -24,5 +24,5 @@ describe("without threads", () => {
   }
 
   if (everyCase) describeSession("over a MessageChannel", subject);
-  itFollowsChanges(subject, cases(200, 20));
+  itFollowsChanges(subject, cases(200, 3));
 });

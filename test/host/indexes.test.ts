@@ -180,7 +180,7 @@ describe("the report on indexes", () => {
     session.close();
   });
 
-  it("is the same over every host, in the past too", async () => {
+  it.runIf(everyCase)("is the same over every host, in the past too", async () => {
     const query = datasetByName("products").items[7]?.drafts[0]?.embedding ?? new Float32Array();
     const told = async (host: ReplicaHost) => {
       const session = new HostedSession({ host, datasetByName });

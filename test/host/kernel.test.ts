@@ -48,7 +48,7 @@ describe("the kernel with SIMD", () => {
     for (let dimension = 1; dimension <= 70; dimension += 1) expectSameBits(dimension, dimension, 40);
   });
 
-  it("gives them at any size, of any dimension", () => {
+  it.runIf(everyCase)("gives them at any size, of any dimension", () => {
     const size = fc.integer({ min: 1, max: 5_000 });
     const dimension = fc.integer({ min: 1, max: 1_024 });
     const seed = fc.nat(1_000);
@@ -57,7 +57,7 @@ describe("the kernel with SIMD", () => {
         // Large in one way at a time: it is the shape that could go wrong, not the amount.
         expectSameBits(from, numbers, Math.min(rows, Math.floor(200_000 / numbers) + 1));
       }),
-      { numRuns: cases(40, 6) },
+      { numRuns: 40 },
     );
     expectSameBits(1, 1_024, 1_000);
     expectSameBits(2, 7, 5_000);

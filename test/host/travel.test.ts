@@ -9,7 +9,7 @@ import { HostedSession } from "../../src/host/session.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
 import { SOUGHT } from "../../src/model/protocol/session.ts";
-import { cases } from "../support/cases.ts";
+import { cases, everyCase } from "../support/cases.ts";
 import { InlineHost } from "../support/inlineHost.ts";
 
 const r1 = replicaId(1);
@@ -113,34 +113,37 @@ describe("a session that goes back", () => {
     expect((await session.pull()).runHash).toBe(straight);
   });
 
-  it("goes to another branch from where they part, and tells the facts from there on only", async () => {
-    const session = await aSession();
-    await session.runTo(seconds(50));
-    await session.command({ kind: "crash", replicaId: r1 });
-    await session.runTo(seconds(55));
-    // While nothing moves, checkpoints are left behind it.
-    await vi.waitFor(async () => expect(await isRemembered(session)).toBe(true));
-    const { runId } = await session.pull();
-    const { inputs } = await session.inputs();
-    const isolated = { at: seconds(50), command: { kind: "isolate", replicaId: r1 } } as const;
-    for (const commands of [[isolated], inputs.commands, []].slice(0, cases(3, 1))) {
-      await session.open({ ...inputs, commands }, seconds(53));
-      const picture = await session.pull();
-      const straight = replay({ ...inputs, commands }, dataset, seconds(53));
-      expect(picture).toMatchObject({ runId, runHash: straight.hash(), virtualNow: seconds(53) });
-      const { since } = picture.travelled;
-      expect(since?.at).toBeGreaterThan(seconds(20));
-      expect(since?.at).toBeLessThanOrEqual(seconds(50));
-      const facts = picture.events.map(({ sequence }) => sequence);
-      expect(facts[0]).toBe((since?.fact ?? 0) + 1);
-      expect(facts.at(-1)).toBe(straight.state.facts.last);
-      expect(facts).toEqual(facts.map((_, at) => (facts[0] ?? 0) + at));
-      expect(picture.lanes.every(({ at }) => at > (since?.at ?? 0))).toBe(true);
-      await session.runTo(seconds(56));
-      const { at, runHash } = await session.ask("hashNow");
-      expect(runHash).toBe(replay({ ...inputs, commands }, dataset, at).hash());
-    }
-  });
+  it.runIf(everyCase)(
+    "goes to another branch from where they part, and tells the facts from there on only",
+    async () => {
+      const session = await aSession();
+      await session.runTo(seconds(50));
+      await session.command({ kind: "crash", replicaId: r1 });
+      await session.runTo(seconds(55));
+      // While nothing moves, checkpoints are left behind it.
+      await vi.waitFor(async () => expect(await isRemembered(session)).toBe(true));
+      const { runId } = await session.pull();
+      const { inputs } = await session.inputs();
+      const isolated = { at: seconds(50), command: { kind: "isolate", replicaId: r1 } } as const;
+      for (const commands of [[isolated], inputs.commands, []].slice(0, cases(3, 1))) {
+        await session.open({ ...inputs, commands }, seconds(53));
+        const picture = await session.pull();
+        const straight = replay({ ...inputs, commands }, dataset, seconds(53));
+        expect(picture).toMatchObject({ runId, runHash: straight.hash(), virtualNow: seconds(53) });
+        const { since } = picture.travelled;
+        expect(since?.at).toBeGreaterThan(seconds(20));
+        expect(since?.at).toBeLessThanOrEqual(seconds(50));
+        const facts = picture.events.map(({ sequence }) => sequence);
+        expect(facts[0]).toBe((since?.fact ?? 0) + 1);
+        expect(facts.at(-1)).toBe(straight.state.facts.last);
+        expect(facts).toEqual(facts.map((_, at) => (facts[0] ?? 0) + at));
+        expect(picture.lanes.every(({ at }) => at > (since?.at ?? 0))).toBe(true);
+        await session.runTo(seconds(56));
+        const { at, runHash } = await session.ask("hashNow");
+        expect(runHash).toBe(replay({ ...inputs, commands }, dataset, at).hash());
+      }
+    },
+  );
 
   it("begins anew where the configuration is another, or nothing is known of what they have in common", async () => {
     const session = await aSession();

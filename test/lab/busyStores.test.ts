@@ -6,10 +6,10 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { runScenario } from "../../src/lab/headless.ts";
 import { StoreRun } from "../../src/model/shards/storeRun.ts";
 import { quantilesOf } from "../../src/model/watch/quantiles.ts";
-import { cases, everyCase } from "../support/cases.ts";
+import { everyCase } from "../support/cases.ts";
 import { scenarioOf } from "./scenarioRun.ts";
 
-const SEEDS = [1, 2, 3].slice(0, cases(3, 1));
+const SEEDS = [1, 2, 3];
 
 const lan = {
   format: "replicascope-scenario",
@@ -29,7 +29,7 @@ const lan = {
 };
 
 describe("a store with 10 ms of work for each search and machine", () => {
-  it.each(SEEDS)("answers every search whole though a machine is dead, seed %i", (seed) => {
+  it.runIf(everyCase).each(SEEDS)("answers every search whole though a machine is dead, seed %i", (seed) => {
     const { answers, reads, latencyMs } = runScenario(scenarioOf({ ...lan, seed })).report;
     expect(reads.askAgainAfterMs).toBe(63);
     expect(answers).toMatchObject({ partial: 0, none: 0, skipped: 0 });

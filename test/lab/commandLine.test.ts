@@ -169,7 +169,7 @@ describe("replicascope experiment", () => {
     expect(JSON.parse(out)).toMatchObject({ experiment: "election-downtime", trials: 40 });
   });
 
-  it("takes its processes with it when it is killed in the middle of a trial", async () => {
+  it.runIf(everyCase)("takes its processes with it when it is killed in the middle of a trial", async () => {
     const settings = ["--set", "until=1s,1000h", "--seeds", "4"];
     const args = [await commandScript(), "experiment", "compare", "two-am", ...settings];
     const command = spawn(process.execPath, args, { detached: true, stdio: ["ignore", "ignore", "pipe"] });

@@ -67,11 +67,11 @@ describe("a real etcd cluster", () => {
     [5, 1_264],
   ] as const;
 
-  it.each(MEASURED.slice(0, cases(2, 1)))(
+  it.runIf(everyCase).each(MEASURED)(
     "of %i members has a new leader as soon as the simulated one, by the median within 5 %%",
     (replicas, real) => {
       const setting = { ...ETCD, replicas, alive: replicas - 1 };
-      const { toMajorityVote } = downtimeSummary(seeds(cases(150, 60)).map((seed) => downtimeTrial(setting, seed)));
+      const { toMajorityVote } = downtimeSummary(seeds(150).map((seed) => downtimeTrial(setting, seed)));
       expect(Math.abs((toMajorityVote.p50 ?? 0) / real - 1)).toBeLessThan(0.05);
     },
   );

@@ -73,7 +73,7 @@ it("gives one hash and the same measures on the phone, on the page and on the st
     gaugingOf(placed),
   );
   const unpressed = playTurn({ turn: offered(), press: undefined }).readings;
-  for (const [at, press] of presses.entries()) {
+  for (const [at, press] of presses.slice(0, cases(80, 2)).entries()) {
     const { readings, hash } = playTurn({ turn: offered(), press });
     expect({ readings, hash }).toEqual(ofPage[at]);
     // The phone has shown these before it knew of the press.

@@ -272,6 +272,8 @@ export interface Reading {
   readonly obeys?: number;
   /** A script is still to come until then. */
   readonly scriptEnd?: Micros;
+  /** True if the situation that it is read for comes late. Of other runs every commit reads only the beginning. */
+  readonly isLate?: boolean;
 }
 
 /** A situation: a sentence without its names and numbers. */
@@ -315,7 +317,8 @@ export function readAll(
   };
   for (const [place, [reading, ...seeds]] of reads.entries()) for (const seed of seeds) read(place, reading, seed);
   for (let seed = 1; seed <= MORE_SEEDS && (missed.length > 0 || seed <= cases(3, 0)); seed += 1) {
-    for (const [place, [reading, ...seeds]] of reads.entries()) if (!seeds.includes(seed)) read(place, reading, seed);
+    for (const [place, [reading, ...seeds]] of reads.entries())
+      if (!seeds.includes(seed)) read(place, { ...reading, isLate: true }, seed);
   }
   return { wrong, missed };
 }
@@ -338,7 +341,8 @@ export function readStories(
   const saved: Saved[] = [];
   let troubleAt = seconds(1);
   let story: Story = storyOf(store.getState());
-  for (let at = millis(100); at <= seconds(15); at = after(at, millis(80))) {
+  const end = seconds(reading.isLate === true ? 15 : cases(15, 8));
+  for (let at = millis(100); at <= end; at = after(at, millis(80))) {
     run.runUntil(at);
     needs.look(run);
     if (at >= troubleAt) {

@@ -14,7 +14,7 @@ import { replay } from "../../../src/model/history/replay.ts";
 import { type Command, LAST_LABEL, type TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION, type RunConfig } from "../../../src/model/protocol/config.ts";
 import { leadingMember } from "../../../src/model/watch/metrics.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { chaosCommands } from "../../support/chaos.ts";
 import { factsOf } from "../../support/factsOf.ts";
 import { monitored } from "../../support/monitored.ts";
@@ -73,7 +73,7 @@ describe("a gesture on the leader", () => {
     ]);
   });
 
-  it("is one on whom it says, in inputs that hit others where they come from", () => {
+  it.runIf(everyCase)("is one on whom it says, in inputs that hit others where they come from", () => {
     let [foreign, same] = [0, 0];
     const seed = fc.integer({ min: 1, max: 10_000 });
     const property = fc.property(seed, seed, (there, here) => {
@@ -105,7 +105,7 @@ describe("a gesture on the leader", () => {
       recorded.runUntil(END);
       expect(recorded.hash()).toBe(straight.hash());
     });
-    fc.assert(property, { numRuns: cases(15, 3), seed: 1 });
+    fc.assert(property, { numRuns: 15, seed: 1 });
     expect(foreign).toBeGreaterThan(5);
     expect(same).toBeGreaterThan(5);
   });

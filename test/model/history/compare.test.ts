@@ -209,7 +209,7 @@ describe("the modes from here", () => {
   });
 
   it("can be looked at at any instant, forward and back", () => {
-    for (const at of [seconds(9.2), seconds(6.1), seconds(6.15)]) {
+    for (const at of [seconds(9.2), seconds(6.1), seconds(6.15)].slice(0, cases(3, 2))) {
       const frames = picturesOf(comparer, at);
       const straight = runs.map(({ inputs }) => replay(inputs, dataset, at));
       expect(frames.map(({ runHash }) => runHash)).toEqual(straight.map((run) => run.hash()));
@@ -364,8 +364,8 @@ describe("a gesture on the leader", () => {
     }
   });
 
-  it("tells whom it found where that is somebody else", () => {
-    const found = [1, 2, 3, 4, 5, 6, 7, 8].slice(0, cases(8, 2)).flatMap((seed) => {
+  it.runIf(everyCase)("tells whom it found where that is somebody else", () => {
+    const found = [1, 2, 3, 4, 5, 6, 7, 8].flatMap((seed) => {
       const inputs = inputsOf([...commands], seed);
       const span = { from: micros(0), to: seconds(18) };
       return compared({ ...EVERY_MODE, inputs, since: "beginning", ...span }).flatMap(({ aims }) => aims);
@@ -390,7 +390,7 @@ describe("a column of the other kind of cluster", () => {
   const span = { from: seconds(5.5), to: seconds(11) };
   const open = inputsOf([...chosen, ...killed]);
 
-  it("is the run that the page opens when that mode is chosen there, both ways", () => {
+  it.runIf(everyCase)("is the run that the page opens when that mode is chosen there, both ways", () => {
     const columns = [{ ...leaderless, writeQuorum: 3, readQuorum: 1 }] as const;
     const [unled] = compared({ kind: "settings", columns, inputs: open, since: "here", ...span });
     const told = convertedRun("leaderless", { ...open, commands: chosen }, span.from, []);

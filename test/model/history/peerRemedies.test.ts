@@ -124,15 +124,15 @@ const onlyCuts = { clocks: false, cuts: true };
 
 describe("what would have prevented it", () => {
   const troubles: [string, ClusterConfig, Pick<Case, "clocks" | "cuts">, readonly Remedy["kind"][]][] = [
-    ["clocks", clusterOf({ writeQuorum: 4, readQuorum: 4 }), onlyClocks, ["askBeforeWriting", "rightClocks"]],
     ["low W", clusterOf({ writeQuorum: 1, readQuorum: 1, leaderless: unrepaired }), onlyCuts, ["overlap"]],
+    ["clocks", clusterOf({ writeQuorum: 4, readQuorum: 4 }), onlyClocks, ["askBeforeWriting", "rightClocks"]],
     ["clocks, low W", clusterOf({ writeQuorum: 2, readQuorum: 2 }), onlyClocks, ["askBeforeWriting", "rightClocks"]],
     ["clocks in two regions", regional([3, 3], 2), onlyClocks, ["rightClocks"]],
     ["low W in two regions", regional([3, 3], 1), onlyCuts, ["overlap"]],
     ["low W in a small region and a large one", regional([4, 2], 1), onlyCuts, ["overlap"]],
   ];
 
-  it.each(troubles.slice(0, cases(6, 2)))(
+  it.each(troubles.slice(0, cases(6, 1)))(
     "under %s: the cluster can be set so, and then no such advice is left",
     (_, cluster, trouble, kinds) => {
       const given = new Set<Remedy["kind"]>();

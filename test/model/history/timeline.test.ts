@@ -141,7 +141,7 @@ describe("a timeline", () => {
     fc.assert(property, { numRuns: cases(12, 1) });
   });
 
-  it("goes on from a moment in the past to the same end", () => {
+  it.runIf(everyCase)("goes on from a moment in the past to the same end", () => {
     const inputs = inputsOf(7);
     const timeline = travelled(inputs, END);
     const { run } = timeline.replayTo(share(0.525));
@@ -150,7 +150,7 @@ describe("a timeline", () => {
     expect(seen(way.run)).toEqual(seen(replay(inputs, dataset, END)));
   });
 
-  it("keeps what lies before a new branch and nothing behind it", () => {
+  it.runIf(everyCase)("keeps what lies before a new branch and nothing behind it", () => {
     const inputs = inputsOf(3);
     const timeline = travelled(inputs, END);
     const before = timeline.size.checkpoints;

@@ -5,7 +5,7 @@ import { cases } from "../../support/cases.ts";
 import { hostileRun } from "../../support/hostilePeers.ts";
 import { areEqual, brokenPromises } from "../../support/peerSweep.ts";
 
-const SEEDS = Array.from({ length: cases(1_500, 4) }, (_, at) => 5_000 + at);
+const SEEDS = Array.from({ length: cases(1_500, 2) }, (_, at) => 5_000 + at);
 
 /** What is wrong after the run of `seed`. */
 function wrongAfter(seed: number): readonly string[] {

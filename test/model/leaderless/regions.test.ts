@@ -31,7 +31,7 @@ const cluster: Partial<ClusterConfig> = {
 };
 const region = { quorumOf: "region", readRepair: "blocking" } as const;
 
-const SEEDS = Array.from({ length: cases(500, 6) }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: cases(500, 3) }, (_, at) => at + 1);
 
 /** The first seed from `from` on in which `name` breaks; undefined where it breaks in none of many. */
 function firstBreak(name: VerdictName, from: number, parts: Omit<PeerParts, "seed">): number | undefined {

@@ -6,7 +6,7 @@ import type { VerdictName } from "../../../src/model/protocol/verdict.ts";
 import { cases } from "../../support/cases.ts";
 import { areEqual, brokenPromises, type PeerParts, peerRun, whatBroke } from "../../support/peerSweep.ts";
 
-const SEEDS = Array.from({ length: cases(500, 21) }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: cases(500, 10) }, (_, at) => at + 1);
 /** In so many parts, so that each has time on a busy machine. */
 const PARTS = Array.from({ length: 10 }, (_, part) => part);
 

@@ -8,7 +8,7 @@ import { bytesOfDisk } from "../../../src/model/protocol/bytes.ts";
 import { type Command, killOf } from "../../../src/model/protocol/commands.ts";
 import { DEFAULT_NETWORK } from "../../../src/model/protocol/config.ts";
 import { isMajorityOf } from "../../../src/model/protocol/members.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import type { RunParts } from "../../support/judgedRuns.ts";
 import {
   c1,
@@ -100,7 +100,7 @@ describe("safety", () => {
     expect(canDecideApart(replicaIds(4), [r1, r2])).toBe(false);
   });
 
-  it("3: the story of 2015 loses writes without commitBeforeChange, and none with it", () => {
+  it.runIf(everyCase)("3: the story of 2015 loses writes without commitBeforeChange, and none with it", () => {
     const lost = (commitBeforeChange: boolean) =>
       [1, 2, 3, 4].map((seed) => told(twoRemovals, { seed, replicas: 4, rules: { commitBeforeChange } }).lost);
     expect(Math.max(...lost(false))).toBeGreaterThan(100);
@@ -172,19 +172,22 @@ describe("availability", () => {
     expect(group.voters).toEqual(replicaIds(6));
   });
 
-  it("10: each round is shorter by the share of the line that writes take; a line that is too thin ends no round soon", () => {
-    const rounds = (bandwidth: number) =>
-      ofProducts({ workload: { writesPerSecond: 20 } })
-        .at(1, ADD, thin(r4, bandwidth))
-        .at(30)
-        .facts("roundEnded");
-    const wide = rounds(80_000);
-    const [first = 0, second = 0, third = 0] = wide.map(({ took }) => took);
-    expect(wide.at(-1)?.caughtUp).toBe(true);
-    expect(second / first).toBeLessThan(0.6);
-    expect(third / second / (second / first)).toBeCloseTo(1, 0);
-    expect(rounds(25_000).filter(({ caughtUp }) => caughtUp)).toEqual([]);
-  });
+  it.runIf(everyCase)(
+    "10: each round is shorter by the share of the line that writes take; a line that is too thin ends no round soon",
+    () => {
+      const rounds = (bandwidth: number) =>
+        ofProducts({ workload: { writesPerSecond: 20 } })
+          .at(1, ADD, thin(r4, bandwidth))
+          .at(30)
+          .facts("roundEnded");
+      const wide = rounds(80_000);
+      const [first = 0, second = 0, third = 0] = wide.map(({ took }) => took);
+      expect(wide.at(-1)?.caughtUp).toBe(true);
+      expect(second / first).toBeLessThan(0.6);
+      expect(third / second / (second / first)).toBeCloseTo(1, 0);
+      expect(rounds(25_000).filter(({ caughtUp }) => caughtUp)).toEqual([]);
+    },
+  );
 
   it("10: says so after ten rounds that are no shorter than an election timeout", () => {
     const far = { ...DEFAULT_NETWORK.quality, latency: { kind: "constant", value: millis(200) } } as const;

@@ -22,7 +22,7 @@ function likeEtcd(seed: number, strictReconfigCheck = true): GroupRun {
 
 /** The median of the longest time without a write, in milliseconds, after a command in the fourth second. */
 function pauseAfter(command: Command, ...before: readonly Command[]): number {
-  const pauses = Array.from({ length: cases(21, 5) }, (_, at) =>
+  const pauses = Array.from({ length: cases(21, 3) }, (_, at) =>
     likeEtcd(at + 1)
       .at(1, ...before)
       .at(4, command)

@@ -19,7 +19,7 @@ function sweptConfig(seed: number): RunConfig {
 describe("random changes of members", () => {
   it("lose nothing that is promised, break no promise, and come to an end", () => {
     let configurations = 0;
-    const runs = seeds(cases(3_000, 300));
+    const runs = seeds(cases(3_000, 30));
     const faults = runs.flatMap((seed) => {
       const group = changingRun(seed, cases(30, 12), sweptConfig(seed));
       configurations += group.facts("membersWritten").length;
@@ -34,7 +34,7 @@ describe("random changes of members", () => {
   });
 
   it("give one hash event by event, in windows, and in a copy made among the changes", () => {
-    for (const seed of seeds(cases(60, 2))) {
+    for (const seed of seeds(cases(60, 1))) {
       const { run } = changingRun(seed);
       const { commands, now } = run.state;
       let again: Pick<InlineRun, "runUntil" | "take" | "hash"> = new InlineRun(

@@ -10,7 +10,7 @@ import {
   type Table,
 } from "../../../src/model/protocol/placement.ts";
 import { DEFAULT_SHARDS, type Placement, shardName, shardNamed } from "../../../src/model/protocol/shards.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 
 const placement = fc.constantFrom<Placement>("emptiest", "ring", "modulo");
 
@@ -63,12 +63,10 @@ describe("a table of copies", () => {
     expect(copiesToMove(six, placementTable(six), replicaIds(6), left)).toEqual({ emptiest: 3, ring: 3, modulo: 9 });
   });
 
-  it.each(
-    [
-      [6, 3],
-      [9, 2],
-    ].slice(0, cases(2, 1)),
-  )("expects of random placements on %i machines what a thousand of them move in the mean", (machines, copies) => {
+  it.runIf(everyCase).each([
+    [6, 3],
+    [9, 2],
+  ])("expects of random placements on %i machines what a thousand of them move in the mean", (machines, copies) => {
     const all = replicaIds(machines);
     for (const placement of ["ring", "modulo"] as const) {
       for (const after of [replicaIds(machines + 1), all.slice(1)]) {

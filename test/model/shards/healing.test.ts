@@ -183,7 +183,7 @@ describe("random deaths, cuts and joins in stores that heal", () => {
 
   it("lose nothing that is promised, and end with three equal copies of each shard", () => {
     let rebuilt = 0;
-    const runs = seeds(cases(100, 3));
+    const runs = seeds(cases(100, 2));
     const faults = runs.flatMap((seed) => {
       const run = troubledStore(seed, cases(20, 10));
       rebuilt += run.store.state.healing.rebuilt.length;
@@ -201,7 +201,7 @@ describe("random deaths, cuts and joins in stores that heal", () => {
 
   it("give one hash in a copy that is made while a lost copy is replaced", () => {
     let copied = 0;
-    for (const seed of seeds(cases(20, 2))) {
+    for (const seed of seeds(cases(20, 1))) {
       const run = troubledStore(seed, 12);
       let again: Pick<StoreRun, "runUntil" | "take" | "hash"> = new StoreRun(healingConfig(seed), tinyDataset);
       for (const { at, ...next } of run.commands) {

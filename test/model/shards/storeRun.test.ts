@@ -19,7 +19,7 @@ import { tinyDataset } from "../../support/tinyDataset.ts";
 const products = datasetByName("products");
 
 describe("a store of one shard", () => {
-  it.each(Array.from({ length: cases(20, 2) }, (_, at) => at + 1))(
+  it.each(Array.from({ length: cases(20, 1) }, (_, at) => at + 1))(
     "has the run hash of the cluster alone, whatever happens to its machines, seed %i",
     (seed) => {
       const busy = { cluster: { ...DEFAULT_CLUSTER, processingCost: millis(seed % 2) } };

@@ -9,7 +9,7 @@ import { codeQuery, RowCoding, SMALLEST_REACH } from "../../../src/model/vector/
 import { embeddingOf, unitVector } from "../../../src/model/vector/embedding.ts";
 import { type Kernel, scalarKernel } from "../../../src/model/vector/kernel.ts";
 import { ItemMatrix } from "../../../src/model/vector/matrix.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { embeddings, itemWith } from "../../support/vectors.ts";
 
 const kernels = [scalarKernel, present(simdKernels(), "SIMD in this engine")] as const;
@@ -205,6 +205,7 @@ describe("a search that passes over rows", () => {
     const [first, second, third = Number.NaN] = scored(16_000, 128);
     expect([first, second]).toEqual([16_000, 16_000]);
     expect(third).toBeLessThan(80);
+    if (!everyCase) return;
     expect(scored(7_000, 128)).toEqual([7_000, 7_000, 7_000]);
     expect(scored(30_000, 40)).toEqual([30_000, 30_000, 30_000]);
   });

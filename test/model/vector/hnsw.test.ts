@@ -113,7 +113,7 @@ describe("a graph", () => {
     }
   });
 
-  it("is another with other levels, and answers differently where it does not look far", () => {
+  it.runIf(everyCase)("is another with other levels, and answers differently where it does not look far", () => {
     const other = graphOf(journalOf(clusteredItems(7, 24, 1_500), 2));
     const queries = journalOf(clusteredItems(7, 24, 60, 1_500));
     const answers = (of: Graph, ef: number) =>

@@ -9,6 +9,7 @@ import { InlineRun } from "../../../src/model/cluster/inline.ts";
 import { type ClusterConfig, defaultRun } from "../../../src/model/protocol/config.ts";
 import { askedSearches } from "../../../src/model/watch/askedSearches.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
+import { everyCase } from "../../support/cases.ts";
 import { monitored } from "../../support/monitored.ts";
 import { FEW, peerConfig } from "../../support/peerSweep.ts";
 
@@ -128,7 +129,7 @@ describe("a person's search", () => {
     expect(askedSearches(monitorOf(run.state).searches).map(({ k }) => k)).toEqual([6, 5, 4, 3]);
   });
 
-  it("shows a fault exactly where the answer is counted as stale, while others write", () => {
+  it.runIf(everyCase)("shows a fault exactly where the answer is counted as stale, while others write", () => {
     const cluster = { replicaCount: 3, writeQuorum: 1, readQuorum: 1 };
     const config = peerConfig({ seed: 1, cluster, leaderless: { confirmNeighbours: false } });
     const run = monitored(new InlineRun(config, FEW));

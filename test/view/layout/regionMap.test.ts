@@ -69,7 +69,7 @@ function byGap({ links }: StageLayout): readonly (readonly LinkPlace[])[] {
   return [...gaps].map((gap) => links.filter((link) => link.gap === gap));
 }
 
-describe.each(stages.slice(cases(0, 2)))("the map of regions on $name", (stage) => {
+describe.each(stages.slice(cases(0, 3)))("the map of regions on $name", (stage) => {
   const layouts = new Map<Cast, StageLayout>();
   /** Several tests look at the layout of one cast. */
   const layoutOf = (cast: Cast) => {

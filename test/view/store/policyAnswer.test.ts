@@ -99,7 +99,7 @@ it.each(RUNS.slice(0, cases(4, 1)))(
     let looks = 0;
     const look = (run: InlineRun) => {
       looks += 1;
-      if (looks % cases(1, 4) !== 0) return;
+      if (looks % cases(1, 10) !== 0) return;
       const frame = pictureOf(run);
       const { readPolicy } = frame.config.cluster;
       const client = frame.clients[nextBelow(rng, frame.clients.length)];

@@ -12,6 +12,7 @@ import { returnToLive, showBreak } from "../../../src/view/page/lookBack.ts";
 import { restartRun, startLesson, undoRun } from "../../../src/view/page/runChanges.ts";
 import { lessonOf } from "../../../src/view/ui/lessons.ts";
 import { lessonIn } from "../../../src/view/ui/share/address.ts";
+import { everyCase } from "../../support/cases.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 
 function twoAm() {
@@ -80,7 +81,7 @@ describe("the lessons", () => {
     await waitFor(() => expect(document.querySelector(".study-sheet")).toBeNull());
   });
 
-  it("are found by a textbook's term, and presented from their card", async () => {
+  it.runIf(everyCase)("are found by a textbook's term, and presented from their card", async () => {
     const { services } = await renderApp();
     const user = userEvent.setup();
     await user.click(screen.getByRole("button", { name: "Lessons" }));

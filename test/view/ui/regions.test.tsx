@@ -15,6 +15,7 @@ import { draftOf, draftOfPlaces, placedRun } from "../../../src/view/ui/regions/
 import { PLACES, pingBetween } from "../../../src/view/ui/regions/places.ts";
 import "../../../src/view/ui/regions/RegionsDialog.tsx";
 import { leadFrom } from "../../../src/view/page/runChanges.ts";
+import { everyCase } from "../../support/cases.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -69,7 +70,7 @@ describe("the dialog for regions", () => {
     expect(app.session.opened).toEqual([]);
   });
 
-  it("takes other places, counts, distances and leaders", async () => {
+  it.runIf(everyCase)("takes other places, counts, distances and leaders", async () => {
     const app = await renderApp();
     const dialog = await openDialog(app);
     await app.user.click(dialog.getByRole("button", { name: /^Two regions/ }));

@@ -10,6 +10,7 @@ import { renderApp } from "../../support/renderApp.tsx";
 import { pictureOfStore, watchedStore } from "../../support/stores.ts";
 import "../../../src/view/ui/shards/ShardGrid.tsx";
 import "../../../src/view/ui/storeMap/StoreMap.tsx";
+import { everyCase } from "../../support/cases.ts";
 
 beforeEach(beOnDesk);
 
@@ -54,23 +55,26 @@ async function marks(): Promise<readonly string[]> {
   });
 }
 
-it("shows a search that waits for a dead machine, and beside it one that asks a second copy", async () => {
-  const show = await opened("one-dead-machine");
-  await show(2, "asking");
-  expect(await marks()).toEqual(["m4 | down"]);
-  await show(2, "answered");
-  expect(await marks()).toContainEqual(expect.stringMatching(/^[BCD] \| m4 silent$/));
-  await show(4, "asking");
-  expect(await marks()).toEqual(["m4 | down", "Before: 2.0 s | 5 of 6 shards", expect.stringMatching(/m4 silent$/)]);
-  expect(screen.getByText("Now: ?")).toBeVisible();
-  await show(4, "answered");
-  expect(await marks()).toEqual(
-    expect.arrayContaining([expect.stringMatching(/m4 silent$/), expect.stringMatching(/m4, then m\d \d\d ms$/)]),
-  );
-  expect(screen.getByText(/^6 of 6/)).toBeVisible();
-});
+it.runIf(everyCase)(
+  "shows a search that waits for a dead machine, and beside it one that asks a second copy",
+  async () => {
+    const show = await opened("one-dead-machine");
+    await show(2, "asking");
+    expect(await marks()).toEqual(["m4 | down"]);
+    await show(2, "answered");
+    expect(await marks()).toContainEqual(expect.stringMatching(/^[BCD] \| m4 silent$/));
+    await show(4, "asking");
+    expect(await marks()).toEqual(["m4 | down", "Before: 2.0 s | 5 of 6 shards", expect.stringMatching(/m4 silent$/)]);
+    expect(screen.getByText("Now: ?")).toBeVisible();
+    await show(4, "answered");
+    expect(await marks()).toEqual(
+      expect.arrayContaining([expect.stringMatching(/m4 silent$/), expect.stringMatching(/m4, then m\d \d\d ms$/)]),
+    );
+    expect(screen.getByText(/^6 of 6/)).toBeVisible();
+  },
+);
 
-it("marks the one shard whose saves wait", async () => {
+it.runIf(everyCase)("marks the one shard whose saves wait", async () => {
   const show = await opened("one-leader-of-six");
   await show(2, "asking");
   expect(await marks()).toEqual(["m4 | dies"]);
@@ -78,14 +82,19 @@ it("marks the one shard whose saves wait", async () => {
   expect(await marks()).toEqual(["m4 | down", "D | cannot save: no leader"]);
 });
 
-it("shows the messages that wait in front of each machine, and the saves of the last second", async () => {
-  const show = await opened("six-times-the-saves");
-  await show(1, "asking");
-  expect(await marks()).toEqual([]);
-  await show(1, "answered");
-  expect(await marks()).toEqual(["m1", "m2", "m3"].map((name) => expect.stringMatching(`^${name} \\| \\d{2,} wait$`)));
-  expect(screen.getByText("saved in the last second").parentElement).toHaveTextContent(/second2[5-9]\d$/);
-});
+it.runIf(everyCase)(
+  "shows the messages that wait in front of each machine, and the saves of the last second",
+  async () => {
+    const show = await opened("six-times-the-saves");
+    await show(1, "asking");
+    expect(await marks()).toEqual([]);
+    await show(1, "answered");
+    expect(await marks()).toEqual(
+      ["m1", "m2", "m3"].map((name) => expect.stringMatching(`^${name} \\| \\d{2,} wait$`)),
+    );
+    expect(screen.getByText("saved in the last second").parentElement).toHaveTextContent(/second2[5-9]\d$/);
+  },
+);
 
 it("marks the two copies that have moved", async () => {
   const show = await opened("seventh-machine");

@@ -36,7 +36,13 @@ const READS: readonly Read[] = [
   [readingOf({}, "crash"), 1, 4],
   [{ ...readingOf({}), only: ["replaceReplica"], obeys: 0 }, 1],
   [readingOf({ membershipChange: "joint" }, "crash", "cut"), 1],
-  [readingOf({ changeCounts: "committed", rules: { ...DEFAULT_RULES, preVote: true } }, "crash", "partition"), 1],
+  [
+    {
+      ...readingOf({ changeCounts: "committed", rules: { ...DEFAULT_RULES, preVote: true } }, "crash", "partition"),
+      isLate: true,
+    },
+    1,
+  ],
 ];
 
 const SITUATIONS: readonly RegExp[] = [

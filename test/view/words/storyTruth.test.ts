@@ -88,19 +88,27 @@ const READS: readonly Read[] = [
   [readingOf(3, "quorum"), 4],
   [readingOf(5, "asynchronous"), 4],
   [dying, 2],
-  [readingOf(3, "asynchronous", { only: ["partition", "heal", "search"] }), 3],
+  [readingOf(3, "asynchronous", { only: ["partition", "heal", "search"], isLate: true }), 3],
   // With few writes a new leader takes a while to put others in the place of those that it lacks.
-  [{ ...dying, run: { ...dying.run, workload: seldomWriting }, setting: () => asynchronous }, 1, 4],
+  [{ ...dying, run: { ...dying.run, workload: seldomWriting }, setting: () => asynchronous, isLate: true }, 1, 4],
   [readingOf(3, "synchronous", { only: ["partition", "heal", "pause"], obeys: 0 }), 7],
   // What a change needed when a leader died, or when it was saved, is another number by the time that somebody reads of it.
-  [readingOf(5, "quorum", { setting: needing, only: ["crash", "restart", "setMode", "setQuorum"], obeys: 0.1 }), 3],
+  [
+    readingOf(5, "quorum", {
+      setting: needing,
+      only: ["crash", "restart", "setMode", "setQuorum"],
+      obeys: 0.1,
+      isLate: true,
+    }),
+    3,
+  ],
   [readingOf(3, "quorum", { only: ["crash", "pause"], obeys: 0 }), 1, 3],
   [readingOf(3, "quorum", { only: ["heal"], opening: { kind: "setGameDay", plan: GAME_DAY }, obeys: 0 }), 2],
   [readingOf(4, "quorum", { setting: wildSetting, scriptEnd: seconds(4) }), 1],
   [readingOf(3, "quorum", { setting: slowing, only: ["slow", "setLink"] }), 1, 3],
   [readingOf(3, "synchronous", { setting: slowing, only: ["slow"] }), 2],
   [readingOf(1, "quorum"), 1],
-  [readingOf(3, "quorum", { run: { cluster: { ...DEFAULT_CLUSTER, regions } }, obeys: 0.8 }), 1, 3],
+  [readingOf(3, "quorum", { run: { cluster: { ...DEFAULT_CLUSTER, regions } }, obeys: 0.8, isLate: true }), 1, 3],
   [readingOf(3, "quorum", { opening: { kind: "reembed", clients: [clientId(2)], perSecond: 12 } }), 2],
 ];
 

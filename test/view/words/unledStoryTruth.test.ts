@@ -107,6 +107,7 @@ const forgetful: Reading = {
   claims: UNLED_CLAIMS,
   only: ["crash", "restart"],
   obeys: 0,
+  isLate: true,
 };
 
 const READS: readonly Read[] = [

@@ -78,34 +78,39 @@ describe("comparing the modes", () => {
     await waitFor(() => expect(session.frame.playing).toBe(true));
   });
 
-  it("adds a column with one press; mode, W and reads of each can be chosen, and the sentence goes with them", async () => {
-    const { user, dialog } = await openCompare();
-    const titles = () =>
-      within(within(dialog).getByRole("table"))
-        .getAllByRole("columnheader")
-        .map(({ textContent }) => textContent);
-    await tableIn(dialog);
-    await user.click(within(dialog).getByRole("button", { name: "Remove Asynchronous" }));
-    await user.click(within(dialog).getByRole("button", { name: "Add a column" }));
-    await waitFor(() => expect(titles()).toEqual(["Quorum", "Synchronous", "Leaderless", "Quorum R=2"]));
-    // Without a leader there is no read policy to choose.
-    const unled = within(dialog).getByRole("group", { name: "Leaderless" });
-    const reads = within(unled).getByRole("combobox", { name: "Reads" });
-    expect(
-      within(reads)
-        .getAllByRole("option")
-        .map(({ textContent }) => textContent),
-    ).toEqual([...["reads: R = 1", "reads: R = 2", "reads: R = 3"]]);
-    await user.click(within(dialog).getByRole("button", { name: "Remove Synchronous" }));
-    const last = within(dialog).getByRole("group", { name: "Quorum R=2" });
-    await user.selectOptions(within(last).getByRole("combobox", { name: "Writes" }), "Quorum, W = 3");
-    await user.selectOptions(within(last).getByRole("combobox", { name: "Reads" }), "reads: linearizable");
-    const chosen = ["Quorum W=2", "Leaderless", "Quorum W=3 with linearizable reads"];
-    await waitFor(() => expect(titles()).toEqual(chosen));
-    const sentence = (await within(dialog).findByText(/in this span/)).textContent ?? "";
-    expect(cells(within(dialog).getByRole("table"), "Write latency, p99").every((text) => text !== "none")).toBe(true);
-    for (const title of chosen) expect(sentence).toContain(title);
-  });
+  it.runIf(everyCase)(
+    "adds a column with one press; mode, W and reads of each can be chosen, and the sentence goes with them",
+    async () => {
+      const { user, dialog } = await openCompare();
+      const titles = () =>
+        within(within(dialog).getByRole("table"))
+          .getAllByRole("columnheader")
+          .map(({ textContent }) => textContent);
+      await tableIn(dialog);
+      await user.click(within(dialog).getByRole("button", { name: "Remove Asynchronous" }));
+      await user.click(within(dialog).getByRole("button", { name: "Add a column" }));
+      await waitFor(() => expect(titles()).toEqual(["Quorum", "Synchronous", "Leaderless", "Quorum R=2"]));
+      // Without a leader there is no read policy to choose.
+      const unled = within(dialog).getByRole("group", { name: "Leaderless" });
+      const reads = within(unled).getByRole("combobox", { name: "Reads" });
+      expect(
+        within(reads)
+          .getAllByRole("option")
+          .map(({ textContent }) => textContent),
+      ).toEqual([...["reads: R = 1", "reads: R = 2", "reads: R = 3"]]);
+      await user.click(within(dialog).getByRole("button", { name: "Remove Synchronous" }));
+      const last = within(dialog).getByRole("group", { name: "Quorum R=2" });
+      await user.selectOptions(within(last).getByRole("combobox", { name: "Writes" }), "Quorum, W = 3");
+      await user.selectOptions(within(last).getByRole("combobox", { name: "Reads" }), "reads: linearizable");
+      const chosen = ["Quorum W=2", "Leaderless", "Quorum W=3 with linearizable reads"];
+      await waitFor(() => expect(titles()).toEqual(chosen));
+      const sentence = (await within(dialog).findByText(/in this span/)).textContent ?? "";
+      expect(cells(within(dialog).getByRole("table"), "Write latency, p99").every((text) => text !== "none")).toBe(
+        true,
+      );
+      for (const title of chosen) expect(sentence).toContain(title);
+    },
+  );
 
   it.runIf(everyCase)("leaves the other columns where they are while one is computed", async () => {
     let goOn: (() => void) | undefined;
@@ -211,7 +216,7 @@ describe("comparing the modes", () => {
     await tableIn(dialog);
   });
 
-  it("offers branches where there are any", async () => {
+  it.runIf(everyCase)("offers branches where there are any", async () => {
     const { user, dialog, store, session } = await openCompare();
     expect(within(dialog).queryByRole("button", { name: "Branches" })).toBeNull();
     const { inputs } = await session.inputs();

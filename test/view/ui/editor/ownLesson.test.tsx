@@ -10,6 +10,7 @@ import { storedLessons } from "../../../../src/view/storage/lessonStorage.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 import "../../../../src/view/ui/editor/OwnLessonDialog.tsx";
 import "../../../../src/view/ui/editor/OwnLessons.tsx";
+import { everyCase } from "../../../support/cases.ts";
 
 beforeEach(() => localStorage.clear());
 
@@ -77,7 +78,7 @@ it("offers what the run answers, and warns of a question that is not sound", asy
   expect(keptParts()).toMatchObject([{ scenes: [{ ask: { kind: "number", measure: { of: "saved" } } }] }]);
 });
 
-it("says why a guess is wrong, how to try it, and what the lesson’s last press does", async () => {
+it.runIf(everyCase)("says why a guess is wrong, how to try it, and what the lesson’s last press does", async () => {
   const { user, dialog } = await begun();
   const list = (name: string | RegExp) => within(dialog).getByRole("combobox", { name });
   const asked = await within(dialog).findByRole("combobox", { name: /^Ask for/ });
@@ -113,7 +114,7 @@ it("says why a guess is wrong, how to try it, and what the lesson’s last press
   expect(keptParts()[0]?.scenes[0]?.ask?.wrong).toBeUndefined();
 });
 
-it("asks for a curve, and has the tempting one drawn as people will draw theirs", async () => {
+it.runIf(everyCase)("asks for a curve, and has the tempting one drawn as people will draw theirs", async () => {
   const { user, dialog } = await begun();
   const list = await within(dialog).findByRole("combobox", { name: /^Ask for/ });
   await user.selectOptions(list, within(list).getByRole("option", { name: /^Longest lag of r3/ }));
