@@ -8,7 +8,7 @@ import { ZERO } from "./base/units.ts";
 import { openComparison } from "./host/compareLine.ts";
 import { defaultInputs, OPENING } from "./host/firstRun.ts";
 import { openSession } from "./host/openSession.ts";
-import { judgeElsewhere, measureElsewhere, planElsewhere, turnsElsewhere } from "./host/planLine.ts";
+import { judgeElsewhere, measureElsewhere, planElsewhere, planManyElsewhere, turnsElsewhere } from "./host/planLine.ts";
 import { readElsewhere } from "./host/readerLine.ts";
 import { keepReserve } from "./host/runWorkers.ts";
 import type { ClusterSession } from "./model/protocol/session.ts";
@@ -30,6 +30,7 @@ import { untilThere } from "./view/ui/untilThere.ts";
 const elsewhere = {
   openComparison,
   planScenes: planElsewhere,
+  planMany: planManyElsewhere,
   measureStores: measureElsewhere,
   measureTurns: turnsElsewhere,
   judgePuzzle: judgeElsewhere,

@@ -162,6 +162,7 @@ class LoopSession implements PageSession {
       const { frames } = this.#thread;
       const frame = frames.whole(await this.#call((loop) => loop.pull(frames.known)));
       internArrived(this.#table, frame.events);
+      if (frame.preview !== undefined) return frame;
       this.#lastFrame = frame;
       this.#at = frame.virtualNow;
       return frame;
@@ -185,6 +186,14 @@ class LoopSession implements PageSession {
 
   showShard(shard: number): Promise<void> {
     return this.#tell((loop) => loop.session.showShard(shard));
+  }
+
+  preparePreview(key: string, inputs: RunInputs, at: Micros): Promise<void> {
+    return this.#call((loop) => loop.session.preparePreview(key, inputs, at));
+  }
+
+  showPreview(key: string | undefined): Promise<void> {
+    return this.#tell((loop) => loop.session.showPreview(key));
   }
 
   play(): Promise<void> {

@@ -3,7 +3,7 @@
 import { copyOfTable } from "../data/loaded.ts";
 import { type DatasetName, isLoaded } from "../model/protocol/dataset.ts";
 import type { JudgePuzzle } from "../model/protocol/puzzle.ts";
-import type { GivenUp, PlanScenes } from "../model/protocol/scene.ts";
+import type { GivenUp, PlanMany, PlanScenes } from "../model/protocol/scene.ts";
 import type { MeasureTurns } from "../model/protocol/turn.ts";
 import type { MeasureStores } from "../model/protocol/worth.ts";
 import { FOREVER, Line } from "./line.ts";
@@ -40,6 +40,14 @@ export const planElsewhere: PlanScenes = (inputs, scenes, until, givenUp) =>
   elsewhere(
     inputs.config.workload.dataset,
     (line) => line.call((thread) => thread.plan(inputs, scenes, until)),
+    givenUp,
+  );
+
+/** Plans many runs in one worker. */
+export const planManyElsewhere: PlanMany = (dataset, work, givenUp) =>
+  elsewhere(
+    dataset,
+    (line) => work((inputs, scenes, until) => line.call((thread) => thread.plan(inputs, scenes, until))),
     givenUp,
   );
 

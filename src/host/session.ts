@@ -29,6 +29,7 @@ import type { AnyHostedRun } from "./hostedStore.ts";
 import { type Journey, Opener } from "./opener.ts";
 import { clampedRate, Pacer } from "./pacer.ts";
 import { type BuildSlice, Preparation } from "./preparation.ts";
+import { PreviewShelf } from "./previewShelf.ts";
 import { type QuestionedRun, Questions } from "./questions.ts";
 import { type RealClock, systemClock } from "./realClock.ts";
 import type { ReplicaHost } from "./replicaHost.ts";
@@ -38,6 +39,7 @@ import { loadCheckpointCode, planTravel, type Travel } from "./travel.ts";
 
 /** Code for stores of shards, which are rare. It is loaded when one is opened, or ahead in idle time. */
 const stores = lateScript(() => import("./hostedStore.ts"));
+const previews = lateScript(() => import("./previews.ts"));
 
 /** Milliseconds of real time for which the run is computed before other work of the thread runs. */
 const BUDGET = 8;
@@ -94,7 +96,9 @@ export class HostedSession implements SteerableSession {
   #shown = 0;
   readonly #questions: Answering;
   readonly inputs: ClusterSession["inputs"] = () => this.#turns.take(async () => this.#open().run.inputs());
-  readonly ask: AskRun = (question, ...about) => this.#questions[question](...about);
+  readonly #previews = new PreviewShelf();
+  readonly ask: AskRun = (question, ...about) =>
+    (this.#previews.answering(question) ?? this.#questions)[question](...about);
 
   constructor(parts: SessionParts) {
     const { host, hostShard, datasetByName, clock = systemClock, lookahead = true, runsBefore = 0 } = parts;
@@ -166,7 +170,29 @@ export class HostedSession implements SteerableSession {
 
   #go(plan: () => Promise<Journey | undefined>): Promise<boolean> {
     this.#preparation.cancel();
+    this.#endPreview();
     return this.#opener.go(plan);
+  }
+
+  async preparePreview(key: string, inputs: RunInputs, at: Micros): Promise<void> {
+    const { workload } = inputs.config;
+    const order = { key, inputs, at, runId: this.#runId };
+    const dataset = this.#datasetByName(workload.dataset, workload.embedding);
+    const parts = { host: this.#host, turns: this.#turns, clock: this.#clock };
+    const preview = await (await previews.load()).computePreview({ ...order, dataset }, parts);
+    if (order.runId === this.#runId) this.#previews.keep(key, preview);
+  }
+
+  async showPreview(key: string | undefined): Promise<void> {
+    this.#endPreview();
+    this.#previews.show(key);
+  }
+
+  /** Shows the open run again. If it played, it goes on from where it stood. */
+  #endPreview(): void {
+    if (!this.#previews.isShown) return;
+    this.#previews.show(undefined);
+    this.#beginPacing();
   }
 
   async cancelOpening(): Promise<void> {
@@ -177,6 +203,7 @@ export class HostedSession implements SteerableSession {
   async #takeOver(inputs: RunInputs, way: Replay, travel: Travel): Promise<void> {
     if (!travel.isBranch) this.#runId += 1;
     this.#limit = NEVER;
+    this.#previews.clear();
     const run = this.#show(inputs, way, travel);
     keepIndexesOf(way.run);
     if (inputs.config.shards === undefined) this.#shardHosts.close();
@@ -217,6 +244,8 @@ export class HostedSession implements SteerableSession {
   pull(): Promise<Frame> {
     return this.#turns.take(async () => {
       const { run, travel } = this.#open();
+      const preview = this.#previews.pull(travel.travelled(run).branch, this.#pacer.rate);
+      if (preview !== undefined) return preview;
       await this.#chase(run, PULL_BUDGET, false);
       const playing = this.#isMoving();
       travel.pulled(run);
@@ -236,6 +265,7 @@ export class HostedSession implements SteerableSession {
   }
 
   showShard(shard: number): Promise<void> {
+    this.#endPreview();
     return this.#turns.take(async () => {
       this.#shown = shard;
       this.#opened?.run.showShard?.(shard);
@@ -259,6 +289,7 @@ export class HostedSession implements SteerableSession {
       const outcome = this.#failure === undefined ? await this.#guard(run, take) : undefined;
       return outcome ?? refusal("The run has stopped. Restart it to go on.");
     };
+    this.#endPreview();
     return this.#preparation.before(command, () => this.#turns.take(carryOut));
   }
 
@@ -275,6 +306,7 @@ export class HostedSession implements SteerableSession {
   }
 
   play(): Promise<void> {
+    this.#endPreview();
     return this.#turns.take(async () => {
       if (this.#opened !== undefined && this.#opened.run.at >= this.#limit) return;
       this.#playing = true;
@@ -302,6 +334,7 @@ export class HostedSession implements SteerableSession {
 
   /** Pauses the run and calls `work` with it. */
   #halted(work: (run: AnyHostedRun) => Promise<unknown>): Promise<void> {
+    this.#endPreview();
     return this.#turns.take(async () => {
       const { run } = this.#open();
       this.#pause();
@@ -329,7 +362,7 @@ export class HostedSession implements SteerableSession {
 
   #isMoving(): boolean {
     if (this.#failure !== undefined || this.#opener.progress !== undefined) return false;
-    return this.#playing && !this.#preparation.isOn;
+    return this.#playing && !this.#preparation.isOn && !this.#previews.isShown;
   }
 
   #pause(): void {

@@ -2,6 +2,8 @@
 import { type Micros, toSeconds } from "../base/units.ts";
 import { datasetByName } from "../data/dataset.ts";
 import { afterWords, answerWords, faultsOf, isSameAnswer, sayFaults, sayWords } from "../data/scenarios/answers.ts";
+import { allChoices, startingChoice } from "../data/scenarios/dragChoices.ts";
+import { draggedInputs, measuringScenes, questionWords, resultSentence } from "../data/scenarios/dragRuns.ts";
 import type { Scenario } from "../data/scenarios/scenario.ts";
 import { type ToldRun, trialRun } from "../data/scenarios/trial.ts";
 import {
@@ -16,6 +18,7 @@ import { planScenes } from "../model/history/scenePlan.ts";
 import { turnOutcome } from "../model/history/turnOutcome.ts";
 import { MODEL_VERSION } from "../model/protocol/config.ts";
 import type { PlannedScene, Scene, SceneAnswer, SceneQuestion } from "../model/protocol/scene.ts";
+import type { RunInputs } from "../model/protocol/session.ts";
 // Lessons about shards need the code of stores.
 import "../model/shards/storeRun.ts";
 
@@ -84,21 +87,48 @@ function turnIn({ inputs }: ToldRun, { turn, ask }: Scene, planned: PlannedScene
   };
 }
 
+/** The answer of the question's drag for each choice of values, with the faults of the drag. */
+function dragIn(run: ToldRun, { ask }: Scene, planned: PlannedScene | undefined) {
+  const { drag } = ask ?? {};
+  if (ask === undefined || drag === undefined || planned?.at === undefined) return { lines: [], faults: [] };
+  const scenes = measuringScenes(drag, planned.at, drag.until ?? ask.until);
+  const answerIn = (inputs: RunInputs) => {
+    const { at, provided = [] } = planOf({ ...run, inputs, scenes }).at(-1) ?? {};
+    return { words: resultSentence(drag, provided), comes: at !== undefined && !provided.some(Number.isNaN) };
+  };
+  const tried = allChoices(drag.numbers).map((choice) => ({
+    question: questionWords(drag, choice),
+    ...answerIn(draggedInputs(run.inputs, drag, choice, run.until)),
+  }));
+  const start = tried.find(({ question }) => question === questionWords(drag, startingChoice(drag.numbers)));
+  const own = answerIn(run.inputs).words;
+  return {
+    lines: tried.map(({ question, words }) => `    Drag: ${question} ${words}`),
+    faults: [
+      ...tried.flatMap(({ question, comes }) => (comes ? [] : [`“${question}” has a result that never comes`])),
+      ...(start?.words === own ? [] : [`its drag starts with “${start?.words}”, and its own run says “${own}”`]),
+      ...(tried.some(({ words }) => words !== own) ? [] : ["no value of its drag changes a result"]),
+    ],
+  };
+}
+
 /** The plan of a lesson in one run, and for each scene its lines and its faults. */
-function played(lesson: Scenario) {
+function played(lesson: Scenario, hasDrags: boolean) {
   const run = runOf(lesson);
   const plan = planOf(run);
   const scenes = run.scenes.map((scene, at) => {
     const planned = plan[at];
     const trials = trialsIn(run, scene, planned);
     const turn = turnIn(run, scene, planned);
+    const drag = hasDrags ? dragIn(run, scene, planned) : { lines: [], faults: [] };
     const lines = [
       `${at + 1}. ${momentWords(planned?.at)}: ${sayWords(scene, planned)}`,
       ...(scene.ask === undefined ? [] : questionLines(scene.ask, planned?.answer)),
       ...trials.map(({ line }) => line),
+      ...drag.lines,
       ...turn.lines,
     ];
-    const faults = [...faultsIn(scene, planned), ...[...trials, turn].flatMap((one) => one.faults)];
+    const faults = [...faultsIn(scene, planned), ...[...trials, drag, turn].flatMap((one) => one.faults)];
     return { scene, lines, faults };
   });
   return { plan, scenes };
@@ -113,12 +143,13 @@ function changeOf({ ask }: Scene, own: SceneAnswer | undefined, other: SceneAnsw
 
 /** Tests a lesson. `plan` and `lines` are its scenes with its own seed, `faults` sentences about problems with any of the seeds. */
 export function tryLesson(own: Scenario, others: readonly Scenario[]) {
-  const { plan, scenes } = played(own);
+  const { plan, scenes } = played(own, true);
   const faults = scenes.flatMap((one, at) => one.faults.map((fault) => `scene ${at + 1}: ${fault}`));
   for (const other of others) {
     const { seed } = other.config;
     if (seed === own.config.seed) continue;
-    const tried = played(other);
+    // A drag says whatever its runs give, so other seeds cannot make it false.
+    const tried = played(other, false);
     for (const [at, one] of tried.scenes.entries()) {
       const found = [...one.faults, ...changeOf(one.scene, plan[at]?.answer, tried.plan[at]?.answer)];
       faults.push(...found.map((fault) => `scene ${at + 1}, seed ${seed}: ${fault}`));

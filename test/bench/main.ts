@@ -7,6 +7,7 @@
  *     npm run bench -- against DIR   the speed of headless runs beside that of another checkout
  *     npm run bench -- loading DIST...   the cost of a visit, for each folder with a built page
  *     npm run bench -- frames DIST...    the processor time of a frame, for each folder with a built page
+ *     npm run bench -- numbers DIST      the cost of moving each number of the lessons
  */
 import { against } from "./against.ts";
 import { comlink } from "./comlink.ts";
@@ -18,6 +19,7 @@ import { loading } from "./loading.ts";
 import { map } from "./map.ts";
 import { type Figure, machine, row } from "./measure.ts";
 import { memory } from "./memory.ts";
+import { numbers } from "./numbers.ts";
 import { page } from "./page.ts";
 import { phones } from "./phones.ts";
 import { search } from "./search.ts";
@@ -44,11 +46,12 @@ const ofFolders =
         ["against", () => against(other)],
         ["loading", () => loading(folders)],
         ["frames", () => frames(folders)],
+        ["numbers", () => numbers(other)],
       ]).get(first ?? "");
 const asked = ofFolders === undefined ? given : [];
 const unknown = asked.filter((name) => !(name in parts));
 if (unknown.length > 0) {
-  const known = [...Object.keys(parts), "against DIR", "loading DIST...", "frames DIST..."];
+  const known = [...Object.keys(parts), "against DIR", "loading DIST...", "frames DIST...", "numbers DIST"];
   console.error(`There is no bench part ${unknown.join(", ")}; there are ${known.join(", ")}.`);
   process.exit(2);
 }

@@ -86,6 +86,15 @@ export class FakeSession implements ClusterSession {
     return Promise.resolve(true);
   }
 
+  preparePreview(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  showPreview(preview: string | undefined): Promise<void> {
+    this.show({ preview });
+    return Promise.resolve();
+  }
+
   cancelOpening(): Promise<void> {
     this.show({ opening: undefined, indexing: undefined });
     return Promise.resolve();

@@ -4,7 +4,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { planScenes } from "../../src/model/history/scenePlan.ts";
 import { turnOutcome } from "../../src/model/history/turnOutcome.ts";
 import type { JudgePuzzle } from "../../src/model/protocol/puzzle.ts";
-import type { PlanScenes } from "../../src/model/protocol/scene.ts";
+import type { PlanMany, PlanScenes } from "../../src/model/protocol/scene.ts";
 import type { MeasureTurns } from "../../src/model/protocol/turn.ts";
 import type { MeasureStores } from "../../src/model/protocol/worth.ts";
 import { puzzleOutcome } from "../../src/model/report/puzzleOutcome.ts";
@@ -12,6 +12,8 @@ import { storeWorth } from "../../src/model/shards/worth.ts";
 
 export const planHere: PlanScenes = async (inputs, scenes, until) =>
   planScenes(inputs, datasetByName(inputs.config.workload.dataset), scenes, until);
+
+export const planManyHere: PlanMany = (_dataset, work) => work(planHere);
 
 export const measureHere: MeasureStores = async (config, sizes, tell) => {
   for (const size of sizes) tell(storeWorth(config, datasetByName(config.workload.dataset), size));

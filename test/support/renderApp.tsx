@@ -40,7 +40,7 @@ import "../../src/view/ui/time/RunToMenu.tsx";
 import "../../src/view/ui/time/ValuesDialog.tsx";
 import { Stage } from "../../src/view/ui/stage/Stage.tsx";
 import { type FakeParts, FakeSession } from "./fakeSession.ts";
-import { judgeHere, measureHere, planHere, turnsHere } from "./planHere.ts";
+import { judgeHere, measureHere, planHere, planManyHere, turnsHere } from "./planHere.ts";
 import { readHere } from "./readHere.ts";
 
 /** The comparisons whose columns nobody has changed, by their order: most tests ask for the same one. */
@@ -82,6 +82,7 @@ export async function renderApp(parts: AppParts = {}) {
     openComparison: parts.openComparison ?? compareHere,
     planScenes: parts.planScenes ?? planHere,
     measureStores: parts.measureStores ?? measureHere,
+    planMany: planManyHere,
     measureTurns: turnsHere,
     judgePuzzle: judgeHere,
     readElsewhere: parts.readElsewhere ?? readHere,

@@ -19,7 +19,7 @@ export function isInRange(value: number, { low, high }: NumberRange): boolean {
 export function valueWords({ of }: Measure, value: number): string {
   if (Number.isNaN(value)) return "none";
   if (of === "leader") return value === 0 ? "nobody" : `r${value}`;
-  if (of === "writeTime" || of === "pause") return `${Math.round(value)} ms`;
+  if (of === "writeTime" || of === "searchTime" || of === "pause") return `${Math.round(value)} ms`;
   // A share that lacks anything is never called 100.
   if (of === "recall") return String(Math.floor(value));
   if (of === "lag" || of === "lagAtEnd") return `${value.toFixed(1)} s`;

@@ -1,21 +1,23 @@
 /** The actions of buttons in a lesson: checked with the file, and turned into commands when a person presses one. */
-import { ZERO } from "../../base/units.ts";
-import type { PersonalCommand } from "../../model/protocol/commands.ts";
+import { type Micros, ZERO } from "../../base/units.ts";
+import type { PersonalCommand, TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { FileActions } from "../../model/protocol/scene.ts";
 import { actionsIn } from "./actionSchema.ts";
 import { type CommandsResult, commandsOf } from "./commandsOf.ts";
+import { untilOf } from "./defaults.ts";
+import { allChoices, filledActions } from "./dragChoices.ts";
 import { withOwnCrashes } from "./era.ts";
 import { type Path, problemText, type ScenarioProblem } from "./problem.ts";
 import type { ScenarioFile } from "./schema.ts";
 
-function madeOf(actions: FileActions, config: RunConfig): CommandsResult {
+function madeOf(actions: FileActions, config: RunConfig, until: Micros): CommandsResult {
   const own = actionsIn(actions);
   const meant = config.shards === undefined ? withOwnCrashes(own) : own;
-  return commandsOf(meant, config, { until: ZERO, inclusive: true, leavesOut: false });
+  return commandsOf(meant, config, { until, inclusive: true, leavesOut: false });
 }
 
-/** The actions of all buttons in a lesson, each with its path in the file. */
+/** The actions of all buttons in a lesson, and of its drags with each choice of values, each with its path in the file. */
 function buttonsIn({ lesson, scenes = [] }: ScenarioFile): readonly (readonly [Path, FileActions])[] {
   const trials = scenes.flatMap(({ ask }, scene) =>
     (ask?.wrong ?? []).map(
@@ -25,24 +27,35 @@ function buttonsIn({ lesson, scenes = [] }: ScenarioFile): readonly (readonly [P
   const ofTurns = scenes.flatMap(({ turn }, scene) =>
     (turn?.actions ?? []).map((action, at) => [["scenes", scene, "turn", "actions", at, "do"], action.do] as const),
   );
-  return [[["lesson", "firstStep"], lesson?.firstStep ?? []], ...trials, ...ofTurns];
+  const ofDrags = scenes.flatMap(({ ask: { drag } = {} }, scene) =>
+    (drag === undefined
+      ? []
+      : allChoices(drag.numbers).map((choice) => filledActions(drag.do, drag.numbers, choice))
+    ).map((actions) => [["scenes", scene, "ask", "drag", "do"], actions] as const),
+  );
+  return [[["lesson", "firstStep"], lesson?.firstStep ?? []], ...trials, ...ofTurns, ...ofDrags];
 }
 
 /** The problem of the first button action that is never possible in a run with this configuration. */
 export function buttonProblem(file: ScenarioFile, config: RunConfig): ScenarioProblem | undefined {
   for (const [place, actions] of buttonsIn(file)) {
-    const made = actions.length === 0 ? undefined : madeOf(actions, config);
+    const made = actions.length === 0 ? undefined : madeOf(actions, config, untilOf(file));
     // The path of the problem begins with `actions`, which is replaced by the path of the button.
     if (made?.ok === false) return { ...made.problem, path: [...place, ...made.problem.path.slice(1)] };
   }
   return undefined;
 }
 
+/** The commands of actions with times, up to `until`. Throws an error for people if one does not fit this cluster. */
+export function commandsOfDrag(actions: FileActions, config: RunConfig, until: Micros): readonly TimedCommand[] {
+  const made = madeOf(actions, config, until);
+  if (!made.ok) throw new Error(problemText(made.problem));
+  return made.commands;
+}
+
 /** The commands of a button, all due immediately. Throws an error for people if one does not fit this cluster. */
 export function commandsOfButton(actions: FileActions, config: RunConfig): readonly PersonalCommand[] {
-  const made = madeOf(actions, config);
-  if (!made.ok) throw new Error(problemText(made.problem));
-  return made.commands.map(({ command }) => {
+  return commandsOfDrag(actions, config, ZERO).map(({ command }) => {
     if (command.kind === "aimed" || command.kind === "leftOut")
       throw new Error("The action of a button must name its replica, such as r1.");
     return command;

@@ -3,6 +3,7 @@ import { seconds } from "../../base/units.ts";
 import { STORE_MEASURES } from "../../model/protocol/scene.ts";
 import { LONGEST_TURN_SECONDS, MOST_TURN_ACTIONS } from "../class/limits.ts";
 import type { ActionFile } from "./actionSchema.ts";
+import { dragProblem } from "./dragMeaning.ts";
 import { durationOf } from "./duration.ts";
 import { firstWrong, type Path, problemAt, type ScenarioProblem, VALUE, valueAt } from "./problem.ts";
 import type { AskFile, MeasureFile, ReasonFile, SceneFile } from "./sceneSchema.ts";
@@ -106,6 +107,9 @@ function measuresIn(path: Path, { provided, ask }: SceneFile): readonly (readonl
     ...among(path, provided),
     [[...path, "ask", "measure"], ask.measure],
     ...among([...path, "ask"], ask.provided),
+    ...(ask.drag?.results ?? []).map(
+      ({ measure }, at) => [[...path, "ask", "drag", "results", at, "measure"], measure] as const,
+    ),
     ...(ask.wrong ?? []).flatMap((reason, at) => among([...path, "ask", "wrong", at, "try"], reason.try?.provided)),
   ];
 }
@@ -130,7 +134,9 @@ function askProblem(member: MemberProblem, action: ActionProblem, path: Path, as
   let found =
     unknownName([...path, "after"], ask.after, names) ??
     member([...path, "look"], ask.look) ??
-    answerProblem(member, path, ask);
+    answerProblem(member, path, ask) ??
+    firstWrong(ask.drag?.numbers ?? [], ({ look }, at) => member([...path, "drag", "numbers", at, "look"], look)) ??
+    (ask.drag && dragProblem(action, [...path, "drag"], ask.drag));
   for (const [at, reason] of (ask.wrong ?? []).entries()) {
     const place = [...path, "wrong", at];
     found ??=
@@ -160,6 +166,14 @@ function turnProblem(action: ActionProblem, path: Path, turn: NonNullable<SceneF
   return firstWrong(actions, (one, at) => buttonProblemAt(action, [...path, "actions", at, "do"], one.do));
 }
 
+/** The map of one cluster and the messages of a store cannot follow a number. */
+function pictureOfDragProblem(path: Path, { ask, picture }: SceneFile, hasShards: boolean): Problem {
+  if (hasShards && ask?.drag?.picture !== undefined)
+    return problemAt([...path, "picture"], "is for one cluster, and this is a store of shards");
+  if (hasShards || picture !== "map" || ask?.drag === undefined) return undefined;
+  return problemAt(path, "has no place on the map of one cluster");
+}
+
 /** The first contradiction in a lesson whose keys and types are correct. */
 export function scenesProblem(
   member: MemberProblem,
@@ -181,6 +195,7 @@ export function scenesProblem(
       firstWrong(measures, ([where, measure]) => measureProblem(member, where, measure)) ??
       (turn && shards && problemAt([...path, "turn"], "is for one cluster, and this is a store of shards")) ??
       (turn && turnProblem(action, [...path, "turn"], turn)) ??
+      pictureOfDragProblem([...path, "ask", "drag"], scene, shards !== undefined) ??
       (ask && askProblem(member, action, [...path, "ask"], ask)) ??
       firstWrong(measures, ([where, measure]) => storeProblem(shards !== undefined, where, measure))
     );

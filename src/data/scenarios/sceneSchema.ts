@@ -93,6 +93,7 @@ const measure = kinds("of", [
   measured("emptyAnswers", { client }),
   measured("unanswered", { client }),
   measured("found", { client }),
+  measured("searchTime", { client }),
   measured("place", { client, id: words }),
   measured("whole", {}),
   measured("partial", {}),
@@ -189,6 +190,38 @@ function reasonFor(kind: Kind) {
   );
 }
 
+const drag = fields({
+  /** The question, with the name of each number in braces. */
+  say: words,
+  numbers: many(
+    fields({
+      name: words,
+      label: words,
+      unit: usually(words, ""),
+      values: many(anyNumber, 2),
+      start: anyNumber,
+      with: z.optional(z.record(z.string(), z.readonly(z.array(z.union([anyNumber, words]))))),
+      look: maybe(replica),
+    }),
+    1,
+  ),
+  /** Actions with times. They are checked with the values of the numbers in them. */
+  do: renamed(
+    "actions",
+    form(
+      manyOf(z.record(z.string(), z.unknown()), 1),
+      (file): FileActions => file,
+      (all) => [...all],
+    ),
+  ),
+  without: maybe(many(timeSpan, 1)),
+  until: maybe(time),
+  /** The answer, with the name of each result in braces. */
+  after: words,
+  results: many(fields({ name: words, measure, words: maybe(many(words, 2)) }), 1),
+  picture: z.optional(oneOf(["messages"])),
+});
+
 function asked<Name extends Kind, Keys extends object>(kind: Name, keys: Keys) {
   return fields({
     kind: z.literal(kind),
@@ -209,6 +242,8 @@ function asked<Name extends Kind, Keys extends object>(kind: Name, keys: Keys) {
     provided: questionConditions,
     /** A mode of replication with which the lesson can be repeated afterwards. */
     again: maybe(mode),
+    /** Numbers that can be dragged after the answer. */
+    drag: maybe(drag),
     ...keys,
   });
 }

@@ -360,6 +360,8 @@ export interface Frame {
   readonly opening?: Opening | undefined;
   /** Progress of the search indexes for which this run, or the run that is being computed, has to wait. */
   readonly indexing?: Indexing | undefined;
+  /** The key of the preview that this frame shows in place of the open run. Its first frame has all of its facts. */
+  readonly preview?: string | undefined;
 }
 
 /** The latest instant that a run has reached, and its branch. */

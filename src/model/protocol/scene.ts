@@ -2,6 +2,7 @@
 import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ReplicationMode } from "./config.ts";
+import type { DatasetName } from "./dataset.ts";
 import type { RunInputs, Sought } from "./session.ts";
 import type { TurnMeasure } from "./turn.ts";
 
@@ -41,6 +42,7 @@ export type Measure = {
   | { readonly of: "pauses"; readonly longerThan: Micros } // Number of such times that are longer than this.
   | { readonly of: "unanswered" | "emptyAnswers" | "answers" | "wrongAnswers"; readonly client: ClientId } // Searches of this client by their outcome.
   | { readonly of: "found"; readonly client: ClientId } // Items in the answer to the client's last search; 0 without an answer.
+  | { readonly of: "searchTime"; readonly client: ClientId } // Milliseconds from the client's last search to its answer.
   | { readonly of: "place"; readonly client: ClientId; readonly id: string } // Position of the item in the answer to the client's last search, from 1; 0 if it is missing.
   | { readonly of: (typeof STORE_MEASURES)[number] } // Numbers of a store of shards.
 );
@@ -112,6 +114,51 @@ export interface GuessReason {
   readonly trial?: GuessTrial | undefined;
 }
 
+/** A number in a sentence that a person can drag through a few values. */
+export interface NumberToDrag {
+  readonly name: string;
+  /** The name of the number for screen readers. */
+  readonly label: string;
+  readonly unit: string;
+  /** The values in rising order, and the one among them that the run has by itself. */
+  readonly values: readonly number[];
+  readonly start: number;
+  /** Other names whose values go along with this number: each has one for each of `values`. */
+  readonly with?: Readonly<Record<string, readonly (number | string)[]>> | undefined;
+  /** The replica beside which the picture has the number too. */
+  readonly look?: ReplicaId | undefined;
+}
+
+/** A number that each run of a drag is measured for. */
+export interface DragResult {
+  readonly name: string;
+  readonly measure: Measure;
+  /** Words in place of the values 0, 1, 2...; the last stands for all higher ones too. */
+  readonly words?: readonly string[] | undefined;
+}
+
+/** A question with numbers that can be dragged, and the sentence that answers it for each of their values. */
+export interface Drag {
+  /** The question. The name of each number stands in it, in braces. */
+  readonly say: string;
+  readonly numbers: readonly NumberToDrag[];
+  /** The answer. The names of the results stand in it, in braces. */
+  readonly after: string;
+  readonly results: readonly DragResult[];
+  /** "messages": the write and the search over time, in place of the stage. */
+  readonly picture?: "messages" | undefined;
+}
+
+/** A drag in a lesson, with the change that its numbers make in the lesson's script. */
+export interface SceneDrag extends Drag {
+  /** Actions with times, in which the names of the numbers stand for their values. */
+  readonly actions: FileActions;
+  /** Instants whose actions the script leaves out. */
+  readonly without?: readonly Micros[] | undefined;
+  /** The instant of the outcome; undefined: that of the question's answer. */
+  readonly until?: SceneTime | undefined;
+}
+
 export type SceneQuestion = AnswerKind & {
   readonly words: string;
   readonly hint: string;
@@ -129,6 +176,8 @@ export type SceneQuestion = AnswerKind & {
   readonly provided: readonly Provided[];
   /** Another replication mode that is offered after the answer, with the same script. */
   readonly again?: ReplicationMode | undefined;
+  /** Numbers that can be dragged after the answer. */
+  readonly drag?: SceneDrag | undefined;
 };
 
 /** A number that the page shows in large print throughout a scene: a count since the run began, or a present value. */
@@ -232,3 +281,10 @@ export type PlanScenes = (
   until: Micros,
   givenUp?: GivenUp,
 ) => Promise<readonly PlannedScene[]>;
+
+/** Calls `work` with a function that plans the scenes of many runs on one data set. Rejects when `givenUp` is aborted. */
+export type PlanMany = (
+  dataset: DatasetName,
+  work: (plan: PlanScenes) => Promise<void>,
+  givenUp: GivenUp,
+) => Promise<void>;

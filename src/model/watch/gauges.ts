@@ -14,7 +14,14 @@ import { monitorOf } from "./monitor.ts";
 import { type Observer, together } from "./observers.ts";
 import { quantilesOf } from "./quantiles.ts";
 import { hasWrite } from "./receipts.ts";
-import { countFoundItems, countSearches, type Judge, newAnswerJudge, rankInAnswer } from "./searchGauges.ts";
+import {
+  countFoundItems,
+  countSearches,
+  type Judge,
+  newAnswerJudge,
+  rankInAnswer,
+  timeOfSearch,
+} from "./searchGauges.ts";
 
 /** The measure that a gauge is made for, and its span. */
 export interface Gauged {
@@ -195,6 +202,8 @@ export function gaugeOf(state: ClusterState, { measure, span }: Gauged, judge: J
       return countSearches(span, measure.of, measure.client, judge);
     case "found":
       return countFoundItems(span, measure.client);
+    case "searchTime":
+      return timeOfSearch(span, measure.client);
     case "place":
       return rankInAnswer(span, measure.client, measure.id);
     case "whole":

@@ -1,5 +1,6 @@
 /** Gauges of one client's searches, for the questions of lessons. */
 import type { ClientId } from "../../base/ids.ts";
+import { type Micros, toMillis } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Neighbour } from "../protocol/item.ts";
 import type { GaugeSpan, LookingGauge } from "./gauge.ts";
@@ -56,7 +57,7 @@ export function countSearches(
 function whenAnswered(
   { from, to }: GaugeSpan,
   asker: ClientId,
-  tell: (neighbours: readonly Neighbour[]) => void,
+  tell: (neighbours: readonly Neighbour[], latency?: Micros) => void,
 ): Observer {
   return {
     client: (id, { at, input, effects }) => {
@@ -67,7 +68,8 @@ function whenAnswered(
         if (event.kind === "unanswered" && event.question === "search") tell([]);
         if (event.kind !== "answered" || input.kind !== "message" || input.message.kind !== "clientReply") continue;
         const { answer } = input.message;
-        if (answer.kind === "answered" && answer.answer.kind === "neighbours") tell(answer.answer.neighbours);
+        if (answer.kind === "answered" && answer.answer.kind === "neighbours")
+          tell(answer.answer.neighbours, event.latency);
       }
     },
   };
@@ -89,4 +91,13 @@ export function rankInAnswer(span: GaugeSpan, asker: ClientId, wanted: string): 
     at = neighbours.findIndex(({ id }) => id === wanted) + 1;
   });
   return { observer, read: () => at };
+}
+
+/** Gauge of the milliseconds from a client's last search to its answer. A search without an answer has no time. */
+export function timeOfSearch(span: GaugeSpan, asker: ClientId): LookingGauge {
+  let time: number | null = null;
+  const observer = whenAnswered(span, asker, (_, latency) => {
+    time = latency === undefined ? null : toMillis(latency);
+  });
+  return { observer, read: () => time };
 }

@@ -18,6 +18,8 @@ export interface MessageWay {
   readonly length: Micros;
   /** The time until the client heard "saved"; undefined for an election, and for a write that was not saved. */
   readonly waited: Micros | undefined;
+  /** The client of a search beside the write, and the times at which it asked and got its answer. */
+  readonly search?: { readonly client: Address; readonly asked: Micros; readonly answered: Micros } | undefined;
 }
 
 const OF_A_WRITE: ReadonlySet<MessageShape> = new Set([
@@ -59,8 +61,11 @@ function wayOf(shown: readonly ChronicleMessage[], decisive: readonly ChronicleM
   return { arrows, waited, length: micros(Math.min(last, MOST_BEYOND * (waited ?? last))) };
 }
 
-/** The votes in a part of a run, or else the way of its first write; undefined if it has neither. */
-export function messageWay(chronicle: Pick<Chronicle, "events" | "messages">): MessageWay | undefined {
+/**
+ * The votes in a part of a run, or else the way of its first write; undefined if it has neither. With `until`, the diagram
+ * has the first search too and ends at that instant, so that those of several runs have one scale.
+ */
+export function messageWay(chronicle: Pick<Chronicle, "events" | "messages">, until?: Micros): MessageWay | undefined {
   const causeOf = causesIn(chronicle);
   const chainTo = (message: ChronicleMessage | undefined): readonly ChronicleMessage[] =>
     message === undefined ? [] : [...chainTo(causeOf(message)), message];
@@ -74,7 +79,16 @@ export function messageWay(chronicle: Pick<Chronicle, "events" | "messages">): M
     return chain[0] === write && chain.every(({ shape }) => OF_A_WRITE.has(shape));
   });
   const saved = shown.find(({ shape }) => shape === "acknowledgement");
-  return wayOf(shown, chainTo(saved), saved?.arrivesAt);
+  if (until === undefined) return wayOf(shown, chainTo(saved), saved?.arrivesAt);
+  const asked = arriving.find(
+    ({ shape, from, sentAt }) => shape === "search" && isClient(from) && sentAt >= write.sentAt,
+  );
+  const answer = arriving.find((message) => isClient(message.to) && chainTo(message)[0] === asked);
+  const way = wayOf([...shown, ...chainTo(answer)], [...chainTo(saved), ...chainTo(answer)], saved?.arrivesAt);
+  const since = (at: Micros) => between(write.sentAt, at);
+  const search = asked &&
+    answer && { client: asked.from, asked: since(asked.sentAt), answered: since(answer.arrivesAt) };
+  return { ...way, length: since(until), search };
 }
 
 /** The servers and shops that take part, each once: shops first, then the servers by their numbers. */

@@ -3,7 +3,7 @@
 import type { ReadElsewhere } from "../../data/reading.ts";
 import type { OpenComparison } from "../../model/protocol/comparison.ts";
 import type { JudgePuzzle } from "../../model/protocol/puzzle.ts";
-import type { PlanScenes } from "../../model/protocol/scene.ts";
+import type { PlanMany, PlanScenes } from "../../model/protocol/scene.ts";
 import type { ClusterSession } from "../../model/protocol/session.ts";
 import type { MeasureTurns } from "../../model/protocol/turn.ts";
 import type { MeasureStores } from "../../model/protocol/worth.ts";
@@ -17,6 +17,7 @@ export interface AppServices {
   /** Computes other runs for a comparison, without touching the open one. */
   readonly openComparison: OpenComparison;
   readonly planScenes: PlanScenes;
+  readonly planMany: PlanMany;
   readonly measureStores: MeasureStores;
   readonly measureTurns: MeasureTurns;
   readonly judgePuzzle: JudgePuzzle;

@@ -147,6 +147,7 @@ export function plainFacts(before: RunFacts & ShownShard, whole: Frame) {
     searches: keepIfEqual(before.searches, frame.searches),
     failure: keepIfEqual(before.failure, frame.failure),
     opening: keepIfEqual(before.opening, frame.opening),
+    preview: frame.preview,
     indexing: keepIfEqual(before.indexing, frame.indexing),
   };
 }
@@ -158,7 +159,7 @@ function longestLag(samples: readonly LaneSample[]): number {
 /** The highest numbers of bad answers and the longest lag so far. A new branch starts again from `past`. */
 function furthestOf(before: RunFacts, past: LaneSeries, { frame, cut, lanes }: FrameBatch): Furthest {
   const now = { stale: frame.customers?.stale ?? 0, empty: frame.counters.searchesEmpty, lag: longestLag(lanes) };
-  if (frame.runId !== before.runId) return now;
+  if (frame.runId !== before.runId || frame.preview !== undefined) return now;
   if (cut !== undefined) return { ...now, lag: Math.max(now.lag, longestLag(past.samples)) };
   const { stale, empty, lag } = before.furthest;
   return keepIfEqual(before.furthest, {
@@ -196,9 +197,10 @@ function noHistory(): History {
   return { feed: [], feedOmitted: 0, lacksElections: false, lanes: NO_LANES, furthest };
 }
 
-/** Keeps the history of every shard while another shard is shown, because each event comes only once. */
+/** Keeps the history of a shard while another shard or a preview is shown, because each event comes only once. */
 class Histories {
   readonly #kept = new Map<number, History>();
+  #behindPreview = noHistory();
 
   /** The history to which the content of `frame` is added. */
   before(state: ViewState, { frame, cut }: FrameBatch): History {
@@ -209,6 +211,10 @@ class Histories {
     if (cut !== undefined) for (const [shard, kept] of this.#kept) this.#kept.set(shard, before(cut.at, kept));
     const { feed, feedOmitted, lacksElections, lanes, furthest } = state;
     const own = { feed, feedOmitted, lacksElections, lanes, furthest };
+    if (frame.preview !== state.preview) {
+      if (state.preview === undefined) this.#behindPreview = own;
+      return frame.preview === undefined ? this.#behindPreview : noHistory();
+    }
     const [shown, next] = [state.store?.shown, frame.store?.shown];
     if (shown === next || shown === undefined || next === undefined) return own;
     this.#kept.set(shown, own);

@@ -8,6 +8,7 @@ import type {
   SceneAnswer,
   SceneQuestion,
 } from "../../model/protocol/scene.ts";
+import { spanOfPreview } from "./dragging.ts";
 
 /** A lesson of the course, which stops at its scenes and asks questions. */
 export interface Chapter {
@@ -162,7 +163,10 @@ export function goalOf(play: CoursePlay): Micros | undefined {
 }
 
 /** The part of the run whose messages are the picture of the present step; undefined while the step has another. */
-export function spanOfMessages(state: LessonState): { readonly from: Micros; readonly to: Micros } | undefined {
+export function spanOfMessages(
+  state: LessonState & Parameters<typeof spanOfPreview>[0],
+): { readonly from: Micros; readonly to: Micros } | undefined {
+  if (state.preview !== undefined) return spanOfPreview(state);
   const play = playOf(state);
   if (play === undefined) return undefined;
   const { plan, at, step } = play;

@@ -5,10 +5,16 @@ type FrameListener = (frame: Frame) => void;
 
 export class FrameSource {
   #latest: Frame | undefined;
+  #own: Frame | undefined;
   readonly #listeners = new Set<FrameListener>();
 
   get latest(): Frame | undefined {
     return this.#latest;
+  }
+
+  /** The latest frame of the open run itself, which a preview does not replace. */
+  get own(): Frame | undefined {
+    return this.#own;
   }
 
   /** Calls `listener` for every new frame, and at once for the present one. Returns a function that stops this. */
@@ -25,6 +31,7 @@ export class FrameSource {
 
   publish(frame: Frame): void {
     this.#latest = frame;
+    if (frame.preview === undefined) this.#own = frame;
     for (const listener of this.#listeners) listener(frame);
   }
 }

@@ -13,6 +13,7 @@ import type { MachineId, MergedAnswer } from "../../model/protocol/shards.ts";
 import type { VerdictName } from "../../model/protocol/verdict.ts";
 import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
 import type { Chapter, CoursePlay } from "./course.ts";
+import type { Dragging } from "./dragging.ts";
 import type { OwnLesson } from "./ownLesson.ts";
 import type { Presenting } from "./presenting.ts";
 
@@ -279,6 +280,8 @@ export interface InterfaceState {
   readonly hidesLesson: boolean;
   /** Progress of the chapter that was started last. It counts only while the open lesson belongs to it. */
   readonly course: CoursePlay | undefined;
+  /** The numbers that can be dragged now. */
+  readonly dragging: Dragging | undefined;
   /** True while the sentence of a lesson waits for its picture, whose code or facts are still on their way. */
   readonly awaitsPicture: boolean;
   /** The lesson that is being opened. Until it is ready, the page shows the previous run. */
@@ -354,6 +357,7 @@ export const OPENING_PAGE: InterfaceState = {
   lesson: undefined,
   hidesLesson: false,
   course: undefined,
+  dragging: undefined,
   awaitsPicture: false,
   ownLesson: undefined,
   opensLesson: undefined,

@@ -1,6 +1,7 @@
 /** A lecture: the effect of each press on a remote or in the lecturer's window, and the counts of hands and phones. */
 import type { Brand } from "../../base/brand.ts";
 import { type Chapter, type CoursePlay, isOnItsWay, isWhatIf, playOf, sceneQuestion } from "./course.ts";
+import { DRAG_KEYS, type DragPress } from "./dragging.ts";
 
 /** Id that both windows of a lecture share. It separates them from the windows of other lectures. */
 export type LectureId = Brand<string, "LectureId">;
@@ -110,8 +111,19 @@ export interface LectureState {
   readonly presenting: Presenting | undefined;
 }
 
-/** Buttons of a presentation remote, keys that control the run between two stops, and those of the room. */
-export const PRESSES = ["next", "back", "black", "pause", "slow", "try", "code", "door", "tell"] as const;
+/** Buttons of a presentation remote, keys that control the run between two stops, and those of the room and of a drag. */
+export const PRESSES = [
+  "next",
+  "back",
+  "black",
+  "pause",
+  "slow",
+  "try",
+  "code",
+  "door",
+  "tell",
+  ...Object.values(DRAG_KEYS),
+] as const;
 export type Press = (typeof PRESSES)[number];
 
 export type PressEffect =
@@ -131,6 +143,7 @@ export type PressEffect =
   | "code"
   | "door"
   | "tell"
+  | DragPress
   | "wait";
 
 /** True while a chapter is being opened; the screen still shows the run before it. */
@@ -148,6 +161,7 @@ export function effectOfPress(state: LectureState, press: Press): PressEffect {
   // The code hides the stage, so each press only takes it away.
   if (press === "code" || room?.showsCode === true) return "code";
   if (isOpening(state)) return "wait";
+  if (press === "less" || press === "more" || press === "otherNumber") return press;
   if (isWhatIf(state) && (press === "next" || press === "back")) return "backToLesson";
   const play = playOf(state);
   if (press === "try") return play?.step === "answered" ? "tryMistake" : "wait";

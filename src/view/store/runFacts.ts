@@ -186,6 +186,8 @@ export interface RunFacts {
   readonly failure: Failure | undefined;
   /** Another run that is being computed and will replace this one. */
   readonly opening: Opening | undefined;
+  /** The key of the preview that all these facts are about; undefined while they are about the open run. */
+  readonly preview: string | undefined;
   /** Search indexes that must be built before the run continues. */
   readonly indexing: Indexing | undefined;
   readonly verdicts: readonly Verdict[];
@@ -231,6 +233,7 @@ export function noFacts(): RunFacts {
     lacksElections: false,
     failure: undefined,
     opening: undefined,
+    preview: undefined,
     indexing: undefined,
     verdicts: [],
     lanes: { samples: [], recalls: [], writes: [], leaderships: [], marks: [] },

@@ -10,6 +10,7 @@ import "./notices/notices.css";
 import "./time/foot.css";
 import { isShopWindowOpen } from "../page/customer.ts";
 import { isTaught, isWhatIf, spanOfMessages } from "../store/course.ts";
+import { isBehindNumber } from "../store/dragging.ts";
 import { isWholePicture } from "../store/interfaceState.ts";
 import { showsShards } from "../store/shownShard.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -50,6 +51,7 @@ const PuzzlePanel = part("The puzzle", () => import("./puzzle/PuzzlePanel.tsx"))
 const Presentation = part("The presentation", () => import("./present/Presentation.tsx"));
 /** The page as another site shows it in a frame. */
 const Embedded = part("The page in this frame", () => import("./embed/Embedded.tsx"));
+const ComputingNote = part("The note on this run", () => import("./numbers/ComputingNote.tsx"), { isQuiet: true });
 const Dialogs = part("This dialog", () => import("./dialogs/Dialogs.tsx"), { closes: ({ onClose }) => onClose });
 
 // The window of a shop and the picture of all shards report missing code, also for the parts beside them.
@@ -213,6 +215,7 @@ function Page({ services }: { readonly services: AppServices }) {
   // A puzzle is presented with its own panel, and with the keys of the page.
   const isPresented = useView(({ presents }) => presents) && !isPuzzle;
   const isOfShards = useView(showsShards);
+  const isBehind = useView(isBehindNumber);
   useRootMark("computing", useView(isComputed) ? "" : undefined);
   useEffect(() => {
     if (asked.has("present")) services.store.setState({ presents: true });
@@ -247,6 +250,7 @@ function Page({ services }: { readonly services: AppServices }) {
           <Boundary name="The picture">
             <Picture />
           </Boundary>
+          {isBehind ? <ComputingNote /> : null}
           <FailureBanner />
           <StageCards />
           {hasWindow ? <CustomerWindow /> : null}

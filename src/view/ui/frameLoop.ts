@@ -26,6 +26,7 @@ interface StepTween {
 export function tweenOf(before: Frame | undefined, now: Frame): StepTween | undefined {
   if (before === undefined || before.runId !== now.runId || before.playing || now.playing) return undefined;
   if (before.travelled.branch !== now.travelled.branch || before.virtualNow === now.virtualNow) return undefined;
+  if (before.preview !== now.preview) return undefined;
   if (Math.abs(before.counters.eventsProcessed - now.counters.eventsProcessed) !== 1) return undefined;
   // Only the earlier frame has every message that is under way between them.
   const earlier = before.virtualNow < now.virtualNow ? before : now;
@@ -79,11 +80,15 @@ function isPersonal({ fact }: ClusterEvent): boolean {
   return fact.kind === "commandDone" && fact.by === undefined;
 }
 
+/** True when two frames are about different shards, or when a preview has come or gone between them. */
+function hasOtherHistory(before: Frame | undefined, now: Frame): boolean {
+  return before?.store?.shown !== now.store?.shown || before?.preview !== now.preview;
+}
+
 /** True when `now` shows the effect of a person's action since `before`. */
 function showsCommand(before: Frame, now: Frame): boolean {
   const isOther = before.runId !== now.runId || before.travelled.branch !== now.travelled.branch;
-  const isOtherShard = before.store?.shown !== now.store?.shown;
-  return isOther || isOtherShard || before.playing !== now.playing || now.events.some(isPersonal);
+  return isOther || hasOtherHistory(before, now) || before.playing !== now.playing || now.events.some(isPersonal);
 }
 
 /** True when a person has moved the playhead of a paused run. */
@@ -135,8 +140,8 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
     try {
       const frame = await session.pull();
       if (isStopped) return;
-      // The frames collected until now belong to another shard, so the store gets them before the new frame.
-      if (frame.store?.shown !== frames.latest?.store?.shown) fold(true);
+      // The frames collected until now belong to another history, so the store gets them before the new frame.
+      if (hasOtherHistory(frames.latest, frame)) fold(true);
       collector.add(frame);
       const atOnce = isAnswer(frame);
       const moves = clock.isCalm?.() === false && !clock.isHidden();

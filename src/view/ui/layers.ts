@@ -5,6 +5,7 @@ import { returnToLive } from "../page/lookBack.ts";
 import { leaveLessons } from "../page/runChanges.ts";
 import { showShard } from "../page/shards.ts";
 import { isWhatIf, playOf } from "../store/course.ts";
+import { movedDrag, putBack } from "../store/dragging.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import type { AppServices } from "./appContext.ts";
 
@@ -37,6 +38,10 @@ const LAYERS: readonly {
   {
     isOpen: ({ notice, presents }) => notice !== undefined && !presents,
     close: ({ store }) => store.getState().dismissNotice(),
+  },
+  {
+    isOpen: (state) => movedDrag(state) !== undefined,
+    close: ({ store }) => store.setState(({ dragging }) => ({ dragging: dragging && putBack(dragging) })),
   },
   // This picture covers the stage and the selection there, so it closes before the selection.
   {

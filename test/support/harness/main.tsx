@@ -6,7 +6,13 @@
 import { createRoot } from "react-dom/client";
 import { present } from "../../../src/base/assert.ts";
 import { openComparison } from "../../../src/host/compareLine.ts";
-import { judgeElsewhere, measureElsewhere, planElsewhere, turnsElsewhere } from "../../../src/host/planLine.ts";
+import {
+  judgeElsewhere,
+  measureElsewhere,
+  planElsewhere,
+  planManyElsewhere,
+  turnsElsewhere,
+} from "../../../src/host/planLine.ts";
 import { readElsewhere } from "../../../src/host/readerLine.ts";
 import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
@@ -31,6 +37,7 @@ const services = {
   openComparison,
   planScenes: planElsewhere,
   measureStores: measureElsewhere,
+  planMany: planManyElsewhere,
   measureTurns: turnsElsewhere,
   judgePuzzle: judgeElsewhere,
   readElsewhere,

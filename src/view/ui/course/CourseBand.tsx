@@ -16,12 +16,14 @@ import { useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { focusGuide } from "../keptFocus.ts";
+import { MovedWords } from "../numbers/MovedWords.tsx";
 import { Answers } from "./Answers.tsx";
 import { CourseFigure } from "./CourseFigure.tsx";
 import { CoursePanel } from "./CoursePanel.tsx";
 import CourseWords, { CourseText } from "./CourseWords.tsx";
 import { listenToCourseKeys } from "./courseKeys.ts";
 import { Found } from "./Found.tsx";
+import { LessonDrag } from "./LessonDrag.tsx";
 import { Besides, Outcome } from "./Outcome.tsx";
 import { goOnwards, nextName } from "./onwards.ts";
 import { followRun, giveAnswer, goBack, goOn, restoreRun, returnOf } from "./playing.ts";
@@ -180,14 +182,14 @@ function Lesson({ play, canPresent, isFramed }: BandProps & { readonly play: Cou
       focusGuide();
   }, [name, isFramed]);
   const told = (
-    <>
+    <MovedWords className="rows gap-3" title="course-title drag-title bold balanced" more="large quiet balanced">
       <CourseWords />
       <CourseFigure />
       <Found />
       <Hint play={play} />
       <After play={play} isFramed={isFramed} />
       {play.isChanged ? <Changed /> : null}
-    </>
+    </MovedWords>
   );
   return (
     <CoursePanel
@@ -199,6 +201,7 @@ function Lesson({ play, canPresent, isFramed }: BandProps & { readonly play: Cou
       told={told}
     >
       {question === undefined ? null : <Answers key={play.at} question={question} />}
+      {isFramed ? null : <LessonDrag />}
       <div className="row wrap gap-4">
         <Next play={play} />
         <div className="row wrap gap-4">

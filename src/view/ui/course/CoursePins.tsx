@@ -5,6 +5,7 @@ import { type Box, centreOf } from "../../layout/geometry.ts";
 import { roomBeside, type StageLayout } from "../../layout/stageLayout.ts";
 import { answerOf, type CoursePlay, playOf, sceneOf, sceneQuestion } from "../../store/course.ts";
 import { useView } from "../appContext.ts";
+import { PictureNumbers } from "../numbers/PictureNumbers.tsx";
 import { useRootMark } from "../rootMark.ts";
 import "./course.css";
 
@@ -31,7 +32,7 @@ const grown = (length: number) => `calc(${length}px * var(--grow))`;
 const PIN = { width: 132, height: 30 };
 
 /** The labels that have room beside their replicas. The list of answers has the same texts. */
-export function placedPins(layout: StageLayout, pins: readonly Pin[]) {
+export function placedPins<Placed extends Pick<Pin, "replica">>(layout: StageLayout, pins: readonly Placed[]) {
   const others: Box[] = [];
   return pins.flatMap((pin) => {
     const place = layout.replicas.find(({ replicaId }) => replicaId === pin.replica);
@@ -70,12 +71,33 @@ function ringAround({ replicas, clients, sizes }: StageLayout, member: Address |
   return { ...centreOf(pill), width: pill.width + 2 * AROUND_SHOP, height: pill.height + 2 * AROUND_SHOP };
 }
 
+/** The numbers that can be dragged, each beside its replica. */
+function NumberPins({ layout }: { readonly layout: StageLayout }) {
+  const numbers = useView(({ dragging }) => dragging?.drag.numbers);
+  const looks = [...new Set(numbers?.flatMap(({ look }) => look ?? []))];
+  const placed = placedPins(
+    layout,
+    looks.map((replica) => ({ replica })),
+  );
+  return placed.map(({ replica, room }) => (
+    <span
+      key={replica}
+      className="drag-pin large"
+      style={{ left: grown(centreOf(room).x), top: grown(centreOf(room).y) }}
+    >
+      <PictureNumbers member={replica} />
+    </span>
+  ));
+}
+
 /** The marks of a lesson on the stage. Screen readers skip them, because the text of the lesson says the same. */
 export default function CoursePins({ layout }: { readonly layout: StageLayout }) {
   const play = useView(playOf);
   // Lessons about a store of several shards are about machines, which are marked in the picture of the shards.
   const isStore = useView(({ store }) => store !== undefined);
-  const ring = play === undefined || isStore ? undefined : ringAround(layout, lookOf(play));
+  // The marks of an answer are those of the lesson's own run.
+  const isPreview = useView(({ preview }) => preview !== undefined);
+  const ring = play === undefined || isStore || isPreview ? undefined : ringAround(layout, lookOf(play));
   useRootMark("ringed", ring === undefined ? undefined : "");
   if (play === undefined || isStore) return null;
   return (
@@ -87,7 +109,7 @@ export default function CoursePins({ layout }: { readonly layout: StageLayout })
           style={{ left: grown(ring.x), top: grown(ring.y), width: grown(ring.width), height: grown(ring.height) }}
         />
       )}
-      {placedPins(layout, pinsOf(play)).map(({ replica, say, isRight, room }) => (
+      {placedPins(layout, isPreview ? [] : pinsOf(play)).map(({ replica, say, isRight, room }) => (
         <span
           key={replica}
           className="course-pin inverts medium strong unbroken ink box"
@@ -97,6 +119,7 @@ export default function CoursePins({ layout }: { readonly layout: StageLayout })
           {say}
         </span>
       ))}
+      <NumberPins layout={layout} />
     </div>
   );
 }

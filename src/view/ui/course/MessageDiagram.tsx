@@ -11,9 +11,11 @@ import type { MessageShape } from "../../../model/protocol/messages.ts";
 import { type MessageWay, membersOfWay, messageWay, type WayArrow } from "../../layout/messageWay.ts";
 import { attempt } from "../../page/attempt.ts";
 import { playOf, spanOfMessages } from "../../store/course.ts";
+import { formerWriteTime } from "../../store/dragging.ts";
 import { useServices, useView } from "../appContext.ts";
 import { usePictureStands } from "../awaitedPicture.ts";
 import { historyHues } from "../draw/hues.ts";
+import { PictureNumbers } from "../numbers/PictureNumbers.tsx";
 import { lookOf } from "./CoursePins.tsx";
 import "./messageDiagram.css";
 
@@ -34,18 +36,24 @@ const took = ({ sent, arrives }: WayArrow) => `${Math.round(toMillis(arrives)) -
 const share = (part: number) => `${100 * part}%`;
 const memberName = (member: Address) => (isClient(member) ? "shop" : nameOf(member));
 
-/** The diagram of the present step, once the run has told its messages. */
+/** The diagram of the present step, once the run has told its messages. That of a preview stays until the next is there. */
 function useWay(): { readonly way: MessageWay | undefined } | undefined {
   const services = useServices();
   const [from, to] = [useView((state) => spanOfMessages(state)?.from), useView((state) => spanOfMessages(state)?.to)];
+  const preview = useView((state) => state.preview);
+  const hasDrag = useView(({ dragging }) => dragging !== undefined);
   const [found, setFound] = useState<{ readonly to: Micros; readonly way: MessageWay | undefined }>();
   useEffect(() => {
-    if (from === undefined || to === undefined) return;
-    void attempt(services, () => services.session.ask("chronicle", { from, to, limit: MOST_EVENTS })).then((part) =>
-      setFound({ to, way: part && messageWay(part) }),
+    if (from === undefined || to === undefined) return undefined;
+    let isWanted = true;
+    void attempt(services, () => services.session.ask("chronicle", { from, to, limit: MOST_EVENTS })).then(
+      (part) => isWanted && setFound({ to, way: part && messageWay(part, preview === undefined ? undefined : to) }),
     );
-  }, [services, from, to]);
-  return found?.to === to ? found : undefined;
+    return () => {
+      isWanted = false;
+    };
+  }, [services, from, to, preview]);
+  return found?.to === to || hasDrag ? found : undefined;
 }
 
 /** The diagram in words, for screen readers. */
@@ -114,13 +122,28 @@ function ArrowWords({ arrow, length, heightOf, gap }: ArrowProps & { readonly ga
   );
 }
 
+/** A line at the time that the shop waited before a number was moved. */
+function FormerWait({ length }: Pick<MessageWay, "length">) {
+  const former = useView((state) => (state.preview === undefined ? undefined : formerWriteTime(state.dragging)));
+  if (former === undefined || former > toMillis(length)) return null;
+  const x = share(former / toMillis(length));
+  return (
+    <g className="way-former">
+      <line x1={x} x2={x} y2="100%" />
+      <text className="way-words" x={x} y="100%" dx="0.3em" dy="-0.7em">
+        was {Math.round(former)} ms
+      </text>
+    </g>
+  );
+}
+
 function Diagram({ way }: { readonly way: MessageWay }) {
   const cluster = useView(({ config }) => config?.cluster);
   const looked = useView((state) => {
     const play = playOf(state);
-    return play && lookOf(play);
+    return play && state.preview === undefined ? lookOf(play) : undefined;
   });
-  const { arrows, length, waited } = way;
+  const { arrows, length, waited, search } = way;
   const members = membersOfWay(way);
   const gap = 1 / members.length;
   const heightOf = (member: Address) => (members.indexOf(member) + 0.5) * gap;
@@ -130,7 +153,7 @@ function Diagram({ way }: { readonly way: MessageWay }) {
         {members.map((member) => (
           <p key={member} className="way-name" data-looked={member === looked ? "" : undefined}>
             <b className="bold">{memberName(member)}</b>{" "}
-            <span className="quiet">{cluster && regionOf(member, cluster)}</span>
+            <span className="quiet">{cluster && regionOf(member, cluster)}</span> <PictureNumbers member={member} />
           </p>
         ))}
       </div>
@@ -146,6 +169,18 @@ function Diagram({ way }: { readonly way: MessageWay }) {
             </text>
           </>
         )}
+        <FormerWait length={length} />
+        {search === undefined ? null : (
+          <text
+            className="way-words bold"
+            x={share(search.answered / length)}
+            y={share(heightOf(search.client))}
+            dx="0.5em"
+            dy="-0.7em"
+          >
+            search: {ms(search.answered - search.asked)}
+          </text>
+        )}
         {members.map((member) => (
           <line key={member} className="way-line" x2="100%" y1={share(heightOf(member))} y2={share(heightOf(member))} />
         ))}
@@ -157,7 +192,7 @@ function Diagram({ way }: { readonly way: MessageWay }) {
         {arrows.map((arrow) => (
           <ArrowLine key={arrow.id} arrow={arrow} length={length} heightOf={heightOf} />
         ))}
-        {arrows.map((arrow) => (
+        {(search === undefined ? arrows : []).map((arrow) => (
           <ArrowWords key={arrow.id} arrow={arrow} length={length} heightOf={heightOf} gap={gap} />
         ))}
       </svg>

@@ -2,8 +2,9 @@
  * The keys of a lesson: Enter for the next step, B for the previous one, digits for answers, X for "What if". They have
  * precedence over the other keys of the page.
  */
-import { playOf, sceneQuestion } from "../../store/course.ts";
+import { isAsking, playOf, sceneQuestion } from "../../store/course.ts";
 import type { AppServices } from "../appContext.ts";
+import { pressDragKey } from "../numbers/dragKeys.ts";
 import { goOnwards } from "./onwards.ts";
 import { giveAnswer, goBack, goOn } from "./playing.ts";
 import { pressWhatIf } from "./whatIf.ts";
@@ -26,7 +27,10 @@ function guessOf(services: AppServices, digit: number): number | undefined {
 
 /** Goes on. At a question with a scale it moves the focus there instead, where the next Enter gives the answer. */
 function pressEnter(services: AppServices): void {
-  const scale = document.querySelector<HTMLElement>(".course-act :is(input[type=range], [role=slider])");
+  const isAsked = isAsking(services.store.getState());
+  const scale = isAsked
+    ? document.querySelector<HTMLElement>(".course-act :is(input[type=range], [role=slider])")
+    : null;
   if (scale !== null) scale.focus();
   else if (playOf(services.store.getState())?.step === "over") goOnwards(services);
   else goOn(services);
@@ -37,7 +41,9 @@ export function listenToCourseKeys(services: AppServices): () => void {
   const onKey = (event: KeyboardEvent) => {
     const focused = event.target instanceof Element ? event.target : undefined;
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (services.store.getState().dialog !== undefined || focused?.closest(OWN)) return;
+    // A number that was dragged has the focus, and needs only the arrows.
+    const isOwn = focused?.closest(OWN) && (focused.closest(".drag-number") === null || event.key.startsWith("Arrow"));
+    if (services.store.getState().dialog !== undefined || isOwn) return;
     const take = (act: () => unknown) => {
       event.preventDefault();
       event.stopPropagation();
@@ -48,6 +54,7 @@ export function listenToCourseKeys(services: AppServices): () => void {
     if (!event.repeat && services.store.getState().singleKeys && pressWhatIf(services, key))
       return take(() => undefined);
     if (playOf(services.store.getState()) === undefined) return;
+    if (services.store.getState().singleKeys && pressDragKey(services, key)) return take(() => undefined);
     if (event.key === "Enter" && !focused?.closest(PRESSABLE)) take(() => pressEnter(services));
     else if (key === "b") take(() => goBack(services));
     else if (/^\d$/.test(event.key)) {

@@ -54,7 +54,7 @@ async function take(services: AppServices, play: CoursePlay): Promise<void> {
     store.setState({ course: arrived(play) });
     return;
   }
-  const now = frames.latest?.virtualNow ?? store.getState().virtualNow;
+  const now = frames.own?.virtualNow ?? store.getState().virtualNow;
   if (!isOnItsWay(play)) {
     // If the run is already at its stop, it is not moved, so that the effect of the last change stays visible.
     if (now !== goal || frames.latest?.playing === true) await session.seek(goal);
@@ -261,7 +261,7 @@ export function followRun(services: AppServices): () => void {
       const { signal } = planning;
       void attempt(services, () => planAgain(services, signal));
     }
-    if (!isOnItsWay(play)) return;
+    if (!isOnItsWay(play) || state.preview !== undefined) return;
     const goal = goalOf(play);
     if (goal !== undefined && state.virtualNow >= goal && !state.playing) store.setState({ course: arrived(play) });
   });

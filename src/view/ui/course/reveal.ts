@@ -6,6 +6,7 @@ import { useEffect } from "react";
 import type { ClientId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import { type CoursePlay, isOnMap, playOf } from "../../store/course.ts";
+import { spanOfPreview } from "../../store/dragging.ts";
 import { NO_QUESTION, type TypedQuestion, type WatchedShop } from "../../store/interfaceState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -89,8 +90,9 @@ export function useReveal(): boolean {
   const hasRoom = useView(({ presents }) => isLarge && (presents || !isCramped)) && !isFramed();
   const place = useView((state) => {
     const play = playOf(state);
-    // The map shows the products itself.
-    if (!hasRoom || play === undefined || isOnMap(state) || searchIn(state, play) === undefined) return undefined;
+    // The map shows the products itself, and the messages of a dragged number need the room.
+    if (isOnMap(state) || spanOfPreview(state) !== undefined) return undefined;
+    if (!hasRoom || play === undefined || searchIn(state, play) === undefined) return undefined;
     return `${state.runId} ${play.at}`;
   });
   useEffect(() => {

@@ -41,7 +41,7 @@ function ownPicture(state: ViewState): string | undefined {
   if (state.store !== undefined) return undefined;
   if (isOnMap(state)) return "map";
   // A frame on another site has no diagram.
-  return isFramed() ? undefined : JSON.stringify(spanOfMessages(state));
+  return isFramed() ? undefined : JSON.stringify(spanOfMessages({ ...state, preview: undefined }));
 }
 
 /** Shows the map or the stage, as the present scene requires. */

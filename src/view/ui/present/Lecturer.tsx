@@ -58,6 +58,7 @@ function ClassSide({ lecture, say }: SideProps) {
         <p className="large bold">{title}</p>
         <p>{more}</p>
         <Refutation lecture={lecture} onTry={press("try")} />
+        {lecture.numbers === "" ? null : <p className="pad-y-2">{lecture.numbers}</p>}
         {talkingSince === null ? null : (
           <p>
             Talking for <ElapsedTime since={talkingSince} name="Talking for" />

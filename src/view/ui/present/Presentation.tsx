@@ -3,14 +3,17 @@ import { NotebookText, QrCodeIcon, X } from "lucide-react";
 import { useEffect } from "react";
 import { takeStep } from "../../page/steps.ts";
 import { isTaught, isWhatIf, playOf, sceneQuestion, whyHeld } from "../../store/course.ts";
-import { useEqualView, useServices, useView } from "../appContext.ts";
+import { useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { CourseFigure } from "../course/CourseFigure.tsx";
 import { Found } from "../course/Found.tsx";
+import { LessonDrag } from "../course/LessonDrag.tsx";
 import { InOtherMode } from "../course/Outcome.tsx";
 import { WhatIfButtons } from "../course/WhatIf.tsx";
 import { askWhatIf } from "../course/whatIf.ts";
+import { useKeptStory } from "../numbers/keptStory.ts";
+import StoryDrag from "../numbers/StoryDrag.tsx";
 import "../course/course.css";
 import type { Story } from "../../words/story.ts";
 import { useCustomerStory } from "../customer/useCustomerStory.ts";
@@ -68,7 +71,8 @@ function StorySteps({ story: { question, step, note } }: { readonly story: Story
   const nextTurn = () => carryOutPress(services, "next");
   return (
     <div className="present-story rows fixed to-middle">
-      {question === undefined ? null : <p className="strong balanced">{question}</p>}
+      {step?.action.kind === "again" ? <StoryDrag cause={step.action.at} question={question} /> : null}
+      {question === undefined || step?.action.kind === "again" ? null : <p className="strong balanced">{question}</p>}
       {step === undefined ? (
         <>
           {note === undefined ? null : <p className="small quiet balanced">{note}</p>}
@@ -143,7 +147,7 @@ export default function Presentation() {
   const customer = useCustomerStory();
   /** The text about the customer whose shop is open. During a lesson, the text of the lesson is shown instead. */
   const told = useView(isTaught) ? undefined : customer;
-  const ofRun = useEqualView((state) => (isWithoutLesson(state) ? classStory(state) : undefined));
+  const ofRun = useKeptStory((state) => (isWithoutLesson(state) ? classStory(state) : undefined));
   const story = ofRun && (told ?? ofRun);
   const lecture = usePresentation(story?.step);
   const isCovered = lecture?.isBlack === true || lecture?.room?.showsCode === true;
@@ -195,6 +199,7 @@ export default function Presentation() {
           {story === undefined ? <Steps lecture={lecture} /> : <StorySteps story={story} />}
         </div>
         {isRefuted ? refutation : null}
+        <LessonDrag />
         <div className="row">
           <TermLine />
           <Tools />

@@ -1,4 +1,5 @@
 /** The keys of a lecture, which are also those of presentation remotes. They have precedence over all others. */
+import { DRAG_KEYS } from "../../store/dragging.ts";
 import type { Press } from "../../store/presenting.ts";
 
 const STEPS: Readonly<Record<string, Press>> = {
@@ -17,6 +18,7 @@ const STEPS: Readonly<Record<string, Press>> = {
   r: "try",
   s: "code",
   o: "tell",
+  ...DRAG_KEYS,
 };
 
 /** Selector of open menus and dialogs, which have keys of their own. */
@@ -55,6 +57,7 @@ function isTaken(focused: Element | undefined, key: string, reachedByPointer: bo
     const isTyped = focused.matches("input[data-hands]");
     // A text field needs every letter and sign, however the focus got there. Escape closes the panel with the field.
     if (focused.matches("input[type=text]:not([data-hands])")) return !key.startsWith("Page") && key !== "Escape";
+    if (focused.closest(".drag-number") !== null) return !reachedByPointer && /^(Arrow|Home|End)/.test(key);
     if (!isTyped && reachedByPointer && key !== "Enter") return false;
     // A field for a number needs neither Space nor Page Down, so these keys still control the lecture.
     return !(key.startsWith("Page") || (isTyped && (STEPS[key] === "black" || key === " ")));

@@ -1,6 +1,9 @@
 /** The state of a lecture as texts, for both of its windows. */
 import { answerWords, temptingWords } from "../../../data/scenarios/answers.ts";
+import { questionWords } from "../../../data/scenarios/dragRuns.ts";
+import { movedWords } from "../../page/dragWords.ts";
 import { answerOf, type CoursePlay, isWhatIf, playOf, sceneOf, sceneQuestion, toldPlay } from "../../store/course.ts";
+import { type Dragging, movedDrag } from "../../store/dragging.ts";
 import {
   allCounted,
   effectOfPress,
@@ -62,6 +65,9 @@ const NEXT_WORDS = {
   code: "",
   door: "",
   tell: "",
+  less: "",
+  more: "",
+  otherNumber: "",
   wait: "",
 } as const;
 
@@ -162,6 +168,12 @@ function chapterView(state: ViewState, play: CoursePlay) {
   };
 }
 
+/** The question of the open drag for the lecturer, with its keys. */
+function numbersLine({ drag, chosen, marked }: Dragging): string {
+  const other = drag.numbers.length > 1 ? " N takes the other number." : "";
+  return `${questionWords(drag, chosen)} The keys < and > change “${drag.numbers[marked]?.label}”.${other}`;
+}
+
 /** The texts for both windows of a lecture; undefined when there is no lecture. */
 export function lectureOf(state: ViewState): LectureView | undefined {
   const { presenting } = state;
@@ -174,8 +186,11 @@ export function lectureOf(state: ViewState): LectureView | undefined {
   const effect = effectOfPress(told, "next");
   const next = NEXT_WORDS[returnOf(told) === undefined ? effect : "backToLesson"];
   const view = play === undefined ? free(state) : chapterView(state, play);
+  const moved = movedDrag(state);
   return withTurnWords(state, {
     ...view,
+    ...(moved && { ...movedWords(moved), options: [], refutation: "", trial: "" }),
+    numbers: state.dragging === undefined ? "" : numbersLine(state.dragging),
     room: roomOf(state, votes, isVoting(state) ? 0 : view.options.length),
     lesson: play === undefined ? "" : (state.lesson?.name ?? ""),
     question: questionKey(state) ?? "",

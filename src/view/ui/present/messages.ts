@@ -66,6 +66,8 @@ const lecture = z.object({
   /** The refutation of the most frequent wrong answer, and the words of the run that tries it; empty without one. */
   refutation: z.string(),
   trial: z.string(),
+  /** The question whose numbers can be dragged now, with its keys; may be empty. */
+  numbers: z.string(),
   isVoting: z.boolean(),
   hasSecond: z.boolean(),
   /** Label of the button that switches to the other vote; empty when there is none. */

@@ -1,7 +1,9 @@
 /** Carries out the presses of a lecture, from either of its windows. */
 import { Turns } from "../../../base/turns.ts";
 import { attempt } from "../../page/attempt.ts";
+import { changeDrag } from "../../page/dragNumbers.ts";
 import { changeRoom } from "../../store/changeRoom.ts";
+import { afterDragPress, type DragPress } from "../../store/dragging.ts";
 import { effectOfPress, type Press, type PressEffect, votedAgain, withCountedHands } from "../../store/presenting.ts";
 import { actionById } from "../actions.ts";
 import type { AppServices } from "../appContext.ts";
@@ -72,6 +74,10 @@ function tryMistake(services: AppServices): void {
   if (trial !== undefined) void tryGuess(services, trial);
 }
 
+function ofDrag(press: DragPress): (services: AppServices) => void {
+  return (services) => changeDrag(services, (dragging) => afterDragPress(dragging, press));
+}
+
 const DEEDS: Readonly<Record<PressEffect, (services: AppServices) => void>> = {
   lift: (services) => setBlack(services, false),
   darken: (services) => setBlack(services, true),
@@ -89,6 +95,9 @@ const DEEDS: Readonly<Record<PressEffect, (services: AppServices) => void>> = {
   code: flipInRoom("showsCode"),
   door: flipInRoom("isDoorOpen"),
   tell: tellPhones,
+  less: ofDrag("less"),
+  more: ofDrag("more"),
+  otherNumber: ofDrag("otherNumber"),
   wait: () => undefined,
 };
 

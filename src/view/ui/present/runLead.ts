@@ -73,7 +73,7 @@ export class RunLead {
     const frame = frames.latest;
     // A shop that was sent from a free run does not come back after a lesson.
     if (playOf(store.getState()) !== undefined) changeRoom(store, () => ({ sentSearch: undefined }));
-    if (frame === undefined || frame.opening !== undefined) return;
+    if (frame === undefined || frame.opening !== undefined || frame.preview !== undefined) return;
     await this.#giveOrders(frame);
     const { runId, virtualNow, runHash, playing } = frame;
     const toldIn = store.getState().presenting?.room?.toldIn;

@@ -174,7 +174,7 @@ export class Keeper {
   async #content(): Promise<RunContent> {
     const { store, frames } = this.#services;
     const content = withPlace(await contentNow(this.#services), store.getState());
-    const reached = frames.latest?.travelled.end ?? content.place.at;
+    const reached = frames.own?.travelled.end ?? content.place.at;
     return content.chapter !== undefined || reached <= content.place.at ? content : { ...content, reached };
   }
 

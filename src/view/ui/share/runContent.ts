@@ -48,7 +48,7 @@ function placeIn({ virtualNow, counters, runHash }: Frame): RunPlace {
 /** The open run as the content of a link, file or autosave. Only a paused run has an exact event and run hash. */
 export async function contentNow({ session, frames, store }: AppServices): Promise<RunContent> {
   const { inputs, at } = await session.inputs();
-  const frame = frames.latest;
+  const frame = frames.own;
   const { playing, playbackRate, lesson, panel, picture, searchK, branches, currentBranch } = store.getState();
   const stands = frame !== undefined && !frame.playing && frame.opening === undefined;
   return {
@@ -73,6 +73,8 @@ export function contentAtRest(services: AppServices): Promise<{
   const { session, frames } = services;
   const seen = frames.latest;
   return inTurn(services, async () => {
+    // A link or a file has the open run, so the picture shows that again.
+    if (seen?.preview !== undefined) await session.showPreview(undefined).then(() => freshFrame(frames));
     // After a wait, only a new frame tells if the run plays.
     if (frames.latest !== seen) await freshFrame(frames);
     const { playing } = await frameThat(frames, ({ opening }) => opening === undefined);

@@ -3,12 +3,17 @@ import "./steps.css";
 import type { ReactNode } from "react";
 import { takeStep } from "../../page/steps.ts";
 import { type Step, type Story, storyOf } from "../../words/story.ts";
-import { useEqualView, useServices, useView } from "../appContext.ts";
+import { useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
+import { part } from "../controls/part.tsx";
 import { FirstLesson } from "../course/FirstLesson.tsx";
+import { useKeptStory } from "../numbers/keptStory.ts";
+import { MovedWords } from "../numbers/MovedWords.tsx";
 import { keyLabel } from "../performAction.ts";
 import { useShownStory } from "../shownStory.ts";
 import { keepWordsFitted } from "./fitWords.ts";
+
+const StoryDrag = part("The number of this question", () => import("../numbers/StoryDrag.tsx"), { isQuiet: true });
 
 /** A note for people who know a former version of the page, which showed more. */
 function ShowsLess() {
@@ -53,15 +58,20 @@ export function StorySteps({ story, below, instead }: StoryStepsProps) {
   return (
     <section className="steps" aria-label="What happens" ref={keepWordsFitted}>
       <div className="steps-told">
-        <h2 className="steps-sentence">{sentence}</h2>
-        <p className="steps-reason">
-          {reason}
-          {linkTo(more)}
-        </p>
+        <MovedWords title="steps-sentence" more="steps-reason">
+          <h2 className="steps-sentence">{sentence}</h2>
+          <p className="steps-reason">
+            {reason}
+            {linkTo(more)}
+          </p>
+        </MovedWords>
       </div>
       {instead ?? (
         <div className="steps-next">
-          {question === undefined ? null : <p className="steps-question">{question}</p>}
+          {step?.action.kind === "again" ? <StoryDrag cause={step.action.at} question={question} /> : null}
+          {question === undefined || step?.action.kind === "again" ? null : (
+            <p className="steps-question">{question}</p>
+          )}
           {step === undefined ? null : (
             <button type="button" className="steps-button" onClick={() => void takeStep(services, step.action)}>
               {step.label}
@@ -83,7 +93,7 @@ export function StorySteps({ story, below, instead }: StoryStepsProps) {
 
 /** The story of the run and its next step. */
 export function Steps() {
-  const story = useEqualView(storyOf);
+  const story = useKeptStory(storyOf);
   const isFresh = useView(({ undoRuns, lesson }) => undoRuns.length === 0 && lesson === undefined);
   const saysLess = useView((state) => state.saysLess && !state.showsAll);
   const endsSteps = useView((state) => state.endsSteps);

@@ -13,7 +13,7 @@ import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import { LINGER, withVectors } from "../../../../src/view/ui/load/vectorsInUse.ts";
 import { FakeSession } from "../../../support/fakeSession.ts";
 import { ownJsonLines, tableIn } from "../../../support/ownVectors.ts";
-import { judgeHere, measureHere, planHere, turnsHere } from "../../../support/planHere.ts";
+import { judgeHere, measureHere, planHere, planManyHere, turnsHere } from "../../../support/planHere.ts";
 import { readHere } from "../../../support/readHere.ts";
 
 let table: LoadedTable;
@@ -45,6 +45,7 @@ async function aPage() {
     openComparison,
     planScenes: planHere,
     measureStores: measureHere,
+    planMany: planManyHere,
     measureTurns: turnsHere,
     judgePuzzle: judgeHere,
     readElsewhere: readHere,

@@ -19,6 +19,7 @@ function asked(counts: readonly (readonly [first: number | null, second: number 
     curveTop: "",
     refutation: "",
     trial: "",
+    numbers: "",
     otherVote: "",
     next: "",
     answer: "",

@@ -28,6 +28,7 @@ export function useSearchAnswers(): void {
   const services = useServices();
   const vector = useView((state) => state.question.vector);
   const runId = useView((state) => state.runId);
+  const preview = useView((state) => state.preview);
   const searchK = useView((state) => state.searchK);
   const isSeen = useView(
     ({ failure, panel, picture, dialog, watched, ...shown }) =>
@@ -38,6 +39,6 @@ export function useSearchAnswers(): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run, or another k, is another answer to the same question
   useEffect(
     () => (vector === undefined || !isSeen ? undefined : keepAsking(services, vector)),
-    [services, vector, isSeen, runId, searchK],
+    [services, vector, isSeen, runId, preview, searchK],
   );
 }
