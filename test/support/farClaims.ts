@@ -63,11 +63,12 @@ export const FAR_CLAIMS: readonly Claim[] = [
     (t, [, who = ""]) => t.leaders[0] === idIn(who) && farIn(t).includes(idIn(who)) && t.saves(idIn(who)),
   ],
   [
-    /^(?:(r\d(?: and r\d)?)|(\w+) servers) (?:is|are) far away(, and every save waits for (?:it|one))?$/,
+    /^(?:(r\d(?: and r\d)?)|(\w+) servers) (?:is|are) far away(, and every save waits for it)?$/,
     (t, [, who, many = "", waits]) =>
       (who === undefined ? numberIn(many) === farIn(t).length : idsIn(who).join() === farIn(t).join()) &&
       (waits === undefined || (t.someoneSaves && !nearSuffice(t))),
   ],
+  [/^No save is done without them$/, (t) => t.someoneSaves && !nearSuffice(t)],
   [/^The others save without (?:it|them)$/, (t) => t.someoneSaves && nearSuffice(t)],
   [
     new RegExp(`^(A|At a near shop a|At r\\d's shop (?:a|it))(?: save)? takes ${TIME}(?:, was ${TIME})?$`),

@@ -8,6 +8,7 @@ import type { Stand } from "./belongings.ts";
 import { LAST_STEP } from "./distances.ts";
 import { bestFit, type StageFit } from "./fit.ts";
 import { type Box, boundsOf, centreOf, type Point, within } from "./geometry.ts";
+import { FEW } from "./plans.ts";
 import { ringAngle } from "./ring.ts";
 import { membersKey, type StageCast, type StageMembers } from "./stageCast.ts";
 import type { StageSize } from "./stageSizes.ts";
@@ -29,11 +30,29 @@ const STRETCHES: readonly Stretch[] = [
 /** Share of their usual size that replicas keep at least. */
 const SMALLEST = 0.55;
 
+/**
+ * The angles by which many replicas step aside on their ring. The neighbours of a far one would else stand in the way of
+ * its links: they move to where these touch the ring.
+ */
+function turnsFor(radii: readonly number[]): readonly number[] {
+  const sum = (angles: readonly number[]) => angles.reduce((all, one) => all + one, 0);
+  const wanted = radii.map((radius, slot) => {
+    const ratio = radius / (radii.at(slot - 1) ?? radius);
+    return Math.acos(Math.min(ratio, 1 / ratio));
+  });
+  const share = Math.min(1, Math.PI / sum(wanted));
+  const turns = wanted.map((_, slot) => share * (sum(wanted.slice(0, slot + 1)) - (sum(wanted) * slot) / radii.length));
+  return turns.map((turn) => turn - sum(turns) / turns.length);
+}
+
 /** The largest ring in `field` whose replicas are so many `steps` away. */
 function stretchedRing(field: Box, steps: readonly number[], { perStep, widest }: Stretch): readonly Point[] {
-  const places = steps.map((step, slot) => {
-    const radius = 1 + step * perStep * Math.sqrt(3 / steps.length);
-    const angle = ringAngle(slot, steps.length);
+  // The more replicas there are, the nearer they are to each other, and the less it takes to stand apart.
+  const isMany = steps.length > FEW;
+  const radii = steps.map((step) => 1 + step * perStep * (3 / steps.length) ** (isMany ? 1 : 0.5));
+  const turns = isMany ? turnsFor(radii) : [];
+  const places = radii.map((radius, slot) => {
+    const angle = ringAngle(slot, steps.length) + (turns[slot] ?? 0);
     return { x: radius * Math.sin(angle), y: -radius * Math.cos(angle) };
   });
   const bounds = boundsOf(places);

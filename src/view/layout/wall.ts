@@ -4,6 +4,7 @@
  */
 import type { Address } from "../../base/ids.ts";
 import { boxesOf, type ShopPlace } from "./belongings.ts";
+import { CROWD } from "./clientColumns.ts";
 import type { StageFit } from "./fit.ts";
 import type { Occupied } from "./freeRoom.ts";
 import {
@@ -59,7 +60,11 @@ export function wallBetween(
   const width = within(5, 11 * fit.sizes.scale, 14);
   const between = cut.filter((link) => !isOfShop(link));
   const whole = drawn.filter((link) => !between.includes(link));
-  const band = fit.shape === "row" ? undefined : bandBetween(sideOf, fit, between, whole, taken, width);
+  const bandOf = (placed: StageFit) => bandBetween(sideOf, placed, between, whole, taken, width);
+  // A few clients in columns are walled in with their side like any others, where the wall has room for that.
+  const isFew = fit.seating === "columns" && fit.shops.length < CROWD;
+  const around = isFew ? bandOf({ ...fit, seating: "between" }) : undefined;
+  const band = fit.shape === "row" ? undefined : (around ?? bandOf(fit));
   const marked = band === undefined ? cut : cut.filter(isOfShop);
   const marks = marked.flatMap((link) => markAcross(link, band?.width ?? width, taken));
   return { lines: [], width, ...band, marks };

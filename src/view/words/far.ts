@@ -83,7 +83,8 @@ export function farStory(scene: StoryScene, leader?: ReplicaSummary): Story | un
   }
   if (!isOnlyDistance(scene)) return { sentence: `${who}.`, ...back };
   if (!savesWithout(situation, leader, isFar)) {
-    return { sentence: `${who}, and every save waits for ${others.length === 0 ? "it" : "one"}.`, ...back };
+    const waits = others.length === 0 ? ", and every save waits for it" : ". No save is done without them";
+    return { sentence: `${who}${waits}.`, ...back };
   }
   const sentence = `${who}. The others save without ${them}.`;
   const couldAll = leader !== undefined && canSave({ ...situation, config: ofAll(config) }, leader);

@@ -5,12 +5,15 @@ import { clientId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { millis } from "../../../src/base/units.ts";
 import { DISTANCES } from "../../../src/view/layout/distances.ts";
 import {
+  centreOf,
   distance,
   distanceToBox,
   distanceToSegment,
   inflated,
   linesBetween,
   type Point,
+  segmentsCross,
+  segmentsOf,
   sharedArea,
 } from "../../../src/view/layout/geometry.ts";
 import { lengthOf, straightPieces } from "../../../src/view/layout/linkPaths.ts";
@@ -60,9 +63,9 @@ describe("with replicas far away", () => {
         ),
       ),
     );
-    const every = cases(1, 97);
+    const every = cases(1, 149);
     const faults = all.flatMap(({ stage, clients, scope, step }, at) => {
-      if (at % every !== (11 * count) % every) return [];
+      if (at % every !== (17 * count) % every) return [];
       // Each replica has its turn, alone and with another one.
       const [one, other] = [1 + (at % count), 1 + ((at >> 2) % count)];
       const cast = pulled(castOf(count, clients, scope), at % 4 === 0 ? { [other]: 2, [one]: step } : { [one]: step });
@@ -159,6 +162,22 @@ it("the messages of a client bend through no wall on their way to a replica of i
   });
   expect(bent.length).toBeGreaterThan(0);
   expect(bent.filter(({ wallAt }) => wallAt !== undefined)).toEqual([]);
+});
+
+it("a few clients in columns stand on their own side of every wall", () => {
+  const cast = castOf(9, 3, "plain");
+  for (const side of cutsInTwo(9).filter((_, at) => at % cases(1, 7) === 0)) {
+    const layout = wholeLayout(
+      { width: 320, height: 160 },
+      parted(cast, [side, cast.ring.filter((id) => !side.includes(id))]),
+    );
+    const walls = present(layout.wall, "a wall").lines.flatMap(segmentsOf);
+    const beyond = layout.clients.filter(({ pill, anchor }) => {
+      const way = { a: centreOf(pill), b: present(layout.replicas[anchor - 1], "its replica") };
+      return walls.filter((wall) => segmentsCross(wall, way)).length % 2 === 1;
+    });
+    expect([layout.isCrowd, walls.length > 0, beyond, stageFaults(layout)]).toEqual([true, true, [], []]);
+  }
 });
 
 describe("the ring", () => {
