@@ -126,8 +126,7 @@ describe("whoever guesses wrong", () => {
       for (const guess of fewGuesses(made, ask).filter((one) => !isRight(ask, answer, one))) {
         const reason = reasonOf(ask, answer, guess);
         expect(reason?.fact, `${guessWords(ask, guess)}, scene ${at + 1}`).toMatch(/\.$/);
-        if (made.lesson?.another !== undefined)
-          expect(reason?.trial?.after, `the run for ${guessWords(ask, guess)}, scene ${at + 1}`).toMatch(/\.$/);
+        expect(reason?.trial?.after, `the run for ${guessWords(ask, guess)}, scene ${at + 1}`).toMatch(/\.$/);
         expect(`${reason?.fact} ${reason?.cost}`).not.toMatch(/[{}]|most people/i);
       }
       for (const { trial } of ask.wrong ?? [])

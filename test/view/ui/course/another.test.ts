@@ -1,9 +1,10 @@
 // At home a missed guess is followed by the same idea in another run, and the chapter goes on behind it.
 import { expect, it, onTestFinished, vi } from "vitest";
-import { answerOf, playOf } from "../../../../src/view/store/course.ts";
+import { answerOf, playOf, sceneQuestion } from "../../../../src/view/store/course.ts";
 import { chapterLesson } from "../../../../src/view/ui/course/chapters.ts";
 import { askAnother } from "../../../../src/view/ui/course/onwards.ts";
 import { followRun, giveAnswer, goOn, startChapter } from "../../../../src/view/ui/course/playing.ts";
+import { tryGuess } from "../../../../src/view/ui/course/whatIf.ts";
 import { pictureLessPage } from "../../../support/pictureLessPage.ts";
 
 it("asks about another run, and goes on with the next scene of the chapter", async () => {
@@ -27,6 +28,18 @@ it("asks about another run, and goes on with the next scene of the chapter", asy
   await stands({ at: 0, step: "answered" });
   const other = play();
   expect(other && answerOf(other)?.value).not.toBe(before && answerOf(before)?.value);
+
+  // The run that tries the guess leads back to this answer, and that still leads back to the chapter.
+  const trial = other && sceneQuestion(other)?.wrong?.[0]?.trial;
+  if (trial === undefined) throw new Error("The wrong guess has no run.");
+  await tryGuess(page, trial);
+  for (const at of [0, 1]) {
+    await stands({ at });
+    if (play()?.step === "coming") goOn(page);
+    await stands({ at, step: "said" });
+    goOn(page);
+  }
+  await stands({ at: 0, step: "answered", guesses: [0] });
 
   goOn(page);
   await stands({ at: 2, step: "said", guesses: [undefined, 2, undefined] });
