@@ -188,6 +188,31 @@ test.describe("on a phone", () => {
     await expect(page.getByRole("button", { name: "Back to the lesson" })).toBeInViewport({ ratio: 1 });
   });
 
+  test("a search without a leader is listed, and a sign says when text is out of sight", { tag: "@long" }, async ({
+    page,
+  }) => {
+    await page.goto("./?lesson=fast-clock");
+    while ((await stop(page)) === "say") await band(page).getByRole("button", NEXT).tap();
+    await band(page).getByRole("button", { name: "59 €, saved last" }).tap();
+    expect(await stop(page)).toBe("say");
+    await expect(band(page).getByRole("row", { name: /^Red trail shoe.*89\.00.*lost: 59\.00/ })).toBeInViewport();
+    const more = page.locator(".course-act[data-more]");
+    for (const size of [
+      { width: 844, height: 390 },
+      { width: 360, height: 640 },
+    ]) {
+      await page.setViewportSize(size);
+      await expect(more).toHaveCount(1);
+      await band(page).evaluate((panel) => {
+        for (const one of [panel, ...panel.children]) one.scrollTop = one.scrollHeight;
+      });
+      await expect(more).toHaveCount(0);
+      await band(page).evaluate((panel) => {
+        for (const one of [panel, ...panel.children]) one.scrollTop = 0;
+      });
+    }
+  });
+
   test("a first visit offers the first chapter in one press", { tag: "@long" }, async ({ page }) => {
     await page.goto("./");
     await page.getByRole("button", { name: "take the first lesson" }).tap();

@@ -1,6 +1,14 @@
 /** The arrow from the replica that answered a shop to that shop's window, which is below the stage or to its right. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { distance, distanceToSegment, inflated, type Point, type Segment, segmentMeetsBox } from "./geometry.ts";
+import {
+  distance,
+  distanceToSegment,
+  inflated,
+  type Point,
+  type Segment,
+  segmentMeetsBox,
+  sharedArea,
+} from "./geometry.ts";
 import type { StageLayout } from "./stageLayout.ts";
 
 interface AnswerWay {
@@ -16,6 +24,7 @@ const END = 3;
 /** Room for the label. */
 const LABEL_WIDTH = 130;
 const LABEL_HEIGHT = 12;
+const LABEL_AIR = 9;
 /** The arrow's end moves sideways past other replicas in steps of this length, up to a limit, both in CSS pixels. */
 const STEP = 20;
 const FURTHEST = 360;
@@ -52,8 +61,8 @@ export function answerWay(layout: StageLayout, server: ReplicaId, isBeside: bool
   };
 }
 
-/** The label beside the end of the arrow; undefined where it would lie on a card or leave the stage. */
-function labelAt({ replicas, size, sizes }: StageLayout, foot: Point, isRight: boolean): AnswerWay["label"] {
+/** The label beside the end of the arrow; undefined where it would lie on a card or a wall, or leave the stage. */
+function labelAt({ replicas, size, sizes, taken }: StageLayout, foot: Point, isRight: boolean): AnswerWay["label"] {
   const side = isRight ? 1 : -1;
   const y = foot.y - 16;
   // Below a short arrow the label moves aside, off the rings of its replica.
@@ -61,7 +70,11 @@ function labelAt({ replicas, size, sizes }: StageLayout, foot: Point, isRight: b
   const aside = isClose ? sizes.reach : 0;
   const a = { x: foot.x + side * (16 + aside), y };
   const b = { ...a, x: foot.x + side * (LABEL_WIDTH + aside) };
-  const isTaken = replicas.some(({ card }) => segmentMeetsBox({ a, b }, inflated(card, LABEL_HEIGHT)));
+  const letters = { x: Math.min(a.x, b.x), y: y - LABEL_HEIGHT, width: Math.abs(b.x - a.x), height: LABEL_HEIGHT };
+  const words = inflated(letters, LABEL_AIR);
+  const isTaken =
+    replicas.some(({ card }) => sharedArea(card, words) > 0) ||
+    taken.walls.some((wall) => segmentMeetsBox(wall, words));
   return isTaken || b.x < 0 || b.x > size.width ? undefined : { ...a, anchor: isRight ? "start" : "end" };
 }
 

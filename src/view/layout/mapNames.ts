@@ -1,7 +1,6 @@
 /** Positions of names on the map of embeddings: of categories beside their points, and of a few important items. */
 import {
   type Box,
-  centreOf,
   distanceToBox,
   distanceToSegment,
   inflated,
@@ -112,7 +111,7 @@ interface Labelled extends Point {
 
 /** Distances in pixels between a point and its name, sideways and vertically, in the order in which they are tried. */
 const ASIDE = [16, 30, 48, 72, 100];
-const OFF = [0, 14, 28, 42, 58, 76, 96, 120];
+const OFF = [0, 14, 28, 42, 58, 76, 96, 120, 150, 185];
 
 /** The boxes for the names of `points`, rather on the side away from `middle`. Distances are multiplied by `unit`. */
 export function namesBeside(
@@ -130,10 +129,11 @@ export function namesBeside(
   for (const { point, at } of [...order, ...order, ...order]) {
     placed.delete(at);
     const costOfBox = (box: Box) => {
-      const isOutside = box.x < 4 || box.y < 4 || box.x + box.width > width - 4 || box.y + box.height > height - 4;
-      const names = [...placed.values()].filter((other) => sharedArea(inflated(box, 2), other) > 0).length;
+      // Two names in one line need more than a space between them.
+      const wide = inflated({ ...box, x: box.x - 10, width: box.width + 20 }, 2);
+      const names = [...placed.values()].filter((other) => sharedArea(wide, other) > 0).length;
       const words = taken.filter((other) => sharedArea(inflated(box, 4), other) > 0).length;
-      const hidden = points.filter((other) => distanceToBox(other, box) < 11 * unit).length;
+      const hidden = [middle, ...points].filter((other) => distanceToBox(other, box) < 11 * unit).length;
       const lines = points.filter((other) => segmentMeetsBox({ a: middle, b: other }, box)).length;
       // A line that crosses another line or passes another point leads the eye to the wrong name.
       const leader = { a: point, b: lineEnd(point, box) };
@@ -144,7 +144,7 @@ export function namesBeside(
           const known = { a: from, b: lineEnd(from, other) };
           return segmentsCross(leader, known) || segmentMeetsBox(leader, other) || segmentMeetsBox(known, box);
         }).length;
-      return (isOutside ? 4_000 : 0) + 1_500 * names + 400 * words + 300 * hidden + 60 * lines + 150 * mistakes;
+      return 1_500 * names + 400 * words + 300 * hidden + 60 * lines + 150 * mistakes;
     };
     let best: { readonly box: Box; readonly cost: number } | undefined;
     for (const isRight of [true, false]) {
@@ -154,13 +154,15 @@ export function namesBeside(
           const least = aside + Math.abs(off) + (isAway ? 0 : 30);
           if (least >= (best?.cost ?? Number.POSITIVE_INFINITY)) break;
           const x = isRight ? point.x + aside * unit : point.x - aside * unit - point.width;
-          const box = { x, y: point.y - point.height / 2 + off * unit, width: point.width, height: point.height };
+          const y = point.y - point.height / 2 + off * unit;
+          // In a narrow window a long name has no room beside its point, and stands above or below it.
+          const box = within({ x, y, width: point.width, height: point.height }, width, height);
           const cost = least + costOfBox(box);
           if (cost < (best?.cost ?? Number.POSITIVE_INFINITY)) best = { box, cost };
         }
       }
     }
-    if (best !== undefined) placed.set(at, within(best.box, width, height));
+    if (best !== undefined) placed.set(at, best.box);
   }
   return points.map((point, at) => placed.get(at) ?? point);
 }
@@ -171,8 +173,9 @@ function within(box: Box, width: number, height: number): Box {
   return { ...box, x: inside(box.x, box.width, width), y: inside(box.y, box.height, height) };
 }
 
-/** The end of the line from a point to its name: the middle of the nearest side of the name. */
-export function lineEnd(point: Point, box: Box): Point {
-  const { x, y } = centreOf(box);
-  return { x: point.x < x ? box.x - 5 : box.x + box.width + 5, y };
+/** The end of the line from a point to its name: beside a first line of height `first`, or at the edge above or below. */
+export function lineEnd(point: Point, box: Box, first = box.height): Point {
+  const right = box.x + box.width;
+  if (point.x > box.x && point.x < right) return { x: point.x, y: point.y < box.y ? box.y : box.y + box.height };
+  return { x: point.x <= box.x ? box.x - 5 : right + 5, y: box.y + first / 2 };
 }

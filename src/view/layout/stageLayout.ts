@@ -213,10 +213,20 @@ function linksOf(
   });
 }
 
+/** A row of discs that covers a wide box, with `air` around it. */
+function discsOver({ x, y, width, height }: Box, air: number): readonly Circle[] {
+  const gaps = Math.ceil(width / Math.max(1, height));
+  return Array.from({ length: gaps + 1 }, (_, at) => ({
+    x: x + height / 2 + ((width - height) * at) / gaps,
+    y: y + height / 2,
+    radius: height / 2 + air,
+  }));
+}
+
 /** Returns a function for the path between two figures. It computes each path once, when it is needed. */
 function pathsOf(
   size: StageSize,
-  { stands, shops, sizes, seating }: StageFit,
+  { stands, cards, shops, sizes, seating }: StageFit,
   walls: readonly Segment[],
   groups: StageCast["groups"],
 ): StageLayout["pathBetween"] {
@@ -236,6 +246,9 @@ function pathsOf(
     const others = [...discs.values()].flatMap((disc) =>
       disc === a || disc === b ? [] : [{ ...disc, radius: disc.radius + sizes.air }],
     );
+    // Cards are placed before a newcomer is, so its copy goes around them, and around clients.
+    if (!isClient(first) && stands.some(({ replicaId, own }) => own && (replicaId === from || replicaId === to)))
+      others.push(...[...cards, ...shops.map(({ pill }) => pill)].flatMap((box) => discsOver(box, sizes.air)));
     const isOneSide = groupOf(groups, from) === groupOf(groups, to);
     // A bend stays on the stage, and takes no message of one side through the wall.
     const isAllowed = (bent: LinkPath) =>

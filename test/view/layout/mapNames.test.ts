@@ -1,7 +1,7 @@
 // Names on a map: beside what they name, off each other, and only where they are true.
 import { describe, expect, it } from "vitest";
 import { nextFraction, rngStream } from "../../../src/base/rng.ts";
-import { distance, segmentsCross, sharedArea } from "../../../src/view/layout/geometry.ts";
+import { distance, distanceToBox, segmentsCross, sharedArea } from "../../../src/view/layout/geometry.ts";
 import { islandNames, type KindPoint, lineEnd, namesBeside } from "../../../src/view/layout/mapNames.ts";
 import { besideFirst, betweenPoints, nearestRows } from "../../../src/view/layout/mapNeighbours.ts";
 
@@ -70,6 +70,24 @@ describe("the names of the nearest", () => {
         expect(box.y).toBeGreaterThanOrEqual(3.9);
         expect(box.y + box.height).toBeLessThanOrEqual(596.1);
         for (const other of boxes.slice(at + 1)) expect(sharedArea(box, other)).toBeLessThan(1);
+      }
+    }
+  });
+
+  it("keep off each other and off the cross on a phone, where a name is more than half as wide as the map", () => {
+    const rng = rngStream(8, 1);
+    for (let round = 0; round < 20; round += 1) {
+      const cross = { x: 180, y: 150 };
+      const points = Array.from({ length: 5 }, (_, at) => ({
+        x: cross.x + 80 * (nextFraction(rng) - 0.5),
+        y: cross.y + 80 * (nextFraction(rng) - 0.5),
+        width: 150 + 90 * nextFraction(rng),
+        height: at === 0 ? 33 : 18,
+      }));
+      const boxes = namesBeside(points, cross, { width: 360, height: 300, taken: [] }, 0.7);
+      for (const [at, box] of boxes.entries()) {
+        expect(distanceToBox(cross, box)).toBeGreaterThan(7);
+        for (const other of boxes.slice(at + 1)) expect(sharedArea(box, other)).toBe(0);
       }
     }
   });

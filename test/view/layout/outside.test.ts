@@ -3,6 +3,7 @@ import { present } from "../../../src/base/assert.ts";
 import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { micros } from "../../../src/base/units.ts";
 import { hullOf, isWithin, segmentMeetsBox } from "../../../src/view/layout/geometry.ts";
+import { straightPieces } from "../../../src/view/layout/linkPaths.ts";
 import type { StageCast } from "../../../src/view/layout/stageCast.ts";
 import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
 import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
@@ -66,6 +67,23 @@ describe("a replica without a vote", () => {
       }),
     );
     expect(crossed).toEqual([]);
+  });
+
+  it("gets its copy on a way that passes no card, in the windows of a presentation", () => {
+    const cast = { ...castOf(3, 3, "plain"), outside: [{ replicaId: r12, isSpent: false, near: r2 }], feeder: r1 };
+    for (const size of [
+      { width: 1280, height: 520 },
+      { width: 960, height: 390 },
+      { width: 853, height: 347 },
+    ]) {
+      const { replicas, pathBetween } = wholeLayout(size, cast);
+      const pieces = straightPieces(present(pathBetween(r1, r12), "the way of the copy"));
+      const crossed = replicas.filter(({ card }) => pieces.some((piece) => segmentMeetsBox(piece, card)));
+      expect(
+        crossed.map(({ replicaId: id }) => id),
+        `${size.width}x${size.height}`,
+      ).toEqual([]);
+    }
   });
 
   it("never moves the ring once it is removed and down", () => {

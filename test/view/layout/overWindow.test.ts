@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { answerWay } from "../../../src/view/layout/answerWay.ts";
-import { distance } from "../../../src/view/layout/geometry.ts";
+import { distance, segmentMeetsBox } from "../../../src/view/layout/geometry.ts";
 import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 
 const SIZES = [
@@ -27,6 +27,23 @@ it.each(SIZES)("keeps servers apart on %s stage, with an arrow from each", (_, w
     }
     for (const id of replicaIds(count)) expect(answerWay(layout, id, false)).toBeDefined();
   }
+});
+
+it("has no wall through the words beside the arrow", () => {
+  const clients = clientIds(2).map((clientId, at) => ({ clientId, home: replicaId(at + 1) }));
+  let labels = 0;
+  for (const width of [640, 853, 960, 1280]) {
+    const cast = { ring: replicaIds(3), clients, groups: [[replicaId(3)]], scope: "window" } as const;
+    const layout = wholeLayout({ width, height: 160 }, cast);
+    for (const id of cast.ring) {
+      const label = answerWay(layout, id, false)?.label;
+      if (label === undefined) continue;
+      labels += 1;
+      const box = { x: label.anchor === "start" ? label.x : label.x - 100, y: label.y - 12, width: 100, height: 16 };
+      expect(layout.taken.walls.filter((wall) => segmentMeetsBox(wall, box))).toEqual([]);
+    }
+  }
+  expect(labels).toBeGreaterThan(0);
 });
 
 it("has a wall without a tag, because the panel below heals", () => {

@@ -101,7 +101,7 @@ export default function CoursePins({ layout }: { readonly layout: StageLayout })
   useRootMark("ringed", ring === undefined ? undefined : "");
   if (play === undefined || isStore) return null;
   return (
-    <div aria-hidden="true">
+    <div className="course-marks" aria-hidden="true">
       {ring === undefined ? null : (
         <span
           className="course-look"

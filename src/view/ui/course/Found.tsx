@@ -2,59 +2,56 @@
 import { useEffect, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { homeOf, nameOf, type ReplicaId } from "../../../base/ids.ts";
-import { policyInForce } from "../../../model/protocol/inForce.ts";
-import type { JudgedNeighbour, SearchComparison } from "../../../model/protocol/searchComparison.ts";
+import { kindOfCluster } from "../../../model/protocol/config.ts";
+import type { SearchComparison } from "../../../model/protocol/searchComparison.ts";
 import { answerOf, type CoursePlay, isOnMap, playOf } from "../../store/course.ts";
-import { price } from "../../store/format.ts";
+import { customerAnswer } from "../../store/customerAnswer.ts";
 import { configForNewRun } from "../../store/roster.ts";
+import { answerOfServer } from "../../store/shopSight.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { noteOf, valueShown } from "../../words/customerNotes.ts";
 import { useServices, useView } from "../appContext.ts";
-import { type ShownSearch, searchIn, useReveal } from "./reveal.ts";
+import { NOT_FOUND, type ShownSearch, searchIn, useReveal } from "./reveal.ts";
 
-/** A search that a single replica answered. */
+/** A search that the replica beside the shop answered. */
 interface Asked extends ShownSearch {
   readonly server: ReplicaId;
 }
 
-/** The search that the question is about. Undefined when the leader or several replicas answered it. */
+/** The search that the question is about. Undefined where the read policy may send it to another replica. */
 function askedIn(state: ViewState, play: CoursePlay): Asked | undefined {
-  const config = configForNewRun(state);
-  if (config === undefined || policyInForce(config.cluster) !== "any") return undefined;
+  const cluster = configForNewRun(state)?.cluster;
+  if (cluster === undefined || (kindOfCluster(cluster) === "led" && cluster.readPolicy !== "any")) return undefined;
   const found = searchIn(state, play);
-  return found && { ...found, server: homeOf(found.shop, config.cluster.replicaCount) };
+  return found && { ...found, server: homeOf(found.shop, cluster.replicaCount) };
 }
 
 /** A product that the search found, or one that it missed. */
 interface Row {
   readonly name: string;
+  readonly isShown: boolean;
   readonly price: string;
   /** Description of the mistake; empty when the product is right. */
   readonly wrong: string;
 }
 
-/** The products that the replica `server` found, followed by those that it missed. */
-function foundRows({ truth, answers, standing }: SearchComparison, server: ReplicaId): readonly Row[] {
-  const found = answers.find(({ replicaId }) => replicaId === server)?.neighbours ?? [];
-  const known = new Map(truth.map((neighbour) => [neighbour.id, neighbour]));
-  const priceOf = ({ item: { payload } }: JudgedNeighbour) =>
-    "priceCents" in payload && payload.priceCents > 0 ? price(payload.priceCents) : "";
-  const rowOf = (neighbour: JudgedNeighbour, wrong: string): Row => ({
-    name: neighbour.item.payload.name,
-    price: priceOf(neighbour),
-    wrong,
+/** The products in the answer of `server` and those that it misses, with the notes that the window of a shop has. */
+function foundRows(comparison: SearchComparison, state: ViewState, server: ReplicaId): readonly Row[] {
+  const { config } = state;
+  const answer = config && answerOfServer(comparison, { ...state, config }, server);
+  return (answer === undefined ? [] : customerAnswer(comparison, answer).products).map((product) => {
+    const { item, isShown, mark } = product;
+    const { words = "", value = "" } = (mark && noteOf(product)) ?? {};
+    const price = isShown ? valueShown(item.payload) : "";
+    return { name: item.payload.name, isShown, price, wrong: `${words} ${value}`.trim() };
   });
-  const rows = found.map((neighbour) => {
-    const now = known.get(neighbour.id);
-    const isGone = standing.some(({ id, deleted }) => id === neighbour.id && deleted);
-    const isOld = now !== undefined && priceOf(now) !== priceOf(neighbour);
-    return rowOf(neighbour, isGone ? "no longer sold" : isOld ? `costs ${priceOf(now)} now` : "");
-  });
-  const missing = truth.filter(({ id }) => !found.some((neighbour) => neighbour.id === id));
-  return [...rows, ...missing.map((neighbour) => rowOf(neighbour, "not found"))];
 }
 
-/** Limit of products in the table. Products with mistakes come first. */
+/** Limits of products in the table. It has more than the fewest only for mistakes, so that the guess stays in sight. */
+const FEWEST = 2;
 const MOST = 4;
+/** Number of characters up to which a note keeps to one line. */
+const LONGEST_UNBROKEN = 20;
 
 /** The products that a search found, unless the map or the window of the shop shows them. */
 export function Found() {
@@ -62,19 +59,20 @@ export function Found() {
   if (useReveal() || isMap) return null;
   return (
     <>
-      <FoundTable />
       <Missed />
+      <FoundTable />
     </>
   );
 }
 
-/** The product that a shop saved and has not found, where several replicas answered and there is no table. */
+/** The product that a shop saved and has not found, unless the table has a row for it. */
 function Missed() {
   const sought = useView(
     useShallow((state) => {
       const play = playOf(state);
-      const isMissed = play?.step === "answered" && answerOf(play)?.value === 0 && askedIn(state, play) === undefined;
-      return isMissed ? searchIn(state, play)?.sought : undefined;
+      if (play?.step !== "answered" || answerOf(play)?.value !== 0) return undefined;
+      const own = searchIn(state, play)?.sought;
+      return own?.note === NOT_FOUND && askedIn(state, play) !== undefined ? undefined : own;
     }),
   );
   if (sought === undefined) return null;
@@ -85,7 +83,7 @@ function Missed() {
   );
 }
 
-/** The table of products. It is empty unless the question was about a search that a single replica answered. */
+/** The table of products. It is empty unless the question was about a search that the replica beside the shop answered. */
 function FoundTable() {
   const { session, store } = useServices();
   const place = useView((state) => {
@@ -106,28 +104,29 @@ function FoundTable() {
     if (question.vector === undefined) return;
     // If the search fails, the table is left out, because the text of the answer is sufficient.
     session.ask("search", question.vector, k).then(
-      (comparison) => setFound({ place, server, text: question.text, rows: foundRows(comparison, server) }),
+      (comparison) =>
+        setFound({ place, server, text: question.text, rows: foundRows(comparison, store.getState(), server) }),
       () => setFound(undefined),
     );
   }, [session, store, place]);
   if (found === undefined || found.place !== place) return null;
   const shown = found.rows
     .toSorted((one, other) => Number(one.wrong === "") - Number(other.wrong === ""))
-    .slice(0, MOST);
+    .filter(({ wrong }, at) => at < (wrong === "" ? FEWEST : MOST));
   const more = found.rows.length - shown.length;
   return (
     <table className="course-found medium facts wide">
       <caption className="quiet">
         Beside {nameOf(found.server)}: {found.text === "" ? "the answer" : `“${found.text}”`}
       </caption>
-      <tbody className="unbroken">
-        {shown.map(({ name, price: cost, wrong }) => (
+      <tbody>
+        {shown.map(({ name, isShown, price, wrong }) => (
           <tr key={`${name} ${wrong}`} className={wrong === "" ? undefined : "bold"}>
             <th scope="row" className={wrong === "" ? "one-line wide plain" : "one-line wide"}>
-              {name}
+              {isShown ? name : <del>{name}</del>}
             </th>
-            <td>{cost}</td>
-            <td>{wrong}</td>
+            <td className="unbroken">{price}</td>
+            <td className={wrong.length > LONGEST_UNBROKEN ? undefined : "unbroken"}>{wrong}</td>
           </tr>
         ))}
         {more === 0 ? null : (

@@ -47,6 +47,9 @@ function toldIn({ chapter: { scenes }, plan, at, step }: CoursePlay) {
   return { measure: provided ?? asked, from: typeof provided?.from === "number" ? provided.from : since, to: own?.at };
 }
 
+/** The note on a product that a shop saved and does not find, if nobody has changed it since. */
+export const NOT_FOUND = "not found";
+
 /** The product `id` as `shop` last saved it before `until`, with a note on what another shop has made of it since. */
 function soughtBy({ lesson }: Pick<ViewState, "lesson">, shop: ClientId, id: string, until: Micros) {
   const writes = (lesson?.inputs.commands ?? []).flatMap(({ at, command }) =>
@@ -55,7 +58,7 @@ function soughtBy({ lesson }: Pick<ViewState, "lesson">, shop: ClientId, id: str
   const [own, last] = [writes.findLast(({ client }) => client === shop)?.draft, writes.at(-1)?.draft];
   if (own?.kind !== "put" || last?.kind !== "put") return undefined;
   const { payload } = own;
-  return { id, payload, note: last.payload.name === payload.name ? "not found" : `now “${last.payload.name}”` };
+  return { id, payload, note: last.payload.name === payload.name ? NOT_FOUND : `now “${last.payload.name}”` };
 }
 
 /** The search that the present step is about; undefined if it is about something else, or its question is open. */

@@ -366,7 +366,7 @@ export class LargeMap {
     this.#names.paint(paper, names, covered, laidOut !== undefined);
     if (laidOut !== undefined) {
       const hasWay = asked?.isOfWords === true && k === 1;
-      if (hasWay && this.#wordsEnd !== undefined) paintWordsWay(paper, this.#wordsEnd, laidOut.crossAt);
+      if (hasWay && this.#wordsEnd !== undefined) paintWordsWay(paper, this.#wordsEnd, laidOut.crossAt, covered);
       paintAsked(paper, laidOut, (item) => look.paintLit(paper, model, item));
       paintCross(paper, laidOut.crossAt);
     }

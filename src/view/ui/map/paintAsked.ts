@@ -78,12 +78,17 @@ export function paintCross({ context, colours, mark }: Paper, { x, y }: Point): 
   }
 }
 
-/** Draws the dotted line from the text beside the search field to the cross. */
-export function paintWordsWay({ context, colours, unit }: Paper, from: Point, to: Point): void {
+/** Draws the dotted line from the text beside the search field to the cross. It passes behind the `names`. */
+export function paintWordsWay(paper: Paper, from: Point, to: Point, names: readonly Box[]): void {
+  const { context, colours, unit } = paper;
   const [across, down] = [to.x - from.x, to.y - from.y];
   const way = Math.hypot(across, down);
   if (way < 60 * unit) return;
   context.save();
+  context.beginPath();
+  context.rect(0, 0, paper.width, paper.height);
+  for (const { x, y, width, height } of names) context.rect(x, y, width, height);
+  context.clip("evenodd");
   context.strokeStyle = colours.ink;
   context.lineWidth = 2.5 * unit;
   context.lineCap = "round";
@@ -147,7 +152,7 @@ export function paintAsked(paper: Paper, { lit, crossAt }: LaidOut, paintLit: (i
   for (const { at, box, tone } of lit) {
     context.strokeStyle = tone === "amberText" ? colours.amberText : colours.ink3;
     context.lineWidth = 1.3 * unit;
-    line(context, at, lineEnd(at, { ...box, height: 1.25 * NAME_SIZE * unit }));
+    line(context, at, lineEnd(at, box, 1.25 * NAME_SIZE * unit));
   }
   for (const item of lit) {
     context.translate(item.at.x, item.at.y);

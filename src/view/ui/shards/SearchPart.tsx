@@ -20,16 +20,22 @@ export function SearchHead({ answer }: { readonly answer: MergedAnswer | undefin
   const asked = useView(({ store }) => nprobeWords(store?.config.nprobe));
   if (answer === undefined)
     return <span className="quiet">{own === undefined ? "No search yet" : `Asking ${asked} …`}</span>;
-  const [first, ...more] = answeredWords(answer).split(": ");
+  const [first, ...more] = answeredWords(answer).split(/(?=[:,] )/);
   const isOwn = own?.client === answer.client && own.at === answer.askedAt;
   return (
     <>
       <strong className="one-line block">
-        {isOwn ? `“${own.label}”` : `${withCapital(shopName(answer.client))}’s search`}
+        {isOwn ? (
+          `“${own.label}”`
+        ) : (
+          <span className="shards-whose block one-line">
+            <span className="shards-more">{withCapital(shopName(answer.client))}’s </span>search
+          </span>
+        )}
       </strong>{" "}
       <span className={answer.outcome === "whole" ? "quiet" : "late strong"}>
         {first}
-        {more.length === 0 ? null : <span className="shards-more">: {more.join(": ")}</span>}
+        {more.length === 0 ? null : <span className="shards-more">{more.join("")}</span>}
       </span>
     </>
   );

@@ -144,7 +144,7 @@ export default function ShardGrid() {
   const store = useView((state) => state.store);
   const config = useView((state) => state.config);
   const supposed = useView((state) => state.supposed);
-  const { isHidden, dying, lookedAt, hasTwoSearches } = useLessonMarks();
+  const { isHidden, dying, lookedAt, hasTwoSearches, hidesMoved } = useLessonMarks();
   const isSearching = useView((state) => ownSearch(state) !== undefined);
   const answer = useShownAnswer();
   const field = useRef<HTMLElement>(null);
@@ -172,7 +172,7 @@ export default function ShardGrid() {
   const isSupposing = death !== undefined || plan !== undefined;
   const showsWork = standing.some(({ busy }) => busy > 0);
   const troubles = isHidden ? undefined : troublesOf(store, config.cluster);
-  const moved = isHidden || isSupposing ? [] : latestMoves(store);
+  const moved = isHidden || hidesMoved || isSupposing ? [] : latestMoves(store);
   const heals = healingTime({ ...config, shards: store.config }) !== undefined;
   const mending = death && mendingAfter(store, config, death.machines);
   const kept = mending?.newCopies ?? plan?.takes ?? (isHidden ? [] : store.missing);

@@ -15,6 +15,16 @@ export function squareSize({ machines }: Pick<StoreFrame, "machines">): number {
 /** Number of waiting messages from which that number says more than the share of the time that a machine was busy. */
 const A_QUEUE = 10;
 
+/** A number with its word. In a narrow column the word falls away, and the number stays. */
+function Amount({ className, amount, word }: Readonly<Record<"className" | "amount" | "word", string>>) {
+  return (
+    <span className={`shards-amount if-room ${className}`}>
+      <span>{amount}</span>
+      <span> {word}</span>
+    </span>
+  );
+}
+
 /** The messages that wait in front of a machine, as a pile with one square for each `size` of them, and its load. */
 export function Pile({ machine, size }: { readonly machine: MachineSummary; readonly size: number }) {
   const { waiting, busy, isUp } = machine;
@@ -27,9 +37,13 @@ export function Pile({ machine, size }: { readonly machine: MachineSummary; read
         ))}
       </span>{" "}
       {waiting >= A_QUEUE ? (
-        <span className="late strong if-room">{count(waiting)} wait</span>
+        <Amount className="late strong" amount={count(waiting)} word="wait" />
       ) : (
-        <span className="quiet if-room">{isUp ? `${percent(Math.round(busy * 100) / 100)} busy` : ""}</span>
+        <Amount
+          className="quiet"
+          amount={isUp ? percent(Math.round(busy * 100) / 100) : ""}
+          word={isUp ? "busy" : ""}
+        />
       )}
     </>
   );

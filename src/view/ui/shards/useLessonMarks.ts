@@ -1,5 +1,6 @@
 /** The demands of a lesson on the picture of all shards. */
 import { between, millis } from "../../../base/units.ts";
+import type { Scene } from "../../../model/protocol/scene.ts";
 import type { MachineId } from "../../../model/protocol/shards.ts";
 import { type CourseStep, goalOf, playOf, sceneOf } from "../../store/course.ts";
 import { useView } from "../appContext.ts";
@@ -17,6 +18,14 @@ interface LessonMarks {
   readonly lookedAt: (machine: MachineId) => CourseStep | undefined;
   /** True if the last search that lacked a shard stays beside the newest one. */
   readonly hasTwoSearches: boolean;
+  /** True if the scene measures something else than moves. The marks of copies that have moved would distract from it. */
+  readonly hidesMoved: boolean;
+}
+
+/** True if the sentence or the question of `scene` has measures, and none of them counts moves. */
+function measuresNoMoves({ provided = [], ask }: Scene): boolean {
+  const measures = [...provided, ...(ask === undefined ? [] : [ask, ...(ask.provided ?? [])])];
+  return measures.length > 0 && measures.every(({ measure }) => measure.of !== "moves");
 }
 
 export function useLessonMarks(): LessonMarks {
@@ -29,10 +38,12 @@ export function useLessonMarks(): LessonMarks {
       : [],
   );
   const looked = play && lookOf(play);
+  const scene = play && sceneOf(play);
   return {
     isHidden: play?.step === "asking",
     dying,
     lookedAt: (machine) => (machine === looked || dying.includes(machine) ? play?.step : undefined),
-    hasTwoSearches: play !== undefined && sceneOf(play)?.picture === "twoSearches",
+    hasTwoSearches: scene?.picture === "twoSearches",
+    hidesMoved: scene !== undefined && measuresNoMoves(scene),
   };
 }

@@ -49,6 +49,12 @@ export function StoreMapFoot({ scene, search, isNear, hasKey }: StoreMapFootProp
           ) : null}
         </ul>
       ) : null}
+      {hasKey && search !== undefined ? (
+        <p>
+          <span className="map-numbers">A place has {count(dimension)} numbers, and the map keeps two.</span> On a flat
+          map, dots can look nearer than they are.
+        </p>
+      ) : null}
       <Arranging scene={scene} />
       <p className="map-regions-note">
         {isNear
