@@ -157,7 +157,7 @@ export function namesBeside(
           const y = point.y - point.height / 2 + off * unit;
           // In a narrow window a long name has no room beside its point, and stands above or below it.
           const box = within({ x, y, width: point.width, height: point.height }, width, height);
-          const cost = least + costOfBox(box);
+          const cost = least + (box.x === x ? 0 : 120) + costOfBox(box);
           if (cost < (best?.cost ?? Number.POSITIVE_INFINITY)) best = { box, cost };
         }
       }

@@ -93,6 +93,10 @@ it.runIf(everyCase)(
       ["m1", "m2", "m3"].map((name) => expect.stringMatching(`^${name} \\| \\d{2,} wait$`)),
     );
     expect(screen.getByText("saved in the last second").parentElement).toHaveTextContent(/second2[5-9]\d$/);
+  // Nine copies have moved by then, but the scene is about the saves.
+  await show(3, "said");
+  expect(screen.getByRole("columnheader", { name: /^m6/ })).toHaveTextContent(/\d+ % busy|\d+ wait/);
+  expect(screen.queryByText(/^from m\d/)).toBeNull();
   },
 );
 
@@ -113,6 +117,7 @@ it("shows a search on the map, with a neighbour behind the border", async () => 
   expect(await map.findByText("Search: “birds in the garden”")).toBeVisible();
   expect(map.getByRole("heading", { name: /^One shard asked, four of five found. The other one lives/ })).toBeVisible();
   expect(map.getByText("near, and not asked")).toBeVisible();
+  expect(map.getByText(/dots can look nearer than they are/)).toBeVisible();
   const key = within(map.getByRole("list", { name: "Shards on the map" }));
   expect(key.getAllByText("asked")).toHaveLength(1);
   await show(2, "said");
