@@ -133,7 +133,8 @@ export function namesBeside(
       const wide = inflated({ ...box, x: box.x - 10, width: box.width + 20 }, 2);
       const names = [...placed.values()].filter((other) => sharedArea(wide, other) > 0).length;
       const words = taken.filter((other) => sharedArea(inflated(box, 4), other) > 0).length;
-      const hidden = [middle, ...points].filter((other) => distanceToBox(other, box) < 11 * unit).length;
+      const cross = distanceToBox(middle, box) < 14 * unit ? 900 : 0;
+      const hidden = points.filter((other) => distanceToBox(other, box) < 11 * unit).length;
       const lines = points.filter((other) => segmentMeetsBox({ a: middle, b: other }, box)).length;
       // A line that crosses another line or passes another point leads the eye to the wrong name.
       const leader = { a: point, b: lineEnd(point, box) };
@@ -144,7 +145,7 @@ export function namesBeside(
           const known = { a: from, b: lineEnd(from, other) };
           return segmentsCross(leader, known) || segmentMeetsBox(leader, other) || segmentMeetsBox(known, box);
         }).length;
-      return 1_500 * names + 400 * words + 300 * hidden + 60 * lines + 150 * mistakes;
+      return cross + 1_500 * names + 400 * words + 300 * hidden + 60 * lines + 150 * mistakes;
     };
     let best: { readonly box: Box; readonly cost: number } | undefined;
     for (const isRight of [true, false]) {

@@ -93,10 +93,10 @@ it.runIf(everyCase)(
       ["m1", "m2", "m3"].map((name) => expect.stringMatching(`^${name} \\| \\d{2,} wait$`)),
     );
     expect(screen.getByText("saved in the last second").parentElement).toHaveTextContent(/second2[5-9]\d$/);
-  // Nine copies have moved by then, but the scene is about the saves.
-  await show(3, "said");
-  expect(screen.getByRole("columnheader", { name: /^m6/ })).toHaveTextContent(/\d+ % busy|\d+ wait/);
-  expect(screen.queryByText(/^from m\d/)).toBeNull();
+    // Nine copies have moved by then, but the scene is about the saves.
+    await show(3, "said");
+    expect(screen.getByRole("columnheader", { name: /^m6/ })).toHaveTextContent(/\d+ % busy|\d+ wait/);
+    expect(screen.queryByText(/^from m\d/)).toBeNull();
   },
 );
 

@@ -11,7 +11,7 @@ import { answerOfServer } from "../../store/shopSight.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { noteOf, valueShown } from "../../words/customerNotes.ts";
 import { useServices, useView } from "../appContext.ts";
-import { NOT_FOUND, type ShownSearch, searchIn, useReveal } from "./reveal.ts";
+import { type ShownSearch, searchIn, UNCHANGED_NOTE, useReveal } from "./reveal.ts";
 
 /** A search that the replica beside the shop answered. */
 interface Asked extends ShownSearch {
@@ -72,7 +72,7 @@ function Missed() {
       const play = playOf(state);
       if (play?.step !== "answered" || answerOf(play)?.value !== 0) return undefined;
       const own = searchIn(state, play)?.sought;
-      return own?.note === NOT_FOUND && askedIn(state, play) !== undefined ? undefined : own;
+      return own?.note === UNCHANGED_NOTE && askedIn(state, play) !== undefined ? undefined : own;
     }),
   );
   if (sought === undefined) return null;

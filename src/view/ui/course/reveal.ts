@@ -48,7 +48,7 @@ function toldIn({ chapter: { scenes }, plan, at, step }: CoursePlay) {
 }
 
 /** The note on a product that a shop saved and does not find, if nobody has changed it since. */
-export const NOT_FOUND = "not found";
+export const UNCHANGED_NOTE = "not found";
 
 /** The product `id` as `shop` last saved it before `until`, with a note on what another shop has made of it since. */
 function soughtBy({ lesson }: Pick<ViewState, "lesson">, shop: ClientId, id: string, until: Micros) {
@@ -58,7 +58,7 @@ function soughtBy({ lesson }: Pick<ViewState, "lesson">, shop: ClientId, id: str
   const [own, last] = [writes.findLast(({ client }) => client === shop)?.draft, writes.at(-1)?.draft];
   if (own?.kind !== "put" || last?.kind !== "put") return undefined;
   const { payload } = own;
-  return { id, payload, note: last.payload.name === payload.name ? NOT_FOUND : `now “${last.payload.name}”` };
+  return { id, payload, note: last.payload.name === payload.name ? UNCHANGED_NOTE : `now “${last.payload.name}”` };
 }
 
 /** The search that the present step is about; undefined if it is about something else, or its question is open. */
