@@ -170,6 +170,7 @@ describe("a move", () => {
     ["both directions of a link", "lose-ten", [link("r1", "r2"), link("r2", "r1")], 1],
     ["two links", "lose-ten", [link("r1", "r2"), link("r1", "r3")], 2],
     ["two steps of a setting", "lose-ten", [quorum(2), quorum(1)], 1],
+    ["two steps away", "lose-ten", ["20ms", "80ms"].map((extra) => ({ do: "distance", replica: "r2", extra })), 1],
     ["two settings", "lose-ten", [quorum(2), mode("async")], 2],
     ["a zone", "lights-out", [{ do: "crash", zone: "west" }], 1],
     ["two zones", "lights-out", ["m1", "m3"].map((machine) => ({ do: "crash", machine })), 2],

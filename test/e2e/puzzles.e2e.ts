@@ -22,7 +22,7 @@ test("a puzzle is missed, tried again and solved by keyboard, and the list remem
   await page.keyboard.press("k");
   await expect(panel(page).getByRole("status").last()).toContainText("You have no move left. The run waits.");
   await page.keyboard.press("Enter");
-  await expect(panel(page).getByRole("status").first()).toContainText(/Not yet.*took over.*0 s with two leaders/);
+  await expect(panel(page).getByRole("status").first()).toContainText(/Not yet.*took over.*Time with two leaders: 0 s/);
   await page.keyboard.press("Enter");
   await expect(moves(page)).toContainText("Your move");
   await page.keyboard.press("1");
@@ -66,6 +66,18 @@ test("a cut is drawn with the mouse, survives a reload, and is presented", { tag
   await page.keyboard.press("PageDown");
   await expect(heading(page)).toHaveText("Lose ten orders");
   await expect(button(page, "End the presentation")).toBeVisible();
+  await expect(replica(page, "r5")).toBeInViewport();
+
+  // The dialog suggests no cut, and a shop goes with its server.
+  await page.keyboard.press("c");
+  await page.getByRole("button", { name: /^Asynchronous/, pressed: false }).click();
+  await button(page, "Cut…").click();
+  const dialog = page.getByRole("dialog", { name: "Cut the network" });
+  await expect(dialog.getByRole("button", { name: "Halves" })).toHaveCount(0);
+  await expect(dialog.getByRole("button", { name: "Cut the network" })).toBeDisabled();
+  await dialog.getByRole("row", { name: /^r1/ }).getByRole("radio").nth(1).check();
+  await dialog.getByRole("button", { name: "Cut the network" }).click();
+  await runsTo(page, "Solved in two moves.");
 });
 
 test("settings solve a puzzle of a cluster, and one of a store", { tag: "@long" }, async ({ page }) => {

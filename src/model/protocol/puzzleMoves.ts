@@ -17,12 +17,13 @@ export function asGiven(command: Command | AimedCommand): Command | AimedCommand
   return command.kind === "aimed" && command.was !== undefined ? { ...command.verb, replicaId: command.was } : command;
 }
 
-/** A name that the commands of one gesture share: both ways of a link, a zone's machines, the steps of a setting. */
+/** A name that the commands of one gesture share: both ways of a link, a zone's machines, the steps of a number. */
 function gestureOf(command: Command | AimedCommand, { shards }: RunConfig): string | undefined {
   const { kind } = command;
   if (kind === "cut" || kind === "restore" || kind === "setLink") {
     return `${kind} ${Math.min(command.from, command.to)} ${Math.max(command.from, command.to)}`;
   }
+  if (kind === "distance") return `${kind} ${command.replicaId}`;
   if (isSetting(command)) return settingNames(command).join();
   const zone = shards !== undefined && "replicaId" in command ? zoneOf(shards, command.replicaId) : undefined;
   return zone && `${kind} ${zone.name}`;

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { type Address, nameOf } from "../../../base/ids.ts";
+import { isPuzzled } from "../../store/puzzle.ts";
 import { hasVote } from "../../store/roster.ts";
 import { stageNames } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
@@ -16,6 +17,7 @@ import {
   type Side,
   type Sides,
   sidesOf,
+  withShopsAlong,
 } from "./partition.ts";
 
 function useMembers(): Participants {
@@ -24,11 +26,14 @@ function useMembers(): Participants {
   return { replicas, clients };
 }
 
-/** The sides of the present partition; otherwise one server, if possible the leader, alone with its shops. */
-function useSides(members: Participants) {
+/**
+ * The sides of the present partition; otherwise one server, if possible the leader, alone with its shops.
+ * In a puzzle that may be the solution, so everybody begins on one side.
+ */
+function useSides(members: Participants, isPuzzle: boolean) {
   const groups = useView((state) => state.groups);
   return useState<Sides>(() =>
-    groups.length > 0 ? sidesOf(groups, members) : (presetsFor(members)[1]?.sides ?? sidesOf([], members)),
+    groups.length > 0 || isPuzzle ? sidesOf(groups, members) : (presetsFor(members)[1]?.sides ?? sidesOf([], members)),
   );
 }
 
@@ -116,32 +121,40 @@ function SideTable({ members, sides, onChange }: SideTableProps) {
 export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
   const members = useMembers();
   const cluster = useView((state) => state.config?.cluster);
-  const [sides, setSides] = useSides(members);
+  const isPuzzle = useView(isPuzzled);
+  const [sides, setSides] = useSides(members, isPuzzle);
+  const presets = [...regionPresets(members, cluster?.regions ?? []), ...presetsFor(members)];
+  // Without ready-made sides, a server takes its shops along, as it does when a cut is drawn.
+  const choose = (next: Sides) => setSides(isPuzzle ? withShopsAlong(sides, next, members) : next);
   const groups = groupsOf(sides);
   return (
     <CutFrame
       description="Choose a side for everyone. Links between different sides carry nothing until you heal the network."
       wide
       groups={groups}
-      outlook={cluster === undefined ? [] : groups.map((group) => outlook(group, cluster, members.replicas))}
+      outlook={
+        cluster === undefined || isPuzzle ? [] : groups.map((group) => outlook(group, cluster, members.replicas))
+      }
       onClose={onClose}
     >
-      <fieldset className="buttons">
-        <legend className="only-read">Ready-made sides</legend>
-        {[...regionPresets(members, cluster?.regions ?? []), ...presetsFor(members)].map((preset) => (
-          <button
-            key={preset.name}
-            type="button"
-            className="button inverts"
-            aria-pressed={isSameSides(preset.sides, sides)}
-            onClick={() => setSides(preset.sides)}
-          >
-            {preset.name}
-          </button>
-        ))}
-      </fieldset>
+      {isPuzzle ? null : (
+        <fieldset className="buttons">
+          <legend className="only-read">Ready-made sides</legend>
+          {presets.map((preset) => (
+            <button
+              key={preset.name}
+              type="button"
+              className="button inverts"
+              aria-pressed={isSameSides(preset.sides, sides)}
+              onClick={() => setSides(preset.sides)}
+            >
+              {preset.name}
+            </button>
+          ))}
+        </fieldset>
+      )}
       <div className="dialog-rows scrolls">
-        <SideTable members={members} sides={sides} onChange={setSides} />
+        <SideTable members={members} sides={sides} onChange={choose} />
       </div>
     </CutFrame>
   );

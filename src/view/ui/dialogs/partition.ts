@@ -53,6 +53,16 @@ export function sidesOf(groups: readonly (readonly Address[])[], members: Partic
   );
 }
 
+/** The sides `next`, with each shop that stood on the side of its server in `before` on that server's new side. */
+export function withShopsAlong(before: Sides, next: Sides, { clients }: Participants): Sides {
+  const moved = clients.flatMap(({ clientId, home }): (readonly [Address, Side])[] => {
+    const side = next.get(home);
+    const follows = side !== before.get(home) && before.get(clientId) === before.get(home);
+    return side !== undefined && follows ? [[clientId, side]] : [];
+  });
+  return new Map([...next, ...moved]);
+}
+
 /** Two sides: A with all replicas and clients for which `inA` returns true, and B with the rest. */
 function parted(members: Participants, inA: (address: Address) => boolean): Sides {
   return new Map(addressesOf(members).map((address): [Address, Side] => [address, inA(address) ? "A" : "B"]));

@@ -6,13 +6,16 @@ import { useView } from "../appContext.ts";
 import { type GoalFigure, goalFigure, readingAt } from "./puzzleWords.ts";
 
 function Figure({ figure, isOver }: { readonly figure: GoalFigure; readonly isOver: boolean }) {
-  const { value, label, wanted, isMet, share } = figure;
+  const { value, label, wanted, isMet, isLoss, share } = figure;
   const isMissed = isOver && !isMet;
   return (
-    <li className="puzzle-figure" data-met={isMet && isOver ? "" : undefined} data-missed={isMissed ? "" : undefined}>
-      <strong className="puzzle-value bold digits unbroken ink">{value}</strong>{" "}
+    <li className="puzzle-figure" data-missed={isMissed ? "" : undefined}>
+      <strong className={`puzzle-value bold digits unbroken ${isLoss ? "lost" : "ink"}`}>{value}</strong>{" "}
       <span className="puzzle-label">
-        <span className="strong ink block">{label}</span> <span className="quiet">goal: {wanted}</span>
+        <span className="strong ink block">{label}</span>{" "}
+        <span className="quiet">
+          goal: <span className="unbroken">{wanted}</span>
+        </span>
       </span>
       <span className="puzzle-sign rows centre">
         {isMet ? <Check aria-hidden="true" /> : null}
@@ -36,14 +39,16 @@ export function GoalFigures({ puzzle, outcome }: GoalProps) {
   if (outcome !== undefined && fresh !== last) setLast(fresh);
   const isPast = useView(({ virtualNow }) => last !== undefined && last.at <= virtualNow);
   const reading = isPast ? last : undefined;
+  const isOver = reading?.at === puzzle.until;
   return (
-    <ul className="puzzle-goal rows gap-1" aria-label="Goal" data-count={puzzle.goal.length}>
+    <ul
+      className="puzzle-goal rows gap-1"
+      aria-label="Goal"
+      data-count={puzzle.goal.length}
+      data-solved={isOver && outcome?.isSolved ? "" : undefined}
+    >
       {puzzle.goal.map((requirement, place) => (
-        <Figure
-          key={place}
-          figure={goalFigure(puzzle, requirement, reading?.values[place])}
-          isOver={reading?.at === puzzle.until}
-        />
+        <Figure key={place} figure={goalFigure(puzzle, requirement, reading?.values[place])} isOver={isOver} />
       ))}
     </ul>
   );

@@ -95,7 +95,7 @@ function Head({ lesson, place, stage, isFramed }: Played) {
 
 /** The task, or at the end the outcome with its reason. Screen readers announce each change. */
 function Told({ lesson: { puzzle }, tried, stage }: Played) {
-  const ending = useView((state) => (stage === "missed" ? failureWords(tried, state) : ""));
+  const ending = useView((state) => (stage === "missed" ? failureWords(puzzle, tried, state) : ""));
   const friend = puzzle.friend === undefined ? "" : ` Your friend needed ${movesWords(puzzle.friend)}.`;
   const [title, more] =
     stage === "solved"
@@ -150,10 +150,15 @@ interface ActProps extends Played {
 function Act({ onHint, hasHint, ...played }: ActProps) {
   const services = useServices();
   const { lesson, place, tried, stage, isFramed } = played;
-  const { openDialog, setPanel } = services.store.getState();
+  const { openDialog, setPanel, setSheetOpen } = services.store.getState();
   const isCluster = useView(({ store }) => store === undefined);
   const [say, go] = mainStep(services, played);
-  const goOn = () => void attempt(services, go);
+  const isPhone = useMedia(PHONE);
+  const goOn = () => {
+    // On a phone the side panel has the room of the goal.
+    if (isPhone) setSheetOpen(false);
+    void attempt(services, go);
+  };
   usePuzzleKeys(goOn);
   const canMove = stage === "waiting" && !isFramed;
   const ways: readonly (readonly [say: string, isOpen: boolean, go: () => unknown])[] = [

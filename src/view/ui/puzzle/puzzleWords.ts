@@ -44,6 +44,8 @@ export interface GoalFigure {
   readonly label: string;
   readonly wanted: string;
   readonly isMet: boolean;
+  /** True for a number of lost writes above 0, which is red everywhere. */
+  readonly isLoss: boolean;
   /** The part of the way to a least number that the run has gone, from 0 to 1; undefined for other requirements. */
   readonly share: number | undefined;
 }
@@ -75,8 +77,15 @@ export function goalFigure({ labels }: Puzzle, requirement: Requirement, reading
   const own = Object.hasOwn(labels, subject) ? labels[subject] : undefined;
   const isMet = meets(requirement, reading);
   if ("verdict" in requirement) {
-    const label = own ?? `breaks of “${PROMISES[requirement.verdict]}”`;
-    return { value: reading === undefined ? "–" : count(reading), label, wanted: "none", isMet, share: undefined };
+    const label = own ?? `Breaks of “${PROMISES[requirement.verdict]}”`;
+    return {
+      value: reading === undefined ? "–" : count(reading),
+      label,
+      wanted: "none",
+      isMet,
+      isLoss: false,
+      share: undefined,
+    };
   }
   const { unit, least = 0 } = requirement;
   return {
@@ -84,6 +93,7 @@ export function goalFigure({ labels }: Puzzle, requirement: Requirement, reading
     label: own ?? subject,
     wanted: wantedWords(requirement),
     isMet,
+    isLoss: subject.endsWith("writes.lost") && (reading ?? 0) > 0,
     share: least === 0 ? undefined : Math.min(1, (reading ?? 0) / least),
   };
 }
@@ -92,15 +102,35 @@ export function goalFigure({ labels }: Puzzle, requirement: Requirement, reading
 export function missedWords(puzzle: Puzzle, { readings }: PuzzleOutcome): string {
   return puzzle.goal
     .map((requirement, place) => goalFigure(puzzle, requirement, readings.at(-1)?.values[place]))
-    .flatMap(({ isMet, value, label, wanted }) => (isMet ? [] : `${value} ${label}, and the goal is ${wanted}.`))
+    .flatMap(({ isMet, value, label, wanted }) => (isMet ? [] : `${label}: ${value}. The goal is ${wanted}.`))
     .join(" ");
 }
 
-/** The reason why an attempt has failed: a rule that it broke, or else the story of its run without the suggestions. */
-export function failureWords({ outcome, failure }: PuzzleAttempt, state: ViewState): string {
+/** The cause of a missed requirement where the story of the run would not name it; otherwise undefined. */
+function causeOf(missed: Requirement, { searches, store, verdicts }: ViewState): string | undefined {
+  if ("verdict" in missed) return verdicts.find(({ name }) => name === missed.verdict)?.message || undefined;
+  if (missed.figure === "writes.lost" && missed.most !== undefined && store !== undefined) {
+    return "Shops heard “saved” for changes that the store no longer has.";
+  }
+  const [, wanted] = /(r\d+)\.ownWritesFound$/.exec(missed.figure) ?? [];
+  const search = searches.at(-1);
+  if (wanted === undefined || search === undefined) return undefined;
+  if (search.answeredBy === undefined) return "The search has got no answer.";
+  const server = nameOf(search.answeredBy);
+  if (server !== wanted) return `${server} answered the search, and not ${wanted}.`;
+  return search.missing.length > 0
+    ? undefined
+    : `${server} answered, but with nothing of which its shop had heard “saved”.`;
+}
+
+/** The reason why an attempt has failed: a rule that it broke, a cause, or the story of its run without suggestions. */
+export function failureWords({ goal }: Puzzle, { moves, outcome, failure }: PuzzleAttempt, state: ViewState): string {
   if (outcome === undefined) return `The run could not be judged: ${failure}`;
+  if (moves.length === 0 && state.lesson?.inputs.commands.length === 0) return "Without a move, nothing changes.";
+  const missed = goal.filter((requirement, place) => !meets(requirement, outcome.readings.at(-1)?.values[place]));
+  const cause = missed.map((requirement) => causeOf(requirement, state)).find(Boolean);
   const { sentence, reason } = storyInStore(state) ?? storyOf(state);
-  return outcome.foul ?? `${sentence} ${reason}`;
+  return outcome.foul ?? cause ?? `${sentence} ${reason}`;
 }
 
 /** A move in the words of the list of branches, with its instant if that is not the beginning of the puzzle. */

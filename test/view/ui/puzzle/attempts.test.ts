@@ -42,7 +42,14 @@ function followed(page: PictureLessPage) {
       ]);
     });
   const notice = () => page.store.getState().notice?.text;
-  return { ...page, page, lesson, stands, notice, why: () => failureWords(tried, page.store.getState()) };
+  return {
+    ...page,
+    page,
+    lesson,
+    stands,
+    notice,
+    why: () => failureWords(lesson.puzzle, tried, page.store.getState()),
+  };
 }
 
 async function opened(name: string) {
@@ -81,6 +88,15 @@ it("waits for its move, refuses a second one, and is held and judged at its end,
   await session.seek(seconds(60));
   await stands("solved", 1);
   expect((await session.pull()).virtualNow).toBe(seconds(8));
+});
+
+it("says who answered where another server was to find the shoe", async () => {
+  const { page, session, stands, why } = await opened("find-the-shoe");
+  await giveCommand(page, { kind: "setPolicy", readPolicy: "leader", stalenessBound: seconds(1) });
+  await stands("waiting", 1);
+  await session.seek(seconds(60));
+  await stands("missed", 1);
+  expect(why()).toBe("r1 answered the search, and not r3.");
 });
 
 it("refuses moves in its past and at its end, and changes that make another run", async () => {
