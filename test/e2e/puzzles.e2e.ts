@@ -89,7 +89,7 @@ test("settings solve a puzzle of a cluster, and one of a store", { tag: "@long" 
   await button(page, "Next puzzle").click();
   await expect(heading(page)).toContainText("Let a zone go dark");
   await page.keyboard.press("c");
-  await page.getByRole("button", { name: /^Quorum/ }).click();
+  await page.getByRole("button", { name: /^Quorum Saved/ }).click();
   await expect(moves(page)).toContainText("quorum");
   await runsTo(page, "Solved in one move.");
 });

@@ -1,10 +1,12 @@
 /**
  * Computes the meanings of all texts that come with the page, which shows them before it has the table of word vectors.
  */
+
 import { chapterFile, chapterNames } from "../../../src/data/course/course.ts";
 import { countedWords, type WeightedText } from "../../../src/data/lexicalEmbedder.ts";
 import { productParts } from "../../../src/data/productParts.ts";
 import { catalogueTexts } from "../../../src/data/products.ts";
+import { puzzleNamed, puzzleNames } from "../../../src/data/puzzles/puzzles.ts";
 import { builtInNames, builtInScenario } from "../../../src/data/scenarios/builtIns.ts";
 import { checkScenario } from "../../../src/data/scenarios/scenario.ts";
 import { SUGGESTIONS } from "../../../src/data/suggestions.ts";
@@ -40,7 +42,11 @@ function byColumn(rows: readonly string[]): string {
 /** The content of `data/words/shop.json` and `questions.json`, by the present table of word vectors. */
 export async function finishedTexts() {
   await bringWords();
-  const files = [...chapterNames.flatMap(filesOf), ...builtInNames.map(builtInScenario)];
+  const files = [
+    ...chapterNames.flatMap(filesOf),
+    ...builtInNames.map(builtInScenario),
+    ...puzzleNames.map(puzzleNamed),
+  ];
   const questions = [...new Set([...SUGGESTIONS.products, ...files.flatMap(textsIn)])].sort();
   const products = catalogueTexts().map(({ name, description, category }) => productParts(name, description, category));
   return {

@@ -1,4 +1,5 @@
 /** The list below the kind of store: all kinds, the numbers N, W and R, and links to comparisons. */
+
 import { Popover } from "@base-ui/react/popover";
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useEffectEvent, useRef } from "react";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
@@ -7,6 +8,7 @@ import { attempt } from "../../page/attempt.ts";
 import { chooseMode } from "../../page/changeCluster.ts";
 import { changeShards, leaveShards } from "../../page/changeShards.ts";
 import { MODE_TITLES } from "../../store/kindOfRun.ts";
+import { isPuzzled } from "../../store/puzzle.ts";
 import { KINDS, kindWords } from "../../words/kinds.ts";
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -83,7 +85,9 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
   const chosen = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);
-    if (shards !== undefined) void attempt(services, () => leaveShards(services, kind));
+    // The store of a puzzle stays, so the kind is for each of its shards.
+    if (shards !== undefined && !isPuzzled(services.store.getState()))
+      void attempt(services, () => leaveShards(services, kind));
     else if (kind !== cluster?.mode) void chooseMode(services, kind);
   };
   const chooseShards = () => {

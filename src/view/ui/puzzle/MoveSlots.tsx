@@ -1,7 +1,7 @@
 /** The moves of a puzzle: those that are made, each with a button that takes it back, and those that are left. */
 import { Undo2 } from "lucide-react";
 import type { PuzzleMove } from "../../../model/protocol/puzzleMoves.ts";
-import { useServices } from "../appContext.ts";
+import { useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import type { PuzzleLesson } from "../share/puzzleLessons.ts";
 import { takeBack } from "./attempts.ts";
@@ -18,6 +18,7 @@ interface MovesProps {
 
 export function MoveSlots({ lesson, moves, isOver }: MovesProps) {
   const services = useServices();
+  const presents = useView((state) => state.presents);
   const { puzzle } = lesson;
   const numbers = Array.from({ length: Math.max(moves.length, isOver ? 0 : puzzle.moves) }, (_, place) => place + 1);
   if (numbers.length === 0) return null;
@@ -25,7 +26,7 @@ export function MoveSlots({ lesson, moves, isOver }: MovesProps) {
     <ol className="puzzle-moves rows gap-1" aria-label="Moves">
       {numbers.map((number) => {
         const move = moves[number - 1];
-        const free = number === moves.length + 1 ? HOW : `Move ${number} of ${puzzle.moves}`;
+        const free = number === moves.length + 1 && !presents ? HOW : `Move ${number} of ${puzzle.moves}`;
         return (
           <li key={number} className="puzzle-move row target" data-made={move && ""}>
             <span className="puzzle-number rows centre fixed bold" aria-hidden="true">

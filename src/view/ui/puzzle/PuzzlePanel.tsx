@@ -142,7 +142,7 @@ function mainStep(
 }
 
 interface ActProps extends Played {
-  /** Shows the next hint; undefined if there is none left. */
+  /** Shows the next hint, and after the last the first again; undefined if there is no other. */
   readonly onHint: (() => void) | undefined;
   readonly hasHint: boolean;
 }
@@ -188,14 +188,14 @@ function Act({ onHint, hasHint, ...played }: ActProps) {
   );
 }
 
-function Hints({ hints }: { readonly hints: readonly string[] }) {
+function Hint({ hint }: { readonly hint: string | undefined }) {
   return (
-    <div className="puzzle-hints rows gap-1" aria-live="polite">
-      {hints.map((hint) => (
+    <div aria-live="polite">
+      {hint === undefined ? null : (
         <p key={hint} className="puzzle-hint ink" ref={bringIntoView}>
           {hint}
         </p>
-      ))}
+      )}
     </div>
   );
 }
@@ -214,6 +214,7 @@ function OpenPuzzle({ lesson, isFramed }: Pick<Played, "lesson" | "isFramed">) {
   const services = useServices();
   const { name, puzzle } = lesson;
   const [tried, setTried] = useState<PuzzleAttempt>({ moves: [] });
+  /** Number of times that a person has asked for a hint. */
   const [hints, setHints] = useState(0);
   const place = useMemo(() => (isBuiltInPuzzle(lesson) ? puzzleNames.indexOf(lesson.name) : -1), [lesson]);
   const stage = useView((state) => stageOfPuzzle(puzzle, tried, state));
@@ -235,7 +236,9 @@ function OpenPuzzle({ lesson, isFramed }: Pick<Played, "lesson" | "isFramed">) {
       <GoalFigures puzzle={puzzle} outcome={tried.outcome} />
       {isOver ? null : <TimeLeft {...played} />}
       <MoveSlots lesson={lesson} moves={tried.moves} isOver={isOver} />
-      {stage === "solved" ? null : <Hints hints={puzzle.hints.slice(0, hints)} />}
+      {stage === "solved" ? null : (
+        <Hint hint={hints === 0 ? undefined : puzzle.hints[(hints - 1) % puzzle.hints.length]} />
+      )}
       {stage === "solved" && !presents ? <FriendLink {...played} /> : null}
       <Spoken {...played} />
     </>
@@ -245,7 +248,7 @@ function OpenPuzzle({ lesson, isFramed }: Pick<Played, "lesson" | "isFramed">) {
       <Act
         {...played}
         hasHint={hints > 0}
-        onHint={hints < puzzle.hints.length ? () => setHints(hints + 1) : undefined}
+        onHint={puzzle.hints.length > Math.min(hints, 1) ? () => setHints(hints + 1) : undefined}
       />
     </CoursePanel>
   );

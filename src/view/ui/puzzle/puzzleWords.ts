@@ -1,18 +1,19 @@
 /** The stage that an attempt at a puzzle has reached, and the words for its goal, its moves and its outcome. */
 
-import { nameOf } from "../../../base/ids.ts";
+import { type Address, nameOf } from "../../../base/ids.ts";
 import { formatClock } from "../../../base/instants.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Puzzle, PuzzleOutcome } from "../../../model/protocol/puzzle.ts";
 import { asGiven, type PuzzleMove } from "../../../model/protocol/puzzleMoves.ts";
 import { meets, type Requirement, subjectOf, type Unit } from "../../../model/protocol/requirement.ts";
-import { zoneOf } from "../../../model/protocol/shards.ts";
+import { machineName } from "../../../model/protocol/shards.ts";
 import { PROMISES } from "../../../model/protocol/verdict.ts";
-import { count, countWord, percent } from "../../store/format.ts";
+import { count, countWord, list, percent } from "../../store/format.ts";
 import { nameOfGiven } from "../../store/machineWords.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { storyInStore } from "../../words/storeStory.ts";
 import { storyOf } from "../../words/story.ts";
+import { stageNames } from "../../words/wording.ts";
 import type { PuzzleAttempt } from "./attempts.ts";
 
 /** `judged`: the run is at its end, and its outcome is not computed yet. */
@@ -133,16 +134,29 @@ export function failureWords({ goal }: Puzzle, { moves, outcome, failure }: Puzz
   return outcome.foul ?? cause ?? `${sentence} ${reason}`;
 }
 
-/** A move in the words of the list of branches, with its instant if that is not the beginning of the puzzle. */
+/** A cut by its smaller sides, with the names that the stage has. */
+function cutWords(groups: readonly (readonly Address[])[]): string {
+  const apart = groups.toSorted((a, b) => a.length - b.length).slice(0, Math.max(1, groups.length - 1));
+  return `Cut off ${apart.map(stageNames).join("; ")}`;
+}
+
+function gestureWords(move: PuzzleMove, state: ViewState): string {
+  const { at, shard } = move[0];
+  const given = move.map(({ command }) => asGiven(command));
+  const command = given.at(-1);
+  if (command === undefined || command.kind === "aimed" || command.kind === "leftOut") return "A move";
+  if (command.kind === "partition" && state.store === undefined) return cutWords(command.groups);
+  if (command.kind === "cut" && move.length > 1 && state.store === undefined) {
+    return `Cut the link between ${stageNames([command.to, command.from])}`;
+  }
+  const name = nameOfGiven(state, { command, ...(shard === undefined ? {} : { shard }) }, at, state.lanes);
+  const machines = new Set(given.flatMap((one) => ("replicaId" in one ? machineName(one.replicaId) : [])));
+  const whole = machines.size > 1 ? name.replace(/\bm\d+/, list([...machines])) : name;
+  return whole.replace(`, at ${formatClock(at)}`, "");
+}
+
+/** A move in words, with its instant if that is not the beginning of the puzzle. */
 export function moveName(move: PuzzleMove, { from }: Puzzle, state: ViewState): string {
-  const { at, shard, command: recorded } = move.at(-1) ?? move[0];
-  const command = asGiven(recorded);
-  if (command.kind === "aimed" || command.kind === "leftOut") return `A move at ${formatClock(at)}`;
-  const whole = nameOfGiven(state, { command, ...(shard === undefined ? {} : { shard }) }, at, state.lanes);
-  const name = at === from ? whole.replace(`, at ${formatClock(at)}`, "") : whole;
-  if (move.length === 1) return name;
-  if (command.kind === "cut") return `Cut the link between ${nameOf(command.to)} and ${nameOf(command.from)}`;
-  const zone =
-    state.store !== undefined && "replicaId" in command ? zoneOf(state.store.config, command.replicaId) : undefined;
-  return zone === undefined ? name : `${name}, and more in the zone ${zone.name}`;
+  const [{ at }] = move;
+  return gestureWords(move, state) + (at === from ? "" : `, at ${formatClock(at)}`);
 }
