@@ -45,7 +45,7 @@ const READS: readonly Read[] = [
   [readingOf(3, "quorum"), 1],
   [readingOf(3, "quorum", "crash", "restart"), 1],
   [readingOf(5, "asynchronous", "cut", "heal", "pause"), 1],
-  [readingOf(5, "synchronous"), 1],
+  [{ ...readingOf(5, "synchronous"), isLate: true }, 3],
   [readingOf(3, "leaderless"), 1],
   [readingOf(5, "leaderless", "crash", "refuseWrites", "acceptWrites"), 1],
 ];
