@@ -191,7 +191,7 @@ const twins = new Set([
   // The machines with and without a leader are written alike, and no file uses both.
   ...["Turn", "send", "report"],
   // In the page that is one file, `notInFile.ts` takes the place of these readers.
-  ...["readArrow", "readParquet"],
+  ...["arrowSheet", "parquetSheet"],
   // The library's name for what a run has given, and the model's for a run that goes on.
   "Run",
 ]);

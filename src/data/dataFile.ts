@@ -1,12 +1,12 @@
 import { choicesIn, type LoadedData } from "../model/protocol/dataset.ts";
 import { digestOfBytes, digestOfTable } from "./loaded.ts";
 import { readVectors } from "./readers/readVectors.ts";
-import type { ReadChoices } from "./readers/table.ts";
+import { problemWords, type ReadChoices } from "./readers/table.ts";
 import { baseName, type DataFileResult, type WantedChoices } from "./reading.ts";
 
 /**
  * Reads a person's file of vectors. If the result lacks the digest `wanted` by an existing run, the file is read again
- * by the rules of older versions.
+ * by the rules of older versions, the latest first.
  */
 export async function readDataFile(
   name: string,
@@ -15,13 +15,18 @@ export async function readDataFile(
 ): Promise<DataFileResult> {
   const now = await readTable(name, bytes, choices);
   if (wanted === undefined || (now.ok && now.table.data.digest === wanted)) return now;
-  const before = await readTable(name, bytes, { ...choices, asBefore: true });
-  return before.ok && (before.table.data.digest === wanted || !now.ok) ? before : now;
+  let found = now;
+  for (const model of [5, 4] as const) {
+    const before = await readTable(name, bytes, { ...choices, model });
+    if (before.ok && before.table.data.digest === wanted) return before;
+    if (before.ok && !found.ok) found = before;
+  }
+  return found;
 }
 
 async function readTable(name: string, bytes: Uint8Array, choices: ReadChoices): Promise<DataFileResult> {
   const read = await readVectors(name, bytes, choices);
-  if (!read.ok) return read;
+  if (!read.ok) return { ok: false, problem: { ...read.problem, message: problemWords(read.problem) } };
   const { ids, texts, vectors: found, dimension, norms } = read.table;
   const vectors =
     found.buffer instanceof ArrayBuffer

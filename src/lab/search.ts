@@ -1,6 +1,6 @@
 /** `npm run -s search`: finds the nearest rows in a file of vectors. The standard output has only the answers. */
 import { readVectors } from "../data/readers/readVectors.ts";
-import { type ReadChoices, type ReadProblem, rowPlace, type VectorTable } from "../data/readers/table.ts";
+import { problemWords, type ReadChoices, type ReadProblem, rowPlace, type VectorTable } from "../data/readers/table.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import { type Answer, answerQueries } from "./answer.ts";
 import { reportProblem, runCommand } from "./ending.ts";
@@ -14,7 +14,7 @@ async function load(path: string, choices: ReadChoices): Promise<Loaded> {
   const bytes = bytesIn(path);
   if (typeof bytes === "string") return { ok: false, problem: `${path} ${bytes}` };
   const read = await readVectors(path, bytes, choices);
-  if (!read.ok) return { ok: false, problem: `${path}: ${read.problem.message}${remedies(read.problem)}` };
+  if (!read.ok) return { ok: false, problem: `${path}: ${problemWords(read.problem)}${remedies(read.problem)}` };
   for (const note of [read.taken, ...(read.notes ?? [])]) if (note !== undefined) reportProblem(`${path}: ${note}`);
   return read;
 }

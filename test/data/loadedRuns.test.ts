@@ -189,7 +189,7 @@ describe("a file that is read otherwise than when its run was made", () => {
       if (!read.ok) throw new Error(read.problem.message);
       return { ids: read.table.ids, digest: read.table.data.digest };
     };
-    const before = await idsFor({ asBefore: true });
+    const before = await idsFor({ model: 4 });
     expect(before.ids).toEqual(["0", "1", "2"]);
     expect((await idsFor({})).ids).toEqual(["3", "10", "17"]);
     expect(await idsFor({ wanted: before.digest })).toEqual(before);

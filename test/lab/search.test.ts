@@ -91,7 +91,8 @@ describe("replicascope search", () => {
     const query = save("bad.csv", new TextEncoder().encode("0.5,1\n0.5\n"));
     const { code, out, err } = await search("--file", data, "--query-file", query, "--k", "7", "--json");
     expect({ code, out }).toEqual({ code: 2, out: "" });
-    expect(err).toBe(`${query}: Row 1 has 2 numbers; the data has 20 in every row.\n`);
+    const taken = "Ids: row numbers. Texts: none. Vectors: column 1 to column 2.";
+    expect(err).toBe(`${query}: Row 1 has 2 numbers; the data has 20 in every row. ${taken}\n`);
     const missing = await search("--file", join(folder, "none.csv"), "--query-file", query, "--json");
     expect(missing).toMatchObject({ code: 2, out: "" });
     expect(missing.err.trim().split("\n")).toHaveLength(1);

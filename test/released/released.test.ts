@@ -2,21 +2,29 @@
 import "fake-indexeddb/auto";
 import { openDB } from "idb";
 import { describe, expect, it } from "vitest";
+import { seconds } from "../../src/base/units.ts";
+import { readDataFile } from "../../src/data/dataFile.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import type { LinkResult, RunContent } from "../../src/data/link/content.ts";
 import { readDocument } from "../../src/data/link/document.ts";
 import { readLink } from "../../src/data/link/link.ts";
+import { provideData } from "../../src/data/loaded.ts";
+import { inputsOf } from "../../src/data/scenarios/scenarioOf.ts";
+import { scenarioInText } from "../../src/data/scenarios/scenarioText.ts";
+import { dataFileOf } from "../../src/data/scenarios/wantedData.ts";
 import { findScenario } from "../../src/lab/findScenario.ts";
 import { runScenario } from "../../src/lab/headless.ts";
 import { readOptions } from "../../src/lab/options.ts";
 import { judge } from "../../src/lab/report.ts";
 import type { Run } from "../../src/model/cluster/run.ts";
 import { replay } from "../../src/model/history/replay.ts";
+import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import type { Destination, RunInputs } from "../../src/model/protocol/session.ts";
 import { RunStorage } from "../../src/view/storage/runStorage.ts";
 import record from "./browser-record.json";
 import call from "./call.json";
 import links from "./links.json";
+import ownVectors from "./own-vectors.json";
 
 function contentOf(result: LinkResult): RunContent {
   if (!result.ok) throw new Error(result.problem);
@@ -79,6 +87,22 @@ describe("scenario files", () => {
       },
     ]);
   });
+});
+
+it.each(ownVectors)("a run of model 5 whose file is read otherwise today: $has", async (run) => {
+  const scenario = scenarioInText(run.saved);
+  if (!scenario.ok) throw new Error(scenario.problem);
+  const wanted = dataFileOf(scenario.value)?.digest;
+  const bytes = new TextEncoder().encode(run.text);
+  const today = await readDataFile(run.name, bytes, {});
+  expect(today.ok && today.table.data.digest).not.toBe(wanted);
+  const read = await readDataFile(run.name, bytes, { wanted });
+  if (!read.ok) throw new Error(read.problem.message);
+  expect(read.table.data.digest).toBe(wanted);
+  provideData(read.table);
+  const inputs = inputsOf(scenario.value);
+  if (!inputs.ok) throw new Error(inputs.problem);
+  expect(runAt({ ...inputs.value, modelVersion: MODEL_VERSION }, seconds(1)).hash()).toBe(run.runHash);
 });
 
 it("a run that lay in the browser's storage", async () => {

@@ -1,18 +1,7 @@
-import type { RowSample } from "../../model/protocol/dataset.ts";
+/** Collects the rows of a file one by one: it checks each, scales it to unit length, and counts those that are left out. */
 import { repeatsNote } from "./ids.ts";
-import {
-  countWords,
-  MAX_DIMENSION,
-  MAX_ROWS,
-  ordinal,
-  type ReadChoices,
-  type ReadTable,
-  Refusal,
-  refuse,
-  refuseMany,
-  refuseWide,
-  rowsThatFit,
-} from "./table.ts";
+import type { VectorTable } from "./table.ts";
+import { checkSize, countWords, ordinal, type ReadChoices, refuse, refuseMany, rowsThatFit } from "./table.ts";
 
 export interface Row {
   /** The row's place in the file as a sentence names it, such as "Row 7". */
@@ -23,235 +12,195 @@ export interface Row {
   readonly text?: string | undefined;
 }
 
+/** The column with the ids, if the rules have chosen it and not a person. */
+export interface IdSource {
+  readonly name: string;
+  /** The largest share of rows that may repeat an earlier id. A column that repeats more is not used for ids. */
+  readonly mostRepeats: number;
+  /** True if the ids become the texts in that case, because the rows have no others. */
+  readonly areTexts?: boolean;
+}
+
+/** A row that was taken. `number` is its position in the file, from 0; `isRepeat` is true if an earlier row has its id. */
+interface TakenRow {
+  readonly number: number;
+  readonly id: string;
+  readonly text: string;
+  readonly norm: number;
+  readonly isRepeat: boolean;
+}
+
+/** The reasons why a row is left out, as a note gives them. */
+const REASONS = ["with NaN or an infinity", "without a vector", "of zeros", "with the id of an earlier row"] as const;
+const [NON_FINITE, NO_VECTOR, ZEROS, REPEAT] = REASONS;
+
+/** Number of rows between two reports of progress. */
+const REPORT_EVERY = 500;
 /** Numbers up to this size, and down to its inverse, have squares that a float64 can hold and add up. */
 const SAFE_SIZE = 1e140;
 
-/** The Euclidean length of a row is `unit * length`. The unit is 1 unless squares would not fit into a float64. */
-function measure(values: ArrayLike<number>, largest: number): { readonly unit: number; readonly length: number } {
+/** The largest absolute value of a row; not finite if one of its numbers is not. */
+function largestOf(values: ArrayLike<number>): number {
+  let largest = 0;
+  for (let at = 0; at < values.length; at += 1) {
+    const size = Math.abs(values[at] ?? Number.NaN);
+    if (!Number.isFinite(size)) return size;
+    if (size > largest) largest = size;
+  }
+  return largest;
+}
+
+/** Writes a row at unit length into `target` from `start` on. Returns its length in the file. */
+function scale(values: ArrayLike<number>, largest: number, target: Float32Array, start: number): number {
   const unit = largest > SAFE_SIZE || largest < 1 / SAFE_SIZE ? largest : 1;
   let squares = 0;
   for (let at = 0; at < values.length; at += 1) {
     const value = (values[at] ?? 0) / unit;
     squares += value * value;
   }
-  return { unit, length: Math.sqrt(squares) };
+  const length = Math.sqrt(squares);
+  for (let at = 0; at < values.length; at += 1) target[start + at] = (values[at] ?? 0) / unit / length;
+  return unit * length;
 }
 
-/** The largest absolute value of a row, and the position of its first number that is not finite, if it has one. */
-function largestOf(values: ArrayLike<number>): { readonly largest: number; readonly strange: number | undefined } {
-  let largest = 0;
-  for (let at = 0; at < values.length; at += 1) {
-    const size = Math.abs(values[at] ?? Number.NaN);
-    if (!Number.isFinite(size)) return { largest, strange: at };
-    if (size > largest) largest = size;
-  }
-  return { largest, strange: undefined };
-}
-
-/** A place such as "Row 7" for the middle of a sentence: "row 7". */
-function lowered(place: string): string {
-  return place.charAt(0).toLowerCase() + place.slice(1);
-}
-
-/** The place of the first row that was left out for some reason, and the number of all such rows. */
-interface Omission {
-  readonly first: string;
-  readonly count: number;
-}
-
-function oneMore(omission: Omission | undefined, place: string): Omission {
-  return { first: omission?.first ?? place, count: (omission?.count ?? 0) + 1 };
-}
-
-function omissionNote({ first, count }: Omission, what: string): string {
-  if (count === 1) return `1 row ${what} is left out: ${lowered(first)}.`;
-  return `${count} rows ${what} are left out; the first is ${lowered(first)}.`;
-}
-
-function isOf(sample: RowSample | undefined, row: number): boolean {
-  if (sample === undefined) return true;
-  return "first" in sample ? row < sample.first : row % sample.every === 0;
-}
-
-function sampleNote(sample: RowSample, taken: number, rows: number): string {
-  const which = "first" in sample ? "the first ones" : `every ${ordinal(sample.every)}, from the first on`;
-  return `${countWords(taken, "row")} of ${rows} were taken: ${which}.`;
-}
-
-/** The column with the ids, if the rules have chosen it and not a person. */
-export interface IdSource {
-  readonly name: string;
-  /** The largest share of rows that may repeat an earlier id. A column that repeats more is not used for ids. */
-  readonly mostRepeats: number;
-}
-
-/** Takes the rows of a file one by one, and checks each row. */
 export class TableBuilder {
   readonly #choices: ReadChoices;
-  readonly #ids: string[] = [];
-  readonly #texts: string[] = [];
-  /** The position in the file, from 0, of each row that was taken. */
-  readonly #rows: number[] = [];
+  readonly #expected: number;
+  readonly #taken: TakenRow[] = [];
   readonly #known = new Set<string>();
-  /** Positions of the rows that were taken although an earlier row has the same id. */
-  readonly #repeats: number[] = [];
-  #repeated: Omission | undefined;
-  #zeros: Omission | undefined;
-  #nonFinite: Omission | undefined;
-  #empty: Omission | undefined;
+  /** For each reason, the place of the first row that was left out, and the number of all such rows. */
+  readonly #left = new Map<string, { readonly first: string; readonly count: number }>();
+  /** The sentence on the first number that is not finite, unless a person wants such rows left out. */
   #strange: string | undefined;
-  #norms: Float64Array<ArrayBuffer>;
   #vectors = new Float32Array(0);
   #dimension = 0;
-  #seen = 0;
   #isOver = false;
+  /** Number of rows of the file so far, including those that were left out or passed over. */
+  rows = 0;
 
   /** `expected` is the estimated number of rows, for which memory is reserved. */
   constructor(choices: ReadChoices, expected = 1_024) {
     this.#choices = choices;
-    this.#norms = new Float64Array(Math.min(Math.max(1, expected), MAX_ROWS));
-  }
-
-  /** Number of rows read from the file so far, including those that were left out. */
-  get rows(): number {
-    return this.#seen;
+    this.#expected = expected;
   }
 
   /** True if the next row must be skipped: it is not in the sample, or no more rows fit. The call counts such a row. */
   passesOver(): boolean {
-    const isWanted = isOf(this.#choices.sample, this.#seen);
-    if (isWanted && (this.#dimension === 0 || this.#ids.length < rowsThatFit(this.#dimension))) return false;
-    if (isWanted) this.#isOver = true;
-    this.#seen += 1;
+    const { sample = { every: 1 } } = this.#choices;
+    const isWanted = "first" in sample ? this.rows < sample.first : this.rows % sample.every === 0;
+    if (isWanted && this.#taken.length < rowsThatFit(this.#dimension)) return false;
+    this.#isOver ||= isWanted;
+    this.rows += 1;
     return true;
-  }
-
-  /** Adds the number of rows after the end of the sample, which are never parsed, to the count of {@link rows}. */
-  countBehindSample(rows: number): void {
-    this.#seen += rows;
-  }
-
-  add(row: Row): void {
-    if (this.passesOver()) return;
-    this.#checkShape(row);
-    if (row.id === "" && this.#choices.queries !== true) refuse(`${row.place} has an empty id.`);
-    this.#take(row);
-    this.#seen += 1;
   }
 
   /** Counts a row without a vector. A file of queries with such a row is refused, since each query needs a vector. */
   leaveOut(place: string): void {
     if (this.#choices.queries === true) refuse(`${place} has no vector.`);
-    this.#empty = oneMore(this.#empty, place);
-    this.#seen += 1;
+    this.#count(NO_VECTOR, place);
+    this.rows += 1;
   }
 
-  finish(ids?: IdSource): ReadTable & { readonly isNumbered?: boolean } {
+  /** Adds a row. `share` is the part of the file that has been read, from 0 to 1. */
+  add({ place, values, id, text = "" }: Row, share = 0): void {
+    if (this.passesOver()) return;
+    const { queries = false, leavesOutNonFinite = false, onProgress } = this.#choices;
+    if (this.rows % REPORT_EVERY === 0) onProgress?.(share);
+    if (values.length !== this.#dimension) this.#beginWith(values.length, place);
+    if (id === "") refuse(`${place} has an empty id.`);
+    const largest = largestOf(values);
+    if (!Number.isFinite(largest)) {
+      const at = Array.from(values).findIndex((value) => !Number.isFinite(value));
+      const problem = `${place}: number ${at + 1} is ${Number.isNaN(values[at]) ? "not a number (NaN)" : "infinite"}.`;
+      if (queries) refuse(problem);
+      if (!leavesOutNonFinite) this.#strange ??= problem;
+      this.#count(NON_FINITE, place);
+    } else if (largest === 0) {
+      if (queries) refuse(`${place} has only zeros, so it has no direction to compare.`);
+      this.#count(ZEROS, place);
+    } else {
+      const own = id ?? String(this.rows);
+      const isRepeat = this.#known.has(own);
+      if (isRepeat) this.#count(REPEAT, place);
+      if (id !== undefined) this.#known.add(id);
+      const start = this.#makeRoom();
+      this.#taken.push({
+        number: this.rows,
+        id: own,
+        text,
+        isRepeat,
+        norm: scale(values, largest, this.#vectors, start),
+      });
+    }
+    this.rows += 1;
+  }
+
+  finish(source?: IdSource): { table: VectorTable; notes: readonly string[]; isNumbered: boolean } {
+    this.#checkEnd();
+    const dimension = this.#dimension;
+    const isNumbered = (this.#left.get(REPEAT)?.count ?? 0) > this.#taken.length * (source?.mostRepeats ?? 1);
+    if (isNumbered) this.#left.delete(REPEAT);
+    const rows: TakenRow[] = [];
+    for (const [at, row] of this.#taken.entries()) {
+      if (row.isRepeat && !isNumbered) continue;
+      if (rows.length < at) this.#vectors.copyWithin(rows.length * dimension, at * dimension, (at + 1) * dimension);
+      rows.push(row);
+    }
+    const size = rows.length * dimension;
+    const table = {
+      ids: rows.map(({ id, number }) => (isNumbered ? String(number) : id)),
+      texts: rows.map(({ id, text }) => (isNumbered && source?.areTexts ? id : text)),
+      norms: Float64Array.from(rows, ({ norm }) => norm),
+      vectors: size === this.#vectors.length ? this.#vectors : this.#vectors.slice(0, size),
+      dimension,
+    };
+    return { table, isNumbered, notes: [...this.#notes(), ...(isNumbered ? [repeatsNote(source?.name ?? "")] : [])] };
+  }
+
+  *#notes(): Generator<string> {
     const { sample } = this.#choices;
-    if (this.#strange !== undefined) this.#refuseNonFinite(this.#strange);
-    if (this.#isOver) refuseMany(this.#seen, this.#dimension);
-    if (this.#ids.length === 0) {
-      if (this.#zeros !== undefined) refuse("The file has only rows of zeros.");
-      refuse(this.#empty === undefined ? "The file has no rows." : "The file has only rows without a vector.");
+    const which =
+      sample && ("first" in sample ? "the first ones" : `every ${ordinal(sample.every)}, from the first on`);
+    if (which) yield `${countWords(this.#taken.length, "row")} of ${this.rows} were taken: ${which}.`;
+    for (const reason of REASONS) {
+      const { first = "", count = 0 } = this.#left.get(reason) ?? {};
+      if (count === 1) yield `1 row ${reason} is left out: ${first.toLowerCase()}.`;
+      if (count > 1) yield `${count} rows ${reason} are left out; the first is ${first.toLowerCase()}.`;
     }
-    const notes: string[] = [];
-    if (sample !== undefined) notes.push(sampleNote(sample, this.#ids.length, this.#seen));
-    if (this.#nonFinite !== undefined) notes.push(omissionNote(this.#nonFinite, "with NaN or an infinity"));
-    if (this.#empty !== undefined) notes.push(omissionNote(this.#empty, "without a vector"));
-    if (this.#zeros !== undefined) notes.push(omissionNote(this.#zeros, "of zeros"));
-    if (ids !== undefined && this.#repeats.length > this.#ids.length * ids.mostRepeats) {
-      notes.push(repeatsNote(ids.name));
-      return { ...this.#table(this.#rows.map(String), notes), isNumbered: true };
-    }
-    if (this.#repeated !== undefined) notes.push(omissionNote(this.#repeated, "with the id of an earlier row"));
-    this.#dropRepeats();
-    return this.#table(this.#ids, notes);
   }
 
-  #table(ids: readonly string[], notes: readonly string[]): ReadTable {
-    const vectors = this.#vectors.slice(0, ids.length * this.#dimension);
-    const norms = this.#norms.slice(0, ids.length);
-    const table = { ids, vectors, norms, dimension: this.#dimension, texts: this.#texts };
-    return notes.length === 0 ? { table } : { table, notes };
-  }
-
-  #refuseNonFinite(message: string): never {
-    const others = (this.#nonFinite?.count ?? 1) - 1;
+  #checkEnd(): void {
+    const others = (this.#left.get(NON_FINITE)?.count ?? 1) - 1;
     const more = others === 0 ? "" : ` So ${others === 1 ? "is one other row" : `are ${others} other rows`}.`;
-    throw new Refusal({ message: `${message}${more}`, canLeaveOut: true });
+    if (this.#strange !== undefined) refuse(`${this.#strange}${more}`, { canLeaveOut: true });
+    if (this.#isOver) refuseMany(this.rows, this.#dimension);
+    const [reason] = this.#left.keys();
+    if (this.#taken.length === 0) refuse(reason ? `The file has only rows ${reason}.` : "The file has no rows.");
   }
 
-  #checkShape({ place, values }: Row): void {
-    const { length } = values;
-    if (length === this.#dimension && length > 0) return;
-    if (length === 0) refuse(`${place} has no numbers.`);
+  #count(reason: string, place: string): void {
+    const { first = place, count = 0 } = this.#left.get(reason) ?? {};
+    this.#left.set(reason, { first, count: count + 1 });
+  }
+
+  /** Takes the length of the first vector for that of all. Any other length is refused. */
+  #beginWith(length: number, place: string): void {
     const has = `${place} has ${countWords(length, "number")}`;
     if (this.#dimension > 0) refuse(`${has}; the rows before it have ${this.#dimension}.`);
-    if (length > MAX_DIMENSION) refuseWide(place, length);
+    checkSize(1, length, this.#choices, place);
     const { dimension = length } = this.#choices;
     if (length !== dimension) refuse(`${has}; the data has ${dimension} in every row.`);
     this.#dimension = length;
-    this.#vectors = new Float32Array(length * Math.min(this.#norms.length, rowsThatFit(length)));
   }
 
-  #take({ place, values, id, text }: Row): void {
-    const { queries = false, leavesOutNonFinite = false } = this.#choices;
-    const { largest, strange } = largestOf(values);
-    if (strange !== undefined) {
-      const what = Number.isNaN(values[strange]) ? "not a number (NaN)" : "infinite";
-      const problem = `${place}: number ${strange + 1} is ${what}.`;
-      if (queries) refuse(problem);
-      this.#nonFinite = oneMore(this.#nonFinite, place);
-      if (!leavesOutNonFinite) this.#strange ??= problem;
-      return;
-    }
-    if (largest === 0) {
-      if (queries) refuse(`${place} has only zeros, so it has no direction to compare.`);
-      this.#zeros = oneMore(this.#zeros, place);
-      return;
-    }
-    this.#makeRoom();
-    const row = this.#ids.length;
-    if (id !== undefined && !queries) {
-      if (this.#known.has(id)) {
-        this.#repeats.push(row);
-        this.#repeated = oneMore(this.#repeated, place);
-      }
-      this.#known.add(id);
-    }
-    const { unit, length } = measure(values, largest);
-    const start = row * this.#dimension;
-    for (let at = 0; at < values.length; at += 1) this.#vectors[start + at] = (values[at] ?? 0) / unit / length;
-    this.#norms[row] = unit * length;
-    this.#rows.push(this.#seen);
-    this.#ids.push(id ?? String(this.#seen));
-    this.#texts.push(text ?? "");
-  }
-
-  #makeRoom(): void {
-    if (this.#ids.length < this.#norms.length) return;
-    const capacity = Math.min(rowsThatFit(this.#dimension), this.#norms.length * 2);
-    const norms = new Float64Array(capacity);
-    norms.set(this.#norms);
-    this.#norms = norms;
-    const vectors = new Float32Array(capacity * this.#dimension);
-    vectors.set(this.#vectors);
-    this.#vectors = vectors;
-  }
-
-  #dropRepeats(): void {
-    if (this.#repeats.length === 0) return;
-    const dropped = new Set(this.#repeats);
-    let kept = 0;
-    for (let row = 0; row < this.#ids.length; row += 1) {
-      if (dropped.has(row)) continue;
-      this.#ids[kept] = this.#ids[row] ?? "";
-      this.#texts[kept] = this.#texts[row] ?? "";
-      this.#norms[kept] = this.#norms[row] ?? 0;
-      this.#vectors.copyWithin(kept * this.#dimension, row * this.#dimension, (row + 1) * this.#dimension);
-      kept += 1;
-    }
-    this.#ids.length = kept;
-    this.#texts.length = kept;
+  /** Returns the position of the next vector, after enlarging the block if it is full. */
+  #makeRoom(): number {
+    const start = this.#taken.length * this.#dimension;
+    if (start < this.#vectors.length) return start;
+    const rows = Math.min(rowsThatFit(this.#dimension), Math.max(1, this.#expected, 2 * this.#taken.length));
+    const larger = new Float32Array(rows * this.#dimension);
+    larger.set(this.#vectors);
+    this.#vectors = larger;
+    return start;
   }
 }

@@ -13,14 +13,17 @@ export interface TextLine extends Span {
 }
 
 export const LINE_FEED = 10;
+export const BACKSLASH = 92;
 
 /** A UTF-8 decoder that fails on invalid bytes, and keeps a byte order mark as a character. */
 export const exactText = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** The text of a span; undefined if its bytes are not valid UTF-8. */
-export function decodedText(bytes: Uint8Array, { start, end }: Span): string | undefined {
+const latin = new TextDecoder("latin1");
+
+/** The text of the bytes, or of a span of them; undefined if its bytes are not valid UTF-8. */
+export function decodedText(bytes: Uint8Array, span?: Span): string | undefined {
   try {
-    return exactText.decode(bytes.subarray(start, end));
+    return exactText.decode(bytes.subarray(span?.start, span?.end));
   } catch {
     return undefined;
   }
@@ -28,7 +31,12 @@ export function decodedText(bytes: Uint8Array, { start, end }: Span): string | u
 
 /** The bytes as a text with one character for each byte, so that positions in the text are positions in the file. */
 export function textByBytes(bytes: Uint8Array): string {
-  return new TextDecoder("latin1").decode(bytes);
+  return latin.decode(bytes);
+}
+
+/** The bytes of a text that has one character for each byte. */
+export function bytesOfLetters(text: string): Uint8Array {
+  return new Uint8Array(text.length).map((_, at) => text.charCodeAt(at));
 }
 
 /** True if the bytes from `at` on are those of `signature`, which has one character for each byte. */
@@ -48,9 +56,10 @@ export function textStart(bytes: Uint8Array): number {
   return isSigned(bytes, "\xef\xbb\xbf") ? 3 : 0;
 }
 
-export function isBlank(bytes: Uint8Array, start: number, end: number): boolean {
-  for (let at = start; at < end; at += 1) if (!isSpace(bytes[at])) return false;
-  return true;
+/** Position of the first byte from `at` on that is no white space. */
+export function skipSpace(bytes: Uint8Array, at: number): number {
+  while (isSpace(bytes[at])) at += 1;
+  return at;
 }
 
 export function isSpace(byte: number | undefined): boolean {
@@ -61,33 +70,19 @@ export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-/** Texts that are often saved in place of the wanted file: the pattern of their beginning, and their description. */
-const STAND_INS: readonly (readonly [beginning: RegExp, what: string])[] = [
-  [/^version https:\/\/git-lfs/, "a pointer of Git LFS, not the file: git lfs pull fetches that"],
-  [/^\s*<(?:!doctype|html|\?xml)/i, "a web page or XML, perhaps a page about the file"],
-];
+const LETTERS: Readonly<Record<string, string>> = { b: "\b", f: "\f", n: "\n", r: "\r", t: "\t", v: "\v" };
+/** Matches an escape of PostgreSQL's COPY and of Python: a byte by its octal or hexadecimal number, or a letter. */
+const ESCAPE = /\\(?:([0-7]{1,3})|x([\dA-Fa-f]{1,2})|(.))/gs;
+/** The same for MySQL, which has no numbers but 0. */
+const MYSQL_ESCAPE = /\\(?:(0)|(?!)()|(.))/gs;
 
-/** First bytes of binary formats, and their descriptions: they show that a file has the wrong name. */
-const SIGNATURES: readonly (readonly [beginning: string, what: string])[] = [
-  ["\x93NUMPY", "a NumPy file (.npy)"],
-  ["PAR1", "a Parquet file"],
-  ["ARROW1", "an Arrow file"],
-  ["PK\x03\x04", "a ZIP archive, as .npz and .xlsx are"],
-  ["\x1f\x8b", "compressed with gzip"],
-  ["\x28\xb5\x2f\xfd", "compressed with Zstandard"],
-  ["\x89HDF", "an HDF5 file"],
-  ["\xd0\xcf\x11\xe0", "an Excel workbook"],
-  ["SQLite format 3", "an SQLite database"],
-  ["\x89PNG", "a PNG picture"],
-  ["\xff\xd8\xff", "a JPEG picture"],
-  ["%PDF", "a PDF document"],
-];
-
-/** Refuses a file if its first bytes belong to another format than its name. `isText` is true for formats of text. */
-export function checkContent(bytes: Uint8Array, ending: string, isText: boolean): void {
-  const beginning = String.fromCharCode(...bytes.subarray(0, 64));
-  const other =
-    STAND_INS.find(([pattern]) => pattern.test(beginning)) ??
-    (isText ? SIGNATURES.find(([signature]) => beginning.startsWith(signature)) : undefined);
-  if (other !== undefined) refuse(`The file is not what its name says: ${ending} begins, at byte 0, as ${other[1]}.`);
+/** The bytes that a text with backslashes stands for. */
+export function unescaped(bytes: Uint8Array, isMysql = false): Uint8Array {
+  if (!bytes.includes(BACKSLASH)) return bytes;
+  const letters = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
+  const text = letters.replace(isMysql ? MYSQL_ESCAPE : ESCAPE, (_, octal?: string, hex?: string, letter = "") => {
+    if (letter !== "") return isMysql && letter === "Z" ? "\x1a" : (LETTERS[letter] ?? letter);
+    return String.fromCharCode(Number.parseInt(octal ?? hex ?? "", octal === undefined ? 16 : 8));
+  });
+  return bytesOfLetters(text);
 }

@@ -6,7 +6,7 @@
 const INTEGER = /^\s*[+-]?\d+\s*$/;
 const NUMBER = /^\s*[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?\s*$/;
 const NOT_A_NUMBER = /^\s*[+-]?nan\s*$/i;
-const INFINITE = /^\s*([+-]?)inf(?:inity)?\s*$/i;
+const INFINITE = /^\s*[+-]?inf(?:inity)?\s*$/i;
 
 /** The powers of ten that a float64 holds exactly. */
 const POWERS_OF_TEN = Array.from({ length: 23 }, (_, exponent) => Number(`1e${exponent}`));
@@ -38,23 +38,26 @@ function plainDecimal(cell: string): number | undefined {
 export function numberOf(cell: string): number | undefined {
   const plain = plainDecimal(cell);
   if (plain !== undefined) return plain;
-  const first = cell.charCodeAt(0);
-  const second = cell.charCodeAt(1) | 32;
-  // JavaScript also reads "0x10", "0o7" and "0b1" as numbers, which no table means.
-  if (first >= 43 && first <= 57 && second !== 120 && second !== 111 && second !== 98) {
-    const value = Number(cell);
-    if (Number.isFinite(value)) return value;
-  }
-  if (NUMBER.test(cell)) return Number(cell);
+  // JavaScript also reads "0x10", "0o7", "0b1" and blanks as numbers, which no table means.
+  const value = Number(cell);
+  if (Number.isFinite(value) && cell.charCodeAt(0) > 42 && cell.charCodeAt(0) < 58 && cell.charCodeAt(1) < 58)
+    return value;
+  if (NUMBER.test(cell)) return value;
   if (NOT_A_NUMBER.test(cell)) return Number.NaN;
-  const infinite = INFINITE.exec(cell);
-  if (infinite === null) return undefined;
-  return infinite[1] === "-" ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
+  if (!INFINITE.test(cell)) return undefined;
+  return cell.includes("-") ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
 }
 
 /** True for digits with an optional sign: "3", but not "3.0". */
 export function isInteger(cell: string): boolean {
   return INTEGER.test(cell);
+}
+
+/** Notations for a missing value in databases, R, Python and spreadsheets. */
+const MISSING = new Set(["", "NA", "N/A", "#N/A", "NULL", "null", "None", "\\N"]);
+
+export function isMissing(cell: unknown): boolean {
+  return cell === null || cell === undefined || (typeof cell === "string" && MISSING.has(cell.trim()));
 }
 
 const WHOLE = /^\s*[+-]?\d+(?:\.0*)?\s*$/;
@@ -70,17 +73,22 @@ export function quoted(cell: string): string {
   return JSON.stringify(shortened(cell)).replace(/[\u2028\u2029]/g, " ");
 }
 
-/** Names of columns for a sentence, separated by commas: on one line, and each cut after 40 characters. */
+/** Names of columns for a sentence, separated by commas: on one line, at most twelve, and each cut short. */
 export function listed(names: readonly string[]): string {
-  return names.map((name) => shortened(name).replace(/\s+/g, " ")).join(", ");
+  const shown = names.length > 12 ? [...names.slice(0, 11), "...", ...names.slice(-1)] : names;
+  return shown.map((name) => shortened(name).replace(/\s+/g, " ")).join(", ");
 }
 
 function shortened(text: string): string {
   return text.length > 40 ? `${text.slice(0, 40)}...` : text;
 }
 
-/** Matches a list inside a call: `array([...])`, `tensor([...], device='cpu')` or `array('f', [...])`. */
-const CALLED_LIST = /^[A-Za-z_][\w.]*\(\s*(?:'\w'\s*,\s*)?([[(].*[\])])\s*(?:,\s*[A-Za-z_]\w*\s*=[^\])]*)?\)$/s;
+/**
+ * Matches what programs print before a list: `array(`, `array('f', `, `<tf.Tensor: shape=(6,), numpy=array(`,
+ * `Float32Array(6) `, `ARRAY`. Behind the list they print options, which end with a closing bracket, or a cast of SQL.
+ */
+const BEFORE_LIST = /^(?:<?[A-Za-z_][\w.]*(?:: [^[]{0,80})?\(\s*(?:'\w'\s*,\s*)?|Float\d+(?:Array\(\d+\) )?|ARRAY|')$/;
+const BEHIND_LIST = /^(?:\s*(?:,[^[]{0,200})?\)>?|'?(?:::[\w.()]+)?)$/;
 /** Matches a number inside a call, such as `np.float32(0.5)`. The limit keeps the search fast in long texts. */
 const CALLED_NUMBER = /\b[A-Za-z_][\w.]{0,60}\(([^()]*)\)/g;
 /** Largest number of nested brackets around a vector: some programs return a list of lists even for one text. */
@@ -91,8 +99,11 @@ const PAIRS: Readonly<Record<string, string>> = { "[": "]", "{": "}", "(": ")" }
 function opened(text: string) {
   let inside = text.trim();
   if (/^"[[{(].*[\]})]"$/s.test(inside)) inside = inside.slice(1, -1).replaceAll('\\"', '"');
-  // The test for a closing bracket at the end avoids a slow search in long texts that are no calls.
-  if (inside.endsWith(")")) inside = CALLED_LIST.exec(inside)?.[1] ?? inside;
+  const [start, end] = [inside.indexOf("["), inside.lastIndexOf("]") + 1];
+  const isWrapped = start > 0 && BEFORE_LIST.test(inside.slice(0, start)) && BEHIND_LIST.test(inside.slice(end));
+  if (isWrapped) inside = inside.slice(start, end);
+  // R writes a list as c(0.5, 1), and a call may hold a tuple.
+  else inside = inside.replace(/^c(?=\()|^[A-Za-z_][\w.]{0,60}(?=\(\()/, "");
   if (inside.includes("(")) inside = inside.replace(CALLED_NUMBER, "$1");
   let depth = 0;
   while (depth < DEEPEST && inside.length > 1 && PAIRS[inside.charAt(0)] === inside.at(-1)) {
@@ -103,7 +114,7 @@ function opened(text: string) {
 }
 
 /** The elements of a list; undefined if different separators are mixed. */
-function partsOf(inside: string): readonly string[] | undefined {
+function entriesIn(inside: string): readonly string[] | undefined {
   if (inside === "") return [];
   const mark = [";", "|", ","].find((each) => inside.includes(each));
   if (mark === undefined) return inside.split(/\s+/);
@@ -139,14 +150,14 @@ export function listOf(text: string): readonly number[] | string {
   if (inside.includes("...")) {
     return `the list was shortened to "..." by the program that wrote it, so numbers are missing`;
   }
-  const parts = partsOf(inside);
+  const parts = entriesIn(inside);
   if (parts === undefined) return `${quoted(text)} parts its numbers by more than one thing`;
   const plain = parts[0]?.includes(":") === true ? keyedNumbers(parts) : parts;
   if (plain === undefined) return notList;
   const values: number[] = [];
   for (const part of plain) {
-    const value = numberOf(part) ?? numberOf(part.replace(/^(["'])(.*)\1$/, "$2"));
-    if (value === undefined) return bracketed ? `${quoted(part)} is not a number` : notList;
+    const value = numberOf(part) ?? (isMissing(part) ? Number.NaN : numberOf(part.replace(/^(["'])(.*)\1$/, "$2")));
+    if (value === undefined || part === "") return bracketed ? `${quoted(part)} is not a number` : notList;
     values.push(value);
   }
   return values;
@@ -154,37 +165,13 @@ export function listOf(text: string): readonly number[] | string {
 
 /** The notation of a vector in a text: "list" with brackets, "bare" without them; undefined if there is no vector. */
 export function listKind(text: string): "list" | "bare" | undefined {
-  if (!/^\s*(?:"?(?:[A-Za-z_][\w.]*\()?[[{(]|[-+.\d])/.test(text)) return undefined;
   const { inside, bracketed } = opened(text);
-  if (!/^(?:["']?[-+.\d]|nan|$)/i.test(inside)) return CUT_LIST.test(text) ? "list" : undefined;
+  if (!/^(?:["']?[-+.\d]|nan|null|none|$)/i.test(inside)) return CUT_LIST.test(text) ? "list" : undefined;
+  // A call of one number, such as f(3), is a text.
+  if (!bracketed && !/^\s*[-+.\d]/.test(text)) return undefined;
   if (bracketed && inside.includes("...")) return "list";
   const list = listOf(text);
   // Accountants write -0.75 as "(0.75)".
   if (typeof list === "string" || (list.length < 2 && !text.includes("["))) return undefined;
   return bracketed ? "list" : "bare";
-}
-
-/**
- * The content of a cell. "list" is a vector in brackets; "bare" is several numbers without brackets, which could also
- * be an ordinary text.
- */
-export type CellKind = "empty" | "integer" | "number" | "list" | "bare" | "text";
-
-export function cellKind(cell: string): CellKind {
-  if (cell.trim() === "") return "empty";
-  if (isInteger(cell)) return "integer";
-  return numberOf(cell) === undefined ? (listKind(cell) ?? "text") : "number";
-}
-
-export function isNumeric(kind: CellKind | undefined): boolean {
-  return kind === "integer" || kind === "number";
-}
-
-/** The kind of a column: numbers or lists if at least half of its cells are, and "empty" only if all cells are. */
-export function columnKind(rows: readonly (readonly string[])[], column: number): CellKind {
-  const kinds = rows.map((row) => cellKind(row[column] ?? ""));
-  const count = (wanted: (kind: CellKind) => boolean) => kinds.filter(wanted).length;
-  for (const kind of ["list", "bare"] as const) if (count((each) => each === kind) * 2 >= kinds.length) return kind;
-  if (count(isNumeric) * 2 >= kinds.length) return count((kind) => kind === "number") > 0 ? "number" : "integer";
-  return count((kind) => kind === "empty") === kinds.length ? "empty" : "text";
 }

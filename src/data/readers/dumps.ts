@@ -1,47 +1,146 @@
-/** Finds the table of vectors in an SQL dump of a database, as pg_dump and mysqldump write it. */
-import { decodedText, LINE_FEED, textByBytes } from "./bytes.ts";
-import { beforeList, insertedRows } from "./inserts.ts";
-import type { FirstLines } from "./layout.ts";
-import { refuse } from "./table.ts";
+/** Reads the tables in a dump of SQL, as pg_dump, mysqldump and SQLite write it: with COPY, or with INSERT. */
+import {
+  BACKSLASH,
+  decodedText,
+  LINE_FEED,
+  refuseEncoding,
+  skipSpace,
+  textByBytes,
+  textStart,
+  unescaped,
+} from "./bytes.ts";
+import { SAMPLE_ROWS, type Sheet } from "./sheet.ts";
+import { countWords, refuse, rowPlace } from "./table.ts";
 
-/** Number of bytes at the beginning of a dump in which its tables are searched. */
-const HEAD = 1 << 24;
-const BACKSLASH = 92;
-const POINT = 46;
+const DUMP_START = /^\s*(?:--|\/\*|\\|(?:SET|BEGIN|START|CREATE|DROP|COPY|INSERT|UPDATE|PRAGMA|USE|LOCK)[ ;])/i;
+const TABLE = /^(?:COPY|INSERT (?:\w+ ){0,2}INTO) ((?:"[^"]*"|`[^`]*`|[^\s("`])+)\s*(?:\(([^()]*)\)\s*)?/i;
+const BEFORE_ROWS = /(?:(FROM stdin;\r?\n)|(?:OVERRIDING \w+ VALUE\s+)?VALUES\s*(?=\())/;
+/** Matches a statement up to its first row: the table's name, then the names of the columns. */
+const HEAD = new RegExp(TABLE.source + BEFORE_ROWS.source, "i");
+/** Lengths in bytes within which the first row of a statement is searched. The second is for thousands of columns. */
+const HEAD_BYTES = [1 << 9, 1 << 16];
 
-const COPY = /^COPY [^\n]*\([^\n]*\) FROM stdin;\r?\n/gm;
+const [QUOTE, OPEN, CLOSE, COMMA, POINT, SEMICOLON, LETTER_E] = [39, 40, 41, 44, 46, 59, 69];
+const [OPEN_LIST, CLOSE_LIST] = [91, 93];
 
-/** The rows of a table from a dump, separated by tabs, with the names of the columns as a comment line above. */
-interface DumpedTable extends FirstLines {
-  readonly bytes: Uint8Array;
+/** A table of a dump. Its rows are only parsed when they are needed. */
+interface DumpedTable {
+  /** The beginning of its first statement. */
+  readonly head: string | undefined;
+  readonly rows: (() => readonly unknown[])[];
 }
 
-function dumped(bytes: Uint8Array, names: string | undefined, start = 0, line = 1): DumpedTable {
-  const columns = names?.split(",").map((name) => name.trim().replaceAll(/["`]/g, ""));
-  const from = { start, end: bytes.length, line };
-  return { bytes, from, separator: "\t", comments: columns === undefined ? 0 : 1, lastComment: columns?.join("\t") };
+function copiedCell(cell: string): unknown {
+  if (cell === "\\N") return null;
+  return cell.includes("\\") ? decodedText(unescaped(new TextEncoder().encode(cell))) : cell;
 }
 
-/** The position of the line `\.`, which ends the rows of a COPY statement. */
-function endOfRows(bytes: Uint8Array, start: number): number {
-  let at = start - 1;
-  do at = bytes.indexOf(BACKSLASH, at + 1);
-  while (at >= 0 && !(bytes[at - 1] === LINE_FEED && bytes[at + 1] === POINT));
-  return at < 0 ? refuse(`The file ends at byte ${bytes.length}, within the rows of COPY: it is truncated.`) : at;
-}
-
-/** The first table with lists of numbers in an SQL dump, or else its first table; undefined if `bytes` are no dump. */
-export function dumpedTable(bytes: Uint8Array): DumpedTable | undefined {
-  if (!/^\s*(?:--|\/\*|\\|SET |BEGIN|CREATE |DROP |COPY |INSERT )/i.test(textByBytes(bytes.subarray(0, 64))))
-    return undefined;
-  const text = textByBytes(bytes.subarray(0, HEAD));
-  const copy = beforeList(text, COPY);
-  if (copy === undefined) {
-    const inserted = insertedRows(bytes, text);
-    return inserted && dumped(...inserted);
+/** Adds the rows of COPY from byte `at` on to `table`. Returns the position of the line `\.`, which ends them. */
+function readCopy(bytes: Uint8Array, at: number, table: DumpedTable): number {
+  while (bytes[at] !== BACKSLASH || bytes[at + 1] !== POINT) {
+    const row = { start: at, end: bytes.indexOf(LINE_FEED, at) };
+    if (row.end < 0) refuse(`The file ends at byte ${bytes.length}, within the rows of COPY: it is truncated.`);
+    const text = () => (decodedText(bytes, row) ?? refuseEncoding("A row", row)).replace(/\r$/, "");
+    if (row.end > at + 1) table.rows.push(() => text().split("\t").map(copiedCell));
+    at = row.end + 1;
   }
-  const { 0: head, index } = copy;
-  const names = decodedText(bytes, { start: index + head.indexOf("(") + 1, end: index + head.lastIndexOf(")") });
-  const start = index + head.length;
-  return dumped(bytes.subarray(0, endOfRows(bytes, start)), names, start, text.slice(0, start).split("\n").length);
+  return at;
+}
+
+/** The position of the quotation mark that closes the text at `at`. MySQL, and E'...', escape with backslashes. */
+function textEnd(bytes: Uint8Array, at: number, isMysql: boolean): number {
+  const escapes = isMysql || bytes[at - 1] === LETTER_E;
+  for (at += 1; at < bytes.length; at += 1) {
+    if (bytes[at] === QUOTE && bytes[at + 1] !== QUOTE) break;
+    if (bytes[at] === QUOTE || (escapes && bytes[at] === BACKSLASH)) at += 1;
+  }
+  return at;
+}
+
+/** The positions of the brackets around the row that opens at `at`, and of the commas between its values. */
+function marksOfRow(bytes: Uint8Array, at: number, isMysql: boolean): readonly number[] {
+  const marks = [at];
+  for (let depth = 0; at < bytes.length - 1; at += 1) {
+    const byte = bytes[at];
+    if (byte === QUOTE) at = textEnd(bytes, at, isMysql);
+    else if (byte === OPEN || byte === OPEN_LIST) depth += 1;
+    else if (byte === CLOSE || byte === CLOSE_LIST) depth -= 1;
+    if (depth === 0) return [...marks, at];
+    if (depth === 1 && byte === COMMA) marks.push(at);
+  }
+  return refuse(`The file ends at byte ${bytes.length}, within an INSERT: it is truncated.`);
+}
+
+/** A value of INSERT. Of a text inside a call or before a cast, such as `'[0.5,1]'::vector`, only the text counts. */
+function insertedCell(bytes: Uint8Array, start: number, end: number, isMysql: boolean): unknown {
+  const value = bytes.subarray(start, end);
+  const quote = value.indexOf(QUOTE);
+  const before = textByBytes(value.subarray(0, quote < 0 ? undefined : quote)).trim();
+  if (quote < 0) return /^null$/i.test(before) ? null : before;
+  const inside = value.subarray(quote + 1, textEnd(value, quote, isMysql));
+  const plain = isMysql || before === "E" ? unescaped(inside, isMysql) : inside;
+  const text = before === "_binary" ? undefined : decodedText(plain);
+  if (text === undefined) return isMysql ? plain : refuseEncoding("A text", { start, end });
+  // Only a quotation mark without a backslash before it is written twice.
+  const isDoubled = inside[inside.indexOf(QUOTE) - 1] !== BACKSLASH || plain === inside;
+  return /^x$/i.test(before) ? `0x${text}` : isDoubled ? text.replaceAll("''", "'") : text;
+}
+
+/** Adds the rows of INSERT from byte `at` on to `table`. Returns the position behind the last one. */
+function readInsert(bytes: Uint8Array, at: number, table: DumpedTable, isMysql: boolean): number {
+  for (; ; at = skipSpace(bytes, at + 1)) {
+    const marks = marksOfRow(bytes, at, isMysql);
+    table.rows.push(() => marks.slice(1).map((end, step) => insertedCell(bytes, (marks[step] ?? 0) + 1, end, isMysql)));
+    at = skipSpace(bytes, (marks.at(-1) ?? at) + 1);
+    if (bytes[at] !== COMMA) return bytes[at] === SEMICOLON ? at + 1 : at;
+  }
+}
+
+function headAt(bytes: Uint8Array, at: number): RegExpExecArray | undefined {
+  for (const length of /[ic]/i.test(String.fromCharCode(bytes[at] ?? 0)) ? HEAD_BYTES : []) {
+    const text = textByBytes(bytes.subarray(at, at + length));
+    const head = HEAD.exec(text);
+    if (head !== null || !/^(?:INSERT|COPY) [^;]*$/i.test(text)) return head ?? undefined;
+  }
+  return undefined;
+}
+
+function sheetOf([name, { head = "", rows }]: readonly [string, DumpedTable]): Sheet {
+  const sample = rows.slice(0, SAMPLE_ROWS + 1).map((cells) => cells());
+  const names = TABLE.exec(head)?.[2];
+  const header = names?.split(",").map((each) => each.trim().replaceAll(/["`]/g, ""));
+  const width = header?.length ?? sample[0]?.length ?? 0;
+  const feed: Sheet["feed"] = ({ table, take }) => {
+    for (const [at, cellsOf] of rows.entries()) {
+      if (table.passesOver()) continue;
+      const cells = cellsOf();
+      if (cells.length !== width)
+        refuse(`${rowPlace(at + 1)} of ${name} has ${countWords(cells.length, "column")}, not ${width}.`);
+      take(cells, at / rows.length);
+    }
+    return [];
+  };
+  return { path: name.replaceAll(/["`]/g, "").split("."), header, width, sample, rows: rows.length, feed };
+}
+
+/** The tables of a dump; undefined if the file is none. */
+export function dumpSheets(bytes: Uint8Array): readonly Sheet[] | undefined {
+  const start = textStart(bytes);
+  const beginning = textByBytes(bytes.subarray(start, start + (1 << 12)));
+  if (!DUMP_START.test(beginning)) return undefined;
+  const tables = new Map<string, DumpedTable>();
+  for (let at = skipSpace(bytes, start); at < bytes.length; at = skipSpace(bytes, at)) {
+    const head = headAt(bytes, at);
+    if (head === undefined) {
+      at = bytes.indexOf(LINE_FEED, at) + 1 || bytes.length;
+      continue;
+    }
+    const [{ length }, name = "", , isCopy] = head;
+    const table = tables.get(name) ?? { head: decodedText(bytes, { start: at, end: at + length }), rows: [] };
+    tables.set(name, table);
+    at = isCopy ? readCopy(bytes, at + length, table) : readInsert(bytes, at + length, table, name.startsWith("`"));
+  }
+  if (tables.size > 0) return [...tables].map(sheetOf);
+  if (!/^(?:CREATE TABLE |UPDATE \S+\s+SET |SET \w+ ?=)/im.test(beginning)) return undefined;
+  refuse("The file is SQL without rows of COPY or INSERT: a dump of the table has them.");
 }

@@ -1,79 +1,316 @@
 /**
- * The rules of model version 4 for finding ids, texts and vectors by name. They never change: runs of that version know
- * their file by a digest of what these rules found.
+ * The rules of model versions 4 and 5 for the columns of ids, texts and vectors. They never change: runs of these
+ * versions know their file by a digest of what the rules found. They ask nothing, since the digest is the check.
  */
-import { ID_NAMES, TEXT_NAMES, withoutSigns } from "./names.ts";
+import { columnWords, givenId, givenVectors } from "./columns.ts";
+import { FEW_REPEATS, factsOf, firstIsId, MANY_REPEATS } from "./ids.ts";
+import { groupsByPrefix, isCalled, isIndexName, plainName, withoutSigns } from "./names.ts";
+import type { ColumnDecision, SheetColumn, SheetSurvey } from "./sheet.ts";
+import { type ReadChoices, refuse } from "./table.ts";
+import { rowColumns } from "./vectorColumns.ts";
+import { type CellKind, cellKind, isNumeric, labelOf, vectorIn } from "./vectors.ts";
 
-const TABLE_TEXTS = ["text", "title", "name", "document", "content", "description"];
-const VECTORS = ["embedding", "vector", "embeddings", "vectors", "emb", "vec"];
-const FIRST_ID =
+type Columns = readonly SheetColumn[];
+type Labels = Pick<ColumnDecision, "id" | "texts"> & { readonly mostRepeats?: number | undefined };
+
+const IDS = ["customid", "id", "key", "recordid", "docid", "documentid", "uuid"];
+const TEXTS_OF_4 = ["text", "title", "name", "document", "content", "description"];
+const TEXTS = [...TEXTS_OF_4, "pagecontent", "chunk", "passage", "sentence", "question", "body", "inputtext"];
+const VECTORS_OF_4 = /^\s*(?:embeddings?|vectors?|emb|vec)\s*$/i;
+const ID_NAME_OF_4 =
   /^(?:|unnamed: 0|index|idx|key|word|token|(?:.*[\s_.-])?(?:id|uuid|guid|key|no|nr|number|sku|code|index))$/i;
-const CAMEL_ID = /[a-z]I[dD]$/;
+const ID_NAME_OF_5 = /^(?:keys|words|tokens|vocab|(?:.*[\s_.-])?(?:file(?:[\s_-]?names?)?|path|url|uri))$/i;
 
-/** True for the name by which model version 4 found the ids in any column. */
-export function wasId(name: string): boolean {
-  return name.trim().toLowerCase() === "id";
+function wasIdName(name: string, model = 5): boolean {
+  return ID_NAME_OF_4.test(name.trim()) || /[a-z]I[dD]$/.test(name) || (model === 5 && ID_NAME_OF_5.test(name.trim()));
 }
 
-/** True for names by which model version 4 took the first column for ids. */
-export function wasFirstId(name: string): boolean {
-  return FIRST_ID.test(name.trim()) || CAMEL_ID.test(name);
+function formerRank(name = ""): number {
+  const plain = name.trim().toLowerCase();
+  const rank = [/^embedding$/, /^vector$/, /^(?:embeddings|vectors|values|float)$/].findIndex((each) =>
+    each.test(plain),
+  );
+  return rank >= 0 ? rank : /emb|vec/.test(plain) && !/sparse/.test(plain) ? 3 : 4;
 }
 
-/** True for names by which model version 4 found texts. */
-export function wasText(name = ""): boolean {
-  return TABLE_TEXTS.includes(name.toLowerCase());
+/** The kind of a cell for these versions, which knew fewer notations of lists. */
+export function formerCellKind(cell: unknown): CellKind {
+  const isNewer = typeof cell === "string" && /^\s*(?:[<']|c\(|ARRAY|Float\d)|shape=\(|None|null|NULL|NA/.test(cell);
+  return isNewer ? "text" : cellKind(cell);
 }
 
-/** True for names by which model version 4 found vectors. */
-export function wasVector(name = ""): boolean {
-  return VECTORS.includes(name.trim().toLowerCase());
+/** The order of an object's members. Objects of up to 256 kB were those of JavaScript, whose keys of digits are sorted. */
+export function formerOrder(object: Map<string, unknown>, length: number): ReadonlyMap<string, unknown> {
+  return length > 262_144 ? object : new Map(Object.entries(Object.fromEntries(object)));
 }
 
-/** Positions of the ids and texts among the arrays of a .npz file. If `isGuess` and ids repeat, rows are numbered. */
-export function formerArrays(names: readonly string[]) {
-  const lower = names.map((name) => name.toLowerCase());
-  const find = (wanted: readonly string[]) => wanted.map((name) => lower.indexOf(name)).find((at) => at >= 0);
-  const id = find(["id", "ids"]);
-  return {
-    id: id ?? find(["keys", "key", "words", "word", "tokens", "vocab", "index", "uuids"]),
-    isGuess: id === undefined,
-    text: find(["text", "texts", "titles", "documents", "sentences", "names", "labels"]),
+/** A column as it was judged: by half of all its cells, and in Parquet and Arrow by examples of its type. */
+function formerColumn(column: SheetColumn, isTyped: boolean): SheetColumn {
+  const { cells } = column;
+  const kinds = cells.map(formerCellKind);
+  const share = (...wanted: CellKind[]) => kinds.filter((kind) => wanted.includes(kind)).length / kinds.length;
+  if (isTyped) {
+    const known = cells.find((cell) => cell !== null && cell !== undefined);
+    const isList = column.kind === "list" && column.packing === undefined;
+    const isNumber = typeof known === "bigint" || typeof known === "number";
+    const kind = isList
+      ? "list"
+      : typeof known === "string"
+        ? "text"
+        : !isNumber
+          ? "empty"
+          : share("number") > 0
+            ? "number"
+            : "integer";
+    return {
+      ...column,
+      kind,
+      cells: isList
+        ? cells
+        : cells.map((_, row) => ({ text: `a${row}`, integer: 3 * row, number: 0.5, empty: "", list: "" })[kind]),
+    };
+  }
+  const numbers = share("integer", "number") < 0.5 ? undefined : share("number") > 0 ? "number" : "integer";
+  const kind = (["list", "bare"] as const).find((each) => share(each) >= 0.5) ?? numbers;
+  return { ...column, packing: undefined, kind: kind ?? (share("empty", "other") === 1 ? "empty" : "text") };
+}
+
+function groupsOf(columns: Columns): readonly Columns[] {
+  const groups = groupsByPrefix(columns.map(({ name = "" }) => name));
+  return [...groups.values()].map((places) => places.flatMap((at) => columns[at] ?? []));
+}
+
+function formerGroup(columns: Columns): Columns | undefined {
+  return groupsOf(columns).find((group) => group.length >= 2 && group.length * 2 > columns.length);
+}
+
+/** The best of several lists: by their names, with whole numbers last, and a long one before short ones. */
+function likeliest(lists: Columns, rankOf: (column: SheetColumn) => number): SheetColumn | undefined {
+  const judged = lists.map((column) => {
+    const found = column.cells
+      .map((cell) => vectorIn(cell, column.packing))
+      .find((list) => typeof list !== "string" && list.length > 0);
+    const first = typeof found === "string" ? [] : Array.from(found ?? []);
+    const rank = rankOf(column);
+    return { column, length: first.length, rank: rank > 1 && first.every(Number.isInteger) ? rank + 5 : rank };
+  });
+  return judged.toSorted((a, b) => a.rank - b.rank || b.length - a.length)[0]?.column;
+}
+
+/** The vector of a table, beside the column `id`. */
+function tableVector(all: Columns, id: SheetColumn | undefined, model: number): Columns {
+  const columns = all.filter((column) => column !== id);
+  const isText = ({ name = "" }: SheetColumn) =>
+    model === 4 ? TEXTS_OF_4.includes(name.trim().toLowerCase()) : TEXTS.some((text) => isCalled(name, text));
+  const lists = columns.filter(({ kind }) => kind === "list");
+  const bare = columns.filter((column) => column.kind === "bare" && !isText(column));
+  const named = [...lists, ...bare].filter(({ name = "" }) =>
+    model === 4 ? VECTORS_OF_4.test(name) : formerRank(name) < 4,
+  );
+  const beside = columns.filter(({ kind, name }) => isNumeric(kind) && !isIndexName(name));
+  const fractions = beside.filter(({ kind }) => kind === "number");
+  const areFew = all[0]?.name !== undefined && model === 5 && beside.length < 16;
+  const numbers = areFew && fractions.length > 1 && fractions.length * 2 < beside.length ? fractions : beside;
+  const group = formerGroup(numbers);
+  const some =
+    named.length > 0 ? named.slice(0, model === 4 ? 1 : undefined) : lists.length > 0 || group ? lists : bare;
+  const list = likeliest(some, ({ name }) => formerRank(name));
+  return list ? [list] : (group ?? numbers);
+}
+
+function isDistinct({ cells }: SheetColumn): boolean {
+  const { distinct, whole } = factsOf(cells);
+  return distinct && whole;
+}
+
+/** The ids by version 5. `first` is the first column, if it may hold them. */
+function idOf5(own: Columns, all: Columns, first: SheetColumn | undefined): Omit<Labels, "texts"> {
+  const free = own.filter(({ kind }) => kind !== "list");
+  for (const wanted of IDS) {
+    const id = free.find((column) => isCalled(column.name, wanted) && (wanted === "id" || isDistinct(column)));
+    if (id !== undefined) return { id, mostRepeats: wanted === "id" ? MANY_REPEATS : FEW_REPEATS };
+  }
+  const group = formerGroup(all.filter(({ kind }) => isNumeric(kind))) ?? [];
+  const isOther = ({ name = "" }: SheetColumn) => wasIdName(name) && !isIndexName(name) && !isCalled(name, "index");
+  const other = free.find((column) => isOther(column) && isDistinct(column) && !group.includes(column));
+  return { id: first && first.kind !== "list" && !group.includes(first) ? first : other, mostRepeats: FEW_REPEATS };
+}
+
+function textOf5(free: Columns, rows: number): Columns {
+  const named = TEXTS.flatMap((text) => free.filter(({ name, kind }) => isCalled(name, text) && kind !== "empty"));
+  const tells = ({ name = "-", cells }: SheetColumn) =>
+    rows === 1 || (new Set(cells.map((cell) => labelOf(cell) ?? "")).size > 1 && !wasIdName(name));
+  return [...named, ...free.filter((column) => column.kind === "text" && tells(column))].slice(0, 1);
+}
+
+/** The columns of a table of text, a dump, Parquet or Arrow. `given` is the vector that a person named. */
+function ofTable(
+  survey: SheetSurvey,
+  given: Columns | undefined,
+  choices: ReadChoices,
+): Labels & { readonly vector: Columns } {
+  const { sheet } = survey;
+  const { model = 5, idColumn } = choices;
+  const isTyped = sheet.form === "typed";
+  const columns = survey.columns.map((column) => formerColumn(column, isTyped));
+  const guessed = (): Omit<Labels, "texts"> => {
+    const exact = columns.find(({ name }) => name?.trim().toLowerCase() === "id");
+    if (sheet.keys !== undefined && !(isTyped && exact)) {
+      return {
+        id: columns[sheet.keys.column],
+        mostRepeats: model === 4 && !isTyped ? undefined : sheet.keys.mostRepeats,
+      };
+    }
+    const [first] = columns;
+    const others = tableVector(columns, first, model);
+    const { name, cells = [] } = first ?? {};
+    const isId =
+      others.length > 0 &&
+      firstIsId(factsOf(sheet.firstCells ?? cells), {
+        name,
+        isNamed: name !== undefined && wasIdName(name, model),
+        count: others.length,
+        whole: others.every(({ kind }) => kind === "integer"),
+        apart: formerGroup(others) !== undefined || others.some(({ kind }) => !isNumeric(kind)),
+      }) === "yes";
+    if (model === 5) return idOf5(columns, columns, isId ? first : undefined);
+    const isGrouped =
+      first !== undefined && formerGroup(columns.filter(({ kind }) => isNumeric(kind)))?.includes(first);
+    return exact ? { id: exact } : { id: isId && !isGrouped ? first : undefined, mostRepeats: FEW_REPEATS };
   };
+  const found = idColumn === undefined ? guessed() : { id: givenId({ sheet, columns }, idColumn, choices) };
+  const id = given?.some(({ at }) => at === found.id?.at) ? undefined : found.id;
+  const vector = given ?? tableVector(columns, id, model);
+  const taken = new Set([id, ...vector].map((column) => column?.at));
+  const free = columns.filter(({ at }) => !taken.has(at));
+  const textOf4 =
+    free.find(({ name = "" }) => TEXTS_OF_4.includes(name.toLowerCase())) ?? free.find(({ kind }) => kind === "text");
+  const texts = model === 5 ? textOf5(free, isTyped ? 8 : sheet.sample.length) : textOf4 ? [textOf4] : [];
+  return { ...found, id, texts, vector: vector.flatMap(({ at }) => (isTyped ? survey.columns : columns)[at] ?? []) };
 }
 
-/** A field of a JSON file. `path` leads from a row to the field; undefined if it is a separate list beside the rows. */
-interface FormerField {
-  readonly name: string;
-  readonly path: readonly (string | number)[] | undefined;
+/** The vector among the fields of JSON, or the matrices of an archive, and its table. */
+function fieldVector(all: readonly SheetSurvey[], model: number): readonly [SheetSurvey | undefined, Columns] {
+  const surveys = all.length > 1 ? all.filter(({ sheet }) => sheet.form !== "record") : all;
+  const ranks = new Map<SheetColumn, number>();
+  for (const { sheet, columns } of surveys) {
+    for (const column of rowColumns({ sheet, columns })) {
+      const own = sheet.fields?.[column.at]?.names ?? [];
+      const names = own.length > 0 && model === 5 ? own : [...(sheet.path ?? []), ...own];
+      const isNameless = sheet.form === "matrix" || names.length === 0 || names.some((name) => /^\d+$/.test(name));
+      const isEncoded = column.kind === "bare" || (column.packing !== undefined && typeof column.cells[0] === "string");
+      const isList = isEncoded ? formerRank(names.at(-1)) < 3 : column.kind === "list";
+      if (isList) ranks.set(column, Math.min(isNameless ? 3 : 4, ...names.map(formerRank)));
+    }
+  }
+  const list = likeliest([...ranks.keys()], (column) => ranks.get(column) ?? 4);
+  if (list !== undefined) return [surveys.find(({ columns }) => columns.includes(list)), [list]];
+  const spread = surveys.map((survey) => {
+    const numbers = rowColumns(survey).filter(({ kind }) => isNumeric(kind));
+    const [group = []] = groupsOf(numbers).toSorted((a, b) => b.length - a.length);
+    return [
+      survey,
+      group.length > 1 ? group : numbers.filter(({ name = "" }) => !IDS.includes(plainName(name))),
+    ] as const;
+  });
+  return spread.toSorted(([, a], [, b]) => b.length - a.length)[0] ?? [undefined, []];
 }
 
-/**
- * The fields with ids or texts by the rules of model version 4, the most likely first: lists beside the rows, then
- * outer before inner fields, then by the order of known names, an exact spelling (`id`) before a similar one (`_id`).
- * `given` is the name that a person chose.
- */
-export function formerFields<Field extends FormerField>(
-  fields: readonly Field[],
-  what: "id" | "text",
-  given?: string,
-): readonly Field[] {
-  const known = what === "id" ? ID_NAMES : TEXT_NAMES;
-  const names = given === undefined ? known : [given, withoutSigns(given)];
-  const recordOf = ({ path }: Field) => path?.slice(0, -1).join("\n");
-  const records = [...new Set(fields.map(recordOf))];
-  const found = fields.flatMap((field) => {
-    const { path } = field;
-    const own = path === undefined || path.length === 1 ? field.name : String(path.at(-1));
-    const plain = withoutSigns(own);
-    const isBeside = path === undefined;
-    // Names of lists may be in the plural. Model version 4 preferred `documents` to `titles`.
-    const wanted = isBeside && what === "text" ? ["text", "document", ...names] : names;
+/** The fields with ids or texts by version 4, the most likely first: outer before inner ones, then by their names. */
+function fieldsOf4({ sheet }: SheetSurvey, columns: Columns, known: readonly string[]): Columns {
+  const recordOf = ({ at }: SheetColumn) =>
+    sheet.fields?.[at]?.place === "beside" ? undefined : sheet.fields?.[at]?.names.slice(0, -1).join("\n");
+  const records = [...new Set(columns.map(recordOf))];
+  const found = columns.flatMap((column) => {
+    const own = sheet.fields?.[column.at]?.names.at(-1) ?? "";
+    const [plain, isBeside] = [withoutSigns(own), recordOf(column) === undefined];
+    // Names of lists may be in the plural, and `documents` came before `titles`.
+    const wanted = isBeside && known === TEXTS ? ["text", "document", ...known] : known;
     const rank = wanted.findIndex((name) => own === name || plain === name || (isBeside && plain === `${name}s`));
     const isExact = isBeside ? plain !== wanted[rank] : own === wanted[rank];
-    return rank < 0 ? [] : [{ field, order: [records.indexOf(recordOf(field)), rank, isExact ? 0 : 1] as const }];
+    return rank < 0 ? [] : [{ column, order: records.indexOf(recordOf(column)) * 100 + rank * 2 + Number(!isExact) }];
   });
-  return found
-    .toSorted(({ order: a }, { order: b }) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2])
-    .map(({ field }) => field);
+  return found.toSorted((a, b) => a.order - b.order).map(({ column }) => column);
+}
+
+/** The ids and texts among the arrays of an archive, by version 4. */
+function arraysOf4(columns: Columns, given: SheetColumn | undefined): Labels {
+  const find = (...wanted: string[]) =>
+    wanted.flatMap((each) => columns.filter(({ name }) => name?.toLowerCase() === each));
+  const [id = given] = given ? [] : find("id", "ids");
+  const [guess] = find("keys", "key", "words", "word", "tokens", "vocab", "index", "uuids");
+  const texts = find("text", "texts", "titles", "documents", "sentences", "names", "labels").slice(0, 1);
+  return id ? { id, texts } : { id: guess, mostRepeats: FEW_REPEATS, texts };
+}
+
+/** The ids and texts among fields. Only those on the way to the vector, and one level beside that way, were seen. */
+function ofFields(survey: SheetSurvey, vector: Columns, choices: ReadChoices): Labels {
+  const { sheet } = survey;
+  const { fields = [], keys } = sheet;
+  const way = fields[vector[0]?.at ?? 0]?.names.slice(0, -1) ?? [];
+  const stepsAside = ({ at }: SheetColumn) => {
+    const { names = [], place } = fields[at] ?? {};
+    if (place === "beside") return names.length === 1 ? -1 : 2;
+    const shared = names.slice(0, -1).findIndex((name, step) => name !== way[step]);
+    return place === "key" ? 2 : shared < 0 ? 0 : names.length - 1 - shared;
+  };
+  const isPlain = ({ cells, at }: SheetColumn) =>
+    fields[at]?.place === "beside" || cells.some((cell) => labelOf(cell) !== undefined);
+  const seen = survey.columns.filter((column) => !vector.includes(column) && isPlain(column) && stepsAside(column) < 2);
+  const all = seen.toSorted((a, b) => stepsAside(a) - stepsAside(b)).map((column) => formerColumn(column, false));
+  const own = all.filter((column) => stepsAside(column) < 1);
+  const key = survey.columns[keys?.column ?? -1];
+  const given =
+    choices.idColumn === undefined ? undefined : givenId({ sheet, columns: all }, choices.idColumn, choices);
+  if (choices.model === 4) {
+    if (sheet.form === "matrix") return arraysOf4(all, given);
+    const [guess] = fieldsOf4(survey, own, IDS).filter(({ cells }) => labelOf(cells[0]) !== undefined);
+    // A person's choice was only used if each part of the file had one vector and no key.
+    const isHeard = keys?.counts !== false && !fields.some(({ place }) => place === "around");
+    const id = isHeard ? (given ?? guess) : guess;
+    const isBeside = (column?: SheetColumn) => column !== undefined && fields[column.at]?.place === "beside";
+    const texts = fieldsOf4(survey, all, TEXTS);
+    return {
+      id: keys?.counts === false && !isBeside(id) ? key : (id ?? key),
+      texts: texts.slice(0, isBeside(texts[0]) ? 1 : undefined),
+    };
+  }
+  const [first] = all;
+  const { name = "", kind, cells = [] } = first ?? {};
+  const isOther =
+    TEXTS.some((text) => isCalled(name, text)) || (isNumeric(kind) && (!wasIdName(name) || factsOf(cells).counting));
+  const found = given ? { id: given } : idOf5(own, all, first && !isOther && isDistinct(first) ? first : undefined);
+  const texts = textOf5(
+    all.filter((column) => column !== found.id),
+    sheet.sample.length,
+  );
+  return (keys?.counts === false && !given) || found.id === undefined ? { id: key, texts } : { ...found, texts };
+}
+
+/** The decision on the columns by the rules of the model version in `choices`. */
+export function formerDecision(surveys: readonly SheetSurvey[], choices: ReadChoices): ColumnDecision {
+  const { vectorColumns, model = 5 } = choices;
+  const hasFields = surveys[0]?.sheet.fields !== undefined;
+  // Of a dump, the first table with lists was read.
+  const tables = hasFields
+    ? surveys
+    : [surveys.find(({ columns }) => columns.some(({ kind }) => kind === "list")) ?? surveys[0] ?? []].flat();
+  const [given] =
+    vectorColumns === undefined ? [] : givenVectors(tables, vectorColumns, choices).toSorted((a, b) => a.rank - b.rank);
+  const [survey, fields] = given
+    ? [given.survey, given.vector]
+    : hasFields
+      ? fieldVector(tables, model)
+      : [tables[0], undefined];
+  const found =
+    survey &&
+    (hasFields && fields ? { ...ofFields(survey, fields, choices), vector: fields } : ofTable(survey, fields, choices));
+  if (survey === undefined || found === undefined || found.vector.length === 0) refuse("No vectors were found.");
+  const { id, mostRepeats, texts, vector } = found;
+  const idSource = id && mostRepeats !== undefined ? { name: columnWords(id), mostRepeats } : undefined;
+  const isBeside = model === 4 && survey.sheet.fields?.[texts[0]?.at ?? -1]?.place === "beside";
+  // Numbers of JSON were no texts. Today's parser keeps those with a fraction as they are written.
+  const isText = (cell: unknown) => typeof cell === "string" && !(hasFields && /^-?\d+\.\d+$/.test(cell));
+  const textOf = (cell: unknown) => (isBeside || isText(cell) ? labelOf(cell) : undefined);
+  return { sheet: survey.sheet, vector, id, idSource, texts, textOf, notes: [] };
 }

@@ -3,7 +3,9 @@ import { joinedBytes } from "../joined.ts";
 import { isSigned, viewOf } from "./bytes.ts";
 import { checksumOf } from "./checksum.ts";
 import { endingOf } from "./endings.ts";
-import { type ReadTable, refuse } from "./table.ts";
+import { refuse } from "./table.ts";
+
+export const GZIP_SIGNATURE = "\x1f\x8b";
 
 /** Largest size in bytes that a compressed file may have after unpacking. */
 export const MAX_UNPACKED = 1 << 30;
@@ -50,33 +52,17 @@ function unpacked(bytes: Uint8Array): Uint8Array {
     if (length > MAX_UNPACKED) refuse(`More than ${MAX_UNPACKED / (1 << 30)} GB come out of the compressed file.`);
   }
   const whole = joinedBytes(portions);
-  const trailer = bytes.length - TRAILER;
-  const view = viewOf(bytes);
+  const [view, trailer] = [viewOf(bytes), bytes.length - TRAILER];
   // A file of several gzip members has a checksum for each of them, so the last checksum does not cover the whole.
-  if (
-    members === 1 &&
-    (view.getUint32(trailer + 4, true) !== length || view.getUint32(trailer, true) !== checksumOf(whole))
-  ) {
-    refuse(
-      `The content of the compressed file is not what its checksum at byte ${trailer} says: it is truncated or damaged.`,
-    );
-  }
-  return whole;
+  if (members > 1) return whole;
+  if (view.getUint32(trailer + 4, true) === length && view.getUint32(trailer, true) === checksumOf(whole)) return whole;
+  refuse(`The compressed file is not what its checksum at byte ${trailer} says: it is truncated or damaged.`);
 }
 
-/** Reads a file whose name ends in `.gz`. `read` reads the unpacked content. */
-export async function readGzip(
-  name: string,
-  bytes: Uint8Array,
-  read: (name: string, bytes: Uint8Array) => Promise<ReadTable>,
-): Promise<ReadTable> {
+/** The content of a compressed file, and its name: the one in the file if the outer name has no other ending. */
+export function unpackGzip(name: string, bytes: Uint8Array): readonly [name: string, content: Uint8Array] {
   const outer = name.replace(/\.gz$/i, "");
-  const isPacked = isSigned(bytes, "\x1f\x8b");
-  const inner = endingOf(outer) === "" && isPacked ? nameInside(bytes) : outer;
-  if (endingOf(inner) === "") refuse("The file's name does not say what is compressed: items.csv.gz would.");
-  if (endingOf(inner) === "gz") refuse("The file is compressed twice.");
-  if (isPacked) return read(inner, unpacked(bytes));
-  // Some servers and browsers unpack a file during the download, but keep the name.
-  const found = await read(inner, bytes);
-  return { ...found, notes: [...(found.notes ?? []), "The file is not compressed, though its name says so."] };
+  const content = unpacked(bytes);
+  if (isSigned(content, GZIP_SIGNATURE)) refuse("The file is compressed twice.");
+  return [endingOf(outer) === "" ? nameInside(bytes) : outer, content];
 }

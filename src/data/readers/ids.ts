@@ -1,8 +1,8 @@
 import { isInteger, isWhole, numberOf } from "./cells.ts";
+import { labelOf } from "./vectors.ts";
 
 /** Facts about the cells of a column, usually the first one. Empty cells are not counted. */
-export interface FirstCells {
-  readonly rows: number;
+export interface ColumnCounts {
   readonly integers: number;
   readonly numbers: number;
   readonly texts: number;
@@ -16,6 +16,8 @@ export interface FirstCells {
 
 /** The largest share of rows that may repeat an earlier id, from 0 to 1. */
 export const FEW_REPEATS = 0.01;
+/** The same for a column that is called `id`, and for the words of word vectors. */
+export const MANY_REPEATS = 0.4;
 
 /** The note on a column that seemed to have the ids, but repeats its values. `name` begins the sentence. */
 export function repeatsNote(name: string): string {
@@ -23,32 +25,18 @@ export function repeatsNote(name: string): string {
 }
 
 /** Counts the kinds of cells in a column, and checks whether its values are distinct and whole. */
-export function countFirstCells(cells: Iterable<string>): FirstCells {
-  const seen = new Set<string>();
-  const counts = { integers: 0, numbers: 0, texts: 0 };
-  let rows = 0;
-  let [counting, whole] = [true, true];
-  let before: number | undefined;
-  for (const cell of cells) {
-    if (cell.trim() === "") continue;
-    rows += 1;
-    seen.add(cell);
-    const value = isInteger(cell) ? Number(cell) : undefined;
-    if (value !== undefined) counts.integers += 1;
-    else if (numberOf(cell) === undefined) counts.texts += 1;
-    else {
-      counts.numbers += 1;
-      whole &&= isWhole(cell);
-    }
-    counting &&= value !== undefined && (before === undefined || value === before + 1);
-    before = value;
-  }
+export function factsOf(column: readonly unknown[]): ColumnCounts {
+  const cells = column.map((cell) => labelOf(cell) ?? "").filter((cell) => cell.trim() !== "");
+  const rows = cells.length;
+  const integers = cells.filter(isInteger).length;
+  const numbers = cells.filter((cell) => numberOf(cell) !== undefined);
   return {
-    ...counts,
-    rows,
-    whole,
-    distinct: rows > 0 && rows - seen.size <= rows * FEW_REPEATS,
-    counting: counting && rows > 1,
+    integers,
+    numbers: numbers.length - integers,
+    texts: rows - numbers.length,
+    whole: numbers.every(isWhole),
+    distinct: rows > 0 && rows - new Set(cells).size <= rows * FEW_REPEATS,
+    counting: rows > 1 && integers === rows && cells.every((cell, at) => Number(cell) === Number(cells[0]) + at),
   };
 }
 
@@ -73,7 +61,10 @@ interface Others {
  * the number of other columns is a usual dimension, or if those hold fractions and have no separate names: a table with
  * the columns `age,height,weight` has no ids. "unsure" means "no", with a note for the person.
  */
-export function firstIsId(cells: FirstCells, { name, isNamed, count, whole, apart }: Others): "yes" | "unsure" | "no" {
+export function firstIsId(
+  cells: ColumnCounts,
+  { name, isNamed, count, whole, apart }: Others,
+): "yes" | "unsure" | "no" {
   const { integers, numbers, texts, distinct, counting } = cells;
   if (numbers > 0 && numbers >= texts) return isNamed && cells.whole && distinct ? "yes" : "no";
   if (texts > integers) return distinct || name === undefined ? "yes" : "no";

@@ -1,21 +1,12 @@
 /** Finds the lines above the rows of a text table (titles, comments, names of columns) and the number of its cells. */
 import { decodedText, type Span, type TextLine, textStart } from "./bytes.ts";
-import { type CellKind, cellKind, columnKind, isNumeric, numberOf, quoted } from "./cells.ts";
-import { recordsOf } from "./records.ts";
+import { isMissing, isWhole, listed, numberOf, quoted } from "./cells.ts";
+import { rankOf } from "./names.ts";
+import { hasOnly, recordsOf } from "./records.ts";
 import { mostFrequent } from "./separators.ts";
+import { cellKind, columnKind, isNumeric } from "./vectors.ts";
 
 type Row = readonly string[];
-
-/** Facts about the first lines, found before the separator is known. */
-export interface FirstLines {
-  /** The table, from its first line to the end of the file. */
-  readonly from: TextLine;
-  /** The separator that a line such as `sep=;` names; undefined without such a line. */
-  readonly separator: string | undefined;
-  /** Number of lines above the table that begin with `#`, and the text of the last one without the `#`. */
-  readonly comments: number;
-  readonly lastComment: string | undefined;
-}
 
 const SEPARATOR_LINE = /^"?sep=(.)"?\s*$/i;
 const DECIMAL = /^[-+]?\d*\.\d+(?:e[-+]?\d+)?$/i;
@@ -29,23 +20,23 @@ function isHashRow(text: string): boolean {
   return !/\s/.test(token) && numbers.every((each) => each === "" || DECIMAL.test(each));
 }
 
-/** Finds the beginning of the table, after comments and a line that names the separator. */
-export function openingOf(bytes: Uint8Array): FirstLines {
+/** The beginning of the table, the comments above it without their `#`, and the separator that a line `sep=;` names. */
+export function openingOf(bytes: Uint8Array): {
+  from: TextLine;
+  comments: readonly string[];
+  separator?: string | undefined;
+} {
+  const comments: string[] = [];
   let separator: string | undefined;
-  let comments = 0;
-  let lastComment: string | undefined;
   for (const record of recordsOf(bytes)) {
     const text = decodedText(bytes, { start: record.start, end: Math.min(record.end, record.start + 100_000) }) ?? "";
-    const named = comments === 0 && separator === undefined ? SEPARATOR_LINE.exec(text)?.[1] : undefined;
+    const named = comments.length === 0 && separator === undefined ? SEPARATOR_LINE.exec(text)?.[1] : undefined;
     if (named !== undefined) separator = named;
-    else if (text.startsWith("#") && !isHashRow(text)) {
-      comments += 1;
-      lastComment = text.replace(/^#+\s*/, "");
-    } else return { from: { ...record, end: bytes.length }, separator, comments, lastComment };
+    else if (text.startsWith("#") && !isHashRow(text)) comments.push(text.replace(/^#+\s*/, ""));
+    else return { from: record, separator, comments };
   }
   // If every line begins with `#`, the lines are rows, not comments.
-  const from = { start: textStart(bytes), end: bytes.length, line: 1 };
-  return { from, separator: undefined, comments: 0, lastComment: undefined };
+  return { from: { start: textStart(bytes), end: bytes.length, line: 1 }, comments: [] };
 }
 
 /** The numbers of rows and columns in the first line of a file of word vectors. */
@@ -54,7 +45,7 @@ export interface Counts {
   readonly dimension: number;
 }
 
-export interface Layout {
+interface Layout {
   /** Number of records above the first row. */
   readonly skip: number;
   readonly header: Row | undefined;
@@ -64,8 +55,6 @@ export interface Layout {
   /** Number of cells in a row. */
   readonly width: number;
   readonly notes: readonly string[];
-  /** True if each row begins with its number, in a column without a name. */
-  readonly isIndexed?: boolean;
 }
 
 /**
@@ -83,11 +72,13 @@ function widthOf(rows: readonly Row[], blanks: boolean): number {
   return behind === undefined ? (mostFrequent(rows.map((row) => row.length)) ?? 0) : behind + 1;
 }
 
-/** The numbers of rows and columns in the first line, if it has two whole numbers and the rows below look different. */
+/** The numbers of rows and columns in the first line, if it has whole numbers and the rows below look different. */
 function countsOf([first = [], ...rest]: readonly Row[], blanks: boolean): Counts | undefined {
-  if (first.length !== 2 || !first.every((cell) => /^\d+$/.test(cell))) return undefined;
+  if (first.length < 2 || first.length > 3 || !first.every((cell) => /^\d+$/.test(cell))) return undefined;
   const counts = { rows: Number(first[0]), dimension: Number(first[1]) };
   const width = widthOf(rest, blanks);
+  // Deeplearning4j adds the number of documents.
+  if (first.length === 3) return blanks && width !== 3 && counts.dimension === width - 1 ? counts : undefined;
   if (blanks) return width !== 2 || !isNumeric(cellKind(rest[0]?.[0] ?? "")) ? counts : undefined;
   return width > 2 && (counts.dimension === width || counts.dimension === width - 1) ? counts : undefined;
 }
@@ -97,24 +88,28 @@ function countsOf([first = [], ...rest]: readonly Row[], blanks: boolean): Count
  * the first name, and some programs end each row with a separator.
  */
 function headerOf(first: Row, below: readonly Row[], width: number) {
-  const kinds = Array.from({ length: width }, (_, column) => columnKind(below, column));
-  const endsEmpty = kinds.at(-1) === "empty";
-  const names = first.length === width + 1 && first.at(-1) === "" ? first.slice(0, -1) : first;
-  const full = names.length !== width - 1 || width < 3 ? names : endsEmpty ? [...names, ""] : ["", ...names];
-  const kind = headerKind(full, names[0], below, kinds);
-  return kind === undefined ? undefined : { names: full, kind };
+  const columns = Array.from({ length: width }, (_, at) => below.map((row) => row[at]));
+  const kinds = columns.map((cells, at) => columnKind(cells, rankOf(first[at] ?? "")).kind);
+  const given = first.length === width + 1 && first.at(-1) === "" ? first.slice(0, -1) : first;
+  const isShort = given.length === width - 1 && width > 2;
+  const names = !isShort ? given : kinds.at(-1) === "empty" ? [...given, ""] : ["", ...given];
+  const above = names.filter((cell, at) => cell.trim() !== "" && !["text", "empty"].includes(kinds[at] ?? "text"));
+  const words = above.filter((cell) => cellKind(cell) === "text");
+  if (words.length > 0 && words.length === above.length) return { names, hasNumbers: false };
+  // Words above columns of numbers are names, whatever else is among them: the terms of a text may be "00" or "nan".
+  const terms = words.filter((cell) => !isMissing(cell)).length;
+  const others = above.length - words.length - above.filter(isWhole).length;
+  const areTerms =
+    terms > others * 2 && (terms > 1 || kinds.includes("number")) && new Set(above).size === above.length;
+  return areTerms || countsColumns(names, given[0] ?? "-", below) ? { names, hasNumbers: true } : undefined;
 }
 
 /** True for a line of words that is the title of the table, not the names of its columns. */
 function isTitle(first: Row, below: readonly Row[], width: number, blanks: boolean): boolean {
   if (first.some((cell) => cell !== "" && cellKind(cell) !== "text") || width < 3) return false;
-  if (first.length === width || first.length === width - 1) {
-    const [next = [], ...rest] = below;
-    return (
-      first.filter((cell) => cell !== "").length < 2 && rest.length > 0 && headerOf(next, rest, width) !== undefined
-    );
-  }
-  return blanks || first.length < width;
+  if (first.length !== width && first.length !== width - 1) return blanks || first.length < width;
+  const [next = [], ...rest] = below;
+  return first.filter(Boolean).length < 2 && rest.length > 0 && headerOf(next, rest, width) !== undefined;
 }
 
 /** Number of lines below the names of the columns that describe their types, as the program Orange writes them. */
@@ -147,15 +142,11 @@ export function layoutOf(sample: readonly Row[], blanks: boolean, comment: Row |
   if (counts !== undefined) return { ...wide, width: countedWidth(counts, rows, width) };
   const commented = comment === undefined ? undefined : headerOf(comment, rows, width);
   if (commented?.names.length === width) return { ...wide, header: commented.names, isCommented: true, width };
-  const belowWidth = widthOf(below, blanks);
-  const header = below.length === 0 ? undefined : headerOf(first, below, belowWidth);
+  const header = below.length === 0 ? undefined : headerOf(first, below, widthOf(below, blanks));
   if (header === undefined) return { ...wide, width };
-  if (header.kind === "numbers") notes.push(`The first row (${shown(first)}) was taken for the names of the columns.`);
+  if (header.hasNumbers)
+    notes.push(`The first row (${listed(first.filter(Boolean))}) was taken for the names of the columns.`);
   return { ...wide, skip: skip + 1, header: header.names, width: header.names.length };
-}
-
-function shown(cells: Row): string {
-  return cells.length > 4 ? `${cells.slice(0, 3).join(", ")}, ...` : cells.join(", ");
 }
 
 /** The number of cells in a row if the first line gives the dimension: one more if each row begins with a word. */
@@ -164,23 +155,17 @@ function countedWidth({ dimension }: Counts, rows: readonly Row[], width: number
   return alone ? dimension : dimension + 1;
 }
 
+/** Matches a drawn line, and a count such as "(12 rows)" or "12 rows in set" that consoles print. */
+const NO_ROW =
+  /^(?:(?=.*--)[-+|:= \t]+|\(\d+ rows?(?: affected)?\)|\d+ rows? (?:in set|selected)\b.*|\[\d+ rows x \d+ columns\])\s*$/;
 /** The characters `-`, `+`, `|`, `:`, `=`, blank and tab, of which lines between rows are drawn. */
-const DRAWN = new Set([45, 43, 124, 58, 61, 32, 9]);
+const DRAWN = [45, 43, 124, 58, 61, 32, 9];
+const DIGITS = [48, 49, 50, 51, 52, 53, 54, 55, 56, 57];
 
-/** True for a record with separators but no content, as spreadsheets write an emptied row. */
-export function isEmptied(bytes: Uint8Array, { start, end }: Span, separator: string): boolean {
-  const mark = separator.charCodeAt(0);
-  let at = start;
-  while (at < end && (bytes[at] === mark || bytes[at] === 32 || bytes[at] === 9)) at += 1;
-  return at === end;
-}
-
-/** True for a record that is no row: a drawn line, or a count such as "(12 rows)" that SQL consoles print. */
-export function isDrawn(bytes: Uint8Array, { start, end }: Span): boolean {
-  let at = start;
-  while (at < end && DRAWN.has(bytes[at] ?? 0)) at += 1;
-  if (at === end) return bytes.subarray(start, end).join().includes("45,45");
-  return bytes[start] === 40 && end - start < 20 && /^\(\d+ rows?\)\s*$/.test(decodedText(bytes, { start, end }) ?? "");
+/** True for a record that is no row, but a line or a count. Most records are told from these without decoding them. */
+export function isDrawn(bytes: Uint8Array, record: Span): boolean {
+  const mayCount = record.end - record.start < 60 && !DIGITS.includes(bytes[record.end - 1] ?? 0);
+  return (mayCount || hasOnly(bytes, record, DRAWN)) && NO_ROW.test(decodedText(bytes, record) ?? "");
 }
 
 /**
@@ -189,29 +174,15 @@ export function isDrawn(bytes: Uint8Array, { start, end }: Span): boolean {
  */
 const OTHER_NAMES = new Set(["", "id", "_id", "index", "key", "word", "token", "name", "label", "title", "text"]);
 
-/** The way in which the numbers in a first record increase; undefined if they do not, and so cannot name columns. */
-function counts(numbers: readonly number[]): "from the start" | "evenly" | undefined {
-  const [first = 0, second = first] = numbers;
-  const step = second - first;
-  if (step <= 0 || numbers.some((value, at) => value !== first + at * step)) return undefined;
-  if (step === 1 && (first === 0 || first === 1)) return "from the start";
-  return numbers.length > 2 ? "evenly" : undefined;
-}
-
-function haveDecimals(below: readonly Row[], columns: readonly number[]): boolean {
-  const kinds = below.flatMap((row) => columns.map((column) => cellKind(row[column] ?? "")));
-  return kinds.filter((kind) => kind === "number").length * 2 > kinds.length;
-}
-
-/** The kind of column names in the first record: words, or numbers that count the columns. Undefined if it is a row. */
-function headerKind(first: Row, firstName: string | undefined, below: readonly Row[], kinds: readonly CellKind[]) {
-  const own = first.map(cellKind);
-  const above = own.filter((_, column) => !["text", "empty"].includes(kinds[column] ?? "text"));
-  if (above.includes("text") && above.every((kind) => kind === "text" || kind === "empty")) return "words";
-  const columns = [...own.keys()].filter((column) => own[column] === "integer");
-  if (own.some((kind) => kind === "number" || kind === "list" || kind === "bare")) return undefined;
-  const counting = counts(columns.map((column) => Number(first[column])));
-  if (counting === undefined) return undefined;
-  if (haveDecimals(below, columns)) return "numbers";
-  return counting === "from the start" && OTHER_NAMES.has(firstName?.toLowerCase() ?? "-") ? "numbers" : undefined;
+/** True if the numbers in a first record count the columns: in even steps above fractions, or beside such a name. */
+function countsColumns(first: Row, firstName: string, below: readonly Row[]): boolean {
+  if (first.some((cell) => /number|list|bare/.test(cellKind(cell)))) return false;
+  const columns = [...first.keys()].filter((at) => cellKind(first[at]) === "integer");
+  const numbers = columns.map((at) => Number(first[at]));
+  const [start = 0, second = start] = numbers;
+  if (second <= start || numbers.some((value, at) => value !== start + at * (second - start))) return false;
+  const isFromStart = second - start === 1 && (start === 0 || start === 1);
+  if (isFromStart && OTHER_NAMES.has(firstName.toLowerCase())) return true;
+  const kinds = below.flatMap((row) => columns.map((at) => cellKind(row[at])));
+  return (isFromStart || numbers.length > 2) && kinds.filter((kind) => kind === "number").length * 2 > kinds.length;
 }

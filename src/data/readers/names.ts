@@ -2,9 +2,9 @@
 export const ID_NAMES = ["customid", "id", "key", "recordid", "docid", "documentid", "uuid"];
 
 /** Names for texts, the most likely first, in the spelling of {@link plainName}. */
-export const TEXT_NAMES = [
+const TEXT_NAMES = [
   ...["text", "title", "name", "document", "content", "description"],
-  ...["pagecontent", "chunk", "passage", "sentence", "question", "body", "inputtext"],
+  ...["pagecontent", "chunk", "passage", "sentence", "question", "body", "inputtext", "caption"],
 ];
 
 /** A name with only its letters and digits, in lower case: `_id` and `ID` both become `id`. */
@@ -21,6 +21,11 @@ export function plainName(name: string): string {
 export function isCalled(name: string | undefined, wanted: string): boolean {
   const plain = plainName(name ?? "");
   return plain === wanted || plain === `${wanted}s`;
+}
+
+/** The position of a name among those for texts; -1 if it is none of them. */
+export function textRank(name: string | undefined): number {
+  return TEXT_NAMES.findIndex((text) => isCalled(name, text));
 }
 
 /** Matches names of columns that often have ids. The index of a pandas table has no name, or is called "Unnamed: 0". */
@@ -44,25 +49,17 @@ export function rankOf(name: string): number {
   if (plain === "embedding") return 0;
   if (plain === "vector") return 1;
   if (/^(?:embeddings|vectors|values|float)$/.test(plain)) return 2;
-  return /emb|vec/.test(plain) && !/sparse/.test(plain) ? 3 : 4;
+  return /emb|vec|^v$/.test(plain) && !/sparse/.test(plain) ? 3 : 4;
 }
 
 /** Positions of names with a number at their end, such as v0, v1, v2, grouped by the part before the number. */
 export function groupsByPrefix(names: readonly string[]): ReadonlyMap<string, readonly number[]> {
   const groups = new Map<string, number[]>();
   for (const [at, name] of names.entries()) {
-    const prefix = prefixOf(name);
-    const group = prefix === undefined ? undefined : groups.get(prefix);
-    if (group !== undefined) group.push(at);
-    else if (prefix !== undefined) groups.set(prefix, [at]);
+    const prefix = name.replace(/(?<!\d)\d+$/, "");
+    if (prefix !== name) (groups.get(prefix) ?? groups.set(prefix, []).get(prefix))?.push(at);
   }
   return groups;
-}
-
-/** The part of a name before the number at its end; undefined if there is no number. */
-export function prefixOf(name: string): string | undefined {
-  const number = /(?<!\d)\d+$/.exec(name);
-  return number === null ? undefined : name.slice(0, number.index);
 }
 
 /** The positions from name A to name B for a text "A-B". Names may contain hyphens too, so every hyphen is tried. */

@@ -1,10 +1,10 @@
 /** Replaces the readers that the page in one file lacks. They refuse every file of their format. */
-import { type ReadTable, refuse } from "./table.ts";
+import { refuse } from "./table.ts";
 
-const leftOut = (format: string) => (): ReadTable =>
+const leftOut = (format: string) => (): never =>
   refuse(
     `The page in one file cannot read ${format}. The page from a server can; or save the vectors as .npy, .csv or .jsonl.`,
   );
 
-export const readParquet = leftOut("Parquet");
-export const readArrow = leftOut("Arrow");
+export const parquetSheet = leftOut("Parquet");
+export const arrowSheet = leftOut("Arrow");

@@ -1,9 +1,9 @@
 /** Reader of NumPy's format .npy, versions 1 to 3. */
-import { type IdSource, TableBuilder } from "./builder.ts";
-import { decodedText, isSigned, viewOf } from "./bytes.ts";
+import { TableBuilder } from "./builder.ts";
+import { decodedText, viewOf } from "./bytes.ts";
 import { quoted } from "./cells.ts";
 import { isNumberName, numberType } from "./numbers.ts";
-import { checkSize, REPORT_EVERY, type ReadChoices, type ReadTable, refuse, rowPlace } from "./table.ts";
+import { checkSize, type ReadChoices, type ReadTable, refuse, rowPlace } from "./table.ts";
 
 export interface NpyArray {
   readonly bytes: Uint8Array;
@@ -17,20 +17,8 @@ export interface NpyArray {
   readonly data: number;
 }
 
-/** Ids and texts of the rows, from other arrays of the same file. */
-interface RowLabels {
-  readonly ids?: readonly string[] | undefined;
-  readonly texts?: readonly string[] | undefined;
-  readonly idSource?: IdSource | undefined;
-}
-
-const MAGIC = "\x93NUMPY";
-
 /** The header of a .npy file, with the file's bytes. The numbers are not read yet. */
 export function npyArray(bytes: Uint8Array): NpyArray {
-  if (!isSigned(bytes, MAGIC.slice(0, bytes.length))) {
-    refuse("The file is no NumPy file: byte 0 should begin its signature.");
-  }
   const view = viewOf(bytes);
   const major = bytes[6] ?? 0;
   const start = major === 1 ? 10 : 12;
@@ -49,20 +37,16 @@ export function npyArray(bytes: Uint8Array): NpyArray {
 }
 
 /** Refuses an array that is not a complete matrix of numbers, or too large. Returns its size and type of numbers. */
-export function matrixIn(array: NpyArray, choices: ReadChoices) {
+function matrixIn(array: NpyArray, choices: ReadChoices) {
   const { bytes, data, axes } = array;
   if (array.type === undefined) refuse("The header at byte 10 names no number type.");
-  if (!isNumberName(array.type)) {
-    const which = `The number type ${quoted(array.type)}, in the header at byte 10,`;
-    refuse(`${which} is not supported: f2, f4, f8, i1 and u1 are.`);
-  }
+  if (!isNumberName(array.type))
+    refuse(`The number type ${quoted(array.type)} is not supported: f2, f4, f8, i1 and u1 are.`);
   const type = numberType(array.type, array.littleEndian);
-  const [first, second] = axes;
-  if (first === undefined || axes.length > 2) {
+  if (![1, 2].includes(axes.length))
     refuse(`The array has ${axes.length} axes; a matrix is wanted, a row for each vector.`);
-  }
   // An array with one axis is one vector: a single query is often saved in this form.
-  const [rows, dimension] = second === undefined ? [1, first] : [first, second];
+  const [dimension = 0, rows = 1] = axes.toReversed();
   if (dimension === 0) refuse("Row 1 has no numbers.");
   checkSize(rows, dimension, choices);
   const end = data + rows * dimension * type.size;
@@ -74,22 +58,28 @@ export function matrixIn(array: NpyArray, choices: ReadChoices) {
   return { rows, dimension, type };
 }
 
-/** Reads the rows of a matrix as vectors. The ids and texts of the rows come from other arrays, if there are any. */
-export function readMatrix(array: NpyArray, choices: ReadChoices, { ids, texts, idSource }: RowLabels = {}): ReadTable {
+/** The rows of a matrix, except those that `table` passes over. The list of numbers is used again. */
+export function* matrixRows(array: NpyArray, choices: ReadChoices, table: TableBuilder): Generator<Float64Array> {
   const { rows, dimension, type } = matrixIn(array, choices);
   const { size, read } = type;
   const view = viewOf(array.bytes);
-  const table = new TableBuilder(choices, rows);
   const values = new Float64Array(dimension);
   const [rowStep, columnStep] = array.byColumns ? [size, size * rows] : [size * dimension, size];
   for (let row = 0; row < rows; row += 1) {
     if (table.passesOver()) continue;
     const start = array.data + row * rowStep;
     for (let column = 0; column < dimension; column += 1) values[column] = read(view, start + column * columnStep);
-    table.add({ place: rowPlace(row + 1), values, id: ids?.[row], text: texts?.[row] });
-    if (row % REPORT_EVERY === 0) choices.onProgress?.(row / rows);
+    yield values;
   }
-  return table.finish(idSource);
+}
+
+/** Reads a matrix that is the whole file. */
+export function readMatrix(array: NpyArray, choices: ReadChoices): ReadTable {
+  const [rows = 1] = array.axes;
+  const table = new TableBuilder(choices, rows);
+  for (const values of matrixRows(array, choices, table))
+    table.add({ place: rowPlace(table.rows + 1), values }, table.rows / rows);
+  return table.finish();
 }
 
 /** A note for an array of bytes. The file does not say if a byte is one number or eight bits of a binary vector. */
@@ -99,6 +89,6 @@ export function bitNotes({ type = "" }: NpyArray): readonly string[] {
 
 export function readNpy(bytes: Uint8Array, choices: ReadChoices): ReadTable {
   const array = npyArray(bytes);
-  const read = readMatrix(array, choices);
-  return { ...read, notes: [...(read.notes ?? []), ...bitNotes(array)] };
+  const { table, notes = [] } = readMatrix(array, choices);
+  return { table, notes: [...notes, ...bitNotes(array)] };
 }

@@ -25,24 +25,17 @@ function wholeNumber(view: DataView, at: number, kind: string, size: number, lit
   return undefined;
 }
 
-/** The texts or whole numbers of an array with one axis, as texts; undefined for other types or an incomplete array. */
-export function textsOf({ bytes, type = "", littleEndian: little, axes, data }: NpyArray): string[] | undefined {
+/** The reader of the texts or whole numbers in an array with one axis; undefined for other types or an incomplete array. */
+export function textsOf({ bytes, type = "", littleEndian: little, axes, data }: NpyArray) {
   const [, kind = "", length = ""] = /^([USiu])(\d+)$/.exec(type) ?? [];
-  const [count = 0] = axes;
   const size = Number(length) * (kind === "U" ? CHARACTER : 1);
-  if (kind === "" || data + size * count !== bytes.length) return undefined;
+  if (kind === "" || data + size * (axes[0] ?? 0) !== bytes.length) return undefined;
   const view = viewOf(bytes);
-  const texts: string[] = [];
-  for (let at = data; texts.length < count; at += size) {
-    const zero = kind === "S" ? bytes.subarray(at, at + size).indexOf(0) : -1;
-    const text =
-      kind === "U"
-        ? characters(view, at, Number(length), little)
-        : kind === "S"
-          ? decodedText(bytes, { start: at, end: zero < 0 ? at + size : at + zero })
-          : wholeNumber(view, at, kind, size, little);
-    if (text === undefined) return undefined;
-    texts.push(text);
-  }
-  return texts;
+  return (row: number): string | undefined => {
+    const at = data + row * size;
+    if (kind === "U") return characters(view, at, Number(length), little);
+    if (kind !== "S") return wholeNumber(view, at, kind, size, little);
+    const zero = bytes.subarray(at, at + size).indexOf(0);
+    return decodedText(bytes, { start: at, end: at + (zero < 0 ? size : zero) });
+  };
 }

@@ -1,21 +1,14 @@
 /** Reader of NumPy's format .npz: a ZIP archive with an array of vectors, and perhaps arrays of ids and texts. */
 import { unzipSync } from "fflate";
-import { viewOf } from "./bytes.ts";
-import { chooseVectors, vectorEvidence } from "./candidates.ts";
+import { isSigned, viewOf } from "./bytes.ts";
 import { listed, quoted } from "./cells.ts";
 import { checksumOf } from "./checksum.ts";
-import { ColumnRules, type Labels } from "./columns.ts";
-import { formerArrays, wasVector } from "./former.ts";
 import { MAX_UNPACKED } from "./gzip.ts";
-import { FEW_REPEATS } from "./ids.ts";
-import { bitNotes, matrixIn, type NpyArray, npyArray, readMatrix } from "./npy.ts";
+import { bitNotes, matrixRows, type NpyArray, npyArray } from "./npy.ts";
 import { textsOf } from "./npyTexts.ts";
 import { isNumberName } from "./numbers.ts";
-import { takenWords } from "./rows.ts";
-import { errorLine, type ReadChoices, type ReadTable, refuse } from "./table.ts";
-
-/** Number of first rows that decide which arrays have the ids and texts. */
-const SAMPLE = 101;
+import { SAMPLE_ROWS, type Sheet, type SheetField } from "./sheet.ts";
+import { errorLine, MAX_DIMENSION, type ReadChoices, refuse } from "./table.ts";
 
 /** Signatures in a ZIP archive: of the end of its directory, and of each entry in the directory. */
 const DIRECTORY_END = 0x06054b50;
@@ -62,70 +55,49 @@ function arraysIn(bytes: Uint8Array): ReadonlyMap<string, NpyArray> {
     if (checksum !== undefined && checksumOf(content) !== checksum) {
       refuse(`${name} in the file is not what its checksum says: the file is damaged.`);
     }
+    if (!isSigned(content, "\x93NUMPY")) refuse(`${name} in the file is no NumPy file.`);
     arrays.set(name.slice(0, -".npy".length), npyArray(content));
   }
   return arrays;
 }
 
-function vectorsIn(arrays: ReadonlyMap<string, NpyArray>, choices: ReadChoices): string {
-  const { vectorColumns } = choices;
-  const names = [...arrays.keys()];
-  if (vectorColumns !== undefined) {
-    if (arrays.has(vectorColumns)) return vectorColumns;
-    refuse(`--vector-columns ${quoted(vectorColumns)} names no array of the file, which are ${listed(names)}.`, {
-      columns: names,
-    });
-  }
-  const matrices = [...arrays].flatMap(([name, { type, axes }]) =>
-    isNumberName(type) && axes.length === 2
-      ? [{ name, names: [name], rank: Math.min(3, vectorEvidence([name])), length: axes[1] ?? 0, whole: false }]
-      : [],
-  );
-  const known = choices.asBefore === true ? matrices.filter(({ name }) => wasVector(name)) : [];
-  if (matrices.length > 0) return chooseVectors(known.length > 0 ? known : matrices, choices).name;
-  const which = names.length === 0 ? "" : `: ${listed(names)}`;
-  refuse(`The file has no array that is a matrix of numbers${which}.`, { columns: names });
-}
-
-/** The arrays with ids and texts by the rules of model version 4. The person's choice of ids comes first. */
-function labelsBefore(header: readonly string[], given: Labels, { idColumn }: ReadChoices): Labels {
-  const { id, isGuess, text } = formerArrays(header);
-  if (idColumn !== undefined) return { ...given, text };
-  const name = `Array ${quoted(header[id ?? 0] ?? "")}`;
-  return { id, text, idSource: isGuess ? { name, mostRepeats: FEW_REPEATS } : undefined };
-}
-
-export function readNpz(bytes: Uint8Array, choices: ReadChoices): ReadTable {
-  const arrays = arraysIn(bytes);
-  const vectors = vectorsIn(arrays, choices);
-  const array = arrays.get(vectors) ?? refuse("The file has no arrays.");
-  // The vectors are checked first: an array of empty texts can claim any length without taking space in the file.
-  const { rows } = matrixIn(array, choices);
-  const beside = [...arrays].filter(([name, { axes }]) => name !== vectors && axes.length === 1 && axes[0] === rows);
-  const columns = beside.flatMap(([name, each]) => {
-    const cells = textsOf(each);
-    return cells === undefined ? [] : [{ name, cells }];
-  });
-  const header = columns.map(({ name }) => name);
-  const sample = Array.from({ length: Math.min(SAMPLE, rows) }, (_, row) =>
-    columns.map(({ cells }) => cells[row] ?? ""),
-  );
-  const rules = new ColumnRules({ header, width: header.length, sample, hasFields: true }, choices);
-  const given = rules.labels();
-  const { id, text, idSource } = choices.asBefore === true ? labelsBefore(header, given, choices) : given;
-  const [ids, texts] = [id, text].map((column) => (column === undefined ? undefined : columns[column]));
-  const found = readMatrix(array, choices, { ids: ids?.cells, texts: texts?.cells, idSource });
-  const unread = beside.filter(([name, { type }]) => !header.includes(name) && !isNumberName(type));
+/** The table of a matrix: its rows, beside the arrays that have one value for each of them. */
+function sheetOf(name: string, matrix: NpyArray, arrays: ReadonlyMap<string, NpyArray>, choices: ReadChoices): Sheet {
+  const [dimension = 0, rows = 1] = matrix.axes.toReversed();
+  const beside = [...arrays].filter(([, each]) => each !== matrix && each.axes.length === 1 && each.axes[0] === rows);
+  const labels = beside.map(([own, array]) => ({ name: own, array, textAt: textsOf(array) }));
+  const columns = labels.filter(({ textAt }) => textAt !== undefined);
+  const unread = labels.filter(({ array, textAt }) => textAt === undefined && !isNumberName(array.type));
+  const cellsOf = (values: unknown, row: number) => [...columns.map(({ textAt }) => textAt?.(row)), values];
+  // The rules need only the length of the rows, and the matrix is not checked before it is chosen.
+  const example = new Float64Array(Math.max(1, Math.min(dimension, MAX_DIMENSION))).fill(0.5);
+  const fields = columns.map((column): SheetField => ({ names: [column.name], place: "beside" }));
   return {
-    ...found,
-    taken: takenWords({ id: ids && quoted(ids.name), text: texts && quoted(texts.name), vector: quoted(vectors) }),
-    columns: [...arrays.keys()],
-    notes: [
-      ...(found.notes ?? []),
-      ...bitNotes(array),
-      ...unread.map(
-        ([name, { type = "" }]) => `Array ${quoted(name)} holds values of type ${quoted(type)}, which were left out.`,
-      ),
-    ],
+    header: [...columns.map((column) => column.name), name],
+    fields: [...fields, { names: [name], place: "row" }],
+    width: columns.length + 1,
+    sample: Array.from({ length: Math.min(SAMPLE_ROWS + 1, rows) }, (_, row) => cellsOf(example, row)),
+    form: "matrix",
+    rows,
+    feed({ table, take }) {
+      for (const values of matrixRows(matrix, choices, table)) take(cellsOf(values, table.rows), table.rows / rows);
+      const left = unread.map(
+        (each) => `Array ${quoted(each.name)} holds values of type ${quoted(each.array.type ?? "")}`,
+      );
+      return [...bitNotes(matrix), ...left.map((words) => `${words}, which were left out.`)];
+    },
   };
+}
+
+/** A table for each matrix of numbers in the archive, and for the array that a person named. */
+export function npzSheets(bytes: Uint8Array, choices: ReadChoices): readonly Sheet[] {
+  const arrays = arraysIn(bytes);
+  const matrices = [...arrays].filter(
+    ([name, { type, axes }]) => name === choices.vectorColumns || (isNumberName(type) && axes.length === 2),
+  );
+  if (matrices.length > 0) return matrices.map(([name, matrix]) => sheetOf(name, matrix, arrays, choices));
+  const columns = [...arrays.keys()];
+  if (columns.length === 0)
+    refuse("The file is a ZIP archive without arrays of NumPy: unpack it, and open the file inside.");
+  refuse(`The file has no array that is a matrix of numbers: ${listed(columns)}.`, { columns });
 }

@@ -1,3 +1,5 @@
+import { viewOf } from "./bytes.ts";
+
 export interface NumberType {
   /** Size of a number in bytes. */
   readonly size: number;
@@ -36,4 +38,12 @@ export function isNumberName(name: string | undefined): name is NumberName {
 /** The size of a number of this NumPy type, and the function that reads it. */
 export function numberType(name: NumberName, littleEndian = true): NumberType {
   return types[name](littleEndian);
+}
+
+/** The numbers of this type in the bytes. */
+export function numbersIn(bytes: Uint8Array, { size, read }: NumberType): Float64Array {
+  const view = viewOf(bytes);
+  const values = new Float64Array(Math.floor(bytes.length / size));
+  for (let at = 0; at < values.length; at += 1) values[at] = read(view, at * size);
+  return values;
 }

@@ -1,18 +1,23 @@
 /** Reader of Parquet files with a column of lists, or a column for each number of the vector. */
 import { gunzipSync } from "fflate";
-import { type Compressors, type FileMetaData, parquetMetadata, parquetRead } from "hyparquet";
+import {
+  type Compressors,
+  type FileMetaData,
+  parquetMetadata,
+  parquetRead,
+  parquetSchema,
+  type RowGroup,
+} from "hyparquet";
 import { exactText, isSigned } from "./bytes.ts";
-import { checkCodecs, chunksOf, listLength, typedColumns } from "./parquetColumns.ts";
-import { checkPages } from "./parquetPages.ts";
-import { RowTaker } from "./rows.ts";
-import { checkSize, errorLine, REPORT_EVERY, type ReadChoices, type ReadTable, refuse, rowPlace } from "./table.ts";
-import { columnsOf, pickedColumns, type TypedColumn } from "./typedTable.ts";
+import { quoted } from "./cells.ts";
+import { checkedPages } from "./parquetPages.ts";
+import type { Sheet } from "./sheet.ts";
+import { errorLine, refuse } from "./table.ts";
+import { CELLS_AT_ONCE, typedSheet } from "./typedTable.ts";
 import { brotli, lz4Block, lz4OfOldParquet, zstandard } from "./unpack.ts";
 
 /** The signature at both ends of a Parquet file. */
 const MAGIC = "PAR1";
-/** Count of numbers that are read at a time. */
-const BATCH = 1 << 22;
 
 const parsers = { stringFromBytes: (bytes: Uint8Array | undefined) => bytes && exactText.decode(bytes) };
 
@@ -25,7 +30,6 @@ const compressors: Compressors = {
 };
 
 function metadataOf(bytes: Uint8Array): FileMetaData {
-  if (!isSigned(bytes, MAGIC)) refuse("The file is no Parquet file: byte 0 should begin its signature.");
   if (bytes.length < 12 || !isSigned(bytes, MAGIC, bytes.length - 4)) {
     refuse(`The file ends at byte ${bytes.length} without the signature of its end: it is truncated.`);
   }
@@ -36,65 +40,58 @@ function metadataOf(bytes: Uint8Array): FileMetaData {
   }
 }
 
-/** Reads columns in portions of rows, since a large file would not fit into one value. `width`: numbers in each row. */
-async function* partsOf(
-  bytes: Uint8Array,
-  metadata: FileMetaData,
-  columns: readonly string[],
-  rows: number,
-  width = 1,
-): AsyncGenerator<readonly (readonly unknown[])[]> {
-  const chunks = chunksOf(metadata, columns);
-  checkCodecs(chunks);
-  checkPages(bytes, chunks);
-  const file = { byteLength: bytes.length, slice: (start: number, end?: number) => bytes.slice(start, end).buffer };
-  const options = { file, metadata, columns: [...columns], parsers, compressors, utf8: false };
-  // The library hyparquet always reads whole row groups for columns with lists, so the portions are the row groups.
-  const haveLists = chunks.some(({ path_in_schema }) => path_in_schema.length > 1);
-  const groups = haveLists ? metadata.row_groups.map(({ num_rows }) => Number(num_rows)) : [];
-  for (let [part, rowStart] = [0, 0]; rowStart < rows; part += 1) {
-    const rowEnd = Math.min(rows, rowStart + (groups[part] ?? Math.floor(BATCH / width)));
-    let read: readonly (readonly unknown[])[] = [];
-    const onComplete = (found: typeof read) => {
-      read = found;
-    };
-    try {
-      await parquetRead({ ...options, rowStart, rowEnd, onComplete });
-    } catch (error) {
-      refuse(`Rows ${rowStart + 1} to ${rowEnd} cannot be read: the file is damaged (${errorLine(error)}).`);
+/** A group of rows with only the columns `names`, and of these only the pages with its first `rows` rows. */
+function neededPart(bytes: Uint8Array, group: RowGroup, names: ReadonlySet<string>, rows: number): RowGroup {
+  const columns = group.columns.flatMap(({ meta_data: meta, file_offset }) => {
+    const [name = ""] = meta?.path_in_schema ?? [];
+    if (meta === undefined || !names.has(name)) return [];
+    if (!["UNCOMPRESSED", "SNAPPY", ...Object.keys(compressors)].includes(meta.codec)) {
+      const which = `The compression ${meta.codec ?? "(unknown)"} of column ${quoted(name)}`;
+      refuse(`${which} is not supported: none, Snappy, gzip, Zstandard, LZ4 and Brotli are.`);
     }
-    if (read.length !== rowEnd - rowStart) refuse(`Row ${rowStart + read.length + 1} is missing in the file.`);
-    yield read;
-    rowStart = rowEnd;
-  }
+    // The library reads all pages of a column with lists. Twice the share is kept, since lists may differ in length.
+    const size = checkedPages(bytes, meta, (2 * rows) / Number(group.num_rows));
+    return [{ file_offset, meta_data: { ...meta, total_compressed_size: BigInt(size) } }];
+  });
+  return { ...group, columns };
 }
 
-export async function readParquet(bytes: Uint8Array, choices: ReadChoices): Promise<ReadTable> {
-  const metadata = metadataOf(bytes);
-  const rows = Number(metadata.num_rows);
-  if (rows === 0) refuse("The file has no rows.");
-  const pandas = metadata.key_value_metadata?.find(({ key }) => key === "pandas")?.value;
-  const cells = async ({ name }: TypedColumn, count: number) => {
-    const first: unknown[] = [];
-    for await (const part of partsOf(bytes, metadata, [name], Math.min(count, rows))) {
-      for (const [cell] of part) first.push(cell);
-    }
-    return first;
-  };
-  const found = await columnsOf({ columns: typedColumns(metadata), pandas, cells }, choices);
-  const { names, columns } = pickedColumns(found);
-  const dimension = found.lists ? listLength(metadata, names[0] ?? "") : found.vector.length;
-  if (dimension !== undefined) checkSize(rows, dimension, choices);
-  const { sample } = choices;
-  const wantedRows = sample !== undefined && "first" in sample ? Math.min(rows, sample.first) : rows;
-  const taker = new RowTaker(columns, choices, rows);
-  const { table } = taker;
-  for await (const part of partsOf(bytes, metadata, names, wantedRows, dimension ?? 384)) {
-    for (const row of part) {
-      if (table.rows % REPORT_EVERY === 0) choices.onProgress?.(table.rows / rows);
-      if (!table.passesOver()) taker.take(rowPlace(table.rows + 1), row);
-    }
-  }
-  table.countBehindSample(rows - table.rows);
-  return taker.finish(found);
+export function parquetSheet(bytes: Uint8Array): Promise<Sheet> {
+  const all = metadataOf(bytes);
+  const names = parquetSchema(all).children.map(({ element }) => element.name);
+  const file = { byteLength: bytes.length, slice: (start: number, end?: number) => bytes.slice(start, end).buffer };
+  return typedSheet({
+    names,
+    rows: Number(all.num_rows),
+    pandas: all.key_value_metadata?.find(({ key }) => key === "pandas")?.value,
+    notes: [],
+    async read(places, rows, take) {
+      const columns = places.map((at) => names[at] ?? "");
+      let done = 0;
+      for (const whole of all.row_groups) {
+        const count = Math.min(rows - done, Number(whole.num_rows));
+        if (count <= 0) continue;
+        const group = neededPart(bytes, whole, new Set(columns), count);
+        const options = { file, metadata: { ...all, row_groups: [group] }, columns, parsers, compressors, utf8: false };
+        // Rows with a cell for each number are read in portions, since all of them would not fit into memory.
+        const haveLists = group.columns.some(({ meta_data }) => meta_data?.path_in_schema.length !== 1);
+        const step = haveLists ? count : Math.ceil(CELLS_AT_ONCE / columns.length);
+        for (let rowStart = 0; rowStart < count; rowStart += step) {
+          const rowEnd = Math.min(count, rowStart + step);
+          let read: readonly (readonly unknown[])[] = [];
+          const onComplete = (found: typeof read) => {
+            read = found;
+          };
+          await parquetRead({ ...options, rowStart, rowEnd, onComplete }).catch((error) => {
+            refuse(
+              `Rows ${done + rowStart + 1} to ${done + rowEnd} cannot be read: the file is damaged (${errorLine(error)}).`,
+            );
+          });
+          for (const cells of read) take(() => cells);
+        }
+        done += count;
+      }
+      if (done < rows) refuse(`Row ${done + 1} is missing in the file.`);
+    },
+  });
 }

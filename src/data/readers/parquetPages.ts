@@ -17,38 +17,33 @@ function valuesIn(header: PageHeader, most: number): number | undefined {
   return words === undefined ? counts[0] : 0;
 }
 
-/** The position at which the pages of a column chunk are damaged; undefined if they are consistent. */
-function faultyPage(bytes: Uint8Array, meta: ColumnMetaData): number | undefined {
+function refuseAt(at: number): never {
+  refuse(`The file is damaged at byte ${at}, where a page of values should stand.`);
+}
+
+/** Refuses a column chunk with damaged pages. Returns the bytes of the first pages with `share` of its values. */
+export function checkedPages(bytes: Uint8Array, meta: ColumnMetaData, share: number): number {
   const start = Number(meta.dictionary_page_offset || meta.data_page_offset);
   const end = start + Number(meta.total_compressed_size);
-  if (!areCounts([start, end], bytes.length) || end < start) return Math.min(Math.max(0, start), bytes.length);
+  if (!areCounts([start, end], bytes.length) || end < start) refuseAt(Math.min(Math.max(0, start), bytes.length));
   const reader = { view: new DataView(bytes.buffer, bytes.byteOffset + start, end - start), offset: 0 };
   const most = Number(meta.num_values);
-  let left = most;
-  while (reader.offset < end - start) {
+  let seen = 0;
+  while (reader.offset < end - start && seen <= most * share) {
     const at = start + reader.offset;
     let header: PageHeader;
     try {
       header = parquetHeader(reader);
     } catch {
-      return at;
+      refuseAt(at);
     }
     const size = header.compressed_page_size;
-    if (!areCounts([size], end - start - reader.offset)) return at;
     const unpacked = Math.min(Number(meta.total_uncompressed_size), MAX_UNPACKED);
-    if (!areCounts([header.uncompressed_page_size], unpacked)) return at;
-    const values = valuesIn(header, most);
-    if (values === undefined || values > left) return at;
-    left -= values;
+    if (!areCounts([size], end - start - reader.offset) || !areCounts([header.uncompressed_page_size], unpacked))
+      refuseAt(at);
+    seen += valuesIn(header, most) ?? refuseAt(at);
+    if (seen > most) refuseAt(at);
     reader.offset += size;
   }
-  return left === 0 ? undefined : end;
-}
-
-/** Refuses a file in which the pages of one of these column chunks are damaged. */
-export function checkPages(bytes: Uint8Array, chunks: readonly ColumnMetaData[]): void {
-  for (const chunk of chunks) {
-    const at = faultyPage(bytes, chunk);
-    if (at !== undefined) refuse(`The file is damaged at byte ${at}, where a page of values should stand.`);
-  }
+  return seen < most * Math.min(1, share) ? refuseAt(end) : reader.offset;
 }

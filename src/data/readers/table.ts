@@ -1,9 +1,6 @@
 /** The result of every reader: a table of unit vectors, or a sentence that explains why the file cannot be read. */
 import type { FileChoices, RowSample } from "../../model/protocol/dataset.ts";
 
-/** Number of rows between two reports of progress. */
-export const REPORT_EVERY = 500;
-
 /** Largest number of rows in a loaded file. */
 export const MAX_ROWS = 50_000;
 /** Largest number of numbers in a vector. */
@@ -27,6 +24,8 @@ export interface VectorTable {
 export interface ReadProblem {
   /** One sentence that names the row (from 1) or the byte (from 0). */
   readonly message: string;
+  /** The line on the columns with the ids, texts and vectors, if they were decided before a row was refused. */
+  readonly taken?: string;
   /** Columns to choose from, if only a person can say which of them holds the vectors. */
   readonly columns?: readonly string[];
   /** Possible samples, if the file has more rows than can be loaded. */
@@ -55,13 +54,13 @@ export interface ReadChoices extends FileChoices {
   readonly queries?: boolean | undefined;
   /** The dimension that the rows must have. */
   readonly dimension?: number | undefined;
-  /** True for a run from model version 4 or older: ids and texts are found by the rules of that time. */
-  readonly asBefore?: boolean | undefined;
+  /** The older model version by whose rules the file is read, for a run of that time. 4 stands for all up to 4. */
+  readonly model?: 4 | 5 | undefined;
   /** Function that is called with the share of the file that has been read, from 0 to 1. */
   readonly onProgress?: ((share: number) => void) | undefined;
 }
 
-/** Error for a file that cannot be read as vectors. {@link resultOf} turns it into a result. */
+/** Error for a file that cannot be read as vectors. `readVectors` turns it into a result. */
 export class Refusal extends Error {
   readonly problem: ReadProblem;
 
@@ -76,19 +75,14 @@ export function refuse(message: string, more: Omit<ReadProblem, "message"> = {})
   throw new Refusal({ message, ...more });
 }
 
+/** The sentence of a problem, followed by the columns that were taken. */
+export function problemWords({ message, taken }: ReadProblem): string {
+  return taken === undefined ? message : `${message} ${taken}`;
+}
+
 /** The first line of an error's message, for use inside a sentence. */
 export function errorLine(error: unknown): string {
   return error instanceof Error ? (error.message.split("\n")[0] ?? "") : "it cannot be read";
-}
-
-/** The result of a reader. A {@link Refusal} becomes a problem; other errors are thrown again. */
-export async function resultOf(read: () => ReadTable | Promise<ReadTable>): Promise<ReadResult> {
-  try {
-    return { ok: true, ...(await read()) };
-  } catch (error) {
-    if (error instanceof Refusal) return { ok: false, problem: error.problem };
-    throw error;
-  }
 }
 
 /** The place of a row in a message: its number from 1, and its line if that has another number. */
@@ -112,11 +106,6 @@ export function rowsThatFit(dimension: number): number {
   return Math.min(MAX_ROWS, Math.floor(MAX_NUMBERS / Math.max(1, dimension)));
 }
 
-/** Refuses a file because the vector at `place` has more than {@link MAX_DIMENSION} numbers. */
-export function refuseWide(place: string, dimension: number): never {
-  refuse(`${place} has ${dimension} numbers: at most ${MAX_DIMENSION} can be loaded.`);
-}
-
 /** Refuses a file with more rows than can be loaded, and offers samples that are small enough. */
 export function refuseMany(rows: number, dimension: number): never {
   const fits = rowsThatFit(dimension);
@@ -126,8 +115,8 @@ export function refuseMany(rows: number, dimension: number): never {
 }
 
 /** Refuses a file if the size in its header is too large, unless the person wants only a sample of the rows. */
-export function checkSize(rows: number, dimension: number, { sample }: ReadChoices): void {
+export function checkSize(rows: number, dimension: number, { sample }: ReadChoices, place = rowPlace(1)): void {
   if (rows === 0) refuse("The file has no rows.");
-  if (dimension > MAX_DIMENSION) refuseWide(rowPlace(1), dimension);
+  if (dimension > MAX_DIMENSION) refuse(`${place} has ${dimension} numbers: at most ${MAX_DIMENSION} can be loaded.`);
   if (sample === undefined && rows > rowsThatFit(dimension)) refuseMany(rows, dimension);
 }

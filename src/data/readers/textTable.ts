@@ -1,73 +1,35 @@
 /**
  * Reader of text tables: CSV, TSV, exports of spreadsheets and databases, R, NumPy, word2vec and GloVe. The first lines
- * decide about the layout; the file name does not.
+ * decide about the layout. The file is read record by record, so that a large one never becomes one string.
  */
-import { LINE_FEED, type TextLine, textByBytes } from "./bytes.ts";
+import { decodedText, isSpace, LINE_FEED, refuseEncoding, type TextLine, textByBytes } from "./bytes.ts";
 import { numberOf, quoted } from "./cells.ts";
-import { ColumnRules, type Columns } from "./columns.ts";
-import { countFirstCells } from "./ids.ts";
-import { type Counts, type Layout, layoutOf } from "./layout.ts";
-import { RowTaker } from "./rows.ts";
-import { haveDecimalCommas, withDecimalPoint } from "./separators.ts";
-import { countWords, MAX_ROWS, REPORT_EVERY, type ReadChoices, type ReadTable, refuse, rowPlace } from "./table.ts";
-import { TextFile } from "./textFile.ts";
+import { formerCellKind } from "./former.ts";
+import { factsOf, MANY_REPEATS } from "./ids.ts";
+import { type Counts, isDrawn, layoutOf, openingOf } from "./layout.ts";
+import { firstCellText, hasOnly, recordsOf, SPACES, splitterOf } from "./records.ts";
+import { findStyle, haveDecimalCommas, withDecimalPoint } from "./separators.ts";
+import { type RowTaker, SAMPLE_ROWS, type Sheet } from "./sheet.ts";
+import { countWords, MAX_ROWS, type ReadChoices, refuse, rowPlace } from "./table.ts";
+import { columnKind } from "./vectors.ts";
 
-/** Number of records from which the layout and the meaning of the columns are found. */
-const SAMPLE = 101;
+const [BLANK, NUMBER_SIGN, OPEN_LIST, CLOSE_LIST] = [32, 35, 91, 93];
 
-const BLANK = 0x20;
-const NUMBER_SIGN = 0x23;
-const OPEN_LIST = 0x5b;
-const CLOSE_LIST = 0x5d;
-
-interface SampleRow {
-  readonly record: TextLine;
-  readonly cells: readonly string[];
-}
-
-function sampleOf(file: TextFile): readonly SampleRow[] {
-  const sample: SampleRow[] = [];
-  for (const record of file.records()) {
-    const place = rowPlace(sample.length + 1, record.line);
-    sample.push({ record, cells: file.cellsOf(record, place) });
-    if (sample.length === SAMPLE) break;
-  }
-  return sample;
-}
+type Cells = readonly string[];
 
 /** Refuses rows with sparse vectors, or with vectors that a program has shortened. */
-function checkRows(sample: readonly SampleRow[]): void {
-  const words = sample.map(({ cells }) => cells.join(" ").split(/\s+/));
-  const isIn = (pattern: RegExp, share: number) =>
-    words.filter((row) => row.filter((word) => pattern.test(word)).length >= row.length * share).length * 2 >
-    words.length;
-  const pair = /^\d+:[-+]?[\d.]+(?:e[-+]?\d+)?$/i;
-  if (isIn(pair, 0.5)) {
-    const first = words.flat().find((word) => pair.test(word)) ?? "";
-    refuse(`The rows hold pairs such as ${quoted(first)}, a place and its number: sparse vectors cannot be read.`);
+function checkRows(sample: readonly Cells[]): void {
+  const areMost = <Part>(parts: readonly Part[], test: (part: Part) => boolean) =>
+    parts.filter(test).length * 2 > parts.length;
+  const isPair = (word: string) => /^\d+:[-+]?[\d.]+(?:e[-+]?\d+)?$/i.test(word);
+  const words = sample.map((cells) => cells.join(" ").split(/\s+/));
+  if (areMost(words, (row) => row.filter(isPair).length * 2 >= row.length)) {
+    const pair = quoted(words.flat().find(isPair) ?? "");
+    refuse(`The rows hold pairs such as ${pair}, a place and its number: sparse vectors cannot be read.`);
   }
-  const isShortened = ({ cells }: SampleRow) => cells.findIndex((cell) => /^[-+\d.[\s]*\.{3}$/.test(cell)) > 0;
-  if (sample.filter(isShortened).length * 2 > sample.length) {
-    refuse(
-      'The program that wrote the file shortened its rows to "...": numbers are missing, to_csv writes all of them.',
-    );
+  if (areMost(sample, (cells) => cells.findIndex((cell) => /^[-+\d.[\s]*\.{3}$/.test(cell)) > 0)) {
+    refuse('The program that wrote the file shortened its rows to "...": to_csv writes all numbers.');
   }
-}
-
-function refuseWidth(
-  found: number,
-  file: TextFile,
-  layout: Layout,
-  columns: Columns,
-  place: string,
-  row: number,
-): never {
-  if (file.blanks) {
-    const tokens = columns.id === 0 ? 1 : 0;
-    refuse(`${place} has ${countWords(Math.max(0, found - tokens), "number")}, not ${layout.width - tokens}.`);
-  }
-  const others = row === 1 && layout.header === undefined ? "the others" : "the records before it";
-  refuse(`${place} has ${countWords(found, "column")}; ${others} have ${layout.width}.`);
 }
 
 /** Refuses a file with another number of rows than its first line says, except the beginning of a large file. */
@@ -87,90 +49,109 @@ function withWholeLists(bytes: Uint8Array): Uint8Array {
   });
 }
 
-/** Adds a column for the index to the layout of a printed pandas DataFrame, whose header has no name for it. */
-function withIndex(layout: Layout, rows: readonly SampleRow[]): Layout {
-  const { header, width } = layout;
-  const isIndexed = rows.every(({ cells }, at) => cells[0] === String(at) && cells.length > width);
-  return header === undefined || !isIndexed
-    ? layout
-    : { ...layout, header: ["", ...header], width: width + 1, isIndexed };
+/** The cells of a row between blanks, whose first word has blanks or is one; undefined if it has another width. */
+function withWholeWord(cells: Cells, width: number, isIndented: boolean): Cells | undefined {
+  const words = cells.length - width + 1;
+  if (words === 1) return cells;
+  if (words === 0 && width > 1 && isIndented) return [" ", ...cells];
+  // A number before the vector belongs to the word only if letters follow it.
+  const hasBlanks = words > 1 && width > 1 && numberOf(cells[words - 1] ?? "") === undefined;
+  return hasBlanks ? [cells.slice(0, words).join(" "), ...cells.slice(words)] : undefined;
 }
 
-function fittedRow(file: TextFile, { width, isIndexed = false }: Layout, { cells, record }: SampleRow) {
-  if (!isIndexed) return file.fitted(cells, width, record);
-  const [index = "", ...others] = cells;
-  const rest = file.fitted(others, width - 1, record);
-  return rest === undefined ? undefined : [index, ...rest];
+/** In a table with decimal commas, a point separates thousands, so "1.234" is no number. */
+function numberWithComma(cell: string): number | undefined {
+  return cell.includes(".") ? undefined : numberOf(withDecimalPoint(cell));
 }
 
-export function readTextTable(bytes: Uint8Array, choices: ReadChoices): ReadTable {
-  const file = new TextFile(withWholeLists(bytes), choices);
-  const records = sampleOf(file);
-  if (records.length === 0) refuse("The file has no rows.");
-  checkRows(records);
-  const commas = haveDecimalCommas(records.map(({ cells }) => cells));
-  const sample = records.map(({ record, cells }) => ({ record, cells: commas ? cells.map(withDecimalPoint) : cells }));
-  const firstCells = sample.map(({ cells }) => cells);
-  const found = layoutOf(firstCells, file.blanks, file.lastComment);
-  const { counts, skip } = found;
-  if (counts?.dimension === 0) refuse("The first line says that rows have no numbers.");
-  const rows = sample.slice(skip);
-  if (rows.length === 0) {
-    if (counts !== undefined) checkCounts(counts, 0, file.bytes);
-    refuse("The file has no rows.");
-  }
-  const layout = file.blanks && choices.asBefore !== true ? withIndex(found, rows) : found;
-  const { header, width } = layout;
-  const whole = rows.map((row) => fittedRow(file, layout, row)).filter((cells) => cells !== undefined);
-  const first = countFirstCells(file.firstCells(skip, MAX_ROWS));
-  // In a file of word vectors each row begins with a word, which is the id even if some words are repeated.
-  const hasTokens =
-    counts === undefined
-      ? file.blanks && header === undefined && first.texts > first.integers
-      : width > counts.dimension;
-  const sheet = { header, width, sample: whole.length > 0 ? whole : rows.map(({ cells }) => cells), first, hasTokens };
-  const columns = new ColumnRules(sheet, choices).columns();
-  // In a table with decimal commas, a point separates thousands, so "1.234" is refused.
-  const read = commas
-    ? (cell: string) => (cell.includes(".") ? undefined : numberOf(withDecimalPoint(cell)))
-    : numberOf;
-  const taker = new RowTaker(columns, choices, first.rows, read);
-  const notes = readRows(file, layout, columns, choices, taker);
-  return taker.finish({ ...columns, notes: commas ? [...notes, "The numbers have decimal commas."] : notes });
-}
-
-/** Takes all rows into the table, and returns notes for the person. */
-function readRows(file: TextFile, layout: Layout, columns: Columns, choices: ReadChoices, taker: RowTaker): string[] {
-  const { counts, skip } = layout;
-  const { table } = taker;
-  let rows = -skip;
-  let comments = file.comments - (layout.isCommented ? 1 : 0);
-  for (const record of file.records()) {
-    rows += 1;
-    if (rows <= 0) continue;
-    // A line with `#` may be a comment, so it must not be counted as a row of the sample before it is parsed.
-    const isMarked = file.bytes[record.start] === NUMBER_SIGN;
-    if (!isMarked && table.passesOver()) continue;
-    const place = rowPlace(rows, record.line);
-    const cells = file.cellsOf(record, place);
-    const row = fittedRow(file, layout, { cells, record });
-    if (row === undefined && cells[0]?.startsWith("#") === true) {
-      comments += 1;
-      rows -= 1;
-      continue;
+export function textSheet(file: Uint8Array, choices: ReadChoices): Sheet {
+  const bytes = withWholeLists(file);
+  const { from, ...opening } = openingOf(bytes);
+  // The person named the separator of the data. A file of queries may have another separator.
+  const said = (choices.queries === true ? undefined : choices.separator) ?? opening.separator;
+  const style = findStyle(bytes, from, said, choices.model ? formerCellKind : (cell) => columnKind([cell], 3).kind);
+  const split = splitterOf(style);
+  const [blanks, nothing] = [style.separator === " ", [...SPACES, style.separator.charCodeAt(0)]];
+  let emptied = 0;
+  /** The first records, without drawn lines and rows that a spreadsheet has emptied. */
+  function* records(most = Number.POSITIVE_INFINITY): Generator<TextLine> {
+    emptied = 0;
+    for (const record of recordsOf(bytes, style, from)) {
+      if (hasOnly(bytes, record, nothing)) emptied += 1;
+      else if (!isDrawn(bytes, record)) {
+        yield record;
+        most -= 1;
+        if (most === 0) return;
+      }
     }
-    if (isMarked && table.passesOver()) continue;
-    taker.take(place, row ?? refuseWidth(cells.length, file, layout, columns, place, rows));
-    if (rows % REPORT_EVERY === 0) choices.onProgress?.(record.end / file.bytes.length);
   }
-  if (counts !== undefined) checkCounts(counts, rows, file.bytes);
-  const notes = [...layout.notes, ...columns.notes];
-  if (comments > 0)
-    notes.push(`${countWords(comments, "line")} beginning with # ${comments === 1 ? "was" : "were"} left out.`);
-  // Empty rows are not counted, so row numbers differ from the file. This matters when a row has no other id.
-  if (file.emptied > 0 && (columns.id === undefined || choices.queries === true))
-    notes.push(`Rows with nothing in them, which are not counted: ${file.emptied}.`);
-  if (counts !== undefined && counts.rows !== rows)
-    notes.push(`The first line counts ${counts.rows} rows; the file has ${rows}.`);
-  return notes;
+  const cellsOf = (record: TextLine, before: number) =>
+    split(decodedText(bytes, record) ?? refuseEncoding(rowPlace(before + 1, record.line), record));
+
+  const firstRecords = [...records(SAMPLE_ROWS + 1)];
+  const written = firstRecords.map(cellsOf);
+  checkRows(written);
+  const commas = haveDecimalCommas(written);
+  const first = commas ? written.map((cells) => cells.map(withDecimalPoint)) : written;
+  const layout = layoutOf(first, blanks, opening.comments.slice(-1).map(split)[0]);
+  const { counts, skip } = layout;
+  if (counts?.dimension === 0) refuse("The first line says that rows have no numbers.");
+  const rows = first.slice(skip);
+  if (rows.length === 0 && counts !== undefined) checkCounts(counts, 0, bytes);
+  // A printed DataFrame of pandas has the number of each row in a column without a name.
+  const isNumbered = rows.every((cells, at) => cells[0] === String(at) && cells.length > layout.width);
+  const index = isNumbered && blanks && layout.header && choices.model !== 4 ? [""] : [];
+  const [header, width] = [layout.header && [...index, ...layout.header], index.length + layout.width];
+  const fitted = (cells: Cells, start = 0) => {
+    if (cells.length === width || !blanks) return cells.length === width ? cells : undefined;
+    // If the first line also begins with blanks, they only align the columns.
+    const isIndented = isSpace(bytes[start]) && isSpace(bytes[start + 1]) && !isSpace(bytes[from.start]);
+    const rest = withWholeWord(cells.slice(index.length), layout.width, isIndented);
+    return rest && [...cells.slice(0, index.length), ...rest];
+  };
+  const whole = rows.map((cells, at) => fitted(cells, firstRecords[skip + at]?.start)).filter((cells) => !!cells);
+  const firstCellOf = (record: TextLine) => split(firstCellText(bytes, record, style))[0];
+  const firstCells = Array.from(records(skip + MAX_ROWS), firstCellOf).slice(skip);
+  const { texts, integers } = factsOf(blanks ? firstCells : []);
+  // In a file of word vectors each row begins with a word, which is the id even if some words are repeated.
+  const hasWords = counts === undefined ? header === undefined && texts > integers : width > counts.dimension;
+
+  const refuseWidth = (place: string, found: number, words: number): never => {
+    if (blanks) refuse(`${place} has ${countWords(Math.max(0, found - words), "number")}, not ${width - words}.`);
+    refuse(`${place} has ${countWords(found, "column")}; the other rows have ${width}.`);
+  };
+  const feed = ({ table, id, take }: RowTaker) => {
+    let [above, comments] = [skip, opening.comments.length - Number(layout.isCommented)];
+    for (const record of records()) {
+      above -= 1;
+      // A line with `#` may be a comment, so it must not be counted as a row of the sample before it is parsed.
+      const isMarked = bytes[record.start] === NUMBER_SIGN;
+      if (above >= 0 || (!isMarked && table.passesOver())) continue;
+      const found = cellsOf(record, table.rows);
+      const cells = fitted(found, record.start);
+      if (cells === undefined && found[0]?.startsWith("#")) comments += 1;
+      else if (isMarked && table.passesOver()) continue;
+      else if (cells !== undefined) take(cells, record.end / bytes.length, record.line);
+      else refuseWidth(rowPlace(table.rows + 1, record.line), found.length, Number(id === 0 || hasWords));
+    }
+    if (counts !== undefined) checkCounts(counts, table.rows, bytes);
+    return [
+      ...layout.notes,
+      comments > 0 && `${countWords(comments, "line")} beginning with # ${comments === 1 ? "was" : "were"} left out.`,
+      // Empty rows are not counted, so row numbers differ from the file. This matters when a row has no other id.
+      emptied > 0 && id === undefined && `Rows with nothing in them, which are not counted: ${emptied}.`,
+      counts && counts.rows !== table.rows && `The first line counts ${counts.rows} rows; the file has ${table.rows}.`,
+      commas && "The numbers have decimal commas.",
+    ].filter((note) => typeof note === "string");
+  };
+  return {
+    header,
+    width,
+    sample: whole.length > 0 ? whole : rows,
+    firstCells,
+    keys: hasWords ? { column: 0, counts: false, mostRepeats: MANY_REPEATS } : undefined,
+    rows: firstCells.length,
+    numberOf: commas ? numberWithComma : undefined,
+    feed,
+  };
 }

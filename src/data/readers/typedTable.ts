@@ -1,82 +1,73 @@
-import { listKind, quoted } from "./cells.ts";
-import { ColumnRules, type Columns, TELLING_ROWS } from "./columns.ts";
-import { countFirstCells, FEW_REPEATS } from "./ids.ts";
-import { isIdName } from "./names.ts";
-import { labelOf } from "./rows.ts";
-import { MAX_ROWS, type ReadChoices, refuse } from "./table.ts";
-
-/** The type of a column: "list" has numbers, "integers" is a list of whole numbers, and "other" cannot be used. */
-export type ColumnType = "integer" | "number" | "text" | "list" | "integers" | "other";
-
-export interface TypedColumn {
-  readonly name: string;
-  readonly type: ColumnType;
-}
+/** Tables whose columns have types, as in Parquet and Arrow. A group of columns is read as nested JSON is. */
+import { FEW_REPEATS } from "./ids.ts";
+import { cellAt } from "./nested.ts";
+import { SAMPLE_ROWS, type Sheet } from "./sheet.ts";
+import { checkSize, MAX_ROWS } from "./table.ts";
+import { fieldPaths, labelOf } from "./vectors.ts";
 
 interface TypedTable {
-  readonly columns: readonly TypedColumn[];
+  readonly names: readonly string[];
+  readonly rows: number;
   /** The description that the library pandas adds to the files that it writes. */
   readonly pandas: string | undefined;
-  /** Reads the first `rows` cells of a column. */
-  readonly cells: (column: TypedColumn, rows: number) => readonly unknown[] | Promise<readonly unknown[]>;
+  readonly notes: readonly string[];
+  /** Calls `take` for each of the first `rows` rows, with a function that gives its cells in `columns`. */
+  read(columns: readonly number[], rows: number, take: (cells: () => readonly unknown[]) => void): void | Promise<void>;
 }
 
-/** Number of rows that show whether the texts of a column are lists. */
-const FIRST_ROWS = 8;
+/** The largest number of cells that are decoded at a time. */
+export const CELLS_AT_ONCE = 1 << 22;
+const MANY_COLUMNS = 64;
 
-/** Example cells of each type of column. The rules for columns judge cells, and these replace the real ones. */
-const examples: Record<ColumnType, (row: number) => string> = {
-  integer: (row) => String(3 * row),
-  number: () => "0.5",
-  text: (row) => `a${row}`,
-  list: () => "[0.5, 1.5]",
-  integers: () => "[1, 2]",
-  other: () => "",
-};
-
-/** Finds the columns with the ids, texts and vectors in a table whose columns have types, as in Parquet and Arrow. */
-export async function columnsOf(
-  { columns: typed, pandas = "", cells }: TypedTable,
-  choices: ReadChoices,
-): Promise<Columns> {
-  const hasLists = typed.some(({ type }) => type === "list");
-  const columns: TypedColumn[] = [];
-  for (const column of typed) {
-    const first = column.type === "text" && !hasLists ? await cells(column, FIRST_ROWS) : [];
-    const texts = first.filter((cell) => typeof cell === "string");
-    const areLists = texts.length > 0 && texts.every((text) => listKind(text) === "list");
-    columns.push(areLists ? { ...column, type: "list" } : column);
-  }
+export async function typedSheet({ names, rows, pandas = "", notes, read }: TypedTable): Promise<Sheet> {
+  const firstRows = async (columns: readonly number[], most: number) => {
+    const found: (readonly unknown[])[] = [];
+    await read(columns, Math.min(rows, most), (cells) => found.push(cells()));
+    return found;
+  };
+  // A column is decoded page by page. With a column for each number, the first pages are often the whole table.
+  const isWhole = names.length > MANY_COLUMNS && rows * names.length <= CELLS_AT_ONCE;
+  const kept = await firstRows([...names.keys()], isWhole ? rows : SAMPLE_ROWS);
+  const first = kept.slice(0, SAMPLE_ROWS);
+  const columns = names.flatMap((name, at) => {
+    const paths = new Map(first.flatMap((row) => [...fieldPaths(row[at])]).map((path) => [path.join("."), path]));
+    // A group that is missing in some rows is no cell of its own.
+    if (paths.size > 1) paths.delete("");
+    return [...paths.values()].map((path) => ({ at, path, name: [name, ...path].join(".") }));
+  });
   const header = columns.map(({ name }) => name);
-  const sample = Array.from({ length: TELLING_ROWS }, (_, row) =>
-    columns.map(({ name, type }) =>
-      // Beside lists of fractions, lists of whole numbers are tokens or positions, unless a person names them.
-      type === "integers" && hasLists && name !== choices.vectorColumns ? "" : examples[type](row),
-    ),
-  );
-  const [key] = columns;
-  // Whole numbers are stored as fractions when some are missing, so a column of fractions may still hold ids.
-  const mayBeIds = key?.type === "integer" || key?.type === "text" || (key?.type === "number" && isIdName(key.name));
-  const isKey = key !== undefined && mayBeIds && choices.queries !== true;
-  const texts = isKey ? (await cells(key, MAX_ROWS)).map((cell) => labelOf(cell) ?? "") : [];
-  const sheet = { header, width: header.length, sample, first: countFirstCells(texts.includes("") ? [] : texts) };
-  // The name of the index column that pandas stored; undefined if the index only counts the rows.
-  const index = /"index_columns":\s*\["([^"]+)"\]/.exec(pandas)?.[1];
-  const hasId = choices.idColumn !== undefined || header.some((name) => name.trim().toLowerCase() === "id");
-  const indexIsId = index !== undefined && !hasId;
-  const found = new ColumnRules(sheet, indexIsId ? { ...choices, idColumn: index } : choices).columns();
-  const empty = found.vector.find((column) => ["text", "other"].includes(columns[column]?.type ?? "other"));
-  if (empty !== undefined) {
-    refuse(`Column ${quoted(header[empty] ?? "")} holds no numbers that a vector is made of.`, { columns: header });
-  }
-  return indexIsId ? { ...found, idSource: { name: `The index ${index}`, mostRepeats: FEW_REPEATS } } : found;
-}
-
-/** The columns that have to be read (`picked`), and the same `columns` for rows that have only their cells. */
-export function pickedColumns(all: Columns) {
-  const { header = [], vector, id, text } = all;
-  const picked = [...vector, id, text].filter((column) => column !== undefined);
-  const names = picked.map((column) => header[column] ?? "");
-  const at = (column: number | undefined) => (column === undefined ? undefined : picked.lastIndexOf(column));
-  return { picked, names, columns: { ...all, header: names, vector: [...vector.keys()], id: at(id), text: at(text) } };
+  const sample = first.map((row) => columns.map(({ at, path }) => cellAt(row[at], path)));
+  const mayBeIds = first.some(([cell]) => typeof cell !== "object" && labelOf(cell) !== undefined);
+  // pandas stores its index as a column, unless it only counts the rows.
+  const index = header.indexOf(/"index_columns":\s*\["([^"]+)"\]/.exec(pandas)?.[1] ?? "\0");
+  const counts = typeof sample[0]?.[index] !== "string" || header.some((name) => name.trim().toLowerCase() === "id");
+  return {
+    header,
+    width: header.length,
+    sample,
+    firstCells: mayBeIds ? (await firstRows([0], MAX_ROWS)).map(([cell]) => cell) : [],
+    keys: index < 0 ? undefined : { column: index, counts, mostRepeats: FEW_REPEATS },
+    form: "typed",
+    rows,
+    async feed({ table, wanted, dimension, choices, take }) {
+      checkSize(rows, dimension, choices);
+      const needed = choices.sample && "first" in choices.sample ? Math.min(rows, choices.sample.first) : rows;
+      const places = isWhole ? [...names.keys()] : [...new Set(wanted.map((column) => columns[column]?.at ?? 0))];
+      const positions = columns.map(({ at }) => places.indexOf(at));
+      const cells = header.map((): unknown => undefined);
+      const takeRow = (cellsOf: () => readonly unknown[]) => {
+        if (table.passesOver()) return;
+        const row = cellsOf();
+        for (const column of wanted) {
+          const cell = row[positions[column] ?? 0];
+          cells[column] = typeof cell === "object" ? cellAt(cell, columns[column]?.path ?? []) : cell;
+        }
+        take(cells, table.rows / rows);
+      };
+      if (isWhole) for (const row of kept) takeRow(() => row);
+      else await read(places, needed, takeRow);
+      table.rows = rows;
+      return notes;
+    },
+  };
 }

@@ -5,8 +5,8 @@
 import { TableBuilder } from "./builder.ts";
 import { viewOf } from "./bytes.ts";
 import { readMatrix } from "./npy.ts";
-import { type NumberName, numberType } from "./numbers.ts";
-import { countWords, REPORT_EVERY, type ReadChoices, type ReadTable, refuse, rowPlace } from "./table.ts";
+import { type NumberName, numbersIn, numberType } from "./numbers.ts";
+import { countWords, type ReadChoices, type ReadTable, refuse, rowPlace } from "./table.ts";
 
 /** Size in bytes of a count in these formats. */
 const COUNT_BYTES = 4;
@@ -19,32 +19,23 @@ function checkCount(count: number, place: string, at: number): void {
   refuse(`${place} would have ${count} numbers, says byte ${at}: the file is not what its name says.`);
 }
 
-function refuseCut(bytes: Uint8Array, row: number): never {
-  refuse(`${rowPlace(row)} is cut off at byte ${bytes.length}: the file is truncated.`);
-}
-
 /** Reads .fvecs and .bvecs files, whose numbers have the NumPy type `name`. */
 export function readCounted(name: NumberName, bytes: Uint8Array, choices: ReadChoices): ReadTable {
   const type = numberType(name);
   const view = viewOf(bytes);
   const table = new TableBuilder(choices);
-  let values = new Float64Array(0);
-  for (let at = 0; at < bytes.length; ) {
-    const place = rowPlace(table.rows + 1);
-    if (at + COUNT_BYTES > bytes.length) refuseCut(bytes, table.rows + 1);
-    const count = view.getInt32(at, true);
-    if (values.length > 0 && count !== values.length) {
-      refuse(`${place} has ${countWords(count, "number")}, says byte ${at}; the rows before it have ${values.length}.`);
-    }
+  let dimension = 0;
+  for (let at = 0; at < bytes.length; at += COUNT_BYTES + dimension * type.size) {
+    const [place, start] = [rowPlace(table.rows + 1), at + COUNT_BYTES];
+    const count = start > bytes.length ? dimension || 1 : view.getInt32(at, true);
+    if (dimension > 0 && count !== dimension)
+      refuse(`${place} has ${countWords(count, "number")}, says byte ${at}; the rows before it have ${dimension}.`);
     checkCount(count, place, at);
-    const start = at + COUNT_BYTES;
-    at = start + count * type.size;
-    if (at > bytes.length) refuseCut(bytes, table.rows + 1);
-    if (table.passesOver()) continue;
-    if (values.length !== count) values = new Float64Array(count);
-    for (let column = 0; column < count; column += 1) values[column] = type.read(view, start + column * type.size);
-    table.add({ place, values });
-    if (table.rows % REPORT_EVERY === 0) choices.onProgress?.(at / bytes.length);
+    dimension = count;
+    const end = start + count * type.size;
+    if (end > bytes.length) refuse(`${place} is cut off at byte ${bytes.length}: the file is truncated.`);
+    if (!table.passesOver())
+      table.add({ place, values: numbersIn(bytes.subarray(start, end), type) }, end / bytes.length);
   }
   return table.finish();
 }

@@ -1,91 +1,153 @@
-import { type VectorPlace, vectorEvidence } from "./candidates.ts";
-import { type CellKind, isNumeric, listOf } from "./cells.ts";
-import { wasText, wasVector } from "./former.ts";
-import { groupsByPrefix, isCalled, isIndexName, TEXT_NAMES } from "./names.ts";
-
-export interface ColumnFacts {
-  readonly header: readonly string[] | undefined;
-  readonly kinds: readonly CellKind[];
-  readonly sample: readonly (readonly string[])[];
-  /** True for the rules of model version 4, which never left columns of whole numbers out of the vector. */
-  readonly asBefore: boolean;
-}
+/** Finds the columns that may be the vector, and chooses among them. */
+import { isMissing, listed } from "./cells.ts";
+import { groupsByPrefix, isIdName, isIndexName, plainName, textRank } from "./names.ts";
+import { hasDecimalComma } from "./separators.ts";
+import type { SheetColumn, SheetSurvey } from "./sheet.ts";
+import { refuse } from "./table.ts";
+import { cellNumber, cellWords, isFilled, isNumeric, vectorIn } from "./vectors.ts";
 
 /** One column of lists, or several columns of numbers, that may be the vector. */
-interface VectorColumns extends VectorPlace {
-  readonly columns: readonly number[];
+export interface VectorCandidate {
+  readonly survey: SheetSurvey;
+  readonly vector: readonly SheetColumn[];
+  /** The lower, the more likely: 0 to 3 by the name of a list, and from there on as in {@link RANKS}. */
+  readonly rank: number;
+  readonly length: number;
+  /** The reason why a person has to confirm that this is a vector. */
+  readonly doubt?: string | undefined;
 }
 
-/** Smallest number of columns with numbered names, such as v0 to v7, that may be a vector beside other candidates. */
+/** The ranks of candidates whose names do not say that they are vectors. */
+const RANKS = { list: 4, largeGroup: 4, wholeList: 4.5, group: 5, onlyName: 5.5, numbers: 6, doubted: 7 };
+/** Smallest number of columns with numbered names, such as v0 to v7, that are as likely a vector as a list is. */
 const LARGE_GROUP = 8;
 /** In a table with fewer columns, whole numbers are labels. In a wider table, some columns may have zeros by chance. */
-const FEW_COLUMNS = 16;
+export const FEW_COLUMNS = 16;
+/** Lists of up to `SHORT_LIST` numbers are hardly embeddings if exactly one other list has `LONG_LIST` or more. */
+const SHORT_LIST = 8;
+const LONG_LIST = 32;
+const WHOLE = "Only whole numbers were found, which may be anything.";
+
+/** The columns that may hold a vector or a part of it. */
+export function rowColumns({ sheet, columns }: SheetSurvey): readonly SheetColumn[] {
+  return columns.filter(({ at }) => (sheet.fields?.[at]?.place ?? "row") === "row");
+}
 
 /** The columns with one number in each cell. */
-export function numberColumns({ kinds }: Pick<ColumnFacts, "kinds">): readonly number[] {
-  return [...kinds.keys()].filter((column) => isNumeric(kinds[column]));
+export function numberColumns(survey: SheetSurvey): readonly SheetColumn[] {
+  return rowColumns(survey).filter(({ kind, name }) => isNumeric(kind) && !isIndexName(name));
 }
 
-function numberedGroups(columns: readonly number[], header: readonly string[] = []): readonly (readonly number[])[] {
-  const groups = groupsByPrefix(columns.map((column) => header[column] ?? ""));
-  return [...groups.values()].map((places) => places.map((at) => columns[at] ?? 0));
+/** True if all numbers of a column are whole, however they are written. */
+export function areWhole({ cells }: SheetColumn): boolean {
+  return cells.every((cell) => isMissing(cell) || !((cellNumber(cell) ?? 0) % 1));
 }
 
-/** The largest group of numbered columns, if it has more than half of `columns`. */
-export function mainGroup(columns: readonly number[], header: readonly string[] = []): readonly number[] | undefined {
-  return numberedGroups(columns, header).find((group) => group.length >= 2 && group.length * 2 > columns.length);
+/** The groups of columns that are numbered under one name. Names of digits alone must count evenly: they may be terms. */
+function groupsIn(columns: readonly SheetColumn[]): readonly (readonly SheetColumn[])[] {
+  const groups = [...groupsByPrefix(columns.map(({ name = "" }) => name))];
+  return groups.flatMap(([prefix, places]) => {
+    const group = places.flatMap((at) => columns[at] ?? []);
+    const numbers = group.map(({ name }) => Number(name)).toSorted((a, b) => a - b);
+    const steps = new Set(numbers.slice(1).map((number, at) => number - (numbers[at] ?? 0)));
+    return group.length > 1 && (prefix !== "" || steps.size === 1) ? [group] : [];
+  });
 }
 
-/** The name of a range of columns, such as "v0-v383", in the form that a person can type. */
-function rangeName(columns: readonly number[], header: readonly string[] | undefined): string {
-  const ends = new Set([columns[0] ?? 0, columns.at(-1) ?? 0]);
-  return [...ends].map((column) => header?.[column] ?? String(column + 1)).join("-");
+/** The group of numbered columns that has more than half of `columns`. */
+export function mainGroup(columns: readonly SheetColumn[]): readonly SheetColumn[] | undefined {
+  return groupsIn(columns).find((group) => group.length * 2 > columns.length);
 }
 
-/** The columns that are likely to be one vector. In a small table, whole numbers are labels, sizes and counts. */
-function likelyNumbers({ header, kinds, asBefore }: ColumnFacts, columns: readonly number[]): readonly number[] {
-  const fractions = columns.filter((column) => kinds[column] === "number");
-  const areFew = header !== undefined && !asBefore && columns.length < FEW_COLUMNS;
-  return areFew && fractions.length > 1 && fractions.length * 2 < columns.length ? fractions : columns;
+function listCandidate(survey: SheetSurvey, column: SheetColumn): VectorCandidate {
+  const { kind, rank, cells, packing } = column;
+  const lists = cells.map((cell) => vectorIn(cell, packing)).filter(isFilled);
+  const isWhole = lists.every((list) => Array.from(list).every((value) => !(value % 1)));
+  const found = { survey, vector: [column], length: lists[0]?.length ?? 0 };
+  if (rank < RANKS.list) return { ...found, rank: !isWhole ? rank : rank < 3 ? rank + 0.5 : RANKS.wholeList };
+  const doubt = [
+    isWhole && lists.length > 0 && WHOLE,
+    lists.length > 0 && lists.every(({ length }) => length === 1) && "Only lists of one number were found.",
+  ].find((reason) => reason !== false);
+  // Lists of many lengths are a value for each word or sentence.
+  const isRagged = lists.filter(({ length }) => length !== found.length).length * 4 > lists.length && lists.length > 2;
+  return { ...found, doubt, rank: doubt || isRagged ? RANKS.doubted : kind === "bare" ? RANKS.numbers : RANKS.list };
 }
 
-/** The columns, or groups of columns, that may be the vector. `id` is the column of the ids, which is none of them. */
-export function vectorChoices(facts: ColumnFacts, id: number | undefined): readonly VectorColumns[] {
-  const { header, kinds, sample, asBefore } = facts;
-  const of = (kind: CellKind) => [...kinds.keys()].filter((column) => kinds[column] === kind && column !== id);
-  const listIn = (column: number): VectorColumns => {
-    const lists = sample.map((row) => listOf(row[column] ?? "")).filter((list) => typeof list !== "string");
-    const whole = lists.length > 0 && lists.every((list) => list.every(Number.isInteger));
-    const names = [rangeName([column], header)];
-    const rank = header === undefined ? 3 : vectorEvidence(names);
-    return { columns: [column], names, rank, length: lists[0]?.length ?? 0, whole };
-  };
-  const numbersIn = (columns: readonly number[]): VectorColumns => {
-    // Numbered columns and the coordinates x, y, z belong together, even if all their numbers are whole.
-    const apart = columns.filter((column) => !/^[xyz]$|\d$/i.test(header?.[column] ?? "0"));
-    const whole = apart.length * 2 > columns.length && columns.every((column) => kinds[column] === "integer");
-    const rank = header === undefined ? 3 : 4;
-    return { columns, names: [rangeName(columns, header)], rank, length: columns.length, whole };
-  };
-  const lists = of("list").map(listIn);
-  // A column with a usual name for texts is a text, even if it contains only numbers.
-  const isText = (name: string | undefined) =>
-    asBefore ? wasText(name?.trim()) : TEXT_NAMES.some((text) => isCalled(name, text));
-  const bare = of("bare")
-    .filter((column) => !isText(header?.[column]))
-    .map(listIn);
-  const isNamed = ({ rank, names }: VectorColumns) => (asBefore ? wasVector(names[0]) : rank < 4);
-  const named = header === undefined ? [] : [...lists, ...bare].filter(isNamed);
-  if (named.length > 0) return asBefore ? named.slice(0, 1) : named;
-  const beside = numberColumns({ kinds }).filter((column) => column !== id && !isIndexName(header?.[column]));
-  const numbers = likelyNumbers(facts, beside);
-  const group = mainGroup(numbers, header);
-  if (lists.length > 0) {
-    return group !== undefined && group.length >= LARGE_GROUP ? [...lists, numbersIn(group)] : lists;
+function numbersCandidate(survey: SheetSurvey, vector: readonly SheetColumn[], rank: number): VectorCandidate {
+  // Numbered columns and the coordinates x, y, z belong together, even if all their numbers are whole.
+  const apart = vector.filter(({ name = "0" }) => !/^[xyz]$|\d$/i.test(name));
+  const doubt = [
+    vector.length === 1 && `Column ${rangeName(vector)} alone holds numbers, and one number is hardly a vector.`,
+    apart.length * 2 > vector.length && vector.every(areWhole) && WHOLE,
+  ].find((reason) => reason !== false);
+  return { survey, vector, length: vector.length, doubt, rank: doubt === undefined ? rank : RANKS.doubted + 1 };
+}
+
+/** The columns of numbers that are one vector: the numbered ones, or else all but the labels of a narrow table. */
+function spreadCandidates(survey: SheetSurvey, numbers: readonly SheetColumn[]): readonly VectorCandidate[] {
+  const main = mainGroup(numbers);
+  if (main) return [numbersCandidate(survey, main, main.length < LARGE_GROUP ? RANKS.group : RANKS.largeGroup)];
+  const large = groupsIn(numbers).filter(({ length }) => length >= LARGE_GROUP);
+  if (large.length > 1) return large.map((group) => numbersCandidate(survey, group, RANKS.group));
+  const isNarrow = survey.sheet.header !== undefined && numbers.length < FEW_COLUMNS;
+  const fractions = numbers.filter((column) => !areWhole(column));
+  const areLabels = fractions.length > 1 && fractions.length * 2 < numbers.length;
+  const isLabel = (column: SheetColumn) => isNarrow && areWhole(column) && (areLabels || isIdName(column.name ?? ""));
+  const vector = numbers.filter((column) => !isLabel(column));
+  return vector.length === 0 ? [] : [numbersCandidate(survey, vector, RANKS.numbers)];
+}
+
+/** True if a column is called as only vectors are. If it has none, the refusal of its first cell tells the reason. */
+export function promisesVectors({ name = "", kind }: SheetColumn): boolean {
+  return !isNumeric(kind) && /^(?:embedding|vector)s?$/.test(plainName(name));
+}
+
+/** All that may be the vector in a table whose ids are in the column `id`. */
+export function candidatesIn(survey: SheetSurvey, id: SheetColumn | undefined): readonly VectorCandidate[] {
+  const others = { ...survey, columns: rowColumns(survey).filter((column) => column !== id) };
+  const lists = others.columns.flatMap((column) => {
+    // A column with a usual name for texts is a text, even if it contains only numbers.
+    if (column.kind === "list" || (column.kind === "bare" && textRank(column.name) < 0))
+      return [listCandidate(survey, column)];
+    return promisesVectors(column) ? [{ survey, vector: [column], rank: RANKS.onlyName, length: 0 }] : [];
+  });
+  return [...lists, ...spreadCandidates(survey, numberColumns(others))];
+}
+
+/** The name of a column, or of a range such as "v0-v383", in the form that a person can type. */
+export function rangeName(columns: readonly SheetColumn[]): string {
+  const ends = columns.filter((_, at) => at === 0 || at === columns.length - 1);
+  return ends.map(({ at, name }) => name ?? String(at + 1)).join("-");
+}
+
+/** Refuses the file and asks which candidate is the vector, each by the shortest end of its name that no other has. */
+function askForVector(candidates: readonly VectorCandidate[], why: string): never {
+  const ends = candidates.map(({ survey: { sheet }, vector }) => {
+    const own = vector.length === 1 ? sheet.fields?.[vector[0]?.at ?? 0]?.names : undefined;
+    const names = [...(sheet.path ?? []), ...(own ?? [rangeName(vector)])];
+    return names.map((_, at) => names.slice(-1 - at).join("."));
+  });
+  const all = ends.flat();
+  const columns = ends.map((own) => own.find((end) => all.indexOf(end) === all.lastIndexOf(end)) ?? own.at(-1) ?? "");
+  refuse(`${why} Which of these holds the vector: ${listed(columns)}?`, { columns });
+}
+
+/** The most likely candidate. If names and numbers do not decide, the file is refused with a question. */
+export function chooseVector(candidates: readonly VectorCandidate[], isSure: boolean): VectorCandidate {
+  const best = candidates.reduce((least, { rank }) => Math.min(least, rank), Number.POSITIVE_INFINITY);
+  const found = candidates.filter(({ rank }) => rank === best);
+  const long = found.filter(({ length }) => length > SHORT_LIST);
+  const [chosen, other] = long.length === 1 && (long[0]?.length ?? 0) >= LONG_LIST ? long : found;
+  const bare = found.flatMap(({ vector }) => vector).find(({ kind }) => kind === "bare");
+  const comma = bare?.cells.find((cell) => typeof cell === "string" && hasDecimalComma(cell));
+  if (comma) refuse(`${cellWords(comma)} may be one number or two: put lists into brackets, or write decimal points.`);
+  if (chosen === undefined || other !== undefined) {
+    askForVector(found, found.every(({ doubt }) => doubt === WHOLE) ? WHOLE : "Vectors may stand in several places.");
   }
-  if (group !== undefined) return [numbersIn(group)];
-  if (bare.length > 0) return numbers.length < 2 ? bare : [...bare, numbersIn(numbers)];
-  const large = numberedGroups(numbers, header).filter(({ length }) => length >= LARGE_GROUP);
-  if (large.length > 1) return large.map(numbersIn);
-  return numbers.length > 0 ? [numbersIn(numbers)] : [];
+  const isSetting =
+    chosen.survey.sheet.form === "record" && chosen.vector.every(({ rank }) => rank > 3) && chosen.length > 0;
+  const doubt = chosen.doubt ?? (isSetting ? "Only one list of numbers was found, which may be a setting." : undefined);
+  if (doubt !== undefined && !isSure) askForVector(found, doubt);
+  return chosen;
 }

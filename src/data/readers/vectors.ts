@@ -1,176 +1,130 @@
-/** Reads a vector from one value: a list, a text with a list, an object with numbered keys, or encoded bytes. */
-import { viewOf } from "./bytes.ts";
-import { listKind, listOf, numberOf } from "./cells.ts";
-import { type NumberType, numberType } from "./numbers.ts";
+/** The one reader of cells: a number, a list or bytes mean the same in every format. */
+import { decodedText } from "./bytes.ts";
+import { isInteger, isMissing, listKind, listOf, numberOf, quoted } from "./cells.ts";
+import { cellAt, entriesIn, isNested, isRecord, partAt, sizeOf, unwrapped } from "./nested.ts";
+import { numbersIn } from "./numbers.ts";
+import { bytesInCell, mongoVector, type Packing, packingOf } from "./packed.ts";
 
-export type JsonObject = Readonly<Record<string, unknown>>;
-
-/** True for an object that is not a list. */
-export function isObject(value: unknown): value is JsonObject {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
+/** The number in a cell; undefined if it has none. */
+export function cellNumber(cell: unknown): number | undefined {
+  if (typeof cell === "string") return numberOf(cell);
+  return typeof cell === "number" || typeof cell === "bigint" ? Number(cell) : undefined;
 }
 
-/** The kind of a value, for a sentence: "a list", "a text". */
-export function kindOf(value: unknown): string {
-  if (value === null || value === undefined) return "null";
-  if (Array.isArray(value)) return "a list";
-  return typeof value === "string" ? "a text" : typeof value === "object" ? "an object" : `${value}`;
+/** The text in a cell, with all digits of a number; undefined for a cell that is neither. */
+export function labelOf(cell: unknown): string | undefined {
+  if (typeof cell === "bigint" || (typeof cell === "number" && Number.isFinite(cell))) return String(cell);
+  if (cell instanceof Uint8Array) return decodedText(cell);
+  return typeof cell === "string" ? cell : undefined;
 }
 
-/** Matches a type that databases put around a value, as in `{"$oid": "..."}` or `{"N": "0.1"}`. */
-const TYPE_NAME = /^(?:\$\w+|[SN])$/;
-
-/** The value without the type that a database put around it, or the address that Vespa adds to a cell of a tensor. */
-export function unwrapped(value: unknown): unknown {
-  if (!isObject(value)) return value;
-  const [name, second, third] = Object.keys(value);
-  if (name === "address" && second === "value" && third === undefined) return value[second];
-  if (name === undefined || second !== undefined || !TYPE_NAME.test(name)) return value;
-  return name === "$numberDouble" ? numberOf(String(value[name])) : value[name];
+/** A cell for a sentence: its text in quotation marks, or its kind. */
+export function cellWords(cell: unknown): string {
+  if (typeof cell === "string") return quoted(cell);
+  if (cell instanceof Uint8Array) return `a cell of ${cell.length} bytes`;
+  if (isSparse(cell)) return "a sparse vector";
+  if (isRecord(cell)) return "an object";
+  return elementsOf(cell) === undefined ? String(cell ?? null) : "a list";
 }
 
-/** True if the keys of an object are 0, 1, 2... JSON represents a Float32Array in this form. */
-function isCounted(value: JsonObject): boolean {
-  const keys = Object.keys(value);
-  return keys.length > 0 && keys.every((key, at) => key === String(at));
+/** True for a vector of Spark, Pinecone or Qdrant that lists only the numbers that are not 0. */
+function isSparse(cell: unknown): boolean {
+  return ["indices", "values"].every((name) => elementsOf(partAt(cell, name)) !== undefined);
 }
 
-/** The number format bfloat16, big-endian: the first two bytes of a float32. */
-const bfloat16: NumberType = {
-  size: 2,
-  read: (view, at) => new DataView(Int32Array.of(view.getInt16(at) << 16).buffer).getFloat32(0, true),
-};
-/**
- * Formats of vectors that Vespa writes in hexadecimal digits, the shortest first. One-byte integers are not in the
- * list, because any digits fit them: {@link hexNumbers} takes them if no other format fits.
- */
-const vespaTypes = [bfloat16, numberType("f4", false), numberType("f8", false)];
-
-function numbersIn(bytes: Uint8Array, { size, read }: NumberType = numberType("f4")): readonly number[] {
-  const view = viewOf(bytes);
-  return Array.from({ length: Math.floor(bytes.length / size) }, (_, at) => read(view, at * size));
+function isTypedList(cell: unknown): cell is ArrayLike<number | bigint> {
+  return ArrayBuffer.isView(cell) && !(cell instanceof Uint8Array);
 }
 
-/** The little-endian float32 numbers in the bytes; undefined if huge or tiny numbers show that this is no vector. */
-function floatsOf(bytes: Uint8Array): readonly number[] | undefined {
-  const values = bytes.length % 4 === 0 ? numbersIn(bytes) : [];
-  const isVector = values.every((value) => Math.abs(value) < 1e9) && values.some((value) => Math.abs(value) > 1e-9);
-  return isVector ? values : undefined;
+/** The elements of a list, or of a record with the keys 0, 1, 2..., as JSON has a Float32Array. */
+function elementsOf(cell: unknown): ArrayLike<unknown> | undefined {
+  if (isTypedList(cell)) return cell;
+  const isCounted = cell instanceof Map && cell.has("0") && cell.has(String(cell.size - 1));
+  if (!Array.isArray(cell) && !isCounted) return undefined;
+  if (Array.isArray(cell) && areNumbers(cell)) return cell;
+  const elements: unknown[] = [];
+  // A list of lists is no vector, however long it is, so its later parts are not parsed.
+  while (elements.length < sizeOf(cell) && !isNested(elements.at(-2)))
+    elements.push(cellAt(cell, [`${elements.length}`]));
+  return elements;
 }
 
-function bytesOf(base64: string): Uint8Array | undefined {
-  if (base64.length % 4 !== 0 || !/^[A-Za-z\d+/]+={0,2}$/.test(base64)) return undefined;
-  return Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+function areNumbers(list: ArrayLike<unknown>): list is ArrayLike<number> {
+  return Array.isArray(list) ? list.every((each) => typeof each === "number") : typeof list[0] === "number";
 }
 
-/**
- * The numbers of a Vespa tensor in hexadecimal digits, which do not name their format: the shortest that gives values
- * of usual size. Bytes of a short format can also look like usual numbers of a longer one.
- */
-function hexNumbers(text: string): ArrayLike<number> | undefined {
-  if (text.length % 2 > 0 || !/^(?:[\da-f]{4,}|[\dA-F]{4,})$/.test(text)) return undefined;
-  const bytes = Uint8Array.from({ length: text.length / 2 }, (_, at) =>
-    Number.parseInt(text.slice(2 * at, 2 * at + 2), 16),
-  );
-  for (const type of vespaTypes) {
-    const values = bytes.length % type.size === 0 ? numbersIn(bytes, type) : [Number.NaN];
-    const zeros = values.filter((value) => value === 0).length;
-    const usual = values.filter((value) => Math.abs(value) > 1e-6 && Math.abs(value) < 100).length;
-    if (zeros * 4 < values.length && zeros + usual === values.length) return values;
-  }
-  return new Int8Array(bytes.buffer);
-}
-
-/** The vector in hexadecimal digits or base64. Many other texts look the same, so only fields of vectors are tried. */
-function textNumbers(text: string): ArrayLike<number> | undefined {
-  const bytes = bytesOf(text);
-  return hexNumbers(text) ?? (bytes === undefined ? undefined : floatsOf(bytes));
-}
-
-/** The vector in MongoDB's binary data. Subtype 9 begins with the number format and a count of unused bits. */
-function mongoNumbers({ $binary: binary, $type }: JsonObject): ArrayLike<number> | undefined {
-  const { base64, subType } = isObject(binary) ? binary : { base64: binary, subType: $type };
-  const bytes = typeof base64 === "string" ? bytesOf(base64) : undefined;
-  if (bytes === undefined) return undefined;
-  const [type, padding = 0] = bytes;
-  const data = bytes.slice(2);
-  if (Number(subType) !== 9) return floatsOf(bytes);
-  if (type === 0x27) return numbersIn(data);
-  if (type === 0x03) return new Int8Array(data.buffer);
-  if (type !== 0x10) return undefined;
-  return Array.from({ length: 8 * data.length - padding }, (_, at) => ((data[at >> 3] ?? 0) >> (7 - (at & 7))) & 1);
-}
-
-function objectNumbers(value: JsonObject): ArrayLike<number> | undefined {
-  const { type, data } = value;
-  if (value.$binary !== undefined) return mongoNumbers(value);
-  if (type === "Buffer" && Array.isArray(data)) return floatsOf(Uint8Array.from(data, Number));
-  const list = isCounted(value) ? listNumbers(Object.values(value)) : undefined;
-  return typeof list === "string" ? undefined : list;
-}
-
-/** An element of a vector as a number. Numbers in texts count only if `texts`, as in a list that begins with a text. */
-function elementOf(value: unknown, texts: boolean): number | undefined {
-  if (typeof value === "number") return value;
-  if (typeof value === "bigint") return Number(value);
-  const inside = unwrapped(value);
-  if (typeof inside === "number") return inside;
-  return typeof inside === "string" && (texts || inside !== value) ? numberOf(inside) : undefined;
-}
-
-function listNumbers(list: readonly unknown[]): ArrayLike<number> | string {
-  if (list.every((each) => typeof each === "number")) return list;
-  const texts = typeof list[0] === "string";
-  const numbers = list.map((each) => elementOf(each, texts));
+/** The numbers of the vector in a cell, or the reason why it has none. `packing` is the format of its column's bytes. */
+export function vectorIn(cell: unknown, packing?: Packing): ArrayLike<number> | string {
+  if (isMissing(cell) || Number.isNaN(cellNumber(cell) ?? 0)) return [];
+  const bytes = packing && bytesInCell(cell);
+  if (packing && bytes && bytes.length % packing.size === 0) return numbersIn(bytes, packing);
+  if (typeof cell === "string") return listOf(cell);
+  const list = elementsOf(cell) ?? mongoVector(cell);
+  if (list === undefined) return `${cellWords(cell)} is no list of numbers`;
+  if (areNumbers(list)) return list;
+  // Some programs return a list of vectors even for one text.
+  if (list.length === 1 && typeof list[0] === "object" && elementsOf(list[0]) !== undefined) return vectorIn(list[0]);
+  const numbers = Array.from(list, (each) => (each === null ? Number.NaN : cellNumber(each)));
   const wrong = numbers.indexOf(undefined);
-  if (wrong >= 0) return `number ${wrong + 1} of the vector is ${kindOf(list[wrong])}`;
-  return numbers.map((each) => each ?? Number.NaN);
+  return areNumbers(numbers) ? numbers : `number ${wrong + 1} of the vector is ${cellWords(list[wrong])}`;
 }
 
-function isNumbers(value: unknown): value is ArrayLike<number> {
-  return ArrayBuffer.isView(value) && !(value instanceof DataView);
+/** True if a cell gave numbers. `[]`, `[null]` and `[NaN, NaN]` stand for a missing vector. */
+export function isFilled(found: ArrayLike<number> | string): found is ArrayLike<number> {
+  if (typeof found === "string" || found.length === 0) return false;
+  return !Number.isNaN(found[0]) || !Array.from(found).every(Number.isNaN);
 }
 
-/** The numbers of a vector, or the reason why the value is not a vector. */
-export function numbersOf(value: unknown): ArrayLike<number> | string {
-  if (value instanceof BigInt64Array || value instanceof BigUint64Array) return Array.from(value, Number);
-  if (isNumbers(value)) return value;
-  if (Array.isArray(value)) return listNumbers(value);
-  if (typeof value === "string") {
-    // Digits without separators are encoded bytes, not a list.
-    return (/[\s,;|]/.test(value) ? undefined : textNumbers(value)) ?? listOf(value);
+/**
+ * The content of a cell or column. "list" is a vector; "bare" is several numbers without brackets, which could also be
+ * an ordinary text.
+ */
+export type CellKind = "empty" | "integer" | "number" | "list" | "bare" | "text" | "other";
+
+export function cellKind(cell: unknown): CellKind {
+  if (typeof cell === "string") {
+    if (cell.trim() === "") return "empty";
+    return isInteger(cell) ? "integer" : numberOf(cell) === undefined ? (listKind(cell) ?? "text") : "number";
   }
-  const numbers = isObject(value) ? objectNumbers(value) : undefined;
-  return numbers ?? `the vector is ${kindOf(value)}, not a list of numbers`;
+  if (cellNumber(cell) !== undefined) return Number.isInteger(cellNumber(cell)) ? "integer" : "number";
+  const list = Array.from(elementsOf(cell) ?? mongoVector(cell) ?? [cell]).filter((each) => !isMissing(each));
+  if (list.length === 0) return "empty";
+  // A list of mostly numbers is a vector, perhaps a damaged one. With a text first, it is a row with an id.
+  const numbers = list.filter((each) => cellNumber(each) !== undefined);
+  return Object.is(numbers[0], list[0]) && numbers.length * 2 >= list.length && !list.some(isNested) ? "list" : "other";
 }
 
-/** True for a vector, also with some invalid elements. Encoded bytes count only where a vector is `expected`. */
-export function isVector(value: unknown, expected: boolean): boolean {
-  if (Array.isArray(value)) {
-    const known = value.find((each) => each !== null);
-    const texts = typeof known === "string";
-    if (elementOf(known, texts) === undefined) return false;
-    return texts ? value.every((each) => elementOf(each, true) !== undefined) : !value.some(Array.isArray);
-  }
-  if (typeof value === "string") {
-    const kind = listKind(value);
-    return kind === "list" || (expected && (kind === "bare" || textNumbers(value) !== undefined));
-  }
-  return isObject(value) && objectNumbers(value) !== undefined;
+export function isNumeric(kind: CellKind | undefined): boolean {
+  return kind === "integer" || kind === "number";
 }
 
-/** The rows of a tensor, which is an object with a flat list and its shape. */
-export function tensorRows(value: unknown): readonly ArrayLike<number>[] | undefined {
-  if (!isObject(value)) return undefined;
-  const shape = value.dims ?? value.shape;
-  if (!Array.isArray(shape) || shape.length === 0 || !shape.every(Number.isInteger)) return undefined;
-  const size = shape.reduce((product: number, length: number) => product * length, 1);
-  const width = Number(shape.at(-1));
-  for (const flat of Object.values(value)) {
-    const numbers = flat === shape || !isVector(flat, false) ? [] : numbersOf(flat);
-    if (typeof numbers === "string" || numbers.length !== size || width < 1) continue;
-    const list = Array.from(numbers);
-    return Array.from({ length: size / width }, (_, row) => list.slice(row * width, (row + 1) * width));
+/** The kind of a column, by most of its cells. `rank` is the evidence in its name that it holds vectors. */
+export function columnKind(cells: readonly unknown[], rank: number): { kind: CellKind; packing?: Packing | undefined } {
+  const filled = cells.filter((cell) => !isMissing(cell));
+  const kinds = filled.map(cellKind).filter((kind) => kind !== "empty");
+  const count = (wanted: CellKind) => kinds.filter((kind) => kind === wanted).length;
+  if (kinds.length === 0) return { kind: "empty" };
+  if (kinds.filter(isNumeric).length * 2 >= cells.length) return { kind: count("number") > 0 ? "number" : "integer" };
+  const kind =
+    (["list", "bare", "other"] as const).find((each) => count(each) * 2 + Number(rank < 4) > kinds.length) ?? "text";
+  const packing = kind === "text" || kind === "other" ? packingOf(filled, rank) : undefined;
+  return packing === undefined ? { kind } : { kind: "list", packing };
+}
+
+/** False for a record, whose parts are cells. With `isRow`, so is a list that begins with an id: ["ant", [0.5, 1]]. */
+export function isCell(value: unknown, isRow = false): boolean {
+  const isTuple = isRow && Array.isArray(value) && labelOf(value[0]) !== undefined;
+  if (!isTuple && !isRecord(unwrapped(value))) return true;
+  return isSparse(value) || bytesInCell(value) !== undefined || cellKind(value) === "list";
+}
+
+/** The largest number of records in a record that are its fields. More of them are rows of another table. */
+const MOST_INNER = 100;
+
+/** The paths to the cells of a nested value: `{"a": {"b": 1}}` has one, a and b. A vector is one cell. */
+export function* fieldPaths(value: unknown, path: readonly string[] = []): Generator<readonly string[]> {
+  if (isCell(value)) return yield path;
+  for (const [name, part] of entriesIn(value)) {
+    if (sizeOf(value) <= MOST_INNER || !isRecord(unwrapped(part))) yield* fieldPaths(part, [...path, name]);
   }
-  return undefined;
 }

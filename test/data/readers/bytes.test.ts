@@ -141,7 +141,7 @@ describe("an archive of NumPy", () => {
     const file = npz({ train: matrix(rows), test: matrix(rows), ids: textNpy(ids) });
     expect(await problemOf(file)).toMatch(/Which of these holds the vector: train, test\?$/);
     expect((await tableOf(file, { vectorColumns: "test", idColumn: "ids" })).ids).toEqual(ids);
-    expect(await problemOf(file, { vectorColumns: "x" })).toMatch(/^--vector-columns "x" names no array/);
+    expect(await problemOf(file, { vectorColumns: "x" })).toMatch(/^--vector-columns "x" names no column/);
     expect(await problemOf(file, { vectorColumns: "test", idColumn: "x" })).toMatch(/^--id-column "x" names no column/);
   });
 
@@ -182,18 +182,15 @@ describe("a compressed file", () => {
     expect((await tableOf({ name: "a.jsonl.gz", bytes })).ids).toEqual(["0", "1"]);
   });
 
-  it("keeps its name within, where the outer one does not say it", async () => {
-    const { bytes } = delimited(content, ",");
-    const named = gzipSync(bytes, { filename: "items.csv" });
-    expect((await tableOf({ name: "download.gz", bytes: named })).ids).toEqual(["a", "b"]);
-    expect(await problemOf({ name: "download.gz", bytes: gzipSync(bytes) })).toMatch(/does not say what is compressed/);
-    expect(await problemOf({ name: "a.tar.gz", bytes: named })).toMatch(/^Files that end in \.tar cannot be read/);
+  it("needs no name, and one inside tells a format without a signature", async () => {
+    const bytes = gzipSync(delimited(content, ",").bytes);
+    for (const name of ["download.gz", "a.csv"]) expect((await tableOf({ name, bytes })).ids).toEqual(["a", "b"]);
+    const named = gzipSync(fvecs({ rows }).bytes, { filename: "items.fvecs" });
+    expect((await tableOf({ name: "download.gz", bytes: named })).dimension).toBe(3);
   });
 
-  it("that was unpacked on its way is read, and that is said", async () => {
-    const { name, bytes } = delimited(content, ",");
-    const read = await readVectors(`${name}.gz`, bytes);
-    expect(notesOf(read)).toContain("The file is not compressed, though its name says so.");
+  it.each([delimited(content, ","), fvecs({ rows })])("that was unpacked on its way is read: $name", async (file) => {
+    expect(await tableOf({ ...file, name: `${file.name}.gz` })).toEqual(await tableOf(file));
   });
 
   it("is refused when it is cut off or changed anywhere", async () => {

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { numberOf } from "../../../src/data/readers/cells.ts";
-import { numbersOf } from "../../../src/data/readers/vectors.ts";
+import { columnKind, vectorIn } from "../../../src/data/readers/vectors.ts";
 
 const digits = (maxLength: number) => fc.stringMatching(new RegExp(`^[0-9]{0,${maxLength}}$`));
 
@@ -40,7 +40,7 @@ it.each([
   ["bfloat16", "3F003E803F403E00", [0.5, 0.25, 0.75, 0.125]],
   ["float", "3DE38E393E638E393EAAAAAB", [0.1111, 0.2222, 0.3333]],
 ])("reads the cells of a tensor of %s from their hexadecimal digits", (_, text, cells) => {
-  const numbers = numbersOf(text);
+  const numbers = vectorIn(text, columnKind([text], 0).packing);
   if (typeof numbers === "string") throw new Error(numbers);
   expect(Array.from(numbers, (value) => Math.round(value * 10_000) / 10_000)).toEqual(cells);
 });

@@ -142,7 +142,7 @@ describe("records", () => {
 
   it("are counted by lines where one has several", async () => {
     expect(await read('id,text,x,y\na,"1\n2\n3",1,2\nb,"",3\n')).toBe(
-      "Row 2 (line 5) has 3 columns; the records before it have 4.",
+      "Row 2 (line 5) has 3 columns; the other rows have 4.",
     );
   });
 

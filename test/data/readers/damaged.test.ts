@@ -179,14 +179,14 @@ describe("ids", () => {
 
 describe("what is no number", () => {
   it.each([
-    ["a.jsonl", '[1, 2]\n[1, "2"]', "Row 2: number 2 of the vector is a text."],
-    ["a.jsonl", "[1, 2]\n\n[1, null]", "Row 2 (line 3): number 2 of the vector is null."],
+    ["a.jsonl", '[1, 2]\n[1, "x"]', 'Row 2: number 2 of the vector is "x".'],
+    ["a.jsonl", "[1, 2]\n\n[1, null]", "Row 2 (line 3): number 2 is not a number (NaN)."],
     ["a.jsonl", "[1, 2]\n[NaN, 2]", "Row 2: number 1 is not a number (NaN)."],
     ["a.json", '[{"id": "NaN", "vector": [-Infinity]}]', "Row 1: number 1 is infinite."],
     ["a.jsonl", "[1, 1e999]", "Row 1: number 2 is infinite."],
     ["a.jsonl", '{"embedding": "none"}', 'Row 1: "none" is no list of numbers.'],
     ["a.jsonl", '{"embedding": []}', "The file has only rows without a vector."],
-    ["a.jsonl", '"a"', "Row 1 is a text, neither an object nor a list of numbers."],
+    ["a.jsonl", '"a"', 'No vectors were found: the file has no columns of numbers or lists, but cells such as "a".'],
     ["a.csv", "id,x,y\na,1,2\nb,3,x\n", 'Row 2 (line 3): "x" in column 3 ("y") is not a number.'],
     ["a.csv", "id,x,y\na,1,2\nb,,4\n", 'Row 2 (line 3): "" in column 2 ("x") is not a number.'],
     ["a.csv", "id,x,y\na,1,2\nb,0x10,4\n", 'Row 2 (line 3): "0x10" in column 2 ("x") is not a number.'],
@@ -214,22 +214,34 @@ describe("files that end too early or too late", () => {
     ],
     // A line that has an end was not cut off by the end of the file.
     ["a.jsonl", "[1, 2]\n[1,\n", "Row 2, which begins at byte 7, is not complete JSON: it ends at byte 10."],
-    ["a.jsonl", "[1, 2]\n[1, 2]]\n", "Row 2, which begins at byte 7, is not JSON at byte 13."],
+    [
+      "a.jsonl",
+      "[1, 2]\n[1, 2]]\n",
+      'Row 2, which begins at byte 7, is not JSON at byte 13 (line 2), where "]" stands.',
+    ],
     [
       "a.jsonl",
       '{"vector": [1], "text": "NaN',
       "Row 1, which begins at byte 0, ends in the middle: the file is truncated.",
     ],
-    ["a.json", '{"vector": [1,\n{"vector": [3]}\n{"vector": [4]}', "The file is not JSON at byte 31."],
-    ["a.json", '[{"vector": [1, 2}, {"vector": [3, 4]}]', "The file is not JSON at byte 17."],
-    ["a.json", '[{"vector": [1, 2]}, {"vector": [1,', "The file ends at byte 35, after row 1: it is truncated."],
-    ["a.json", "[[1, 2], [3, 4]", "The file ends at byte 15, after row 2: it is truncated."],
+    [
+      "a.json",
+      '{"vector": [1,\n{"vector": [3]}\n{"vector": [4]}',
+      String.raw`The file is not JSON at byte 31 (line 3), where "{\"vector\": [4]}" stands.`,
+    ],
+    [
+      "a.json",
+      '[{"vector": [1, 2}, {"vector": [3, 4]}]',
+      String.raw`The file is not JSON at byte 17 (line 1), where "}, {\"vector\": [3, 4]" stands.`,
+    ],
+    ["a.json", '[{"vector": [1, 2]}, {"vector": [1,', "The file ends at byte 35: it is truncated."],
+    ["a.json", "[[1, 2], [3, 4]", "The file ends at byte 15: it is truncated."],
     ["a.json", '{"embeddings": [[1, 2], [3', "The file ends at byte 26: it is truncated."],
-    ["a.json", "[[1, 2], [3, 4]]]", "The file is not JSON at byte 16."],
-    ["a.json", "[[1, 2] [3, 4]]", "The file is not JSON at byte 8, after row 1."],
+    ["a.json", "[[1, 2], [3, 4]]]", 'The file is not JSON at byte 16 (line 1), where "]" stands.'],
+    ["a.json", "[[1, 2] [3, 4]]", 'The file is not JSON at byte 8 (line 1), where "[3, 4]]" stands.'],
     ["a.csv", 'id,x\na,1\n"b,2\n', "Row 3: the quote at byte 9 is never closed; the file may be truncated."],
     ["a.csv", 'id,x\na,1\n"b"c,2\n', "Row 3: behind the quote at byte 11 the cell should end."],
-    ["a.csv", "id,x,y\na,1,2\nb,2", "Row 2 (line 3) has 2 columns; the records before it have 3."],
+    ["a.csv", "id,x,y\na,1,2\nb,2", "Row 2 (line 3) has 2 columns; the other rows have 3."],
     ["a.vec", "3 2\na 1 2\nb 3 4\n", "The first line counts 3 rows, and the file ends after 2: the file is truncated."],
     [
       "a.vec",
@@ -276,7 +288,7 @@ describe("types and compressions that are not supported", () => {
   it("npy of a type that is no word, or of none", async () => {
     const problem = (descr: string) => problemOf({ name: "a.npy", bytes: header(descr) });
     expect(await problem("\u0000\n'<f4'")).toBe(
-      "The number type \"\\u0000\\n'<f4'\", in the header at byte 10, is not supported: f2, f4, f8, i1 and u1 are.",
+      "The number type \"\\u0000\\n'<f4'\" is not supported: f2, f4, f8, i1 and u1 are.",
     );
     expect(await problemOf({ name: "a.npy", bytes: npyHeader("{'fortran_order': False, 'shape': (1, 2), }") })).toBe(
       "The header at byte 10 names no number type.",
@@ -304,31 +316,37 @@ describe("types and compressions that are not supported", () => {
     // The first page's header ends before it begins.
     damaged.bytes[4] = 0;
     expect(await problemOf(damaged)).toBe("The file is damaged at byte 4, where a page of values should stand.");
-    expect(await problemOf(made.parquet(content), { vectorColumns: "id" })).toBe(
-      'Column "id" holds no numbers that a vector is made of.',
-    );
+    expect(await problemOf(made.parquet(content), { vectorColumns: "id" })).toBe('Row 1: "a" is no list of numbers.');
     expect(await problemOf(made.parquet(content), { idColumn: "nr" })).toMatch(/^--id-column "nr" names no column/);
   });
 });
 
 describe("files that are not what their names say", () => {
   const csv = made.delimited(content, ",");
+  const names = ["a.csv", "a.json", "a.jsonl", "a.npy", "a.parquet", "a.fvecs", "a.fbin", "a.sql", "a.emb", "a"];
+
+  it.each(formats.filter(([name]) => !/fvecs|fbin/.test(name)))("%s is read under any name", async (_, make) => {
+    const file = make(rows);
+    const right = await readVectors(file.name, file.bytes);
+    expect(right.ok).toBe(true);
+    for (const name of names) {
+      expect(await readVectors(name, file.bytes), name).toEqual(right);
+      expect(await readVectors(name, gzipSync(file.bytes)), name).toEqual(right);
+    }
+  });
+
   it.each<readonly [MadeFile, string, RegExp]>([
-    [made.npy(content, "<f4"), "a.csv", /not what its name says: csv begins, at byte 0, as a NumPy file/],
-    [made.parquet(content), "a.jsonl", /as a Parquet file/],
-    [{ name: "", bytes: gzipSync(csv.bytes) }, "a.csv", /as compressed with gzip/],
-    [csv, "a.npy", /no NumPy file: byte 0/],
-    [csv, "a.parquet", /no Parquet file: byte 0/],
-    [csv, "a.fvecs", /^Row 1 would have \d+ numbers, says byte 0: the file is not what its name says/],
-    [csv, "a.bvecs", /^Row 1 would have \d+ numbers/],
-    [csv, "a.fbin", /^Row 1 would have \d+ numbers, says byte 4/],
-    [csv, "a.json", /^The file is not JSON at byte 0/],
-    [csv, "a.jsonl", /^Row 1, which begins at byte 0, is not JSON/],
-    [csv, "a.docx", /^Files that end in \.docx cannot be read; \.jsonl/],
-    [csv, "csv", /^Files that end in nothing/],
+    [made.fvecs(content), "a.csv", /^The file is binary, in a format that cannot be read/],
+    [{ name: "", bytes: Uint8Array.of(0x80, 4, 0x95, 5, 2, 0, 0, 0) }, "a.csv", /^The file is a pickle of Python/],
+    [{ name: "", bytes: joined(new Uint8Array(4), csv.bytes) }, "a.fvecs", /^Row 1 would have 0 numbers, says byte 0/],
+    [{ name: "", bytes: joined(Uint32Array.of(1), csv.bytes) }, "a.fbin", /^Row 1 would have \d+ numbers, says byte 4/],
     [textFile("", "a,b\nc,d\n"), "a.csv", /no columns of numbers/],
   ])("%#", async (file, name, sentence) => {
     expect(await problemOf(rename(file, name))).toMatch(sentence);
+  });
+
+  it("a count that begins like a pickle is a count", async () => {
+    expect(await problemOf(made.fvecs({ rows: [Array(1_152).fill(0.5)] }))).toBe("none");
   });
 
   it("text that is no UTF-8 is refused, not mended", async () => {

@@ -1,4 +1,4 @@
-// Files are read by today's rules, and by those of version 4 for a run that was kept then. The columns beside each file say what both take.
+// Files are read by the rules of version 4 or 5 for a run that was kept then. The columns beside each file say what both take.
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
@@ -52,7 +52,7 @@ const formats = {
 
 type Taken = readonly [id: string, text: string];
 
-it.each<readonly [keyof typeof formats, names: string, before: Taken, now: Taken]>([
+it.each<readonly [keyof typeof formats, names: string, before: Taken, later: Taken]>([
   ["csv", "name doc_id text", ["name", "text"], ["doc_id", "text"]],
   ["csv", "sku content title", ["sku", "content"], ["sku", "title"]],
   ["csv", "sku passage note texts", ["sku", "passage"], ["sku", "texts"]],
@@ -65,7 +65,7 @@ it.each<readonly [keyof typeof formats, names: string, before: Taken, now: Taken
   ["JSON, the vector in an inner record", "key id text", ["key", "text"], ["id", "text"]],
   ["JSON, lists side by side", "titles documents ids", ["ids", "documents"], ["ids", "titles"]],
   ["JSON, lists side by side", "product_id names", ["", "names"], ["product_id", "names"]],
-])("%s with the columns %s", async (format, names, before, now) => {
+])("%s with the columns %s", async (format, names, before, later) => {
   const vector = fc.array(fc.integer({ min: 1, max: 99 }), { minLength: 4, maxLength: 4 });
   const vectors = fc.array(vector, { minLength: ROWS, maxLength: ROWS });
   await fc.assert(
@@ -76,8 +76,8 @@ it.each<readonly [keyof typeof formats, names: string, before: Taken, now: Taken
         cells,
         whole.map((each) => each.map((value) => value + 0.5)),
       );
-      for (const [asBefore, [id, text]] of [[true, before] as const, [false, now] as const]) {
-        const read = await readVectors(file.name, file.bytes, { asBefore });
+      for (const [model, [id, text]] of [[4, before] as const, [5, later] as const]) {
+        const read = await readVectors(file.name, file.bytes, { model });
         if (!read.ok) throw new Error(read.problem.message);
         expect(read.table.ids).toEqual(id === "" ? rows.map(String) : cells(id));
         expect(read.table.texts).toEqual(text === "" ? nothing : cells(text));
@@ -97,7 +97,7 @@ it("keys were the ids, whatever a person named", async () => {
     "a.json",
     '{"k0": {"sku": "a", "vector": [1, 2]}, "k1": {"sku": "b", "vector": [2, 1]}}',
   );
-  const read = (asBefore: boolean) => readVectors(name, bytes, { idColumn: "sku", asBefore });
-  expect(await read(true)).toMatchObject({ ok: true, table: { ids: ["k0", "k1"] } });
-  expect(await read(false)).toMatchObject({ ok: true, table: { ids: ["a", "b"] } });
+  const read = (model?: 4) => readVectors(name, bytes, { idColumn: "sku", model });
+  expect(await read(4)).toMatchObject({ ok: true, table: { ids: ["k0", "k1"] } });
+  expect(await read()).toMatchObject({ ok: true, table: { ids: ["a", "b"] } });
 });

@@ -1,19 +1,32 @@
-// The place where a text stops being JSON, against JSON.parse; and a line of a file cut at any place.
+// The parser against JSON.parse; the place where a text stops being JSON; and a line of a file cut at any place.
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { jsonFault } from "../../../src/data/readers/jsonFault.ts";
+import { parseJson } from "../../../src/data/readers/json.ts";
+import { entriesIn } from "../../../src/data/readers/nested.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
+import { Refusal } from "../../../src/data/readers/table.ts";
 import { cases } from "../../support/cases.ts";
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { fatal: true });
 
-function isJson(text: string): boolean {
+/** A value with all its parts parsed. Numbers, and texts that look like them, become numbers on both sides. */
+function plain(value: unknown): unknown {
+  if (Array.isArray(value)) return [...entriesIn(value)].map(([, part]) => plain(part));
+  if (value instanceof Map || (typeof value === "object" && value !== null)) {
+    const parts = value instanceof Map ? [...entriesIn(value)] : Object.entries(value);
+    return new Map(parts.map(([key, part]) => [key, plain(part)]));
+  }
+  return typeof value === "string" && /^-?\d/.test(value) && !Number.isNaN(Number(value)) ? Number(value) : value;
+}
+
+/** The value of a text, or the byte that its refusal names. */
+function parsed(bytes: Uint8Array): { readonly value: unknown } | number {
   try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
+    return { value: plain(parseJson(bytes, (object) => object, false).value) };
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    return Number(/(?:JSON|ends) at byte (\d+)/.exec(error.message)?.[1]);
   }
 }
 
@@ -24,67 +37,67 @@ const anyJson = fc
     fc.constantFrom(text, `${space}${text}${space}`, JSON.stringify(JSON.parse(text), undefined, space)),
   );
 
-it.each<readonly [text: string, fault: number | undefined]>([
+it.each<readonly [text: string, fault: number]>([
   ["", 0],
   [" ", 1],
-  ["[1, 2]", undefined],
   ["[1, 2", 5],
   ["[1, 2}", 5],
   ["[1,]", 3],
   ["[1 2]", 3],
-  ["01", 1],
-  ["-", 1],
-  ["-x", 1],
-  ["1.", 2],
-  ["1.e5", 2],
-  ["1e+", 3],
-  ["1e5", undefined],
-  ["-0.5E-7", undefined],
-  ["tru", 3],
-  ["trux", 3],
-  ["truex", 4],
-  ["nan", 1],
-  ["NaN", 0],
-  ["-Infinity", 1],
+  ["[01]", 1],
+  ["[-", 2],
+  ["[-x]", 1],
+  ["[1.e5]", 1],
+  ["[tru", 4],
+  ["[truex]", 1],
+  ["[nan]", 1],
   ['{"a"', 4],
   ['{"a" 1', 5],
   ["{a: 1}", 1],
   ['{"a": 1,}', 8],
-  ['{"a": [], "b": {}}', undefined],
-  ['"\\u12g4"', 5],
-  ['"\\x"', 2],
-  ['"a\tb"', 2],
-  ["\v1", 0],
-  ["1 2", 2],
-  ["[".repeat(100_000), 100_000],
+  ['["\\u12g4"]', 1],
+  ['["\\x"]', 1],
+  ["[1] 2", 4],
+  [`[${"[0],".repeat(200)}[1},[2]]`, 803],
 ])("%j stops being JSON at %s", (text, fault) => {
-  expect(jsonFault(encoder.encode(text))).toBe(fault);
+  expect(parsed(encoder.encode(text))).toBe(fault);
 });
 
-it("finds nothing wrong with JSON, and with the beginning of JSON only that it ends", () => {
+it("gives the value that JSON.parse gives, also of parts that are parsed late", () => {
+  fc.assert(
+    fc.property(anyJson, fc.constantFrom(1, 140), (one, times) => {
+      const text = `[${Array(times).fill(one).join()}]`;
+      expect(parsed(encoder.encode(text))).toEqual({ value: plain(JSON.parse(text)) });
+    }),
+    { numRuns: cases(1_000, 60) },
+  );
+});
+
+it("says of the beginning of JSON only that it ends", () => {
   fc.assert(
     fc.property(anyJson, fc.nat(), (text, at) => {
-      const bytes = encoder.encode(text);
-      expect(jsonFault(bytes)).toBeUndefined();
-      const end = at % (bytes.length + 1);
-      expect([undefined, end]).toContain(jsonFault(bytes.subarray(0, end)));
+      const bytes = encoder.encode(`[${text}]`);
+      const end = at % bytes.length;
+      expect(parsed(bytes.subarray(0, end))).toBe(end);
     }),
     { numRuns: cases(1_000, 200) },
   );
 });
 
-it("says of any text what JSON.parse says; up to the fault the text could have gone on", () => {
+it("reads a damaged text as JSON.parse does, if that reads it, and else never throws", () => {
   const damaged = fc.tuple(anyJson, fc.nat(), fc.nat(2), fc.string({ maxLength: 2, unit: "binary" }));
   fc.assert(
     fc.property(damaged, ([text, at, skip, inserted]) => {
       const place = at % (text.length + 1);
-      const bytes = encoder.encode(text.slice(0, place) + inserted + text.slice(place + skip));
-      const fault = jsonFault(bytes);
-      expect(fault === undefined).toBe(isJson(decoder.decode(bytes)));
-      if (fault === undefined || fault === bytes.length) return;
-      // What stands before the fault is no fault by itself; the byte at it is one whatever follows.
-      expect([undefined, fault]).toContain(jsonFault(bytes.subarray(0, fault)));
-      expect(jsonFault(bytes.subarray(0, fault + 1))).toBe(fault);
+      const bytes = encoder.encode(`[${text.slice(0, place)}${inserted}${text.slice(place + skip)}]`);
+      const found = parsed(bytes);
+      let value: unknown;
+      try {
+        value = JSON.parse(decoder.decode(bytes));
+      } catch {
+        return;
+      }
+      expect(found).toEqual({ value: plain(value) });
     }),
     { numRuns: cases(2_000, 400) },
   );

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { numberOf } from "../../../src/data/readers/cells.ts";
 import { openingOf } from "../../../src/data/readers/layout.ts";
-import { prefixOf } from "../../../src/data/readers/names.ts";
+import { groupsByPrefix } from "../../../src/data/readers/names.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import { MAX_DIMENSION, type ReadResult } from "../../../src/data/readers/table.ts";
 import { durationTextProblem } from "../../../src/data/scenarios/duration.ts";
@@ -52,10 +52,10 @@ describe("a long text", () => {
 
   it.each<[string, () => unknown, unknown]>([
     ["of digits is no number", () => numberOf(`${long}x`), undefined],
-    ["of digits numbers no column", () => prefixOf(`${long}x`), undefined],
+    ["of digits numbers no column", () => groupsByPrefix([`${long}x`]).size, 0],
     [
       "of commas behind # is a comment",
-      () => openingOf(new TextEncoder().encode(`#${",".repeat(90_000)}x\n1,2\n`)).comments,
+      () => openingOf(new TextEncoder().encode(`#${",".repeat(90_000)}x\n1,2\n`)).comments.length,
       1,
     ],
     ["of blanks is no duration", () => durationTextProblem(`1${blanks}!`), 'must be a duration such as "150ms"'],

@@ -254,6 +254,6 @@ describe("the time that a table takes", () => {
 
   it("grows with its length where rows begin with # and end with a text", () => {
     const row = `#tag${",.1".repeat(30_000)},words\n`;
-    expect(openingOf(new TextEncoder().encode(row.repeat(10)))).toMatchObject({ comments: 0, from: { start: 0 } });
+    expect(openingOf(new TextEncoder().encode(row.repeat(10)))).toMatchObject({ comments: [], from: { start: 0 } });
   });
 });

@@ -1,33 +1,72 @@
-// The table of tools in the documentation is true: the file of each is read as its row says. Files that are no vectors are called by their names.
+// The file of each tool that the documentation names is read as expected. Files that are no vectors are called by their names.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
 import { textFile } from "./files.ts";
 import { toolFile, toolRows, tools } from "./tools.ts";
 
-/** The rows of the table, by tool: the columns that are taken for ids, texts and vectors. */
-function documented(): Readonly<Record<string, string>> {
-  const page = readFileSync(new URL("../../../docs/embeddings.md", import.meta.url), "utf8");
-  const [, table = ""] = page.split("| written by | ids | texts | vectors |\n| --- | --- | --- | --- |\n");
-  const rows = table.slice(0, table.indexOf("\n\n")).split("\n");
-  return Object.fromEntries(
-    rows.map((row) => {
-      const [, tool = "", ids, texts, vectors] = row.split("|").map((cell) => cell.trim().replaceAll("`", '"'));
-      return [tool, `Ids: ${ids}. Texts: ${texts}. Vectors: ${vectors}.`];
-    }),
-  );
-}
+/** The columns that are taken for ids, texts and vectors, by tool. */
+const taken: Readonly<Record<string, readonly [ids: string, texts: string, vectors: string]>> = {
+  OpenAI: ["row numbers", "none", '"data.embedding"'],
+  "Voyage AI": ["row numbers", "none", '"data.embedding"'],
+  Mistral: ["row numbers", "none", '"data.embedding"'],
+  "OpenAI, base64": ["row numbers", "none", '"data.embedding"'],
+  "OpenAI, batch": ['"custom_id"', "none", '"response.body.data.embedding"'],
+  Gemini: ["row numbers", "none", '"embeddings.values"'],
+  "Bedrock, batch": ['"recordId"', '"modelInput.inputText"', '"modelOutput.embedding"'],
+  Cohere: ["row numbers", '"texts"', '"embeddings.float"'],
+  Ollama: ["row numbers", "none", '"embeddings"'],
+  "Text Embeddings Inference": ["row numbers", "none", "each list"],
+  "Cloudflare Workers AI": ["row numbers", "none", '"result.data"'],
+  "Vertex AI": ["row numbers", "none", '"predictions.embeddings.values"'],
+  "transformers.js": ["row numbers", "none", "each list"],
+  "ONNX Runtime": ["row numbers", "none", '"ort_tensor"'],
+  "KServe, Triton": ["row numbers", "none", '"outputs"'],
+  "Elasticsearch, bulk": ['"_id"', '"title"', '"emb"'],
+  OpenSearch: ['"_id"', "none", '"hits.hits._source.vector"'],
+  Qdrant: ['"id"', '"payload.name"', '"result.points.vector"'],
+  Weaviate: ['"id"', '"properties.body"', '"objects.vector"'],
+  Pinecone: ["the keys", "none", '"vectors.values"'],
+  Milvus: ['"id"', "none", '"data.vector"'],
+  Chroma: ['"ids"', '"documents"', '"embeddings"'],
+  "MongoDB, lists": ['"_id"', "none", '"embedding"'],
+  "MongoDB, BinData": ['"_id"', "none", '"embedding"'],
+  DynamoDB: ['"Item.id"', "none", '"Item.embedding.L"'],
+  LlamaIndex: ["the keys", "none", '"embedding_dict"'],
+  "PostgREST, Supabase": ['"id"', "none", '"embedding"'],
+  "Vespa, values": ['"put"', "none", '"fields.emb.values"'],
+  "Vespa, cells": ['"put"', "none", '"fields.emb.cells"'],
+  "Vespa, hexadecimal": ['"put"', "none", '"fields.vector.values"'],
+  "pandas, to_json": ['"filename"', "none", '"embedding"'],
+  'pandas, to_json(orient="split")': ['"index"', "none", '"v0" to "v5"'],
+  "pandas, to_csv": ["column 1", "none", '"embedding"'],
+  "Python, print(word, vector)": ["column 1", "none", "column 2"],
+  "Python, csv on Windows": ['"id"', "none", '"v0" to "v5"'],
+  "NumPy, savetxt": ["row numbers", "none", "column 1 to column 6"],
+  "word2vec, GloVe, fastText": ["column 1", "none", "column 2 to column 7"],
+  "TensorFlow Projector": ["row numbers", "none", "column 1 to column 6"],
+  "PostgreSQL, \\copy": ['"id"', '"name"', '"embedding"'],
+  pg_dump: ['"id"', '"name"', '"embedding"'],
+  "pg_dump --inserts": ["column 1", "column 2", "column 3"],
+  Excel: ['"key"', '"text"', '"v0" to "v5"'],
+  "R, write.table": ["column 1", "none", '"v0" to "v5"'],
+  Orange: ["row numbers", '"image name"', '"n0" to "n5"'],
+};
 
-describe("the documentation", () => {
-  it("names the tools whose files are written here", () => {
-    expect(Object.keys(documented())).toEqual(Object.keys(tools));
+describe("the file of a tool", () => {
+  it("is written here for each tool that the documentation names", () => {
+    const page = readFileSync(new URL("../../../docs/embeddings.md", import.meta.url), "utf8");
+    const named = /A test writes the files of (.+?)\.\n/s.exec(page)?.[1]?.split(/,\s+|\s+and\s+/) ?? [];
+    expect(named.length).toBeGreaterThan(10);
+    expect(named.filter((name) => !Object.keys(tools).some((tool) => tool.includes(name)))).toEqual([]);
   });
 
-  it.each(Object.entries(tools))("says how a file of %s is read", async (tool, file) => {
+  it.each(Object.entries(tools))("is read: %s", async (tool, file) => {
     const { name, bytes } = toolFile(file);
     const read = await readVectors(name, bytes);
     if (!read.ok) throw new Error(read.problem.message);
-    expect(read.taken).toBe(documented()[tool]);
+    const [ids, texts, numbers] = taken[tool] ?? [];
+    expect(read.taken).toBe(`Ids: ${ids}. Texts: ${texts}. Vectors: ${numbers}.`);
     const { vectors, norms, dimension } = read.table;
     expect([norms.length, dimension]).toEqual([toolRows.length, 6]);
     for (const { at, vector } of toolRows) {
@@ -43,7 +82,7 @@ describe("a file that holds no vectors is refused, and the sentence names the ca
   it.each([
     ["a.npy", "version https://git-lfs.github.com/spec/v1\noid sha256:0\nsize 9\n", /a pointer of Git LFS/],
     ["a.parquet", "<!DOCTYPE html>\n<html></html>\n", /a web page/],
-    ["a.json", "{'ant': [0.5, 1]}", /byte 1, where Python's own notation stands/],
+    ["a.json", "{'ant': [0.5, 1]}", /byte 1 \(line 1\), where Python's own notation stands/],
     ["a.jsonl", '{"id": 1, "v": None}\n', /Python's own notation/],
     ["a.sql.txt", "INSERT INTO items VALUES (1, '[0.5,1]'),\n(2, '[0.5,", /within an INSERT: it is truncated/],
     ["a.txt", "0 1:0.5 4:1.5\n1 2:0.25 3:1\n", /pairs such as "1:0.5"/],

@@ -2,8 +2,9 @@
 import { CompressionType } from "@uwdata/flechette";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readParquet } from "../../../src/data/readers/parquet.ts";
+import { parquetSheet } from "../../../src/data/readers/parquet.ts";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
+import { readSheets } from "../../../src/data/readers/rows.ts";
 import type { ReadChoices } from "../../../src/data/readers/table.ts";
 import { cases } from "../../support/cases.ts";
 import { type MadeFile, parquet } from "./files.ts";
@@ -140,7 +141,9 @@ describe("Parquet", () => {
     const file = typedParquet([{ name: "image", type: "binary", values: binary }, ...wide(rows, "v")]);
     await expectRows(file, rows);
     expect(await read(file)).toMatchObject({ ids: ["0", "1"], texts: ["", ""] });
-    expect((await read(file, { vectorColumns: "image" })).problem).toMatch(/^Column "image" holds no numbers/);
+    expect((await read(file, { vectorColumns: "image" })).problem).toMatch(
+      /^Row 1: a cell of 3 bytes is no list of numbers/,
+    );
   });
 
   it("has lists of whole numbers, which are the vectors where there are no others", async () => {
@@ -149,13 +152,13 @@ describe("Parquet", () => {
 
   it("may have ids that became fractions, and whole numbers that are said to be in the vector", async () => {
     const columns: TypedData[] = [
-      { name: "item_id", type: "double", values: [4, 7] },
-      { name: "label", type: "long", values: [1n, 0n] },
-      { name: "x", type: "double", values: [0.5, 0.25] },
-      { name: "y", type: "double", values: [0.5, 1] },
+      { name: "item_id", type: "double", values: [4, 7, 9, 12, 13, 20, 21, 30] },
+      { name: "label", type: "long", values: [1n, 0n, 1n, 0n, 1n, 0n, 1n, 0n] },
+      { name: "x", type: "double", values: Array(8).fill(0.25) },
+      { name: "y", type: "double", values: Array(8).fill(0.5) },
     ];
     expect(await read(typedParquet(columns))).toMatchObject({
-      ids: ["4", "7"],
+      ids: ["4", "7", "9", "12", "13", "20", "21", "30"],
       dimension: 3,
       notes: ["Columns of whole numbers that were taken for parts of the vector: label."],
     });
@@ -181,10 +184,10 @@ describe("Parquet", () => {
     }
     // The last list is wrong, so all are looked at.
     const values = Array.from({ length: 12_000 }, (_, row) => (row < 11_999 ? [row, 1] : [1]));
-    const { bytes } = typedParquet([{ name: "v", type: "lists", values }]);
+    const { bytes } = typedParquet([{ name: "v", type: "lists", values }], { pageSize: 4_096 });
     const counted = new CountedBytes(bytes.length);
     counted.set(bytes);
-    await expect(async () => readParquet(counted, {})).rejects.toThrow("Row 12000 has 1 number");
+    await expect(async () => readSheets([await parquetSheet(counted)], {})).rejects.toThrow("Row 12000 has 1 number");
     expect(counted.copied).toBeLessThan(1.5 * bytes.length);
   });
 

@@ -3,15 +3,13 @@ import { type Ref, useId } from "react";
 
 interface FileButtonProps {
   readonly label: string;
-  /** Endings and types of the files that can be chosen. */
-  readonly accept: readonly string[];
   readonly isMain?: boolean;
   readonly ref?: Ref<HTMLInputElement>;
   readonly onFile: (file: File) => void;
 }
 
-/** A button that lets a person choose a file. */
-export function FileButton({ label, accept, isMain = false, ref, onFile }: FileButtonProps) {
+/** A button that lets a person choose a file of any name. */
+export function FileButton({ label, isMain = false, ref, onFile }: FileButtonProps) {
   const id = useId();
   return (
     <div>
@@ -24,7 +22,6 @@ export function FileButton({ label, accept, isMain = false, ref, onFile }: FileB
         ref={ref}
         className="only-read"
         type="file"
-        accept={accept.join(",")}
         onChange={({ target }) => {
           const file = target.files?.[0];
           if (file !== undefined) onFile(file);

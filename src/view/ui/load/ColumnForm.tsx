@@ -1,5 +1,5 @@
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
-import { endingOf, FORMAT_ENDINGS } from "../../../data/readers/endings.ts";
+import { BINARY_ENDING, endingOf } from "../../../data/readers/endings.ts";
 import { choicesIn, type FileChoices } from "../../../model/protocol/dataset.ts";
 import { FieldProblem } from "../controls/Field.tsx";
 import { InputField } from "../controls/InputField.tsx";
@@ -26,9 +26,6 @@ const ENCODINGS = [
   { value: "euc-kr", label: "Korean (EUC-KR)" },
   { value: "utf-16le", label: "UTF-16 without a mark" },
 ];
-
-const PARTED: readonly string[] = FORMAT_ENDINGS.table;
-const TEXTS: readonly string[] = [...PARTED, ...FORMAT_ENDINGS.json, ...FORMAT_ENDINGS.jsonl];
 
 /** The message with the names of fields in this form instead of options of the command line. */
 function inThisForm(message: string): string {
@@ -59,6 +56,7 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
   const asksEncoding = problem !== undefined && columns.length === 0;
   const [encoding, setEncoding] = useState(choices.encoding ?? (asksEncoding ? "windows-1252" : ""));
   const ending = endingOf(file.replace(/\.gz$/i, ""));
+  const isText = asksEncoding || !BINARY_ENDING.test(ending);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const { sample, leavesOutNonFinite } = choices;
@@ -101,12 +99,10 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
         value={ids}
         onText={setIds}
       />
-      {PARTED.includes(ending) ? (
+      {isText && !/json|sql/.test(ending) ? (
         <SelectField label="Separator between cells" value={separator} choices={SEPARATORS} onChoose={setSeparator} />
       ) : null}
-      {TEXTS.includes(ending) ? (
-        <SelectField label="Encoding" value={encoding} choices={ENCODINGS} onChoose={setEncoding} />
-      ) : null}
+      {isText ? <SelectField label="Encoding" value={encoding} choices={ENCODINGS} onChoose={setEncoding} /> : null}
       <div className="line wrap last">
         <button type="button" className="button" onClick={onBack}>
           {backLabel}

@@ -1,7 +1,6 @@
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { fileSize } from "../../../data/fileSize.ts";
 import type { LoadedTable } from "../../../data/loaded.ts";
-import { FILE_ENDINGS } from "../../../data/readers/endings.ts";
 import { MAX_DIMENSION, MAX_ROWS } from "../../../data/readers/table.ts";
 import { readOtherwiseNote } from "../../../data/scenarios/wantedData.ts";
 import type { WantedData } from "../../../model/protocol/dataset.ts";
@@ -77,15 +76,15 @@ function Choosing({ loading, phase: { problem, remedies = [] } }: ChoosingProps)
       )}
       <FileButton
         label={problem === undefined ? "Choose a file …" : "Choose another file …"}
-        accept={FILE_ENDINGS}
         isMain
         ref={input}
         onFile={loading.openFile}
       />
       <AddressForm onAddress={loading.openAddress} />
       <p className="note">
-        {FILE_ENDINGS.join(" ")}: up to {count(MAX_ROWS)} rows of 384 numbers, or fewer of up to {count(MAX_DIMENSION)}.
-        A file can also be dropped anywhere on the page. {STAYS}
+        Tables of text, JSON, dumps of SQL, NumPy, Parquet, Arrow, .fvecs or .fbin, also in gzip: up to{" "}
+        {count(MAX_ROWS)} rows of 384 numbers, or fewer of up to {count(MAX_DIMENSION)}. A file can also be dropped
+        anywhere on the page. {STAYS}
       </p>
     </>
   );

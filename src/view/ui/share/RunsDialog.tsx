@@ -1,7 +1,6 @@
 import { Pencil, Play, Save } from "lucide-react";
 import { type FormEvent, useCallback, useEffect, useId, useState } from "react";
 import { errorWords } from "../../../base/wording.ts";
-import { FILE_ENDINGS } from "../../../data/readers/endings.ts";
 import { attempt } from "../../page/attempt.ts";
 import type { StoredRunSummary } from "../../storage/storedRun.ts";
 import { clockWords, plural } from "../../store/format.ts";
@@ -152,7 +151,6 @@ export default function RunsDialog({ onClose }: { readonly onClose: () => void }
       <StoredVectorsList />
       <FileButton
         label="Open a file …"
-        accept={["application/json", ...FILE_ENDINGS]}
         onFile={(file) => {
           onClose();
           void openFile(services, file);

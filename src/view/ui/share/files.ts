@@ -2,7 +2,7 @@
 
 import type { Micros } from "../../../base/units.ts";
 import type { RunContent } from "../../../data/link/content.ts";
-import { endingOf, FILE_ENDINGS } from "../../../data/readers/endings.ts";
+import { foreignFormat } from "../../../data/readers/foreign.ts";
 import { textOfFile } from "../../../data/scenarios/fileText.ts";
 import { withoutSolution } from "../../../data/scenarios/puzzleFile.ts";
 import { compileScenario } from "../../../data/scenarios/scenario.ts";
@@ -140,27 +140,27 @@ export async function openScenario(
   await openWithVectors(services, { by: `“${name}”`, data: found.wanted, goOn });
 }
 
-const SAYS_SCENARIO = new RegExp(`"format"[^"]+"${SCENARIO_FORMAT}"`);
+/** Matches the key that names the format of scenarios. In a text among vectors it would have backslashes. */
+const SAYS_SCENARIO = new RegExp(String.raw`\bformat\b[^\\]{1,200}?${SCENARIO_FORMAT}`);
 
-/** True if a file names the format of scenarios. In every encoding, the letters of that name have the same bytes. */
+/** True if a file is meant as a scenario, in JSON or YAML. In every encoding, the letters of its format have the same bytes. */
 function saysScenario(bytes: Uint8Array): boolean {
-  return SAYS_SCENARIO.test(new TextDecoder("latin1").decode(bytes).replaceAll("\0", ""));
+  const text = new TextDecoder("latin1").decode(bytes).replaceAll("\0", "");
+  return (/^\W*[{/#]/.test(text) || foreignFormat(bytes) === "YAML") && SAYS_SCENARIO.test(text);
 }
 
-/** Opens a file that a person has chosen or dropped: a scenario as a new run, vectors in a dialog with a preview. */
+/**
+ * Opens a file that a person has chosen or dropped, whatever its name: a scenario as a new run, and anything else in
+ * the dialog for vectors, which shows a preview or says what the file is.
+ */
 export async function openFile(services: AppServices, file: File): Promise<void> {
   await attempt(services, async () => {
     const { notify, openDialog, dialog } = services.store.getState();
-    const ending = endingOf(file.name);
-    const mayBeVectors = FILE_ENDINGS.includes(`.${ending}`);
-    const isSmall = file.size <= LARGEST_FILE;
-    const bytes =
-      isSmall && (ending === "json" || !mayBeVectors) ? new Uint8Array(await file.arrayBuffer()) : undefined;
-    if (mayBeVectors && (bytes === undefined || !saysScenario(bytes))) {
+    const bytes = file.size <= LARGEST_FILE ? new Uint8Array(await file.arrayBuffer()) : undefined;
+    if (bytes === undefined || !saysScenario(bytes)) {
       const waiting = dialog?.kind === "load" ? dialog.request : undefined;
       return openDialog({ kind: "load", request: { ...waiting, from: file } });
     }
-    if (bytes === undefined) return notify(`“${file.name}” is too large for a scenario file.`);
     const text = textOfFile(bytes);
     if (!text.ok) return notify(`“${file.name}” cannot be opened: ${text.problem}.`);
     return openScenario(services, text.value, file.name);

@@ -89,7 +89,9 @@ describe("the dialog", () => {
     const app = await renderApp();
     const dialog = await openDialog(app);
     await choose(app, jsonLines("items.jsonl", `${ownJsonLines(3)}\n{"id":"x","embedding":[1,2]}`));
-    expect(await dialog.findByText("Row 4 has 2 numbers; the rows before it have 6.")).toBeVisible();
+    expect(
+      await dialog.findByText(/^Row 4 has 2 numbers; the rows before it have 6\. Ids: .* Vectors: /),
+    ).toBeVisible();
     await choose(app, new File([ownNumpy().slice(0, 300)], "vectors.npy"));
     expect(await dialog.findByText(/byte/)).toBeVisible();
     expect(app.session.opened).toEqual([]);
@@ -142,7 +144,7 @@ describe("the dialog", () => {
     const app = await renderApp();
     const dialog = await openDialog(app);
     await choose(app, new File(["id;x;y\na;0,5;1\nb;nan;1\nc;0;0\na;2;0,25\nd;0,25;3\n"], "items.csv"));
-    expect(await dialog.findByText("Row 2 (line 3): number 1 is not a number (NaN).")).toBeVisible();
+    expect(await dialog.findByText(/^Row 2 \(line 3\): number 1 is not a number \(NaN\)\. Ids: /)).toBeVisible();
     await app.user.click(dialog.getByRole("button", { name: "Leave such rows out" }));
     const notes = within(await dialog.findByRole("list", { name: "What was guessed and left out" }));
     expect(notes.getByText(/^1 row with NaN or an infinity is left out/)).toBeVisible();
@@ -258,7 +260,7 @@ describe("a run of before, whose file is read otherwise now", () => {
 });
 
 describe("a file that is dropped or chosen under Runs", () => {
-  it("is told by its name and content: vectors are looked at, a scenario is opened", async () => {
+  it("is told by its content: vectors are looked at, a scenario is opened", async () => {
     const app = await renderApp();
     await openFile(app.services, new File([`[${ownRow(1).join(",")}]\n`], "vectors.json"));
     const dialog = within(await screen.findByRole("dialog", { name: "Your own vectors" }));
@@ -286,6 +288,18 @@ describe("a file that is dropped or chosen under Runs", () => {
     const legacy = Uint8Array.from(scenario.slice(1), (each) => each.charCodeAt(0));
     await openFile(app.services, new File([legacy], "mine.json"));
     expect(await screen.findByText(/“mine\.json” cannot be opened: it is not UTF-8 text/)).toBeVisible();
+  });
+
+  it("is read whatever its ending, or called by the name of its format", async () => {
+    const app = await renderApp();
+    await openFile(app.services, new File(["INSERT INTO items VALUES (7, 'ant', '[0.5,1]');\n"], "shop.sql"));
+    const dialog = within(await screen.findByRole("dialog", { name: "Your own vectors" }));
+    expect(await dialog.findByText(/^shop\.sql, \d+ bytes$/)).toBeVisible();
+    await openFile(app.services, new File([Uint8Array.of(0x80, 4, 0x95, 5, 2, 0)], "vectors.pkl"));
+    expect(await dialog.findByText(/The file is a pickle of Python/)).toBeVisible();
+    await app.user.keyboard("{Escape}");
+    await openFile(app.services, new File(["format: replicascope-scenario\nversion: 1\n"], "mine.yaml"));
+    expect(await screen.findByText(/“mine\.yaml” cannot be opened: .*YAML/)).toBeVisible();
   });
 
   it("asks for the vectors that a scenario is about, and opens it with them", async () => {

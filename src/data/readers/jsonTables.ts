@@ -1,0 +1,185 @@
+/** Turns each list of rows in a JSON file into a table, whose columns are the fields in and around its rows. */
+import { formerOrder } from "./former.ts";
+import { type JsonFile, parseJson, type Revive } from "./json.ts";
+import { EACH, isRepeated, type JsonPlace, type JsonStep, KEYED, MOST_SEARCHED, placesIn } from "./jsonPlaces.ts";
+import { asRows, type JsonMember } from "./jsonShapes.ts";
+import { groupsByPrefix, ID_NAMES, isCalled } from "./names.ts";
+import { cellAt, entriesIn, isNested, isRecord, keysOf, partAt, sizeOf } from "./nested.ts";
+import { SAMPLE_ROWS, type Sheet, type SheetField } from "./sheet.ts";
+import { countWords, type ReadChoices, refuse, rowPlace } from "./table.ts";
+import { fieldPaths, isCell, labelOf } from "./vectors.ts";
+
+/** A row. `records` has the part of each list on the way to it, from the outermost to the row itself, with its key. */
+interface JsonRow {
+  readonly records: readonly unknown[];
+  readonly keys: readonly string[];
+}
+
+interface JsonField extends SheetField {
+  /** The position in `records` of the record that has the field. */
+  readonly level: number;
+  readonly cellOf: (row: JsonRow) => unknown;
+}
+
+/** The rows at the end of `steps`, which begin at `value` inside `row`. */
+function rowsIn(value: unknown, [step, ...rest]: readonly JsonStep[], row: JsonRow): readonly JsonRow[] {
+  if (step === undefined) return [row];
+  if (typeof step === "string") return rowsIn(partAt(value, step), rest, row);
+  const inside = (key: string, part: unknown) => ({ records: [...row.records, part], keys: [...row.keys, key] });
+  return [...entriesIn(value)].flatMap(([key, part]) => rowsIn(part, rest, inside(key, part)));
+}
+
+/** Follows a path to its first list. Returns that list, the steps from its parts on, and the lists that stand beside it. */
+function outerList(top: unknown, { steps, rows }: JsonPlace) {
+  let [value, beside] = [top, new Map<string, unknown>()];
+  const path: string[] = [];
+  for (const [at, step] of steps.entries()) {
+    const inner = steps.slice(at + 1);
+    if (typeof step === "string") {
+      for (const [name, part] of entriesIn(value)) if (name !== step && isNested(part)) beside.set(name, part);
+      value = partAt(value, step);
+      path.push(step);
+    } else if (sizeOf(value) === 1 && isRepeated({ steps: inner })) {
+      // If the only element of a list holds all rows, only that element of each list beside it counts.
+      const [key = ""] = keysOf(value);
+      beside = new Map([...beside].map(([name, cells]) => [name, partAt(cells, key)]));
+      value = partAt(value, key);
+    } else return { list: rows ?? value, isKeyed: step === KEYED, inner, path, beside };
+  }
+  return { list: [top], isKeyed: false, inner: [], path: [], beside: new Map<string, unknown>() };
+}
+
+/** The fields of the sample's rows: in lists beside them, in records around them, and their own. Outer ones come first. */
+function fieldsOf(sample: readonly JsonRow[], inner: readonly JsonStep[], beside: readonly JsonMember[]): JsonField[] {
+  const fields = new Map<string, JsonField>();
+  const add = (place: SheetField["place"], level: number, before: readonly string[], recordOf: JsonField["cellOf"]) => {
+    for (const record of sample.map(recordOf)) {
+      // In a row that is a list, such as ["ant", [0.5, 1]], the first element is the id.
+      const isTuple = place === "row" && Array.isArray(record) && !isCell(record, true);
+      for (const path of isTuple ? keysOf(record).map((key) => [key]) : fieldPaths(record)) {
+        const names = [...before, ...(isTuple && path[0] === "0" ? ["id"] : path)];
+        const key = [place, ...names].join("\n");
+        if (!fields.has(key)) fields.set(key, { names, place, level, cellOf: (row) => cellAt(recordOf(row), path) });
+      }
+    }
+  };
+  for (const [name, cells] of beside) {
+    const step = (cell: unknown, key: string, at: number) =>
+      at === 0 || Array.isArray(cell) ? partAt(cell, key) : cell;
+    add("beside", Number(Array.isArray(partAt(cells, "0"))), [name], ({ keys }) => keys.reduce(step, cells));
+  }
+  const ends = [0, ...inner.flatMap((step, at) => (typeof step === "number" ? [at + 1] : []))];
+  for (const [level, end] of ends.entries()) {
+    const before = inner.slice(0, end).filter((step) => typeof step === "string");
+    add(level === ends.length - 1 ? "row" : "around", level, before, ({ records }) => records[level]);
+  }
+  const all = [...fields.values()].toSorted((a, b) => Math.max(1, a.names.length) - Math.max(1, b.names.length));
+  // Some programs sort the keys as texts: v0, v1, v10, v2.
+  const numberOf = ({ names }: JsonField) => Number(/\d+$/.exec(names.join("."))?.[0]);
+  for (const places of groupsByPrefix(all.map(({ names }) => names.join("."))).values()) {
+    const sorted = places.flatMap((at) => all[at] ?? []).toSorted((a, b) => numberOf(a) - numberOf(b));
+    for (const [step, field] of sorted.entries()) all[places[step] ?? 0] = field;
+  }
+  return all;
+}
+
+function sheetOf({ value, lines }: JsonFile, place: JsonPlace, choices: ReadChoices): Sheet {
+  const { list, isKeyed, inner, path, beside: around } = outerList(value, place);
+  const [size, keys] = [sizeOf(list), isKeyed ? keysOf(list) : []];
+  const rowsAt = (at: number) => {
+    const key = keys[at] ?? String(at);
+    const part = partAt(list, key);
+    return rowsIn(part, inner, { records: [part], keys: [key] });
+  };
+  const first: JsonRow[] = [];
+  const hasList = ({ records }: JsonRow) => placesIn(records.at(-1), "", choices, "row").some(({ isList }) => isList);
+  let isFound = !place.isList || place.rows !== undefined;
+  for (let at = 0; at < Math.min(size, MOST_SEARCHED); at += 1) {
+    const rows = rowsAt(at).slice(0, SAMPLE_ROWS);
+    isFound ||= rows.some(hasList);
+    if (first.push(...rows) >= SAMPLE_ROWS && isFound) break;
+  }
+  const beside = [...around].filter(([, cells]) => sizeOf(cells) === size);
+  const fields = fieldsOf(first, inner, beside);
+  const hasKeys = isKeyed || inner.includes(KEYED);
+  if (hasKeys)
+    fields.push({ names: [], place: "key", level: isKeyed ? 0 : 1, cellOf: (row) => row.keys.at(isKeyed ? 0 : -1) });
+  const counts = keys.every((key) => /^\d+$/.test(key));
+  const innerFields = fields.filter(({ level }) => level > 0);
+  const [innerId] = ID_NAMES.flatMap((id) => innerFields.filter(({ names }) => isCalled(names.at(-1), id)));
+  const feed: Sheet["feed"] = ({ table, wanted, id, take }) => {
+    const ids = [...around].find(([name, cells]) => isCalled(name, "id") && Array.isArray(cells))?.[1] ?? list;
+    if (sizeOf(ids) !== size)
+      refuse(`The file has ${countWords(size, "vector")} and ${countWords(sizeOf(ids), "id")}.`);
+    const cells = fields.map((): unknown => undefined);
+    let areSeveral = false;
+    for (let at = 0; at < size; at += 1) {
+      if (inner.length === 0 && table.passesOver()) continue;
+      const [rows, line] = [rowsAt(at), list === value ? lines?.[at] : undefined];
+      if (rows.length === 0) table.leaveOut(rowPlace(table.rows + 1, line));
+      areSeveral ||= rows.length > 1;
+      for (const row of rows) {
+        for (const column of wanted) cells[column] = fields[column]?.cellOf(row);
+        // Rows that share the id of the record around them get their own id or key behind it.
+        const shared = id !== undefined && rows.length > 1 && fields[id]?.level === 0 ? labelOf(cells[id]) : undefined;
+        if (shared !== undefined) cells[id ?? 0] = `${shared}/${labelOf(innerId?.cellOf(row)) ?? row.keys.at(-1)}`;
+        take(cells, at / size, line);
+      }
+    }
+    return areSeveral ? ["Some rows hold several vectors: each was read as a row of its own."] : [];
+  };
+  const isAnswer = path.length === 0 && /^(?:rows|columns)$/.test(choices.vectorColumns ?? "") && isKeyed;
+  return {
+    path: isAnswer ? [choices.vectorColumns ?? ""] : path,
+    header: fields.map(({ names }) => names.join(".")),
+    fields,
+    width: fields.length,
+    sample: first.map((row) => fields.map(({ cellOf }) => cellOf(row))),
+    keys: hasKeys ? { column: fields.length - 1, counts, mostRepeats: 1 } : undefined,
+    form: isRepeated(place) ? undefined : "record",
+    rows: size,
+    feed,
+  };
+}
+
+/** The action in a line of Elasticsearch's bulk format, whose fields belong to the document in the next line. */
+function actionIn(line: unknown): readonly [name: string, fields: unknown] | undefined {
+  const [[name = "", fields] = []] = sizeOf(line) === 1 ? entriesIn(line) : [];
+  const isOption = (key: string) => /^(?:_|routing|version|retry|pipeline|require)/.test(key);
+  const isAction = /^(?:index|create|update|delete)$/.test(name) && isRecord(fields) && keysOf(fields).every(isOption);
+  return isAction ? [name, fields] : undefined;
+}
+
+/** The file with each pair of lines of the bulk format as one. */
+function withoutActions(file: JsonFile): JsonFile {
+  const { value: all, lines } = file;
+  if (lines === undefined || actionIn(partAt(all, "0")) === undefined) return file;
+  const rows: { readonly row: () => unknown; readonly line: number }[] = [];
+  for (let at = 0; at < lines.length; at += 1) {
+    const [name, fields] = actionIn(partAt(all, String(at))) ?? [];
+    if (name === "delete" || (name !== undefined && at + 1 === lines.length)) continue;
+    if (name !== undefined) at += 1;
+    const key = String(at);
+    rows.push({ row: () => new Map([...entriesIn(fields), ...entriesIn(partAt(all, key))]), line: lines[at] ?? 0 });
+  }
+  return { value: rows.map(({ row }) => row), lines: rows.map(({ line }) => line) };
+}
+
+/** The tables of a JSON file. `mayHaveLines` is true if the file's name announces one value in each line. */
+export function jsonSheets(bytes: Uint8Array, choices: ReadChoices, mayHaveLines: boolean): readonly Sheet[] {
+  const { model } = choices;
+  const revive: Revive = (object, length) => asRows(model ? formerOrder(object, length) : object);
+  const parsed = parseJson(bytes, revive, mayHaveLines);
+  const file = model === 4 ? parsed : withoutActions(parsed);
+  const found = placesIn(file.value, "", choices, "outside");
+  // Beside a list of vectors, a single list of numbers is a column of ids or labels.
+  const places = found.some((place) => place.isList && isRepeated(place)) ? found.filter(isRepeated) : found;
+  const tables = new Map<string, JsonPlace>();
+  for (const place of places.toSorted((a, b) => Number(a.isList) - Number(b.isList))) {
+    const steps = place.steps.slice(0, place.steps.findLastIndex((step) => typeof step === "number") + 1);
+    tables.set(JSON.stringify(steps), { ...place, steps });
+  }
+  // The rules say what a file without such places holds instead.
+  if (tables.size === 0) tables.set("", { steps: Array.isArray(file.value) ? [EACH] : [], isList: false });
+  return [...tables.values()].map((place) => sheetOf(file, place, choices));
+}

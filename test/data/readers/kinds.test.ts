@@ -1,0 +1,135 @@
+// One table, written in every format, is read by the same rules: its cells, its columns, and the questions about it.
+import { describe, expect, it } from "vitest";
+import { readVectors } from "../../../src/data/readers/readVectors.ts";
+import type { ReadChoices } from "../../../src/data/readers/table.ts";
+import { joined, type MadeFile, textFile } from "./files.ts";
+import { type Columns, tableWriters, vectors, words } from "./tables.ts";
+
+async function read({ name, bytes }: MadeFile, choices: ReadChoices = {}) {
+  const found = await readVectors(name, bytes, choices);
+  if (!found.ok) return { problem: found.problem.message, taken: found.problem.taken };
+  const { ids, texts, norms, dimension } = found.table;
+  const numbers = Array.from(found.table.vectors, (value, at) => value * (norms[Math.floor(at / dimension)] ?? 0));
+  return { ids, texts, numbers: numbers.map((value) => Math.round(value * 1e4) / 1e4), notes: found.notes };
+}
+
+const numbers = vectors.flat();
+const float32 = (row: readonly number[]) => Buffer.from(Float32Array.from(row).buffer);
+const spread = Object.fromEntries([0, 1, 2, 3].map((at) => [`v${at}`, vectors.map((row) => row[at] ?? 0)]));
+
+const notations: Readonly<Record<string, (row: readonly number[]) => string>> = {
+  JSON: (row) => JSON.stringify(row),
+  NumPy: (row) => `array([${row.join(" ")}], dtype=float32)`,
+  PyTorch: (row) => `tensor([${row.join(", ")}], grad_fn=<Norm>)`,
+  TensorFlow: (row) => `tf.Tensor([${row.join(" ")}], shape=(4,), dtype=float32)`,
+  "TensorFlow's repr": (row) => `<tf.Tensor: shape=(4,), dtype=float32, numpy=array([${row}], dtype=float32)>`,
+  R: (row) => `c(${row.join(", ")})`,
+  "base64 of float32": (row) => float32(row).toString("base64"),
+  "base64 of float64": (row) => Buffer.from(Float64Array.from(row).buffer).toString("base64"),
+  "a blob of MySQL": (row) => `0x${float32(row).toString("hex")}`,
+  "bytea of PostgreSQL": (row) => `\\x${float32(row).toString("hex")}`,
+  "bytes of Python": (row) => `b'${float32(row).toString("hex").replace(/../g, "\\x$&")}'`,
+};
+
+describe.each(Object.entries(tableWriters))("%s", (_, write) => {
+  const readColumns = (columns: Columns, choices?: ReadChoices) => read(write(columns), choices);
+
+  it("reads a vector in every notation, under any name", async () => {
+    for (const [notation, cell] of Object.entries(notations)) {
+      expect(await readColumns({ id: words, data: vectors.map(cell) }), notation).toMatchObject({
+        ids: words,
+        numbers,
+      });
+    }
+  });
+
+  it("leaves out the rows without a vector, even if they are the first and the most", async () => {
+    const missing = ["", "[]", "[null]", "[NaN]", "NULL", "[None, None]"];
+    const embedding = vectors.map((row, at) => missing[at] ?? JSON.stringify(row));
+    expect(await readColumns({ id: words, embedding })).toMatchObject({
+      ids: words.slice(6),
+      notes: [expect.stringMatching(/^6 rows without a vector are left out/)],
+    });
+  });
+
+  it("asks about whole numbers alone, and takes the answer", async () => {
+    const posts = { name: words, likes: words.map((__, at) => at + 1), views: words.map((__, at) => 7 * at) };
+    expect((await readColumns(posts)).problem).toMatch(/^Only whole numbers were found.* likes-views\?$/);
+    expect((await readColumns(posts, { vectorColumns: "likes-views" })).numbers).toHaveLength(2 * words.length);
+  });
+
+  it("shows the column that tells rows apart, or else the ids that repeat", async () => {
+    const kind = words.map((__, at) => (at % 2 === 0 ? "image" : "object"));
+    const item_id = words.map((__, at) => 7 * at);
+    expect(await readColumns({ item_id, kind, label: words, vector: vectors })).toMatchObject({ texts: words });
+    const texts = words.with(4, "ant");
+    expect(await readColumns({ semantic_id: texts, vector: vectors })).toMatchObject({ texts });
+  });
+
+  it("takes a counter for the ids only if there are no others", async () => {
+    const product_id = words.map((__, at) => 100 - at);
+    const { ids } = await readColumns({ index: [...words.keys()], product_id, vector: vectors });
+    expect(ids).toEqual(product_id.map(String));
+  });
+
+  it("prefers columns of numbers to lists of many lengths, and names the column of a refused row", async () => {
+    const columns = { id: words, ...spread, moods: vectors.map((row, at) => row.slice(at % 3)) };
+    expect(await readColumns(columns)).toMatchObject({ numbers });
+    expect(await readColumns(columns, { vectorColumns: "moods" })).toEqual({
+      problem: expect.stringMatching(/^Row 2\b.* has 3 numbers/),
+      taken: 'Ids: "id". Texts: none. Vectors: "moods".',
+    });
+  });
+});
+
+describe("text", () => {
+  const rows = (separator: string) => vectors.map((row, at) => [words[at], ...row].join(separator)).join("\n");
+  const lists = vectors.map((row, at) => `| ${at + 1} | ${words[at]} | [${row}] |`).join("\n");
+
+  it.each([
+    ["terms as names", `document,00,10,1950s,about\n${rows(",")}`],
+    ["three counts above words", `10 4 70\n${rows(" ")}`],
+    [
+      "the table of mysql",
+      `+--+--+\n| id | name | embedding |\n+--+--+\n${lists}\n+--+--+\n10 rows in set (0.00 sec)\n`,
+    ],
+  ])("may have %s", async (_, text) => {
+    expect(await read(textFile("a.out", text))).toMatchObject({ numbers });
+  });
+
+  it.each([
+    ["name,likes,views\nant,3.0,7.0\nbee,4.0,9.0\n", /^Only whole numbers were found/],
+    ["[\n  {\n    id: 'ant',\n    embedding: [ 0.5, 1 ]\n  }\n]\n", /\(line 3\), where JavaScript's own notation/],
+    ["-- by hand\nUPDATE items SET embedding = '[0.5,1]' WHERE id = 1;\n", /SQL without rows of COPY or INSERT/],
+    ['[{"id": "ant", "vector": {"indices": [3, 9], "values": [0.5, 1]}}]', /^Row 1: a sparse vector is no list/],
+  ])("%j is refused with its cause", async (text, cause) => {
+    expect((await read(textFile("a.txt", text))).problem).toMatch(cause);
+  });
+});
+
+describe("a dump", () => {
+  it.each<readonly [string, (row: readonly number[]) => string]>([
+    ["SQLite", (row) => `X'${float32(row).toString("hex")}'`],
+    ["a cast", (row) => `'[${row}]'::vector(4)`],
+    ["a call", (row) => `VEC_FromText('[${row}]')`],
+    ["an array", (row) => `ARRAY[${row}]`],
+  ])("has its vectors as %s writes them", async (_, cell) => {
+    const lines = vectors.map((row, at) => `INSERT INTO items VALUES('${words[at]}',${cell(row)});`);
+    const text = ["PRAGMA foreign_keys=OFF;", "INSERT INTO meta VALUES('model',3);", ...lines, "COMMIT;"].join("\n");
+    expect(await read(textFile("a.sql", text))).toMatchObject({ ids: words, numbers });
+  });
+
+  it("of MySQL has bytes between quotation marks", async () => {
+    const escapes: Readonly<Record<number, string>> = { 0: "\\0", 10: "\\n", 26: "\\Z", 39: "\\'", 92: "\\\\" };
+    const escaped = (row: readonly number[]) =>
+      [...float32(row)].map((byte) => escapes[byte] ?? String.fromCharCode(byte));
+    const values = vectors.map((row, at) => `('${words[at]}',_binary '${escaped(row).join("")}')`);
+    const bytes = joined(Buffer.from(`INSERT INTO \`items\` VALUES ${values.join()};\n`, "latin1"));
+    expect(await read({ name: "a.sql", bytes })).toMatchObject({ ids: words, numbers });
+  });
+});
+
+it("JSON may have its first vector after hundreds of rows", async () => {
+  const rows = Array.from({ length: 400 }, (_, id) => (id < 300 ? { id } : { id, data: [0.5, id] }));
+  expect((await read(textFile("a.json", JSON.stringify({ rows })))).ids).toHaveLength(100);
+});
