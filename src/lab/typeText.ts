@@ -35,6 +35,7 @@ function arrayText({ prefixItems, items }: Schema): string {
 export function typeText(schema: unknown): string {
   assert(isSchema(schema), "a schema is an object");
   const { type, const: only, enum: choices, anyOf, oneOf = anyOf } = schema;
+  if (Object.keys(schema).length === 0) return "unknown";
   if (only !== undefined) return JSON.stringify(only);
   if (Array.isArray(choices)) return choices.map((choice) => JSON.stringify(choice)).join(" | ");
   if (Array.isArray(oneOf)) return schemasIn(oneOf).map(typeText).join(" | ");

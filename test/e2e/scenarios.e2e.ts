@@ -11,7 +11,7 @@ test("the gallery offers every lesson, and each opens as a run of its own that c
 }, async ({ still: page }) => {
   await page.keyboard.press("l");
   const gallery = page.getByRole("dialog", { name: "Lessons" });
-  await expect(gallery.getByRole("listitem")).toHaveCount(47);
+  await expect(gallery.getByRole("listitem")).toHaveCount(53);
   await gallery.getByRole("button", { name: "Open: Two data centres, three and two" }).click();
   await expect(replicas(page)).toHaveCount(5);
   await expect(page.getByRole("img", { name: "Region east: r1, r2, r3" })).toBeVisible();

@@ -15,7 +15,7 @@ import { withPlace } from "../../../../src/view/ui/course/keptPlace.ts";
 import { followAttempts, type PuzzleAttempt, takeBack } from "../../../../src/view/ui/puzzle/attempts.ts";
 import { failureWords, goalFigure, stageOfPuzzle } from "../../../../src/view/ui/puzzle/puzzleWords.ts";
 import { lessonIn } from "../../../../src/view/ui/share/address.ts";
-import { runInFile } from "../../../../src/view/ui/share/files.ts";
+import { openFile, runInFile } from "../../../../src/view/ui/share/files.ts";
 import {
   builtInPuzzle,
   isPuzzleLesson,
@@ -88,6 +88,14 @@ it("waits for its move, refuses a second one, and is held and judged at its end,
   await session.seek(seconds(60));
   await stands("solved", 1);
   expect((await session.pull()).virtualNow).toBe(seconds(8));
+});
+
+it("waits at its beginning when its file is dropped on a run that plays", async () => {
+  const page = await pictureLessPage();
+  await page.session.play();
+  await openFile(page, new File([JSON.stringify(puzzleNamed("one-cut"))], "mine.json"));
+  await followed(page).stands("waiting", 0);
+  expect(await page.session.pull()).toMatchObject({ virtualNow: seconds(2), playing: false, cuts: [] });
 });
 
 it("says who answered where another server was to find the shoe", async () => {
