@@ -13,7 +13,7 @@ import type { Claim } from "./storyClaims.ts";
 /** A server that moves away, or comes back. */
 export function moving(rng: RngState, ids: readonly ReplicaId[]): Command {
   const replicaId = present(ids[nextBelow(rng, ids.length)], "a server");
-  return { kind: "distance", replicaId, extra: millis(present([0, 0, 20, 40, 80][nextBelow(rng, 5)], "a distance")) };
+  return { kind: "distance", replicaId, extra: millis(present([0, 20, 40, 80][nextBelow(rng, 4)], "a distance")) };
 }
 
 const distanceOf = (t: ClusterTruth, id: ReplicaId) => t.member(id).conditions.distance ?? 0;

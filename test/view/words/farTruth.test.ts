@@ -37,23 +37,26 @@ function readingOf(replicaCount: number, mode: ReplicationMode, ...others: reado
     setting,
     claims: [...FAR_CLAIMS, ...(mode === "leaderless" ? UNLED_CLAIMS : LED_CLAIMS)],
     only: ["distance", "setQuorum", ...others],
-    obeys: 0.15,
+    opening: { kind: "distance", replicaId: r3, extra: millis(20) },
+    obeys: 0.1,
   };
 }
 
 const READS: readonly Read[] = [
-  [readingOf(3, "quorum"), 1],
-  [readingOf(3, "quorum", "crash", "restart"), 1],
-  [readingOf(5, "asynchronous", "cut", "heal", "pause"), 1],
-  [{ ...readingOf(5, "synchronous"), isLate: true }, 3],
+  [readingOf(3, "quorum"), 2],
+  [readingOf(3, "quorum", "crash", "restart"), 2],
+  [readingOf(5, "asynchronous", "cut", "heal", "pause"), 3],
+  [readingOf(5, "synchronous"), 1],
+  [readingOf(5, "quorum"), 1],
   [readingOf(3, "leaderless"), 1],
-  [readingOf(5, "leaderless", "crash", "refuseWrites", "acceptWrites"), 1],
+  [readingOf(5, "leaderless", "crash", "refuseWrites", "acceptWrites"), 5],
 ];
 
 const SITUATIONS: readonly RegExp[] = [
   /^r# is far away\. The others save without it/,
   /^r# are far away\. The others save without them/,
   /^r# is far away, and every save waits for it/,
+  /^r# are far away\. No save is done without them/,
   /^r# is far away, and every save goes through it/,
   /^At a near shop a save takes #\sms, was #\sms\. At r# shop it takes #\sms, was #\sms/,
 ];
