@@ -138,12 +138,19 @@ export function withHeld(size: StageSize, cast: StageCast, fit: StageFit): Stage
   const own = far.find((one) => one.replicaId === replicaId) ?? { replicaId, distance: ZERO, step: 0 };
   const step = within(0, own.step + Math.sign(beyond), LAST_STEP + 1);
   const next = farFit(size, { ...cast, far: [...far.filter((one) => one !== own), { ...own, step }] });
-  const { reach } = fit.sizes;
+  const { field, sizes } = fit;
+  const { reach } = sizes;
   return carried(fit, (stand) => {
     if (stand.replicaId === replicaId) {
       return { x: within(reach, at.x, size.width - reach), y: within(reach, at.y, size.height - reach) };
     }
     const { x, y } = next.stands.find((one) => one.replicaId === stand.replicaId) ?? stand;
-    return { x: stand.x + Math.abs(beyond) * (x - stand.x), y: stand.y + Math.abs(beyond) * (y - stand.y) };
+    // It goes no further than its card has room.
+    const card = fit.cards.find(({ owner }) => owner === stand) ?? { ...stand, width: 0, height: 0 };
+    const [left, up] = [field.x - card.x, field.y - card.y];
+    return {
+      x: stand.x + within(left, Math.abs(beyond) * (x - stand.x), left + field.width - card.width),
+      y: stand.y + within(up, Math.abs(beyond) * (y - stand.y), up + field.height - card.height),
+    };
   });
 }
