@@ -10,8 +10,7 @@ import { FrameCollector } from "../../src/view/store/frameCollector.ts";
 import { FrameSource } from "../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../src/view/store/viewStore.ts";
 import { InlineHost } from "./inlineHost.ts";
-import { judgeHere, measureHere, planHere, planManyHere, turnsHere } from "./planHere.ts";
-import { readHere } from "./readHere.ts";
+import { servicesHere } from "./planHere.ts";
 
 const HURRY = 10;
 
@@ -52,12 +51,7 @@ export async function pictureLessPage(clock = systemClock) {
     frames,
     store,
     openComparison,
-    planScenes: planHere,
-    measureStores: measureHere,
-    planMany: planManyHere,
-    measureTurns: turnsHere,
-    judgePuzzle: judgeHere,
-    readElsewhere: readHere,
+    ...servicesHere,
   };
 }
 

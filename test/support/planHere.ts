@@ -9,11 +9,12 @@ import type { MeasureTurns } from "../../src/model/protocol/turn.ts";
 import type { MeasureStores } from "../../src/model/protocol/worth.ts";
 import { puzzleOutcome } from "../../src/model/report/puzzleOutcome.ts";
 import { storeWorth } from "../../src/model/shards/worth.ts";
+import { readHere } from "./readHere.ts";
 
 export const planHere: PlanScenes = async (inputs, scenes, until) =>
   planScenes(inputs, datasetByName(inputs.config.workload.dataset), scenes, until);
 
-export const planManyHere: PlanMany = (_dataset, work) => work(planHere);
+const planManyHere: PlanMany = (_dataset, work) => work(planHere);
 
 export const measureHere: MeasureStores = async (config, sizes, tell) => {
   for (const size of sizes) tell(storeWorth(config, datasetByName(config.workload.dataset), size));
@@ -24,3 +25,13 @@ export const turnsHere: MeasureTurns = async (runs, gauging) =>
 
 export const judgeHere: JudgePuzzle = async (inputs, rules) =>
   puzzleOutcome(inputs, datasetByName(inputs.config.workload.dataset), rules);
+
+/** The services of a page that other threads do, all in this one. */
+export const servicesHere = {
+  planScenes: planHere,
+  planMany: planManyHere,
+  measureStores: measureHere,
+  measureTurns: turnsHere,
+  judgePuzzle: judgeHere,
+  readElsewhere: readHere,
+};

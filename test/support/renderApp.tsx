@@ -40,8 +40,7 @@ import "../../src/view/ui/time/RunToMenu.tsx";
 import "../../src/view/ui/time/ValuesDialog.tsx";
 import { Stage } from "../../src/view/ui/stage/Stage.tsx";
 import { type FakeParts, FakeSession } from "./fakeSession.ts";
-import { judgeHere, measureHere, planHere, planManyHere, turnsHere } from "./planHere.ts";
-import { readHere } from "./readHere.ts";
+import { servicesHere } from "./planHere.ts";
 
 /** The comparisons whose columns nobody has changed, by their order: most tests ask for the same one. */
 const comparisons = new Map<string, ReturnType<typeof compareApi>>();
@@ -80,12 +79,10 @@ export async function renderApp(parts: AppParts = {}) {
     frames: new FrameSource(),
     store: createViewStore(),
     openComparison: parts.openComparison ?? compareHere,
-    planScenes: parts.planScenes ?? planHere,
-    measureStores: parts.measureStores ?? measureHere,
-    planMany: planManyHere,
-    measureTurns: turnsHere,
-    judgePuzzle: judgeHere,
-    readElsewhere: parts.readElsewhere ?? readHere,
+    ...servicesHere,
+    planScenes: parts.planScenes ?? servicesHere.planScenes,
+    measureStores: parts.measureStores ?? servicesHere.measureStores,
+    readElsewhere: parts.readElsewhere ?? servicesHere.readElsewhere,
   };
   const collector = new FrameCollector();
   const apply = frameApplier(services.store);

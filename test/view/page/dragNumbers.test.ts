@@ -54,7 +54,7 @@ it("shows the run of the chosen values, and gives the open run back with all of 
   onTestFinished(offerDrag(page, offer));
   await move(page, 0, 1);
   const shown = page.store.getState();
-  expect(titleOf(page)).toBe("Lost orders: 18 (was 40). The shop heard “saved” 18 (was 40) times.");
+  expect(titleOf(page)).toBe("Lost orders: 18 (was 40). Orders that heard “saved”: 18 (was 40).");
   expect(lossCounts(shown).total).toBe(18);
   expect(shown.feed.filter(({ fact }) => fact.kind === "writeAcknowledged")).toHaveLength(18);
   // A reload and a link have the lesson's own run.

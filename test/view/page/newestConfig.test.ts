@@ -8,7 +8,7 @@ import { FrameSource } from "../../../src/view/store/frameSource.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import type { AppServices } from "../../../src/view/ui/appContext.ts";
 import { InlineHost } from "../../support/inlineHost.ts";
-import { judgeHere, measureHere, planHere, planManyHere, turnsHere } from "../../support/planHere.ts";
+import { servicesHere } from "../../support/planHere.ts";
 
 async function aPage() {
   const session = new HostedSession({ host: new InlineHost(), datasetByName });
@@ -28,11 +28,7 @@ async function aPage() {
     frames,
     store: createViewStore(),
     openComparison,
-    planScenes: planHere,
-    measureStores: measureHere,
-    planMany: planManyHere,
-    measureTurns: turnsHere,
-    judgePuzzle: judgeHere,
+    ...servicesHere,
     readElsewhere,
   };
   const pictures = async (until: Promise<unknown>) => {

@@ -14,8 +14,7 @@ import { SpokenAnswers } from "../../../src/view/ui/panels/search/SpokenAnswers.
 import "../../../src/view/ui/notices/tellTurns.ts";
 import { FakeSession } from "../../support/fakeSession.ts";
 import { c1, r1, r2 } from "../../support/frameBuilders.ts";
-import { judgeHere, measureHere, planHere, planManyHere, turnsHere } from "../../support/planHere.ts";
-import { readHere } from "../../support/readHere.ts";
+import { servicesHere } from "../../support/planHere.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { done } from "../store/someEvents.ts";
 
@@ -28,12 +27,7 @@ function within(store: ViewStore, children: ReactNode) {
     frames: new FrameSource(),
     store,
     openComparison,
-    planScenes: planHere,
-    measureStores: measureHere,
-    planMany: planManyHere,
-    measureTurns: turnsHere,
-    judgePuzzle: judgeHere,
-    readElsewhere: readHere,
+    ...servicesHere,
   };
   return <AppContext value={services}>{children}</AppContext>;
 }

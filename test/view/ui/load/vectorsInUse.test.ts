@@ -13,8 +13,7 @@ import { createViewStore } from "../../../../src/view/store/viewStore.ts";
 import { LINGER, withVectors } from "../../../../src/view/ui/load/vectorsInUse.ts";
 import { FakeSession } from "../../../support/fakeSession.ts";
 import { ownJsonLines, tableIn } from "../../../support/ownVectors.ts";
-import { judgeHere, measureHere, planHere, planManyHere, turnsHere } from "../../../support/planHere.ts";
-import { readHere } from "../../../support/readHere.ts";
+import { servicesHere } from "../../../support/planHere.ts";
 
 let table: LoadedTable;
 
@@ -43,12 +42,7 @@ async function aPage() {
     frames: new FrameSource(),
     store: createViewStore(),
     openComparison,
-    planScenes: planHere,
-    measureStores: measureHere,
-    planMany: planManyHere,
-    measureTurns: turnsHere,
-    judgePuzzle: judgeHere,
-    readElsewhere: readHere,
+    ...servicesHere,
   };
   const apply = frameApplier(services.store);
   const picture = async () => {

@@ -14,7 +14,7 @@ import { createMapStore } from "../../../../src/view/ui/map/mapStore.ts";
 import { FakeSession } from "../../../support/fakeSession.ts";
 import { healthyTrio, r1 } from "../../../support/frames.ts";
 import { planeAtOnce } from "../../../support/planeAtOnce.ts";
-import { judgeHere, measureHere, planHere, planManyHere, turnsHere } from "../../../support/planHere.ts";
+import { servicesHere } from "../../../support/planHere.ts";
 import { pictureOfStore, storeConfig, watchedStore } from "../../../support/stores.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
 
@@ -67,11 +67,7 @@ async function openFeed(holdings: Holdings = two, frame: Partial<Frame> = {}) {
     session,
     store,
     frames: new FrameSource(),
-    planScenes: planHere,
-    measureStores: measureHere,
-    planMany: planManyHere,
-    measureTurns: turnsHere,
-    judgePuzzle: judgeHere,
+    ...servicesHere,
     openComparison: () => {
       throw new Error("nobody compares");
     },
