@@ -39,45 +39,53 @@ async function openAtNumbers(page: Page, address: string): Promise<number> {
   return await computed;
 }
 
-/** Moves a slider by one value, and counts the milliseconds until the picture of that value is drawn. */
-function change(slider: HTMLInputElement): Promise<number> {
+/** Moves a slider to and fro, with eight frames for each value. Returns the frames that each picture took; 0 without `moves`. */
+async function changes(
+  slider: HTMLInputElement,
+  { count, moves }: { count: number; moves: boolean },
+): Promise<number[]> {
   const { dataset } = document.documentElement;
-  const [before, began] = [dataset.preview, performance.now()];
-  const to = slider.valueAsNumber + (slider.value === slider.max ? -1 : 1);
-  // React hears of a value only if it is set past React's own property.
-  Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value")?.set?.call(slider, String(to));
-  slider.dispatchEvent(new Event("input", { bubbles: true }));
-  return new Promise((done) => {
-    const look = () => (dataset.preview === before ? requestAnimationFrame(look) : done(performance.now() - began));
-    requestAnimationFrame(look);
-  });
+  const taken = [];
+  for (let done = 0; done < count; done += 1) {
+    const before = dataset.preview;
+    const to = slider.valueAsNumber + (slider.value === slider.max ? -1 : 1);
+    if (moves) {
+      // React hears of a value only if it is set past React's own property.
+      Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value")?.set?.call(slider, String(to));
+      slider.dispatchEvent(new Event("input", { bubbles: true }));
+    }
+    let frames = 0;
+    for (let frame = 0; frame < 8; frame += 1) {
+      if (moves && dataset.preview === before) frames += 1;
+      await new Promise(requestAnimationFrame);
+    }
+    taken.push(frames);
+  }
+  return taken;
 }
 
-async function figuresOf(
-  page: Page,
-  name: string,
-  address: string,
-): Promise<readonly Omit<Figure, "calibration" | "target">[]> {
-  const figures = [
-    { what: `${name}: all runs computed`, unit: "ms", runs: [await openAtNumbers(page, `${address}?lesson=${name}`)] },
-  ];
+type Unrated = Omit<Figure, "calibration" | "target">;
+
+async function figuresOf(page: Page, name: string, address: string): Promise<readonly Unrated[]> {
+  const computing = await openAtNumbers(page, `${address}?lesson=${name}`);
+  const figures = [{ what: `${name}: all runs computed`, unit: "ms", runs: [computing] }];
   const [taskTime, browser] = [await taskSeconds(page), await page.context().newCDPSession(page)];
   for (const slider of await page.locator(".drag input").all()) {
     const label = `${name}, ${await slider.getAttribute("aria-label")}`;
-    for (const rate of [1, SLOWED]) {
+    const timed = async (moves: boolean) => {
+      const before = await taskTime();
+      const frames = await slider.evaluate(changes, { count: CHANGES, moves });
+      return { frames, time: (1_000 * ((await taskTime()) - before)) / CHANGES };
+    };
+    // The first changes compile the code.
+    await timed(true);
+    for (const rate of [SLOWED, 1]) {
       await browser.send("Emulation.setCPUThrottlingRate", { rate });
-      const runs = [];
-      for (let count = 0; count < CHANGES; count += 1) {
-        const before = await taskTime();
-        const time = await slider.evaluate(change);
-        // Diagram and window of a shop ask the run once more.
-        await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
-        runs.push({ time, processor: 1_000 * ((await taskTime()) - before) });
-      }
+      const [resting, moving] = [await timed(false), await timed(true)];
       const what = rate === 1 ? label : `${label}, slowed ${rate} times`;
       figures.push(
-        { what: `${what}: processor time`, unit: "ms", runs: runs.map(({ processor }) => processor) },
-        { what: `${what}: until the picture`, unit: "ms", runs: runs.map(({ time }) => time) },
+        { what: `${what}: processor time of a change`, unit: "ms", runs: [moving.time - resting.time] },
+        { what: `${what}: until the picture`, unit: "frames", runs: moving.frames },
       );
     }
   }

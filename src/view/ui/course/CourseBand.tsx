@@ -182,14 +182,18 @@ function Lesson({ play, canPresent, isFramed }: BandProps & { readonly play: Cou
       focusGuide();
   }, [name, isFramed]);
   const told = (
-    <MovedWords className="rows gap-3" title="course-title drag-title bold balanced" more="large quiet balanced">
-      <CourseWords />
-      <CourseFigure />
-      <Found />
-      <Hint play={play} />
-      <After play={play} isFramed={isFramed} />
-      {play.isChanged ? <Changed /> : null}
-    </MovedWords>
+    <>
+      {" "}
+      <MovedWords className="rows gap-3" title="course-title drag-title bold balanced" more="large quiet balanced">
+        <CourseWords />
+        <CourseFigure />
+        <Found />
+        <Hint play={play} />
+        <After play={play} isFramed={isFramed} />
+        {play.isChanged ? <Changed /> : null}
+      </MovedWords>
+      {isFramed ? null : <LessonDrag />}
+    </>
   );
   return (
     <CoursePanel
@@ -201,7 +205,6 @@ function Lesson({ play, canPresent, isFramed }: BandProps & { readonly play: Cou
       told={told}
     >
       {question === undefined ? null : <Answers key={play.at} question={question} />}
-      {isFramed ? null : <LessonDrag />}
       <div className="row wrap gap-4">
         <Next play={play} />
         <div className="row wrap gap-4">

@@ -2,7 +2,7 @@
  * The keys of a lesson: Enter for the next step, B for the previous one, digits for answers, X for "What if". They have
  * precedence over the other keys of the page.
  */
-import { isAsking, playOf, sceneQuestion } from "../../store/course.ts";
+import { playOf, sceneQuestion } from "../../store/course.ts";
 import type { AppServices } from "../appContext.ts";
 import { pressDragKey } from "../numbers/dragKeys.ts";
 import { goOnwards } from "./onwards.ts";
@@ -27,10 +27,7 @@ function guessOf(services: AppServices, digit: number): number | undefined {
 
 /** Goes on. At a question with a scale it moves the focus there instead, where the next Enter gives the answer. */
 function pressEnter(services: AppServices): void {
-  const isAsked = isAsking(services.store.getState());
-  const scale = isAsked
-    ? document.querySelector<HTMLElement>(".course-act :is(input[type=range], [role=slider])")
-    : null;
+  const scale = document.querySelector<HTMLElement>(".course-act :is(input[type=range], [role=slider])");
   if (scale !== null) scale.focus();
   else if (playOf(services.store.getState())?.step === "over") goOnwards(services);
   else goOn(services);
