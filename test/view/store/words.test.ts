@@ -95,6 +95,8 @@ describe("the words for events", () => {
         "You set r1's clock right",
         "r1's disk now takes 20 ms to sync",
         "r1's disk now lies: it says "synced" before it is",
+        "You moved r1 away: its messages take 40 ms longer",
+        "You brought r1 back to the others",
         "You damaged a record on r1's disk; nobody has noticed",
         "You promoted r1 without an election",
         "You cut r1 off from everybody",
