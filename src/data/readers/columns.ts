@@ -1,7 +1,17 @@
 /** The one decision on the columns of ids, texts and vectors: by a person's choices, then by names and first rows. */
 import { listed, quoted } from "./cells.ts";
 import { FEW_REPEATS, factsOf, firstIsId, MANY_REPEATS, repeatsNote } from "./ids.ts";
-import { ID_NAMES, isCalled, isIdName, isIndexName, namedRange, plainName, rankOf, textRank } from "./names.ts";
+import {
+  ID_NAMES,
+  isCalled,
+  isIdName,
+  isIndexName,
+  namedRange,
+  numberAtEnd,
+  plainName,
+  rankOf,
+  textRank,
+} from "./names.ts";
 import type { ColumnDecision, Sheet, SheetColumn, SheetSurvey } from "./sheet.ts";
 import { type ReadChoices, refuse } from "./table.ts";
 import {
@@ -182,9 +192,10 @@ function vectorNotes({ survey, vector }: VectorCandidate, id: SheetColumn | unde
 /** Refuses a file without vectors, and quotes the cell that is most like one. */
 function refuseNone({ sheet, columns }: SheetSurvey): never {
   const filled = columns.filter(({ kind }) => kind !== "empty");
+  if (filled.length === 0) refuse("No vectors were found: the file has no values.");
   const { name, cells = [] } =
     filled.find(({ rank, name, kind }) => (name && rank < 4) || kind === "other") ?? filled[0] ?? {};
-  const example = `cells such as ${cellWords(cells.find(Boolean))}${name ? ` in ${quoted(name)}` : ""}`;
+  const example = `cells such as ${cellWords(cells.findLast(Boolean))}${name ? ` in ${quoted(name)}` : ""}`;
   const more = sheet.header && { columns: sheet.header };
   refuse(`No vectors were found: the file has no columns of numbers or lists, but ${example}.`, more);
 }
@@ -212,7 +223,12 @@ export function decideColumns(all: readonly SheetSurvey[], choices: ReadChoices)
   );
   if (all[0] !== undefined && given.length + guessed.length === 0) refuseNone(all[0]);
   const chosen = chooseVector([...given, ...guessed], queries || tables.length > 0);
-  const { survey, vector } = chosen;
+  const { survey } = chosen;
+  // Numbered columns may have been sorted as texts: v0, v1, v10, v2.
+  const isNumbered = mainGroup(chosen.vector)?.length === chosen.vector.length;
+  const vector = isNumbered
+    ? chosen.vector.toSorted((a, b) => numberAtEnd(a.name) - numberAtEnd(b.name))
+    : chosen.vector;
   const found = idsOf(survey);
   const isGiven = found.id !== undefined && found.mostRepeats === undefined;
   if (idColumn !== undefined && !isGiven && !queries) refuseUnknown("id-column", idColumn, [survey]);

@@ -14,7 +14,7 @@ import { countWords, refuse, rowPlace } from "./table.ts";
 
 const DUMP_START = /^\s*(?:--|\/\*|\\|(?:SET|BEGIN|START|CREATE|DROP|COPY|INSERT|UPDATE|PRAGMA|USE|LOCK)[ ;])/i;
 const TABLE = /^(?:COPY|INSERT (?:\w+ ){0,2}INTO) ((?:"[^"]*"|`[^`]*`|[^\s("`])+)\s*(?:\(([^()]*)\)\s*)?/i;
-const BEFORE_ROWS = /(?:(FROM stdin;\r?\n)|(?:OVERRIDING \w+ VALUE\s+)?VALUES\s*(?=\())/;
+const BEFORE_ROWS = /(?:(FROM stdin;[ \t\r]*\n)|(?:OVERRIDING \w+ VALUE\s+)?VALUES\s*(?=\())/;
 /** Matches a statement up to its first row: the table's name, then the names of the columns. */
 const HEAD = new RegExp(TABLE.source + BEFORE_ROWS.source, "i");
 /** Lengths in bytes within which the first row of a statement is searched. The second is for thousands of columns. */
@@ -141,6 +141,6 @@ export function dumpSheets(bytes: Uint8Array): readonly Sheet[] | undefined {
     at = isCopy ? readCopy(bytes, at + length, table) : readInsert(bytes, at + length, table, name.startsWith("`"));
   }
   if (tables.size > 0) return [...tables].map(sheetOf);
-  if (!/^(?:CREATE TABLE |UPDATE \S+\s+SET |SET \w+ ?=)/im.test(beginning)) return undefined;
+  if (!/^(?:CREATE TABLE |UPDATE \S+\s+SET |SET \w+ ?=)|FROM\W+stdin;/im.test(beginning)) return undefined;
   refuse("The file is SQL without rows of COPY or INSERT: a dump of the table has them.");
 }

@@ -3,7 +3,7 @@ import { formerOrder } from "./former.ts";
 import { type JsonFile, parseJson, type Revive } from "./json.ts";
 import { EACH, isRepeated, type JsonPlace, type JsonStep, KEYED, MOST_SEARCHED, placesIn } from "./jsonPlaces.ts";
 import { asRows, type JsonMember } from "./jsonShapes.ts";
-import { groupsByPrefix, ID_NAMES, isCalled } from "./names.ts";
+import { groupsByPrefix, ID_NAMES, isCalled, numberAtEnd } from "./names.ts";
 import { cellAt, entriesIn, isNested, isRecord, keysOf, partAt, sizeOf } from "./nested.ts";
 import { SAMPLE_ROWS, type Sheet, type SheetField } from "./sheet.ts";
 import { countWords, type ReadChoices, refuse, rowPlace } from "./table.ts";
@@ -75,7 +75,7 @@ function fieldsOf(sample: readonly JsonRow[], inner: readonly JsonStep[], beside
   }
   const all = [...fields.values()].toSorted((a, b) => Math.max(1, a.names.length) - Math.max(1, b.names.length));
   // Some programs sort the keys as texts: v0, v1, v10, v2.
-  const numberOf = ({ names }: JsonField) => Number(/\d+$/.exec(names.join("."))?.[0]);
+  const numberOf = ({ names }: JsonField) => numberAtEnd(names.at(-1));
   for (const places of groupsByPrefix(all.map(({ names }) => names.join("."))).values()) {
     const sorted = places.flatMap((at) => all[at] ?? []).toSorted((a, b) => numberOf(a) - numberOf(b));
     for (const [step, field] of sorted.entries()) all[places[step] ?? 0] = field;

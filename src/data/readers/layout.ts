@@ -1,8 +1,8 @@
 /** Finds the lines above the rows of a text table (titles, comments, names of columns) and the number of its cells. */
-import { decodedText, type Span, type TextLine, textStart } from "./bytes.ts";
+import { decodedText, type TextLine, textStart } from "./bytes.ts";
 import { isMissing, isWhole, listed, numberOf, quoted } from "./cells.ts";
-import { rankOf } from "./names.ts";
-import { hasOnly, recordsOf } from "./records.ts";
+import { isVectorName, rankOf } from "./names.ts";
+import { recordsOf } from "./records.ts";
 import { mostFrequent } from "./separators.ts";
 import { cellKind, columnKind, isNumeric } from "./vectors.ts";
 
@@ -93,8 +93,9 @@ function headerOf(first: Row, below: readonly Row[], width: number) {
   const given = first.length === width + 1 && first.at(-1) === "" ? first.slice(0, -1) : first;
   const isShort = given.length === width - 1 && width > 2;
   const names = !isShort ? given : kinds.at(-1) === "empty" ? [...given, ""] : ["", ...given];
-  const above = names.filter((cell, at) => cell.trim() !== "" && !["text", "empty"].includes(kinds[at] ?? "text"));
-  const words = above.filter((cell) => cellKind(cell) === "text");
+  const isData = (name: string, at: number) => isVectorName(name) || !["text", "empty"].includes(kinds[at] ?? "text");
+  const above = names.filter((cell, at) => cell.trim() !== "" && isData(cell, at));
+  const words = above.filter((cell) => columnKind([cell], 3).kind === "text" || isMissing(cell));
   if (words.length > 0 && words.length === above.length) return { names, hasNumbers: false };
   // Words above columns of numbers are names, whatever else is among them: the terms of a text may be "00" or "nan".
   const terms = words.filter((cell) => !isMissing(cell)).length;
@@ -153,19 +154,6 @@ export function layoutOf(sample: readonly Row[], blanks: boolean, comment: Row |
 function countedWidth({ dimension }: Counts, rows: readonly Row[], width: number): number {
   const alone = width === dimension && rows.every((row) => row.every((cell) => numberOf(cell) !== undefined));
   return alone ? dimension : dimension + 1;
-}
-
-/** Matches a drawn line, and a count such as "(12 rows)" or "12 rows in set" that consoles print. */
-const NO_ROW =
-  /^(?:(?=.*--)[-+|:= \t]+|\(\d+ rows?(?: affected)?\)|\d+ rows? (?:in set|selected)\b.*|\[\d+ rows x \d+ columns\])\s*$/;
-/** The characters `-`, `+`, `|`, `:`, `=`, blank and tab, of which lines between rows are drawn. */
-const DRAWN = [45, 43, 124, 58, 61, 32, 9];
-const DIGITS = [48, 49, 50, 51, 52, 53, 54, 55, 56, 57];
-
-/** True for a record that is no row, but a line or a count. Most records are told from these without decoding them. */
-export function isDrawn(bytes: Uint8Array, record: Span): boolean {
-  const mayCount = record.end - record.start < 60 && !DIGITS.includes(bytes[record.end - 1] ?? 0);
-  return (mayCount || hasOnly(bytes, record, DRAWN)) && NO_ROW.test(decodedText(bytes, record) ?? "");
 }
 
 /**

@@ -43,6 +43,16 @@ export function isIndexName(name: string | undefined): boolean {
   return name === "" || name === "Unnamed: 0";
 }
 
+/** True for the names that only vectors have. */
+export function isVectorName(name: string): boolean {
+  return isCalled(name, "embedding") || isCalled(name, "vector");
+}
+
+/** The number at the end of a name: 12 for "v12". */
+export function numberAtEnd(name = ""): number {
+  return Number(/(?<!\d)\d+$/.exec(name)?.[0]);
+}
+
 /** The evidence in a name that its column or field has vectors, from 0 (strong) to 4 (none). */
 export function rankOf(name: string): number {
   const plain = name.trim().toLowerCase();

@@ -58,7 +58,8 @@ const JSON_STARTS = [
 ];
 
 function textSheets(text: Uint8Array, ending: string, choices: ReadChoices): readonly Sheet[] {
-  const beginning = textByBytes(text.subarray(textStart(text), 1 << 16)).trimStart();
+  // JSON has no comments, but the parser is the one to say so.
+  const beginning = textByBytes(text.subarray(textStart(text), 1 << 16)).replace(/^(?:\s|\/\/.*\n)+/, "");
   const isJson = (/json/.test(ending) && /^[[{]/.test(beginning)) || JSON_STARTS.some((start) => start.test(beginning));
   if (isJson) return jsonSheets(text, choices, /^(?:jsonl|ndjson)/.test(ending));
   return dumpSheets(text) ?? [textSheet(text, choices)];

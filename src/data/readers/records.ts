@@ -57,6 +57,23 @@ export function hasOnly(bytes: Uint8Array, { start, end }: Span, allowed: readon
   return start === end;
 }
 
+/** Matches what consoles print around rows: a drawn line, a count such as "(12 rows)" or "12 rows in set", a prompt. */
+const NO_ROWS = [
+  /^(?=.*--)[-+|:= \t]+$/,
+  /^(?:\(\d+ rows?(?: affected)?\)|\d+ rows? (?:in set|selected)\b.*|\[\d+ rows x \d+ columns\])\s*$/,
+  /^(?:(?:mysql|MariaDB \S+|sqlite|cqlsh\S*)>|\w+=#)(?: .*;)?\s*$/,
+];
+/** The characters `-`, `+`, `|`, `:`, `=`, blank and tab, of which lines between rows are drawn. */
+const DRAWN = [45, 43, 124, 58, 61, 32, 9];
+const DIGITS = [48, 49, 50, 51, 52, 53, 54, 55, 56, 57];
+
+/** True for a record that is no row, but a line or a count. Most records are told from these without decoding them. */
+export function isDrawn(bytes: Uint8Array, record: Span): boolean {
+  const mayCount = record.end - record.start < 100 && !DIGITS.includes(bytes[record.end - 1] ?? 0);
+  const text = mayCount || hasOnly(bytes, record, DRAWN) ? (decodedText(bytes, record) ?? "") : "";
+  return text !== "" && NO_ROWS.some((pattern) => pattern.test(text));
+}
+
 /** The records from the line `from` on, without blank lines. In a table separated by tabs, a line of tabs is a row. */
 export function* recordsOf(
   bytes: Uint8Array,

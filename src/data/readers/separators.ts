@@ -1,6 +1,6 @@
 import { decodedText, type TextLine } from "./bytes.ts";
 import { numberOf } from "./cells.ts";
-import { BRACKETED, type CellStyle, hasOnly, recordsOf, SPACES, splitterOf } from "./records.ts";
+import { BRACKETED, type CellStyle, hasOnly, isDrawn, recordsOf, SPACES, splitterOf } from "./records.ts";
 import { Refusal } from "./table.ts";
 import type { CellKind } from "./vectors.ts";
 
@@ -42,7 +42,7 @@ function takesRecords(records: Iterable<TextLine>, take: (record: TextLine) => b
 function firstTexts(bytes: Uint8Array, style: CellStyle, from: TextLine): readonly string[] {
   const texts: string[] = [];
   takesRecords(recordsOf(bytes, style, from), (record) => {
-    if (!hasOnly(bytes, record, SPACES)) texts.push(decodedText(bytes, record) ?? "");
+    if (!hasOnly(bytes, record, SPACES) && !isDrawn(bytes, record)) texts.push(decodedText(bytes, record) ?? "");
     return texts.length === RECORDS || (texts.length > 1 && record.end - from.start > BYTES);
   });
   return texts;

@@ -6,12 +6,12 @@ import { decodedText, isSpace, LINE_FEED, refuseEncoding, type TextLine, textByB
 import { numberOf, quoted } from "./cells.ts";
 import { formerCellKind } from "./former.ts";
 import { factsOf, MANY_REPEATS } from "./ids.ts";
-import { type Counts, isDrawn, layoutOf, openingOf } from "./layout.ts";
-import { firstCellText, hasOnly, recordsOf, SPACES, splitterOf } from "./records.ts";
+import { type Counts, layoutOf, openingOf } from "./layout.ts";
+import { firstCellText, hasOnly, isDrawn, recordsOf, SPACES, splitterOf } from "./records.ts";
 import { findStyle, haveDecimalCommas, withDecimalPoint } from "./separators.ts";
 import { type RowTaker, SAMPLE_ROWS, type Sheet } from "./sheet.ts";
 import { countWords, MAX_ROWS, type ReadChoices, refuse, rowPlace } from "./table.ts";
-import { columnKind } from "./vectors.ts";
+import { type CellKind, columnKind } from "./vectors.ts";
 
 const [BLANK, NUMBER_SIGN, OPEN_LIST, CLOSE_LIST] = [32, 35, 91, 93];
 
@@ -64,12 +64,18 @@ function numberWithComma(cell: string): number | undefined {
   return cell.includes(".") ? undefined : numberOf(withDecimalPoint(cell));
 }
 
+/** The kind of a cell, when separators are tried. A list in an unknown notation counts too, so that it stays one cell. */
+function kindForSplitting(cell: string): CellKind {
+  const { kind } = columnKind([cell], 3);
+  return kind === "text" && /\[\s*-?\d*\.\d[^[\]]*\]/.test(cell) ? "bare" : kind;
+}
+
 export function textSheet(file: Uint8Array, choices: ReadChoices): Sheet {
   const bytes = withWholeLists(file);
   const { from, ...opening } = openingOf(bytes);
   // The person named the separator of the data. A file of queries may have another separator.
   const said = (choices.queries === true ? undefined : choices.separator) ?? opening.separator;
-  const style = findStyle(bytes, from, said, choices.model ? formerCellKind : (cell) => columnKind([cell], 3).kind);
+  const style = findStyle(bytes, from, said, choices.model ? formerCellKind : kindForSplitting);
   const split = splitterOf(style);
   const [blanks, nothing] = [style.separator === " ", [...SPACES, style.separator.charCodeAt(0)]];
   let emptied = 0;

@@ -1,6 +1,6 @@
 /** Finds the columns that may be the vector, and chooses among them. */
 import { isMissing, listed } from "./cells.ts";
-import { groupsByPrefix, isIdName, isIndexName, plainName, textRank } from "./names.ts";
+import { groupsByPrefix, isIdName, isIndexName, isVectorName, textRank } from "./names.ts";
 import { hasDecimalComma } from "./separators.ts";
 import type { SheetColumn, SheetSurvey } from "./sheet.ts";
 import { refuse } from "./table.ts";
@@ -35,7 +35,7 @@ export function rowColumns({ sheet, columns }: SheetSurvey): readonly SheetColum
 
 /** The columns with one number in each cell. */
 export function numberColumns(survey: SheetSurvey): readonly SheetColumn[] {
-  return rowColumns(survey).filter(({ kind, name }) => isNumeric(kind) && !isIndexName(name));
+  return rowColumns(survey).filter((each) => isNumeric(each.kind) && !(isIndexName(each.name) && areWhole(each)));
 }
 
 /** True if all numbers of a column are whole, however they are written. */
@@ -71,7 +71,9 @@ function listCandidate(survey: SheetSurvey, column: SheetColumn): VectorCandidat
   ].find((reason) => reason !== false);
   // Lists of many lengths are a value for each word or sentence.
   const isRagged = lists.filter(({ length }) => length !== found.length).length * 4 > lists.length && lists.length > 2;
-  return { ...found, doubt, rank: doubt || isRagged ? RANKS.doubted : kind === "bare" ? RANKS.numbers : RANKS.list };
+  // The only list of a file, if it is doubted, is likely the index of a table.
+  const last = RANKS.doubted + (survey.sheet.form === "record" ? 2 : 0);
+  return { ...found, doubt, rank: doubt || isRagged ? last : kind === "bare" ? RANKS.numbers : RANKS.list };
 }
 
 function numbersCandidate(survey: SheetSurvey, vector: readonly SheetColumn[], rank: number): VectorCandidate {
@@ -100,7 +102,7 @@ function spreadCandidates(survey: SheetSurvey, numbers: readonly SheetColumn[]):
 
 /** True if a column is called as only vectors are. If it has none, the refusal of its first cell tells the reason. */
 export function promisesVectors({ name = "", kind }: SheetColumn): boolean {
-  return !isNumeric(kind) && /^(?:embedding|vector)s?$/.test(plainName(name));
+  return !isNumeric(kind) && isVectorName(name);
 }
 
 /** All that may be the vector in a table whose ids are in the column `id`. */
@@ -145,6 +147,8 @@ export function chooseVector(candidates: readonly VectorCandidate[], isSure: boo
   if (chosen === undefined || other !== undefined) {
     askForVector(found, found.every(({ doubt }) => doubt === WHOLE) ? WHOLE : "Vectors may stand in several places.");
   }
+  if (chosen.rank === RANKS.onlyName && candidates.length > 1)
+    askForVector(candidates, `Column ${rangeName(chosen.vector)} has no vectors in its first rows.`);
   const isSetting =
     chosen.survey.sheet.form === "record" && chosen.vector.every(({ rank }) => rank > 3) && chosen.length > 0;
   const doubt = chosen.doubt ?? (isSetting ? "Only one list of numbers was found, which may be a setting." : undefined);

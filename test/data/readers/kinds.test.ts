@@ -52,6 +52,12 @@ describe.each(Object.entries(tableWriters))("%s", (_, write) => {
     });
   });
 
+  it("takes numbered columns in the order of their numbers", async () => {
+    expect(await readColumns({ id: words, ...Object.fromEntries(Object.entries(spread).toReversed()) })).toMatchObject({
+      numbers,
+    });
+  });
+
   it("asks about whole numbers alone, and takes the answer", async () => {
     const posts = { name: words, likes: words.map((__, at) => at + 1), views: words.map((__, at) => 7 * at) };
     expect((await readColumns(posts)).problem).toMatch(/^Only whole numbers were found.* likes-views\?$/);
@@ -88,10 +94,12 @@ describe("text", () => {
 
   it.each([
     ["terms as names", `document,00,10,1950s,about\n${rows(",")}`],
+    ["base64 without names", vectors.map((row) => float32(row).toString("base64")).join("\n")],
+    ["a title as long as names would be", `A small model\n${vectors.map((row) => row.join(" ")).join("\n")}`],
     ["three counts above words", `10 4 70\n${rows(" ")}`],
     [
       "the table of mysql",
-      `+--+--+\n| id | name | embedding |\n+--+--+\n${lists}\n+--+--+\n10 rows in set (0.00 sec)\n`,
+      `mysql> SELECT * FROM items;\n+--+--+\n| id | name | embedding |\n+--+--+\n${lists}\n+--+--+\n10 rows in set (0.00 sec)\n`,
     ],
   ])("may have %s", async (_, text) => {
     expect(await read(textFile("a.out", text))).toMatchObject({ numbers });
@@ -100,6 +108,10 @@ describe("text", () => {
   it.each([
     ["name,likes,views\nant,3.0,7.0\nbee,4.0,9.0\n", /^Only whole numbers were found/],
     ["[\n  {\n    id: 'ant',\n    embedding: [ 0.5, 1 ]\n  }\n]\n", /\(line 3\), where JavaScript's own notation/],
+    ['text,embedding\nant,"Found(values=[0.5, 0.25, 1], n=3)"\n', /^Row 1 .*"Found\(values.* is no list of numbers/],
+    ['{"columns": ["name", "a", "b"], "index": [0, 1], "data": [["ant", 3, 7], ["bee", 4, 9]]}', /vector: a-b\?$/],
+    ["id,vector,x,y\na,gnat,0.5,1\nb,tick,1,0.5\n", /^Column vector has no vectors.*: vector, x-y\?$/],
+    ["// by hand\n[\n[0.5, 1]\n]\n", /^The file is not JSON at byte 0 \(line 1\), where "\/\/ by hand/],
     ["-- by hand\nUPDATE items SET embedding = '[0.5,1]' WHERE id = 1;\n", /SQL without rows of COPY or INSERT/],
     ['[{"id": "ant", "vector": {"indices": [3, 9], "values": [0.5, 1]}}]', /^Row 1: a sparse vector is no list/],
   ])("%j is refused with its cause", async (text, cause) => {
