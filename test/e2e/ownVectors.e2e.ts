@@ -128,7 +128,7 @@ test.describe("with the worker in reserve", () => {
     await choose(dialog, { ...numpy, buffer: numpy.buffer.subarray(0, 1_000) });
     await expect(dialog.getByRole("status").filter({ hasText: /byte \d+/ })).toBeVisible();
     await choose(dialog, { ...jsonLines, buffer: Buffer.from(`${ownJsonLines(5)}\n{"id":"x","embedding":[1,null]}`) });
-    await expect(dialog.getByText(/^Row 6: number 2 is not a number/)).toBeVisible();
+    await expect(dialog.getByText(/^Row 6 has 2 numbers; the rows before it have 6/)).toBeVisible();
     await page.keyboard.press("Escape");
     await expect(dialog).toHaveCount(0);
     await virtualSecondsPass(page, 0.02);

@@ -1,4 +1,6 @@
-/** Collects the rows of a file one by one: it checks each, scales it to unit length, and counts those that are left out. */
+/**
+ * Collects the rows of a file one by one: it checks each, scales it to unit length, and counts those that are left out.
+ */
 import { repeatsNote } from "./ids.ts";
 import type { VectorTable } from "./table.ts";
 import { checkSize, countWords, ordinal, type ReadChoices, refuse, refuseMany, rowsThatFit } from "./table.ts";
@@ -21,7 +23,9 @@ export interface IdSource {
   readonly areTexts?: boolean;
 }
 
-/** A row that was taken. `number` is its position in the file, from 0; `isRepeat` is true if an earlier row has its id. */
+/**
+ * A row that was taken. `number` is its position in the file, from 0; `isRepeat` is true if an earlier row has its id.
+ */
 interface TakenRow {
   readonly number: number;
   readonly id: string;

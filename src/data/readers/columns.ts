@@ -207,6 +207,7 @@ export function decideColumns(all: readonly SheetSurvey[], choices: ReadChoices)
     const id = idColumn === undefined ? undefined : givenId(survey, idColumn, choices);
     return id === undefined ? guessedId(survey) : { id };
   };
+  const ids = new Map(all.map((survey) => [survey, idsOf(survey)]));
   // A file of queries often has only vectors. The number of its columns is then the dimension of the data.
   const plain = all.flatMap((survey) => {
     const vector = numberColumns(survey);
@@ -219,7 +220,7 @@ export function decideColumns(all: readonly SheetSurvey[], choices: ReadChoices)
   if (vectorColumns !== undefined && given.length + tables.length === 0 && !queries)
     refuseUnknown("vector-columns", vectorColumns, all);
   const guessed = (tables.length > 0 ? tables : all).flatMap((survey) =>
-    given.length > 0 ? [] : candidatesIn(survey, idsOf(survey).id),
+    given.length > 0 ? [] : candidatesIn(survey, ids.get(survey)?.id),
   );
   if (all[0] !== undefined && given.length + guessed.length === 0) refuseNone(all[0]);
   const chosen = chooseVector([...given, ...guessed], queries || tables.length > 0);
@@ -229,7 +230,7 @@ export function decideColumns(all: readonly SheetSurvey[], choices: ReadChoices)
   const vector = isNumbered
     ? chosen.vector.toSorted((a, b) => numberAtEnd(a.name) - numberAtEnd(b.name))
     : chosen.vector;
-  const found = idsOf(survey);
+  const found = ids.get(survey) ?? {};
   const isGiven = found.id !== undefined && found.mostRepeats === undefined;
   if (idColumn !== undefined && !isGiven && !queries) refuseUnknown("id-column", idColumn, [survey]);
   const isInVector = found.id !== undefined && vector.includes(found.id);

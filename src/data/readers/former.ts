@@ -39,7 +39,9 @@ export function formerCellKind(cell: unknown): CellKind {
   return isNewer ? "text" : cellKind(cell);
 }
 
-/** The order of an object's members. Objects of up to 256 kB were those of JavaScript, whose keys of digits are sorted. */
+/**
+ * The order of an object's members. Objects of up to 256 kB were those of JavaScript, whose keys of digits are sorted.
+ */
 export function formerOrder(object: Map<string, unknown>, length: number): ReadonlyMap<string, unknown> {
   return length > 262_144 ? object : new Map(Object.entries(Object.fromEntries(object)));
 }

@@ -10,7 +10,9 @@ import { Refusal, refuse, rowPlace } from "./table.ts";
 const [BLANK, QUOTE, COMMA, COLON] = [32, 34, 44, 58];
 const [OPEN_LIST, CLOSE_LIST, OPEN_OBJECT, CLOSE_OBJECT] = [91, 93, 123, 125];
 
-/** Number of parts of a list or object that are parsed at once. Later lists and objects are parsed when they are needed. */
+/**
+ * Number of parts of a list or object that are parsed at once. Later lists and objects are parsed when they are needed.
+ */
 const AT_ONCE = 128;
 const DEEPEST = 200;
 /** The most members that a map of JavaScript can have. */
@@ -61,7 +63,9 @@ function nestedEnd(bytes: Uint8Array, at: number): number {
   return bytes.length;
 }
 
-/** The value of a short text; undefined if the engine refuses it. The caller then finds the reason, or reads it itself. */
+/**
+ * The value of a short text; undefined if the engine refuses it. The caller then finds the reason, or reads it itself.
+ */
 function parsedByEngine(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -29,7 +29,9 @@ function rowsIn(value: unknown, [step, ...rest]: readonly JsonStep[], row: JsonR
   return [...entriesIn(value)].flatMap(([key, part]) => rowsIn(part, rest, inside(key, part)));
 }
 
-/** Follows a path to its first list. Returns that list, the steps from its parts on, and the lists that stand beside it. */
+/**
+ * Follows a path to its first list. Returns that list, the steps from its parts on, and the lists that stand beside it.
+ */
 function outerList(top: unknown, { steps, rows }: JsonPlace) {
   let [value, beside] = [top, new Map<string, unknown>()];
   const path: string[] = [];
@@ -49,7 +51,9 @@ function outerList(top: unknown, { steps, rows }: JsonPlace) {
   return { list: [top], isKeyed: false, inner: [], path: [], beside: new Map<string, unknown>() };
 }
 
-/** The fields of the sample's rows: in lists beside them, in records around them, and their own. Outer ones come first. */
+/**
+ * The fields of the sample's rows: in lists beside them, in records around them, and their own. Outer ones come first.
+ */
 function fieldsOf(sample: readonly JsonRow[], inner: readonly JsonStep[], beside: readonly JsonMember[]): JsonField[] {
   const fields = new Map<string, JsonField>();
   const add = (place: SheetField["place"], level: number, before: readonly string[], recordOf: JsonField["cellOf"]) => {

@@ -19,7 +19,8 @@ export function plainName(name: string): string {
 
 /** True if the name has the spelling `wanted`, in the singular or plural. */
 export function isCalled(name: string | undefined, wanted: string): boolean {
-  const plain = plainName(name ?? "");
+  if (name === undefined) return false;
+  const plain = plainName(name);
   return plain === wanted || plain === `${wanted}s`;
 }
 

@@ -25,7 +25,9 @@ function wholeNumber(view: DataView, at: number, kind: string, size: number, lit
   return undefined;
 }
 
-/** The reader of the texts or whole numbers in an array with one axis; undefined for other types or an incomplete array. */
+/**
+ * The reader of the texts or whole numbers in an array with one axis; undefined for other types or an incomplete array.
+ */
 export function textsOf({ bytes, type = "", littleEndian: little, axes, data }: NpyArray) {
   const [, kind = "", length = ""] = /^([USiu])(\d+)$/.exec(type) ?? [];
   const size = Number(length) * (kind === "U" ? CHARACTER : 1);

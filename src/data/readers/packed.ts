@@ -1,4 +1,6 @@
-/** Reads vectors that are stored as bytes: in a binary column, or written as base64, hexadecimal digits or by Python. */
+/**
+ * Reads vectors that are stored as bytes: in a binary column, or written as base64, hexadecimal digits or by Python.
+ */
 import { bytesOfLetters, unescaped } from "./bytes.ts";
 import { partAt } from "./nested.ts";
 import { type NumberType, numbersIn, numberType } from "./numbers.ts";

@@ -38,7 +38,9 @@ const BY_SIGNATURE: readonly (readonly [signature: string, read: Read])[] = [
   ["\xff\xff\xff\xff", ofLibrary(arrowSheet)],
 ];
 
-/** Formats that begin with a count, so that only the name tells them. Old streams of Arrow do too, and damaged files. */
+/**
+ * Formats that begin with a count, so that only the name tells them. Old streams of Arrow do too, and damaged files.
+ */
 const BY_ENDING = new Map<string, Read>([
   ["fvecs", (...file) => readCounted("f4", ...file)],
   ["bvecs", (...file) => readCounted("u1", ...file)],

@@ -64,7 +64,9 @@ function numberWithComma(cell: string): number | undefined {
   return cell.includes(".") ? undefined : numberOf(withDecimalPoint(cell));
 }
 
-/** The kind of a cell, when separators are tried. A list in an unknown notation counts too, so that it stays one cell. */
+/**
+ * The kind of a cell, when separators are tried. A list in an unknown notation counts too, so that it stays one cell.
+ */
 function kindForSplitting(cell: string): CellKind {
   const { kind } = columnKind([cell], 3);
   return kind === "text" && /\[\s*-?\d*\.\d[^[\]]*\]/.test(cell) ? "bare" : kind;

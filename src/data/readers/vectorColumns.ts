@@ -43,7 +43,9 @@ export function areWhole({ cells }: SheetColumn): boolean {
   return cells.every((cell) => isMissing(cell) || !((cellNumber(cell) ?? 0) % 1));
 }
 
-/** The groups of columns that are numbered under one name. Names of digits alone must count evenly: they may be terms. */
+/**
+ * The groups of columns that are numbered under one name. Names of digits alone must count evenly: they may be terms.
+ */
 function groupsIn(columns: readonly SheetColumn[]): readonly (readonly SheetColumn[])[] {
   const groups = [...groupsByPrefix(columns.map(({ name = "" }) => name))];
   return groups.flatMap(([prefix, places]) => {

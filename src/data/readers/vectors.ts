@@ -53,7 +53,9 @@ function areNumbers(list: ArrayLike<unknown>): list is ArrayLike<number> {
   return Array.isArray(list) ? list.every((each) => typeof each === "number") : typeof list[0] === "number";
 }
 
-/** The numbers of the vector in a cell, or the reason why it has none. `packing` is the format of its column's bytes. */
+/**
+ * The numbers of the vector in a cell, or the reason why it has none. `packing` is the format of its column's bytes.
+ */
 export function vectorIn(cell: unknown, packing?: Packing): ArrayLike<number> | string {
   if (isMissing(cell) || Number.isNaN(cellNumber(cell) ?? 0)) return [];
   const bytes = packing && bytesInCell(cell);

@@ -143,7 +143,10 @@ export async function openScenario(
 /** Matches the key that names the format of scenarios. In a text among vectors it would have backslashes. */
 const SAYS_SCENARIO = new RegExp(String.raw`\bformat\b[^\\]{1,200}?${SCENARIO_FORMAT}`);
 
-/** True if a file is meant as a scenario, in JSON or YAML. In every encoding, the letters of its format have the same bytes. */
+/**
+ * True if a file is meant as a scenario, in JSON or YAML. In every encoding, the letters of its format have the same
+ * bytes.
+ */
 function saysScenario(bytes: Uint8Array): boolean {
   const text = new TextDecoder("latin1").decode(bytes).replaceAll("\0", "");
   return (/^\W*[{/#]/.test(text) || foreignFormat(bytes) === "YAML") && SAYS_SCENARIO.test(text);
