@@ -27,6 +27,9 @@ const STRETCHES: readonly Stretch[] = [
   { perStep: 0.15, widest: 4 },
 ];
 
+/** The greatest width of a ring of three whose far replicas stand at its sides: there a wider ring shows more distance. */
+const SIDEWAYS = 2;
+
 /** Share of their usual size that replicas keep at least. */
 const SMALLEST = 0.55;
 
@@ -58,9 +61,10 @@ function stretchedRing(field: Box, steps: readonly number[], { perStep, widest }
   const bounds = boundsOf(places);
   const across = field.width / Math.max(1, bounds.width);
   const down = Math.min(across, field.height / bounds.height);
+  const wide = steps.length === 3 && steps[0] === 0 ? Math.max(widest, SIDEWAYS) : widest;
   const [from, to] = [centreOf(bounds), centreOf(field)];
   return places.map(({ x, y }) => ({
-    x: Math.round(to.x + (x - from.x) * Math.min(across, widest * down)),
+    x: Math.round(to.x + (x - from.x) * Math.min(across, wide * down)),
     y: Math.round(to.y + (y - from.y) * down),
   }));
 }

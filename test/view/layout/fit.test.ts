@@ -103,6 +103,12 @@ describe("with replicas far away", () => {
     }
   });
 
+  it("three keep most of their size on the low stage of a lecture", () => {
+    const scaleAt = (step: number) =>
+      wholeLayout({ width: 1040, height: 422 }, pulled(castOf(3, 1, "plain"), { 3: step })).sizes.scale;
+    expect(scaleAt(3) / scaleAt(0)).toBeGreaterThan(0.72);
+  });
+
   it("one that a person holds is at the pointer as far as the stage goes, also on another one and across a wall", () => {
     const cast = pulled(castOf(3, 3, "plain"), { 3: 1 });
     const cut = parted(cast, [[replicaId(3)], replicaIds(2)]);
