@@ -192,8 +192,8 @@ class LoopSession implements PageSession {
     return this.#call((loop) => loop.session.preparePreview(key, inputs, at));
   }
 
-  showPreview(key: string | undefined): Promise<void> {
-    return this.#tell((loop) => loop.session.showPreview(key));
+  async showPreview(key: string | undefined): Promise<boolean> {
+    return this.#isBroken() ? key === undefined : await this.#call((loop) => loop.session.showPreview(key));
   }
 
   play(): Promise<void> {

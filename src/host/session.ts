@@ -183,9 +183,10 @@ export class HostedSession implements SteerableSession {
     if (order.runId === this.#runId) this.#previews.keep(key, preview);
   }
 
-  async showPreview(key: string | undefined): Promise<void> {
+  async showPreview(key: string | undefined): Promise<boolean> {
     this.#endPreview();
     this.#previews.show(key);
+    return key === undefined || this.#previews.isShown;
   }
 
   /** Shows the open run again. If it played, it goes on from where it stood. */

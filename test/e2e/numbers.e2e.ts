@@ -74,6 +74,27 @@ test("a lecturer moves the numbers by keys, and a clicker still goes on", { tag:
   await expect(page.locator(".present .drag")).toHaveCount(0);
 });
 
+test("dialogs and menus are about the lesson's own run, and a change of it takes the numbers away", {
+  tag: "@long",
+}, async ({ page }) => {
+  await openAtNumbers(page, "forty-orders");
+  const root = page.locator("html");
+  await page.keyboard.press("<");
+  await expect(root).toHaveAttribute("data-preview");
+  await page.keyboard.press("?");
+  await expect(page.getByRole("dialog")).toContainText("Take the other number in the question");
+  await expect(root).not.toHaveAttribute("data-preview");
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+
+  for (const key of ["n", ">"]) await page.keyboard.press(key);
+  await expect(answer(page)).toHaveText(/^Lost orders: 0 \(was.40\)/);
+  await page.locator('.stage-replica[data-replica="3"]').press("Enter");
+  await expect(root).not.toHaveAttribute("data-preview");
+  await page.getByRole("menuitem", { name: /^Kill/ }).first().click();
+  await expect(page.locator(".drag")).toHaveCount(0);
+});
+
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: "reduce" });
 

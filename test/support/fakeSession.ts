@@ -90,9 +90,9 @@ export class FakeSession implements ClusterSession {
     return Promise.resolve();
   }
 
-  showPreview(preview: string | undefined): Promise<void> {
+  showPreview(preview: string | undefined): Promise<boolean> {
     this.show({ preview });
-    return Promise.resolve();
+    return Promise.resolve(true);
   }
 
   cancelOpening(): Promise<void> {

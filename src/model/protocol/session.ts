@@ -92,9 +92,9 @@ export interface ClusterSession {
   preparePreview(key: string, inputs: RunInputs, at: Micros): Promise<void>;
   /**
    * Lets frames, searches and chronicles be those of a preview, while the open run stands still. Undefined ends that, and
-   * so does everything that moves or changes the open run.
+   * so does everything that moves or changes the open run. Resolves with false if no preview `key` is kept.
    */
-  showPreview(key: string | undefined): Promise<void>;
+  showPreview(key: string | undefined): Promise<boolean>;
   /** Answers a question about the open run, which goes on unchanged. */
   ask: AskRun;
 }

@@ -1,11 +1,15 @@
 /** Computes the runs of a drag while a person reads, and shows the one whose values are chosen. */
+
 import type { Micros } from "../../base/units.ts";
 import { allChoices, startingChoice } from "../../data/scenarios/dragChoices.ts";
 import { measuringScenes } from "../../data/scenarios/dragRuns.ts";
 import type { Drag, PlanScenes, SceneTime } from "../../model/protocol/scene.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { chosenOutcome, type DragChoice, type Dragging, previewKey, putBack } from "../store/dragging.ts";
+import { chosenOutcome, type DragChoice, type Dragging, movedDrag, previewKey } from "../store/dragging.ts";
+import { isWholePicture } from "../store/interfaceState.ts";
+import type { ViewState } from "../store/viewStore.ts";
 import { attempt } from "./attempt.ts";
+import { changeDrag, putNumbersBack } from "./ownRun.ts";
 import type { AppServices } from "./services.ts";
 
 /** A drag on the open run. */
@@ -20,12 +24,6 @@ export interface DragOffer {
 }
 
 let offers = 0;
-
-/** Replaces the open drag by what `change` makes of it. */
-export function changeDrag({ store }: Pick<AppServices, "store">, change: (dragging: Dragging) => Dragging): void {
-  const { dragging } = store.getState();
-  if (dragging !== undefined) store.setState({ dragging: change(dragging) });
-}
 
 /** The choice that is needed most among those that are not computed: the one before, the chosen one, then the nearest. */
 function mostNeeded(dragging: Dragging): DragChoice | undefined {
@@ -64,31 +62,56 @@ async function computeRuns(services: AppServices, offer: DragOffer, id: number, 
   }
 }
 
+/** True when the page shows something that is about the open run only, and so cannot follow a number. */
+function isCovered({ dialog, picture, store }: ViewState): boolean {
+  return dialog !== undefined || (isWholePicture(picture) && store === undefined);
+}
+
 /** Lets the numbers of `offer` be dragged, until the returned function is called. */
 export function offerDrag(services: AppServices, offer: DragOffer): () => void {
   const { session, store } = services;
   const { drag, from } = offer;
   const start = startingChoice(drag.numbers);
-  offers += 1;
-  const id = offers;
-  store.setState({ dragging: { id, drag, from, start, chosen: start, before: undefined, marked: 0, outcomes: {} } });
+  let id = 0;
+  let computing: AbortController | undefined;
+  const begin = (dragging: Omit<Dragging, "id" | "outcomes">) => {
+    computing?.abort();
+    computing = new AbortController();
+    const { signal } = computing;
+    offers += 1;
+    id = offers;
+    store.setState({ dragging: { ...dragging, id, outcomes: {} } });
+    void attempt(services, () => computeRuns(services, offer, id, signal));
+  };
+  begin({ drag, from, start, chosen: start, before: undefined, marked: 0 });
   let shown: string | undefined;
-  const stop = store.subscribe(({ dragging, preview }, earlier) => {
+  const show = async (key: string | undefined) => {
+    shown = key;
+    const isKept = await session.showPreview(key);
+    const { dragging } = store.getState();
+    // The session forgets its previews when a run is opened, as by undo.
+    if (!isKept && shown === key && dragging?.id === id) begin(dragging);
+  };
+  const stop = store.subscribe((_, earlier) => {
+    // An earlier listener may have changed the state again.
+    const state = store.getState();
+    const { dragging, preview, why } = state;
     // The session has ended the preview, because a person has moved or changed the open run.
     if (preview === undefined && earlier.preview !== undefined && shown !== undefined) {
       shown = undefined;
-      return changeDrag(services, putBack);
+      return putNumbersBack(services);
     }
+    if (movedDrag(state) !== undefined && isCovered(state)) {
+      return isCovered(earlier) && state.dialog === undefined ? state.showPicture("stage") : putNumbersBack(services);
+    }
+    // The event of a question belongs to the run in which it was asked.
+    if (preview !== earlier.preview && why !== undefined) state.askWhy(undefined);
     const isComputed = chosenOutcome(dragging) !== undefined;
     const wanted = dragging?.before && (isComputed ? previewKey(dragging, dragging.chosen) : shown);
-    if (wanted === shown) return;
-    shown = wanted;
-    void attempt(services, () => session.showPreview(wanted));
+    if (wanted !== shown) void attempt(services, () => show(wanted));
   });
-  const computing = new AbortController();
-  void attempt(services, () => computeRuns(services, offer, id, computing.signal));
   return () => {
-    computing.abort();
+    computing?.abort();
     if (store.getState().dragging?.id === id) store.setState({ dragging: undefined });
     stop();
   };

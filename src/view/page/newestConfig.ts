@@ -38,7 +38,7 @@ export async function changeNewest(
   told: ChangeNote = () => undefined,
 ): Promise<string | undefined> {
   const { frames, store } = services;
-  const newest = () => (frames.latest === undefined ? store.getState() : frameNow(frames.latest)).config;
+  const newest = () => (frames.own === undefined ? store.getState() : frameNow(frames.own)).config;
   const shown = newest();
   const refused = shown && change(shown);
   // A wrong value is reported without waiting for a frame.

@@ -82,7 +82,7 @@ async function openRetelling(services: AppServices, retell: Retell): Promise<voi
   if (typeof retelling === "string") return notify(retelling);
   if (isPuzzled({ lesson })) return notify("That makes another run, so it is no move in this puzzle.");
   const { inputs, at = now, says, afterwards, ...change } = retelling;
-  const seen = frames.latest?.travelled.end ?? now;
+  const seen = frames.own?.travelled.end ?? now;
   if (!(await openAs(services, { inputs, at, lesson }, false))) return;
   noteCommandGiven({ before, at: now, end: later(seen, now), ...change });
   notify(says(currentBranch.name), "undo");

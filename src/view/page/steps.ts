@@ -1,4 +1,5 @@
 /** Carries out the effects of the buttons that the page's texts about the run offer. */
+
 import { REAL_RATE, SLOW_RATE } from "../layout/timeSpeed.ts";
 import type { StoryAction } from "../words/story.ts";
 import { attempt } from "./attempt.ts";
@@ -6,6 +7,7 @@ import { chooseMode } from "./changeCluster.ts";
 import { askOther, openServerWindow } from "./customer.ts";
 import { giveCommand } from "./giveCommand.ts";
 import { canShowBreak, showBreak } from "./lookBack.ts";
+import { onOwnRun } from "./ownRun.ts";
 import { questionLike } from "./questions.ts";
 import { otherRate, REAL_SPEED } from "./realSpeed.ts";
 import { endScript, restartRun } from "./runChanges.ts";
@@ -92,5 +94,5 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
 
 /** Carries out the effect of one button. A notice shows its problem if there is one. */
 export async function takeStep(services: AppServices, action: StoryAction): Promise<void> {
-  await attempt(services, () => perform(services, action));
+  await attempt(services, () => onOwnRun(services, () => perform(services, action)));
 }

@@ -9,6 +9,7 @@ import { adaptedCommand, type PlacedCommand, remarkOn } from "../store/machineCo
 import { nameOfGiven } from "../store/machineWords.ts";
 import { isPuzzled } from "../store/puzzle.ts";
 import { crowdProblem } from "../store/roster.ts";
+import { onOwnRun } from "./ownRun.ts";
 import type { AppServices } from "./services.ts";
 
 interface GivenBesides {
@@ -23,10 +24,18 @@ interface GivenBesides {
  * notice. `rate` is the former speed. A command of the page itself (`isOfPage`) is no step for undo, unless it replaces
  * a future.
  */
-export async function tryCommand(
+export function tryCommand(
   services: AppServices,
   command: PersonalCommand,
-  { more = [], says, rate, isOfPage = false }: GivenBesides = {},
+  besides: GivenBesides = {},
+): Promise<CommandOutcome> {
+  return onOwnRun(services, () => carryOut(services, command, besides));
+}
+
+async function carryOut(
+  services: AppServices,
+  command: PersonalCommand,
+  { more = [], says, rate, isOfPage = false }: GivenBesides,
 ): Promise<CommandOutcome> {
   const { session, frames, store } = services;
   const shown = store.getState();
@@ -53,7 +62,7 @@ export async function tryCommand(
   const { at } = outcome;
   const { lanes, currentBranch, noteCommandGiven } = store.getState();
   // The latest instant of a run never decreases, so a frame that is slightly old is good enough.
-  const end = frames.latest?.travelled.end ?? at;
+  const end = frames.own?.travelled.end ?? at;
   const name = isOfStore ? nameOfGiven(shown, placedOf(command), at, lanes) : commandName(command, at, lanes);
   const given = { before, at, end, name, rate };
   const isStep = !isOfPage || leavesFuture(given);

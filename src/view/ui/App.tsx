@@ -83,7 +83,8 @@ const BackToShards = part(
 
 /** The open dialog. Its code is loaded when the first dialog opens. */
 function OpenDialog() {
-  const isOpen = useView((state) => state.dialog !== undefined);
+  // A dialog is about the open run, so it waits until the run of a dragged number has gone.
+  const isOpen = useView(({ dialog, preview }) => dialog !== undefined && preview === undefined);
   const close = useView((state) => state.closeDialog);
   return isOpen ? <Dialogs onClose={close} /> : null;
 }

@@ -6,9 +6,11 @@ import { type ClusterKind, MAX_INTERFACE_REPLICAS } from "../../model/protocol/c
 import { REAL_RATE, SLOW_RATE } from "../layout/timeSpeed.ts";
 import { askUsual, searchNow } from "../page/customer.ts";
 import { giveCommand, stateNow } from "../page/giveCommand.ts";
+import { changeDrag } from "../page/ownRun.ts";
 import { endScript, leaveLessons, redoRun, restartRun, startAfresh, undoRun } from "../page/runChanges.ts";
 import { backToNow, goToTurnAfter, goToTurnBefore, stepBack } from "../page/travel.ts";
 import { replicaToKill } from "../store/clusterShape.ts";
+import { afterDragPress, type DRAG_KEYS, type DragPress } from "../store/dragging.ts";
 import { isWholePicture, type OpenDialog } from "../store/interfaceState.ts";
 import { kindOfRun } from "../store/kindOfRun.ts";
 import { isPuzzled } from "../store/puzzle.ts";
@@ -252,6 +254,17 @@ function showingOr(shown: "map" | "rules"): Action["perform"] {
   };
 }
 
+/** An action that moves the marked number of a sentence by one value. */
+function moving(id: DragPress, name: string, key: keyof typeof DRAG_KEYS): Ungrouped {
+  return {
+    id,
+    name,
+    key,
+    isAllowed: ({ dragging }) => dragging !== undefined,
+    perform: (services) => changeDrag(services, (dragging) => afterDragPress(dragging, id)),
+  };
+}
+
 const lookActions: readonly Ungrouped[] = [
   {
     id: "showAll",
@@ -347,6 +360,8 @@ const lookActions: readonly Ungrouped[] = [
       button?.click();
     },
   },
+  moving("less", "Make the number in the question smaller", "<"),
+  moving("more", "Make it larger", ">"),
   opening("keys", "Show the keys", "?", { kind: "keys" }, always),
   {
     id: "escape",

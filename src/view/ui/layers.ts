@@ -1,11 +1,13 @@
 /** Dialogs, panels and other layers. Escape and the back button of a phone close only the topmost one. */
+
 import { attempt } from "../page/attempt.ts";
 import { closeWindow, isShopWindowOpen } from "../page/customer.ts";
 import { returnToLive } from "../page/lookBack.ts";
+import { putNumbersBack } from "../page/ownRun.ts";
 import { leaveLessons } from "../page/runChanges.ts";
 import { showShard } from "../page/shards.ts";
 import { isWhatIf, playOf } from "../store/course.ts";
-import { movedDrag, putBack } from "../store/dragging.ts";
+import { movedDrag } from "../store/dragging.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import type { AppServices } from "./appContext.ts";
 
@@ -41,7 +43,7 @@ const LAYERS: readonly {
   },
   {
     isOpen: (state) => movedDrag(state) !== undefined,
-    close: ({ store }) => store.setState(({ dragging }) => ({ dragging: dragging && putBack(dragging) })),
+    close: putNumbersBack,
   },
   // This picture covers the stage and the selection there, so it closes before the selection.
   {

@@ -1,6 +1,8 @@
 /** Carries out actions of the page, and finds their names for the open run. */
+
 import { attempt } from "../page/attempt.ts";
 import { stateNow } from "../page/giveCommand.ts";
+import { onOwnRun } from "../page/ownRun.ts";
 import { whyHeld, whyNotCompared } from "../store/course.ts";
 import { kindOfRun } from "../store/kindOfRun.ts";
 import { type ShownShard, showsShards } from "../store/shownShard.ts";
@@ -23,6 +25,9 @@ const LOOKS_AHEAD: ReadonlySet<string> = new Set(["playPause", "step", "turnAfte
 /** Actions that could give away the answer to a question in a lesson. */
 const COMPARES: ReadonlySet<string> = new Set(["compare", "rules", "suppose", "worth"]);
 
+/** Actions that leave a dragged number where it is. */
+const FOLLOWS_NUMBERS: ReadonlySet<string> = new Set(["less", "more", "escape", "theme", "showAll", "spacetime"]);
+
 /** True if the action opens the map of a store with shards, which shows the items that the last search has missed. */
 function opensStoreMap(action: Action | undefined, state: ViewState): boolean {
   return action?.id === "map" && state.picture !== "map" && showsShards(state);
@@ -30,6 +35,15 @@ function opensStoreMap(action: Action | undefined, state: ViewState): boolean {
 
 /** Carries out an action if it is possible now. If a lesson prevents it, a notice gives the reason. */
 export async function performAction(action: Action | undefined, services: AppServices): Promise<void> {
+  if (action === undefined || FOLLOWS_NUMBERS.has(action.id)) return await performNow(action, services);
+  // The run of a number stands still, so the button says "Play" even if the open run was playing.
+  const isPlay = action.id === "playPause" && services.store.getState().preview !== undefined;
+  await onOwnRun(services, async () =>
+    isPlay && stateNow(services).playing ? undefined : performNow(action, services),
+  );
+}
+
+async function performNow(action: Action | undefined, services: AppServices): Promise<void> {
   const { store } = services;
   const state = store.getState();
   const held =

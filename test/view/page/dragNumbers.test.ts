@@ -6,13 +6,19 @@ import { seconds } from "../../../src/base/units.ts";
 import { draggedInputs } from "../../../src/data/scenarios/dragRuns.ts";
 import { defaultInputs } from "../../../src/host/firstRun.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
-import { changeDrag, type DragOffer, offerDrag } from "../../../src/view/page/dragNumbers.ts";
+import { type DragOffer, offerDrag } from "../../../src/view/page/dragNumbers.ts";
 import { movedWords } from "../../../src/view/page/dragWords.ts";
+import { giveCommand } from "../../../src/view/page/giveCommand.ts";
+import { changeDrag } from "../../../src/view/page/ownRun.ts";
 import { copiesOffer } from "../../../src/view/page/sameAgain.ts";
 import type { AppServices } from "../../../src/view/page/services.ts";
 import { chosenOutcome, isBehindNumber, previewKey, putBack, withPlaceOf } from "../../../src/view/store/dragging.ts";
 import { lossCounts } from "../../../src/view/store/losses.ts";
+import { actionById } from "../../../src/view/ui/actions.ts";
+import { WHAT_IF_ACTIONS } from "../../../src/view/ui/course/whatIf.ts";
+import { performAction } from "../../../src/view/ui/performAction.ts";
 import { contentNow } from "../../../src/view/ui/share/runContent.ts";
+import { ChronicleFeed } from "../../../src/view/ui/spacetime/chronicleFeed.ts";
 import { cases } from "../../support/cases.ts";
 import { begunChapter, lessonNamed } from "../../support/lessonStops.ts";
 import { pictureLessPage } from "../../support/pictureLessPage.ts";
@@ -108,6 +114,71 @@ it("takes the numbers away and says why if their runs cannot be computed", async
   onTestFinished(offerDrag({ ...page, planMany: () => Promise.reject(new Error("no thread")) }, offer));
   await vi.waitFor(() => expect(page.store.getState().notice?.text).toMatch(/no thread/));
   expect(page.store.getState().dragging).toBeUndefined();
+});
+
+it("begins no branch with a command, although the run of the number has gone further", async () => {
+  const { page, offer } = await atAnswer("far-copy");
+  onTestFinished(offerDrag(page, offer));
+  await move(page, 1, 2);
+  expect(await giveCommand(page, { kind: "crash", replicaId: replicaId(3) })).toBe(true);
+  expect(page.store.getState().branches).toEqual([]);
+});
+
+it("makes the commands of keys from the open run, not from the run of the number", async () => {
+  const { page, offer } = await atAnswer("forty-orders");
+  onTestFinished(offerDrag(page, offer));
+  await move(page, 1, 1);
+  await WHAT_IF_ACTIONS["+"](page);
+  expect(page.store.getState().notice?.text).toMatch(/still comes after 1 of 3 copies/);
+  await move(page, 1, 1);
+  const seen: (string | undefined)[] = [];
+  const kill = present(actionById("killLeader"), "the action");
+  await performAction({ ...kill, perform: ({ store }) => void seen.push(store.getState().preview) }, page);
+  expect(seen).toEqual([undefined]);
+});
+
+it("puts the number back for a dialog, and for a picture that cannot follow it", async () => {
+  const { page, offer } = await atAnswer("one-write");
+  const { openDialog, closeDialog, showPicture } = page.store.getState();
+  onTestFinished(offerDrag(page, offer));
+  for (const leave of [() => openDialog({ kind: "compare" }), () => showPicture("map")]) {
+    closeDialog();
+    await move(page, 0, 2);
+    leave();
+    expect(draggingOf(page).before).toBeUndefined();
+    await vi.waitFor(() => expect(page.store.getState().preview).toBeUndefined());
+  }
+  changeDrag(page, (dragging) => withPlaceOf(dragging, 0, 2));
+  expect(page.store.getState().picture).toBe("stage");
+});
+
+it("keeps the messages of the number's run out of the open run's space-time diagram", async () => {
+  const { page, offer } = await atAnswer("one-write");
+  onTestFinished(offerDrag(page, offer));
+  const whole = async (feed: ChronicleFeed) => {
+    await vi.waitFor(() => {
+      feed.want(0, offer.end);
+      expect(feed.passage.to).toBe(page.store.getState().travelled.end + 1);
+    });
+    return feed.passage;
+  };
+  const own = await whole(new ChronicleFeed(page, () => undefined));
+  const feed = new ChronicleFeed(page, () => undefined);
+  await move(page, 0, 0);
+  expect(await whole(feed)).not.toEqual(own);
+  changeDrag(page, putBack);
+  await vi.waitFor(() => expect(page.store.getState().preview).toBeUndefined());
+  expect(await whole(feed)).toEqual(own);
+});
+
+it("computes a run again that the session no longer has", async () => {
+  const { page, offer, lesson } = await atAnswer("one-write");
+  onTestFinished(offerDrag(page, offer));
+  await vi.waitFor(() => expect(Object.keys(draggingOf(page).outcomes)).toHaveLength(3));
+  // Undo opens the run anew.
+  await page.session.open(lesson.inputs, page.store.getState().virtualNow);
+  changeDrag(page, (dragging) => withPlaceOf(dragging, 0, 2));
+  await vi.waitFor(() => expect(page.store.getState().config?.cluster.writeQuorum).toBe(3));
 });
 
 const SEEDS = Array.from({ length: cases(12, 1) }, (_, at) => at + 1);

@@ -8,7 +8,11 @@ import { DragSentence } from "../numbers/DragSentence.tsx";
 
 export function LessonDrag() {
   const services = useServices();
-  const play = useView((state) => (playOf(state)?.step === "answered" ? playOf(state) : undefined));
+  const play = useView((state) => {
+    const open = playOf(state);
+    // The values are about the lesson's own run. A person's setting could overrule them, and make their sentences false.
+    return open?.step === "answered" && !open.isChanged ? open : undefined;
+  });
   const isAwaited = useView(({ awaitsPicture, dragging }) => awaitsPicture && dragging === undefined);
   useEffect(() => {
     const [question, from] = [play && sceneQuestion(play), play?.plan[play.at]?.at];

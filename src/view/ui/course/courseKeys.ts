@@ -2,9 +2,11 @@
  * The keys of a lesson: Enter for the next step, B for the previous one, digits for answers, X for "What if". They have
  * precedence over the other keys of the page.
  */
+
+import { changeDrag } from "../../page/ownRun.ts";
 import { playOf, sceneQuestion } from "../../store/course.ts";
+import { afterDragPress } from "../../store/dragging.ts";
 import type { AppServices } from "../appContext.ts";
-import { pressDragKey } from "../numbers/dragKeys.ts";
 import { goOnwards } from "./onwards.ts";
 import { giveAnswer, goBack, goOn } from "./playing.ts";
 import { pressWhatIf } from "./whatIf.ts";
@@ -51,7 +53,9 @@ export function listenToCourseKeys(services: AppServices): () => void {
     if (!event.repeat && services.store.getState().singleKeys && pressWhatIf(services, key))
       return take(() => undefined);
     if (playOf(services.store.getState()) === undefined) return;
-    if (services.store.getState().singleKeys && pressDragKey(services, key)) return take(() => undefined);
+    const { singleKeys, dragging } = services.store.getState();
+    if (singleKeys && key === "n" && dragging !== undefined && dragging.chosen.length > 1)
+      return take(() => changeDrag(services, (one) => afterDragPress(one, "otherNumber")));
     if (event.key === "Enter" && !focused?.closest(PRESSABLE)) take(() => pressEnter(services));
     else if (key === "b") take(() => goBack(services));
     else if (/^\d$/.test(event.key)) {

@@ -1,4 +1,5 @@
 /** Free runs ("What if"), in which a person tries something in a lesson's run. Only there can keys cause faults. */
+
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { type Micros, seconds, toSeconds } from "../../../base/units.ts";
 import { commandsOfButton } from "../../../data/scenarios/buttons.ts";
@@ -11,6 +12,7 @@ import { attempt } from "../../page/attempt.ts";
 import { chooseMode } from "../../page/changeCluster.ts";
 import { giveCommand, stateNow } from "../../page/giveCommand.ts";
 import { changeNewest } from "../../page/newestConfig.ts";
+import { onOwnRun, putNumbersBack } from "../../page/ownRun.ts";
 import { showShard } from "../../page/shards.ts";
 import { replicaToKill } from "../../store/clusterShape.ts";
 import { type CoursePlay, isWhatIf, playOf, sceneOf } from "../../store/course.ts";
@@ -183,6 +185,7 @@ async function cutOff(services: AppServices): Promise<void> {
 /** Changes the number of copies that a write waits for by `by`, and says the new number or why it stays. */
 async function stepCopies(services: AppServices, by: number): Promise<void> {
   let said = "";
+  putNumbersBack(services);
   const problem = await changeNewest(services, ({ cluster }) => {
     const { writeQuorum, readQuorum, replicaCount } = cluster;
     const stays = `“Saved” still comes after ${requiredCopies(cluster)} of ${replicaCount} copies`;
@@ -204,11 +207,11 @@ async function nextKind(services: AppServices): Promise<void> {
 
 /** The actions that change a free run ("What if"), by their keys. */
 export const WHAT_IF_ACTIONS = {
-  k: kill,
-  d: cutOff,
+  k: (services) => onOwnRun(services, () => kill(services)),
+  d: (services) => onOwnRun(services, () => cutOff(services)),
   "+": (services) => stepCopies(services, 1),
   "-": (services) => stepCopies(services, -1),
-  c: nextKind,
+  c: (services) => onOwnRun(services, () => nextKind(services)),
 } satisfies Readonly<Record<string, (services: AppServices) => Promise<void>>>;
 
 function isActionKey(key: string): key is keyof typeof WHAT_IF_ACTIONS {

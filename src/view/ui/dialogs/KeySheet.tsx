@@ -38,11 +38,18 @@ function selectRow(shown: Pick<ViewState, "config" | "group"> & ShownShard): Key
 }
 
 /** The shortcuts of a group. The keys that select a replica share one row. */
-function rowsOf(group: ActionGroup, shown: Pick<ViewState, "config" | "group"> & ShownShard): readonly KeyRow[] {
-  // This shortcut exists only in the picture of all shards.
-  const isThere = ({ id }: Action) => id !== "suppose" || showsShards(shown);
+function rowsOf(
+  group: ActionGroup,
+  shown: Pick<ViewState, "config" | "group"> & ShownShard,
+  numbers: number,
+): readonly KeyRow[] {
+  // These shortcuts exist only in the picture of all shards, and only while a question has numbers.
+  const isThere = ({ id }: Action) =>
+    id === "less" || id === "more" ? numbers > 0 : id !== "suppose" || showsShards(shown);
+  const nameOf = (action: Action) =>
+    action.key === "n" && numbers > 1 ? "Take the other number in the question" : actionName(action, shown);
   const rows = ACTIONS.filter((action) => action.group === group && !isSelecting(action) && isThere(action)).flatMap(
-    (action) => (action.key === undefined ? [] : [{ key: keyOf(action), name: actionName(action, shown) }]),
+    (action) => (action.key === undefined ? [] : [{ key: keyOf(action), name: nameOf(action) }]),
   );
   return group === "Look" ? [...rows, selectRow(shown)] : rows;
 }
@@ -54,6 +61,7 @@ export function KeySheet({ onClose }: { readonly onClose: () => void }) {
   const members = useView((state) => state.group);
   const ofStore = useView((state) => state.store);
   const shard = useView((state) => state.shard);
+  const numbers = useView(({ dragging }) => dragging?.chosen.length ?? 0);
   const singleKeys = useView((state) => state.singleKeys);
   return (
     <DialogFrame title="Keys" onClose={onClose} wide>
@@ -68,7 +76,7 @@ export function KeySheet({ onClose }: { readonly onClose: () => void }) {
           <section key={group}>
             <h3 className="medium bold">{group}</h3>
             <dl className="pairs rows gap-1">
-              {rowsOf(group, { config, group: members, store: ofStore, shard }).map(({ key, name }) => (
+              {rowsOf(group, { config, group: members, store: ofStore, shard }, numbers).map(({ key, name }) => (
                 <Fragment key={key}>
                   <dt>
                     <kbd className="small unbroken">{key}</kbd>

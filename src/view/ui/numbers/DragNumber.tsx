@@ -2,7 +2,7 @@
 import { ChevronLeft, ChevronRight } from "lucide-react";
 import { type PointerEvent, useRef } from "react";
 import { numberWords } from "../../../data/scenarios/dragRuns.ts";
-import { changeDrag } from "../../page/dragNumbers.ts";
+import { changeDrag } from "../../page/ownRun.ts";
 import { withPlaceOf } from "../../store/dragging.ts";
 import { useServices, useView } from "../appContext.ts";
 import "./numbers.css";
@@ -35,7 +35,7 @@ export function DragNumber({ at, isCopy = false }: DragNumberProps) {
   const number = useView(({ dragging }) => dragging?.drag.numbers[at]);
   const place = useView(({ dragging }) => dragging?.chosen[at] ?? 0);
   const isMarked = useView(
-    ({ dragging, presents }) => presents && dragging?.marked === at && dragging.chosen.length > 1,
+    ({ dragging, presents }) => dragging?.marked === at && dragging.chosen.length > 1 && (presents || at > 0),
   );
   const grip = useRef<Grip>(undefined);
   const slider = useRef<HTMLInputElement>(null);

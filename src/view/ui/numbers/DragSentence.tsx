@@ -1,7 +1,7 @@
 /** The question of the open drag with its numbers. The page's headline answers it once one of them is moved. */
 import { piecesOfQuestion } from "../../../data/scenarios/dragRuns.ts";
-import { changeDrag } from "../../page/dragNumbers.ts";
-import { movedDrag, putBack } from "../../store/dragging.ts";
+import { putNumbersBack } from "../../page/ownRun.ts";
+import { movedDrag } from "../../store/dragging.ts";
 import { useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { useRootMark } from "../rootMark.ts";
@@ -16,11 +16,7 @@ function Below({ isSeveral }: { readonly isSeveral: boolean }) {
   const hint = presents ? keys : `Drag ${isSeveral ? "a" : "the"} number.`;
   return (
     <p className="drag-below small quiet">
-      {isMoved ? (
-        <LinkButton onPress={() => changeDrag(services, putBack)}>Back to the run as it was</LinkButton>
-      ) : (
-        hint
-      )}
+      {isMoved ? <LinkButton onPress={() => putNumbersBack(services)}>Back to the run as it was</LinkButton> : hint}
     </p>
   );
 }

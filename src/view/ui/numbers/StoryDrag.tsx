@@ -17,11 +17,11 @@ interface StoryDragProps {
 
 export default function StoryDrag({ cause, question }: StoryDragProps) {
   const services = useServices();
-  const lost = useKeptStory((state) => lossCounts(state).total);
+  const lost = useKeptStory((state) => (state.preview === undefined ? lossCounts(state).total : undefined));
   const isOffered = useView(({ dragging }) => dragging !== undefined);
-  // biome-ignore lint/correctness/useExhaustiveDependencies(lost): the runs end at the instant of the last loss
+  // The runs end at the instant of the last loss. The facts of a preview, as when a presentation begins, make no offer.
   useEffect(() => {
-    const offer = copiesOffer(services.store.getState(), cause);
+    const offer = lost === undefined ? undefined : copiesOffer(services.store.getState(), cause);
     return offer && offerDrag(services, offer);
   }, [services, cause, lost]);
   return isOffered ? <DragSentence /> : <p className="steps-question strong balanced">{question}</p>;

@@ -1,7 +1,7 @@
 /** Carries out the presses of a lecture, from either of its windows. */
 import { Turns } from "../../../base/turns.ts";
 import { attempt } from "../../page/attempt.ts";
-import { changeDrag } from "../../page/dragNumbers.ts";
+import { changeDrag } from "../../page/ownRun.ts";
 import { changeRoom } from "../../store/changeRoom.ts";
 import { afterDragPress, type DragPress } from "../../store/dragging.ts";
 import { effectOfPress, type Press, type PressEffect, votedAgain, withCountedHands } from "../../store/presenting.ts";

@@ -11,13 +11,16 @@ const MARGIN = 200_000;
 
 /**
  * Loads the events that the diagram needs, while the visible part moves and the run continues. It requests one
- * continuous piece after the other. For another run or branch it starts again.
+ * continuous piece after the other. For another run, branch or preview it starts again.
  */
 export class ChronicleFeed {
   readonly #services: AppServices;
   readonly #onChange: () => void;
   #passage: Passage = NO_PASSAGE;
-  #of = { runId: 0, branch: 0 };
+  #of: { readonly runId: number; readonly branch: number; readonly preview?: string | undefined } = {
+    runId: 0,
+    branch: 0,
+  };
   #isAsking = false;
   #askedAt = Number.NEGATIVE_INFINITY;
   #isClosed = false;
@@ -41,9 +44,9 @@ export class ChronicleFeed {
   want(from: number, to: number): void {
     const frame = this.#services.frames.latest;
     if (frame === undefined || this.#isAsking || this.#isClosed) return;
-    const { runId, travelled, playing } = frame;
-    if (runId !== this.#of.runId || travelled.branch !== this.#of.branch) {
-      this.#of = { runId, branch: travelled.branch };
+    const { runId, travelled, playing, preview } = frame;
+    if (runId !== this.#of.runId || travelled.branch !== this.#of.branch || preview !== this.#of.preview) {
+      this.#of = { runId, branch: travelled.branch, preview };
       this.#passage = NO_PASSAGE;
       this.#onChange();
     }
@@ -77,8 +80,9 @@ export class ChronicleFeed {
   }
 
   #take(part: Chronicle): void {
-    const { runId, branch } = this.#of;
-    if (this.#isClosed || part.runId !== runId || part.branch !== branch) return;
+    const { runId, branch, preview } = this.#of;
+    // A preview has no branches.
+    if (this.#isClosed || part.runId !== runId || (preview === undefined && part.branch !== branch)) return;
     this.#passage = joinedPassage(this.#passage, part);
     this.#onChange();
   }

@@ -2,6 +2,7 @@
  * The stage. React renders its containers, the menus, the tag of a partition and the legend. Other functions draw the
  * figures in each frame, without React.
  */
+import { putNumbersBack } from "../../page/ownRun.ts";
 import "./stage.css";
 import "./figures.css";
 import "./nodes.css";
@@ -86,6 +87,9 @@ export function Stage() {
         void openShopWindow(services, selection.clientId, element.getBoundingClientRect());
         return;
       }
+      // A menu acts on the open run, which has none of the messages of another one.
+      putNumbersBack(services);
+      if (selection.kind === "message" && state.preview !== undefined) return;
       // The run is paused while a person chooses an action for a message, because the message would arrive otherwise.
       if (selection.kind === "message" && state.playing) {
         goesOn.current = true;
