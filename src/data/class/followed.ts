@@ -3,6 +3,7 @@ import { ZERO } from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { isLoaded } from "../../model/protocol/dataset.ts";
 import type { RunInputs, RunProgress } from "../../model/protocol/session.ts";
+import { plainContent } from "../link/content.ts";
 import { linkFragment } from "../link/link.ts";
 import { withoutMarks } from "../scenarios/script.ts";
 import type { RunMark } from "./classMessages.ts";
@@ -10,17 +11,7 @@ import { MOST_FOLLOWED_EVENTS } from "./limits.ts";
 
 /** The link to the beginning of a run, without lesson, branches or view. It changes only when the inputs do. */
 export function linkToFollow(inputs: RunInputs): string {
-  return linkFragment({
-    inputs: withoutMarks(inputs),
-    place: { at: ZERO, events: undefined, hash: undefined },
-    speed: 1,
-    playing: false,
-    lesson: undefined,
-    panel: undefined,
-    picture: undefined,
-    branch: undefined,
-    branches: [],
-  });
+  return linkFragment(plainContent(withoutMarks(inputs), ZERO));
 }
 
 export function runMarkOf({ at, commands, events, hash }: RunProgress, isPlaying: boolean): RunMark {

@@ -51,6 +51,21 @@ export interface RunContent {
   readonly within?: { readonly lesson: string; readonly scene: KeptScene } | undefined;
 }
 
+/** The run of `inputs` paused at `at`, without branches, and with nothing open on the page. */
+export function plainContent(inputs: RunInputs, at: Micros, speed = 1): RunContent {
+  return {
+    inputs,
+    place: { at, events: undefined, hash: undefined },
+    speed,
+    playing: false,
+    lesson: undefined,
+    panel: undefined,
+    picture: undefined,
+    branch: undefined,
+    branches: [],
+  };
+}
+
 /** The point at which a lesson was left. */
 export interface KeptScene {
   /** Position of the scene in the lesson, from 0. */

@@ -5,12 +5,13 @@
 import { isClient, type ReplicaId } from "../../base/ids.ts";
 import { between, type Micros, toMillis } from "../../base/units.ts";
 import type { ClientAnswer, Question } from "../protocol/messages.ts";
+import type { Latency } from "../protocol/report.ts";
 import type { Observer } from "./observers.ts";
-import { type Quantiles, quantilesOf } from "./quantiles.ts";
+import { quantilesOf } from "./quantiles.ts";
 
 type What = "write" | "read" | "search";
 
-type LatencyReport = Readonly<Record<What, Quantiles>>;
+type LatencyReport = Readonly<Record<What, Latency>>;
 
 /** A request that a replica has received and not answered yet. */
 interface Received {

@@ -1,15 +1,5 @@
 /** Exact statistics over all measured values, without sketches or buckets. */
-
-/** Statistics of durations, in milliseconds; null if there are no durations. */
-export interface Quantiles {
-  readonly count: number;
-  readonly mean: number | null;
-  readonly p50: number | null;
-  readonly p90: number | null;
-  readonly p99: number | null;
-  readonly p999: number | null;
-  readonly max: number | null;
-}
+import type { Latency } from "../protocol/report.ts";
 
 /** The smallest value that at least `share` (from 0 to 1) of the `sorted` values do not exceed: the nearest rank. */
 function rank(sorted: Float64Array, share: number): number | null {
@@ -19,7 +9,7 @@ function rank(sorted: Float64Array, share: number): number | null {
 }
 
 /** Statistics of `values`, which are durations in milliseconds. */
-export function quantilesOf(values: readonly number[]): Quantiles {
+export function quantilesOf(values: readonly number[]): Latency {
   const sorted = Float64Array.from(values).sort();
   const sum = sorted.reduce((total, value) => total + value, 0);
   return {

@@ -1,5 +1,5 @@
 /** The open lesson beside the stage. The stage has the same size in all steps of the lesson. */
-import { Presentation, X } from "lucide-react";
+import { X } from "lucide-react";
 import { useEffect } from "react";
 import { leaveLessons } from "../../page/runChanges.ts";
 import {
@@ -26,6 +26,7 @@ import { Found } from "./Found.tsx";
 import { LessonDrag } from "./LessonDrag.tsx";
 import { Besides, Outcome } from "./Outcome.tsx";
 import { goOnwards, nextName } from "./onwards.ts";
+import { PresentButton } from "./PresentButton.tsx";
 import { followRun, giveAnswer, goBack, goOn, restoreRun, returnOf } from "./playing.ts";
 import { usePlainPage } from "./scenePicture.ts";
 import { WhatIf } from "./WhatIf.tsx";
@@ -55,18 +56,7 @@ function Head({ play, canPresent, isFramed = false }: BandProps & { readonly pla
           />
         ))}
       </p>
-      {canPresent ? (
-        <button
-          type="button"
-          className="button fixed"
-          data-kind="quiet"
-          title="Present to a class (F)"
-          onClick={() => services.store.setState({ presents: true })}
-        >
-          <Presentation size={18} aria-hidden="true" />
-          Present<span className="only-read"> to a class</span> <kbd>F</kbd>
-        </button>
-      ) : null}
+      {canPresent ? <PresentButton /> : null}
       {isFramed ? null : (
         <IconButton
           name="Leave the lesson"

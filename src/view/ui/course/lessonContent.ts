@@ -1,22 +1,12 @@
 /** A lesson with questions as the content of links and stored lectures, and back. */
-import type { RunContent } from "../../../data/link/content.ts";
+import { plainContent, type RunContent } from "../../../data/link/content.ts";
 import { asScript, withoutMarks } from "../../../data/scenarios/script.ts";
 import type { Chapter } from "../../store/course.ts";
 import type { Lesson } from "../../store/interfaceState.ts";
 
 /** The run of a lesson or puzzle at its beginning, as the content of a link. */
 export function contentAtStart({ inputs, at, speed }: Lesson): RunContent {
-  return {
-    inputs: withoutMarks(inputs),
-    place: { at, events: undefined, hash: undefined },
-    speed,
-    playing: false,
-    lesson: undefined,
-    panel: undefined,
-    picture: undefined,
-    branch: undefined,
-    branches: [],
-  };
+  return plainContent(withoutMarks(inputs), at, speed);
 }
 
 /** A lesson as the content of a link or of a stored lecture. */

@@ -1,6 +1,6 @@
 /** The open puzzle beside the stage: its task, the numbers of its goal, the moves, and the outcome. */
 
-import { Presentation, X } from "lucide-react";
+import { X } from "lucide-react";
 import { useEffect, useMemo, useState } from "react";
 import { micros, toSeconds } from "../../../base/units.ts";
 import { puzzleNames } from "../../../data/puzzles/puzzles.ts";
@@ -12,6 +12,7 @@ import { type AppServices, useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { CoursePanel } from "../course/CoursePanel.tsx";
+import { PresentButton } from "../course/PresentButton.tsx";
 import { usePlainPage } from "../course/scenePicture.ts";
 import { focusGuide } from "../keptFocus.ts";
 import { stopPresenting } from "../layers.ts";
@@ -69,18 +70,7 @@ function Head({ lesson, place, stage, isFramed }: Played) {
       <p className="grow narrow strong quiet one-line">
         {stage === "solved" || stage === "missed" ? lesson.title : name}
       </p>
-      {canPresent ? (
-        <button
-          type="button"
-          className="button fixed"
-          data-kind="quiet"
-          title="Present to a class (F)"
-          onClick={() => services.store.setState({ presents: true })}
-        >
-          <Presentation size={18} aria-hidden="true" />
-          Present<span className="only-read"> to a class</span> <kbd>F</kbd>
-        </button>
-      ) : null}
+      {canPresent ? <PresentButton /> : null}
       {isFramed ? null : (
         <IconButton
           name={leave}
