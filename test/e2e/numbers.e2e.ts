@@ -1,6 +1,10 @@
 // Numbers that are dragged, with real workers: by mouse, keys, finger and a lecturer's keys.
 import type { Locator, Page } from "@playwright/test";
-import { skipAhead } from "./app.ts";
+import { replicaId } from "../../src/base/ids.ts";
+import { seconds } from "../../src/base/units.ts";
+import { defaultInputs } from "../../src/host/firstRun.ts";
+import type { TimedCommand } from "../../src/model/protocol/commands.ts";
+import { skipAhead, stillLink } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 import { pageFaults } from "./pageFaults.ts";
@@ -93,6 +97,30 @@ test("dialogs and menus are about the lesson's own run, and a change of it takes
   await expect(root).not.toHaveAttribute("data-preview");
   await page.getByRole("menuitem", { name: /^Kill/ }).first().click();
   await expect(page.locator(".drag")).toHaveCount(0);
+});
+
+test("beside the number of a story, the buttons of a lecture and the list of kinds are about the open run", {
+  tag: "@long",
+}, async ({ page }) => {
+  const usual = defaultInputs();
+  const config = { ...usual.config, cluster: { ...usual.config.cluster, initialLeader: replicaId(1) } };
+  const commands: readonly TimedCommand[] = [{ at: seconds(1), command: { kind: "setMode", mode: "asynchronous" } }];
+  await page.goto(`./#${stillLink({ ...usual, config, commands }, seconds(2))}`);
+  for (const hasText of ["Cut r1 off", "Heal the network"]) await page.locator(".steps-button", { hasText }).click();
+  const root = page.locator("html");
+  await expect(inSentence(page)).toBeVisible();
+  await page.keyboard.press(">");
+  await expect(root).toHaveAttribute("data-preview");
+  await page.locator(".kind-open").click();
+  await expect(page.getByRole("button", { name: /^Async/, pressed: true })).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".kind-list")).toHaveCount(0);
+
+  await page.keyboard.press("f");
+  await expect(page.locator(".present .drag")).toBeVisible();
+  await page.keyboard.press(">");
+  await expect(root).toHaveAttribute("data-preview");
+  await expect(page.getByRole("group", { name: "What if" })).toContainText("“saved” after 1 of 3 copies");
 });
 
 test.describe("on a phone", () => {

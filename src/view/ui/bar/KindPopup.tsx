@@ -7,6 +7,7 @@ import { DEFAULT_SHARDS, type ShardsConfig } from "../../../model/protocol/shard
 import { attempt } from "../../page/attempt.ts";
 import { chooseMode } from "../../page/changeCluster.ts";
 import { changeShards, leaveShards } from "../../page/changeShards.ts";
+import { putNumbersBack } from "../../page/ownRun.ts";
 import { MODE_TITLES } from "../../store/kindOfRun.ts";
 import { isPuzzled } from "../../store/puzzle.ts";
 import { KINDS, kindWords } from "../../words/kinds.ts";
@@ -109,6 +110,10 @@ export default function KindPopup({ isOpen, anchor, onOpen, early }: PopupProps)
   useEffect(() => {
     if (isOpen && early !== undefined) pressEarly(early);
   }, [isOpen, early]);
+  // The list marks and changes the kind of the open run.
+  useEffect(() => {
+    if (isOpen) putNumbersBack(services);
+  }, [services, isOpen]);
   if (cluster === undefined) return null;
   const chosenMode = shards === undefined ? cluster.mode : undefined;
   const open = (id: string) => {

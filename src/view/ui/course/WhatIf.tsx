@@ -10,6 +10,7 @@ import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { pressable } from "../controls/pressable.ts";
+import { useKeptStory } from "../numbers/keptStory.ts";
 import { performAction } from "../performAction.ts";
 import { ChoiceButton } from "./Answers.tsx";
 import { CoursePanel } from "./CoursePanel.tsx";
@@ -63,9 +64,10 @@ function Copies({ cluster }: { readonly cluster: ClusterConfig }) {
 /** Buttons that crash a replica, cut the network, and change the number of copies or the mode of replication. */
 export function WhatIfButtons({ isNarrow = false }: { readonly isNarrow?: boolean }) {
   const services = useServices();
-  const name = useView((state) => faultTarget(state)?.name);
-  const isCut = useView(({ cuts }) => cuts.length > 0);
-  const cluster = useView(({ config }) => config?.cluster);
+  // The buttons act on the open run, also while a dragged number shows another one.
+  const name = useKeptStory((state) => faultTarget(state)?.name);
+  const isCut = useKeptStory(({ cuts }) => cuts.length > 0);
+  const cluster = useKeptStory(({ config }) => config?.cluster);
   const choice = (key: keyof typeof WHAT_IF_ACTIONS, say: ReactNode) => (
     <ChoiceButton sign={key.toUpperCase()} say={say} onChoose={() => void WHAT_IF_ACTIONS[key](services)} />
   );
