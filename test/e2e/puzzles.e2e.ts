@@ -35,6 +35,7 @@ test("a puzzle is missed, tried again and solved by keyboard, and the list remem
   await axeFindsNothing(page, "a solved puzzle");
   await page.keyboard.press("l");
   await expect(page.getByRole("button", { name: "Make two leaders solved in one move" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Stop all saves with one cut" })).toBeFocused();
 });
 
 test("a cut is drawn with the mouse, survives a reload, and is presented", { tag: "@long" }, async ({ page }) => {
@@ -83,11 +84,19 @@ test("a cut is drawn with the mouse, survives a reload, and is presented", { tag
 test("settings solve a puzzle of a cluster, and one of a store", { tag: "@long" }, async ({ page }) => {
   await page.goto("./?scenario=find-the-shoe");
   await button(page, "Settings").click();
+  await expect(page.getByLabel("Who may answer")).toBeInViewport();
   await page.getByLabel("Who may answer").selectOption("session");
   await expect(button(page, "Take this move back")).toBeVisible();
   await runsTo(page, "Solved in one move.");
   await button(page, "Next puzzle").click();
   await expect(heading(page)).toContainText("Let a zone go dark");
+  await page.keyboard.press("c");
+  await page.getByRole("button", { name: /^Synchronous Saved/ }).click();
+  await expect(moves(page)).toContainText("synchronous");
+  await runsTo(page, "Not yet.");
+  await expect(panel(page)).toContainText("A save waits for every copy now, also for those that are down.");
+  await button(page, "Try again").click();
+  await expect(moves(page)).toContainText("press a machine or a zone");
   await page.keyboard.press("c");
   await page.getByRole("button", { name: /^Quorum Saved/ }).click();
   await expect(moves(page)).toContainText("quorum");

@@ -172,7 +172,15 @@ export const LED_CLAIMS: readonly Claim[] = [
   // Leaders that are cut off, paused, or not alone.
   [
     /^(r\d) is cut off, and still says “saved”$/,
-    (t, [, who = ""]) => t.isLeading(idIn(who)) && isCutOff(t, who) && t.saves(idIn(who)),
+    (t, [, who = ""]) =>
+      t.isLeading(idIn(who)) &&
+      isCutOff(t, who) &&
+      t.saves(idIn(who)) &&
+      t.clients.some((id) => t.linked(id, idIn(who))),
+  ],
+  [
+    /^(r\d) is cut off, from the shops too$/,
+    (t, [, who = ""]) => isCutOff(t, who) && t.clients.every((id) => !t.linked(id, idIn(who))),
   ],
   [
     /^(r\d) (?:is cut off, and )?cannot say “saved”$/,

@@ -5,6 +5,7 @@ import { stateNow } from "../page/giveCommand.ts";
 import { onOwnRun } from "../page/ownRun.ts";
 import { whyHeld, whyNotCompared } from "../store/course.ts";
 import { kindOfRun } from "../store/kindOfRun.ts";
+import { isPuzzled } from "../store/puzzle.ts";
 import { type ShownShard, showsShards } from "../store/shownShard.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import type { Action } from "./actions.ts";
@@ -46,6 +47,7 @@ export async function performAction(action: Action | undefined, services: AppSer
 async function performNow(action: Action | undefined, services: AppServices): Promise<void> {
   const { store } = services;
   const state = store.getState();
+  if (action?.id === "compare" && isPuzzled(state)) return state.notify("That could give the puzzle’s solution away.");
   const held =
     COMPARES.has(action?.id ?? "") || opensStoreMap(action, state)
       ? whyNotCompared(state)

@@ -11,7 +11,7 @@ import { isCut } from "./past.ts";
 import { remedyFor } from "./remedy.ts";
 import { awaited, awaitedChange, OTHERS_SAVE, type StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
-import { canSave, copiesOf, isAwake, neededBy, reachOf, type Situation } from "./situation.ts";
+import { canSave, copiesOf, hasShop, isAwake, neededBy, reachOf, type Situation } from "./situation.ts";
 import { healing, resuming, searchingFor, showingPromises, starting } from "./steps.ts";
 import { copies, fittingSentence, hasOrHave, namesOf, numberWord, shopsBeside } from "./wording.ts";
 
@@ -119,7 +119,9 @@ function areAllThatWait({ facts, situation }: StoryScene, shops: readonly Client
 
 function cutOffWords(scene: StoryScene, leader: ReplicaSummary): string {
   const who = nameOf(leader.replicaId);
-  if (canSave(scene.situation, leader)) return `${who} is cut off, and still says “saved”.`;
+  if (canSave(scene.situation, leader)) {
+    return `${who} is cut off, ${hasShop(scene.situation, leader) ? "and still says “saved”" : "from the shops too"}.`;
+  }
   const shops = captives(scene, leader);
   if (shops.length === 0 || scene.losses.total > 0) return `${who} is cut off, and cannot say “saved”.`;
   const cannot = `Nothing is lost. ${who} cannot say “saved”.`;

@@ -2,7 +2,7 @@
 import { majorityOf, type ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { requiredCopies } from "../../model/protocol/inForce.ts";
-import { candidatesOf, leadersOf, reachableFrom } from "../store/clusterShape.ts";
+import { candidatesOf, isConnected, leadersOf, reachableFrom } from "../store/clusterShape.ts";
 import { votersAmong } from "../store/roster.ts";
 import type { ReplicaSummary, RunFacts } from "../store/runFacts.ts";
 
@@ -43,6 +43,11 @@ export function isAwake({ alive, conditions }: ReplicaSummary): boolean {
 /** Live replicas that can exchange messages with `replica`, including `replica` itself. */
 export function reachOf({ facts }: Situation, replica: ReplicaSummary): readonly ReplicaId[] {
   return reachableFrom(facts, replica.replicaId);
+}
+
+/** True when some shop can exchange messages with `replica`. */
+export function hasShop({ facts }: Situation, { replicaId }: ReplicaSummary): boolean {
+  return facts.clients.some(({ clientId }) => isConnected(facts.cuts, clientId, replicaId));
 }
 
 /** True if `follower`, which `leader` reaches, can keep a copy. */

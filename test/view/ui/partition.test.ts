@@ -1,5 +1,7 @@
 // What each side of a cut can do, in words that are true of that side.
+
 import { describe, expect, it } from "vitest";
+import { clientId } from "../../../src/base/ids.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
 import { plainFacts } from "../../../src/view/store/applyFrame.ts";
 import { noFacts } from "../../../src/view/store/runFacts.ts";
@@ -15,8 +17,11 @@ const trio = plainFacts(noFacts(), healthyTrio).replicas;
 
 describe("the outlook of a side", () => {
   it("is a yes from the leader that is alone, where one copy is enough", () => {
+    expect(outlook([r1, clientId(1)], asynchronous, trio)).toBe(
+      "r1 and shop 1 cannot elect a leader, but r1 leads there and still says “saved”: 1 of 3.",
+    );
     expect(outlook([r1], asynchronous, trio)).toBe(
-      "r1 cannot elect a leader, but r1 leads there and still says “saved”: 1 of 3.",
+      "r1 cannot elect a leader, but r1 leads there, without a shop: 1 of 3.",
     );
     expect(outlook([r2, r3], asynchronous, trio)).toBe("r2 and r3 can elect a leader and save: 2 of 3.");
   });

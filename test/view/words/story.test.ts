@@ -420,6 +420,21 @@ const SITUATIONS: readonly (readonly [situation: string, frame: Frame, words: re
     ],
   ],
   [
+    "the leader needs no copy, but no shop reaches it",
+    aFrame({
+      cuts: cutsBetween([[r1], [r2, r3, c1, c2, c3]]),
+      playing: true,
+      clients: all,
+      config: aConfig(3, { mode: "asynchronous" }),
+    }),
+    [
+      "r1 is cut off, from the shops too.",
+      "The others hear nothing from r1, and choose a new leader.",
+      "Who leads the others now?",
+      "Watch them vote.",
+    ],
+  ],
+  [
     "the leader is cut off and needs a copy",
     aFrame({ ...cutAlone, playing: true, clients: all }),
     [

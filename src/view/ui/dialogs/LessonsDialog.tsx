@@ -4,7 +4,9 @@ import { allBuiltIns, type BuiltIn } from "../../../data/scenarios/lessons.ts";
 import { summaryOfBuiltIn } from "../../../data/scenarios/summaries.ts";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import { startLesson } from "../../page/runChanges.ts";
+import { chaptersDone } from "../../storage/courseProgress.ts";
 import { clockWords, plural } from "../../store/format.ts";
+import { isPuzzled } from "../../store/puzzle.ts";
 import { useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { ChapterList } from "../course/ChapterList.tsx";
@@ -82,7 +84,11 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
   const services = useServices();
   const current = useView((state) => state.lesson?.name);
   const scenarios = useMemo(allBuiltIns, []);
-  const next = useRef<HTMLButtonElement>(null);
+  const nextChapter = useRef<HTMLButtonElement>(null);
+  const nextPuzzle = useRef<HTMLButtonElement>(null);
+  // The focus on a chapter scrolls the puzzles out of sight, so only a person who is in the course begins there.
+  const hasBegun = useMemo(() => Object.keys(chaptersDone()).length > 0, []);
+  const isInCourse = useView((state) => hasBegun && !isPuzzled(state));
   const start = (scenario: BuiltIn) => {
     onClose();
     void startLesson(services, lessonOf(scenario));
@@ -97,12 +103,12 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
       title="Lessons"
       description="Guess first, then watch. Each lesson opens as a run of its own; your run is kept, and Undo brings it back."
       wide="gallery"
-      focus={next}
+      focus={isInCourse ? nextChapter : nextPuzzle}
       onClose={onClose}
     >
-      <PuzzleList onClose={onClose} />
+      <PuzzleList next={nextPuzzle} onClose={onClose} />
       <h3 className="large">The course</h3>
-      <ChapterList next={next} onClose={onClose} />
+      <ChapterList next={nextChapter} onClose={onClose} />
       <div>
         <button type="button" className="button" onClick={() => window.print()}>
           <Printer size={16} aria-hidden="true" />

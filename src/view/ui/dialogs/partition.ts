@@ -1,5 +1,5 @@
 /** The sides of a partition: as groups, as suggestions, and what each side can still do. */
-import { type Address, majorityOf, nameOf } from "../../../base/ids.ts";
+import { type Address, isClient, majorityOf, nameOf } from "../../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type Region } from "../../../model/protocol/config.ts";
 import { requiredCopies } from "../../../model/protocol/inForce.ts";
 import { currentLeader, leadersOf } from "../../store/clusterShape.ts";
@@ -167,7 +167,8 @@ function ledOutlook(group: readonly Address[], config: ClusterConfig, summaries:
   if (!canAcknowledge) return `${who} can neither elect a leader nor save: ${share}.`;
   const leading = leadersOf(summaries).map(({ replicaId }) => replicaId);
   const [leader] = leading.filter((id) => group.includes(id));
+  const saves = group.some(isClient) ? " and still says “saved”" : ", without a shop";
   return leader === undefined
     ? `${who} cannot elect a leader, and nobody leads there to save: ${share}.`
-    : `${who} cannot elect a leader, but ${names([leader])} leads there and still says “saved”: ${share}.`;
+    : `${who} cannot elect a leader, but ${names([leader])} leads there${saves}: ${share}.`;
 }

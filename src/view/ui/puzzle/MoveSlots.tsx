@@ -8,6 +8,7 @@ import { takeBack } from "./attempts.ts";
 import { moveName } from "./puzzleWords.ts";
 
 const HOW = "Your move: press a server, drag a cut across links, or change the kind of store or a setting.";
+const HOW_IN_STORE = "Your move: press a machine or a zone, cut the network, or change the kind of store.";
 
 interface MovesProps {
   readonly lesson: PuzzleLesson;
@@ -19,6 +20,7 @@ interface MovesProps {
 export function MoveSlots({ lesson, moves, isOver }: MovesProps) {
   const services = useServices();
   const presents = useView((state) => state.presents);
+  const how = useView(({ store }) => (store === undefined ? HOW : HOW_IN_STORE));
   const { puzzle } = lesson;
   const numbers = Array.from({ length: Math.max(moves.length, isOver ? 0 : puzzle.moves) }, (_, place) => place + 1);
   if (numbers.length === 0) return null;
@@ -26,7 +28,7 @@ export function MoveSlots({ lesson, moves, isOver }: MovesProps) {
     <ol className="puzzle-moves rows gap-1" aria-label="Moves">
       {numbers.map((number) => {
         const move = moves[number - 1];
-        const free = number === moves.length + 1 && !presents ? HOW : `Move ${number} of ${puzzle.moves}`;
+        const free = number === moves.length + 1 && !presents ? how : `Move ${number} of ${puzzle.moves}`;
         return (
           <li key={number} className="puzzle-move row target" data-made={move && ""}>
             <span className="puzzle-number rows centre fixed bold" aria-hidden="true">

@@ -1,6 +1,6 @@
 /** The puzzles in the list of lessons, each with its number of moves, and a mark once it is solved. */
 import { Check } from "lucide-react";
-import { useMemo } from "react";
+import { type Ref, useMemo } from "react";
 import { puzzleNames } from "../../../data/puzzles/puzzles.ts";
 import { startLesson } from "../../page/runChanges.ts";
 import { solvedPuzzles } from "../../storage/solvedPuzzles.ts";
@@ -9,10 +9,17 @@ import { builtInPuzzle, type PuzzleLesson } from "../share/puzzleLessons.ts";
 import { movesWords } from "./puzzleWords.ts";
 import "./puzzle.css";
 
-export function PuzzleList({ onClose }: { readonly onClose: () => void }) {
+interface PuzzleListProps {
+  /** Gets the card of the first puzzle that is not solved, so that the list can open there. */
+  readonly next: Ref<HTMLButtonElement>;
+  readonly onClose: () => void;
+}
+
+export function PuzzleList({ next, onClose }: PuzzleListProps) {
   const services = useServices();
   const lessons = useMemo(() => puzzleNames.flatMap((name) => builtInPuzzle(name) ?? []), []);
   const solved = useMemo(solvedPuzzles, []);
+  const firstOpen = lessons.find(({ name }) => !solved.has(name)) ?? lessons[0];
   const start = (lesson: PuzzleLesson) => {
     onClose();
     void startLesson(services, lesson);
@@ -26,6 +33,7 @@ export function PuzzleList({ onClose }: { readonly onClose: () => void }) {
           return (
             <li key={lesson.name}>
               <button
+                ref={lesson === firstOpen ? next : undefined}
                 type="button"
                 className="puzzle-card column apart gap-1 box wide tall pad-y-2 pad-x-3"
                 onClick={() => start(lesson)}

@@ -31,7 +31,8 @@ import { PHONE } from "../windows.ts";
 import { followAttempts, type PuzzleAttempt } from "./attempts.ts";
 import { GoalFigures } from "./GoalFigures.tsx";
 import { MoveSlots } from "./MoveSlots.tsx";
-import { failureWords, missedWords, moveName, movesWords, type PuzzleStage, stageOfPuzzle } from "./puzzleWords.ts";
+import { failureWords } from "./missWords.ts";
+import { missedWords, moveName, movesWords, type PuzzleStage, stageOfPuzzle } from "./puzzleWords.ts";
 import { Projected, usePuzzleKeys } from "./usePuzzlePage.ts";
 import "./puzzle.css";
 
@@ -134,10 +135,11 @@ function mainStep(
 interface ActProps extends Played {
   /** Shows the next hint, and after the last the first again; undefined if there is no other. */
   readonly onHint: (() => void) | undefined;
-  readonly hasHint: boolean;
+  /** Number of the hint that comes next, from 1; undefined before the first. */
+  readonly nextHint: number | undefined;
 }
 
-function Act({ onHint, hasHint, ...played }: ActProps) {
+function Act({ onHint, nextHint, ...played }: ActProps) {
   const services = useServices();
   const { lesson, place, tried, stage, isFramed } = played;
   const { openDialog, setPanel, setSheetOpen } = services.store.getState();
@@ -152,7 +154,11 @@ function Act({ onHint, hasHint, ...played }: ActProps) {
   usePuzzleKeys(goOn);
   const canMove = stage === "waiting" && !isFramed;
   const ways: readonly (readonly [say: string, isOpen: boolean, go: () => unknown])[] = [
-    [hasHint ? "Another hint" : "A hint", onHint !== undefined && stage !== "solved", () => onHint?.()],
+    [
+      nextHint === undefined ? "A hint" : `Hint ${nextHint}`,
+      onHint !== undefined && stage !== "solved",
+      () => onHint?.(),
+    ],
     ["Cut…", canMove, () => openDialog({ kind: "partition" })],
     ["Settings", canMove && isCluster, () => setPanel("settings")],
     ["Find another way", stage === "solved" && place >= 0 && !isFramed, () => startLesson(services, lesson)],
@@ -237,7 +243,7 @@ function OpenPuzzle({ lesson, isFramed }: Pick<Played, "lesson" | "isFramed">) {
     <CoursePanel name="Puzzle" place={String(isOver)} head={<Head {...played} />} told={told}>
       <Act
         {...played}
-        hasHint={hints > 0}
+        nextHint={hints === 0 ? undefined : (hints % puzzle.hints.length) + 1}
         onHint={puzzle.hints.length > Math.min(hints, 1) ? () => setHints(hints + 1) : undefined}
       />
     </CoursePanel>

@@ -1,6 +1,6 @@
 /** The stage that an attempt at a puzzle has reached, and the words for its goal, its moves and its outcome. */
 
-import { type Address, nameOf } from "../../../base/ids.ts";
+import type { Address } from "../../../base/ids.ts";
 import { formatClock } from "../../../base/instants.ts";
 import type { Micros } from "../../../base/units.ts";
 import type { Puzzle, PuzzleOutcome } from "../../../model/protocol/puzzle.ts";
@@ -11,8 +11,6 @@ import { PROMISES } from "../../../model/protocol/verdict.ts";
 import { count, countWord, list, percent } from "../../store/format.ts";
 import { nameOfGiven } from "../../store/machineWords.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { storyInStore } from "../../words/storeStory.ts";
-import { storyOf } from "../../words/story.ts";
 import { stageNames } from "../../words/wording.ts";
 import type { PuzzleAttempt } from "./attempts.ts";
 
@@ -107,33 +105,6 @@ export function missedWords(puzzle: Puzzle, { readings }: PuzzleOutcome): string
     .join(" ");
 }
 
-/** The cause of a missed requirement where the story of the run would not name it; otherwise undefined. */
-function causeOf(missed: Requirement, { searches, store, verdicts }: ViewState): string | undefined {
-  if ("verdict" in missed) return verdicts.find(({ name }) => name === missed.verdict)?.message || undefined;
-  if (missed.figure === "writes.lost" && missed.most !== undefined && store !== undefined) {
-    return "Shops heard “saved” for changes that the store no longer has.";
-  }
-  const [, wanted] = /(r\d+)\.ownWritesFound$/.exec(missed.figure) ?? [];
-  const search = searches.at(-1);
-  if (wanted === undefined || search === undefined) return undefined;
-  if (search.answeredBy === undefined) return "The search has got no answer.";
-  const server = nameOf(search.answeredBy);
-  if (server !== wanted) return `${server} answered the search, and not ${wanted}.`;
-  return search.missing.length > 0
-    ? undefined
-    : `${server} answered, but with nothing of which its shop had heard “saved”.`;
-}
-
-/** The reason why an attempt has failed: a rule that it broke, a cause, or the story of its run without suggestions. */
-export function failureWords({ goal }: Puzzle, { moves, outcome, failure }: PuzzleAttempt, state: ViewState): string {
-  if (outcome === undefined) return `The run could not be judged: ${failure}`;
-  if (moves.length === 0 && state.lesson?.inputs.commands.length === 0) return "Without a move, nothing changes.";
-  const missed = goal.filter((requirement, place) => !meets(requirement, outcome.readings.at(-1)?.values[place]));
-  const cause = missed.map((requirement) => causeOf(requirement, state)).find(Boolean);
-  const { sentence, reason } = storyInStore(state) ?? storyOf(state);
-  return outcome.foul ?? cause ?? `${sentence} ${reason}`;
-}
-
 /** A cut by its smaller sides, with the names that the stage has. */
 function cutWords(groups: readonly (readonly Address[])[]): string {
   const apart = groups.toSorted((a, b) => a.length - b.length).slice(0, Math.max(1, groups.length - 1));
@@ -145,6 +116,7 @@ function gestureWords(move: PuzzleMove, state: ViewState): string {
   const given = move.map(({ command }) => asGiven(command));
   const command = given.at(-1);
   if (command === undefined || command.kind === "aimed" || command.kind === "leftOut") return "A move";
+  if (command.kind === "setMode") return `Switched to ${command.mode}`;
   if (command.kind === "partition" && state.store === undefined) return cutWords(command.groups);
   if (command.kind === "cut" && move.length > 1 && state.store === undefined) {
     return `Cut the link between ${stageNames([command.to, command.from])}`;

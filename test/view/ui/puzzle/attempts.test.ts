@@ -11,9 +11,12 @@ import { killOf } from "../../../../src/model/protocol/commands.ts";
 import { chooseMode } from "../../../../src/view/page/changeCluster.ts";
 import { giveCommand } from "../../../../src/view/page/giveCommand.ts";
 import { endScript, startLesson, undoRun } from "../../../../src/view/page/runChanges.ts";
+import { actionById } from "../../../../src/view/ui/actions.ts";
 import { withPlace } from "../../../../src/view/ui/course/keptPlace.ts";
+import { performAction } from "../../../../src/view/ui/performAction.ts";
 import { followAttempts, type PuzzleAttempt, takeBack } from "../../../../src/view/ui/puzzle/attempts.ts";
-import { failureWords, goalFigure, stageOfPuzzle } from "../../../../src/view/ui/puzzle/puzzleWords.ts";
+import { failureWords } from "../../../../src/view/ui/puzzle/missWords.ts";
+import { goalFigure, stageOfPuzzle } from "../../../../src/view/ui/puzzle/puzzleWords.ts";
 import { lessonIn } from "../../../../src/view/ui/share/address.ts";
 import { openFile, runInFile } from "../../../../src/view/ui/share/files.ts";
 import {
@@ -23,6 +26,7 @@ import {
   puzzleInContent,
 } from "../../../../src/view/ui/share/puzzleLessons.ts";
 import { contentNow, openContent } from "../../../../src/view/ui/share/runContent.ts";
+import { cases } from "../../../support/cases.ts";
 import { type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
 
 const [r1, r2] = [replicaId(1), replicaId(2)];
@@ -79,7 +83,7 @@ it("waits for its move, refuses a second one, and is held and judged at its end,
   await stands("waiting", 1);
   await session.seek(seconds(60));
   await stands("missed", 1);
-  expect(why()).toMatch(/^r\d took over\./);
+  expect(why()).toMatch(/^r\d took over, but r1 is down\. A dead server does not lead\.$/);
 
   await undoRun(page);
   await stands("waiting", 0);
@@ -105,6 +109,38 @@ it("says who answered where another server was to find the shoe", async () => {
   await session.seek(seconds(60));
   await stands("missed", 1);
   expect(why()).toBe("r1 answered the search, and not r3.");
+});
+
+const atOnce = { kind: "setMode", mode: "asynchronous" } as const;
+const forAll = { kind: "setMode", mode: "synchronous" } as const;
+const isolating = { kind: "isolate", replicaId: r1 } as const;
+const MISSES = [
+  ["lose-ten", [atOnce, isolating], "r3 leads, and has all that was saved. r1 is cut off from the shops, so it"],
+  ["save-the-order", [forAll], "r5 leads now, and lacks 1 saved change."],
+  ["one-cut", [isolating], "r3 leads, and can get three copies. That is enough to save."],
+  ["two-leaders", [{ kind: "promote", replicaId: r2 }], "r2 took over, but r1 has stepped down."],
+  ["two-leaders", [killOf(r2)], "r1 is still the only leader."],
+  ["lose-ten", [atOnce, killOf(r1)], "r1 is down, and a dead server says “saved” to nobody."],
+  ["lose-ten", [isolating], "“Saved” waits for three copies, and that is a majority."],
+  ["find-the-shoe", [forAll], "r3 answered before its shop had heard “saved”."],
+] as const;
+
+it.each(MISSES.slice(0, cases(MISSES.length, 3)))(
+  "explains a miss in %s by its goal: %j",
+  async (name, moves, words) => {
+    const { page, session, stands, why } = await opened(name);
+    for (const move of moves) await giveCommand(page, move);
+    await stands("waiting", moves.length);
+    await session.seek(seconds(60));
+    await stands("missed", moves.length);
+    expect(why()).toContain(words);
+  },
+);
+
+it("does not compare the modes, which would show a solution", async () => {
+  const { page, notice } = await opened("lose-ten");
+  await performAction(actionById("compare"), page);
+  expect([page.store.getState().dialog, notice()]).toEqual([undefined, "That could give the puzzle’s solution away."]);
 });
 
 it("refuses moves in its past and at its end, and changes that make another run", async () => {

@@ -3,6 +3,7 @@ import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../mod
 import { longestLatency } from "../../../../model/protocol/latency.ts";
 import { timingWarnings } from "../../../../model/protocol/timeouts.ts";
 import { duration, plural } from "../../../store/format.ts";
+import { isPuzzled } from "../../../store/puzzle.ts";
 import { useView } from "../../appContext.ts";
 import { FieldProblem } from "../../controls/Field.tsx";
 import { Section } from "../../controls/Section.tsx";
@@ -59,14 +60,19 @@ const OWN_SECTIONS = {
   leaderless: { Replication: LeaderlessSection, Reads: undefined },
 } satisfies Readonly<Record<ClusterKind, unknown>>;
 
-/** All settings. They take effect immediately, except for those that start a new run. */
+/**
+ * All settings. They take effect immediately, except for those that start a new run. A puzzle refuses another run and
+ * other rates, so it leaves those sections out.
+ */
 export default function SettingsPanel() {
   const config = useView((state) => state.config);
+  const isPuzzle = useView(isPuzzled);
   if (config === undefined) return <p className="rows quiet starts pad-y-2">The settings come with the run.</p>;
   const Own = OWN_SECTIONS[kindOfCluster(config.cluster)];
+  const reads = Own.Reads === undefined ? null : <Own.Reads cluster={config.cluster} config={config} />;
   return (
     <div className="rows gap-4 one-column">
-      <RunSection config={config} />
+      {isPuzzle ? reads : <RunSection config={config} />}
       <RegionSection cluster={config.cluster} />
       <Section title="Network, one way">
         <QualityFields scope={NETWORK_SCOPE} config={config} />
@@ -74,9 +80,11 @@ export default function SettingsPanel() {
       </Section>
       <LinkSection config={config} />
       <Own.Replication config={config} />
-      <Section title="Clients, all together">
-        <Numbers settings={RATE_SETTINGS} config={config} />
-      </Section>
+      {isPuzzle ? null : (
+        <Section title="Clients, all together">
+          <Numbers settings={RATE_SETTINGS} config={config} />
+        </Section>
+      )}
       <Section title="Work and disks, every replica">
         <Numbers settings={COST_SETTINGS} config={config} />
         <p className="note">
@@ -84,7 +92,7 @@ export default function SettingsPanel() {
           the disk. What only one replica suffers from is in its menu on the stage.
         </p>
       </Section>
-      {Own.Reads === undefined ? null : <Own.Reads cluster={config.cluster} config={config} />}
+      {isPuzzle ? null : reads}
       <IndexSection config={config} />
       <EmbeddingSection config={config} />
       <MemberSection cluster={config.cluster} />
