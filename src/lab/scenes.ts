@@ -105,6 +105,9 @@ function dragIn(run: ToldRun, { ask }: Scene, planned: PlannedScene | undefined)
   return {
     lines: tried.map(({ question, words }) => `    Drag: ${question} ${words}`),
     faults: [
+      ...(drag.without ?? [])
+        .filter((left) => !run.inputs.commands.some(({ at }) => at === left))
+        .map((left) => `its drag leaves out the actions at ${momentWords(left)}, and there are none`),
       ...tried.flatMap(({ question, comes }) => (comes ? [] : [`“${question}” has a result that never comes`])),
       ...(start?.words === own ? [] : [`its drag starts with “${start?.words}”, and its own run says “${own}”`]),
       ...(tried.some(({ words }) => words !== own) ? [] : ["no value of its drag changes a result"]),

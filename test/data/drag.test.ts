@@ -64,6 +64,8 @@ describe("a file is refused", () => {
     [{ after: "It takes {long}." }, "after: names {long}"],
     [{ do: [{ ...SET, writeQuorum: "{copy}" }] }, "do[0].writeQuorum"],
     [{ do: [{ at: "1s", do: "crash", replica: "r2", for: "{copies}s" }] }, "do[0].for: has no place in a drag"],
+    [{ do: [{ ...SET, at: undefined }] }, "do[0].at: is missing"],
+    [{ do: [{ ...SET, writeQuorum: 2 }] }, 'numbers[0].name: must stand in "do"'],
     [{ results: [{ name: "time", measure: { of: "moves" } }] }, "results[0].measure.of"],
   ])("with %j", (change, problem) => {
     expect(withDrag(change)).toMatchObject({ ok: false, problem: expect.stringContaining(`ask.drag.${problem}`) });
@@ -74,6 +76,7 @@ describe("the test of a lesson finds a drag", () => {
   it.each<[string, object, string]>([
     ["that starts elsewhere than its run", { numbers: [{ ...COPIES, start: 3 }] }, "its drag starts with"],
     ["that changes nothing", { do: [{ ...SET, at: "2400ms" }] }, "no value of its drag changes a result"],
+    ["that leaves out nothing", { without: ["1500ms"] }, "at 1.500 s, and there are none"],
     ["that ends too early", { until: "2100ms" }, "has a result that never comes"],
   ])("%s", (_, change, fault) => {
     expect(tried(change).faults).toEqual([expect.stringContaining(fault)]);

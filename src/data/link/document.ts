@@ -191,6 +191,9 @@ function newerProblem(json: unknown): string | undefined {
 function contentOf(found: LinkDocument): LinkResult {
   const inputs = runOf(found.run, found);
   if (!inputs.ok) return unmade(inputs);
+  const { puzzle } = puzzleIn(found);
+  if (puzzle !== undefined && (puzzle.goal.length === 0 || puzzle.until <= puzzle.from))
+    return { ok: false, fault: "damaged", problem: "Its puzzle has no goal, or no time to reach it." };
   const branches: KeptBranch[] = [];
   for (const kept of (found.branches ?? []).slice(-BRANCH_BOUND)) {
     const made = branchOf(kept, found);
@@ -218,7 +221,7 @@ function contentOf(found: LinkDocument): LinkResult {
       ...(chapter === undefined ? {} : { chapter }),
       ...(scene === undefined ? {} : { scene: sceneOf(scene) }),
       ...(within === undefined ? {} : { within: { lesson: within.lesson, scene: sceneOf(within.scene) } }),
-      ...puzzleIn(found),
+      ...(puzzle === undefined ? {} : { puzzle }),
     },
   };
 }

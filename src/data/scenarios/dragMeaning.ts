@@ -29,12 +29,20 @@ function namesProblem(path: Path, text: string, named: readonly { readonly name:
   return problemAt(path, `must name {${odd}} once, and "${list}" must have it once: ${VALUE}`, text);
 }
 
+/** The problem of a number that changes no action. */
+function unusedProblem(path: Path, { name, with: others }: DragFile["numbers"][number], drag: DragFile): Problem {
+  const actions = JSON.stringify(drag.do);
+  const isUsed = [name, ...Object.keys(others ?? {})].some((one) => actions.includes(`{${one}}`));
+  return isUsed ? undefined : problemAt([...path, "name"], `must stand in "do", in braces: ${VALUE}`, name);
+}
+
 function filledProblem(check: (path: Path, action: ActionFile) => Problem, path: Path, filled: unknown): Problem {
   const read = actionForm.check.safeParse(filled);
   if (!read.success) {
     const problem = firstProblem(filled, read.error.issues);
     return { ...problem, path: [...path, ...problem.path] };
   }
+  if (read.data.at === undefined) return problemAt([...path, "at"], "is missing");
   const key = TYING.find((name) => Object.hasOwn(read.data, name));
   return key === undefined ? check(path, read.data) : problemAt([...path, key], "has no place in a drag");
 }
@@ -51,6 +59,7 @@ export function dragProblem(check: (path: Path, action: ActionFile) => Problem, 
     namesProblem([...path, "after"], drag.after, results, "results") ??
     firstWrong(allChoices(numbers), (choice) =>
       firstWrong(filledActions(drag.do, numbers, choice), (one, at) => filledProblem(check, [...path, "do", at], one)),
-    )
+    ) ??
+    firstWrong(numbers, (number, at) => unusedProblem([...path, "numbers", at], number, drag))
   );
 }

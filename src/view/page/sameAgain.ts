@@ -2,6 +2,7 @@
 import { replicaIds } from "../../base/ids.ts";
 import { type Micros, seconds, ZERO } from "../../base/units.ts";
 import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
+import { isLoaded } from "../../model/protocol/dataset.ts";
 import type { Drag } from "../../model/protocol/scene.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { DragChoice } from "../store/dragging.ts";
@@ -62,6 +63,8 @@ export function copiesOffer(facts: RunFacts, cause: Micros): DragOffer | undefin
   // With other members the same number of copies means something else.
   if (config === undefined || start === undefined || (group ?? store) !== undefined || now > LONGEST_DRAGGED)
     return undefined;
+  // Each run would need the loaded vectors once more.
+  if (isLoaded(config.workload.dataset)) return undefined;
   const values = replicaIds(config.cluster.replicaCount).map((_, at) => at + 1);
   const drag: Drag = {
     say: `What if it had waited for {copies} of ${values.length} copies?`,

@@ -194,3 +194,9 @@ it("never shows a time that misses its limit as one that meets it", () => {
   expect(shown(2.98)).toMatchObject({ value: "2.9 s", wanted: "at least 3 s", isMet: false });
   expect(shown(3)).toMatchObject({ value: "3 s", isMet: true, share: 1 });
 });
+
+it.each([{ goal: [] }, { until: seconds(0) }])("refuses a link whose puzzle has %j", (change) => {
+  const own = puzzle("two-leaders");
+  const read = readLink(puzzleAddress({ ...own, name: "mine.json", puzzle: { ...own.puzzle, ...change } }, 1).slice(1));
+  expect(read).toMatchObject({ ok: false, fault: "damaged" });
+});
