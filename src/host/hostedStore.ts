@@ -67,7 +67,7 @@ export class HostedStore implements AnyHostedRun {
   }
 
   storeParts(playbackRate: number): Partial<Frame> {
-    return storeParts(this.store, this.#shown, playbackRate);
+    return storeParts(this.store, this.#shown, playbackRate, this.#inputs.commands);
   }
 
   get #looked(): HostedRun {

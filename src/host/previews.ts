@@ -54,7 +54,7 @@ export async function computePreview(order: PreviewOrder, { host, turns, clock }
   const own = buildFrame(way.run.state, { ...stands, runId, travelled: travel.travelled(way.run) });
   const frame = { ...own, virtualNow: at, preview: key };
   if (way.run instanceof StoreRun)
-    return { frame: { ...frame, ...storeParts(way.run.store, 0, 1) }, questions: undefined };
+    return { frame: { ...frame, ...storeParts(way.run.store, 0, 1, inputs.commands) }, questions: undefined };
   // The replicas are never handed over, so the host hears nothing of this run.
   const run = new HostedRun(host, { lookahead: true }, inputs, way.run);
   return { frame, questions: new Questions(turns, clock, () => ({ run, travel, runId, hasFailed: false })) };

@@ -1,5 +1,6 @@
 // A session plays a store of shards as it plays a cluster: wherever the copies are, its hash is that of the run in one thread.
 import { describe, expect, it, onTestFinished } from "vitest";
+import { present } from "../../src/base/assert.ts";
 import { replicaId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { PortHost } from "../../src/host/portHost.ts";
@@ -8,6 +9,8 @@ import type { HostShard } from "../../src/host/shardHosts.ts";
 import { replay } from "../../src/model/history/replay.ts";
 import { DEFAULT_CLUSTER, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
+import { markWords } from "../../src/view/store/machineWords.ts";
+import { factsOfAll } from "../../src/view/store/wholeStore.ts";
 import { cases } from "../support/cases.ts";
 import { healingConfig, troubledStore } from "../support/healingStores.ts";
 import { InlineHost } from "../support/inlineHost.ts";
@@ -32,6 +35,16 @@ describe.each(places.slice(0, cases(places.length, 1)))("a store of shards %s", 
     await session.open(own, seconds(1));
     return session;
   }
+
+  it("tells the script's commands from those of a person on the time axis", async () => {
+    const scripted = { at: millis(500), command: { kind: "crash", replicaId: replicaId(1) }, script: true } as const;
+    const session = await opened({ ...inputs, commands: [scripted] });
+    await session.command({ kind: "crash", replicaId: replicaId(2) });
+    const frame = await session.pull();
+    const { allShards } = factsOfAll(frame, present(frame.store, "a store"), { ...frame, allShards: undefined });
+    const said = allShards?.marks.map((mark) => markWords(mark, { leaderships: [] }));
+    expect(said).toEqual([expect.stringMatching(/^The story killed m1/), expect.stringMatching(/^You killed m2/)]);
+  });
 
   it("goes on, back and by single steps to the hash of the same run in one thread", async () => {
     const session = await opened();

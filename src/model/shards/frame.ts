@@ -97,6 +97,7 @@ export function storeParts(
   store: ShardedStore,
   shown: number,
   playbackRate: number,
+  inputs: readonly TimedCommand[] = [],
 ): Pick<Frame, "virtualNow" | "runHash" | "config" | "shardFlights" | "store"> {
   const { config, now, machines, lastMachine, arrived, answers, served, table, commands, network, restarts } =
     store.state;
@@ -132,7 +133,8 @@ export function storeParts(
       verdicts: verdictsOfAll(shards.map(({ verdicts }) => verdicts)),
       cuts: cutLinks(store),
       groups: network.groups,
-      commands: commands.filter(({ command }) => !UNMARKED.has(command.kind)),
+      // Only the inputs of the run say which commands are the script's.
+      commands: commands.flatMap((taken, at) => (UNMARKED.has(taken.command.kind) ? [] : [inputs[at] ?? taken])),
       answers: answers.slice(-ANSWERS_SHOWN),
       lastLacking: store.state.lastLacking,
       served,

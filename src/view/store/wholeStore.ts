@@ -144,11 +144,12 @@ export function shardNames(shards: readonly number[]): readonly string[] {
 }
 
 function marksOf({ commands }: StoreFrame): readonly LaneMark[] {
-  return commands.flatMap(({ at, command, shard }, sequence) => {
+  return commands.flatMap(({ at, command, shard, script }, sequence) => {
     const aimed = command.kind === "aimed";
     const done = aimed ? { ...command.verb, replicaId: command.was ?? replicaId(1) } : command;
     if (done.kind === "leftOut" || done.kind === "nextMessage") return [];
-    const mark = markOf({ at, sequence, source: "world", fact: { kind: "commandDone", command: done } });
+    const by = script === true ? { by: "script" as const } : {};
+    const mark = markOf({ at, sequence, source: "world", fact: { kind: "commandDone", command: done, ...by } });
     const label = done.kind === "addMachine" ? "joins" : done.kind === "removeMachine" ? "leaves" : mark?.label;
     return mark === undefined ? [] : [{ ...mark, ofStore: { shard, isAimed: aimed }, ...(label && { label }) }];
   });

@@ -59,6 +59,8 @@ describe("the lessons", () => {
     const { session, services } = await renderApp();
     const user = userEvent.setup();
     await user.click(screen.getByRole("button", { name: "Lessons" }));
+    await user.click(await screen.findByRole("button", { name: "To the puzzles" }));
+    expect(document.activeElement).toHaveTextContent("Make two leaders");
     await user.click(await screen.findByRole("button", { name: "Open: 2 AM: the primary dies" }));
     const lesson = twoAm();
     expect(session.opened.at(-1)).toEqual({ inputs: lesson.inputs, at: lesson.at });

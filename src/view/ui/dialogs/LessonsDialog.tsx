@@ -1,10 +1,9 @@
-import { Play, Printer } from "lucide-react";
+import { ArrowDown, Play, Printer } from "lucide-react";
 import { useMemo, useRef } from "react";
 import { allBuiltIns, type BuiltIn } from "../../../data/scenarios/lessons.ts";
 import { summaryOfBuiltIn } from "../../../data/scenarios/summaries.ts";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import { startLesson } from "../../page/runChanges.ts";
-import { chaptersDone } from "../../storage/courseProgress.ts";
 import { clockWords, plural } from "../../store/format.ts";
 import { isPuzzled } from "../../store/puzzle.ts";
 import { useServices, useView } from "../appContext.ts";
@@ -86,9 +85,7 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
   const scenarios = useMemo(allBuiltIns, []);
   const nextChapter = useRef<HTMLButtonElement>(null);
   const nextPuzzle = useRef<HTMLButtonElement>(null);
-  // The focus on a chapter scrolls the puzzles out of sight, so only a person who is in the course begins there.
-  const hasBegun = useMemo(() => Object.keys(chaptersDone()).length > 0, []);
-  const isInCourse = useView((state) => hasBegun && !isPuzzled(state));
+  const isInPuzzle = useView(isPuzzled);
   const start = (scenario: BuiltIn) => {
     onClose();
     void startLesson(services, lessonOf(scenario));
@@ -103,11 +100,15 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
       title="Lessons"
       description="Guess first, then watch. Each lesson opens as a run of its own; your run is kept, and Undo brings it back."
       wide="gallery"
-      focus={isInCourse ? nextChapter : nextPuzzle}
+      focus={isInPuzzle ? nextPuzzle : nextChapter}
       onClose={onClose}
     >
-      <PuzzleList next={nextPuzzle} onClose={onClose} />
-      <h3 className="large">The course</h3>
+      <div className="row wrap apart">
+        <h3 className="large">The course</h3>
+        <button type="button" className="button" onClick={() => nextPuzzle.current?.focus()}>
+          To the puzzles <ArrowDown size={16} aria-hidden="true" />
+        </button>
+      </div>
       <ChapterList next={nextChapter} onClose={onClose} />
       <div>
         <button type="button" className="button" onClick={() => window.print()}>
@@ -116,6 +117,7 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
         </button>
       </div>
       <StudySheet />
+      <PuzzleList next={nextPuzzle} onClose={onClose} />
       <OwnLessons onClose={onClose} />
       <h3 className="large">Fifteen corner cases, without questions</h3>
       <ul className="columns rows gap-4">
