@@ -16,7 +16,7 @@ export async function readDataFile(
   const now = await readTable(name, bytes, choices);
   if (wanted === undefined || (now.ok && now.table.data.digest === wanted)) return now;
   let found = now;
-  for (const model of [5, 4] as const) {
+  for (const model of [5, 4, 3] as const) {
     const before = await readTable(name, bytes, { ...choices, model });
     if (before.ok && before.table.data.digest === wanted) return before;
     if (before.ok && !found.ok) found = before;

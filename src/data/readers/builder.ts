@@ -128,13 +128,8 @@ export class TableBuilder {
       if (isRepeat) this.#count(REPEAT, place);
       if (id !== undefined) this.#known.add(id);
       const start = this.#makeRoom();
-      this.#taken.push({
-        number: this.rows,
-        id: own,
-        text,
-        isRepeat,
-        norm: scale(values, largest, this.#vectors, start),
-      });
+      const norm = scale(values, largest, this.#vectors, start);
+      this.#taken.push({ number: this.rows, id: own, text, isRepeat, norm });
     }
     this.rows += 1;
   }

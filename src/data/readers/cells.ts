@@ -3,7 +3,6 @@
  * `array([0.5, 1.], dtype=float32)`, `[np.float32(0.5), 1]`, `"[0.5,1]"`, `{"0": 0.5, "1": 1}`.
  */
 
-const INTEGER = /^\s*[+-]?\d+\s*$/;
 const NUMBER = /^\s*[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?\s*$/;
 const NOT_A_NUMBER = /^\s*[+-]?nan\s*$/i;
 const INFINITE = /^\s*[+-]?inf(?:inity)?\s*$/i;
@@ -50,21 +49,19 @@ export function numberOf(cell: string): number | undefined {
 
 /** True for digits with an optional sign: "3", but not "3.0". */
 export function isInteger(cell: string): boolean {
-  return INTEGER.test(cell);
+  return /^\s*[+-]?\d+\s*$/.test(cell);
 }
 
 /** Notations for a missing value in databases, R, Python and spreadsheets. */
-const MISSING = new Set(["", "NA", "N/A", "#N/A", "NULL", "null", "None", "\\N"]);
+const MISSING = new Set(["", "NA", "N/A", "n/a", "#N/A", "<NA>", "NULL", "null", "None", "undefined", "\\N"]);
 
 export function isMissing(cell: unknown): boolean {
   return cell === null || cell === undefined || (typeof cell === "string" && MISSING.has(cell.trim()));
 }
 
-const WHOLE = /^\s*[+-]?\d+(?:\.0*)?\s*$/;
-
 /** True for a whole number, also as "3.0": pandas writes it so if other cells of the column are missing. */
 export function isWhole(cell: string): boolean {
-  return WHOLE.test(cell);
+  return /^\s*[+-]?\d+(?:\.0*)?\s*$/.test(cell);
 }
 
 /** A cell in quotation marks for a sentence: on one line, and cut after 40 characters. */
@@ -87,7 +84,7 @@ function shortened(text: string): string {
  * Matches what programs print before a list: `array(`, `array('f', `, `<tf.Tensor: shape=(6,), numpy=array(`,
  * `Float32Array(6) `, `ARRAY`. Behind the list they print options, which end with a closing bracket, or a cast of SQL.
  */
-const BEFORE_LIST = /^(?:<?[A-Za-z_][\w.]*(?:: [^[]{0,80})?\(\s*(?:'\w'\s*,\s*)?|Float\d+(?:Array\(\d+\) )?|ARRAY|')$/;
+const BEFORE_LIST = /^(?:<?[A-Za-z_][\w.]*(?:: [^[]{0,80})?\(\s*(?:'\w'\s*,\s*)?|Float\d+(?:Array\(\d+\) )?|ARRAY|'?)$/;
 const BEHIND_LIST = /^(?:\s*(?:,[^[]{0,200})?\)>?|'?(?:::[\w.()]+)?)$/;
 /** Matches a number inside a call, such as `np.float32(0.5)`. The limit keeps the search fast in long texts. */
 const CALLED_NUMBER = /\b[A-Za-z_][\w.]{0,60}\(([^()]*)\)/g;
@@ -100,7 +97,7 @@ function opened(text: string) {
   let inside = text.trim();
   if (/^"[[{(].*[\]})]"$/s.test(inside)) inside = inside.slice(1, -1).replaceAll('\\"', '"');
   const [start, end] = [inside.indexOf("["), inside.lastIndexOf("]") + 1];
-  const isWrapped = start > 0 && BEFORE_LIST.test(inside.slice(0, start)) && BEHIND_LIST.test(inside.slice(end));
+  const isWrapped = start >= 0 && BEFORE_LIST.test(inside.slice(0, start)) && BEHIND_LIST.test(inside.slice(end));
   if (isWrapped) inside = inside.slice(start, end);
   // R writes a list as c(0.5, 1), and a call may hold a tuple.
   else inside = inside.replace(/^c(?=\()|^[A-Za-z_][\w.]{0,60}(?=\(\()/, "");

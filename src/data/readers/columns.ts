@@ -1,17 +1,7 @@
 /** The one decision on the columns of ids, texts and vectors: by a person's choices, then by names and first rows. */
-import { listed, quoted } from "./cells.ts";
-import { FEW_REPEATS, factsOf, firstIsId, MANY_REPEATS, repeatsNote } from "./ids.ts";
-import {
-  ID_NAMES,
-  isCalled,
-  isIdName,
-  isIndexName,
-  namedRange,
-  numberAtEnd,
-  plainName,
-  rankOf,
-  textRank,
-} from "./names.ts";
+import { isMissing, listed, quoted } from "./cells.ts";
+import { FEW_REPEATS, factsOf, firstIsId, type IdAnswer, MANY_REPEATS, repeatsNote } from "./ids.ts";
+import { ID_NAMES, isCalled, isIdName, isIndexName, namedRange, plainName, rankOf, textRank } from "./names.ts";
 import type { ColumnDecision, Sheet, SheetColumn, SheetSurvey } from "./sheet.ts";
 import { type ReadChoices, refuse } from "./table.ts";
 import {
@@ -19,6 +9,7 @@ import {
   candidatesIn,
   chooseVector,
   FEW_COLUMNS,
+  inOrder,
   mainGroup,
   numberColumns,
   promisesVectors,
@@ -48,7 +39,9 @@ export function surveyOf(sheet: Sheet, { vectorColumns }: ReadChoices): SheetSur
     const rank = Math.min(isNameless ? 3 : 4, ...names.map(rankOf));
     const cells = sample.map((row) => row[at]);
     const isChosen = vectorColumns !== undefined && endsAs(name, vectorColumns, path);
-    return { at, name, cells, rank, ...columnKind(cells, isChosen ? 0 : rankOf(names.at(-1) ?? "")) };
+    // A numbered column is a part of the vector even if most rows have none.
+    const judged = /\d$/.test(name ?? "") ? cells.filter((cell) => !isMissing(cell)) : cells;
+    return { at, name, cells, rank, ...columnKind(judged, isChosen ? 0 : rankOf(names.at(-1) ?? "")) };
   });
   return { sheet, columns };
 }
@@ -56,18 +49,15 @@ export function surveyOf(sheet: Sheet, { vectorColumns }: ReadChoices): SheetSur
 /** The column with this name or number. Numbers begin at 1 unless a person gave a 0. */
 function columnNamed({ sheet, columns }: SheetSurvey, given: string, choices: ReadChoices): SheetColumn | undefined {
   const { idColumn, vectorColumns = "" } = choices;
-  const named =
-    columns.find(({ name }) => name === given) ?? columns.find(({ name }) => endsAs(name, given, sheet.path));
+  const named = columns.find((it) => it.name === given) ?? columns.find((it) => endsAs(it.name, given, sheet.path));
   if (named !== undefined || sheet.fields !== undefined || !/^\d+$/.test(given)) return named;
   const first = [idColumn, ...vectorColumns.split("-")].includes("0") && !sheet.header?.includes("0") ? 0 : 1;
   return columns.find(({ at }) => at === Number(given) - first);
 }
 
 function refuseUnknown(option: string, given: string, surveys: readonly SheetSurvey[]): never {
-  const names = surveys.flatMap(({ sheet, columns }) =>
-    columns.map((each) => rangeName([each]) || sheet.path?.join(".")),
-  );
-  const columns = [...new Set(names.filter((name) => name !== undefined))];
+  const namesIn = ({ sheet, columns }: SheetSurvey) => columns.map((it) => rangeName([it]) || sheet.path?.join("."));
+  const columns = [...new Set(surveys.flatMap(namesIn))].filter((name) => name !== undefined);
   refuse(`--${option} ${quoted(given)} names no columns of the file, which are ${listed(columns)}.`, { columns });
 }
 
@@ -114,7 +104,7 @@ function isDistinct({ cells }: SheetColumn): boolean {
 }
 
 /** Says if the first column holds the ids. In JSON it does only if it has texts that are not called as texts are. */
-function firstAnswer(survey: SheetSurvey, first: SheetColumn): ReturnType<typeof firstIsId> {
+function firstAnswer(survey: SheetSurvey, first: SheetColumn): IdAnswer {
   const { name, kind, cells } = first;
   const facts = factsOf(survey.sheet.firstCells ?? cells);
   const isNamed = name !== undefined && isIdName(name);
@@ -160,19 +150,19 @@ function guessedId(survey: SheetSurvey): IdChoice {
 const NO_WORDS = /^\P{L}*$|^[\da-fTZ:.+ -]{16,}$/u;
 
 /**
- * The column that tells rows apart best: one with a name for texts, or else the one with the most different words.
- * Another column of ids is the last choice, and only if the rows have no words as their ids.
+ * The column that tells rows apart best: one with a name for texts, unless another has over three times as many
+ * different words, or else the one with the most. Another column of ids is the last choice, and only if the rows have
+ * no words as their ids.
  */
 function textColumn(free: readonly SheetColumn[], { id, rejected }: IdChoice): SheetColumn | undefined {
   const differentIn = ({ cells }: SheetColumn) => [...new Set(cells.map(labelOf))].filter((cell) => cell !== undefined);
   const tells = (column: SheetColumn) => differentIn(column).length > 1 || column.cells.length === 1;
   const wordsIn = (column: SheetColumn) => differentIn(column).filter((cell) => !NO_WORDS.test(cell)).length;
   const named = free.filter(({ name }) => textRank(name) >= 0).toSorted((a, b) => textRank(a.name) - textRank(b.name));
-  const texts = free
-    .filter((column) => column.kind === "text" && tells(column))
-    .toSorted((a, b) => wordsIn(b) - wordsIn(a));
+  const texts = free.filter((it) => it.kind === "text" && tells(it)).toSorted((a, b) => wordsIn(b) - wordsIn(a));
   const own = texts.find(({ name = "-" }) => !isIdName(name));
-  return named.find(tells) ?? own ?? rejected ?? (id?.kind === "text" ? undefined : texts[0]) ?? named[0];
+  const best = named.find((column) => tells(column) && differentIn(column).length * 3 >= (own ? wordsIn(own) : 0));
+  return best ?? own ?? rejected ?? (id?.kind === "text" ? undefined : texts[0]) ?? named[0];
 }
 
 /** Notes on the numbers: the format of bytes, columns that were left out, and whole numbers that may be labels. */
@@ -180,6 +170,9 @@ function vectorNotes({ survey, vector }: VectorCandidate, id: SheetColumn | unde
   const namesOf = (columns: readonly SheetColumn[]) => listed(columns.map((column) => rangeName([column])));
   const [{ packing, kind } = {}] = vector;
   if (packing !== undefined) return [`The bytes of each vector were read as ${packing.name} numbers.`];
+  const axes = vector.map(({ name = "-" }) => name.toLowerCase()).join("");
+  const isMixed = /^[w-z]{2,4}$/.test(axes) && !/^x?y?z?w?$/.test(axes);
+  if (isMixed) return [`The coordinates were taken in the order of the file: ${namesOf(vector)}.`];
   if (!isGuess || (survey.sheet.fields !== undefined && !isNumeric(kind))) return [];
   const taken = new Set([id, ...vector]);
   const left = numberColumns(survey).filter((column) => !taken.has(column));
@@ -193,8 +186,9 @@ function vectorNotes({ survey, vector }: VectorCandidate, id: SheetColumn | unde
 function refuseNone({ sheet, columns }: SheetSurvey): never {
   const filled = columns.filter(({ kind }) => kind !== "empty");
   if (filled.length === 0) refuse("No vectors were found: the file has no values.");
-  const { name, cells = [] } =
-    filled.find(({ rank, name, kind }) => (name && rank < 4) || kind === "other") ?? filled[0] ?? {};
+  const isLike = ({ rank, name, kind, cells }: SheetColumn) =>
+    (name && rank < 4) || kind === "other" || /\d\.\d+\W+\d/.test(labelOf(cells[0]) ?? "");
+  const { name, cells = [] } = filled.find(isLike) ?? filled[0] ?? {};
   const example = `cells such as ${cellWords(cells.findLast(Boolean))}${name ? ` in ${quoted(name)}` : ""}`;
   const more = sheet.header && { columns: sheet.header };
   refuse(`No vectors were found: the file has no columns of numbers or lists, but ${example}.`, more);
@@ -225,11 +219,7 @@ export function decideColumns(all: readonly SheetSurvey[], choices: ReadChoices)
   if (all[0] !== undefined && given.length + guessed.length === 0) refuseNone(all[0]);
   const chosen = chooseVector([...given, ...guessed], queries || tables.length > 0);
   const { survey } = chosen;
-  // Numbered columns may have been sorted as texts: v0, v1, v10, v2.
-  const isNumbered = mainGroup(chosen.vector)?.length === chosen.vector.length;
-  const vector = isNumbered
-    ? chosen.vector.toSorted((a, b) => numberAtEnd(a.name) - numberAtEnd(b.name))
-    : chosen.vector;
+  const vector = inOrder(chosen, given.length === 0);
   const found = ids.get(survey) ?? {};
   const isGiven = found.id !== undefined && found.mostRepeats === undefined;
   if (idColumn !== undefined && !isGiven && !queries) refuseUnknown("id-column", idColumn, [survey]);

@@ -2,6 +2,7 @@
 import {
   BACKSLASH,
   decodedText,
+  isSigned,
   LINE_FEED,
   refuseEncoding,
   skipSpace,
@@ -13,21 +14,35 @@ import { SAMPLE_ROWS, type Sheet } from "./sheet.ts";
 import { countWords, refuse, rowPlace } from "./table.ts";
 
 const DUMP_START = /^\s*(?:--|\/\*|\\|(?:SET|BEGIN|START|CREATE|DROP|COPY|INSERT|UPDATE|PRAGMA|USE|LOCK)[ ;])/i;
-const TABLE = /^(?:COPY|INSERT (?:\w+ ){0,2}INTO) ((?:"[^"]*"|`[^`]*`|[^\s("`])+)\s*(?:\(([^()]*)\)\s*)?/i;
+const TABLE = /^(?:COPY|INSERT(?:\s+\w+){0,2}\s+INTO|INSERT)\s+((?:"[^"]*"|`[^`]*`|[^\s("`])+)\s*(?:\(([^()]*)\)\s*)?/i;
 const BEFORE_ROWS = /(?:(FROM stdin;[ \t\r]*\n)|(?:OVERRIDING \w+ VALUE\s+)?VALUES\s*(?=\())/;
 /** Matches a statement up to its first row: the table's name, then the names of the columns. */
 const HEAD = new RegExp(TABLE.source + BEFORE_ROWS.source, "i");
+/** Matches the quotation marks around a name, and a name in the brackets of SQL Server. */
+const AROUND_NAME = /["`]|(?<!\w)\[([^\]]*)\]/g;
 /** Lengths in bytes within which the first row of a statement is searched. The second is for thousands of columns. */
 const HEAD_BYTES = [1 << 9, 1 << 16];
 
 const [QUOTE, OPEN, CLOSE, COMMA, POINT, SEMICOLON, LETTER_E] = [39, 40, 41, 44, 46, 59, 69];
-const [OPEN_LIST, CLOSE_LIST] = [91, 93];
+const [OPEN_LIST, CLOSE_LIST, STAR, SLASH] = [91, 93, 42, 47];
 
 /** A table of a dump. Its rows are only parsed when they are needed. */
 interface DumpedTable {
-  /** The beginning of its first statement. */
-  readonly head: string | undefined;
+  /** The columns that its first statement names. */
+  readonly header: readonly string[] | undefined;
   readonly rows: (() => readonly unknown[])[];
+}
+
+/** Takes a row of a statement, as the function that parses it. */
+type AddRow = (cellsOf: () => readonly unknown[]) => void;
+
+/** The position of the first byte from `at` on that is neither white space nor in a comment. */
+function skipComments(bytes: Uint8Array, at: number): number {
+  for (at = skipSpace(bytes, at); ; at = skipSpace(bytes, at + 1)) {
+    if (isSigned(bytes, "--", at)) while (at < bytes.length && bytes[at] !== LINE_FEED) at += 1;
+    else if (!isSigned(bytes, "/*", at)) return at;
+    else while (at < bytes.length && (bytes[at] !== SLASH || bytes[at - 1] !== STAR)) at += 1;
+  }
 }
 
 function copiedCell(cell: string): unknown {
@@ -35,13 +50,13 @@ function copiedCell(cell: string): unknown {
   return cell.includes("\\") ? decodedText(unescaped(new TextEncoder().encode(cell))) : cell;
 }
 
-/** Adds the rows of COPY from byte `at` on to `table`. Returns the position of the line `\.`, which ends them. */
-function readCopy(bytes: Uint8Array, at: number, table: DumpedTable): number {
+/** Adds the rows of COPY from byte `at` on. Returns the position of the line `\.`, which ends them. */
+function readCopy(bytes: Uint8Array, at: number, add: AddRow): number {
   while (bytes[at] !== BACKSLASH || bytes[at + 1] !== POINT) {
     const row = { start: at, end: bytes.indexOf(LINE_FEED, at) };
     if (row.end < 0) refuse(`The file ends at byte ${bytes.length}, within the rows of COPY: it is truncated.`);
     const text = () => (decodedText(bytes, row) ?? refuseEncoding("A row", row)).replace(/\r$/, "");
-    if (row.end > at + 1) table.rows.push(() => text().split("\t").map(copiedCell));
+    if (row.end > at + 1) add(() => text().split("\t").map(copiedCell));
     at = row.end + 1;
   }
   return at;
@@ -86,13 +101,13 @@ function insertedCell(bytes: Uint8Array, start: number, end: number, isMysql: bo
   return /^x$/i.test(before) ? `0x${text}` : isDoubled ? text.replaceAll("''", "'") : text;
 }
 
-/** Adds the rows of INSERT from byte `at` on to `table`. Returns the position behind the last one. */
-function readInsert(bytes: Uint8Array, at: number, table: DumpedTable, isMysql: boolean): number {
-  for (; ; at = skipSpace(bytes, at + 1)) {
+/** Adds the rows of INSERT from byte `at` on. Returns the position behind the last one. */
+function readInsert(bytes: Uint8Array, at: number, add: AddRow, isMysql: boolean): number {
+  for (; ; at = skipComments(bytes, at + 1)) {
     const marks = marksOfRow(bytes, at, isMysql);
-    table.rows.push(() => marks.slice(1).map((end, step) => insertedCell(bytes, (marks[step] ?? 0) + 1, end, isMysql)));
-    at = skipSpace(bytes, (marks.at(-1) ?? at) + 1);
-    if (bytes[at] !== COMMA) return bytes[at] === SEMICOLON ? at + 1 : at;
+    add(() => marks.slice(1).map((end, step) => insertedCell(bytes, (marks[step] ?? 0) + 1, end, isMysql)));
+    at = skipComments(bytes, (marks.at(-1) ?? at) + 1);
+    if (bytes[at] !== COMMA) return at;
   }
 }
 
@@ -100,15 +115,13 @@ function headAt(bytes: Uint8Array, at: number): RegExpExecArray | undefined {
   for (const length of /[ic]/i.test(String.fromCharCode(bytes[at] ?? 0)) ? HEAD_BYTES : []) {
     const text = textByBytes(bytes.subarray(at, at + length));
     const head = HEAD.exec(text);
-    if (head !== null || !/^(?:INSERT|COPY) [^;]*$/i.test(text)) return head ?? undefined;
+    if (head !== null || !/^(?:INSERT|COPY)\s[^;]*$/i.test(text)) return head ?? undefined;
   }
   return undefined;
 }
 
-function sheetOf([name, { head = "", rows }]: readonly [string, DumpedTable]): Sheet {
+function sheetOf([name, { header, rows }]: readonly [string, DumpedTable]): Sheet {
   const sample = rows.slice(0, SAMPLE_ROWS + 1).map((cells) => cells());
-  const names = TABLE.exec(head)?.[2];
-  const header = names?.split(",").map((each) => each.trim().replaceAll(/["`]/g, ""));
   const width = header?.length ?? sample[0]?.length ?? 0;
   const feed: Sheet["feed"] = ({ table, take }) => {
     for (const [at, cellsOf] of rows.entries()) {
@@ -120,7 +133,7 @@ function sheetOf([name, { head = "", rows }]: readonly [string, DumpedTable]): S
     }
     return [];
   };
-  return { path: name.replaceAll(/["`]/g, "").split("."), header, width, sample, rows: rows.length, feed };
+  return { path: name.replaceAll(AROUND_NAME, "$1").split("."), header, width, sample, rows: rows.length, feed };
 }
 
 /** The tables of a dump; undefined if the file is none. */
@@ -129,16 +142,24 @@ export function dumpSheets(bytes: Uint8Array): readonly Sheet[] | undefined {
   const beginning = textByBytes(bytes.subarray(start, start + (1 << 12)));
   if (!DUMP_START.test(beginning)) return undefined;
   const tables = new Map<string, DumpedTable>();
-  for (let at = skipSpace(bytes, start); at < bytes.length; at = skipSpace(bytes, at)) {
+  for (let at = skipComments(bytes, start); at < bytes.length; at = skipComments(bytes, at)) {
     const head = headAt(bytes, at);
     if (head === undefined) {
-      at = bytes.indexOf(LINE_FEED, at) + 1 || bytes.length;
+      while (at < bytes.length && bytes[at] !== LINE_FEED && bytes[at] !== SEMICOLON) at += 1;
+      at += 1;
       continue;
     }
     const [{ length }, name = "", , isCopy] = head;
-    const table = tables.get(name) ?? { head: decodedText(bytes, { start: at, end: at + length }), rows: [] };
-    tables.set(name, table);
-    at = isCopy ? readCopy(bytes, at + length, table) : readInsert(bytes, at + length, table, name.startsWith("`"));
+    const names = TABLE.exec(decodedText(bytes, { start: at, end: at + length }) ?? "")?.[2];
+    const own = names?.split(",").map((each) => each.trim().replaceAll(AROUND_NAME, "$1"));
+    const { header, rows } = tables.get(name) ?? { header: own, rows: [] };
+    tables.set(name, { header, rows });
+    // A later statement may name other columns, or the same in another order.
+    const isSame = own === undefined || `${own}`.toLowerCase() === `${header}`.toLowerCase();
+    const places = isSame ? undefined : header?.map((each) => own.indexOf(each));
+    const inPlace = (cells: readonly unknown[]) => places?.map((place) => cells[place]) ?? cells;
+    const add: AddRow = (cellsOf) => rows.push(() => inPlace(cellsOf()));
+    at = isCopy ? readCopy(bytes, at + length, add) : readInsert(bytes, at + length, add, name.startsWith("`"));
   }
   if (tables.size > 0) return [...tables].map(sheetOf);
   if (!/^(?:CREATE TABLE |UPDATE \S+\s+SET |SET \w+ ?=)|FROM\W+stdin;/im.test(beginning)) return undefined;

@@ -33,7 +33,9 @@ const FORMATS: readonly (readonly [beginning: RegExp, name: string])[] = [
   [/^(?:\x89PNG|\xff\xd8\xff|GIF8[79]a)/, "a picture"],
   [/^%PDF-/, "a PDF document"],
   [/^version https:\/\/git-lfs/, "only a pointer of Git LFS (git lfs pull fetches the content)"],
-  [/^(?:\xef\xbb\xbf)?\s*<(?:!doctype|html|table\s|\?xml)/i, "a web page or XML"],
+  [/^(?:\xef\xbb\xbf)?\s*<(?:!doctype|html|table\s|\?xml|\w+>\s*<\w+(?:><| \w+="))/i, "a web page or XML"],
+  [/^%%MatrixMarket/, "in the format Matrix Market"],
+  [/^(?:(?:export )?(?:const|let|var) \w+|module\.exports) ?= ?[[{]/, "a program in JavaScript"],
   [/^(?:\xef\xbb\xbf)?\s*```\w*\r?\n/, "Markdown, with a line of ``` above its content"],
 ];
 

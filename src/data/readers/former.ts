@@ -1,11 +1,12 @@
 /**
- * The rules of model versions 4 and 5 for the columns of ids, texts and vectors. They never change: runs of these
+ * The rules of model versions 3 to 5 for the columns of ids, texts and vectors. They never change: runs of these
  * versions know their file by a digest of what the rules found. They ask nothing, since the digest is the check.
  */
 import { columnWords, givenId, givenVectors } from "./columns.ts";
 import { FEW_REPEATS, factsOf, firstIsId, MANY_REPEATS } from "./ids.ts";
 import { groupsByPrefix, isCalled, isIndexName, plainName, withoutSigns } from "./names.ts";
-import type { ColumnDecision, SheetColumn, SheetSurvey } from "./sheet.ts";
+import { numberType } from "./numbers.ts";
+import type { ColumnDecision, Sheet, SheetColumn, SheetSurvey } from "./sheet.ts";
 import { type ReadChoices, refuse } from "./table.ts";
 import { rowColumns } from "./vectorColumns.ts";
 import { type CellKind, cellKind, isNumeric, labelOf, vectorIn } from "./vectors.ts";
@@ -21,6 +22,11 @@ const ID_NAME_OF_4 =
   /^(?:|unnamed: 0|index|idx|key|word|token|(?:.*[\s_.-])?(?:id|uuid|guid|key|no|nr|number|sku|code|index))$/i;
 const ID_NAME_OF_5 = /^(?:keys|words|tokens|vocab|(?:.*[\s_.-])?(?:file(?:[\s_-]?names?)?|path|url|uri))$/i;
 
+/** The version whose rules choose the vector. Version 4 kept those of version 3. */
+function rulesOf({ model = 5 }: ReadChoices): number {
+  return Math.max(4, model);
+}
+
 function wasIdName(name: string, model = 5): boolean {
   return ID_NAME_OF_4.test(name.trim()) || /[a-z]I[dD]$/.test(name) || (model === 5 && ID_NAME_OF_5.test(name.trim()));
 }
@@ -35,12 +41,13 @@ function formerRank(name = ""): number {
 
 /** The kind of a cell for these versions, which knew fewer notations of lists. */
 export function formerCellKind(cell: unknown): CellKind {
-  const isNewer = typeof cell === "string" && /^\s*(?:[<']|c\(|ARRAY|Float\d)|shape=\(|None|null|NULL|NA/.test(cell);
+  const isNewer =
+    typeof cell === "string" && /^\s*(?:[<']|c\(|ARRAY|Float\d)|shape=\(|\]::|None|null|NULL|NA/.test(cell);
   return isNewer ? "text" : cellKind(cell);
 }
 
 /**
- * The order of an object's members. Objects of up to 256 kB were those of JavaScript, whose keys of digits are sorted.
+ * The order of an object's members for version 5. Up to 256 kB it was that of JavaScript, which sorts keys of digits.
  */
 export function formerOrder(object: Map<string, unknown>, length: number): ReadonlyMap<string, unknown> {
   return length > 262_144 ? object : new Map(Object.entries(Object.fromEntries(object)));
@@ -75,6 +82,15 @@ function formerColumn(column: SheetColumn, isTyped: boolean): SheetColumn {
   const numbers = share("integer", "number") < 0.5 ? undefined : share("number") > 0 ? "number" : "integer";
   const kind = (["list", "bare"] as const).find((each) => share(each) >= 0.5) ?? numbers;
   return { ...column, packing: undefined, kind: kind ?? (share("empty", "other") === 1 ? "empty" : "text") };
+}
+
+/** Bytes in a text of JSON were float32 in base64. Hexadecimal digits were big-endian or else int8. */
+function formerPacked(column: SheetColumn): SheetColumn {
+  const text = column.cells.find(Boolean);
+  if (column.packing === undefined || typeof text !== "string") return column;
+  const isHex = /^[\da-f]+$/i.test(text);
+  if (isHex && column.packing.name.startsWith("big-endian")) return column;
+  return { ...column, packing: { name: isHex ? "int8" : "float32", ...numberType(isHex ? "i1" : "f4") } };
 }
 
 function groupsOf(columns: Columns): readonly Columns[] {
@@ -145,6 +161,13 @@ function textOf5(free: Columns, rows: number): Columns {
   return [...named, ...free.filter((column) => column.kind === "text" && tells(column))].slice(0, 1);
 }
 
+/** The texts in Parquet by version 3. They could be the ids too, unless the column was called `idName`. */
+function typedTextOf3(columns: Columns, idName: string): SheetColumn | undefined {
+  const texts = columns.filter(({ kind }) => kind === "text");
+  const [named] = TEXTS_OF_4.flatMap((text) => texts.filter(({ name }) => name === text));
+  return named ?? texts.find(({ name }) => name?.toLowerCase() !== idName.toLowerCase());
+}
+
 /** The columns of a table of text, a dump, Parquet or Arrow. `given` is the vector that a person named. */
 function ofTable(
   survey: SheetSurvey,
@@ -152,12 +175,13 @@ function ofTable(
   choices: ReadChoices,
 ): Labels & { readonly vector: Columns } {
   const { sheet } = survey;
-  const { model = 5, idColumn } = choices;
+  const { idColumn } = choices;
+  const model = rulesOf(choices);
   const isTyped = sheet.form === "typed";
   const columns = survey.columns.map((column) => formerColumn(column, isTyped));
   const guessed = (): Omit<Labels, "texts"> => {
     const exact = columns.find(({ name }) => name?.trim().toLowerCase() === "id");
-    if (sheet.keys !== undefined && !(isTyped && exact)) {
+    if (sheet.keys !== undefined && !(isTyped && (exact || choices.model === 3))) {
       return {
         id: columns[sheet.keys.column],
         mostRepeats: model === 4 && !isTyped ? undefined : sheet.keys.mostRepeats,
@@ -166,11 +190,13 @@ function ofTable(
     const [first] = columns;
     const others = tableVector(columns, first, model);
     const { name, cells = [] } = first ?? {};
+    const facts = factsOf(sheet.firstCells ?? cells);
     const isId =
       others.length > 0 &&
-      firstIsId(factsOf(sheet.firstCells ?? cells), {
+      firstIsId(facts, {
         name,
-        isNamed: name !== undefined && wasIdName(name, model),
+        // Version 3 took any distinct whole numbers in the first column for ids.
+        isNamed: choices.model === 3 ? facts.numbers === 0 : name !== undefined && wasIdName(name, model),
         count: others.length,
         whole: others.every(({ kind }) => kind === "integer"),
         apart: formerGroup(others) !== undefined || others.some(({ kind }) => !isNumeric(kind)),
@@ -186,7 +212,10 @@ function ofTable(
   const taken = new Set([id, ...vector].map((column) => column?.at));
   const free = columns.filter(({ at }) => !taken.has(at));
   const textOf4 =
-    free.find(({ name = "" }) => TEXTS_OF_4.includes(name.toLowerCase())) ?? free.find(({ kind }) => kind === "text");
+    isTyped && choices.model === 3
+      ? typedTextOf3(columns, idColumn ?? "id")
+      : (free.find(({ name = "" }) => TEXTS_OF_4.includes(name.toLowerCase())) ??
+        free.find(({ kind }) => kind === "text"));
   const texts = model === 5 ? textOf5(free, isTyped ? 8 : sheet.sample.length) : textOf4 ? [textOf4] : [];
   return { ...found, id, texts, vector: vector.flatMap(({ at }) => (isTyped ? survey.columns : columns)[at] ?? []) };
 }
@@ -218,10 +247,15 @@ function fieldVector(all: readonly SheetSurvey[], model: number): readonly [Shee
   return spread.toSorted(([, a], [, b]) => b.length - a.length)[0] ?? [undefined, []];
 }
 
+/** True if the file has a list or an object for this field, with a value for each row. */
+function standsBeside({ fields, form }: Sheet, column: SheetColumn | undefined): boolean {
+  return column !== undefined && (form === "columns" || fields?.[column.at]?.place === "beside");
+}
+
 /** The fields with ids or texts by version 4, the most likely first: outer before inner ones, then by their names. */
 function fieldsOf4({ sheet }: SheetSurvey, columns: Columns, known: readonly string[]): Columns {
-  const recordOf = ({ at }: SheetColumn) =>
-    sheet.fields?.[at]?.place === "beside" ? undefined : sheet.fields?.[at]?.names.slice(0, -1).join("\n");
+  const recordOf = (column: SheetColumn) =>
+    standsBeside(sheet, column) ? undefined : sheet.fields?.[column.at]?.names.slice(0, -1).join("\n");
   const records = [...new Set(columns.map(recordOf))];
   const found = columns.flatMap((column) => {
     const own = sheet.fields?.[column.at]?.names.at(-1) ?? "";
@@ -264,17 +298,25 @@ function ofFields(survey: SheetSurvey, vector: Columns, choices: ReadChoices): L
   const key = survey.columns[keys?.column ?? -1];
   const given =
     choices.idColumn === undefined ? undefined : givenId({ sheet, columns: all }, choices.idColumn, choices);
+  if (choices.model === 3) {
+    const find = (...names: string[]) => names.flatMap((each) => all.filter(({ name }) => name === each));
+    const beside = find("texts", "documents", "text").filter((column) => standsBeside(sheet, column));
+    const texts = [...beside.slice(0, 1), ...find(...TEXTS_OF_4).filter((column) => !standsBeside(sheet, column))];
+    return {
+      id: given ?? find("ids", "id").find((column) => column.name === "id" || standsBeside(sheet, column)),
+      texts,
+    };
+  }
   if (choices.model === 4) {
     if (sheet.form === "matrix") return arraysOf4(all, given);
     const [guess] = fieldsOf4(survey, own, IDS).filter(({ cells }) => labelOf(cells[0]) !== undefined);
     // A person's choice was only used if each part of the file had one vector and no key.
     const isHeard = keys?.counts !== false && !fields.some(({ place }) => place === "around");
     const id = isHeard ? (given ?? guess) : guess;
-    const isBeside = (column?: SheetColumn) => column !== undefined && fields[column.at]?.place === "beside";
     const texts = fieldsOf4(survey, all, TEXTS);
     return {
-      id: keys?.counts === false && !isBeside(id) ? key : (id ?? key),
-      texts: texts.slice(0, isBeside(texts[0]) ? 1 : undefined),
+      id: keys?.counts === false && !standsBeside(sheet, id) ? key : (id ?? key),
+      texts: texts.slice(0, standsBeside(sheet, texts[0]) ? 1 : undefined),
     };
   }
   const [first] = all;
@@ -291,7 +333,8 @@ function ofFields(survey: SheetSurvey, vector: Columns, choices: ReadChoices): L
 
 /** The decision on the columns by the rules of the model version in `choices`. */
 export function formerDecision(surveys: readonly SheetSurvey[], choices: ReadChoices): ColumnDecision {
-  const { vectorColumns, model = 5 } = choices;
+  const { vectorColumns } = choices;
+  const model = rulesOf(choices);
   const hasFields = surveys[0]?.sheet.fields !== undefined;
   // Of a dump, the first table with lists was read.
   const tables = hasFields
@@ -308,9 +351,10 @@ export function formerDecision(surveys: readonly SheetSurvey[], choices: ReadCho
     survey &&
     (hasFields && fields ? { ...ofFields(survey, fields, choices), vector: fields } : ofTable(survey, fields, choices));
   if (survey === undefined || found === undefined || found.vector.length === 0) refuse("No vectors were found.");
-  const { id, mostRepeats, texts, vector } = found;
+  const { id, mostRepeats, texts } = found;
+  const vector = hasFields ? found.vector.map(formerPacked) : found.vector;
   const idSource = id && mostRepeats !== undefined ? { name: columnWords(id), mostRepeats } : undefined;
-  const isBeside = model === 4 && survey.sheet.fields?.[texts[0]?.at ?? -1]?.place === "beside";
+  const isBeside = model === 4 && standsBeside(survey.sheet, texts[0]);
   // Numbers of JSON were no texts. Today's parser keeps those with a fraction as they are written.
   const isText = (cell: unknown) => typeof cell === "string" && !(hasFields && /^-?\d+\.\d+$/.test(cell));
   const textOf = (cell: unknown) => (isBeside || isText(cell) ? labelOf(cell) : undefined);

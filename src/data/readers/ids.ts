@@ -43,6 +43,8 @@ export function factsOf(column: readonly unknown[]): ColumnCounts {
 /** Dimensions of embeddings are usually multiples of 8: a column beside 384 others is no part of the vector. */
 const USUAL_STEP = 8;
 
+export type IdAnswer = "yes" | "unsure" | "no";
+
 interface Others {
   /** The name of the first column, in a table with a header. */
   readonly name: string | undefined;
@@ -61,10 +63,7 @@ interface Others {
  * the number of other columns is a usual dimension, or if those hold fractions and have no separate names: a table with
  * the columns `age,height,weight` has no ids. "unsure" means "no", with a note for the person.
  */
-export function firstIsId(
-  cells: ColumnCounts,
-  { name, isNamed, count, whole, apart }: Others,
-): "yes" | "unsure" | "no" {
+export function firstIsId(cells: ColumnCounts, { name, isNamed, count, whole, apart }: Others): IdAnswer {
   const { integers, numbers, texts, distinct, counting } = cells;
   if (numbers > 0 && numbers >= texts) return isNamed && cells.whole && distinct ? "yes" : "no";
   if (texts > integers) return distinct || name === undefined ? "yes" : "no";

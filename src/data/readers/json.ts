@@ -199,10 +199,8 @@ export function parseJson(bytes: Uint8Array, revive: Revive, mayHaveLines: boole
   // Programs such as jq write one value after the other, each over many lines.
   const value = [() => first.value];
   for (let start = first.next; start < bytes.length; ) {
-    const piece = {
-      start,
-      end: opens(bytes[start]) ? nestedEnd(bytes, start) : refuseAt(bytes, all, start, undefined),
-    };
+    if (!opens(bytes[start])) refuseAt(bytes, all, start, undefined);
+    const piece = { start, end: nestedEnd(bytes, start) };
     value.push(() => parsePiece(bytes, piece, revive).value);
     start = skipSpace(bytes, piece.end);
   }

@@ -1,5 +1,5 @@
 /** Finds the places in a parsed JSON value at which vectors may stand. The rules for columns choose among them. */
-import { isMissing } from "./cells.ts";
+import { isInteger, isMissing } from "./cells.ts";
 import { directionOf, rowsOfColumns } from "./jsonShapes.ts";
 import { rankOf } from "./names.ts";
 import { entriesIn, isRecord, keysOf, sizeOf } from "./nested.ts";
@@ -56,7 +56,9 @@ function placesInList(list: unknown, name: string, choices: ReadChoices): readon
 function isDictionary(names: readonly string[], all: readonly JsonPlace[]): boolean {
   const counts = new Map<string, number>();
   for (const { steps } of all) counts.set(steps.join("\n"), (counts.get(steps.join("\n")) ?? 0) + 1);
-  if (![...counts.values()].some((count) => count * 1.1 >= names.length)) return false;
+  // Keys that are numbers name no fields, so half of them are enough.
+  const share = names.every(isInteger) ? 2 : 1.1;
+  if (![...counts.values()].some((count) => count * share >= names.length)) return false;
   if (names.length > FEW) return true;
   if (all.some(isRepeated)) return false;
   // An object with a single record inside is not a dictionary, and neither is one with a member called "vector".
@@ -91,7 +93,9 @@ export function placesIn(value: unknown, name: string, choices: ReadChoices, lev
   const inner = level === "outside" || name === "blocks" ? "outside" : "field";
   const most = inner === "outside" && sizeOf(value) > MOST_SEARCHED ? SAMPLE_ROWS : undefined;
   const parts = [...entriesIn(value, most)].filter(([, part]) => !isMissing(part) && cellKind(part) !== "empty");
-  const members = parts.map(([key, part]) => [key, placesIn(part, key, choices, inner)] as const);
+  const members = parts.map(
+    ([key, part]) => [key, placesIn(part, isInteger(key) ? name : key, choices, inner)] as const,
+  );
   const all = members.flatMap(([, places]) => places);
   const keys = parts.map(([key]) => key);
   if (inner === "outside" && isDictionary(keys, all)) return behind(KEYED, all);

@@ -140,7 +140,7 @@ function sheetOf({ value, lines }: JsonFile, place: JsonPlace, choices: ReadChoi
     width: fields.length,
     sample: first.map((row) => fields.map(({ cellOf }) => cellOf(row))),
     keys: hasKeys ? { column: fields.length - 1, counts, mostRepeats: 1 } : undefined,
-    form: isRepeated(place) ? undefined : "record",
+    form: place.rows ? "columns" : isRepeated(place) ? undefined : "record",
     rows: size,
     feed,
   };
@@ -172,9 +172,9 @@ function withoutActions(file: JsonFile): JsonFile {
 /** The tables of a JSON file. `mayHaveLines` is true if the file's name announces one value in each line. */
 export function jsonSheets(bytes: Uint8Array, choices: ReadChoices, mayHaveLines: boolean): readonly Sheet[] {
   const { model } = choices;
-  const revive: Revive = (object, length) => asRows(model ? formerOrder(object, length) : object);
+  const revive: Revive = (object, length) => asRows(model === 5 ? formerOrder(object, length) : object);
   const parsed = parseJson(bytes, revive, mayHaveLines);
-  const file = model === 4 ? parsed : withoutActions(parsed);
+  const file = (model ?? 5) < 5 ? parsed : withoutActions(parsed);
   const found = placesIn(file.value, "", choices, "outside");
   // Beside a list of vectors, a single list of numbers is a column of ids or labels.
   const places = found.some((place) => place.isList && isRepeated(place)) ? found.filter(isRepeated) : found;

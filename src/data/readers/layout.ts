@@ -21,11 +21,7 @@ function isHashRow(text: string): boolean {
 }
 
 /** The beginning of the table, the comments above it without their `#`, and the separator that a line `sep=;` names. */
-export function openingOf(bytes: Uint8Array): {
-  from: TextLine;
-  comments: readonly string[];
-  separator?: string | undefined;
-} {
+export function openingOf(bytes: Uint8Array): { from: TextLine; comments: Row; separator?: string | undefined } {
   const comments: string[] = [];
   let separator: string | undefined;
   for (const record of recordsOf(bytes)) {
@@ -85,24 +81,25 @@ function countsOf([first = [], ...rest]: readonly Row[], blanks: boolean): Count
 
 /**
  * The names of the columns, and whether they are words or numbers; undefined if the first record is a row. R omits
- * the first name, and some programs end each row with a separator.
+ * the first name, and some programs end each row with a separator. `isFormer` asks for the rules of older versions.
  */
-function headerOf(first: Row, below: readonly Row[], width: number) {
-  const columns = Array.from({ length: width }, (_, at) => below.map((row) => row[at]));
-  const kinds = columns.map((cells, at) => columnKind(cells, rankOf(first[at] ?? "")).kind);
+function headerOf(first: Row, below: readonly Row[], width: number, isFormer = false) {
+  const filled = (at: number) => below.map((row) => row[at]).filter((cell) => isFormer || !isMissing(cell));
+  const kinds = Array.from({ length: width }, (_, at) => columnKind(filled(at), rankOf(first[at] ?? "")).kind);
   const given = first.length === width + 1 && first.at(-1) === "" ? first.slice(0, -1) : first;
   const isShort = given.length === width - 1 && width > 2;
   const names = !isShort ? given : kinds.at(-1) === "empty" ? [...given, ""] : ["", ...given];
   const isData = (name: string, at: number) => isVectorName(name) || !["text", "empty"].includes(kinds[at] ?? "text");
   const above = names.filter((cell, at) => cell.trim() !== "" && isData(cell, at));
   const words = above.filter((cell) => columnKind([cell], 3).kind === "text" || isMissing(cell));
-  if (words.length > 0 && words.length === above.length) return { names, hasNumbers: false };
-  // Words above columns of numbers are names, whatever else is among them: the terms of a text may be "00" or "nan".
+  // A first row may lack its vector, and have "NA" or "None" in its place.
   const terms = words.filter((cell) => !isMissing(cell)).length;
+  if ((isFormer ? words.length : terms) > 0 && words.length === above.length) return { names, hasNumbers: false };
+  // Words above columns of numbers are names, whatever else is among them: the terms of a text may be "00" or "nan".
   const others = above.length - words.length - above.filter(isWhole).length;
   const areTerms =
     terms > others * 2 && (terms > 1 || kinds.includes("number")) && new Set(above).size === above.length;
-  return areTerms || countsColumns(names, given[0] ?? "-", below) ? { names, hasNumbers: true } : undefined;
+  return areTerms || countsColumns(names, given[0] ?? "-", below, isFormer) ? { names, hasNumbers: true } : undefined;
 }
 
 /** True for a line of words that is the title of the table, not the names of its columns. */
@@ -122,10 +119,10 @@ function typeLines(sample: readonly Row[]): number {
 }
 
 /** Finds the layout from the first records. `comment` has the cells of the last comment line above the table. */
-export function layoutOf(sample: readonly Row[], blanks: boolean, comment: Row | undefined): Layout {
+export function layoutOf(sample: readonly Row[], blanks: boolean, comment: Row | undefined, isFormer: boolean): Layout {
   const types = typeLines(sample);
   if (types > 0) {
-    const layout = layoutOf([...sample.slice(0, 1), ...sample.slice(1 + types)], blanks, comment);
+    const layout = layoutOf([...sample.slice(0, 1), ...sample.slice(1 + types)], blanks, comment, isFormer);
     return { ...layout, skip: layout.skip + types };
   }
   const notes: string[] = [];
@@ -143,7 +140,7 @@ export function layoutOf(sample: readonly Row[], blanks: boolean, comment: Row |
   if (counts !== undefined) return { ...wide, width: countedWidth(counts, rows, width) };
   const commented = comment === undefined ? undefined : headerOf(comment, rows, width);
   if (commented?.names.length === width) return { ...wide, header: commented.names, isCommented: true, width };
-  const header = below.length === 0 ? undefined : headerOf(first, below, widthOf(below, blanks));
+  const header = below.length === 0 ? undefined : headerOf(first, below, widthOf(below, blanks), isFormer);
   if (header === undefined) return { ...wide, width };
   if (header.hasNumbers)
     notes.push(`The first row (${listed(first.filter(Boolean))}) was taken for the names of the columns.`);
@@ -162,13 +159,15 @@ function countedWidth({ dimension }: Counts, rows: readonly Row[], width: number
  */
 const OTHER_NAMES = new Set(["", "id", "_id", "index", "key", "word", "token", "name", "label", "title", "text"]);
 
-/** True if the numbers in a first record count the columns: in even steps above fractions, or beside such a name. */
-function countsColumns(first: Row, firstName: string, below: readonly Row[]): boolean {
+/** True if the numbers in a first record are names: years or even steps above fractions, or a count by such a name. */
+function countsColumns(first: Row, firstName: string, below: readonly Row[], isFormer: boolean): boolean {
   if (first.some((cell) => /number|list|bare/.test(cellKind(cell)))) return false;
   const columns = [...first.keys()].filter((at) => cellKind(first[at]) === "integer");
   const numbers = columns.map((at) => Number(first[at]));
   const [start = 0, second = start] = numbers;
-  if (second <= start || numbers.some((value, at) => value !== start + at * (second - start))) return false;
+  const areEven = second > start && numbers.every((value, at) => value === start + at * (second - start));
+  const areYears = !isFormer && numbers.every((value, at) => value > (numbers[at - 1] ?? 1_000));
+  if (!areEven && !areYears) return false;
   const isFromStart = second - start === 1 && (start === 0 || start === 1);
   if (isFromStart && OTHER_NAMES.has(firstName.toLowerCase())) return true;
   const kinds = below.flatMap((row) => columns.map((at) => cellKind(row[at])));

@@ -81,10 +81,9 @@ function sheetOf(name: string, matrix: NpyArray, arrays: ReadonlyMap<string, Npy
     rows,
     feed({ table, take }) {
       for (const values of matrixRows(matrix, choices, table)) take(cellsOf(values, table.rows), table.rows / rows);
-      const left = unread.map(
-        (each) => `Array ${quoted(each.name)} holds values of type ${quoted(each.array.type ?? "")}`,
-      );
-      return [...bitNotes(matrix), ...left.map((words) => `${words}, which were left out.`)];
+      const noteOn = ({ name, array }: (typeof unread)[number]) =>
+        `Array ${quoted(name)} holds values of type ${quoted(array.type ?? "")}, which were left out.`;
+      return [...bitNotes(matrix), ...unread.map(noteOn)];
     },
   };
 }

@@ -12,13 +12,14 @@ export interface Packing extends NumberType {
 
 const HEX = /^(?:0x|\\x|[xX]')?([\da-f]{4,}|[\dA-F]{4,})'?$/;
 const BASE64 = /^[A-Za-z\d+/]{4,}={0,2}$/;
-const PYTHON_BYTES = /^b(["'])(.+)\1$/s;
+const PYTHON_BYTES = /^(?:bytearray\()?b(["'])(.+)\1\)?$/s;
 
 function bytesInText(text: string): Uint8Array | undefined {
   const [hex, escaped] = [HEX.exec(text)?.[1] ?? "-", PYTHON_BYTES.exec(text)?.[2]];
   const byteAt = (_: number, at: number) => Number.parseInt(hex.slice(2 * at, 2 * at + 2), 16);
   if (hex.length % 2 === 0) return new Uint8Array(hex.length / 2).map(byteAt);
-  if (escaped !== undefined) return unescaped(bytesOfLetters(escaped));
+  // Python's b64encode returns bytes too, so base64 may stand inside b'...'.
+  if (escaped !== undefined) return bytesInText(escaped) ?? unescaped(bytesOfLetters(escaped));
   return text.length % 4 === 0 && BASE64.test(text) ? bytesOfLetters(atob(text)) : undefined;
 }
 

@@ -83,9 +83,8 @@ export function parquetSheet(bytes: Uint8Array): Promise<Sheet> {
             read = found;
           };
           await parquetRead({ ...options, rowStart, rowEnd, onComplete }).catch((error) => {
-            refuse(
-              `Rows ${done + rowStart + 1} to ${done + rowEnd} cannot be read: the file is damaged (${errorLine(error)}).`,
-            );
+            const which = `Rows ${done + rowStart + 1} to ${done + rowEnd}`;
+            refuse(`${which} cannot be read: the file is damaged (${errorLine(error)}).`);
           });
           for (const cells of read) take(() => cells);
         }

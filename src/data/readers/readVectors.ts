@@ -83,10 +83,8 @@ async function read(name: string, bytes: Uint8Array, choices: ReadChoices): Prom
   if (!isBinary(bytes, choices)) return readSheets(textSheets(asUtf8(bytes, choices), ending, choices), choices);
   if (named !== undefined) return named(bytes, choices);
   // The texts in a dump of MySQL may be bytes.
-  return readSheets(
-    dumpSheets(bytes) ?? refuse(`The file is binary, in a format that cannot be read: ${READ_ARE}.`),
-    choices,
-  );
+  const sheets = dumpSheets(bytes) ?? refuse(`The file is binary, in a format that cannot be read: ${READ_ARE}.`);
+  return readSheets(sheets, choices);
 }
 
 /** Reads the vectors of a file. The result is a problem if the file is refused. */

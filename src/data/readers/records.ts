@@ -10,6 +10,8 @@ export interface CellStyle {
   readonly quotes: boolean;
   /** True if lists in brackets contain the separator without being quoted. */
   readonly lists?: boolean;
+  /** True if each separator has a blank behind it, which is no part of the cell. */
+  readonly padded?: boolean;
 }
 
 const QUOTE = 0x22;
@@ -120,9 +122,10 @@ function unquoted(cell: string): string {
 }
 
 /** The splitter of a record's text into its cells. */
-export function splitterOf({ separator, quotes, lists = false }: CellStyle): (text: string) => readonly string[] {
+export function splitterOf({ separator, quotes, lists, padded }: CellStyle): (text: string) => readonly string[] {
   const format = dsvFormat(separator);
-  const parted = (text: string) => {
+  const parted = (line: string) => {
+    const text = padded ? line.replace(new RegExp(`("[^"]*")|(${separator}) +`, "g"), "$1$2") : line;
     if (separator === " " && quotes) return (text.match(BLANK_CELL) ?? []).map(unquoted);
     if (separator === " ") return text.split(/[ \t]+/).filter((cell) => cell !== "");
     if (quotes && text.includes('"')) return format.parseRows(text)[0] ?? [""];

@@ -10,10 +10,9 @@ const BYTES = 1 << 16;
 
 const QUOTE = 0x22;
 const STRONG = ["\t", ",", ";", "|"];
-const DECIMAL_COMMA = /^\s*[+-]?\d*,\d+(?:[eE][+-]?\d+)?\s*$/;
 
 export function hasDecimalComma(cell: string): boolean {
-  return DECIMAL_COMMA.test(cell);
+  return /^\s*[+-]?\d*,\d+(?:[eE][+-]?\d+)?\s*$/.test(cell);
 }
 
 function hasDecimalPoint(cell: string): boolean {
@@ -90,8 +89,9 @@ function styleFor(separator: string, bytes: Uint8Array, from: TextLine, lines: r
   const bare = lines.map((line) => (line.includes('"') ? line.replace(/"[^"]*"/g, "") : line));
   const withLists = bare.filter((line) => (line.match(BRACKETED) ?? []).some((list) => list.includes(separator)));
   const lists = withLists.length * 2 >= lines.length;
+  const padded = bare.every((line) => line.split(separator).every((cell, at) => at === 0 || /^(?: |$)/.test(cell)));
   // Programs quote cells that contain their commas or semicolons. Between tabs, a quotation mark is often just text.
-  if (separator === "," || separator === ";") return { separator, quotes: true, lists };
+  if (separator === "," || separator === ";") return { separator, quotes: true, lists, padded };
   if (separator === " ") return { separator, quotes: quotesBetweenBlanks(lines), lists };
   const style = { separator, quotes: true, lists };
   return { ...style, quotes: bytes.includes(QUOTE) && takesRecords(recordsOf(bytes, style, from), () => false) };
@@ -106,8 +106,8 @@ export function findStyle(bytes: Uint8Array, from: TextLine, said: string | unde
   if (said !== undefined) return style(said);
   // The first record may be a header. If every line has a tab or a semicolon, that is the separator, not the blanks.
   const rows = lines.slice(lines.length > 1 ? 1 : 0);
-  const isParted = ["\t", ";"].some((separator) => lines.every((line) => line.includes(separator)));
-  if (!isParted && rows.map(splitterOf(blanks)).every(isBlankedCommas)) return style(" ");
+  const parting = ["\t", ";"].find((separator) => lines.every((line) => line.includes(separator)));
+  if (parting === undefined && rows.map(splitterOf(blanks)).every(isBlankedCommas)) return style(" ");
   const found = STRONG.filter(occurs).map(style);
   // A tab that does not occur makes each line one cell, which may be a list.
   const trials = [...found, { separator: "\t", quotes: false }]
@@ -115,7 +115,7 @@ export function findStyle(bytes: Uint8Array, from: TextLine, said: string | unde
     .filter(({ digits, share }) => digits > 0 && share >= 0.5)
     .sort((a, b) => b.digits * b.share - a.digits * a.share || b.plain - a.plain);
   if (trials[0] !== undefined) return trials[0].style;
-  return tried(bytes, style(" "), from, kindOf).digits > 0 ? style(" ") : style(",");
+  return tried(bytes, style(" "), from, kindOf).digits > 0 ? style(" ") : style(parting ?? ",");
 }
 
 /** True if several columns have decimal commas, and no number has a decimal point. */

@@ -41,8 +41,11 @@ export interface Sheet {
   readonly fields?: readonly SheetField[];
   /** The column of ids that the format has. If it only counts the rows, any other column of ids comes before it. */
   readonly keys?: { readonly column: number; readonly counts: boolean; readonly mostRepeats: number } | undefined;
-  /** "typed": the format gives each column a type. "matrix": all its lists are vectors. "record": it has no rows. */
-  readonly form?: "typed" | "matrix" | "record" | undefined;
+  /**
+   * "typed": the format gives each column a type. "matrix": all its lists are vectors. "record": it has no rows.
+   * "columns": JSON holds it column by column.
+   */
+  readonly form?: "typed" | "matrix" | "record" | "columns" | undefined;
   /** The estimated number of rows, for which memory is reserved. */
   readonly rows?: number;
   /** Reads a number in a text, if the table has a notation of its own. */

@@ -54,8 +54,8 @@ export interface ReadChoices extends FileChoices {
   readonly queries?: boolean | undefined;
   /** The dimension that the rows must have. */
   readonly dimension?: number | undefined;
-  /** The older model version by whose rules the file is read, for a run of that time. 4 stands for all up to 4. */
-  readonly model?: 4 | 5 | undefined;
+  /** The older model version by whose rules the file is read, for a run of that time. 3 stands for all up to 3. */
+  readonly model?: 3 | 4 | 5 | undefined;
   /** Function that is called with the share of the file that has been read, from 0 to 1. */
   readonly onProgress?: ((share: number) => void) | undefined;
 }

@@ -10,7 +10,7 @@ import { type Counts, layoutOf, openingOf } from "./layout.ts";
 import { firstCellText, hasOnly, isDrawn, recordsOf, SPACES, splitterOf } from "./records.ts";
 import { findStyle, haveDecimalCommas, withDecimalPoint } from "./separators.ts";
 import { type RowTaker, SAMPLE_ROWS, type Sheet } from "./sheet.ts";
-import { countWords, MAX_ROWS, type ReadChoices, refuse, rowPlace } from "./table.ts";
+import { checkSize, countWords, MAX_DIMENSION, MAX_ROWS, type ReadChoices, refuse, rowPlace } from "./table.ts";
 import { type CellKind, columnKind } from "./vectors.ts";
 
 const [BLANK, NUMBER_SIGN, OPEN_LIST, CLOSE_LIST] = [32, 35, 91, 93];
@@ -78,7 +78,7 @@ export function textSheet(file: Uint8Array, choices: ReadChoices): Sheet {
   // The person named the separator of the data. A file of queries may have another separator.
   const said = (choices.queries === true ? undefined : choices.separator) ?? opening.separator;
   const style = findStyle(bytes, from, said, choices.model ? formerCellKind : kindForSplitting);
-  const split = splitterOf(style);
+  const split = splitterOf(choices.model ? { ...style, padded: false } : style);
   const [blanks, nothing] = [style.separator === " ", [...SPACES, style.separator.charCodeAt(0)]];
   let emptied = 0;
   /** The first records, without drawn lines and rows that a spreadsheet has emptied. */
@@ -101,14 +101,17 @@ export function textSheet(file: Uint8Array, choices: ReadChoices): Sheet {
   checkRows(written);
   const commas = haveDecimalCommas(written);
   const first = commas ? written.map((cells) => cells.map(withDecimalPoint)) : written;
-  const layout = layoutOf(first, blanks, opening.comments.slice(-1).map(split)[0]);
+  const layout = layoutOf(first, blanks, opening.comments.slice(-1).map(split)[0], choices.model !== undefined);
   const { counts, skip } = layout;
   if (counts?.dimension === 0) refuse("The first line says that rows have no numbers.");
   const rows = first.slice(skip);
   if (rows.length === 0 && counts !== undefined) checkCounts(counts, 0, bytes);
+  // To judge so many columns would take longer than to read a whole file.
+  const numbers = rows[0]?.filter((cell) => numberOf(cell) !== undefined).length ?? 0;
+  if (numbers > 4 * MAX_DIMENSION && choices.vectorColumns === undefined) checkSize(1, numbers, choices);
   // A printed DataFrame of pandas has the number of each row in a column without a name.
   const isNumbered = rows.every((cells, at) => cells[0] === String(at) && cells.length > layout.width);
-  const index = isNumbered && blanks && layout.header && choices.model !== 4 ? [""] : [];
+  const index = isNumbered && blanks && layout.header && (choices.model ?? 5) === 5 ? [""] : [];
   const [header, width] = [layout.header && [...index, ...layout.header], index.length + layout.width];
   const fitted = (cells: Cells, start = 0) => {
     if (cells.length === width || !blanks) return cells.length === width ? cells : undefined;

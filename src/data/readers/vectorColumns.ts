@@ -1,6 +1,6 @@
 /** Finds the columns that may be the vector, and chooses among them. */
 import { isMissing, listed } from "./cells.ts";
-import { groupsByPrefix, isIdName, isIndexName, isVectorName, textRank } from "./names.ts";
+import { groupsByPrefix, isIdName, isIndexName, isVectorName, numberAtEnd, textRank } from "./names.ts";
 import { hasDecimalComma } from "./separators.ts";
 import type { SheetColumn, SheetSurvey } from "./sheet.ts";
 import { refuse } from "./table.ts";
@@ -59,6 +59,18 @@ function groupsIn(columns: readonly SheetColumn[]): readonly (readonly SheetColu
 /** The group of numbered columns that has more than half of `columns`. */
 export function mainGroup(columns: readonly SheetColumn[]): readonly SheetColumn[] | undefined {
   return groupsIn(columns).find((group) => group.length * 2 > columns.length);
+}
+
+/**
+ * Numbered columns in the order of their numbers, since they may have been sorted as texts: v0, v1, v10, v2. A column
+ * between them is a part too, even if its cells are no numbers: the refusal then names it.
+ */
+export function inOrder({ survey, vector }: VectorCandidate, isGuess: boolean): readonly SheetColumn[] {
+  if (mainGroup(vector)?.length !== vector.length) return vector;
+  const all = isGuess && groupsIn(rowColumns(survey)).find((group) => group.some((each) => each === vector[0]));
+  const sorted = (all || vector).toSorted((a, b) => numberAtEnd(a.name) - numberAtEnd(b.name));
+  const isPart = sorted.map((each) => vector.includes(each));
+  return sorted.slice(isPart.indexOf(true), isPart.lastIndexOf(true) + 1);
 }
 
 function listCandidate(survey: SheetSurvey, column: SheetColumn): VectorCandidate {

@@ -1,4 +1,4 @@
-// Files are read by the rules of version 4 or 5 for a run that was kept then. The columns beside each file say what both take.
+// Files are read by the rules of versions 3 to 5 for a run that was kept then. The columns beside each file say what 4 and 5 take.
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { readVectors } from "../../../src/data/readers/readVectors.ts";
@@ -100,4 +100,22 @@ it("keys were the ids, whatever a person named", async () => {
   const read = (model?: 4) => readVectors(name, bytes, { idColumn: "sku", model });
   expect(await read(4)).toMatchObject({ ok: true, table: { ids: ["k0", "k1"] } });
   expect(await read()).toMatchObject({ ok: true, table: { ids: ["a", "b"] } });
+});
+
+// The readers of each release gave these ids and texts.
+it.each<readonly [model: 3 | 4 | 5, json: string, ids: readonly string[], texts: readonly string[]]>([
+  [3, '[{"doc_id": "a", "vector": [1, 2]}, {"doc_id": "a", "vector": [2, 1]}]', ["0", "1"], ["", ""]],
+  [4, '{"8": {"vector": [1, 2]}, "3": {"vector": [2, 1]}}', ["8", "3"], ["", ""]],
+  [5, '{"8": {"vector": [1, 2]}, "3": {"vector": [2, 1]}}', ["3", "8"], ["", ""]],
+  [4, '{"name": {"0": 7, "1": 9}, "v0": {"0": 0.5, "1": 1.5}, "v1": {"0": 2.5, "1": 0.5}}', ["0", "1"], ["7", "9"]],
+])("version %i reads %s", async (model, json, ids, texts) => {
+  const { name, bytes } = textFile("a.json", json);
+  expect(await readVectors(name, bytes, { model })).toMatchObject({ ok: true, table: { ids, texts } });
+});
+
+it("version 3 took a first column of Parquet for the ids and the texts", async () => {
+  const cells = rows.map((row) => `label ${row}`);
+  const vectors = rows.map((row) => [row, 0.5]);
+  const { name, bytes } = formats.parquet(["label"], () => cells, vectors);
+  expect(await readVectors(name, bytes, { model: 3 })).toMatchObject({ table: { ids: cells, texts: cells } });
 });

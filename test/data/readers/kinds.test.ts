@@ -145,3 +145,84 @@ it("JSON may have its first vector after hundreds of rows", async () => {
   const rows = Array.from({ length: 400 }, (_, id) => (id < 300 ? { id } : { id, data: [0.5, id] }));
   expect((await read(textFile("a.json", JSON.stringify({ rows })))).ids).toHaveLength(100);
 });
+
+describe.each(Object.entries(tableWriters))("columns of %s", (_, write) => {
+  it("refuses a numbered column without numbers, between others that have them", async () => {
+    const { problem } = await read(write({ id: words, ...spread, v2: words.map(() => "01. Feb") }));
+    expect(problem).toMatch(/"01. Feb" in column \d \("v2"\) is not a number/);
+  });
+
+  it("notes a last row of totals, and coordinates in an unusual order", async () => {
+    const totals = [0, 1, 2, 3].map((at) => vectors.slice(0, -1).reduce((sum, row) => sum + (row[at] ?? 0), 0));
+    const notesOf = async (columns: Columns) => (await read(write({ id: words, ...columns }))).notes;
+    const { v0: x = [], v1: y = [], v2: z = [] } = spread;
+    expect(await notesOf({ embedding: vectors.with(-1, totals) })).toEqual([expect.stringContaining("sum of the")]);
+    expect(await notesOf({ z, y, x })).toEqual(["The coordinates were taken in the order of the file: z, y, x."]);
+    expect(await notesOf({ x, y, z })).toEqual([]);
+  });
+
+  it("takes the words for the text, not the numbers in a column called chunk", async () => {
+    const columns = { id: words, chunk: words.map((_, row) => row % 3), summary: words.toReversed() };
+    expect(await read(write({ ...columns, embedding: vectors }))).toMatchObject({ texts: columns.summary });
+  });
+
+  it("reads base64 in Python's bytes and lists with a cast, beside missing ones", async () => {
+    const inBytes = (row: readonly number[]) => `b'${float32(row).toString("base64")}'`;
+    for (const cells of [vectors.map(inBytes), vectors.map((row) => `[${row}]::vector`)]) {
+      const found = await read(write({ id: words, embedding: cells.with(0, "<NA>").with(1, "nan") }));
+      expect(found).toMatchObject({ ids: words.slice(2), numbers: numbers.slice(8) });
+    }
+  });
+});
+
+describe("files as people type them", () => {
+  const lines = (line: (word: string, row: readonly number[], at: number) => string) =>
+    words.map((word, at) => `${line(word, vectors[at] ?? [], at)}\n`).join("");
+  const readText = (text: string, choices?: ReadChoices) => read(textFile("a.txt", text), choices);
+  const insert = (word: string, row: readonly number[]) =>
+    `INSERT INTO t (id, embedding) VALUES ('${word}', '[${row}]');`;
+  const tuples = lines((word, row, at) => `${at > 0 ? "," : ""} ('${word}', '[${row}]') -- ${word}'s row`);
+
+  it.each(
+    Object.entries({
+      "comments between rows": `INSERT INTO t (id, embedding) VALUES\n${tuples};\n`,
+      "a statement in a comment": `${lines(insert)}/*\n${insert("old", [1, 2, 3, 4])}\n*/\n`,
+      "statements over several lines": lines((word, row) => insert(word, row).replace(" INTO ", "  INTO\n")),
+      "statements in one line": `BEGIN; ${lines(insert).replaceAll(";\n", " ON CONFLICT DO NOTHING; ")}COMMIT;\n`,
+      "columns in two orders": lines((word, row, at) =>
+        at < 5 ? insert(word, row) : `INSERT INTO t (embedding, id) VALUES ('[${row}]', '${word}');`,
+      ),
+      "SQL Server": lines((word, row) => `INSERT [dbo].[t] ([id], [embedding]) VALUES (N'${word}', N'[${row}]')`),
+      "blanks behind separators": `text, id, embedding\n${lines((word, row) => `"a, b", ${word}, "[${row}]"`)}`,
+      "years as names": `name,2001,2002,2005,2010\n${lines((word, row) => `${word},${row}`)}`,
+    }),
+  )("reads every row of %s", async (_, text) => {
+    expect(await readText(text)).toMatchObject({ ids: words, numbers });
+  });
+
+  it("takes a first row without numbers for a row, which older versions took for names", async () => {
+    const text = lines((_, row, at) => (at === 0 ? "NA,NA,NA,NA" : `${row}`));
+    expect((await readText(text)).ids?.[0]).toBe("1");
+    expect((await readText(text, { model: 5 })).ids?.[0]).toBe("0");
+  });
+
+  it("finds the numbered columns where most rows have no vector", async () => {
+    const text = `id,v0,v1,v2,v3\n${lines((word, row, at) => `${word},${at < 6 ? ",,," : row}`)}`;
+    expect(await readText(text)).toMatchObject({ ids: words.slice(6), numbers: numbers.slice(24) });
+  });
+
+  it("refuses a sparse vector among dense ones, even if it has as many values", async () => {
+    const text = lines((id, values, at) =>
+      JSON.stringify({ id, features: at === 3 ? { size: 9, indices: [1, 2, 5, 8], values } : { values } }),
+    );
+    expect((await readText(text)).problem).toBe("Row 4: a sparse vector is no list of numbers.");
+  });
+
+  it.each([
+    ["%%MatrixMarket matrix coordinate real general\n2 2 2\n1 1 0.5\n2 2 0.25\n", "Matrix Market"],
+    ['<items>\n<item id="a">0.5 1</item>\n</items>\n', "XML"],
+    ["export const data = [[0.5, 1]];\n", "JavaScript"],
+  ])("calls %j by its name", async (text, name) => {
+    expect((await readText(text)).problem).toContain(`${name}, which cannot be read`);
+  });
+});
