@@ -187,7 +187,7 @@ function refuseNone({ sheet, columns }: SheetSurvey): never {
   const filled = columns.filter(({ kind }) => kind !== "empty");
   if (filled.length === 0) refuse("No vectors were found: the file has no values.");
   const isLike = ({ rank, name, kind, cells }: SheetColumn) =>
-    (name && rank < 4) || kind === "other" || /\d\.\d+\W+\d/.test(labelOf(cells[0]) ?? "");
+    (name && rank < 4) || kind === "other" || /\d\.\d+\W+\d/.test(labelOf(cells.at(-1)) ?? "");
   const { name, cells = [] } = filled.find(isLike) ?? filled[0] ?? {};
   const example = `cells such as ${cellWords(cells.findLast(Boolean))}${name ? ` in ${quoted(name)}` : ""}`;
   const more = sheet.header && { columns: sheet.header };

@@ -51,7 +51,8 @@ export function unwrapped(value: unknown): unknown {
 /** The cell at the end of a path of names; undefined if the path does not exist. */
 export function cellAt(value: unknown, path: readonly string[]): unknown {
   // The `values` of a sparse vector are no vector without its `indices`, so the two stay together.
-  const isSparse = (name: string) => name === "values" && partAt(value, "indices") instanceof Object;
-  for (const name of path) value = isSparse(name) ? value : partAt(value, name);
+  for (const name of path) {
+    if (name !== "values" || !(partAt(value, "indices") instanceof Object)) value = partAt(value, name);
+  }
   return unwrapped(value);
 }

@@ -211,6 +211,11 @@ describe("files as people type them", () => {
     expect(await readText(text)).toMatchObject({ ids: words.slice(6), numbers: numbers.slice(24) });
   });
 
+  it("quotes the cell that is most like a vector where it finds none", async () => {
+    const text = `id,features\n${lines((word) => `${word},"(9,[1,3],[0.5,0.25])"`)}`;
+    expect((await readText(text)).problem).toContain('cells such as "(9,[1,3],[0.5,0.25])"');
+  });
+
   it("refuses a sparse vector among dense ones, even if it has as many values", async () => {
     const text = lines((id, values, at) =>
       JSON.stringify({ id, features: at === 3 ? { size: 9, indices: [1, 2, 5, 8], values } : { values } }),
