@@ -6,6 +6,7 @@ import { type Micros, ZERO } from "../base/units.ts";
 import { errorWords } from "../base/wording.ts";
 import { copyOfTable, type LoadedTable } from "../data/loaded.ts";
 import { withOwnCommand } from "../model/history/script.ts";
+import type { ChronicleSpan } from "../model/protocol/chronicle.ts";
 import type { PersonalCommand } from "../model/protocol/commands.ts";
 import { isLoaded } from "../model/protocol/dataset.ts";
 import type { Frame } from "../model/protocol/frame.ts";
@@ -188,8 +189,8 @@ class LoopSession implements PageSession {
     return this.#tell((loop) => loop.session.showShard(shard));
   }
 
-  preparePreview(key: string, inputs: RunInputs, at: Micros): Promise<void> {
-    return this.#call((loop) => loop.session.preparePreview(key, inputs, at));
+  preparePreview(key: string, inputs: RunInputs, at: Micros, span?: ChronicleSpan): Promise<void> {
+    return this.#call((loop) => loop.session.preparePreview(key, inputs, at, span));
   }
 
   async showPreview(key: string | undefined): Promise<boolean> {

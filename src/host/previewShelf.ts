@@ -1,13 +1,10 @@
 /** The previews of a session, and the one of them that frames show. */
 import type { Frame } from "../model/protocol/frame.ts";
-import type { Answering, RunAnswers } from "../model/protocol/session.ts";
+import type { Answering } from "../model/protocol/session.ts";
 import type { PreviewRun } from "./previews.ts";
 
 /** Largest number of previews that are kept; the oldest go first. */
 const MOST_KEPT = 40;
-
-/** The questions that pictures ask. All others are about the open run, also while a preview is shown. */
-const OF_PICTURES: ReadonlySet<keyof RunAnswers> = new Set(["search", "chronicle", "why"]);
 
 export class PreviewShelf {
   readonly #kept = new Map<string, PreviewRun>();
@@ -34,9 +31,9 @@ export class PreviewShelf {
     this.#shown = undefined;
   }
 
-  /** The answers of the shown preview, if `question` is one for it. */
-  answering(question: keyof RunAnswers): Answering | undefined {
-    return OF_PICTURES.has(question) ? this.#shown?.questions : undefined;
+  /** The answers that the shown preview gives in place of the open run. */
+  get answers(): Partial<Answering> {
+    return this.#shown?.answers ?? {};
   }
 
   /** The next frame of the shown preview, on the open run's `branch`; undefined while none is shown. */

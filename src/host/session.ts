@@ -9,6 +9,7 @@ import { errorWords } from "../base/wording.ts";
 import { traceLines } from "../model/cluster/absorb.ts";
 import { keepIndexesOf } from "../model/cluster/indexes.ts";
 import type { Replay } from "../model/history/replay.ts";
+import type { ChronicleSpan } from "../model/protocol/chronicle.ts";
 import type { PersonalCommand } from "../model/protocol/commands.ts";
 import type { ShopEmbedding } from "../model/protocol/config.ts";
 import type { DatasetContent, DatasetName } from "../model/protocol/dataset.ts";
@@ -98,7 +99,7 @@ export class HostedSession implements SteerableSession {
   readonly inputs: ClusterSession["inputs"] = () => this.#turns.take(async () => this.#open().run.inputs());
   readonly #previews = new PreviewShelf();
   readonly ask: AskRun = (question, ...about) =>
-    (this.#previews.answering(question) ?? this.#questions)[question](...about);
+    this.#previews.answers[question]?.(...about) ?? this.#questions[question](...about);
 
   constructor(parts: SessionParts) {
     const { host, hostShard, datasetByName, clock = systemClock, lookahead = true, runsBefore = 0 } = parts;
@@ -174,12 +175,11 @@ export class HostedSession implements SteerableSession {
     return this.#opener.go(plan);
   }
 
-  async preparePreview(key: string, inputs: RunInputs, at: Micros): Promise<void> {
+  async preparePreview(key: string, inputs: RunInputs, at: Micros, span?: ChronicleSpan): Promise<void> {
     const { workload } = inputs.config;
-    const order = { key, inputs, at, runId: this.#runId };
+    const order = { key, inputs, at, span, runId: this.#runId };
     const dataset = this.#datasetByName(workload.dataset, workload.embedding);
-    const parts = { host: this.#host, turns: this.#turns, clock: this.#clock };
-    const preview = await (await previews.load()).computePreview({ ...order, dataset }, parts);
+    const preview = await (await previews.load()).computePreview({ ...order, dataset }, this.#host, this.#clock);
     if (order.runId === this.#runId) this.#previews.keep(key, preview);
   }
 

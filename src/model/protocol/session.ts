@@ -88,8 +88,11 @@ export interface ClusterSession {
   step(): Promise<void>;
   /** Goes back by exactly one event and pauses; does nothing at the beginning. */
   stepBack(): Promise<void>;
-  /** Computes another run on the same data up to `at`, and keeps it as the preview `key` until another run is opened. */
-  preparePreview(key: string, inputs: RunInputs, at: Micros): Promise<void>;
+  /**
+   * Computes another run on the same data up to `at`, and keeps it as the preview `key` until another run is opened. The
+   * chronicle of `span` is computed with it.
+   */
+  preparePreview(key: string, inputs: RunInputs, at: Micros, span?: ChronicleSpan): Promise<void>;
   /**
    * Lets frames, searches and chronicles be those of a preview, while the open run stands still. Undefined ends that, and
    * so does everything that moves or changes the open run. Resolves with false if no preview `key` is kept.

@@ -33,6 +33,9 @@ const OF_A_WRITE: ReadonlySet<MessageShape> = new Set([
 ]);
 const OF_AN_ELECTION: ReadonlySet<MessageShape> = new Set(["voteRequest", "voteGranted", "voteRefused"]);
 
+/** Limit of the events that are searched for the messages. */
+export const MOST_WAY_EVENTS = 5_000;
+
 /** The longest diagram, as a multiple of the time that the client waited: its way has to stay readable. */
 const MOST_BEYOND = 2;
 

@@ -5,6 +5,7 @@ import { allChoices, startingChoice } from "../../data/scenarios/dragChoices.ts"
 import { measuringScenes } from "../../data/scenarios/dragRuns.ts";
 import type { Drag, PlanScenes, SceneTime } from "../../model/protocol/scene.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
+import { MOST_WAY_EVENTS } from "../layout/messageWay.ts";
 import { chosenOutcome, type DragChoice, type Dragging, movedDrag, previewKey } from "../store/dragging.ts";
 import { isWholePicture } from "../store/interfaceState.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -47,7 +48,8 @@ async function computeRuns(services: AppServices, offer: DragOffer, id: number, 
       const [key, inputs] = [previewKey({ id }, choice), offer.inputsOf(open, choice)];
       // A run whose outcome never comes is shown at its end, without results.
       const { at = offer.end, provided: values = [] } = (await plan(inputs, scenes, offer.end)).at(-1) ?? {};
-      await session.preparePreview(key, inputs, at);
+      const span = offer.drag.picture === "messages" ? { from: offer.from, to: at, limit: MOST_WAY_EVENTS } : undefined;
+      await session.preparePreview(key, inputs, at, span);
       if (givenUp.aborted) return;
       changeDrag(services, (dragging) => ({ ...dragging, outcomes: { ...dragging.outcomes, [key]: { at, values } } }));
     }

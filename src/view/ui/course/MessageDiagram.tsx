@@ -8,7 +8,7 @@ import { type Address, homeOf, isClient, nameOf } from "../../../base/ids.ts";
 import { type Micros, micros, toMillis } from "../../../base/units.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
-import { type MessageWay, membersOfWay, messageWay, type WayArrow } from "../../layout/messageWay.ts";
+import { type MessageWay, MOST_WAY_EVENTS, membersOfWay, messageWay, type WayArrow } from "../../layout/messageWay.ts";
 import { attempt } from "../../page/attempt.ts";
 import { playOf, spanOfMessages } from "../../store/course.ts";
 import { formerWriteTime } from "../../store/dragging.ts";
@@ -19,8 +19,6 @@ import { PictureNumbers } from "../numbers/PictureNumbers.tsx";
 import { lookOf } from "./CoursePins.tsx";
 import "./messageDiagram.css";
 
-/** Limit of the events that are searched for the messages. */
-const MOST_EVENTS = 5_000;
 /** Least share of the diagram's width at which an arrow has its time beside it. */
 const ROOM_FOR_TIME = 0.06;
 
@@ -46,7 +44,7 @@ function useWay(): { readonly way: MessageWay | undefined } | undefined {
   useEffect(() => {
     if (from === undefined || to === undefined) return undefined;
     let isWanted = true;
-    void attempt(services, () => services.session.ask("chronicle", { from, to, limit: MOST_EVENTS })).then(
+    void attempt(services, () => services.session.ask("chronicle", { from, to, limit: MOST_WAY_EVENTS })).then(
       (part) => isWanted && setFound({ to, way: part && messageWay(part, preview === undefined ? undefined : to) }),
     );
     return () => {
