@@ -87,7 +87,8 @@ function bandBetween(
   const { stands, cards, sizes, field } = fit;
   const shops: readonly ShopPlace[] = fit.seating === "columns" ? [] : fit.shops;
   const on = (side: number, points: readonly Point[]) => points.map(({ x, y }): Site => ({ x, y, side }));
-  const outline = (box: Box) => pointsAlong([...cornersOf(box), box], FINE);
+  // Points at even distances may miss a corner, which a wall would then graze.
+  const outline = (box: Box) => [...cornersOf(box), ...pointsAlong([...cornersOf(box), box], FINE)];
   const sites = [
     ...stands.flatMap((stand) => on(sideOf(stand.replicaId), pointsAround(stand, (stand.own ?? sizes).reach, FINE))),
     ...cards.flatMap((card) => on(sideOf(card.owner.replicaId), outline(card))),
