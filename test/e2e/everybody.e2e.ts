@@ -81,7 +81,8 @@ test.describe("on a phone", () => {
     await dismiss(page, "The shared run");
     const link = page.url();
     await replica(page, "r2").tap();
-    await expect(page.getByRole("menuitem")).toHaveCount(8);
+    await expect(page.getByRole("menuitem")).toHaveCount(9);
+    await expect(page.getByRole("menuitem", { name: /^Further away/ })).toBeVisible();
     await page.getByRole("menuitem", { name: "More" }).tap();
     await expect(page.getByRole("menuitem", { name: /^Pause, as/ })).toBeFocused();
     await page.goBack();
