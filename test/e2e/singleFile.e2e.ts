@@ -37,7 +37,7 @@ test.describe("the page in one file", { tag: "@long" }, () => {
     const dialog = page.getByRole("dialog", { name: "Your own vectors" });
     const give = (name: string, buffer: Buffer) =>
       dialog.getByLabel(/^Choose (a|another) file/).setInputFiles({ name, mimeType: "", buffer });
-    await give("items.parquet", Buffer.from("PAR1PAR1"));
+    await give("items.parquet", Buffer.from("PAR1\x15PAR1"));
     await expect(dialog.getByText("The page in one file cannot read Parquet.")).toBeVisible();
     await give("items.jsonl", Buffer.from(ownJsonLines()));
     await dialog.getByRole("button", { name: "Start the run" }).click();
