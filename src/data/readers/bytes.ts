@@ -73,7 +73,7 @@ export function viewOf(bytes: Uint8Array): DataView {
 const LETTERS: Readonly<Record<string, string>> = { b: "\b", f: "\f", n: "\n", r: "\r", t: "\t", v: "\v" };
 /** Matches an escape of PostgreSQL's COPY and of Python: a byte by its octal or hexadecimal number, or a letter. */
 const ESCAPE = /\\(?:([0-7]{1,3})|x([\dA-Fa-f]{1,2})|(.))/gs;
-/** The same for MySQL, which has no numbers but 0. */
+/** Matches an escape of MySQL, which has no numbers but 0. */
 const MYSQL_ESCAPE = /\\(?:(0)|(?!)()|(.))/gs;
 
 /** The bytes that a text with backslashes stands for. */

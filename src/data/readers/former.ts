@@ -336,7 +336,7 @@ export function formerDecision(surveys: readonly SheetSurvey[], choices: ReadCho
   const { vectorColumns } = choices;
   const model = rulesOf(choices);
   const hasFields = surveys[0]?.sheet.fields !== undefined;
-  // Of a dump, the first table with lists was read.
+  // The former readers took the first table of a dump that has lists.
   const tables = hasFields
     ? surveys
     : [surveys.find(({ columns }) => columns.some(({ kind }) => kind === "list")) ?? surveys[0] ?? []].flat();

@@ -16,7 +16,7 @@ export interface ColumnCounts {
 
 /** The largest share of rows that may repeat an earlier id, from 0 to 1. */
 export const FEW_REPEATS = 0.01;
-/** The same for a column that is called `id`, and for the words of word vectors. */
+/** The largest share of repeated ids in a column that is called `id`, and among the words of word vectors. */
 export const MANY_REPEATS = 0.4;
 
 /** The note on a column that seemed to have the ids, but repeats its values. `name` begins the sentence. */

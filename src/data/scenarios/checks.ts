@@ -10,7 +10,7 @@ export function orMissing(message: string) {
   return ({ input }: { readonly input?: unknown }) => (input === undefined ? "is missing" : message);
 }
 
-/** The same for a word. `nearest` gives the end of the sentence, which names the word that was probably meant. */
+/** The error message for a wrong or missing word. `nearest` gives its end, which names the word probably meant. */
 export function orNearest(message: string, nearest: (given: string) => string) {
   return ({ input }: { readonly input?: unknown }): string =>
     typeof input === "string" ? `${message}, not ${VALUE}${nearest(input)}` : orMissing(message)({ input });

@@ -53,7 +53,10 @@ export function nearestIs(given: string, words: readonly string[]): string {
   return sentenceEnd(ourWord(parts.join(""), words) ?? misspelled(letters, words) ?? ofPart);
 }
 
-/** The same for a name that has to match `pattern`, such as "r1" for "node1". `words` may stand in place of a name. */
+/**
+ * The end of a sentence that gives the name which was probably meant and matches `pattern`, such as "r1" for "node1".
+ * `words` may stand in place of a name.
+ */
 export function nearestName(given: string, pattern: RegExp, words: readonly string[]): string {
   const [, initial = "", digits] = /^([a-z]?)\D*(\d+)$/.exec(given.slice(0, LETTERS).trim().toLowerCase()) ?? [];
   if (digits === undefined) return nearestIs(given, words);

@@ -52,7 +52,10 @@ function atomText(token: string): string {
   return /^-?\d+$/.test(text) ? `${text}.0` : text;
 }
 
-/** The same for JSON, which has one kind of number, and several ways to write a letter. Undefined for other words. */
+/**
+ * The text of an atom of JSON in a single form; undefined for other words. JSON has one kind of number, and several ways
+ * to write a letter.
+ */
 function jsonAtomText(token: string): string | undefined {
   if (/^-?\d+$/.test(token)) return atomText(token);
   try {

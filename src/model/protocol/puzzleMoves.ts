@@ -56,7 +56,7 @@ export function foulIn(played: Played, rules: PuzzleRules): string | undefined {
   return `The puzzle allows only ${rules.moves === 1 ? "one move" : `${rules.moves} moves`}. Take one back first.`;
 }
 
-/** The same for a run that is about to take the commands `next`, which replace the moves after their instant. */
+/** A sentence on the first rule that the commands `next` would break. They replace the moves after their instant. */
 export function foulOfNext(
   { config, commands }: Played,
   next: Played["commands"],

@@ -70,7 +70,7 @@ export interface Report {
   readonly leaderChanges: number;
   /** Virtual seconds in which no write could be acknowledged; of a store of shards the mean of its shards. */
   readonly unavailableSeconds: number;
-  /** The same of the shard in which it was longest; only of a store of shards. */
+  /** Virtual seconds in which the worst shard could acknowledge no write; only of a store of shards. */
   readonly unavailableSecondsWorstShard?: number;
   /** Virtual seconds in which two live replicas or more took themselves for the leader; of a store in its worst shard. */
   readonly twoLeadersSeconds: number;
