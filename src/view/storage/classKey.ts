@@ -1,5 +1,5 @@
 /** The lecturer's key to the room of a class. All tabs of this address share it; no link and no saved run has it. */
-import { storageHere } from "./storageHere.ts";
+import { storageHere, storeHere } from "./storageHere.ts";
 
 const NAME = "replicascope-class-key";
 
@@ -15,12 +15,7 @@ export function takeClassKey(): void {
   const key = /^#lead=([0-9a-f]{32})$/.exec(location.hash)?.[1];
   if (key === undefined) return;
   history.replaceState(history.state, "", location.pathname + location.search);
-  try {
-    localStorage.setItem(NAME, key);
-    unstored = undefined;
-  } catch {
-    unstored = key;
-  }
+  unstored = storeHere(NAME, key) ? undefined : key;
 }
 
 /** Forgets a key that the server has refused. A newer one, which another tab has stored meanwhile, stays. */

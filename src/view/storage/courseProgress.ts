@@ -1,5 +1,5 @@
 /** Remembers the chapters that a person finished in this browser, and the guesses, but never if a guess was right. */
-import { storageHere } from "./storageHere.ts";
+import { storageHere, storeHere } from "./storageHere.ts";
 
 const KEY = "replicascope-course";
 
@@ -26,11 +26,5 @@ export function chaptersDone(): CourseProgress {
  * stored it.
  */
 export function noteChapter(name: string, guesses: readonly string[]): boolean {
-  const storage = storageHere();
-  try {
-    storage?.setItem(KEY, JSON.stringify({ ...chaptersDone(), [name]: guesses }));
-    return storage !== undefined;
-  } catch {
-    return false;
-  }
+  return storeHere(KEY, JSON.stringify({ ...chaptersDone(), [name]: guesses }));
 }

@@ -1,5 +1,5 @@
 /** Remembers the version of the page that this browser opened last, by the address of the page's first script. */
-import { storageHere } from "./storageHere.ts";
+import { storageHere, storeHere } from "./storageHere.ts";
 
 /** The key contains the page's folder, because another folder on the same host may have another version. */
 function keyOf(script: string): string {
@@ -17,9 +17,5 @@ export function isOtherVersion(script: string): boolean {
 
 /** Remembers this version of the page, by the address of its first `script`. */
 export function rememberVersion(script: string): void {
-  try {
-    storageHere()?.setItem(keyOf(script), script);
-  } catch (error) {
-    console.warn("This browser does not keep which version of the page was here.", error);
-  }
+  storeHere(keyOf(script), script);
 }

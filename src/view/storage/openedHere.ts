@@ -1,5 +1,5 @@
 /** Remembers which parts of the page a person has opened, so that they are open on the next visit. */
-import { storageHere } from "./storageHere.ts";
+import { storageHere, storeHere } from "./storageHere.ts";
 
 const KEY = "replicascope-opened";
 
@@ -30,10 +30,6 @@ export function hasOpened(): boolean {
 
 /** Stores which parts of the page are open. If the browser refuses, the next visit looks like the first one. */
 export function storeOpened(now: Opened): void {
-  try {
-    const on = Object.entries(now).flatMap(([name, isOn]) => (isOn ? [name] : []));
-    storageHere()?.setItem(KEY, on.join(" "));
-  } catch (error) {
-    console.warn("This browser does not keep what is open on the page.", error);
-  }
+  const on = Object.entries(now).flatMap(([name, isOn]) => (isOn ? [name] : []));
+  storeHere(KEY, on.join(" "));
 }

@@ -41,24 +41,17 @@ function summaryOf({ text: _, ...summary }: StoredRun): StoredRunSummary {
 /** The storage of runs. Every method may reject, because a browser can forbid storage. */
 export class RunStorage {
   readonly #connection: Connection<RunSchema>;
-  /** Writes a run to the database. Tests replace this function by one that fails like a full disk. */
-  readonly #write: (run: StoredRun) => Promise<unknown>;
   readonly #makeRoom: MakeRoom;
 
-  private constructor(
-    connection: Connection<RunSchema>,
-    makeRoom: MakeRoom,
-    write: (run: StoredRun) => Promise<unknown> = (run) => connection.use((database) => database.put("runs", run)),
-  ) {
+  private constructor(connection: Connection<RunSchema>, makeRoom: MakeRoom) {
     this.#connection = connection;
     this.#makeRoom = makeRoom;
-    this.#write = write;
   }
 
-  /** `makeRoom` is called before any run is deleted. `limit` is for tests: a storage with this many runs is full. */
+  /** `makeRoom` is called before any run is deleted. */
   static async open(
     name: string = NAME,
-    limit: number = Number.POSITIVE_INFINITY,
+
     makeRoom: MakeRoom = () => Promise.resolve(false),
   ): Promise<RunStorage> {
     const connection = await Connection.open(() =>
@@ -70,7 +63,7 @@ export class RunStorage {
         blocking: (_current, _blocked, { target }) => target instanceof IDBDatabase && target.close(),
       }),
     );
-    return new RunStorage(connection, makeRoom, Number.isFinite(limit) ? limited(connection, limit) : undefined);
+    return new RunStorage(connection, makeRoom);
   }
 
   /** All stored runs, the newest first, without their content. */
@@ -90,7 +83,7 @@ export class RunStorage {
     for (const { id } of others.splice(0, Math.max(0, others.length - most))) await this.delete(id);
     for (;;) {
       try {
-        await this.#write(run);
+        await this.#connection.use((database) => database.put("runs", run));
         return;
       } catch (error) {
         if (!isStorageFull(error)) throw error;
@@ -120,14 +113,4 @@ export class RunStorage {
     const runs = (await this.list()).filter(({ kind }) => kind === "auto").reverse();
     return [...runs.filter(({ actions }) => actions === 0), ...runs.filter(({ actions }) => actions > 0)];
   }
-}
-
-/** Returns a function for tests that writes runs, but fails like a full disk when there would be more than `limit`. */
-function limited(connection: Connection<RunSchema>, limit: number): (run: StoredRun) => Promise<unknown> {
-  return (run) =>
-    connection.use(async (database) => {
-      const ids = await database.getAllKeys("runs");
-      if (!ids.includes(run.id) && ids.length >= limit) throw new DOMException("no room", "QuotaExceededError");
-      return await database.put("runs", run);
-    });
 }

@@ -1,5 +1,5 @@
 /** Remembers the puzzles that a person has solved in this browser, each with the fewest moves. */
-import { storageHere } from "./storageHere.ts";
+import { storageHere, storeHere } from "./storageHere.ts";
 
 const KEY = "replicascope-puzzles";
 
@@ -15,12 +15,7 @@ export function solvedPuzzles(): ReadonlyMap<string, number> {
 
 /** Remembers that the puzzle `name` was solved. Returns true if the browser has stored it. */
 export function noteSolved(name: string, moves: number): boolean {
-  const [storage, solved] = [storageHere(), solvedPuzzles()];
-  try {
-    const fewest = Math.min(moves, solved.get(name) ?? moves);
-    storage?.setItem(KEY, JSON.stringify({ ...Object.fromEntries(solved), [name]: fewest }));
-    return storage !== undefined;
-  } catch {
-    return false;
-  }
+  const solved = solvedPuzzles();
+  const fewest = Math.min(moves, solved.get(name) ?? moves);
+  return storeHere(KEY, JSON.stringify({ ...Object.fromEntries(solved), [name]: fewest }));
 }

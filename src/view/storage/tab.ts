@@ -91,9 +91,11 @@ function isOurs(id: string, locks: TabPlatform["locks"]): Promise<boolean> {
 /** Determines the id of this tab: the former one if `goesOn` is true and no other tab has it, otherwise a new one. */
 export async function claimTab({ storage, locks, freshId }: TabPlatform, goesOn: boolean): Promise<string> {
   const former = goesOn ? formerTab(storage) : undefined;
-  if (former === undefined || !(await isOurs(former, locks))) return await freshTab({ storage, locks, freshId });
-  storeTabId(storage, former);
-  return former;
+  const id = former !== undefined && (await isOurs(former, locks)) ? former : freshId();
+  // A new id must be stored before its lock is taken: a moment later the browser may be at another entry of its history.
+  storeTabId(storage, id);
+  if (id !== former) await isOurs(id, locks);
+  return id;
 }
 
 /** Stores the id of this tab. A browser that forbids storage ignores it. */
@@ -103,12 +105,4 @@ export function storeTabId(storage: TabPlatform["storage"], id: string): void {
   } catch {
     // If the browser forbids storage, there is also no autosave to find again.
   }
-}
-
-async function freshTab({ storage, locks, freshId }: TabPlatform): Promise<string> {
-  const id = freshId();
-  // The id must be stored immediately: a moment later the browser may be at another entry of its history.
-  storeTabId(storage, id);
-  await isOurs(id, locks);
-  return id;
 }

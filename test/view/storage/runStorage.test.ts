@@ -1,6 +1,6 @@
 // Runs in IndexedDB: what a person saved stays, autosaves give way, and two tabs never share one.
 import "fake-indexeddb/auto";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { AUTOSAVE_BOUND, RunStorage, StorageFullError } from "../../../src/view/storage/runStorage.ts";
 import type { StoredRun } from "../../../src/view/storage/storedRun.ts";
@@ -8,9 +8,26 @@ import { claimTab, formerTab, type TabPlatform } from "../../../src/view/storage
 
 let shelves = 0;
 
-function freshStorage(limit?: number): Promise<RunStorage> {
+/** Lets the database refuse a run as a full disk does, when it would then have more than `limit`. */
+function limitRuns(limit: number): void {
+  const ids = new Set<unknown>();
+  const { prototype } = IDBObjectStore;
+  const { put, delete: remove } = prototype;
+  vi.spyOn(prototype, "put").mockImplementation(function (this: IDBObjectStore, run: StoredRun) {
+    if (!ids.has(run.id) && ids.size >= limit) throw new DOMException("no room", "QuotaExceededError");
+    ids.add(run.id);
+    return put.call(this, run);
+  });
+  vi.spyOn(prototype, "delete").mockImplementation(function (this: IDBObjectStore, id) {
+    ids.delete(id);
+    return remove.call(this, id);
+  });
+  onTestFinished(() => void vi.restoreAllMocks());
+}
+
+function freshStorage(makeRoom?: () => Promise<boolean>): Promise<RunStorage> {
   shelves += 1;
-  return RunStorage.open(`stored-${shelves}`, limit);
+  return RunStorage.open(`stored-${shelves}`, makeRoom);
 }
 
 function aRun(id: string, savedAt: number, parts: Partial<StoredRun> = {}): StoredRun {
@@ -71,7 +88,8 @@ describe("the stored", () => {
   });
 
   it("drops the oldest autosaves of others where there is no room, and says so when that does not help", async () => {
-    const stored = await freshStorage(3);
+    limitRuns(3);
+    const stored = await freshStorage();
     await stored.put(aRun("old", 1));
     await stored.put(aRun("young", 2));
     await stored.put(aRun("mine", 3));
@@ -86,14 +104,14 @@ describe("the stored", () => {
   });
 
   it("has other things make room before a run gives way", async () => {
-    shelves += 1;
+    limitRuns(4);
     const others = ["large vectors", "small vectors"];
     const makeRoom = async () => {
       const gone = others.pop();
       if (gone !== undefined) await stored.delete(gone);
       return gone !== undefined;
     };
-    const stored: RunStorage = await RunStorage.open(`stored-${shelves}`, 4, makeRoom);
+    const stored: RunStorage = await freshStorage(makeRoom);
     // What takes the room of one run each, and is none.
     for (const name of others) await stored.put(aRun(name, 0, { kind: "named" }));
     for (const at of [1, 2, 3, 4]) await stored.put(aRun(`run-${at}`, at));

@@ -89,7 +89,7 @@ export class Keeper {
 
   /** With `goesOn`, this tab continues its former autosave; otherwise it starts a new one. */
   static async open(services: AppServices, goesOn: boolean, platform = browserStorage()): Promise<Keeper> {
-    const runs = await RunStorage.open(undefined, undefined, dropOldestVectors);
+    const runs = await RunStorage.open(undefined, dropOldestVectors);
     return new Keeper(services, platform, runs, await claimTab(platform, goesOn));
   }
 
