@@ -11,7 +11,7 @@ import type { Verdict } from "../../../src/model/protocol/verdict.ts";
 import { returnToLive, showBreak } from "../../../src/view/page/lookBack.ts";
 import { restartRun, startLesson, undoRun } from "../../../src/view/page/runChanges.ts";
 import { lessonOf } from "../../../src/view/ui/lessons.ts";
-import { lessonIn } from "../../../src/view/ui/share/address.ts";
+import { requestIn } from "../../../src/view/ui/share/address.ts";
 import { everyCase } from "../../support/cases.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 
@@ -109,12 +109,14 @@ describe("the lessons", () => {
   });
 
   it("are named in the page's address; what is not understood is said", () => {
-    expect(lessonIn("")).toBeUndefined();
-    expect(lessonIn("?scenario=two-am&seed=7")).toMatchObject({ name: "two-am", inputs: { config: { seed: 7 } } });
-    expect(lessonIn("?scenario=two-pm")).toMatchObject({
+    expect(requestIn("")).toBeUndefined();
+    expect(requestIn("?scenario=two-am&seed=7")).toMatchObject({
+      lesson: { name: "two-am", inputs: { config: { seed: 7 } } },
+    });
+    expect(requestIn("?scenario=two-pm")).toMatchObject({
       problem: expect.stringContaining("There is no scenario “two-pm”"),
     });
-    expect(lessonIn("?scenario=two-am&seed=many")).toMatchObject({ problem: expect.stringContaining("whole number") });
+    expect(requestIn("?scenario=two-am&seed=many")).toMatchObject({ problem: expect.stringContaining("whole number") });
   });
 });
 

@@ -1,5 +1,5 @@
 import { Check, Copy, Share2 } from "lucide-react";
-import { type RefObject, useRef, useState } from "react";
+import { useRef, useState } from "react";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { Field } from "../controls/Field.tsx";
 import { pageHere } from "../ownAddress.ts";
@@ -7,21 +7,6 @@ import { pageHere } from "../ownAddress.ts";
 /** The address of this page with `fragment` after "#", without a query that would ask for another run. */
 export function addressOf(fragment: string): string {
   return `${pageHere()}#${fragment}`;
-}
-
-/** Returns a function that copies the address, or selects it for the keyboard if the browser refuses. */
-function useCopy(address: string, field: RefObject<HTMLInputElement | null>) {
-  const [said, setSaid] = useState<"copied" | "selected">();
-  const copy = async () => {
-    try {
-      await copyToClipboard(address);
-      setSaid("copied");
-    } catch {
-      field.current?.select();
-      setSaid("selected");
-    }
-  };
-  return { said, copy };
 }
 
 /** The button that opens the share sheet of the device. If the browser refuses that, `onRefused` is called. */
@@ -55,7 +40,16 @@ interface LinkFieldProps {
 /** A field with a link or another text, and a button that copies it. */
 export function LinkField({ address, label = "Link", note, isMain = true, what = "link", copies }: LinkFieldProps) {
   const field = useRef<HTMLInputElement>(null);
-  const { said, copy } = useCopy(address, field);
+  const [said, setSaid] = useState<"copied" | "selected">();
+  const copy = async () => {
+    try {
+      await copyToClipboard(address);
+      setSaid("copied");
+    } catch {
+      field.current?.select();
+      setSaid("selected");
+    }
+  };
   const canSend = isMain && navigator.canShare?.({ url: address }) === true;
   return (
     <Field label={label}>

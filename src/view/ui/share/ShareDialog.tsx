@@ -98,11 +98,7 @@ function Files({ content, page }: { readonly content: RunContent; readonly page:
         <Download size={16} aria-hidden="true" />
         File (JSON)
       </button>
-      <button
-        type="button"
-        className="button"
-        onClick={() => offer("svg", async () => new Blob([await stageSvg(caption)], { type: "image/svg+xml" }))}
-      >
+      <button type="button" className="button" onClick={() => offer("svg", () => stageSvg(caption))}>
         <Picture size={16} aria-hidden="true" />
         Picture (SVG)
       </button>

@@ -35,17 +35,34 @@ function isFile(name: string): boolean {
   return /[./]/.test(name);
 }
 
-/** The built-in scenario or puzzle in the query, or the problem with it; undefined when the query names none, or a file. */
-export function lessonIn(query: string): Lesson | Problem | undefined {
+/** The thing that a query asks for: a file of vectors, a chapter, a built-in run, a scenario file, or only a seed. */
+type AddressRequest =
+  | { readonly kind: "data"; readonly from: string }
+  | { readonly kind: "chapter"; readonly lesson: ChapterLesson }
+  | { readonly kind: "builtIn"; readonly lesson: Lesson }
+  | { readonly kind: "file"; readonly name: string; readonly seed: number | undefined }
+  | { readonly kind: "seed"; readonly seed: number }
+  | { readonly kind: "wrong"; readonly problem: string };
+
+/** The request in a query; undefined when there is none. Of several, the first one that is read here counts. */
+export function requestIn(query: string): AddressRequest | undefined {
   const parameters = new URLSearchParams(query);
-  const name = parameters.get("scenario");
-  if (name === null || isFile(name)) return undefined;
+  const from = parameters.get("data");
+  if (from !== null) return { kind: "data", from };
   const seed = seedIn(parameters);
-  if (typeof seed === "object") return seed;
+  if (typeof seed === "object") return { kind: "wrong", problem: seed.problem };
+  const chapter = parameters.get("lesson");
+  if (chapter !== null) {
+    const lesson = chapterLesson(chapter, seed);
+    return "problem" in lesson ? { kind: "wrong", problem: lesson.problem } : { kind: "chapter", lesson };
+  }
+  const name = parameters.get("scenario");
+  if (name === null) return seed === undefined ? undefined : { kind: "seed", seed };
+  if (isFile(name)) return { kind: "file", name, seed };
   const puzzle = builtInPuzzle(name, seed);
-  if (puzzle !== undefined) return fromFriend(puzzle, parameters.get(SOLVED_IN));
+  if (puzzle !== undefined) return { kind: "builtIn", lesson: fromFriend(puzzle, parameters.get(SOLVED_IN)) };
   const found = builtIn(name, seed);
-  return found.ok ? lessonOf(found.value) : { problem: found.problem };
+  return found.ok ? { kind: "builtIn", lesson: lessonOf(found.value) } : { kind: "wrong", problem: found.problem };
 }
 
 /** The text of the scenario file at an address on this site, or the problem with it. */
@@ -83,33 +100,12 @@ function runOf(lesson: Lesson): AskedRun {
   return { run: { inputs, at, lesson }, notice: `“${title}” runs.` };
 }
 
-/**
- * The chapter of the course in the query. Undefined when there is none, when the query also asks for something else, or
- * when it has an error.
- */
-export function chapterInAddress(query: string): ChapterLesson | undefined {
-  const parameters = new URLSearchParams(query);
-  const [name, seed] = [parameters.get("lesson"), seedIn(parameters)];
-  if (name === null || parameters.get("data") !== null || typeof seed === "object") return undefined;
-  const lesson = chapterLesson(name, seed);
-  return "problem" in lesson ? undefined : lesson;
-}
-
-/**
- * The run in the query. Undefined when there is none, when something is wrong or missing, or when it belongs to a
- * lesson with questions.
- */
-export async function runInAddress(query: string): Promise<AskedRun | undefined> {
-  const parameters = new URLSearchParams(query);
-  const name = parameters.get("scenario");
-  const seed = seedIn(parameters);
-  if (parameters.get("data") !== null || parameters.get("lesson") !== null || typeof seed === "object")
-    return undefined;
-  if (name === null) return seed === undefined ? undefined : usualRun(seed);
-  if (!isFile(name)) {
-    const lesson = lessonIn(query);
-    return lesson === undefined || "problem" in lesson ? undefined : runOf(lesson);
-  }
+/** The run of a request. Undefined when something is wrong or missing, or when it belongs to a lesson with questions. */
+export async function runAskedBy(request: AddressRequest | undefined): Promise<AskedRun | undefined> {
+  if (request?.kind === "seed") return usualRun(request.seed);
+  if (request?.kind === "builtIn") return runOf(request.lesson);
+  if (request?.kind !== "file") return undefined;
+  const { name, seed } = request;
   const text = await scenarioAt(name);
   const found = typeof text === "string" ? runInFile(text, name, { seed }) : text;
   // A lesson with questions is opened by `openFromAddress`, after the page has loaded.
@@ -118,28 +114,25 @@ export async function runInAddress(query: string): Promise<AskedRun | undefined>
 
 /** Opens the run, lesson or data that the address asks for, if any. Undo returns to the run that was open. */
 export async function openFromAddress(services: AppServices, query: string): Promise<void> {
-  const parameters = new URLSearchParams(query);
-  const name = parameters.get("scenario");
-  const chapter = parameters.get("lesson");
-  const data = parameters.get("data");
-  const seed = seedIn(parameters);
-  if (data !== null) return services.store.getState().openDialog({ kind: "load", request: { from: data } });
-  if (typeof seed === "object") return services.store.getState().notify(seed.problem);
-  if (chapter !== null) {
-    const lesson = chapterLesson(chapter, seed);
-    return "problem" in lesson ? services.store.getState().notify(lesson.problem) : startChapter(services, lesson);
+  const { openDialog, notify } = services.store.getState();
+  const request = requestIn(query);
+  switch (request?.kind) {
+    case "data":
+      return openDialog({ kind: "load", request: { from: request.from } });
+    case "chapter":
+      return startChapter(services, request.lesson);
+    case "builtIn":
+      return startLesson(services, request.lesson);
+    case "file": {
+      const { name, seed } = request;
+      const text = await scenarioAt(name);
+      return typeof text === "string" ? openScenario(services, text, name, { seed }) : notify(text.problem);
+    }
+    case "seed": {
+      const { run, notice } = usualRun(request.seed);
+      return startRun(services, run.inputs, run.at, notice);
+    }
+    case "wrong":
+      return notify(request.problem);
   }
-  if (name === null) {
-    if (seed === undefined) return undefined;
-    const { run, notice } = usualRun(seed);
-    return startRun(services, run.inputs, run.at, notice);
-  }
-  if (isFile(name)) {
-    const text = await scenarioAt(name);
-    if (typeof text !== "string") return services.store.getState().notify(text.problem);
-    return openScenario(services, text, name, { seed });
-  }
-  const lesson = lessonIn(query);
-  if (lesson === undefined) return undefined;
-  return "problem" in lesson ? services.store.getState().notify(lesson.problem) : startLesson(services, lesson);
 }

@@ -20,7 +20,7 @@ import { openWithVectors } from "../load/storedVectors.ts";
 import { sayLess } from "../opened.ts";
 import { leftLecture } from "../present/keptLecture.ts";
 import { goOnPresenting } from "../present/start.ts";
-import { type AskedRun, chapterInAddress, openFromAddress, runInAddress } from "./address.ts";
+import { type AskedRun, openFromAddress, requestIn, runAskedBy } from "./address.ts";
 import { listenToDrops, unshownProblem } from "./files.ts";
 import { type Keeper, keeperOf, refusalWords } from "./keeper.ts";
 import { dropOutdatedLink, isLinkOpened, whileLinkOpens } from "./linkInAddress.ts";
@@ -121,9 +121,9 @@ export async function firstRunIn(address: OpeningAddress): Promise<FirstRun | un
   const kind = askingIn(address);
   try {
     if (kind === "query") {
-      const lesson = chapterInAddress(address.search);
-      if (lesson !== undefined) return { kind: "chapter", lesson };
-      const asked = await runInAddress(address.search);
+      const request = requestIn(address.search);
+      if (request?.kind === "chapter") return request;
+      const asked = await runAskedBy(request);
       return asked && { kind, asked };
     }
     if (kind === "former") {

@@ -1,12 +1,12 @@
 /** The open run as the content of links, files and autosaves, and such content opened again at its exact instant. */
 
 import { formatClock } from "../../../base/instants.ts";
-import type { KeptBranch, RunContent, RunPlace } from "../../../data/link/content.ts";
+import type { RunContent, RunPlace } from "../../../data/link/content.ts";
 import { builtIn } from "../../../data/scenarios/lessons.ts";
 import { MODEL_VERSION } from "../../../model/protocol/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { inPlace, inTurn } from "../../page/runTurns.ts";
-import { type Branch, FIRST_BRANCH } from "../../store/branch.ts";
+import { FIRST_BRANCH } from "../../store/branch.ts";
 import type { FrameSource } from "../../store/frameSource.ts";
 import type { Lesson, PanelName, PictureName } from "../../store/interfaceState.ts";
 import type { AppServices } from "../appContext.ts";
@@ -84,16 +84,6 @@ export function contentAtRest(services: AppServices): Promise<{
   });
 }
 
-function adopted(content: RunContent, made: number): readonly [readonly Branch[], Branch["name"]] {
-  const branches = content.branches.map(({ name, inputs, at }: KeptBranch, position) => ({
-    id: made + 2 + position,
-    name,
-    inputs,
-    at,
-  }));
-  return [branches, content.branch ?? FIRST_BRANCH.name];
-}
-
 const panels: readonly PanelName[] = ["search", "shop", "write", "events", "settings"];
 const pictures: readonly PictureName[] = ["stage", "spacetime", "both", "map", "rules"];
 
@@ -158,8 +148,9 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
 /** Restores what belongs to the page and not to the run: branches, lesson, panel and picture. */
 function takeView({ store }: AppServices, content: RunContent): void {
   const { branchesMade, adoptBranches, leaveNotice } = store.getState();
-  const [branches, name] = adopted(content, branchesMade);
-  adoptBranches(branches, { id: branchesMade + 1, name });
+  const id = branchesMade + 1;
+  const branches = content.branches.map(({ name, inputs, at }, place) => ({ id: id + 1 + place, name, inputs, at }));
+  adoptBranches(branches, { id, name: content.branch ?? FIRST_BRANCH.name });
   leaveNotice();
   const panel = panels.find((known) => known === content.panel);
   store.setState({

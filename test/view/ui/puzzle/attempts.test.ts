@@ -17,7 +17,7 @@ import { performAction } from "../../../../src/view/ui/performAction.ts";
 import { followAttempts, type PuzzleAttempt, takeBack } from "../../../../src/view/ui/puzzle/attempts.ts";
 import { failureWords } from "../../../../src/view/ui/puzzle/missWords.ts";
 import { goalFigure, stageOfPuzzle } from "../../../../src/view/ui/puzzle/puzzleWords.ts";
-import { lessonIn } from "../../../../src/view/ui/share/address.ts";
+import { requestIn } from "../../../../src/view/ui/share/address.ts";
 import { openFile, runInFile } from "../../../../src/view/ui/share/files.ts";
 import {
   builtInPuzzle,
@@ -180,8 +180,11 @@ it("keeps its moves through a reload, where one can still be taken back", async 
 it("has a link for a friend that opens it unsolved: by its name, or whole if it came from a file", () => {
   const own = puzzle("save-the-order");
   expect(puzzleAddress(own, 1)).toBe("?scenario=save-the-order&solved=1");
-  expect(lessonIn(puzzleAddress(own, 1))).toEqual({ ...own, puzzle: { ...own.puzzle, friend: 1 } });
-  expect(lessonIn("?scenario=save-the-order&solved=7")).toEqual(own);
+  expect(requestIn(puzzleAddress(own, 1))).toEqual({
+    kind: "builtIn",
+    lesson: { ...own, puzzle: { ...own.puzzle, friend: 1 } },
+  });
+  expect(requestIn("?scenario=save-the-order&solved=7")).toEqual({ kind: "builtIn", lesson: own });
   const read = readLink(puzzleAddress({ ...own, name: "mine.json" }, 1).slice(1));
   if (!read.ok) throw new Error(read.problem);
   const sent = puzzleInContent(contentFromLink(read.content));
