@@ -22,6 +22,7 @@ import {
 } from "../../../src/view/ui/panels/settings/quality.ts";
 import {
   COST_SETTINGS,
+  type NumberSetting,
   RATE_SETTINGS,
   STALENESS_SETTING,
   TIMING_SETTINGS,
@@ -30,11 +31,10 @@ import { aConfig, r1, r2 } from "../../support/frameBuilders.ts";
 
 const config = aConfig(3);
 const networkSettings = [...latencySettings(NETWORK_SCOPE, USUAL_LATENCY, config), ...shareSettings(NETWORK_SCOPE)];
-const byId = (id: string) => {
-  const link = shareSettings(linkScope(r1, r2));
-  const all = [...networkSettings, ...TIMING_SETTINGS, ...RATE_SETTINGS, ...COST_SETTINGS, ...link];
-  const found = all.find((setting) => setting.id === id);
-  if (found === undefined) throw new Error(`no setting ${id}`);
+const allSettings = [...networkSettings, ...TIMING_SETTINGS, ...RATE_SETTINGS, ...COST_SETTINGS];
+const byLabel = (label: string, among: readonly NumberSetting[] = allSettings) => {
+  const found = among.find((setting) => setting.label === label);
+  if (found === undefined) throw new Error(`no setting ${label}`);
   return found;
 };
 
@@ -42,14 +42,14 @@ describe("a number as typed", () => {
   it.each(["-1", "600001", "abc", "", "1e9", "NaN", "Infinity"])(
     "refuses %j as a latency, with the limits",
     (typed) => {
-      const parsed = parseNumber(typed, byId("latency"));
+      const parsed = parseNumber(typed, byLabel("Latency"));
       expect(parsed.ok).toBe(false);
       if (!parsed.ok) expect(parsed.message).toContain("Latency is a number from 0 to 600,000 ms.");
     },
   );
 
   it("takes a decimal comma and spaces", () => {
-    expect(parseNumber(" 2,5 ", byId("latency"))).toEqual({ ok: true, value: 2.5 });
+    expect(parseNumber(" 2,5 ", byLabel("Latency"))).toEqual({ ok: true, value: 2.5 });
   });
 
   it("wants a whole seed", () => {
@@ -60,32 +60,29 @@ describe("a number as typed", () => {
 
 describe("the settings", () => {
   it("reads every number where it stands in the configuration", () => {
-    const shown = [...networkSettings, ...TIMING_SETTINGS, ...RATE_SETTINGS, ...COST_SETTINGS].map(({ id, read }) => [
-      id,
-      read(config),
-    ]);
+    const shown = allSettings.map(({ label, read }) => [label, read(config)]);
     expect(Object.fromEntries(shown)).toEqual({
-      ...{ latency: 10, jitter: 5, loss: 0, duplication: 0, reordering: 0, bandwidth: 0 },
-      ...{ processingCost: 0, diskSync: 0 },
-      ...{ electionMin: 150, electionMax: 300, heartbeat: 50 },
-      ...{ writesPerSecond: 5, readsPerSecond: 0, searchesPerSecond: 2 },
+      ...{ Latency: 10, Jitter: 5, Loss: 0, Duplication: 0, Reordering: 0, "Bandwidth, 0 for any": 0 },
+      ...{ "Work for one operation": 0, "Disk sync": 0 },
+      ...{ "Shortest timeout": 150, "Longest timeout": 300, Heartbeat: 50 },
+      ...{ Writes: 5, Reads: 0, Searches: 2 },
     });
   });
 
   it("moves the latency and keeps the jitter, and the other way round", () => {
     const { quality } = config.network;
-    expect(byId("latency").change(config, 40)).toEqual({
+    expect(byLabel("Latency").change(config, 40)).toEqual({
       kind: "setNetwork",
       quality: { ...quality, latency: { kind: "uniform", low: millis(40), high: millis(45) } },
     });
-    expect(byId("jitter").change(config, 0)).toEqual({
+    expect(byLabel("Jitter").change(config, 0)).toEqual({
       kind: "setNetwork",
       quality: { ...quality, latency: { kind: "constant", value: millis(10) } },
     });
   });
 
   it("sets one direction of one link from what the network has", () => {
-    expect(byId("link-loss").change(config, 20)).toEqual({
+    expect(byLabel("Loss", shareSettings(linkScope(r1, r2))).change(config, 20)).toEqual({
       kind: "setLink",
       from: r1,
       to: r2,
@@ -94,14 +91,14 @@ describe("the settings", () => {
   });
 
   it("refuses timings that contradict each other, in words", () => {
-    const refused = (id: string, value: number) => {
-      const change = byId(id).change(config, value);
+    const refused = (label: string, value: number) => {
+      const change = byLabel(label).change(config, value);
       return typeof change === "string" ? change : impossibleProblem(config, change)?.message;
     };
-    expect(refused("electionMin", 400)).toContain("longest election timeout must not be below the shortest");
-    expect(refused("electionMax", 100)).toContain("longest election timeout must not be below the shortest");
-    expect(refused("heartbeat", 200)).toContain("more often than the shortest election timeout, 150 ms");
-    expect(refused("electionMin", 50)).toContain("more often than the shortest election timeout, 50 ms");
+    expect(refused("Shortest timeout", 400)).toContain("longest election timeout must not be below the shortest");
+    expect(refused("Longest timeout", 100)).toContain("longest election timeout must not be below the shortest");
+    expect(refused("Heartbeat", 200)).toContain("more often than the shortest election timeout, 150 ms");
+    expect(refused("Shortest timeout", 50)).toContain("more often than the shortest election timeout, 50 ms");
   });
 
   it.each([...TIMING_SETTINGS, ...RATE_SETTINGS, ...COST_SETTINGS, STALENESS_SETTING])(
@@ -120,11 +117,11 @@ describe("the settings", () => {
 
   it("can change timings that a file has made contradictory", () => {
     const rare = { ...config, cluster: { ...config.cluster, heartbeatInterval: millis(500) } };
-    expect(byId("electionMax").change(rare, 400)).toMatchObject({ kind: "setTimings" });
+    expect(byLabel("Longest timeout").change(rare, 400)).toMatchObject({ kind: "setTimings" });
   });
 
   it("changes one rate and leaves the others", () => {
-    expect(byId("writesPerSecond").change(config, 20)).toEqual({
+    expect(byLabel("Writes").change(config, 20)).toEqual({
       kind: "setRates",
       rates: { writesPerSecond: 20, readsPerSecond: 0, searchesPerSecond: 2 },
     });

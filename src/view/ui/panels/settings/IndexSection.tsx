@@ -161,7 +161,7 @@ function IndexSettings({ index, config }: IndexProps & { readonly config: RunCon
     <>
       <ReplicaChoice index={index} />
       {INDEX_SETTINGS.map((setting) => (
-        <NumberSettingField key={setting.id} setting={setting} config={config} />
+        <NumberSettingField key={setting.label} setting={setting} config={config} />
       ))}
       {index.ef < k ? (
         <p className="note" role="status">

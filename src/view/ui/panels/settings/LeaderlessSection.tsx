@@ -66,9 +66,8 @@ const SWITCHES: readonly LeaderlessSwitch[] = [
   },
 ];
 
-function numberSetting(name: "antiEntropyInterval" | "tombstoneGrace", label: string): NumberSetting<RunConfig> {
+function numberSetting(name: "antiEntropyInterval" | "tombstoneGrace", label: string): NumberSetting {
   return {
-    id: name,
     label,
     ...inSeconds(LIMITS[name]),
     read: ({ cluster }) => toSeconds(leaderlessOf(cluster)[name]),

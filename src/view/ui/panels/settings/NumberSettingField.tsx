@@ -8,7 +8,7 @@ import { NumberField } from "../../controls/NumberField.tsx";
 import type { NumberSetting } from "./settings.ts";
 
 interface NumberSettingFieldProps {
-  readonly setting: NumberSetting<RunConfig>;
+  readonly setting: NumberSetting;
   readonly config: RunConfig;
 }
 

@@ -31,7 +31,7 @@ interface LatencyProps extends QualityProps {
 }
 
 /** Returns a function that changes the quality of a link or of the network. Problems appear in a notice. */
-function useQualityOrder({ scope }: Pick<QualityProps, "scope">) {
+function useQualityOrder(scope: QualityScope) {
   const services = useServices();
   const say = (problem: string | undefined) => {
     if (problem !== undefined) services.store.getState().notify(problem);
@@ -41,7 +41,7 @@ function useQualityOrder({ scope }: Pick<QualityProps, "scope">) {
 }
 
 function LatencyFields({ scope, config, lens, isPart = false }: LatencyProps) {
-  const change = useQualityOrder({ scope });
+  const change = useQualityOrder(scope);
   const model = lens.get(scope.read(config));
   const kinds = isPart ? LATENCY_KINDS.filter(({ value }) => value !== "mixture") : LATENCY_KINDS;
   return (
@@ -54,7 +54,7 @@ function LatencyFields({ scope, config, lens, isPart = false }: LatencyProps) {
         onChoose={(kind) => change((quality) => lens.put(quality, convertedLatency(lens.get(quality), kind)))}
       />
       {latencySettings(scope, lens, config).map((setting) => (
-        <NumberSettingField key={`${setting.id} ${model.kind}`} setting={setting} config={config} />
+        <NumberSettingField key={`${setting.label} ${model.kind}`} setting={setting} config={config} />
       ))}
       {model.kind === "samples" ? (
         <SamplesField model={model} onValues={(latency) => change((quality) => lens.put(quality, latency))} />
@@ -102,7 +102,7 @@ interface MixtureProps extends LatencyProps {
 }
 
 function MixtureFields({ scope, config, lens, model }: MixtureProps) {
-  const change = useQualityOrder({ scope });
+  const change = useQualityOrder(scope);
   const { parts } = model;
   const setParts = (next: typeof parts) => change((quality) => lens.put(quality, { kind: "mixture", parts: next }));
   return (
@@ -121,14 +121,7 @@ function MixtureFields({ scope, config, lens, model }: MixtureProps) {
           ) : null}
         </fieldset>
       ))}
-      <button
-        type="button"
-        className="button"
-        onClick={() => {
-          const last = parts.at(-1);
-          if (last !== undefined) setParts([...parts, last]);
-        }}
-      >
+      <button type="button" className="button" onClick={() => setParts([...parts, ...parts.slice(-1)])}>
         Add a part
       </button>
     </>
@@ -141,7 +134,7 @@ const classes = [
 ] as const;
 
 function LatencyByClass({ scope, config }: QualityProps) {
-  const change = useQualityOrder({ scope });
+  const change = useQualityOrder(scope);
   const quality = scope.read(config);
   const differs = quality.latencyByClass !== undefined;
   const set = (on: boolean) =>
@@ -171,7 +164,7 @@ export function QualityFields({ scope, config }: QualityProps) {
     <>
       <LatencyByClass scope={scope} config={config} />
       {shareSettings(scope).map((setting) => (
-        <NumberSettingField key={setting.id} setting={setting} config={config} />
+        <NumberSettingField key={setting.label} setting={setting} config={config} />
       ))}
     </>
   );

@@ -1,4 +1,4 @@
-import type { ClusterConfig, ReadPolicy, RunConfig } from "../../../../model/protocol/config.ts";
+import type { ReadPolicy, RunConfig } from "../../../../model/protocol/config.ts";
 import { changeConfig, giveCommand } from "../../../page/giveCommand.ts";
 import { POLICY_NAMES } from "../../../store/commandWords.ts";
 import { useServices } from "../../appContext.ts";
@@ -23,9 +23,9 @@ const costs: Record<ReadPolicy, string> = {
 };
 
 /** The settings that decide which replica may answer a read or a search. */
-export function ReadSection({ cluster, config }: { readonly cluster: ClusterConfig; readonly config: RunConfig }) {
+export function ReadSection({ config }: { readonly config: RunConfig }) {
   const services = useServices();
-  const { readPolicy, rules, synchronousDegrades } = cluster;
+  const { readPolicy, rules, synchronousDegrades } = config.cluster;
   return (
     <Section title="Reads and searches">
       <SelectField

@@ -22,12 +22,12 @@ import { RunSection } from "./RunSection.tsx";
 import { COST_SETTINGS, type NumberSetting, RATE_SETTINGS, TIMING_SETTINGS } from "./settings.ts";
 
 interface NumbersProps {
-  readonly settings: readonly NumberSetting<RunConfig>[];
+  readonly settings: readonly NumberSetting[];
   readonly config: RunConfig;
 }
 
 function Numbers({ settings, config }: NumbersProps) {
-  return settings.map((setting) => <NumberSettingField key={setting.id} setting={setting} config={config} />);
+  return settings.map((setting) => <NumberSettingField key={setting.label} setting={setting} config={config} />);
 }
 
 function ElectionSection({ config }: { readonly config: RunConfig }) {
@@ -69,7 +69,7 @@ export default function SettingsPanel() {
   const isPuzzle = useView(isPuzzled);
   if (config === undefined) return <p className="rows quiet starts pad-y-2">The settings come with the run.</p>;
   const Own = OWN_SECTIONS[kindOfCluster(config.cluster)];
-  const reads = Own.Reads === undefined ? null : <Own.Reads cluster={config.cluster} config={config} />;
+  const reads = Own.Reads === undefined ? null : <Own.Reads config={config} />;
   return (
     <div className="rows gap-4 one-column">
       {isPuzzle ? reads : <RunSection config={config} />}

@@ -1,6 +1,6 @@
 import type { ReplicaId } from "../../../../base/ids.ts";
 import type { Command } from "../../../../model/protocol/commands.ts";
-import { INDEX_LIMITS, type RunConfig, type SearchIndexConfig } from "../../../../model/protocol/config.ts";
+import { INDEX_LIMITS, type SearchIndexConfig } from "../../../../model/protocol/config.ts";
 import type { NumberSetting } from "./settings.ts";
 
 /** The command that sets the index for searches. Without an index, replicas compare every item. */
@@ -8,9 +8,8 @@ export function setIndex(index: SearchIndexConfig | undefined): Command {
   return { kind: "setSearchIndex", index };
 }
 
-function indexSetting(name: keyof typeof INDEX_LIMITS, label: string): NumberSetting<RunConfig> {
+function indexSetting(name: keyof typeof INDEX_LIMITS, label: string): NumberSetting {
   return {
-    id: name,
     label,
     unit: "",
     ...INDEX_LIMITS[name],
@@ -24,7 +23,7 @@ function indexSetting(name: keyof typeof INDEX_LIMITS, label: string): NumberSet
 }
 
 /** Numbers of an HNSW index: links per node (`M`), candidates while building, and candidates in a search (`ef`). */
-export const INDEX_SETTINGS: readonly NumberSetting<RunConfig>[] = [
+export const INDEX_SETTINGS: readonly NumberSetting[] = [
   indexSetting("m", "M"),
   indexSetting("efConstruction", "efConstruction"),
   indexSetting("ef", "ef"),

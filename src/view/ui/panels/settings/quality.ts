@@ -10,17 +10,16 @@ import {
 } from "../../../../model/protocol/config.ts";
 import { type LatencyModel, longestLatency, shortestLatency } from "../../../../model/protocol/latency.ts";
 import { inMillis, LIMITS } from "../../../../model/protocol/limits.ts";
+import type { NamedRange } from "../../controls/parseNumber.ts";
 import type { NumberSetting } from "./settings.ts";
 
-/** The links whose quality is changed: all, or one direction of one link. `id` is the prefix of its settings' ids. */
+/** The links whose quality is changed: all, or one direction of one link. */
 export interface QualityScope {
-  readonly id: string;
   readonly read: (config: RunConfig) => LinkQuality;
   readonly command: (quality: LinkQuality) => Command;
 }
 
 export const NETWORK_SCOPE: QualityScope = {
-  id: "",
   read: ({ network }) => network.quality,
   command: (quality) => ({ kind: "setNetwork", quality }),
 };
@@ -28,7 +27,6 @@ export const NETWORK_SCOPE: QualityScope = {
 /** The scope for settings of one direction of a single link. */
 export function linkScope(from: Address, to: Address): QualityScope {
   return {
-    id: "link-",
     read: ({ network }) => qualityBetween(network, from, to),
     command: (quality) => ({ kind: "setLink", from, to, quality }),
   };
@@ -36,14 +34,12 @@ export function linkScope(from: Address, to: Address): QualityScope {
 
 /** Access to one latency distribution of a link: for all messages, for one class, or for a part of a mixture. */
 export interface LatencyLens {
-  readonly id: string;
   readonly get: (quality: LinkQuality) => LatencyModel;
   readonly put: (quality: LinkQuality, latency: LatencyModel) => LinkQuality;
 }
 
 /** Access to the latency distribution for all messages. */
 export const USUAL_LATENCY: LatencyLens = {
-  id: "",
   get: ({ latency }) => latency,
   put: (quality, latency) => ({ ...quality, latency }),
 };
@@ -51,37 +47,39 @@ export const USUAL_LATENCY: LatencyLens = {
 /** Access to the latency distribution for requests alone, or for replies alone. */
 export function classLatency(of: MessageClass): LatencyLens {
   return {
-    id: `${of}-`,
     get: ({ latency, latencyByClass }) => latencyByClass?.[of] ?? latency,
     put: (quality, latency) => ({ ...quality, latencyByClass: { ...quality.latencyByClass, [of]: latency } }),
   };
 }
 
+type MixturePart = Extract<LatencyModel, { kind: "mixture" }>["parts"][number];
+
+/** The part number `at` of a mixture; undefined if the distribution has changed, and has no such part. */
+function partOf(model: LatencyModel, at: number): MixturePart | undefined {
+  return model.kind === "mixture" ? model.parts[at] : undefined;
+}
+
+function withPart(model: LatencyModel, at: number, changed: Partial<MixturePart>): LatencyModel {
+  if (model.kind !== "mixture") return model;
+  return { ...model, parts: model.parts.map((part, place) => (place === at ? { ...part, ...changed } : part)) };
+}
+
 /** Access to the latency distribution that is one part of a mixture. `at` is the index of the part. */
 export function partLatency(whole: LatencyLens, at: number): LatencyLens {
-  const partsOf = (quality: LinkQuality) => {
-    const model = whole.get(quality);
-    return model.kind === "mixture" ? model.parts : [];
-  };
   return {
-    id: `${whole.id}part${at + 1}-`,
-    get: (quality) => partsOf(quality)[at]?.model ?? whole.get(quality),
-    put: (quality, model) => {
-      const parts = partsOf(quality).map((part, place) => (place === at ? { ...part, model } : part));
-      return whole.put(quality, { kind: "mixture", parts });
-    },
+    get: (quality) => partOf(whole.get(quality), at)?.model ?? whole.get(quality),
+    put: (quality, model) => whole.put(quality, withPart(whole.get(quality), at, { model })),
   };
 }
 
-interface QualityField extends Pick<NumberSetting<never>, "id" | "label" | "unit" | "min" | "max"> {
+interface QualityField extends NamedRange {
   readonly of: (quality: LinkQuality) => number;
   readonly put: (quality: LinkQuality, value: number) => LinkQuality;
 }
 
-function settingOf(scope: QualityScope, { of, put, ...field }: QualityField): NumberSetting<RunConfig> {
+function settingOf(scope: QualityScope, { of, put, ...field }: QualityField): NumberSetting {
   return {
     ...field,
-    id: `${scope.id}${field.id}`,
     read: (config) => of(scope.read(config)),
     change: (config, value) => scope.command(put(scope.read(config), value)),
   };
@@ -91,20 +89,18 @@ function percentOf(share: number): number {
   return Number((share * 100).toFixed(4));
 }
 
-function shareField(id: "loss" | "duplication" | "reordering", label: string): QualityField {
+function shareField(name: "loss" | "duplication" | "reordering", label: string): QualityField {
   return {
-    id,
     label,
     unit: "%",
     min: 0,
     max: 100,
-    of: (quality) => percentOf(quality[id]),
-    put: (quality, value) => ({ ...quality, [id]: value / 100 }),
+    of: (quality) => percentOf(quality[name]),
+    put: (quality, value) => ({ ...quality, [name]: value / 100 }),
   };
 }
 
 const bandwidth: QualityField = {
-  id: "bandwidth",
   label: "Bandwidth, 0 for any",
   unit: "kB/s",
   min: 0,
@@ -114,7 +110,7 @@ const bandwidth: QualityField = {
 };
 
 /** The settings for loss, duplication, reordering and bandwidth. */
-export function shareSettings(scope: QualityScope): readonly NumberSetting<RunConfig>[] {
+export function shareSettings(scope: QualityScope): readonly NumberSetting[] {
   return [
     shareField("loss", "Loss"),
     shareField("duplication", "Duplication"),
@@ -124,7 +120,7 @@ export function shareSettings(scope: QualityScope): readonly NumberSetting<RunCo
 }
 
 /** One number of a distribution; `change` returns the distribution with another value. */
-interface ModelField extends Pick<NumberSetting<never>, "id" | "label" | "unit" | "min" | "max"> {
+interface ModelField extends NamedRange {
   readonly value: number;
   readonly change: (value: number) => LatencyModel;
 }
@@ -140,19 +136,19 @@ function plainFields(model: LatencyModel): readonly ModelField[] {
       ? { kind: "constant", value: millis(from) }
       : { kind: "uniform", low: millis(from), high: millis(from + jitter) };
   return [
-    { id: "latency", label: "Latency", ...LATENCY, value: toMillis(low), change: (value) => made(value, spread) },
-    { id: "jitter", label: "Jitter", ...LATENCY, value: spread, change: (value) => made(toMillis(low), value) },
+    { label: "Latency", ...LATENCY, value: toMillis(low), change: (value) => made(value, spread) },
+    { label: "Jitter", ...LATENCY, value: spread, change: (value) => made(toMillis(low), value) },
   ];
 }
 
 function modelFields(model: LatencyModel): readonly ModelField[] {
-  const mean = { id: "mean", label: "Mean", ...LATENCY };
+  const mean = { label: "Mean", ...LATENCY };
   switch (model.kind) {
     case "constant":
     case "uniform":
       return plainFields(model);
     case "normal": {
-      const deviation = { id: "deviation", label: "Deviation", ...LATENCY };
+      const deviation = { label: "Deviation", ...LATENCY };
       return [
         { ...mean, value: toMillis(model.mean), change: (value) => ({ ...model, mean: millis(value) }) },
         { ...deviation, value: toMillis(model.deviation), change: (value) => ({ ...model, deviation: millis(value) }) },
@@ -161,8 +157,8 @@ function modelFields(model: LatencyModel): readonly ModelField[] {
     case "exponential":
       return [{ ...mean, value: toMillis(model.mean), change: (value) => ({ ...model, mean: millis(value) }) }];
     case "pareto": {
-      const scale = { id: "scale", label: "Scale, the shortest", ...LATENCY };
-      const shape = { id: "shape", label: "Shape, less is longer", unit: "", min: 0.2, max: 100 };
+      const scale = { label: "Scale, the shortest", ...LATENCY };
+      const shape = { label: "Shape, less is longer", unit: "", min: 0.2, max: 100 };
       return [
         { ...scale, value: toMillis(model.scale), change: (value) => ({ ...model, scale: millis(value) }) },
         { ...shape, value: model.shape, change: (value) => ({ ...model, shape: value }) },
@@ -175,15 +171,10 @@ function modelFields(model: LatencyModel): readonly ModelField[] {
 }
 
 /** The settings of one distribution of latency, such as its mean. Mixtures and measured values have no such numbers. */
-export function latencySettings(
-  scope: QualityScope,
-  lens: LatencyLens,
-  config: RunConfig,
-): readonly NumberSetting<RunConfig>[] {
+export function latencySettings(scope: QualityScope, lens: LatencyLens, config: RunConfig): readonly NumberSetting[] {
   return modelFields(lens.get(scope.read(config))).map(({ value: _, change: __, ...field }, at) =>
     settingOf(scope, {
       ...field,
-      id: `${lens.id}${field.id}`,
       of: (quality) => modelFields(lens.get(quality))[at]?.value ?? 0,
       put: (quality, value) => {
         const model = lens.get(quality);
@@ -194,24 +185,13 @@ export function latencySettings(
 }
 
 /** The setting for the weight of one distribution in a mixture. `at` is its index. */
-export function weightSetting(scope: QualityScope, whole: LatencyLens, at: number): NumberSetting<RunConfig> {
+export function weightSetting(scope: QualityScope, whole: LatencyLens, at: number): NumberSetting {
   return settingOf(scope, {
-    id: `${whole.id}weight${at + 1}`,
     label: "Weight",
     unit: "",
     min: 0.001,
     max: 1_000_000,
-    of: (quality) => {
-      const model = whole.get(quality);
-      return model.kind === "mixture" ? (model.parts[at]?.weight ?? 0) : 0;
-    },
-    put: (quality, weight) => {
-      const model = whole.get(quality);
-      if (model.kind !== "mixture") return quality;
-      return whole.put(quality, {
-        ...model,
-        parts: model.parts.map((part, place) => (place === at ? { ...part, weight } : part)),
-      });
-    },
+    of: (quality) => partOf(whole.get(quality), at)?.weight ?? 0,
+    put: (quality, weight) => whole.put(quality, withPart(whole.get(quality), at, { weight })),
   });
 }

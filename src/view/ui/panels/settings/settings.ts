@@ -7,10 +7,9 @@ import { rareHeartbeats } from "../../../../model/protocol/timeouts.ts";
 import type { NamedRange } from "../../controls/parseNumber.ts";
 
 /** A number that people can change. `change` returns the command for a new value, or why it is not possible. */
-export interface NumberSetting<Source> extends NamedRange {
-  readonly id: string;
-  readonly read: (source: Source) => number;
-  readonly change: (source: Source, value: number) => Command | string;
+export interface NumberSetting extends NamedRange {
+  readonly read: (config: RunConfig) => number;
+  readonly change: (config: RunConfig, value: number) => Command | string;
 }
 
 /**
@@ -24,9 +23,8 @@ function timings({ cluster }: RunConfig, changed: Partial<ClusterConfig>): Comma
   return problem ?? { kind: "setTimings", electionTimeout, heartbeatInterval };
 }
 
-export const TIMING_SETTINGS: readonly NumberSetting<RunConfig>[] = [
+export const TIMING_SETTINGS: readonly NumberSetting[] = [
   {
-    id: "electionMin",
     label: "Shortest timeout",
     ...inMillis(LIMITS.timing),
     read: ({ cluster }) => toMillis(cluster.electionTimeout.min),
@@ -36,7 +34,6 @@ export const TIMING_SETTINGS: readonly NumberSetting<RunConfig>[] = [
     },
   },
   {
-    id: "electionMax",
     label: "Longest timeout",
     ...inMillis(LIMITS.timing),
     read: ({ cluster }) => toMillis(cluster.electionTimeout.max),
@@ -46,7 +43,6 @@ export const TIMING_SETTINGS: readonly NumberSetting<RunConfig>[] = [
     },
   },
   {
-    id: "heartbeat",
     label: "Heartbeat",
     ...inMillis(LIMITS.timing),
     read: ({ cluster }) => toMillis(cluster.heartbeatInterval),
@@ -56,9 +52,8 @@ export const TIMING_SETTINGS: readonly NumberSetting<RunConfig>[] = [
 
 type RateName = "writesPerSecond" | "readsPerSecond" | "searchesPerSecond";
 
-function rateSetting(name: RateName, label: string): NumberSetting<RunConfig> {
+function rateSetting(name: RateName, label: string): NumberSetting {
   return {
-    id: name,
     label,
     unit: "/ s",
     ...LIMITS.rate,
@@ -70,15 +65,14 @@ function rateSetting(name: RateName, label: string): NumberSetting<RunConfig> {
   };
 }
 
-export const RATE_SETTINGS: readonly NumberSetting<RunConfig>[] = [
+export const RATE_SETTINGS: readonly NumberSetting[] = [
   rateSetting("writesPerSecond", "Writes"),
   rateSetting("readsPerSecond", "Reads"),
   rateSetting("searchesPerSecond", "Searches"),
 ];
 
-function costSetting(name: "processingCost" | "diskSync", label: string): NumberSetting<RunConfig> {
+function costSetting(name: "processingCost" | "diskSync", label: string): NumberSetting {
   return {
-    id: name,
     label,
     ...inMillis(LIMITS.cost),
     read: ({ cluster }) => toMillis(cluster[name]),
@@ -91,13 +85,12 @@ function costSetting(name: "processingCost" | "diskSync", label: string): Number
   };
 }
 
-export const COST_SETTINGS: readonly NumberSetting<RunConfig>[] = [
+export const COST_SETTINGS: readonly NumberSetting[] = [
   costSetting("processingCost", "Work for one operation"),
   costSetting("diskSync", "Disk sync"),
 ];
 
-export const STALENESS_SETTING: NumberSetting<RunConfig> = {
-  id: "stalenessBound",
+export const STALENESS_SETTING: NumberSetting = {
   label: "Bound",
   ...inMillis(LIMITS.stalenessBound),
   read: ({ cluster }) => toMillis(cluster.stalenessBound),
