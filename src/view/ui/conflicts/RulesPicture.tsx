@@ -6,41 +6,22 @@ import { formatClock } from "../../../base/instants.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import type { Conflicts, ItemConflict } from "../../../model/protocol/conflict.ts";
 import { leaderlessOf } from "../../../model/protocol/inForce.ts";
-import type { ConflictRule } from "../../../model/protocol/leaderless.ts";
 import { chooseRule, giveNewerModel } from "../../page/cutRules.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { writeTwice } from "../../page/writeTwice.ts";
 import { list } from "../../store/format.ts";
 import { happenedTo, indexWords, RULES } from "../../words/ruleOutcomes.ts";
 import { nounOf, sideNames } from "../../words/twoTexts.ts";
-import { type AppServices, useServices, useView } from "../appContext.ts";
+import { useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
+import { useDigits } from "../controls/useDigits.ts";
 import { writerHue } from "../draw/writerHues.ts";
-import { isTaken } from "../keyboard.ts";
 import { answerRowWords, ownWords } from "./answerRows.ts";
 import { type Compared, RuleColumn } from "./RuleColumn.tsx";
 import { TextMark } from "./TextMark.tsx";
 import { useConflicts } from "./useConflicts.ts";
-
-/** Lets the keys 1 to 4 choose a rule while this view is open. On the stage, the same keys select a replica. */
-function useRuleKeys({ store }: AppServices, onChoose: (rule: ConflictRule) => void): void {
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      const { dialog, singleKeys } = store.getState();
-      if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
-      if (isTaken(event.target, event.key, false) || !singleKeys || dialog !== undefined) return;
-      const rule = /^[1-4]$/.test(event.key) ? RULES[Number(event.key) - 1] : undefined;
-      if (rule === undefined) return;
-      event.preventDefault();
-      event.stopPropagation();
-      onChoose(rule);
-    };
-    window.addEventListener("keydown", onKey, true);
-    return () => window.removeEventListener("keydown", onKey, true);
-  }, [store, onChoose]);
-}
 
 /** Moves the focus to the view when it opens, so that the view's keys work. Returns a reference for its element. */
 function useFocusHere() {
@@ -182,8 +163,11 @@ export default function RulesPicture() {
   useEffect(() => store.setState({ seenConflict: endedAt }), [store, endedAt]);
   const asked = useView(({ question }) => (question.vector === undefined ? undefined : question.label));
   const showPicture = useView((state) => state.showPicture);
-  const [onChoose] = useState(() => (rule: ConflictRule) => void chooseRule(services, rule));
-  useRuleKeys(services, onChoose);
+  useDigits((digit) => {
+    const rule = RULES[digit - 1];
+    if (rule !== undefined) void chooseRule(services, rule);
+    return rule !== undefined;
+  });
   const shown = conflicts?.shown;
   const compared = shown === undefined || config === undefined ? undefined : comparedOf(shown, config, asked);
   return (

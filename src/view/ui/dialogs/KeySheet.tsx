@@ -1,10 +1,10 @@
 import { Fragment } from "react";
 import { MAX_INTERFACE_REPLICAS } from "../../../model/protocol/config.ts";
-import { type ShownShard, showsShards } from "../../store/shownShard.ts";
+import { showsShards } from "../../store/shownShard.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { KINDS } from "../../words/kinds.ts";
 import { ACTIONS, type Action, type ActionGroup } from "../actions.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useEqualView, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SwitchField } from "../controls/SwitchField.tsx";
 import { actionName, keyLabel } from "../performAction.ts";
@@ -29,7 +29,7 @@ function keyOf({ id, key = "" }: Action): string {
 }
 
 /** The keys that select a replica, or a machine while all shards are shown. */
-function selectRow(shown: Pick<ViewState, "config" | "group"> & ShownShard): KeyRow {
+function selectRow(shown: ViewState): KeyRow {
   const machines = showsShards(shown) ? shown.store?.machines.length : undefined;
   const count =
     machines ?? shown.group?.members.voters.at(-1) ?? shown.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
@@ -38,11 +38,8 @@ function selectRow(shown: Pick<ViewState, "config" | "group"> & ShownShard): Key
 }
 
 /** The shortcuts of a group. The keys that select a replica share one row. */
-function rowsOf(
-  group: ActionGroup,
-  shown: Pick<ViewState, "config" | "group"> & ShownShard,
-  numbers: number,
-): readonly KeyRow[] {
+function rowsOf(group: ActionGroup, shown: ViewState): readonly KeyRow[] {
+  const numbers = shown.dragging?.chosen.length ?? 0;
   // These shortcuts exist only in the picture of all shards, and only while a question has numbers.
   const isThere = ({ id }: Action) =>
     id === "less" || id === "more" ? numbers > 0 : id !== "suppose" || showsShards(shown);
@@ -57,11 +54,7 @@ function rowsOf(
 /** The list of all keyboard shortcuts. */
 export function KeySheet({ onClose }: { readonly onClose: () => void }) {
   const { store } = useServices();
-  const config = useView((state) => state.config);
-  const members = useView((state) => state.group);
-  const ofStore = useView((state) => state.store);
-  const shard = useView((state) => state.shard);
-  const numbers = useView(({ dragging }) => dragging?.chosen.length ?? 0);
+  const sections = useEqualView((state) => groups.map((group) => ({ group, rows: rowsOf(group, state) })));
   const singleKeys = useView((state) => state.singleKeys);
   return (
     <DialogFrame title="Keys" onClose={onClose} wide>
@@ -72,11 +65,11 @@ export function KeySheet({ onClose }: { readonly onClose: () => void }) {
         onChange={(on) => store.setState({ singleKeys: on })}
       />
       <div className="columns rows gap-4">
-        {groups.map((group) => (
+        {sections.map(({ group, rows }) => (
           <section key={group}>
             <h3 className="medium bold">{group}</h3>
             <dl className="pairs rows gap-1">
-              {rowsOf(group, { config, group: members, store: ofStore, shard }, numbers).map(({ key, name }) => (
+              {rows.map(({ key, name }) => (
                 <Fragment key={key}>
                   <dt>
                     <kbd className="small unbroken">{key}</kbd>

@@ -2,7 +2,6 @@ import { ArrowDown, Play, Printer } from "lucide-react";
 import { useMemo, useRef } from "react";
 import { allBuiltIns, type BuiltIn } from "../../../data/scenarios/lessons.ts";
 import { summaryOfBuiltIn } from "../../../data/scenarios/summaries.ts";
-import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import { startLesson } from "../../page/runChanges.ts";
 import { clockWords, plural } from "../../store/format.ts";
 import { isPuzzled } from "../../store/puzzle.ts";
@@ -16,18 +15,11 @@ import { useMedia } from "../useMedia.ts";
 import { PHONE } from "../windows.ts";
 import { StudySheet } from "./StudySheet.tsx";
 
-const modeNames: Record<ReplicationMode, string> = {
-  asynchronous: "asynchronous",
-  quorum: "quorum",
-  synchronous: "synchronous",
-  leaderless: "leaderless",
-};
-
 function factsOf({ inputs, view }: BuiltIn): string {
   const { cluster, seed } = inputs.config;
   const { replicaCount, mode, regions } = cluster;
   const where = regions.length === 0 ? "" : ` in ${plural(regions.length, "region")}`;
-  return `${plural(replicaCount, "replica")}${where}, ${modeNames[mode]}, seed ${seed}. Opens at ${clockWords(view.at)}.`;
+  return `${plural(replicaCount, "replica")}${where}, ${mode}, seed ${seed}. Opens at ${clockWords(view.at)}.`;
 }
 
 interface LessonItemProps {

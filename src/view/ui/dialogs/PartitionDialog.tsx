@@ -20,12 +20,6 @@ import {
   withShopsAlong,
 } from "./partition.ts";
 
-function useMembers(): Participants {
-  const replicas = useView((state) => state.replicas);
-  const clients = useView((state) => state.clients);
-  return { replicas, clients };
-}
-
 /**
  * The sides of the present partition; otherwise one server, if possible the leader, alone with its shops.
  * In a puzzle that may be the solution, so everybody begins on one side.
@@ -119,7 +113,9 @@ function SideTable({ members, sides, onChange }: SideTableProps) {
 
 /** The dialog that cuts the network into sides, and says what each side could still do. */
 export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
-  const members = useMembers();
+  const replicas = useView((state) => state.replicas);
+  const clients = useView((state) => state.clients);
+  const members = { replicas, clients };
   const cluster = useView((state) => state.config?.cluster);
   const isPuzzle = useView(isPuzzled);
   const [sides, setSides] = useSides(members, isPuzzle);
@@ -132,9 +128,7 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
       description="Choose a side for everyone. Links between different sides carry nothing until you heal the network."
       wide
       groups={groups}
-      outlook={
-        cluster === undefined || isPuzzle ? [] : groups.map((group) => outlook(group, cluster, members.replicas))
-      }
+      outlook={cluster === undefined || isPuzzle ? [] : groups.map((group) => outlook(group, cluster, replicas))}
       onClose={onClose}
     >
       {isPuzzle ? null : (

@@ -3,11 +3,11 @@ import { type Address, isClient, majorityOf, nameOf } from "../../../base/ids.ts
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type Region } from "../../../model/protocol/config.ts";
 import { requiredCopies } from "../../../model/protocol/inForce.ts";
 import { currentLeader, leadersOf } from "../../store/clusterShape.ts";
-import { names, plural } from "../../store/format.ts";
+import { plural } from "../../store/format.ts";
 import { votersAmong } from "../../store/roster.ts";
 import type { ClientSummary, ReplicaSummary } from "../../store/runFacts.ts";
-import { stageNames } from "../../words/wording.ts";
-import { peerOutlook } from "./peerSides.ts";
+import { namesOf, stageNames } from "../../words/wording.ts";
+import { peerAbility } from "./peerSides.ts";
 
 const SIDES = ["A", "B", "C", "D", "E", "F", "G", "H", "I"] as const;
 export type Side = (typeof SIDES)[number];
@@ -141,34 +141,29 @@ export function outlook(
   config: ClusterConfig,
   summaries: readonly ReplicaSummary[],
 ): string {
-  const voters = votersAmong(summaries);
-  const isOnSide = ({ replicaId, alive }: ReplicaSummary) => alive && group.includes(replicaId);
-  if (summaries.some(isOnSide) && !voters.some(isOnSide)) {
-    return `${stageNames(group)}: no running server with a vote, so nothing is saved.`;
-  }
-  return OUTLOOKS[kindOfCluster(config)](group, config, voters);
+  const who = stageNames(group);
+  const onSide = summaries.filter(({ replicaId }) => group.includes(replicaId));
+  const voters = votersAmong(onSide);
+  const running = voters.filter(({ alive }) => alive);
+  if (!onSide.some(({ alive }) => alive)) return `${who}: no running server, so no answers at all.`;
+  if (running.length === 0) return `${who}: no running server with a vote, so nothing is saved.`;
+  const down = voters.filter(({ alive }) => !alive);
+  const share = `${running.length} of ${config.replicaCount}${down.length === 0 ? "" : `, ${namesOf(down)} down`}`;
+  return `${who} ${ABILITIES[kindOfCluster(config)](config, running, group.some(isClient))}: ${share}.`;
 }
 
-const OUTLOOKS: Readonly<Record<ClusterKind, typeof outlook>> = { led: ledOutlook, leaderless: peerOutlook };
+const ABILITIES: Readonly<Record<ClusterKind, typeof ledAbility>> = { led: ledAbility, leaderless: peerAbility };
 
-function ledOutlook(group: readonly Address[], config: ClusterConfig, summaries: readonly ReplicaSummary[]): string {
-  const down = new Set<Address>(summaries.filter(({ alive }) => !alive).map(({ replicaId }) => replicaId));
-  const replicas = summaries.filter(({ replicaId, alive }) => alive && group.includes(replicaId));
-  const total = config.replicaCount;
-  const who = stageNames(group);
-  if (replicas.length === 0) return `${who}: no running server, so no answers at all.`;
-  const lying = group.filter((address) => down.has(address));
-  const share = `${replicas.length} of ${total}${lying.length === 0 ? "" : `, ${names(lying)} down`}`;
-  const canElect = replicas.length >= majorityOf(total);
+/** The things that a side with these `running` voters can do in a cluster with a leader, as words after its name. */
+function ledAbility(config: ClusterConfig, running: readonly ReplicaSummary[], hasShop: boolean): string {
+  const canElect = running.length >= majorityOf(config.replicaCount);
   const copies = requiredCopies(config);
-  const canAcknowledge = replicas.length >= copies;
-  if (canElect && canAcknowledge) return `${who} can elect a leader and save: ${share}.`;
-  if (canElect) return `${who} can elect a leader, but a change needs ${plural(copies, "copy", "copies")}: ${share}.`;
-  if (!canAcknowledge) return `${who} can neither elect a leader nor save: ${share}.`;
-  const leading = leadersOf(summaries).map(({ replicaId }) => replicaId);
-  const [leader] = leading.filter((id) => group.includes(id));
-  const saves = group.some(isClient) ? " and still says “saved”" : ", without a shop";
-  return leader === undefined
-    ? `${who} cannot elect a leader, and nobody leads there to save: ${share}.`
-    : `${who} cannot elect a leader, but ${names([leader])} leads there${saves}: ${share}.`;
+  const canAcknowledge = running.length >= copies;
+  if (canElect && canAcknowledge) return "can elect a leader and save";
+  if (canElect) return `can elect a leader, but a change needs ${plural(copies, "copy", "copies")}`;
+  if (!canAcknowledge) return "can neither elect a leader nor save";
+  const [leader] = leadersOf(running);
+  if (leader === undefined) return "cannot elect a leader, and nobody leads there to save";
+  const saves = hasShop ? " and still says “saved”" : ", without a shop";
+  return `cannot elect a leader, but ${nameOf(leader.replicaId)} leads there${saves}`;
 }

@@ -187,7 +187,7 @@ export default function LoadDialog({ request, onClose }: LoadDialogProps) {
           choices={choices}
           backLabel="Another file"
           onRead={loading.readAgain}
-          onBack={loading.forget}
+          onBack={loading.cancel}
         />
       ) : null}
       {phase.kind === "preview" && wanted === undefined ? (

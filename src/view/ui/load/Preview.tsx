@@ -13,17 +13,13 @@ import type { Loading, ReadFile } from "./useLoading.ts";
 const SHOWN = 5;
 const NUMBERS_SHOWN = 3;
 
-function normsOf(norms: Float64Array): readonly number[] {
-  const sorted = norms.toSorted();
-  return [sorted[0] ?? 0, sorted[sorted.length >> 1] ?? 0, sorted.at(-1) ?? 0];
-}
-
 function lengthsText(norms: Float64Array): string {
-  const [shortest, middle, longest] = normsOf(norms).map((norm) => norm.toPrecision(3));
+  const sorted = norms.toSorted();
+  const [shortest, middle, longest] = [0, sorted.length >> 1, -1].map((at) => (sorted.at(at) ?? 0).toPrecision(3));
   return shortest === longest ? `${middle} in every row` : `${shortest} / ${middle} / ${longest}`;
 }
 
-interface FactsProps extends ReadFile {
+interface FactsProps extends Pick<ReadFile, "table" | "norms"> {
   readonly replicas: number;
   readonly index: SearchIndexConfig | undefined;
 }
@@ -165,7 +161,7 @@ export function Preview({ read, loading, stays, onStart }: PreviewProps) {
         <button type="button" className="button" onClick={() => setShowsColumns(true)}>
           Other columns …
         </button>
-        <button type="button" className="button" onClick={loading.forget}>
+        <button type="button" className="button" onClick={loading.cancel}>
           Another file
         </button>
         <button type="button" className="button" data-kind="main" ref={button} onClick={() => onStart(table, replicas)}>

@@ -1,9 +1,8 @@
 /** The state of the dialog that loads a file of vectors, which is read in another thread. */
 import { useEffect, useRef, useState } from "react";
 import { errorWords } from "../../../base/wording.ts";
-import type { LoadedTable } from "../../../data/loaded.ts";
 import { ordinal, type ReadProblem } from "../../../data/readers/table.ts";
-import { baseName, type FileReading } from "../../../data/reading.ts";
+import { baseName, type DataFileResult, type FileReading } from "../../../data/reading.ts";
 import { otherFileProblem } from "../../../data/scenarios/wantedData.ts";
 import { choicesIn, type FileChoices } from "../../../model/protocol/dataset.ts";
 import { count } from "../../store/format.ts";
@@ -11,12 +10,10 @@ import type { LoadRequest } from "../../store/interfaceState.ts";
 import { useServices } from "../appContext.ts";
 import { ownAddress } from "../ownAddress.ts";
 
-export interface Source {
+interface Source {
   readonly file: Blob;
   readonly name: string;
 }
-
-type Fetched = { readonly ok: true; readonly source: Source } | { readonly ok: false; readonly problem: string };
 
 /** The name of the file at an address. The address may contain a percent sign that is not part of a code. */
 function nameIn({ pathname }: URL): string {
@@ -27,31 +24,21 @@ function nameIn({ pathname }: URL): string {
   }
 }
 
-function failed(problem: string): Fetched {
-  return { ok: false, problem };
-}
-
-async function fetchSource(address: string, signal: AbortSignal): Promise<Fetched> {
+/** The file at an address on this site, or the problem with it. */
+async function fetchSource(address: string, signal: AbortSignal): Promise<Source | string> {
   const whole = ownAddress(address);
-  if (!whole.ok) return whole;
+  if (!whole.ok) return whole.problem;
   try {
     const answer = await fetch(whole.url, { signal });
-    if (!answer.ok) return failed(`There is no file at “${address}” (${answer.status}).`);
-    return { ok: true, source: { file: await answer.blob(), name: nameIn(whole.url) } };
+    if (!answer.ok) return `There is no file at “${address}” (${answer.status}).`;
+    return { file: await answer.blob(), name: nameIn(whole.url) };
   } catch (error) {
-    return failed(signal.aborted ? "Reading was cancelled." : `“${address}” cannot be fetched: ${errorWords(error)}`);
+    return `“${address}” cannot be fetched: ${errorWords(error)}`;
   }
 }
 
 /** A file that was read, with the lengths of its vectors before scaling. */
-export interface ReadFile {
-  readonly table: LoadedTable;
-  readonly norms: Float64Array;
-  readonly taken?: string;
-  readonly columns?: readonly string[];
-  /** Sentences about guesses, and about rows that were left out. */
-  readonly notes?: readonly string[];
-}
+export type ReadFile = Extract<DataFileResult, { readonly ok: true }>;
 
 /** A button that reads a refused file in another way. */
 interface ReadingRemedy {
@@ -73,9 +60,8 @@ export interface Loading {
   readonly openAddress: (address: string) => void;
   /** Reads the same file again with other choices. */
   readonly readAgain: (choices: FileChoices) => void;
+  /** Ends any reading, and returns to choosing a file. */
   readonly cancel: () => void;
-  /** Returns to choosing a file. */
-  readonly forget: () => void;
 }
 
 const NO_CHOICES: FileChoices = {};
@@ -113,13 +99,12 @@ export function useLoading(request: LoadRequest | undefined): Loading {
     reading.current = undefined;
     if (!result.ok) {
       const { message, wantsEncoding = false, columns = wantsEncoding ? [] : undefined } = result.problem;
-      const remedies = remediesOf(result.problem, chosen);
       if (columns !== undefined) setPhase({ kind: "columns", file: file.name, problem: message, columns });
-      else setPhase({ ...choosing(message), ...(remedies.length === 0 ? {} : { remedies }) });
+      else setPhase({ kind: "choose", problem: message, remedies: remediesOf(result.problem, chosen) });
       return;
     }
     const other = wanted === undefined ? undefined : otherFileProblem(wanted, result.table.data);
-    setPhase(other === undefined ? { kind: "preview", read: result } : choosing(other));
+    setPhase(other === undefined ? { kind: "preview", read: result } : { kind: "choose", problem: other });
   };
 
   /** The choices for the first reading. A run that needs the vectors knows how its file was read. */
@@ -134,8 +119,8 @@ export function useLoading(request: LoadRequest | undefined): Loading {
     setPhase({ kind: "reading", name: address, share: undefined });
     const fetched = await fetchSource(address, controller.signal);
     if (controller.signal.aborted) return;
-    if (fetched.ok) await read(fetched.source, firstChoices());
-    else setPhase(choosing(fetched.problem));
+    if (typeof fetched === "string") setPhase({ kind: "choose", problem: fetched });
+    else await read(fetched, firstChoices());
   };
 
   const from = request?.from;
@@ -157,12 +142,7 @@ export function useLoading(request: LoadRequest | undefined): Loading {
       stop();
       setPhase({ kind: "choose" });
     },
-    forget: () => setPhase({ kind: "choose" }),
   };
-}
-
-function choosing(problem: string): Extract<Phase, { kind: "choose" }> {
-  return { kind: "choose", problem };
 }
 
 function remediesOf(

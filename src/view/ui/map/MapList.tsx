@@ -4,8 +4,9 @@ import { nameOf } from "../../../base/ids.ts";
 import { HOLDINGS } from "../../../model/protocol/holdings.ts";
 import { BY_TROUBLE } from "../../layout/mapLayout.ts";
 import { count } from "../../store/format.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useView } from "../appContext.ts";
 import { Segmented } from "../controls/Segmented.tsx";
+import { usePointing } from "../controls/usePointing.ts";
 import { Swatch } from "../goods/Swatch.tsx";
 import type { MapModel, ShownHoldings } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
@@ -41,25 +42,17 @@ interface RowProps {
 }
 
 function ItemRow({ model, shown, position, onAsk }: RowProps) {
-  const { store } = useServices();
-  const id = model.ids[position] ?? "";
+  const pointing = usePointing(model.ids[position] ?? "");
   const payload = model.payloads[position];
-  const isPointed = useView((state) => state.pointedItem === id);
   const holding = model.standingAt(shown, position);
   if (payload === undefined) return null;
-  const point = () => store.setState({ pointedItem: id });
-  const leave = () => store.setState(({ pointedItem }) => (pointedItem === id ? { pointedItem: undefined } : {}));
   return (
     <li>
       <button
         type="button"
         className="map-item row wide ink fine round target pad-x-1"
-        data-pointed={isPointed ? "" : undefined}
         onClick={() => onAsk(position)}
-        onPointerEnter={point}
-        onPointerLeave={leave}
-        onFocus={point}
-        onBlur={leave}
+        {...pointing}
       >
         <Sign holding={holding} />
         <Swatch payload={payload} />

@@ -3,7 +3,7 @@ import "./map.css";
 import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { playOf } from "../../store/course.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useView } from "../appContext.ts";
 import { usePictureStands } from "../awaitedPicture.ts";
 import { askFrom } from "./askFromMap.ts";
 import type { LargeMap } from "./largeMap.ts";
@@ -65,7 +65,7 @@ function MapScreen({ scene }: { readonly scene: MapScene }) {
 }
 
 export default function MapPicture() {
-  const scene = useMapScene(useServices());
+  const scene = useMapScene();
   usePictureStands(scene !== undefined);
   return scene === undefined ? null : <MapScreen scene={scene} />;
 }

@@ -2,9 +2,9 @@
 import type { Address } from "../../../base/ids.ts";
 import type { ReplicaSummary } from "../../store/runFacts.ts";
 import { useView } from "../appContext.ts";
+import { useDigits } from "../controls/useDigits.ts";
 import type { MapScene } from "./mapScene.ts";
 import { SmallMap } from "./SmallMap.tsx";
-import { useDigits } from "./useDigits.ts";
 
 /** The replicas in each part of a cut network; a single part when nothing is cut. */
 function networkParts(

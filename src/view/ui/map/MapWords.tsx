@@ -28,7 +28,7 @@ function WordsField() {
 
 interface MapHeadProps {
   readonly title: readonly [string, string];
-  /** The text beside the search field; null if nobody can search here. */
+  /** The text beside the search field. */
   readonly hint: ReactNode;
 }
 
@@ -40,12 +40,10 @@ export function MapHead({ title: [first, second], hint }: MapHeadProps) {
       <h2 className="map-title bold">
         {first} <span className="block">{second}</span>
       </h2>
-      {hint === null ? null : (
-        <div className="row gap-3 wrap pad-y-3">
-          {isOwn ? null : <WordsField />}
-          {hint}
-        </div>
-      )}
+      <div className="row gap-3 wrap pad-y-3">
+        {isOwn ? null : <WordsField />}
+        {hint}
+      </div>
     </div>
   );
 }
@@ -87,7 +85,7 @@ export function MapWords({ scene }: { readonly scene: MapScene }) {
   const own = itemId === undefined ? undefined : model.positions.get(itemId);
   const isPlace = droppedIn({ question, dropped }) !== undefined;
   const calm = isOwn ? "Press a point: the nearest light up." : "Your words get a place too.";
-  const item = own === undefined ? "this item" : (model.payloads[own]?.name ?? "");
+  const item = own === undefined ? "this item" : model.nameAt(own);
   const words = isPlace
     ? "A place without words, and the five nearest to it."
     : (problem ?? (itemId === undefined ? calm : `The place of ${item}.`));

@@ -18,12 +18,12 @@ const MARGIN = 8;
 
 /** Draws the map of one server after each change, until the returned function is called. */
 function keepPainted(scene: MapScene, replica: ReplicaSummary["replicaId"], canvas: HTMLCanvasElement): () => void {
-  const map = new MapCanvas(canvas, SIGN);
+  let map: MapCanvas;
   let painted = "";
   const resize = () => {
     const { size, resolution, palette } = surface;
     // Normal items are pale on a small map, so that missing and wrong items stand out.
-    map.resize({ size, resolution, palette: { ...palette, lineStrong: palette.settled } });
+    map = new MapCanvas(canvas, { size, resolution, palette: { ...palette, lineStrong: palette.settled } }, SIGN);
     painted = "";
     scene.repaint();
   };
@@ -38,8 +38,8 @@ function keepPainted(scene: MapScene, replica: ReplicaSummary["replicaId"], canv
     return false;
   };
   const surface = new Surface(canvas, resize, { mostResolution: MAP_RESOLUTION });
-  const stop = scene.listen(paint);
   resize();
+  const stop = scene.listen(paint);
   return () => {
     surface.destroy();
     stop();

@@ -14,17 +14,21 @@ export type ChosenPlace =
 
 function questionFrom(model: MapModel, chosen: ChosenPlace): TypedQuestion {
   const asked = { text: "", problem: undefined };
-  const nameAt = (position: number) => model.payloads[position]?.name ?? "";
   if (chosen.kind === "item") {
     const { position } = chosen;
-    const label = `similar to ${nameAt(position)}`;
+    const label = `similar to ${model.nameAt(position)}`;
     return { ...asked, label, itemId: model.ids[position], vector: model.rowOf(position).slice() };
   }
   const middle = new Float32Array(model.dimension);
   for (const position of chosen.around) {
     for (const [at, value] of model.rowOf(position).entries()) middle[at] = (middle[at] ?? 0) + value;
   }
-  return { ...asked, label: `between ${list(chosen.around.map(nameAt))}`, itemId: undefined, vector: middle };
+  return {
+    ...asked,
+    label: `between ${list(chosen.around.map((position) => model.nameAt(position)))}`,
+    itemId: undefined,
+    vector: middle,
+  };
 }
 
 /** Starts a search from the map, which shows its answer. An open search panel shows the details. */

@@ -78,14 +78,13 @@ export function askedOnMap(model: MapModel, shown: ShownHoldings, asked: MapQues
   const { question, comparison } = asked;
   const dropped = droppedIn(asked);
   const litAt = (position: number): LitItem => {
-    const name = model.payloads[position]?.name ?? "";
     const note = standingWords(model, shown, position);
     const id = model.ids[position] ?? "";
     const passedOver =
       note === "" && dropped === undefined && comparison !== undefined && isPassedOver(comparison, shown, id);
     const isOld = note === "" && model.reembedded.size > 0 && !model.reembedded.has(position);
     const told = isOld ? "still has its old embedding" : passedOver ? "was passed over by its search" : note;
-    return { position, name, note: told, tone: told === "" ? "ink" : "amberText" };
+    return { position, name: model.nameAt(position), note: told, tone: told === "" ? "ink" : "amberText" };
   };
   if (dropped !== undefined) {
     return { cross: dropped, lit: nearestPlaces(model, shown, dropped, LIT).map(litAt), isOfWords: false };

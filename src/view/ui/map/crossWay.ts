@@ -1,10 +1,9 @@
 /** Animates the cross on the map from one position to the next, so that a person can follow it. */
-import type { Point } from "../../layout/geometry.ts";
+import { along, type Point } from "../../layout/geometry.ts";
 
 const DURATION = 320;
 
 export class CrossWay {
-  readonly #reduced = typeof matchMedia === "function" ? matchMedia("(prefers-reduced-motion: reduce)") : undefined;
   #from: Point | undefined;
   #to: Point | undefined;
   #began = 0;
@@ -16,11 +15,8 @@ export class CrossWay {
     return this.at !== undefined && this.at !== this.#to;
   }
 
-  /**
-   * The present position of the cross on its way to `to`. It jumps there while a person holds it, or after a new
-   * `layout`.
-   */
-  towards(to: Point | undefined, isHeld: boolean, layout: number): Point | undefined {
+  /** The present position of the cross on its way to `to`. It goes there at once if it `jumps`, or after a new `layout`. */
+  towards(to: Point | undefined, jumps: boolean, layout: number): Point | undefined {
     const now = performance.now();
     const isSame = to !== undefined && this.#to !== undefined && to.x === this.#to.x && to.y === this.#to.y;
     if (!isSame) {
@@ -29,7 +25,7 @@ export class CrossWay {
       this.#began = now;
     }
     const share = (now - this.#began) / DURATION;
-    const isThere = share >= 1 || isHeld || this.#layout !== layout || this.#reduced?.matches === true;
+    const isThere = share >= 1 || jumps || this.#layout !== layout;
     this.#layout = layout;
     const [from, end] = [this.#from, this.#to];
     if (from === undefined || end === undefined || isThere) {
@@ -37,8 +33,7 @@ export class CrossWay {
       this.at = end;
       return end;
     }
-    const eased = 1 - (1 - share) ** 3;
-    this.at = { x: from.x + (end.x - from.x) * eased, y: from.y + (end.y - from.y) * eased };
+    this.at = along(from, end, 1 - (1 - share) ** 3);
     return this.at;
   }
 }

@@ -1,6 +1,6 @@
 /** The large map with its gestures. It draws when something has changed, without React. */
 import { type D3ZoomEvent, select, type ZoomBehavior, type ZoomTransform, zoom, zoomIdentity } from "d3";
-import { type Box, distance, type Point } from "../../layout/geometry.ts";
+import { type Box, distance, type Point, within } from "../../layout/geometry.ts";
 import { mapHomeOf, NO_TURN } from "../../layout/mapHome.ts";
 import { type Fit, fitInto, pixelOf, zoomed } from "../../layout/mapLayout.ts";
 import { itemToLookAt, playOf } from "../../store/course.ts";
@@ -76,7 +76,7 @@ interface LargeMapParts {
 
 export class LargeMap {
   readonly #parts: LargeMapParts;
-  readonly #canvas: MapCanvas;
+  #canvas: MapCanvas;
   readonly #surface: Surface;
   readonly #zoom: ZoomBehavior<HTMLElement, unknown>;
   readonly #stops: (() => void)[] = [];
@@ -92,9 +92,8 @@ export class LargeMap {
   #focus: Point | undefined;
 
   constructor(parts: LargeMapParts) {
-    const { scene, surface, canvas } = parts;
+    const { scene, surface } = parts;
     this.#parts = parts;
-    this.#canvas = new MapCanvas(canvas, SIGN);
     this.#names = new IslandNames(parts.look.names);
     this.#zoom = zoom<HTMLElement, unknown>()
       .scaleExtent([1, MOST_ZOOM])
@@ -118,6 +117,7 @@ export class LargeMap {
     this.#listen();
     const around = [wordsEnd() ?? surface, ...textsOver(surface)];
     this.#surface = new Surface(surface, () => this.#resize(), { around, mostResolution: MAP_RESOLUTION });
+    this.#canvas = this.#fittedCanvas();
     this.#stops.push(
       () => this.#surface.destroy(),
       this.#lister.cancel,
@@ -241,12 +241,17 @@ export class LargeMap {
     return grow * Math.min(1, size * Math.sqrt(this.#transform.k));
   }
 
+  #fittedCanvas(): MapCanvas {
+    const { size, palette } = this.#surface;
+    const share = Math.sqrt(size.width * size.height) / (USUAL * palette.grow);
+    return new MapCanvas(this.#parts.canvas, this.#surface, SIGN * within(0.6, share, 1));
+  }
+
   #resize(): void {
     const { surface, scene } = this.#parts;
     const { left, top } = surface.getBoundingClientRect();
     const { width, height } = this.#surface.size;
-    const share = Math.sqrt(width * height) / (USUAL * this.#surface.palette.grow);
-    this.#canvas.resize(this.#surface, Math.min(1, Math.max(0.6, share)));
+    this.#canvas = this.#fittedCanvas();
     const boxOf = (element: HTMLElement): Box => {
       const box = element.getBoundingClientRect();
       return { x: box.left - left, y: box.top - top, width: box.width, height: box.height };
@@ -354,7 +359,7 @@ export class LargeMap {
     look.paintBetween?.(paper, model, fit);
     const asked = look.asked(model);
     const isHeld = dropped !== undefined && dropped.vector === undefined;
-    const cross = this.#cross.towards(asked?.cross, isHeld, model.layouts);
+    const cross = this.#cross.towards(asked?.cross, isHeld || this.#surface.isStill, model.layouts);
     const crossAt = cross && pixelAt(cross, fit);
     const standings = model.standingsOf(large);
     const named = { home, reach: this.#reachOf(model), taken: this.#taken, standings };
@@ -381,9 +386,8 @@ export class LargeMap {
     const id = state.pointedItem ?? itemToLookAt(state);
     const position = id === undefined ? undefined : model.positions.get(id);
     if (position === undefined) return undefined;
-    const name = model.payloads[position]?.name ?? "";
     const note = this.#parts.look.noteOf(model, position);
-    return { position, ...layOutPointed(paper, pixelOf(model.places, position, fit), name, note) };
+    return { position, ...layOutPointed(paper, pixelOf(model.places, position, fit), model.nameAt(position), note) };
   }
 
   #list(): void {

@@ -33,40 +33,29 @@ function sameScale(a: Fit, b: Fit): boolean {
   return a.scaleX === b.scaleX && a.scaleY === b.scaleY;
 }
 
+/** A canvas with the size and colours that a surface has now. After a change of these, a new one takes its place. */
 export class MapCanvas {
+  readonly context: CanvasRenderingContext2D | null;
+  readonly width: number;
+  readonly height: number;
   readonly #canvas: HTMLCanvasElement;
-  readonly #context: CanvasRenderingContext2D | null;
-  #layer: Layer | undefined;
+  readonly #colours: Palette;
+  readonly #ratio: number;
+  readonly #radius: number;
   readonly #signs = new Map<Holding, HTMLCanvasElement>();
-  #colours: Palette | undefined;
-  #ratio = 1;
-  readonly #usual: number;
-  #radius: number;
-  width = 0;
-  height = 0;
+  #layer: Layer | undefined;
 
-  /** `radius` is half the size of a sign, in CSS pixels. */
-  constructor(canvas: HTMLCanvasElement, radius: number) {
-    this.#canvas = canvas;
-    this.#context = canvas.getContext("2d");
-    this.#usual = radius;
-    this.#radius = radius;
-  }
-
-  get context(): CanvasRenderingContext2D | null {
-    return this.#context;
-  }
-
-  /** Takes size and colours from a surface, and draws everything again. The size of signs is multiplied by `share`. */
-  resize({ size, resolution, palette }: Pick<Surface, "size" | "resolution" | "palette">, share = 1): void {
-    this.#radius = this.#usual * palette.grow * share;
+  /** `radius` is half the size of a sign, in CSS pixels on a page that has not grown. */
+  constructor(canvas: HTMLCanvasElement, surface: Pick<Surface, "size" | "resolution" | "palette">, radius: number) {
+    const { size, resolution, palette } = surface;
+    this.context = canvas.getContext("2d");
     this.width = size.width;
     this.height = size.height;
+    this.#canvas = canvas;
     this.#colours = palette;
     this.#ratio = resolution;
-    fitCanvas(this.#canvas, size, resolution);
-    this.#layer = undefined;
-    this.#signs.clear();
+    this.#radius = radius * palette.grow;
+    fitCanvas(canvas, size, resolution);
   }
 
   /**
@@ -75,7 +64,7 @@ export class MapCanvas {
    * again.
    */
   paint(points: Points, fit: Fit, moves: boolean, reach = 0): boolean {
-    const context = this.#context;
+    const { context } = this;
     if (context === null || this.width === 0) return false;
     const layer = this.#layerFor(points, fit, moves, reach);
     context.setTransform(1, 0, 0, 1, 0, 0);
@@ -146,17 +135,14 @@ export class MapCanvas {
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
     context.clearRect(0, 0, wide, high);
     const radius = this.#pointRadius(reach);
-    if (paintHeld !== undefined && this.#colours !== undefined) {
-      paintHeld({ context, colours: this.#colours, items: held, reach, radius });
-    }
-    if (paintHeld === undefined && reach > 0) this.#paintIslands(context, ground, reach);
+    if (paintHeld !== undefined) paintHeld({ context, colours: this.#colours, items: held, reach, radius });
+    else if (reach > 0) this.#paintIslands(context, ground, reach);
     this.#paintColoured(context, coloured);
     for (const holding of SIGNED) {
       const found = byStanding.get(HOLDINGS.indexOf(holding));
       if (found === undefined) continue;
-      if (holding === "held") {
-        if (paintHeld === undefined) this.#paintHeld(context, found, radius);
-      } else this.#paintSigns(context, holding, found);
+      if (holding !== "held") this.#paintSigns(context, holding, found);
+      else if (paintHeld === undefined) this.#paintHeld(context, found, radius);
     }
     layer.key = key;
     layer.fit = fit;
@@ -166,7 +152,6 @@ export class MapCanvas {
 
   /** The ground of all points merges: first discs in the colour of the shore, then slightly smaller ones. */
   #paintIslands(context: CanvasRenderingContext2D, points: readonly number[], reach: number): void {
-    if (this.#colours === undefined) return;
     const { line: shore, panel: ground } = this.#colours;
     for (const [colour, radius] of [
       [shore, reach],
@@ -206,7 +191,7 @@ export class MapCanvas {
   }
 
   #paintHeld(context: CanvasRenderingContext2D, points: readonly number[], radius: number): void {
-    context.fillStyle = this.#colours?.lineStrong ?? "#888";
+    context.fillStyle = this.#colours.lineStrong;
     context.beginPath();
     const isMany = points.length > 2 * MANY;
     const half = Math.max(0.75, radius * 0.6);
@@ -222,7 +207,7 @@ export class MapCanvas {
   }
 
   #paintColoured(context: CanvasRenderingContext2D, points: readonly (readonly [number, number, string])[]): void {
-    context.strokeStyle = this.#colours?.lineStrong ?? "#888";
+    context.strokeStyle = this.#colours.lineStrong;
     context.lineWidth = 1;
     for (const [x, y, fill] of points) {
       context.fillStyle = fill;
@@ -234,11 +219,8 @@ export class MapCanvas {
   }
 
   #paintSigns(context: CanvasRenderingContext2D, holding: Holding, points: readonly number[]): void {
-    const colours = this.#colours;
-    if (colours === undefined) return;
-    const known = this.#signs.get(holding);
-    const sign =
-      known ?? this.#stampOf(this.#radius * 1.3 + 2, (stamp) => paintSign(stamp, holding, this.#radius, colours));
+    const draw = (stamp: CanvasRenderingContext2D) => paintSign(stamp, holding, this.#radius, this.#colours);
+    const sign = this.#signs.get(holding) ?? this.#stampOf(this.#radius * 1.3 + 2, draw);
     this.#signs.set(holding, sign);
     this.#stamp(context, points, sign);
   }

@@ -161,6 +161,10 @@ export class MapModel {
     return this.#rows.subarray(position * this.dimension, (position + 1) * this.dimension);
   }
 
+  nameAt(position: number): string {
+    return this.payloads[position]?.name ?? "";
+  }
+
   take(holdings: Holdings | StoreItems): void {
     const { news, size } = holdings;
     if (holdings.known.epoch !== this.known.epoch) this.#forget();

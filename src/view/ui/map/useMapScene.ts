@@ -1,11 +1,12 @@
 /** The shared objects of all maps, as long as the view is on the page. */
 import { useEffect, useState } from "react";
-import type { AppServices } from "../appContext.ts";
+import { useServices } from "../appContext.ts";
 import { MapScene } from "./mapScene.ts";
 import { createMapStore } from "./mapStore.ts";
 
 /** Creates the objects that all maps on the page share, and closes them together with the view. */
-export function useMapScene(services: AppServices): MapScene | undefined {
+export function useMapScene(): MapScene | undefined {
+  const services = useServices();
   const [scene, setScene] = useState<MapScene>();
   useEffect(() => {
     const made = new MapScene(services, createMapStore());

@@ -46,7 +46,6 @@ export function CopyGlyph({ shard, slot, isAsked, slide }: CopyGlyphProps) {
       });
       if (isPeer) figure.element.dataset.hue = "settled";
     };
-    if (frames.latest !== undefined) draw(frames.latest);
     const stop = frames.subscribe(draw);
     return () => {
       stop();

@@ -1,15 +1,8 @@
 /** The signs of a store that heals: the time until a silent machine is given up, and the copies that grow anew. */
 import type { CSSProperties } from "react";
-import type { StoreFrame } from "../../../model/protocol/frame.ts";
-import type { RebuildNews, Strength } from "../../../model/protocol/healing.ts";
+import type { Strength } from "../../../model/protocol/healing.ts";
 import { outlookOf } from "../../words/storeHealing.ts";
 import { useView } from "../appContext.ts";
-
-/** The copies that were made anew since the last thing that was done to the store. They stay marked until the next one. */
-export function latestRebuilt({ rebuilt, commands }: StoreFrame): readonly RebuildNews[] {
-  const since = commands.at(-1)?.at ?? 0;
-  return rebuilt.filter(({ at }) => at > since);
-}
 
 /** The two lines beside the name of a shard that lacks a copy: the number that it has, and when that changes. */
 export function Lacking({ shard, strength }: { readonly shard: number; readonly strength: Strength }) {

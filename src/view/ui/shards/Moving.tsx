@@ -1,16 +1,9 @@
 /** Copies that move along their row to another machine, or would after a considered change. */
 import type { CSSProperties } from "react";
-import type { StoreFrame } from "../../../model/protocol/frame.ts";
 import type { CopyMove, MachineId, MoveNews, Placement } from "../../../model/protocol/shards.ts";
 import { moveWords } from "../../words/storeMoves.ts";
 import type { MachinePlan } from "../../words/storePlan.ts";
 import { useView } from "../appContext.ts";
-
-/** The moves that have ended since the last thing that was done to the store. They stay marked until the next one. */
-export function latestMoves({ arrived, commands }: StoreFrame): readonly MoveNews[] {
-  const since = commands.at(-1)?.at ?? 0;
-  return arrived.filter(({ at }) => at > since);
-}
 
 interface WayProps {
   readonly move: Pick<CopyMove, "from" | "to" | "done"> | MoveNews;

@@ -1,6 +1,6 @@
 /** The picture of all shards, a table for screen readers too: a row is a shard, a column a machine. */
 import "./shards.css";
-import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useMemo, useRef } from "react";
+import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef } from "react";
 import type { StoreFrame } from "../../../model/protocol/frame.ts";
 import {
   healingTime,
@@ -19,9 +19,8 @@ import { troublesOf } from "../../words/storeTrouble.ts";
 import { useServices, useView } from "../appContext.ts";
 import { useOneStop } from "../controls/useOneStop.ts";
 import { GridFoot } from "./GridFoot.tsx";
-import { latestRebuilt } from "./Healing.tsx";
 import { MachineHead } from "./MachineHead.tsx";
-import { HowMuchMoves, latestMoves } from "./Moving.tsx";
+import { HowMuchMoves } from "./Moving.tsx";
 import { RowMessages } from "./rowMessages.ts";
 import { ComparedHead, SearchHead, SearchPart } from "./SearchPart.tsx";
 import { ShardRow } from "./ShardRow.tsx";
@@ -80,6 +79,12 @@ function useMessages(field: React.RefObject<HTMLElement | null>, isThere: boolea
     const messages = new RowMessages(field.current, frames);
     return () => messages.destroy();
   }, [field, frames, isThere]);
+}
+
+/** The news since the last thing that was done to the store. Their copies stay marked until the next one. */
+function sinceLastCommand<News extends { readonly at: number }>({ commands }: StoreFrame, news: readonly News[]) {
+  const since = commands.at(-1)?.at ?? 0;
+  return news.filter(({ at }) => at > since);
 }
 
 /** A column at the right of the machines: its head, and a cell for each shard or a single one for all of them. */
@@ -153,10 +158,6 @@ export default function ShardGrid() {
   const plan = store && config && machinePlanOf(store, config, supposed);
   const rows = store?.shards.length ?? 0;
   const columns = (store?.machines.length ?? 0) + (plan?.joins === true ? 1 : 0);
-  useLayoutEffect(() => {
-    field.current?.style.setProperty("--rows", String(rows));
-    field.current?.style.setProperty("--columns", String(columns));
-  }, [rows, columns]);
   useMessages(field, store !== undefined);
   const states = store?.machines.map(({ id, isUp, isLeaving }) => `${id} ${isUp} ${isLeaving}`).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies(states): a considered change ends when machines really change
@@ -172,11 +173,11 @@ export default function ShardGrid() {
   const isSupposing = death !== undefined || plan !== undefined;
   const showsWork = standing.some(({ busy }) => busy > 0);
   const troubles = isHidden ? undefined : troublesOf(store, config.cluster);
-  const moved = isHidden || hidesMoved || isSupposing ? [] : latestMoves(store);
+  const moved = isHidden || hidesMoved || isSupposing ? [] : sinceLastCommand(store, store.arrived);
   const heals = healingTime({ ...config, shards: store.config }) !== undefined;
   const mending = death && mendingAfter(store, config, death.machines);
   const kept = mending?.newCopies ?? plan?.takes ?? (isHidden ? [] : store.missing);
-  const rebuilt = isHidden || isSupposing ? [] : latestRebuilt(store);
+  const rebuilt = isHidden || isSupposing ? [] : sinceLastCommand(store, store.rebuilt);
   const marked = death?.machines ?? (plan === undefined ? [] : [plan.machine]);
   const hasSecond = death !== undefined && death.zone === undefined;
   const { lastLacking } = store;
@@ -197,6 +198,7 @@ export default function ShardGrid() {
     <section
       ref={field}
       className="shards scrolls"
+      style={{ "--rows": rows, "--columns": columns } as CSSProperties}
       aria-label="Shards and machines"
       data-supposing={hasSecond ? "" : undefined}
       data-zoned={store.config.zones === undefined ? undefined : ""}

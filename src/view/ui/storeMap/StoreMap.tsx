@@ -10,12 +10,12 @@ import { hasOpenQuestion, isOnMap, playOf } from "../../store/course.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { asksOnlyHomes, searchOnMap } from "../../words/storeMap.ts";
 import { useServices, useView } from "../appContext.ts";
+import { useDigits } from "../controls/useDigits.ts";
 import type { LargeMap } from "../map/largeMap.ts";
 import { MapSurface } from "../map/MapSurface.tsx";
 import { MapTools } from "../map/MapTools.tsx";
 import type { MapScene } from "../map/mapScene.ts";
 import { NearestNames } from "../map/NearestNames.tsx";
-import { useDigits } from "../map/useDigits.ts";
 import { useMapScene } from "../map/useMapScene.ts";
 import { NearShards } from "../shards/NearShards.tsx";
 import { useAsking } from "../shards/useAsking.ts";
@@ -108,6 +108,6 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
 }
 
 export default function StoreMap() {
-  const scene = useMapScene(useServices());
+  const scene = useMapScene();
   return scene === undefined ? null : <StoreScreen scene={scene} />;
 }

@@ -21,17 +21,14 @@ export function StoreMapFoot({ scene, search, isNear, hasKey }: StoreMapFootProp
   const { dimension } = scene.model;
   const hasLost = scene.model.standingsOf("all").includes(HOLDINGS.indexOf("lost"));
   const isMissed = search?.nearest.some(({ fault }) => fault === "notAsked") === true;
+  const showsAsked = search !== undefined && !hasKey;
   const known = [
-    ["border", "border of two shards"],
-    ...(search === undefined || hasKey
-      ? []
-      : [
-          ["asked", "asked"],
-          ["unasked", "not asked"],
-        ]),
-    ...(isMissed ? [["missed", "near, and not asked"]] : []),
-  ];
-  const signs = isNear ? known : [];
+    ["border", "border of two shards", true],
+    ["asked", "asked", showsAsked],
+    ["unasked", "not asked", showsAsked],
+    ["missed", "near, and not asked", isMissed],
+  ] as const;
+  const signs = known.filter(([, , isUsed]) => isNear && isUsed);
   return (
     <div className="map-foot quiet" data-over="">
       {isNear || hasLost ? (

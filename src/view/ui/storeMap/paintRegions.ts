@@ -81,21 +81,13 @@ export function paintRegions(layer: HeldLayer, points: readonly RegionPoint[], a
     const own = points.filter(({ region }) => region === shard);
     const cells = new Path2D();
     drawCells(shard, cells);
+    const inside = own.filter((point) => !isOuter.has(point));
+    const atBorders = own.filter((point) => isOuter.has(point));
     const fill = (radius: number, colour: string) => {
-      fillDiscs(
-        context,
-        own.filter((point) => !isOuter.has(point)),
-        radius,
-        colour,
-      );
+      fillDiscs(context, inside, radius, colour);
       context.save();
       context.clip(cells);
-      fillDiscs(
-        context,
-        own.filter((point) => isOuter.has(point)),
-        radius,
-        colour,
-      );
+      fillDiscs(context, atBorders, radius, colour);
       context.restore();
     };
     const look = isAsked(shard) ? "asked" : "other";

@@ -40,6 +40,10 @@ interface RegionName {
   readonly kinds: string;
 }
 
+function inRegions({ shards }: MapModel, points: readonly IslandPoint[]): readonly RegionPoint[] {
+  return points.map(({ x, y, position }) => ({ x, y, region: shards?.[position] ?? 0 }));
+}
+
 function discSize({ width, unit }: Paper): number {
   return unit * (width < TYPE.leastWidth ? TYPE.narrowDisc : TYPE.disc);
 }
@@ -97,7 +101,7 @@ export class StoreLook implements MapLook {
     if (store === undefined) return points;
     const asked = store.search?.asked;
     const paintHeld = (layer: HeldLayer) => {
-      const items = layer.items.map(({ x, y, position }) => ({ x, y, region: model.shards?.[position] ?? 0 }));
+      const items = inRegions(model, layer.items);
       if (store.isNear) paintRegions(layer, items, asked);
       else paintScattered(layer, items);
     };
@@ -111,11 +115,10 @@ export class StoreLook implements MapLook {
     const { store: mapStore, services } = this.#scene;
     const { dropped } = mapStore.getState();
     if (!model.isLaidOut || model.size === 0) return undefined;
-    const nameAt = (position: number) => model.payloads[position]?.name ?? "";
     // While a person drags the cross, the items that are nearest on the map are shown.
     if (dropped !== undefined && dropped.vector === undefined) {
       const near = nearestPlaces(model, "all", dropped, LIT);
-      const lit = near.map((position) => ({ position, name: nameAt(position), note: "", tone: "ink" as const }));
+      const lit = near.map((position) => ({ position, name: model.nameAt(position), note: "", tone: "ink" as const }));
       return { cross: dropped, lit, isOfWords: false };
     }
     const { search, isOwn = false, isNear = true, isFar = false } = store ?? {};
@@ -125,7 +128,7 @@ export class StoreLook implements MapLook {
       if (position === undefined) return [];
       const tone = near.fault === undefined || near.fault === "notAsked" ? "ink" : "amberText";
       // In a store by hash there are no regions, so the name contains the letter of the shard.
-      const name = isNear ? nameAt(position) : `${nameAt(position)} (${shardName(near.shard)})`;
+      const name = isNear ? model.nameAt(position) : `${model.nameAt(position)} (${shardName(near.shard)})`;
       return [{ position, name, note: nearNote(near), tone }];
     });
     const item = isOwn && question.itemId !== undefined ? model.positions.get(question.itemId) : undefined;
@@ -190,9 +193,7 @@ export class StoreLook implements MapLook {
     this.#named.clear();
     const names = points.map(() => "");
     if (this.#store?.isNear !== true) return names;
-    const items: readonly RegionPoint[] = points.map(({ x, y, position }: IslandPoint & Point) => {
-      return { x, y, region: model.shards?.[position] ?? 0 };
-    });
+    const items = inRegions(model, points);
     const seen = new Set<number>();
     for (const [at, piece] of mapRegions(items, reach).pieces.entries()) {
       const shard = items[piece[0] ?? 0]?.region ?? 0;
@@ -200,12 +201,8 @@ export class StoreLook implements MapLook {
       seen.add(shard);
       const name = `${shard} ${at}`;
       const positions = piece.flatMap((one) => points[one]?.position ?? []);
-      this.#named.set(name, {
-        shard,
-        kinds: kindsOf(model, positions, 1 / 4)
-          .slice(0, 2)
-          .join(", "),
-      });
+      const kinds = kindsOf(model, positions, 1 / 4).slice(0, 2);
+      this.#named.set(name, { shard, kinds: kinds.join(", ") });
       for (const one of piece) names[one] = name;
     }
     return names;

@@ -1,7 +1,6 @@
 /** The feed: the events of the run in plain words, the newest first. Routine events are hidden at first. */
 import { Fragment, useRef } from "react";
 import { formatClock } from "../../../../base/instants.ts";
-import type { ClusterEvent } from "../../../../model/protocol/events.ts";
 import {
   endsOf,
   type FeedRow,
@@ -13,7 +12,7 @@ import {
 } from "../../../store/feedRows.ts";
 import { count } from "../../../store/format.ts";
 import { kindWordsOf } from "../../../store/kindWords.ts";
-import { type Weight, type WordContext, weightOf } from "../../../store/words.ts";
+import { type WordContext, weightOf } from "../../../store/words.ts";
 import { useView } from "../../appContext.ts";
 import { SwitchField } from "../../controls/SwitchField.tsx";
 import { WhyButton } from "../../controls/WhyButton.tsx";
@@ -33,33 +32,8 @@ function Loss({ loss, context }: { readonly loss: LossEvent; readonly context: W
   );
 }
 
-interface LossesRowProps {
-  readonly row: Extract<FeedRow, { readonly kind: "losses" }>;
-  readonly context: WordContext;
-  readonly isLater: boolean;
-}
-
-function LossesRow({ row, context, isLater }: LossesRowProps) {
-  const [first] = row.losses;
-  return (
-    <FoldedRow
-      first={first}
-      asked={first}
-      isLater={isLater}
-      words={rowWords(row, context)}
-      sign={<LossSign />}
-      name="Lost writes"
-    >
-      {() => row.losses.map((loss) => <Loss key={loss.sequence} loss={loss} context={context} />)}
-    </FoldedRow>
-  );
-}
-
 /** Limit of rows on the page. The feed has more, but nobody reads so many at once. */
 const SHOWN = 200;
-
-/** Weights of events that stay visible while routine events are hidden. */
-const quiet: ReadonlySet<Weight> = new Set(["turn", "step"]);
 
 function Omitted({ left, which }: { readonly left: number; readonly which: "older" | "newer" }) {
   if (left === 0) return null;
@@ -96,7 +70,17 @@ function Row({ row, context, isLater }: RowProps) {
     case "event":
       return <EventRow event={row.event} context={context} isLater={isLater} />;
     case "losses":
-      return <LossesRow row={row} context={context} isLater={isLater} />;
+      return (
+        <FoldedRow
+          first={row.losses[0]}
+          isLater={isLater}
+          words={rowWords(row, context)}
+          sign={<LossSign />}
+          name="Lost writes"
+        >
+          {() => row.losses.map((loss) => <Loss key={loss.sequence} loss={loss} context={context} />)}
+        </FoldedRow>
+      );
     case "elections":
     case "unknown":
       return <RepeatedRow row={row} context={context} isLater={isLater} />;
@@ -129,10 +113,6 @@ function Rows({ rows, fact }: RowsProps) {
   );
 }
 
-function isQuiet(event: ClusterEvent): boolean {
-  return quiet.has(weightOf(event));
-}
-
 export default function EventsPanel() {
   const feed = useView((state) => state.feed);
   const feedOmitted = useView((state) => state.feedOmitted);
@@ -141,7 +121,8 @@ export default function EventsPanel() {
   const showsRoutine = useView((state) => state.showsRoutine);
   const showRoutine = useView((state) => state.showRoutine);
   const lacksElections = useView((state) => state.lacksElections);
-  const rows = feedRows(showsRoutine ? feed : feed.filter(isQuiet), { fact, lacksElections });
+  const events = showsRoutine ? feed : feed.filter((event) => weightOf(event) !== "routine");
+  const rows = feedRows(events, { fact, lacksElections });
   const { shown, older, newer } = rowsAround(rows, fact, SHOWN);
   return (
     <>

@@ -6,8 +6,8 @@ import { EventLine } from "./EventRow.tsx";
 
 interface FoldedRowProps {
   readonly first: ClusterEvent;
-  /** The event whose reasons the button explains. */
-  readonly asked: ClusterEvent;
+  /** The event whose reasons the button explains; by default the first. */
+  readonly asked?: ClusterEvent;
   readonly isLater: boolean;
   readonly words: string;
   readonly sign?: ReactNode;
@@ -17,7 +17,7 @@ interface FoldedRowProps {
 }
 
 /** One row for many similar events. Their list is closed at first, because it would hide everything else. */
-export function FoldedRow({ first, asked, isLater, words, sign, name, children }: FoldedRowProps) {
+export function FoldedRow({ first, asked = first, isLater, words, sign, name, children }: FoldedRowProps) {
   const [isOpen, setOpen] = useState(false);
   const listId = useId();
   const Sign = isOpen ? ChevronDown : ChevronRight;

@@ -54,7 +54,7 @@ export function useFollowNow(list: RefObject<HTMLElement | null>, standing: Foll
   const before = useRef<FollowedInstant>({ now: standing.now, playing: standing.playing, isBack: false });
   useEffect(() => {
     const panel = list.current?.closest<HTMLElement>(".panel-body");
-    return panel === null || panel === undefined ? undefined : watchHand(panel, isByHand);
+    return panel ? watchHand(panel, isByHand) : undefined;
   }, [list]);
   useEffect(() => {
     const { current: last } = before;
@@ -63,7 +63,7 @@ export function useFollowNow(list: RefObject<HTMLElement | null>, standing: Foll
     // At the end of the run, new events appear at the top. If a person has scrolled down to read, the panel stays.
     const moves = isTakenElsewhere(last, standing) || standing.isBack || last.isBack;
     const panel = list.current?.closest<HTMLElement>(".panel-body");
-    if (!moves || isByHand.current || panel === null || panel === undefined) return;
+    if (!moves || isByHand.current || !panel) return;
     showLine(panel, list.current?.querySelector(".event-now") ?? null);
   });
 }

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { type ClientId, clientIds, nameOf } from "../../../../base/ids.ts";
+import { clientIds, nameOf } from "../../../../base/ids.ts";
 import { formatClock } from "../../../../base/instants.ts";
 import { keptWords } from "../../../../model/protocol/commands.ts";
 import type { AskedSearch } from "../../../../model/protocol/receipt.ts";
@@ -53,9 +53,9 @@ export default function AskAsClient({ vector }: { readonly vector: Float32Array 
   const searchK = useView((state) => state.searchK);
   const text = useView(({ question }) => question.text);
   const searches = useView((state) => state.searches);
-  const [chosen, setChosen] = useState<ClientId>();
+  const [chosen, setChosen] = useState<string>();
   const clients = clientIds(config?.workload.clients ?? 0);
-  const client = clients.find((known) => known === chosen) ?? clients[0];
+  const client = clients.find((known) => nameOf(known) === chosen) ?? clients[0];
   const answer = usePolicyAnswer(client);
   if (config === undefined || client === undefined) return null;
   const k = searchK ?? config.workload.k;
@@ -68,7 +68,7 @@ export default function AskAsClient({ vector }: { readonly vector: Float32Array 
           label="Client that asks"
           value={nameOf(client)}
           choices={clients.map(nameOf)}
-          onChoose={(name) => setChosen(clients.find((known) => nameOf(known) === name))}
+          onChoose={setChosen}
         />
         <button
           type="button"

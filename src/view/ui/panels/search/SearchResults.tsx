@@ -16,7 +16,8 @@ import {
   type SearchRow,
   searchTable,
 } from "../../../store/searchTable.ts";
-import { useServices, useView } from "../../appContext.ts";
+import { useView } from "../../appContext.ts";
+import { usePointing } from "../../controls/usePointing.ts";
 import { WhyButton } from "../../controls/WhyButton.tsx";
 import { Swatch } from "../../goods/Swatch.tsx";
 import { MARK_NAMES, MarkBox, MovedSign, SearchLegend, ShiftSign } from "./SearchLegend.tsx";
@@ -114,21 +115,6 @@ interface RowProps {
   readonly row: SearchRow;
   readonly isStacked: boolean;
   readonly comparison: SearchComparison;
-}
-
-/** Highlights an item everywhere on the page while the pointer or the focus is on it. */
-function usePointing(id: string) {
-  const { store } = useServices();
-  const isPointed = useView((state) => state.pointedItem === id);
-  const point = () => store.setState({ pointedItem: id });
-  const leave = () => store.setState(({ pointedItem }) => (pointedItem === id ? { pointedItem: undefined } : {}));
-  return {
-    "data-pointed": isPointed ? "" : undefined,
-    onPointerEnter: point,
-    onPointerLeave: leave,
-    onFocus: point,
-    onBlur: leave,
-  };
 }
 
 function Row({ row, isStacked, comparison }: RowProps) {
@@ -252,6 +238,7 @@ export function SearchResults({ comparison, similarity, wide = false, tableRef }
   const hidden = table.rows.length - rows.length;
   const isNarrow = !wide && columns.length > MANY_COLUMNS;
   const hasFaults = columns.some(differs);
+  const answering = columns.filter((column) => column.alive).length;
   return (
     <>
       {hasFaults && !wide ? <Differences columns={columns} /> : null}
@@ -265,7 +252,7 @@ export function SearchResults({ comparison, similarity, wide = false, tableRef }
           {hidden === 0 ? null : (
             <tr>
               <td className="faint" colSpan={columns.length + 2}>
-                {hiddenWords(hidden, columns.filter((column) => column.alive).length)}
+                {hiddenWords(hidden, answering)}
               </td>
             </tr>
           )}
@@ -283,12 +270,7 @@ export function SearchResults({ comparison, similarity, wide = false, tableRef }
           </tbody>
         )}
       </table>
-      <SearchLegend
-        marks={marks}
-        moves={table}
-        answering={columns.filter((column) => column.alive).length}
-        asked={columns.length}
-      />
+      <SearchLegend marks={marks} moves={table} answering={answering} asked={columns.length} />
       <p className="note pad-y-1">Nearness: {similarity}. Click an item for similar ones.</p>
     </>
   );

@@ -129,12 +129,9 @@ function noPathWords(name: string, asked: Exclude<Asked, { kind: "path" }>, isAl
 export default function SearchWay({ comparison }: { readonly comparison: SearchComparison }) {
   const cluster = useView((state) => state.config?.cluster);
   const present = usePresent();
-  const indexed = useMemo(
-    () => (cluster === undefined ? [] : present.filter((id) => indexSettingsOf(cluster, id) !== undefined)),
-    [cluster, present],
-  );
-  const [wanted, setWanted] = useState<ReplicaId>();
-  const chosen = indexed.find((id) => id === wanted) ?? indexed[0];
+  const indexed = cluster === undefined ? [] : present.filter((id) => indexSettingsOf(cluster, id) !== undefined);
+  const [wanted, setWanted] = useState<string>();
+  const chosen = indexed.find((id) => nameOf(id) === wanted) ?? indexed[0];
   const asked = usePath(chosen, comparison);
   const isAlive = comparison.answers.find((answer) => answer.replicaId === chosen)?.alive !== false;
   if (chosen === undefined) return null;
@@ -145,7 +142,7 @@ export default function SearchWay({ comparison }: { readonly comparison: SearchC
         row
         value={nameOf(chosen)}
         choices={indexed.map(nameOf)}
-        onChoose={(name) => setWanted(indexed.find((id) => nameOf(id) === name))}
+        onChoose={setWanted}
       />
       {asked.kind !== "path" ? (
         <p className="note">{noPathWords(nameOf(chosen), asked, isAlive)}</p>

@@ -20,18 +20,10 @@ export function tileText({ kind, name }: ItemPayload): string {
 }
 
 export function ProductTile({ payload }: { readonly payload: ItemPayload }) {
-  if (payload.kind === "colour") {
-    return (
-      <span
-        className="shop-tile centre frame strong quiet rows gap-0"
-        style={{ background: payload.hex }}
-        aria-hidden="true"
-      />
-    );
-  }
+  const background = payload.kind === "colour" ? payload.hex : undefined;
   return (
-    <span className="shop-tile centre frame strong quiet rows gap-0" aria-hidden="true">
-      {tileText(payload)}
+    <span className="shop-tile centre frame strong quiet rows gap-0" style={{ background }} aria-hidden="true">
+      {background === undefined ? tileText(payload) : null}
     </span>
   );
 }

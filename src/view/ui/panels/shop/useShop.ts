@@ -65,11 +65,10 @@ function useProducts(dataset: DatasetName) {
   const wanted = useView((state) => state.shopItem);
   const receipts = useView((state) => state.receipts);
   const { items: listed, problem, refresh } = useItems(!isLoaded(dataset));
-  const [own, setOwn] = useState<readonly Item[]>([]);
-  useEffect(() => {
-    if (isLoaded(dataset)) setOwn(ownItems(dataset, wanted?.id, receipts));
-  }, [dataset, wanted, receipts]);
-  const items = isLoaded(dataset) ? own : listed;
+  const items = useMemo(
+    () => (isLoaded(dataset) ? ownItems(dataset, wanted?.id, receipts) : listed),
+    [dataset, wanted, receipts, listed],
+  );
   // The chosen product stays, even if it was deleted or is not confirmed yet.
   const first = useMemo(() => items.toSorted((one, other) => (one.id < other.id ? -1 : 1))[0], [items]);
   const product = wanted === undefined ? first : (items.find(({ id }) => id === wanted.id) ?? wanted);

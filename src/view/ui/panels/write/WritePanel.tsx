@@ -13,7 +13,7 @@ import { RowFinder } from "../../load/RowFinder.tsx";
 import { ItemFields } from "./ItemFields.tsx";
 import { handmadeIds, ownItem } from "./ownItems.ts";
 import { ReceiptList } from "./ReceiptList.tsx";
-import { useItems } from "./useItems.ts";
+import { type ItemList, useItems } from "./useItems.ts";
 import {
   draftFrom,
   EMPTY_FIELDS,
@@ -74,20 +74,23 @@ function useWrite(client: ClientId | undefined, setProblems: (problems: FieldPro
   };
 }
 
-interface ChoosersProps {
-  readonly items: readonly Item[];
-  readonly problem: string | undefined;
-  readonly refresh: () => void;
-  readonly client: ClientId | undefined;
-  readonly onClient: (client: ClientId) => void;
-}
-
-/** The choice of the item to write when the data set is a person's own file. */
-function OwnChooser() {
-  const dataset = useView((state) => state.config?.workload.dataset);
+/** The choice of the item to write: from a list, or in a person's own file by a part of its text or id. */
+function ItemChooser({ dataset, list }: { readonly dataset: DatasetName; readonly list: ItemList }) {
   const target = useView((state) => state.writeTarget);
   const editItem = useView((state) => state.editItem);
-  if (dataset === undefined || !isLoaded(dataset)) return null;
+  if (!isLoaded(dataset)) {
+    const listed = list.items.map(({ id, payload }) => ({ value: id, label: `${payload.name} (${id})` }));
+    return (
+      <SelectField
+        label="Item"
+        value={target ?? NEW_ITEM}
+        problem={list.problem}
+        choices={[{ value: NEW_ITEM, label: "A new one" }, ...listed]}
+        onChoose={(id) => editItem(id === NEW_ITEM ? undefined : id)}
+        onOpen={list.refresh}
+      />
+    );
+  }
   if (target === undefined) {
     return (
       <RowFinder
@@ -110,53 +113,15 @@ function OwnChooser() {
   );
 }
 
-function Choosers({ items, problem, refresh, client, onClient }: ChoosersProps) {
-  const target = useView((state) => state.writeTarget) ?? NEW_ITEM;
-  const clients = useView((state) => state.clients);
-  const editItem = useView((state) => state.editItem);
-  const own = useView(({ config }) => config !== undefined && isLoaded(config.workload.dataset));
-  return (
-    <>
-      {own ? (
-        <OwnChooser />
-      ) : (
-        <SelectField
-          label="Item"
-          value={target}
-          problem={problem}
-          choices={[
-            { value: NEW_ITEM, label: "A new one" },
-            ...items.map(({ id, payload }) => ({ value: id, label: `${payload.name} (${id})` })),
-          ]}
-          onChoose={(id) => editItem(id === NEW_ITEM ? undefined : id)}
-          onOpen={refresh}
-        />
-      )}
-      <SelectField
-        label="Client"
-        value={client === undefined ? "" : nameOf(client)}
-        choices={clients.map(({ clientId, home }) => ({
-          value: nameOf(clientId),
-          label: `${nameOf(clientId)}, beside ${nameOf(home)}`,
-        }))}
-        onChoose={(name) => {
-          const found = clients.find(({ clientId }) => nameOf(clientId) === name);
-          if (found !== undefined) onClient(found.clientId);
-        }}
-      />
-    </>
-  );
-}
-
 function WriteForm() {
   const dataset = useView(shownDataset);
   const embedding = useView((state) => state.config?.workload.embedding);
   const clients = useView((state) => state.clients);
   const editItem = useView((state) => state.editItem);
-  const { items, problem, refresh } = useItems(!isLoaded(dataset));
-  const { chosen, fields, setFields, problems, setProblems, id } = useWriteForm(items, dataset);
-  const [wanted, setWanted] = useState<ClientId>();
-  const client = clients.find(({ clientId }) => clientId === wanted)?.clientId ?? clients[0]?.clientId;
+  const list = useItems(!isLoaded(dataset));
+  const { chosen, fields, setFields, problems, setProblems, id } = useWriteForm(list.items, dataset);
+  const [wanted, setWanted] = useState<string>();
+  const client = clients.find(({ clientId }) => nameOf(clientId) === wanted)?.clientId ?? clients[0]?.clientId;
   const write = useWrite(client, setProblems);
   const kind = kindOf(dataset);
 
@@ -184,12 +149,21 @@ function WriteForm() {
       }}
     >
       <h3 className="only-read">Write an item</h3>
-      <Choosers items={items} problem={problem} refresh={refresh} client={client} onClient={setWanted} />
+      <ItemChooser dataset={dataset} list={list} />
+      <SelectField
+        label="Client"
+        value={client === undefined ? "" : nameOf(client)}
+        choices={clients.map(({ clientId, home }) => ({
+          value: nameOf(clientId),
+          label: `${nameOf(clientId)}, beside ${nameOf(home)}`,
+        }))}
+        onChoose={setWanted}
+      />
       <ItemFields
         kind={kind}
         fields={fields}
         problems={problems}
-        categories={categoriesOf(items)}
+        categories={categoriesOf(list.items)}
         keepsVector={chosen !== undefined}
         onChange={(change) => setFields({ ...fields, ...change })}
       />

@@ -3,7 +3,7 @@ import { errorWords } from "../../../../base/wording.ts";
 import type { Item } from "../../../../model/protocol/item.ts";
 import { useServices, useView } from "../../appContext.ts";
 
-interface ItemList {
+export interface ItemList {
   readonly items: readonly Item[];
   readonly problem: string | undefined;
   readonly refresh: () => void;

@@ -110,14 +110,11 @@ function numbersIn(text: string, dimension: number): Float32Array | string {
 }
 
 function rowDraft(id: string, fields: WriteFields, { dimension, values }: RowBasis): DraftResult {
-  const text = fields.description;
   const given = fields.vector.trim();
-  if (given === "" && values === undefined) {
-    return { ok: false, problems: { vector: `Paste ${dimension} numbers, or choose an item to write again.` } };
-  }
-  const numbers = given === "" ? values : numbersIn(given, dimension);
-  if (!(numbers instanceof Float32Array)) return { ok: false, problems: { vector: numbers ?? "" } };
-  return { ok: true, draft: { kind: "put", id, values: numbers, payload: rowPayload(id, text) } };
+  const missing = `Paste ${dimension} numbers, or choose an item to write again.`;
+  const numbers = given === "" ? (values ?? missing) : numbersIn(given, dimension);
+  if (typeof numbers === "string") return { ok: false, problems: { vector: numbers } };
+  return { ok: true, draft: { kind: "put", id, values: numbers, payload: rowPayload(id, fields.description) } };
 }
 
 const NO_BASIS: RowBasis = { dimension: 0, values: undefined };

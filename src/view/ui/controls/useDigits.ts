@@ -1,4 +1,4 @@
-/** Handles the keys 1 to 9 while a map is open. */
+/** Handles the keys 1 to 9 while a picture in the place of the stage is open. */
 import { useEffect, useEffectEvent } from "react";
 import { useServices } from "../appContext.ts";
 import { isTaken, keyOf } from "../keyboard.ts";
