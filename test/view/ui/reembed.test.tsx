@@ -31,6 +31,8 @@ describe("the embedding model in the settings", () => {
     await app.emit({ ...placed, embedding: { second: [c1], left: 42 } });
     expect(screen.getByText(/^c1 uses the second embedding model\. 42 items still/)).toBeDefined();
     expect(names()).toEqual(["Change everybody"]);
+    await app.emit({ ...placed, embedding: { second: [c1], left: 1 } });
+    expect(screen.getByText(/ 1 item still has to be written again\.$/)).toBeDefined();
   });
 
   it("offers the same moment by letters to a shop that compares by meaning", async () => {

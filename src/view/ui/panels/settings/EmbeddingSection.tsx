@@ -32,8 +32,8 @@ function groupsOf(
 function standingWords({ second, left }: EmbeddingFrame): string {
   const who = list(second.map(nameOf));
   const verb = second.length === 1 ? "uses" : "use";
-  const rest =
-    left === 0 ? "Every item has been written again." : `${plural(left, "item")} still have to be written again.`;
+  const waiting = plural(left, "item still has", "items still have");
+  const rest = left === 0 ? "Every item has been written again." : `${waiting} to be written again.`;
   return `${who} ${verb} the second embedding model. ${rest}`;
 }
 
