@@ -9,9 +9,9 @@ export function drawPlayer(screen: PlayerScreen, onControl: () => void, onAction
     figures.map(({ value, label }) => htmlNode("p", "", htmlNode("b", "", value), ` ${label}`)),
   );
   pagePart("passed").setAttribute("value", String(screen.share));
-  fillAnew(pagePart("time"), time, () => [time]);
+  fillAnew(pagePart("time"), time);
   const button = pagePart("control");
-  fillAnew(button, control, () => [control]);
+  fillAnew(button, control);
   button.toggleAttribute("data-dark", screen.isReady);
   button.setAttribute("aria-disabled", String(!screen.isReady && !screen.canPress));
   button.onclick = onControl;
@@ -23,6 +23,6 @@ export function drawPlayer(screen: PlayerScreen, onControl: () => void, onAction
     action.setAttribute("aria-disabled", String(!screen.canPress));
     action.onclick = () => onAction(place);
   }
-  fillAnew(pagePart("turn-foot"), foot, () => [foot]);
+  fillAnew(pagePart("turn-foot"), foot);
   pagePart("turn-foot").toggleAttribute("data-warns", screen.warns);
 }

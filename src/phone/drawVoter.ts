@@ -52,8 +52,8 @@ export function drawVoter(screen: VoterScreen, onPress: (place: number) => void)
     // A disabled button would lose the focus.
     button.setAttribute("aria-disabled", String(!isOpen));
     button.toggleAttribute("data-dark", isDark);
-    fillAnew(present(button.lastElementChild, "a mark"), mark, () => [mark]);
+    fillAnew(present(button.lastElementChild, "a mark"), mark);
   }
-  fillAnew(pagePart("foot"), foot, () => [foot]);
+  fillAnew(pagePart("foot"), foot);
   pagePart("foot").toggleAttribute("data-warns", warns);
 }

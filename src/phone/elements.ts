@@ -35,9 +35,9 @@ const shownIn = new WeakMap<Element, string>();
 
 /**
  * Fills `place` with new parts, unless it shows `facts` already. So a screen reader announces only changes, a button
- * keeps the focus, and a translated text stays.
+ * keeps the focus, and a translated text stays. Without `parts` the facts are the text itself.
  */
-export function fillAnew(place: Element, facts: unknown, parts: () => readonly Part[]): void {
+export function fillAnew(place: Element, facts: unknown, parts = (): readonly Part[] => [String(facts)]): void {
   const text = JSON.stringify(facts);
   if (shownIn.get(place) === text) return;
   shownIn.set(place, text);

@@ -35,14 +35,15 @@ const SEND_AGAIN = 1_000;
 /** Real milliseconds between two tries to send an order. It may have to wait until its shop has room. */
 const ORDER_AGAIN = 3_000;
 
+/** Real milliseconds of one step of a turn. */
+const STEP = 1_000 / TURN_STEPS_A_SECOND;
+
 /** The entry in the browser's history keeps the last press, since a phone may throw a sleeping tab away. */
 let voter = newVoter(history.state?.pressed);
-let isSending = false;
 let customer = NEW_CUSTOMER;
-let isReporting = false;
-let isOrdering = false;
 let player = newPlayer(history.state?.own);
-let isHandingIn = false;
+/** The clock of a turn. It ticks only while there is one. */
+let clock: ReturnType<typeof setInterval> | undefined;
 
 const pause = (wait: number) => new Promise((resolve) => setTimeout(resolve, wait));
 
@@ -112,14 +113,16 @@ function change(next: Voter): void {
 function changePlayer(next: Player): void {
   if (next === player) return;
   if (JSON.stringify(next.own) !== JSON.stringify(player.own)) keepPress(voter.pressed, next.own);
+  if (next.turn?.id !== player.turn?.id) {
+    clearInterval(clock);
+    // The run of a phone that sleeps stands still.
+    if (next.turn) clock = setInterval(() => document.hidden || changePlayer(afterTick(player)), STEP);
+  }
   player = next;
   askWorker();
   draw();
   void handIn();
 }
-
-// The run of a phone that sleeps stands still.
-setInterval(() => document.hidden || changePlayer(afterTick(player)), 1_000 / TURN_STEPS_A_SECOND);
 
 const connectAnew = listenToRoom({
   onEvent: (event) => {
@@ -130,10 +133,19 @@ const connectAnew = listenToRoom({
   onLost: () => change({ ...voter, line: "lost" }),
 });
 
+/** Returns a function that starts `loop`, unless it is running already. */
+function oneAtATime(loop: () => Promise<void>): () => Promise<void> {
+  let isRunning = false;
+  return async () => {
+    if (isRunning) return;
+    isRunning = true;
+    await loop();
+    isRunning = false;
+  };
+}
+
 /** Sends one answer at a time, so that the newest arrives last. Only an event of the room says that it is counted. */
-async function sendAnswer(): Promise<void> {
-  if (isSending) return;
-  isSending = true;
+const sendAnswer = oneAtATime(async () => {
   for (let answer = unsentAnswer(voter); answer !== undefined; answer = unsentAnswer(voter)) {
     const status = await sendToRoom("answer", answer);
     if (status === undefined) change({ ...voter, line: "lost" });
@@ -143,43 +155,33 @@ async function sendAnswer(): Promise<void> {
     // The server has answered, and no event has told why: the connection for events is dead.
     if (status !== undefined && unsentAnswer(voter) === answer) connectAnew();
   }
-  isSending = false;
-}
+});
 
 /** Sends the press of a turn until an event of the room says that it is counted. */
-async function handIn(): Promise<void> {
-  if (isHandingIn) return;
-  isHandingIn = true;
+const handIn = oneAtATime(async () => {
   for (let own = unsentPress(player); own !== undefined; own = unsentPress(player)) {
     const status = await sendToRoom("turn", own);
     if (status === undefined) change({ ...voter, line: "lost" });
     await pause(SEND_AGAIN);
     if (status !== undefined && unsentPress(player) === own) connectAnew();
   }
-  isHandingIn = false;
-}
+});
 
 /** Tells the room how the last comparison of hashes ended, at most once a second. */
-async function sendCheck(): Promise<void> {
-  if (isReporting) return;
-  isReporting = true;
+const sendCheck = oneAtATime(async () => {
   for (let check = checkToSend(customer); check !== undefined; check = checkToSend(customer)) {
     if ((await sendToRoom("check", check)) === 204) customer = { ...customer, reported: check };
     await pause(SEND_AGAIN);
   }
-  isReporting = false;
-}
+});
 
 /** Sends the order until this phone finds it in its own run. */
-async function sendOrder(): Promise<void> {
-  if (isOrdering) return;
-  isOrdering = true;
+const sendOrder = oneAtATime(async () => {
   while (typeof customer.order === "object") {
     await sendToRoom("order", customer.order);
     await pause(ORDER_AGAIN);
   }
-  isOrdering = false;
-}
+});
 
 const dark = matchMedia("(prefers-color-scheme: dark)");
 const followTheme = () => document.documentElement.setAttribute("data-theme", dark.matches ? "dark" : "light");

@@ -2,6 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { nameOf } from "../../base/ids.ts";
 import { withCapital } from "../../base/wording.ts";
+import type { OpenShop } from "../../data/class/classMessages.ts";
 import { PRODUCTS_ON_PHONE, shopOfPhone } from "../../data/class/customers.ts";
 import { PHONE_SEARCHES } from "../../data/class/searches.ts";
 import { datasetByName } from "../../data/dataset.ts";
@@ -45,11 +46,8 @@ export interface ShopScreen {
   readonly foot: string;
 }
 
-interface Visit {
-  readonly search: string;
-  readonly takesOrders: boolean;
-  readonly isTold: boolean;
-}
+/** The open shop, with the search that this phone has chosen. */
+type Visit = Omit<OpenShop, "search"> & { readonly search: string };
 
 function searchIn({ state, replicas }: Run, words: string): Promise<SearchComparison> {
   const { workload, cluster } = state.config;
