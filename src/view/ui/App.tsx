@@ -39,7 +39,7 @@ import { Steps } from "./steps/Steps.tsx";
 import { useTheme } from "./theme.ts";
 import { TimePanel } from "./time/TimePanel.tsx";
 import { useMedia } from "./useMedia.ts";
-import { CRAMPED, LARGE, PHONE } from "./windows.ts";
+import { CRAMPED, LARGE } from "./windows.ts";
 
 /** The progress of building search indexes. Only large indexes take long enough for it to be visible. */
 const IndexingCard = part("The progress of the indexes", () => import("./notices/IndexingCard.tsx"));
@@ -206,7 +206,6 @@ function PageKeys() {
 
 function Page({ services }: { readonly services: AppServices }) {
   const [isTall, setTall] = useTallPanel();
-  const isPhone = useMedia(PHONE);
   const picture = useView((state) => state.picture);
   const words = useKindOfWords();
   const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
@@ -255,9 +254,7 @@ function Page({ services }: { readonly services: AppServices }) {
           <FailureBanner />
           <StageCards />
           {hasWindow ? <CustomerWindow /> : null}
-          {words === "lesson" ? (
-            <div className="app-words">{isPuzzle ? <PuzzlePanel /> : <CourseBand canPresent={!isPhone} />}</div>
-          ) : null}
+          {words === "lesson" ? <div className="app-words">{isPuzzle ? <PuzzlePanel /> : <CourseBand />}</div> : null}
         </main>
         {isPresented ? <Presentation /> : null}
       </div>

@@ -25,28 +25,21 @@ export function ChoiceButton({ sign, say, onChoose }: ChoiceButtonProps) {
   );
 }
 
-/** One of several possible answers, and the digit key that gives it. */
-interface OneOfSeveral {
-  readonly digit: number;
-  readonly say: string;
-  readonly guess: number;
-}
-
-function Buttons({ all, name }: { readonly all: readonly OneOfSeveral[]; readonly name: string }) {
+/** A button for each choice, or for each replica and "nobody". Pressing a replica on the stage gives the same answer. */
+function Buttons({ question }: { readonly question: Extract<SceneQuestion, { kind: "choose" | "pick" }> }) {
   const services = useServices();
+  const replicas = usePresent().map((id) => ({ digit: id, say: nameOf(id), guess: id }));
+  const all =
+    question.kind === "choose"
+      ? question.choices.map(({ say }, at) => ({ digit: at + 1, say, guess: at }))
+      : [...replicas, { digit: 0, say: "nobody", guess: 0 }];
   return (
-    <div className="line wrap" role="group" aria-label={name}>
+    <div className="line wrap" role="group" aria-label={question.words}>
       {all.map(({ digit, say, guess }) => (
         <ChoiceButton key={digit} sign={digit} say={say} onChoose={() => giveAnswer(services, guess)} />
       ))}
     </div>
   );
-}
-
-/** A button for each replica, and one for "nobody". Pressing a replica on the stage gives the same answer. */
-function PickAnswer({ name }: { readonly name: string }) {
-  const replicas = usePresent().map((id) => ({ digit: id, say: nameOf(id), guess: id }));
-  return <Buttons name={name} all={[...replicas, { digit: 0, say: "nobody", guess: 0 }]} />;
 }
 
 function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, { kind: "number" }> }) {
@@ -99,14 +92,8 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
 export function Answers({ question }: { readonly question: SceneQuestion }) {
   switch (question.kind) {
     case "choose":
-      return (
-        <Buttons
-          name={question.words}
-          all={question.choices.map(({ say }, at) => ({ digit: at + 1, say, guess: at }))}
-        />
-      );
     case "pick":
-      return <PickAnswer name={question.words} />;
+      return <Buttons question={question} />;
     case "number":
       return <NumberAnswer question={question} />;
     case "draw":

@@ -41,16 +41,24 @@ interface ChapterCardProps {
   readonly lesson: ChapterLesson;
   /** The person's guesses in the chapter; undefined when it was never played to its end. */
   readonly guesses: readonly string[] | undefined;
-  readonly isOpen: boolean;
   readonly button: Ref<HTMLButtonElement> | undefined;
-  readonly onStart: () => void;
-  /** Starts the chapter in front of a class; undefined on a phone. */
-  readonly onPresent: (() => void) | undefined;
+  readonly onClose: () => void;
 }
 
-function ChapterCard({ lesson, guesses, isOpen, button, onStart, onPresent }: ChapterCardProps) {
+function ChapterCard({ lesson, guesses, button, onClose }: ChapterCardProps) {
+  const services = useServices();
+  const isOpen = useView((state) => state.lesson?.name === lesson.name);
+  const isPhone = useMedia(PHONE);
   const { chapter: number, question, minutes } = lesson.chapter.facts;
   const term = textbookTerms[lesson.name];
+  const start = () => {
+    onClose();
+    void startChapter(services, lesson);
+  };
+  const present = () => {
+    start();
+    services.store.setState({ presents: true });
+  };
   return (
     <li className="chapter rows starts box pad-y-3 pad-x-4" data-open={isOpen ? "" : undefined}>
       {lesson.chapter.scenes[0]?.picture === "map" ? <MapFigure /> : <MomentFigure name={lesson.name} />}
@@ -75,18 +83,18 @@ function ChapterCard({ lesson, guesses, isOpen, button, onStart, onPresent }: Ch
           data-kind={guesses === undefined ? "main" : undefined}
           aria-describedby={`chapter-${lesson.name}`}
           aria-label={`${isOpen ? "Start again" : "Start"}: ${question}`}
-          onClick={onStart}
+          onClick={start}
         >
           {isOpen ? "Start again" : "Start"}
         </button>
-        {onPresent === undefined ? null : (
+        {isPhone ? null : (
           <button
             type="button"
             className="button"
             data-kind="quiet"
             aria-label={`Present: ${question}`}
             title="Present to a class"
-            onClick={onPresent}
+            onClick={present}
           >
             Present
           </button>
@@ -112,20 +120,9 @@ interface ChapterListProps {
 
 /** The chapters in five groups: with a leader, without a leader, with shards, with changes of members, and with a turn. */
 export function ChapterList({ next, onClose }: ChapterListProps) {
-  const services = useServices();
-  const current = useView((state) => state.lesson?.name);
   const chapters = useMemo(allChapters, []);
   const done = useMemo(() => chaptersDone(), []);
   const firstOpen = chapters.find(({ name }) => done[name] === undefined);
-  const isPhone = useMedia(PHONE);
-  const start = (lesson: ChapterLesson) => {
-    onClose();
-    void startChapter(services, lesson);
-  };
-  const present = (lesson: ChapterLesson) => {
-    start(lesson);
-    services.store.setState({ presents: true });
-  };
   const cards = (lessons: readonly ChapterLesson[]) => (
     <ul className="chapters rows gap-3">
       {lessons.map((lesson) => (
@@ -133,10 +130,8 @@ export function ChapterList({ next, onClose }: ChapterListProps) {
           key={lesson.name}
           lesson={lesson}
           guesses={done[lesson.name]}
-          isOpen={lesson.name === current}
           button={lesson === firstOpen ? next : undefined}
-          onStart={() => start(lesson)}
-          onPresent={isPhone ? undefined : () => present(lesson)}
+          onClose={onClose}
         />
       ))}
     </ul>

@@ -1,4 +1,7 @@
-/** The open lesson beside the stage. The stage has the same size in all steps of the lesson. */
+/**
+ * The open lesson beside the stage. The stage has the same size in all steps of the lesson. In the frame of another web
+ * page no key works, and no button leaves the lesson.
+ */
 import { X } from "lucide-react";
 import { useEffect } from "react";
 import { leaveLessons } from "../../page/runChanges.ts";
@@ -15,6 +18,7 @@ import {
 import { useServices, useView } from "../appContext.ts";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
+import { isFramed } from "../framed.ts";
 import { focusGuide } from "../keptFocus.ts";
 import { MovedWords } from "../numbers/MovedWords.tsx";
 import { Answers } from "./Answers.tsx";
@@ -32,14 +36,8 @@ import { usePlainPage } from "./scenePicture.ts";
 import { WhatIf } from "./WhatIf.tsx";
 import { askWhatIf, tryInRun } from "./whatIf.ts";
 
-interface BandProps {
-  readonly canPresent: boolean;
-  /** True in the frame of another web page, where no key works and no button leaves the lesson. */
-  readonly isFramed?: boolean | undefined;
-}
-
 /** The progress in the chapter, with buttons to present the lesson and to leave it. */
-function Head({ play, canPresent, isFramed = false }: BandProps & { readonly play: CoursePlay }) {
+function Head({ play }: { readonly play: CoursePlay }) {
   const services = useServices();
   const { scenes } = play.chapter;
   const place = play.step === "over" ? "The end" : `scene ${play.at + 1} of ${scenes.length}`;
@@ -56,8 +54,8 @@ function Head({ play, canPresent, isFramed = false }: BandProps & { readonly pla
           />
         ))}
       </p>
-      {canPresent ? <PresentButton /> : null}
-      {isFramed ? null : (
+      <PresentButton />
+      {isFramed() ? null : (
         <IconButton
           name="Leave the lesson"
           title="Leave the lesson"
@@ -101,13 +99,13 @@ function Next({ play }: { readonly play: CoursePlay }) {
 }
 
 /** Links to go back, to try something in a free run, to skip a question, and to skip the time until the next stop. */
-function Ways({ play, isFramed = false }: { readonly play: CoursePlay; readonly isFramed?: boolean | undefined }) {
+function Ways({ play }: { readonly play: CoursePlay }) {
   const services = useServices();
   const { step } = play;
   const isComing = isOnItsWay(play);
   const ways: readonly (readonly [say: string, isOpen: boolean, go: () => void])[] = [
     ["Back", play.at > 0 || step === "answered" || step === "over", () => goBack(services)],
-    ["What if …", !isFramed && !isComing, () => void askWhatIf(services)],
+    ["What if …", !isFramed() && !isComing, () => void askWhatIf(services)],
     ["Just watch", step === "asking", () => giveAnswer(services, undefined)],
     [step === "watching" ? "Skip to the answer" : "Skip to the next scene", isComing, () => goOn(services)],
   ];
@@ -143,11 +141,11 @@ function Hint({ play }: { readonly play: CoursePlay }) {
 }
 
 /** The run's answer to a question, with links to try more; after the last scene, a suggestion with a link. */
-function After({ play, isFramed }: { readonly play: CoursePlay; readonly isFramed: boolean | undefined }) {
+function After({ play }: { readonly play: CoursePlay }) {
   const services = useServices();
   const [question, truth] = [sceneQuestion(play), answerOf(play)];
   const { tryThis } = play.chapter.facts;
-  if (play.step === "over" && tryThis !== "" && !isFramed)
+  if (play.step === "over" && tryThis !== "" && !isFramed())
     return (
       <p className="large">
         To try: <LinkButton onPress={() => tryInRun(services)}>{tryThis}</LinkButton>
@@ -158,19 +156,18 @@ function After({ play, isFramed }: { readonly play: CoursePlay; readonly isFrame
   return (
     <>
       <Outcome {...outcome} />
-      {isFramed ? null : <Besides {...outcome} />}
+      {isFramed() ? null : <Besides {...outcome} />}
     </>
   );
 }
 
-function Lesson({ play, canPresent, isFramed }: BandProps & { readonly play: CoursePlay }) {
+function Lesson({ play }: { readonly play: CoursePlay }) {
   const question = play.step === "asking" ? sceneQuestion(play) : undefined;
   const name = useView(({ lesson }) => lesson?.name);
   // A lesson begins with the focus, except in a frame, which would take it from the site around.
   useEffect(() => {
-    if (name !== undefined && isFramed !== true && document.activeElement?.closest("[role=dialog]") === null)
-      focusGuide();
-  }, [name, isFramed]);
+    if (name !== undefined && !isFramed() && document.activeElement?.closest("[role=dialog]") === null) focusGuide();
+  }, [name]);
   const told = (
     <>
       {" "}
@@ -179,10 +176,10 @@ function Lesson({ play, canPresent, isFramed }: BandProps & { readonly play: Cou
         <CourseFigure />
         <Found />
         <Hint play={play} />
-        <After play={play} isFramed={isFramed} />
+        <After play={play} />
         {play.isChanged ? <Changed /> : null}
       </MovedWords>
-      {isFramed ? null : <LessonDrag />}
+      {isFramed() ? null : <LessonDrag />}
     </>
   );
   return (
@@ -191,14 +188,14 @@ function Lesson({ play, canPresent, isFramed }: BandProps & { readonly play: Cou
       step={play.step}
       place={`${play.at} ${play.step}`}
       covers={coversSettings(play)}
-      head={<Head play={play} canPresent={canPresent} isFramed={isFramed} />}
+      head={<Head play={play} />}
       told={told}
     >
       {question === undefined ? null : <Answers key={play.at} question={question} />}
       <div className="row wrap gap-4">
         <Next play={play} />
         <div className="row wrap gap-4">
-          <Ways play={play} isFramed={isFramed} />
+          <Ways play={play} />
         </div>
       </div>
     </CoursePanel>
@@ -212,16 +209,15 @@ function Opening() {
 }
 
 /** The open lesson, the free run that was started from it, or the lesson that is loading. */
-export default function CourseBand({ canPresent, isFramed = false }: BandProps) {
+export default function CourseBand() {
   const services = useServices();
   const play = useView(playOf);
   const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
   const isFree = useView(isWhatIf);
   const isPlayed = play !== undefined;
-  usePlainPage(!isFramed);
+  usePlainPage();
   useEffect(() => (isPlayed ? followRun(services) : undefined), [services, isPlayed]);
-  useEffect(() => (isFramed ? undefined : listenToCourseKeys(services)), [services, isFramed]);
-  if (play !== undefined)
-    return <Lesson play={toldPlay(play, isAwaited)} canPresent={canPresent} isFramed={isFramed} />;
+  useEffect(() => (isFramed() ? undefined : listenToCourseKeys(services)), [services]);
+  if (play !== undefined) return <Lesson play={toldPlay(play, isAwaited)} />;
   return isFree ? <WhatIf /> : <Opening />;
 }

@@ -1,7 +1,7 @@
 /** Marks of a lesson on the stage: a ring around the replica or client to look at, and labels after an answer. */
 import type { Address } from "../../../base/ids.ts";
 import { isExplained, reasonOf } from "../../../data/scenarios/answers.ts";
-import { type Box, centreOf } from "../../layout/geometry.ts";
+import { type Box, centreOf, type Point } from "../../layout/geometry.ts";
 import { roomBeside, type StageLayout } from "../../layout/stageLayout.ts";
 import { answerOf, type CoursePlay, playOf, sceneOf, sceneQuestion } from "../../store/course.ts";
 import { useView } from "../appContext.ts";
@@ -27,6 +27,9 @@ function pinsOf(play: CoursePlay): readonly Pin[] {
 }
 
 const grown = (length: number) => `calc(${length}px * var(--grow))`;
+
+/** The place of an element whose middle is at `x` and `y` on the stage. */
+const placeAt = ({ x, y }: Point) => ({ left: grown(x), top: grown(y) });
 
 /** Room for a label, in units of the stage. */
 const PIN = { width: 132, height: 30 };
@@ -74,17 +77,9 @@ function ringAround({ replicas, clients, sizes }: StageLayout, member: Address |
 /** The numbers that can be dragged, each beside its replica. */
 function NumberPins({ layout }: { readonly layout: StageLayout }) {
   const numbers = useView(({ dragging }) => dragging?.drag.numbers);
-  const looks = [...new Set(numbers?.flatMap(({ look }) => look ?? []))];
-  const placed = placedPins(
-    layout,
-    looks.map((replica) => ({ replica })),
-  );
-  return placed.map(({ replica, room }) => (
-    <span
-      key={replica}
-      className="drag-pin large"
-      style={{ left: grown(centreOf(room).x), top: grown(centreOf(room).y) }}
-    >
+  const pins = [...new Set(numbers?.flatMap(({ look }) => look ?? []))].map((replica) => ({ replica }));
+  return placedPins(layout, pins).map(({ replica, room }) => (
+    <span key={replica} className="drag-pin large" style={placeAt(centreOf(room))}>
       <PictureNumbers member={replica} />
     </span>
   ));
@@ -106,7 +101,7 @@ export default function CoursePins({ layout }: { readonly layout: StageLayout })
         <span
           className="course-look"
           data-shows={play.step === "answered" ? "" : undefined}
-          style={{ left: grown(ring.x), top: grown(ring.y), width: grown(ring.width), height: grown(ring.height) }}
+          style={{ ...placeAt(ring), width: grown(ring.width), height: grown(ring.height) }}
         />
       )}
       {placedPins(layout, isPreview ? [] : pinsOf(play)).map(({ replica, say, isRight, room }) => (
@@ -114,7 +109,7 @@ export default function CoursePins({ layout }: { readonly layout: StageLayout })
           key={replica}
           className="course-pin inverts medium strong unbroken ink box"
           data-right={isRight ? "" : undefined}
-          style={{ left: grown(centreOf(room).x), top: grown(centreOf(room).y) }}
+          style={placeAt(centreOf(room))}
         >
           {say}
         </span>

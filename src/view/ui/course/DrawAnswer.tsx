@@ -4,8 +4,9 @@ import { useShallow } from "zustand/react/shallow";
 import { toSeconds } from "../../../base/units.ts";
 import { widestGap } from "../../../data/scenarios/answers.ts";
 import type { SceneAnswer } from "../../../model/protocol/scene.ts";
-import { type CoursePlay, playOf, sketched } from "../../store/course.ts";
+import { playOf, sketched } from "../../store/course.ts";
 import { type DrawnLane, drawnLaneOf } from "../../store/drawnLane.ts";
+import type { ViewState } from "../../store/viewStore.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
 import { CurveField, type DrawQuestion } from "./CurveField.tsx";
 import { Curves } from "./Curves.tsx";
@@ -43,21 +44,21 @@ function FieldFrame({ question, lane, children }: FieldFrameProps) {
 }
 
 /** The curve that a person drew in the present scene, submitted or not; undefined before the first stroke. */
-function curveOf({ guesses, at }: CoursePlay): readonly number[] | undefined {
-  const guess = guesses[at];
+function curveOf(state: ViewState): readonly number[] | undefined {
+  const play = playOf(state);
+  const guess = play?.guesses[play.at];
   return typeof guess === "object" ? guess : undefined;
 }
 
 /** Changes the curve that a person is drawing as an answer. */
 function changeDrawnCurve({ store }: AppServices, change: (points: readonly number[]) => readonly number[]): void {
   const play = playOf(store.getState());
-  if (play !== undefined) store.setState({ course: sketched(play, change(pointsOf(curveOf(play)))) });
+  if (play !== undefined) store.setState({ course: sketched(play, change(pointsOf(curveOf(store.getState())))) });
 }
 
 /** Submits the drawn curve as the answer. Has no effect if nothing was drawn. */
 function giveCurve(services: AppServices): void {
-  const play = playOf(services.store.getState());
-  const drawn = play && curveOf(play);
+  const drawn = curveOf(services.store.getState());
   if (drawn !== undefined) giveAnswer(services, drawn);
 }
 
@@ -65,10 +66,7 @@ function giveCurve(services: AppServices): void {
 export function DrawAnswer({ question }: { readonly question: DrawQuestion }) {
   const services = useServices();
   const lane = useView(useShallow(drawnLaneOf));
-  const drawn = useView((state) => {
-    const play = playOf(state);
-    return play && curveOf(play);
-  });
+  const drawn = useView(curveOf);
   if (lane === undefined) return null;
   return (
     <div className="rows">

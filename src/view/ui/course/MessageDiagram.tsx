@@ -83,7 +83,7 @@ function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }
   const y = share(heightOf(from) + reach * (heightOf(to) - heightOf(from)));
   const isCopy = reach === 1 && (shape === "entries" || shape === "copy");
   return (
-    <g className="way-arrow" data-decisive={isDecisive ? "" : undefined} data-shape={shape}>
+    <g className="way-arrow" data-decisive={isDecisive ? "" : undefined}>
       {isCopy ? <rect className="way-copy" x={x} y={y} fill={`var(--term-${hueOf(term ?? 1)})`} /> : null}
       <line
         x1={share(sent / length)}

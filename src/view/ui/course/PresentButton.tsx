@@ -1,9 +1,14 @@
 import { Presentation } from "lucide-react";
-import { useServices } from "../appContext.ts";
+import { useServices, useView } from "../appContext.ts";
+import { isFramed } from "../framed.ts";
+import { useMedia } from "../useMedia.ts";
+import { PHONE } from "../windows.ts";
 
-/** The button in the head of a lesson or puzzle that presents it to a class. */
+/** The button in the head of a lesson or puzzle that presents it to a class. A phone and a frame have none. */
 export function PresentButton() {
   const { store } = useServices();
+  const presents = useView((state) => state.presents);
+  if (useMedia(PHONE) || presents || isFramed()) return null;
   return (
     <button
       type="button"

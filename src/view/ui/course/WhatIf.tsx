@@ -7,7 +7,7 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { storyInStore } from "../../words/storeStory.ts";
 import { storyOf } from "../../words/story.ts";
 import { actionById } from "../actions.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useEqualView, useServices, useView } from "../appContext.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { pressable } from "../controls/pressable.ts";
 import { useKeptStory } from "../numbers/keptStory.ts";
@@ -71,25 +71,20 @@ export function WhatIfButtons({ isNarrow = false }: { readonly isNarrow?: boolea
   const choice = (key: keyof typeof WHAT_IF_ACTIONS, say: ReactNode) => (
     <ChoiceButton sign={key.toUpperCase()} say={say} onChoose={() => void WHAT_IF_ACTIONS[key](services)} />
   );
+  const cut = isCut ? "the network is whole again" : name && `${name} is cut off, with its shop`;
   const next = cluster && nextMode(cluster);
+  const mode = next && (
+    <>
+      {next.isAboutCopies ? <span className={isNarrow ? undefined : "only-read"}>“saved” </span> : null}
+      {next.say}
+    </>
+  );
   return (
     <div className="what-if line wrap" role="group" aria-label="What if">
       {name === undefined ? null : choice("k", `${name} dies`)}
-      {isCut
-        ? choice("d", "the network is whole again")
-        : name === undefined
-          ? null
-          : choice("d", `${name} is cut off, with its shop`)}
+      {cut === undefined ? null : choice("d", cut)}
       {cluster === undefined ? null : <Copies cluster={cluster} />}
-      {next === undefined
-        ? null
-        : choice(
-            "c",
-            <>
-              {next.isAboutCopies ? <span className={isNarrow ? undefined : "only-read"}>“saved” </span> : null}
-              {next.say}
-            </>,
-          )}
+      {mode === undefined ? null : choice("c", mode)}
     </div>
   );
 }
@@ -119,8 +114,7 @@ function PlayLink() {
 /** The panel of a free run, which a person has started from a lesson. */
 export function WhatIf() {
   const services = useServices();
-  const title = useView((state) => whatIfWords(state).title);
-  const more = useView((state) => whatIfWords(state).more);
+  const { title, more } = useEqualView(whatIfWords);
   useEffect(() => goOnWithCommand(services), [services]);
   return (
     <CoursePanel

@@ -5,11 +5,10 @@ import type { Lesson } from "../../store/interfaceState.ts";
 import type { AppServices } from "../appContext.ts";
 import { chapterLesson, nameAfter } from "./chapters.ts";
 import { startChapter } from "./playing.ts";
-import { freeRunOf } from "./whatIf.ts";
 
-/** The name of the next chapter, after the open lesson or the lesson behind a free run; undefined after the last. */
+/** The name of the next chapter, after the open lesson; undefined after the last. A free run has the name of its lesson. */
 export function nextName({ lesson }: { readonly lesson: Lesson | undefined }): string | undefined {
-  return nameAfter((freeRunOf({ lesson })?.within.lesson ?? lesson)?.name);
+  return nameAfter(lesson?.name);
 }
 
 /** Opens the chapter `name`; without a name, the list of lessons. */

@@ -110,21 +110,12 @@ export async function playAside(services: AppServices, { inputs, scenes, until }
   });
 }
 
-/**
- * The answers that were computed before the person left the chapter, so that the return is immediate. Undefined if they
- * do not fit the chapter's own run.
- */
-function planIn(left: CourseLeft | undefined, { scenes }: CoursePlay["chapter"]): CoursePlay["plan"] | undefined {
-  const isOwn = left?.isChanged === false && left.plan?.length === scenes.length;
-  return isOwn ? left.plan : undefined;
-}
-
 async function openChapter(services: AppServices, lesson: Lesson, left: CourseLeft | undefined): Promise<void> {
   const { chapter, inputs } = lesson;
   if (chapter === undefined) return await startLesson(services, lesson);
-  const plan =
-    planIn(left, chapter) ??
-    (await attempt(services, () => services.planScenes(inputs, chapter.scenes, chapter.until)));
+  // The answers from before the person left the chapter make the return immediate, if they fit the chapter's own run.
+  const known = left?.isChanged === false && left.plan?.length === chapter.scenes.length ? left.plan : undefined;
+  const plan = known ?? (await attempt(services, () => services.planScenes(inputs, chapter.scenes, chapter.until)));
   if (plan === undefined) return;
   await startLesson(services, lesson);
   if (services.store.getState().lesson?.chapter !== chapter) return;

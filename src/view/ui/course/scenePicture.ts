@@ -61,14 +61,14 @@ function useScenePicture(): void {
   useAwaitedPicture(useView(ownPicture));
 }
 
-/** Closes all panels and pictures except the stage while `isOn` is true, and then restores them. */
-export function usePlainPage(isOn: boolean): void {
+/** Closes all panels and pictures except the stage while the component is shown, and then restores them. A frame has none. */
+export function usePlainPage(): void {
   const { store } = useServices();
   useLayoutEffect(() => {
-    if (!isOn) return undefined;
+    if (isFramed()) return undefined;
     const { showsAll, sheetOpen, footOpen, picture } = store.getState();
     store.setState({ showsAll: false, sheetOpen: false, footOpen: false, picture: "stage", watched: undefined });
     return () => store.setState({ showsAll, sheetOpen, footOpen, picture });
-  }, [store, isOn]);
+  }, [store]);
   useScenePicture();
 }

@@ -24,13 +24,9 @@ import { KINDS } from "../../words/kinds.ts";
 import type { AppServices } from "../appContext.ts";
 import { playAside, startChapter } from "./playing.ts";
 
-/** A free run, with the interrupted lesson and the progress in it in `within`. */
-export type FreeRun = Lesson & { readonly within: NonNullable<Lesson["within"]>; readonly chapter: undefined };
-
 /** The free run ("What if") that is open; undefined while a lesson or another run is open. */
-export function freeRunOf({ lesson }: { readonly lesson: Lesson | undefined }): FreeRun | undefined {
-  if (lesson?.within === undefined || !isWhatIf({ lesson })) return undefined;
-  return { ...lesson, within: lesson.within, chapter: undefined };
+export function freeRunOf(state: Pick<ViewState, "lesson">): Lesson | undefined {
+  return isWhatIf(state) ? state.lesson : undefined;
 }
 
 /** Names of the panels that the text of a lesson can mention. */
@@ -224,7 +220,7 @@ const HARMFUL: ReadonlySet<string> = new Set(["k", "p", "h", "g"]);
 /** Handles a key during a lesson, which changes the cluster only in a free run. Returns false for unknown keys. */
 export function pressWhatIf(services: AppServices, key: string): boolean {
   const state = services.store.getState();
-  if (freeRunOf(state) !== undefined) {
+  if (isWhatIf(state)) {
     if (key === "x") void backToChapter(services);
     else if (isActionKey(key)) void WHAT_IF_ACTIONS[key](services);
     else return false;

@@ -1,13 +1,13 @@
 /** Fields for the possible answers to a question, and for the tempting answer: the wrong one that most people give. */
 import { Plus } from "lucide-react";
 import { useId } from "react";
-import { nameOf, replicaIds } from "../../../base/ids.ts";
+import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { Choice, SceneQuestion } from "../../../model/protocol/scene.ts";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
 import { BoundField, TextField } from "./fields.tsx";
-import { reasonsWithout } from "./ReasonFields.tsx";
+import { EVERY, guessChoices, reasonsWithout } from "./ReasonFields.tsx";
 
 interface KindProps<Kind extends SceneQuestion["kind"]> {
   readonly ask: Extract<SceneQuestion, { kind: Kind }>;
@@ -27,10 +27,7 @@ export function ChooseFields({ ask, onAsk }: KindProps<"choose">) {
     const stays = Math.min(tempting > at ? tempting - 1 : tempting, left.length - 1);
     onAsk({ ...ask, choices: left, tempting: stays, wrong: reasonsWithout(ask, at) });
   };
-  const add = () => {
-    const is = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
-    onAsk({ ...ask, choices: [...choices, { say: "", is }] });
-  };
+  const add = () => onAsk({ ...ask, choices: [...choices, { say: "", is: EVERY }] });
   return (
     <fieldset className="rows gap-3">
       <legend className="small quiet">Choices: each is true from its least to its most</legend>
@@ -44,13 +41,13 @@ export function ChooseFields({ ask, onAsk }: KindProps<"choose">) {
               <BoundField
                 label={`Least of ${number}`}
                 value={is.low}
-                open={Number.NEGATIVE_INFINITY}
+                open={EVERY.low}
                 onValue={(low) => change(at, { say, is: { ...is, low } })}
               />
               <BoundField
                 label={`Most of ${number}`}
                 value={is.high}
-                open={Number.POSITIVE_INFINITY}
+                open={EVERY.high}
                 onValue={(high) => change(at, { say, is: { ...is, high } })}
               />
               <label className="row gap-1 target">
@@ -81,14 +78,13 @@ export function ChooseFields({ ask, onAsk }: KindProps<"choose">) {
   );
 }
 
-/** The field for a question whose answer is a replica. `count` is the number of replicas. */
-export function PickFields({ ask, onAsk, count }: KindProps<"pick"> & { readonly count: number }) {
-  const replicas = replicaIds(count).map((id) => ({ value: String(id), label: nameOf(id) }));
+/** The field for a question whose answer is a replica. */
+export function PickFields({ ask, onAsk, cluster }: KindProps<"pick"> & { readonly cluster: ClusterConfig }) {
   return (
     <SelectField
       label="The tempting answer"
       value={String(ask.tempting)}
-      choices={[...replicas, { value: "0", label: "nobody" }]}
+      choices={guessChoices(ask, cluster)}
       onChoose={(tempting) => onAsk({ ...ask, tempting: Number(tempting) })}
     />
   );

@@ -73,13 +73,9 @@ function intoView(opened: HTMLElement | null): void {
 }
 
 function TakeAlong({ lesson }: Pick<LessonProps, "lesson">) {
-  const [address, setAddress] = useState<string>();
-  const [linked, setLinked] = useState(lesson);
-  if (linked !== lesson) {
-    // The displayed link contains the lesson before the change, so it disappears.
-    setLinked(lesson);
-    setAddress(undefined);
-  }
+  const [link, setLink] = useState<{ readonly lesson: OwnLesson; readonly address: string }>();
+  // After a change the displayed link contains another lesson, so it disappears.
+  const address = link?.lesson === lesson ? link.address : undefined;
   return (
     <>
       <div className="gap-3 row wrap">
@@ -95,7 +91,7 @@ function TakeAlong({ lesson }: Pick<LessonProps, "lesson">) {
           type="button"
           className="button"
           aria-expanded={address !== undefined}
-          onClick={() => setAddress(addressOf(linkFragment(lessonContent(lesson))))}
+          onClick={() => setLink({ lesson, address: addressOf(linkFragment(lessonContent(lesson))) })}
         >
           <Link size={16} aria-hidden="true" />
           Link
@@ -158,7 +154,7 @@ function OtherRun({ lesson, onChange }: LessonProps) {
 function Editor({ lesson, onChange, onClose }: LessonProps & { readonly onClose: () => void }) {
   const services = useServices();
   const sentence = useRef<HTMLTextAreaElement>(null);
-  const { plan, problem } = useAnswers(lesson);
+  const { plan, problem } = useAnswers(lesson, lesson.scenes);
   const [unkept, setUnkept] = useState<string>();
   useEffect(() => setUnkept(saveLesson(lesson)), [lesson]);
   const { place, scenes } = lesson;

@@ -7,15 +7,11 @@ import { dropLesson, type StoredLesson, storedLessons } from "../../storage/less
 import { plural } from "../../store/format.ts";
 import { useServices } from "../appContext.ts";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
-import { editStored, startStored } from "./editing.ts";
-
-interface LessonHeading {
-  readonly title: string;
-  readonly about: string;
-}
+import { openScenario } from "../share/files.ts";
+import { editStored } from "./editing.ts";
 
 /** Title and description of a saved lesson, or the reason why it cannot be read. */
-function headingOf({ text }: StoredLesson): LessonHeading {
+function headingOf({ text }: StoredLesson): { readonly title: string; readonly about: string } {
   const read = scenarioInText(text);
   const part = read.ok ? lessonPartOf(read.value) : undefined;
   if (part === undefined) return { title: "A lesson that cannot be read", about: read.ok ? "" : read.problem };
@@ -28,7 +24,7 @@ function headingOf({ text }: StoredLesson): LessonHeading {
 export default function OwnLessons({ onClose }: { readonly onClose: () => void }) {
   const services = useServices();
   const [kept, setKept] = useState(() => storedLessons());
-  const open = (work: () => Promise<void>) => {
+  const open = (work: () => Promise<unknown>) => {
     onClose();
     void attempt(services, work);
   };
@@ -58,7 +54,7 @@ export default function OwnLessons({ onClose }: { readonly onClose: () => void }
                 type="button"
                 className="button"
                 aria-label={`Start: ${title}`}
-                onClick={() => open(() => startStored(services, lesson))}
+                onClick={() => open(() => openScenario(services, lesson.text, lesson.id))}
               >
                 <Play size={16} aria-hidden="true" />
                 Start

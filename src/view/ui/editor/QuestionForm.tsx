@@ -4,7 +4,6 @@ import { formatClock } from "../../../base/instants.ts";
 import { after, between, type Micros, micros, seconds, toSeconds } from "../../../base/units.ts";
 import { answerWords, faultsOf, valueWords } from "../../../data/scenarios/answers.ts";
 import {
-  type AnsweredQuestion,
   answerKindsOf,
   askablesOf,
   isSameMeasure,
@@ -12,7 +11,7 @@ import {
   suggestedQuestion,
 } from "../../../data/scenarios/askable.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
-import type { PlannedScene, Scene, SceneQuestion, SceneTime } from "../../../model/protocol/scene.ts";
+import type { Measure, PlannedScene, Scene, SceneQuestion, SceneTime } from "../../../model/protocol/scene.ts";
 import type { OwnLesson } from "../../store/ownLesson.ts";
 import { NumberField } from "../controls/NumberField.tsx";
 import { Segmented } from "../controls/Segmented.tsx";
@@ -123,7 +122,7 @@ function KindFields({ ask, planned, cluster, onAsk }: Omit<AskedProps, "unit">) 
     case "choose":
       return <ChooseFields ask={ask} onAsk={onAsk} />;
     case "pick":
-      return <PickFields ask={ask} count={cluster.replicaCount} onAsk={onAsk} />;
+      return <PickFields ask={ask} cluster={cluster} onAsk={onAsk} />;
     case "number":
       return <NumberFields ask={ask} onAsk={onAsk} />;
     case "draw":
@@ -180,23 +179,6 @@ interface QuestionFormProps {
   readonly onAsk: (ask: SceneQuestion | undefined) => void;
 }
 
-function keyOf(place: number): string {
-  return `question-${place}`;
-}
-
-/** The newly chosen question, with the texts that the author has typed for the previous one. */
-function replaced(
-  old: SceneQuestion | undefined,
-  chosen: AnsweredQuestion,
-  until: SceneTime,
-  usual: readonly string[],
-) {
-  const fresh = suggestedQuestion(chosen, until);
-  if (old === undefined) return fresh;
-  const words = old.words === "" || usual.includes(old.words) ? fresh.words : old.words;
-  return { ...fresh, words, because: old.because, hint: old.hint };
-}
-
 /** The form for the question of a scene; without one, only the list from which it can be chosen. */
 export function QuestionForm({ lesson, scene, planned, onAsk }: QuestionFormProps) {
   const { ask } = scene;
@@ -207,27 +189,25 @@ export function QuestionForm({ lesson, scene, planned, onAsk }: QuestionFormProp
   if (at === undefined) return <p className="note">Looking for the instant of this scene …</p>;
   const { config } = lesson.inputs;
   const all = askablesOf(config);
-  const own = ask && all.findIndex(({ measure }) => isSameMeasure(measure, ask.measure));
-  const choices = (questions ?? []).map(({ askable, answer }) => ({
-    value: keyOf(all.findIndex(({ measure }) => isSameMeasure(measure, askable.measure))),
-    label: `${askable.name}: ${valueWords(askable.measure, answer.value)}`,
+  const placeOf = (asked: Measure) => all.findIndex(({ measure }) => isSameMeasure(measure, asked));
+  const own = ask && placeOf(ask.measure);
+  const choices = (questions ?? []).map((question) => ({
+    question,
+    value: `question-${placeOf(question.askable.measure)}`,
+    label: `${question.askable.name}: ${valueWords(question.askable.measure, question.answer.value)}`,
   }));
-  const value = own === undefined ? "none" : keyOf(own);
+  const value = own === undefined ? "none" : `question-${own}`;
   const isOffered = own === undefined || choices.some((choice) => choice.value === value);
   const present = isOffered ? [] : [{ value, label: all[own]?.name ?? "The question as it came" }];
   const choose = (chosen: string) => {
-    const place = choices.findIndex((choice) => choice.value === chosen);
-    const question = questions?.[place];
-    if (chosen === "none") onAsk(undefined);
-    else if (question !== undefined)
-      onAsk(
-        replaced(
-          ask,
-          question,
-          until,
-          all.map(({ words }) => words),
-        ),
-      );
+    if (chosen === "none") return onAsk(undefined);
+    const question = choices.find((choice) => choice.value === chosen)?.question;
+    if (question === undefined) return;
+    const fresh = suggestedQuestion(question, until);
+    if (ask === undefined) return onAsk(fresh);
+    // The texts that the author has typed for the previous question stay.
+    const isUsual = ask.words === "" || all.some(({ words }) => words === ask.words);
+    onAsk({ ...fresh, words: isUsual ? fresh.words : ask.words, because: ask.because, hint: ask.hint });
   };
   return (
     <fieldset className="pad-y-3 rows gap-3 line-above">

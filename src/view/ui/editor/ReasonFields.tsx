@@ -8,7 +8,7 @@ import { SelectField } from "../controls/SelectField.tsx";
 import { ButtonActions } from "./ButtonActions.tsx";
 import { BoundField, TextField } from "./fields.tsx";
 
-const EVERY: NumberRange = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
+export const EVERY: NumberRange = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
 
 function isEvery({ low, high }: NumberRange): boolean {
   return low === EVERY.low && high === EVERY.high;
@@ -33,39 +33,26 @@ export function reasonsWithout({ wrong = [] }: SceneQuestion, place: number): re
   return left.length === 0 ? undefined : left;
 }
 
-/** The guesses that an explanation can be about; undefined for a number, where it is about a range. */
-function guessesOf(
-  ask: SceneQuestion,
-  count: number,
-): readonly { readonly guess: number; readonly label: string }[] | undefined {
-  switch (ask.kind) {
-    case "choose":
-      return ask.choices.map(({ say }, guess) => ({ guess, label: say === "" ? `choice ${guess + 1}` : `“${say}”` }));
-    case "pick":
-      return [
-        ...replicaIds(count).map((id) => ({ guess: Number(id), label: nameOf(id) })),
-        { guess: 0, label: "nobody" },
-      ];
-    case "number":
-      return undefined;
-    case "draw":
-      return [];
-  }
+/** The single guesses that an explanation can be about, as choices of a list. */
+export function guessChoices(ask: SceneQuestion, { replicaCount }: ClusterConfig) {
+  if (ask.kind === "choose")
+    return ask.choices.map(({ say }, at) => ({
+      value: String(at),
+      label: say === "" ? `choice ${at + 1}` : `“${say}”`,
+    }));
+  const replicas = replicaIds(replicaCount).map((id) => ({ value: String(id), label: nameOf(id) }));
+  return ask.kind === "pick" ? [...replicas, { value: "0", label: "nobody" }] : [];
 }
 
-interface OneProps {
-  readonly ask: SceneQuestion;
+interface OneProps extends Omit<ReasonFieldsProps, "onAsk"> {
   readonly reason: GuessReason;
-  readonly cluster: ClusterConfig;
-  readonly check: (text: string) => string | undefined;
   readonly onReason: (reason: GuessReason) => void;
 }
 
 function GuessField({ ask, reason, cluster, onReason }: OneProps) {
   const { guesses } = reason;
-  const known = guessesOf(ask, cluster.replicaCount);
   const take = (range: NumberRange) => onReason({ ...reason, guesses: range });
-  if (known === undefined) {
+  if (ask.kind === "number") {
     return (
       <div className="columns rows gap-3 ends">
         <BoundField
@@ -87,10 +74,7 @@ function GuessField({ ask, reason, cluster, onReason }: OneProps) {
     <SelectField
       label="Said to whoever guessed"
       value={isEvery(guesses) ? "every" : String(guesses.low)}
-      choices={[
-        { value: "every", label: "anything that is wrong" },
-        ...known.map(({ guess, label }) => ({ value: String(guess), label })),
-      ]}
+      choices={[{ value: "every", label: "anything that is wrong" }, ...guessChoices(ask, cluster)]}
       onChoose={(value) => take(value === "every" ? EVERY : { low: Number(value), high: Number(value) })}
     />
   );

@@ -19,44 +19,20 @@ interface SceneFormProps {
 /** Latest instant of a scene, in virtual seconds. */
 const LONGEST_RUN = 1_000_000;
 
-const SPEEDS: readonly (readonly [number, string])[] = [
-  [0.05, "1/20: every message is seen"],
-  [0.25, "1/4"],
-  [1, "1×: real speed"],
-  [10, "10×"],
-  [100, "100×"],
+const SPEEDS = [
+  { value: "0.05", label: "1/20: every message is seen" },
+  { value: "0.25", label: "1/4" },
+  { value: "1", label: "1×: real speed" },
+  { value: "10", label: "10×" },
+  { value: "100", label: "100×" },
 ];
-
-function SpeedField({ scene, onScene }: Pick<SceneFormProps, "scene" | "onScene">) {
-  const { speed } = scene;
-  const own = SPEEDS.some(([known]) => known === speed) ? [] : [{ value: String(speed), label: `${speed}×` }];
-  const choices = SPEEDS.map(([known, label]) => ({ value: String(known), label }));
-  return (
-    <SelectField
-      label="Speed from here"
-      value={String(speed)}
-      choices={[...own, ...choices]}
-      onChoose={(chosen) => onScene({ ...scene, speed: Number(chosen) })}
-    />
-  );
-}
-
-function LookField({ lesson, scene, onScene }: Pick<SceneFormProps, "lesson" | "scene" | "onScene">) {
-  const replicas = replicaIds(lesson.inputs.config.cluster.replicaCount);
-  return (
-    <SelectField
-      label="Replica to look at"
-      value={scene.look === undefined ? "none" : nameOf(scene.look)}
-      choices={["none", ...replicas.map(nameOf)]}
-      onChoose={(name) => onScene({ ...scene, look: replicas.find((id) => nameOf(id) === name) })}
-    />
-  );
-}
 
 /** The form for one scene of a lesson: its sentence, instant, speed, question and notes. */
 export function SceneForm({ lesson, scene, planned, focus, onScene }: SceneFormProps) {
   const at = typeof scene.at === "number" ? scene.at : planned?.at;
   const number = lesson.place + 1;
+  const replicas = replicaIds(lesson.inputs.config.cluster.replicaCount);
+  const speed = String(scene.speed);
   return (
     <section className="editor-one rows gap-3" aria-label={`Scene ${number}`}>
       <h3 className="bold">Scene {number}</h3>
@@ -75,8 +51,20 @@ export function SceneForm({ lesson, scene, planned, focus, onScene }: SceneFormP
         />
       )}
       <div className="columns rows gap-3 ends">
-        <LookField lesson={lesson} scene={scene} onScene={onScene} />
-        <SpeedField scene={scene} onScene={onScene} />
+        <SelectField
+          label="Replica to look at"
+          value={scene.look === undefined ? "none" : nameOf(scene.look)}
+          choices={["none", ...replicas.map(nameOf)]}
+          onChoose={(name) => onScene({ ...scene, look: replicas.find((id) => nameOf(id) === name) })}
+        />
+        <SelectField
+          label="Speed from here"
+          value={speed}
+          choices={
+            SPEEDS.some(({ value }) => value === speed) ? SPEEDS : [{ value: speed, label: `${speed}×` }, ...SPEEDS]
+          }
+          onChoose={(chosen) => onScene({ ...scene, speed: Number(chosen) })}
+        />
       </div>
       <QuestionForm lesson={lesson} scene={scene} planned={planned} onAsk={(ask) => onScene({ ...scene, ask })} />
       <TextField

@@ -15,7 +15,7 @@ import type { AppServices } from "../appContext.ts";
 import { contentOfLesson } from "../course/lessonContent.ts";
 import { startChapter } from "../course/playing.ts";
 import { openWithVectors } from "../load/storedVectors.ts";
-import { bringWordsFor, openScenario, runInFile } from "../share/files.ts";
+import { bringWordsFor, runInFile } from "../share/files.ts";
 
 /** The commands of a run as texts, which can be compared with those of another run. */
 function textsOf({ commands, config }: RunInputs): readonly string[] {
@@ -110,11 +110,6 @@ export function saveLesson(lesson: OwnLesson): string | undefined {
   if (lesson.scenes.length > 0) return storeLesson({ id: lesson.id, text: lessonText(lesson) });
   dropLesson(lesson.id);
   return undefined;
-}
-
-/** Plays a lesson that is stored in this browser. */
-export async function startStored(services: AppServices, { id, text }: StoredLesson): Promise<void> {
-  await openScenario(services, text, id);
 }
 
 /** Opens a stored lesson and its run in the editor. `data` are its vectors, if the person has just loaded them. */

@@ -1,6 +1,7 @@
 /** Fields of the lesson editor. */
 import { type RefObject, useState } from "react";
 import { Field } from "../controls/Field.tsx";
+import { InputField } from "../controls/InputField.tsx";
 import { parseNumber } from "../controls/parseNumber.ts";
 
 interface TextFieldProps {
@@ -53,25 +54,14 @@ interface BoundFieldProps {
 export function BoundField({ label, value, open, onValue }: BoundFieldProps) {
   const [problem, setProblem] = useState<string>();
   const [typed, setTyped] = useState(Number.isFinite(value) ? String(value) : "");
+  const take = (text: string) => {
+    setTyped(text);
+    const parsed = parseNumber(text, { label, unit: "", min: -1e9, max: 1e9 });
+    if (text.trim() === "") onValue(open);
+    else if (parsed.ok) onValue(parsed.value);
+    setProblem(parsed.ok || text.trim() === "" ? undefined : parsed.message);
+  };
   return (
-    <Field label={label} problem={problem}>
-      {(control) => (
-        <input
-          {...control}
-          className="field-input"
-          inputMode="decimal"
-          autoComplete="off"
-          placeholder="any"
-          value={typed}
-          onChange={({ target: { value: text } }) => {
-            setTyped(text);
-            const parsed = parseNumber(text, { label, unit: "", min: -1e9, max: 1e9 });
-            if (text.trim() === "") onValue(open);
-            else if (parsed.ok) onValue(parsed.value);
-            setProblem(parsed.ok || text.trim() === "" ? undefined : parsed.message);
-          }}
-        />
-      )}
-    </Field>
+    <InputField label={label} problem={problem} inputMode="decimal" placeholder="any" value={typed} onText={take} />
   );
 }

@@ -28,7 +28,8 @@ function keyOf(scenes: readonly Scene[]): string {
   );
 }
 
-function usePlan({ inputs, until }: OwnLesson, scenes: readonly Scene[]): Planned {
+/** The answers that the run of a lesson gives to the questions of `scenes`. */
+export function useAnswers({ inputs, until }: OwnLesson, scenes: readonly Scene[]): Planned {
   const { planScenes } = useServices();
   const key = keyOf(scenes);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the key says all of the scenes that an answer depends on.
@@ -53,11 +54,6 @@ function usePlan({ inputs, until }: OwnLesson, scenes: readonly Scene[]): Planne
   return done?.order === order ? done : { plan: undefined, problem: undefined };
 }
 
-/** The run's answers to the questions of a lesson, for the editor. */
-export function useAnswers(lesson: OwnLesson): Planned {
-  return usePlan(lesson, lesson.scenes);
-}
-
 /** The possible questions at one instant, undefined while computed, and the events for which they can wait. */
 export interface Offer {
   readonly questions: readonly AnsweredQuestion[] | undefined;
@@ -74,7 +70,7 @@ export function useOffer(lesson: OwnLesson, at: Micros | undefined, until: Scene
           ...askables.map(({ measure }) => measuringScene(at, until, measure)),
           ...AWAITED.map((next) => measuringScene(at, { next }, { of: "leader" })),
         ];
-  const { plan } = usePlan(lesson, probes);
+  const { plan } = useAnswers(lesson, probes);
   const answers = plan?.map(({ answer }) => answer);
   return {
     questions: answers && sensibleQuestions(askables, answers),

@@ -2,10 +2,9 @@
 
 import { ExternalLink, Pause, Play } from "lucide-react";
 import { useEffect, useState } from "react";
-import { playOf, sceneOf } from "../../store/course.ts";
+import { isOnMap, playOf } from "../../store/course.ts";
 import { isPuzzled } from "../../store/puzzle.ts";
 import { showsShards } from "../../store/shownShard.ts";
-import type { ViewState } from "../../store/viewStore.ts";
 import { isComputed } from "../../words/story.ts";
 import { actionById } from "../actions.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
@@ -30,12 +29,6 @@ import ShardGrid from "../shards/ShardGrid.tsx";
 import { BackToShards, ShardHeadline } from "../shards/ShardWords.tsx";
 import StoreMap from "../storeMap/StoreMap.tsx";
 import { listenInFrame } from "./frameKeys.ts";
-
-/** True while a lesson is played on the map. */
-function isOnMap(state: ViewState): boolean {
-  const play = playOf(state);
-  return play !== undefined && sceneOf(play)?.picture === "map";
-}
 
 /** Keeps the stage or a lesson's map in the frame. For panels and other views, a notice points to the whole page. */
 function usePanelsElsewhere({ store }: AppServices): void {
@@ -71,7 +64,7 @@ function PlayButton() {
 
 /** The lesson, or else the story of the run. */
 function Words({ isTaught, isStore }: { readonly isTaught: boolean; readonly isStore: boolean }) {
-  if (isTaught) return <CourseBand canPresent={false} isFramed />;
+  if (isTaught) return <CourseBand />;
   return isStore ? <ShardHeadline /> : <Headline />;
 }
 
@@ -100,7 +93,7 @@ export default function Embedded() {
         <FailureBanner />
       </main>
       <section className="embed-side column low" aria-label="What happens">
-        {isPuzzle ? <PuzzlePanel isFramed /> : <Words isTaught={isTaught} isStore={isStore} />}
+        {isPuzzle ? <PuzzlePanel /> : <Words isTaught={isTaught} isStore={isStore} />}
         <div className="stage-notes">
           <NoticeCard />
         </div>

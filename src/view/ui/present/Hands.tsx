@@ -1,6 +1,7 @@
 /** The answers to a question with their numbers of raised hands, which the lecturer types or drags. */
 import { Check } from "lucide-react";
 import { type KeyboardEvent, useState } from "react";
+import { handsIn } from "../../store/presenting.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { Curves } from "../course/Curves.tsx";
 import type { LectureOption, LectureView } from "./messages.ts";
@@ -38,7 +39,6 @@ interface FieldProps {
 
 /** The field for the number of raised hands. While a person types, the late value from the other window is ignored. */
 function HandsField({ option, placeholder, onHands }: FieldProps) {
-  const hands = option.typed;
   const [typed, setTyped] = useState<string>();
   return (
     <input
@@ -48,7 +48,7 @@ function HandsField({ option, placeholder, onHands }: FieldProps) {
       autoComplete="off"
       aria-label={`Hands for ${option.say}`}
       placeholder={placeholder}
-      value={typed ?? hands ?? ""}
+      value={typed ?? option.typed ?? ""}
       onChange={({ target }) => {
         const digits = target.value.replace(/\D/g, "").slice(0, 3);
         setTyped(digits);
@@ -71,16 +71,9 @@ interface FullBars {
  * one fixed end: the phones that are `here`, or without them a usual class, so that it does not move with a dragged bar.
  */
 function fullBars(options: readonly LectureOption[], isVoting: boolean, here: number): FullBars {
-  const votes = [options.map((option) => option.first ?? 0), options.map((option) => option.second ?? 0)] as const;
-  const most = Math.max(here || USUAL_MOST, ...votes.flat());
-  if (isVoting) return { first: most, second: most };
-  const [first, second] = votes.map((counts) =>
-    Math.max(
-      1,
-      counts.reduce((all, hands) => all + hands, 0),
-    ),
-  );
-  return { first: first ?? 1, second: second ?? 1 };
+  const [first, second] = [options.map((option) => option.first ?? 0), options.map((option) => option.second ?? 0)];
+  const most = Math.max(here || USUAL_MOST, ...first, ...second);
+  return isVoting ? { first: most, second: most } : { first: handsIn(first) || 1, second: handsIn(second) || 1 };
 }
 
 interface RowProps {
@@ -94,13 +87,7 @@ interface RowProps {
 }
 
 /** A bar for the raised hands, or two after a second vote. While the class votes, pointers can drag it. */
-function Bar({
-  option: { first, second },
-  lecture: { isVoting, hasSecond },
-  full,
-  hasPhones,
-  onHands,
-}: Omit<RowProps, "hasCounts">) {
+function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, full, hasPhones, onHands }: RowProps) {
   const votes = [{ vote: "first", hands: first ?? 0, all: full.first }];
   if (hasSecond) votes.push({ vote: "second", hands: second ?? 0, all: full.second });
   return (
@@ -134,8 +121,8 @@ function CountOf({ vote, hands }: { readonly vote: string; readonly hands: numbe
   );
 }
 
-function Row({ hasCounts, ...row }: RowProps) {
-  const { option, lecture, hasPhones, onHands } = row;
+function Row(row: RowProps) {
+  const { option, lecture, hasCounts, hasPhones, onHands } = row;
   const isInField = lecture.isVoting && !hasPhones;
   const { isVoting, hasSecond, truth, curveTop } = lecture;
   const { digit, say, curve, first, second, isRight } = option;

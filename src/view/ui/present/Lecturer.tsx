@@ -1,5 +1,5 @@
 /** The lecturer's own window. Its data come from the window that the class sees, and every press goes there. */
-import { useCallback, useEffect, useRef, useState } from "react";
+import { type ReactNode, useEffect, useEffectEvent, useId, useRef, useState } from "react";
 import { createRoot } from "react-dom/client";
 import "../styles/page.css";
 import "../styles/controls.css";
@@ -33,7 +33,7 @@ function useLine(id: LectureId): readonly [Heard, (wish: Wish) => void] {
     opened.say({ kind: "hello" });
     return () => opened.close();
   }, [id]);
-  return [heard, useCallback((wish: Wish) => line.current?.say(wish), [])];
+  return [heard, (wish) => line.current?.say(wish)];
 }
 
 interface SideProps {
@@ -101,12 +101,21 @@ function ClassSide({ lecture, say }: SideProps) {
   );
 }
 
+function Part({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+  const id = useId();
+  return (
+    <section className="part" aria-labelledby={id}>
+      <h2 id={id} className="small">
+        {title}
+      </h2>
+      {children}
+    </section>
+  );
+}
+
 function Phones({ room, say }: { readonly room: LectureRoom } & Pick<SideProps, "say">) {
   return (
-    <section className="part" aria-labelledby="lecturer-phones">
-      <h2 id="lecturer-phones" className="small">
-        Phones
-      </h2>
+    <Part title="Phones">
       <p className={room.trouble === "" ? undefined : "late"}>{room.trouble || room.following || hereWords(room)}</p>
       {room.customers === "" ? null : <p className="bold">{room.customers}</p>}
       <div className="lecturer-verbs rows halves gap-3 pad-y-2">
@@ -122,7 +131,7 @@ function Phones({ room, say }: { readonly room: LectureRoom } & Pick<SideProps, 
           </button>
         )}
       </div>
-    </section>
+    </Part>
   );
 }
 
@@ -130,24 +139,18 @@ function NotesSide({ lecture, say }: SideProps) {
   const { answer, notes, coming, room } = lecture;
   return (
     <div className="column gap-4 large">
-      <section className="part" aria-labelledby="lecturer-notes">
-        <h2 id="lecturer-notes" className="small">
-          Notes
-        </h2>
+      <Part title="Notes">
         {answer === "" ? null : (
           <p className="pad-y-1">
             The run answers: <strong>{answer}</strong>
           </p>
         )}
         <p>{notes === "" ? "None for this scene." : notes}</p>
-      </section>
+      </Part>
       {coming === "" ? null : (
-        <section className="part" aria-labelledby="lecturer-next">
-          <h2 id="lecturer-next" className="small">
-            Then
-          </h2>
+        <Part title="Then">
           <p>{coming}</p>
-        </section>
+        </Part>
       )}
       {room === null ? null : <Phones room={room} say={say} />}
     </div>
@@ -171,22 +174,13 @@ function Missing({ id, lesson }: { readonly id: LectureId; readonly lesson: stri
 
 function LectureWindow({ id }: { readonly id: LectureId }) {
   const [{ lecture, isThere }, say] = useLine(id);
-  const shown = useRef(lecture);
-  useEffect(() => {
-    shown.current = lecture;
-  }, [lecture]);
-  useEffect(
-    () =>
-      listenToClicker({
-        isBlack: () => shown.current?.isBlack === true,
-        onPress: (press) => say({ kind: "press", press }),
-        onKey: (key) => {
-          if (key === "v") say({ kind: "voteAgain", question: shown.current?.question ?? "" });
-          return key === "v";
-        },
-      }),
-    [say],
-  );
+  const isBlack = useEffectEvent(() => lecture?.isBlack === true);
+  const onPress = useEffectEvent((press: Press) => say({ kind: "press", press }));
+  const onKey = useEffectEvent((key: string) => {
+    if (key === "v") say({ kind: "voteAgain", question: lecture?.question ?? "" });
+    return key === "v";
+  });
+  useEffect(() => listenToClicker({ isBlack, onPress, onKey }), []);
   return (
     <main className="lecturer rows medium breaks tall scrolls">
       <h1 className="only-read">The lecturer’s window</h1>

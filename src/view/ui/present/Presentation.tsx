@@ -33,24 +33,12 @@ import { usePresentation } from "./usePresentation.ts";
 import "./hands.css";
 import "./present.css";
 
-/** A button that shows the same question in another mode of replication, if the lesson has this option. */
-function Besides() {
-  const play = useView(playOf);
-  const question = play?.step === "answered" ? sceneQuestion(play) : undefined;
-  return question?.again === undefined ? null : <InOtherMode question={question} />;
-}
-
-/** A button that leaves the lesson to try something in its run. */
-function AskWhatIf() {
-  const services = useServices();
-  const isHeld = useView((state) => whyHeld(state) !== undefined);
-  if (!isHeld) return null;
-  return <LinkButton onPress={() => askWhatIf(services)}>X: what if …</LinkButton>;
-}
-
 function Steps({ lecture }: { readonly lecture: LectureView }) {
   const services = useServices();
   const { next, otherVote } = lecture;
+  const play = useView(playOf);
+  const answered = play?.step === "answered" ? sceneQuestion(play) : undefined;
+  const isHeld = useView((state) => whyHeld(state) !== undefined);
   return (
     <div className="present-steps rows fixed to-middle">
       {next === "" ? null : (
@@ -59,8 +47,8 @@ function Steps({ lecture }: { readonly lecture: LectureView }) {
         </button>
       )}
       {otherVote === "" ? null : <LinkButton onPress={() => voteAgain(services)}>{otherVote}</LinkButton>}
-      <Besides />
-      <AskWhatIf />
+      {answered === undefined ? null : <InOtherMode question={answered} />}
+      {isHeld ? <LinkButton onPress={() => askWhatIf(services)}>X: what if …</LinkButton> : null}
     </div>
   );
 }

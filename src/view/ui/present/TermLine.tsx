@@ -3,7 +3,6 @@ import { nameOf } from "../../../base/ids.ts";
 import { formatClock } from "../../../base/instants.ts";
 import { type Micros, toSeconds } from "../../../base/units.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
-import { shardName } from "../../../model/protocol/shards.ts";
 import { useView } from "../appContext.ts";
 import { historyHues, hueOf } from "../draw/hues.ts";
 import { axisKindOf } from "../time/axisKinds.ts";
@@ -70,53 +69,42 @@ export function gapIn(terms: ReturnType<typeof termsUntil>) {
 }
 
 /** The leaders of each shard of a store, as thin lines without text. */
-function ShardTerms({ leaders }: { readonly leaders: readonly (readonly Leadership[])[] }) {
-  const virtualNow = useView((state) => state.virtualNow);
+function ShardTerms({ leaders, now }: { readonly leaders: readonly (readonly Leadership[])[]; readonly now: Micros }) {
   const share = 100 / leaders.length;
-  return leaders.flatMap((spans, shard) =>
-    termsUntil(spans, virtualNow).map(({ term, from, left, width }) => (
-      <span
-        key={`${shardName(shard)} ${term} ${from}`}
-        className="present-term"
-        data-hue={hueOf(term)}
-        style={{ left: `${left}%`, width: `${width}%`, top: `${shard * share}%`, height: `calc(${share}% - 1px)` }}
-      />
-    )),
+  const parts = leaders.flatMap((spans, shard) => termsUntil(spans, now).map((part) => ({ ...part, shard })));
+  return (
+    <div className="present-terms grow relative" aria-hidden="true">
+      {parts.map(({ shard, term, from, left, width }) => (
+        <span
+          key={`${shard} ${term} ${from}`}
+          className="present-term"
+          data-hue={hueOf(term)}
+          style={{ left: `${left}%`, width: `${width}%`, top: `${shard * share}%`, height: `calc(${share}% - 1px)` }}
+        />
+      ))}
+    </div>
   );
 }
 
 /** The line with the leaders of the last seconds, and a clock at its end. */
 export function TermLine() {
   const shards = useView(({ allShards }) => allShards?.leaders);
+  const now = useView((state) => state.virtualNow);
   return (
     <div className="grow row gap-4 small">
-      {shards === undefined ? (
-        <Terms />
-      ) : (
-        <div className="present-terms grow relative" aria-hidden="true">
-          <ShardTerms leaders={shards} />
-        </div>
-      )}
-      <VirtualClock />
+      {shards === undefined ? <Terms now={now} /> : <ShardTerms leaders={shards} now={now} />}
+      <span role="timer" aria-label="Virtual time">
+        {formatClock(now)}
+      </span>
     </div>
   );
 }
 
-function VirtualClock() {
-  const virtualNow = useView((state) => state.virtualNow);
-  return (
-    <span role="timer" aria-label="Virtual time">
-      {formatClock(virtualNow)}
-    </span>
-  );
-}
-
 /** The leaders of one cluster, with a text where there is enough space. */
-function Terms() {
+function Terms({ now }: { readonly now: Micros }) {
   const leaderships = useView(({ lanes }) => lanes.leaderships);
-  const virtualNow = useView((state) => state.virtualNow);
   const hasLeaders = useView((state) => state.config !== undefined && axisKindOf(state).hasTerms);
-  const terms = termsUntil(leaderships, virtualNow);
+  const terms = termsUntil(leaderships, now);
   const gap = hasLeaders ? gapIn(terms) : undefined;
   const parts = inLanes(terms);
   const hues = historyHues(leaderships);

@@ -32,13 +32,8 @@ function bandWidth(span: number, isWhole: boolean): number {
   const widths = BANDS.map((bands) => Number((span / bands).toPrecision(6))).filter(
     (width) => !isWhole || Number.isInteger(width),
   );
-  const easy = widths.find((width) =>
-    EASY.has(
-      String(width)
-        .replace(".", "")
-        .replace(/^0+|0+$/g, ""),
-    ),
-  );
+  const digitsOf = (width: number) => String(width).replace(".", "");
+  const easy = widths.find((width) => EASY.has(digitsOf(width).replace(/^0+|0+$/g, "")));
   return easy ?? widths[0] ?? Math.ceil(span / 4);
 }
 
@@ -46,9 +41,9 @@ function bandsOf({ scale: { low, high }, unit, measure, tempting }: QuestionOf<"
   const isWhole = !WITH_PARTS.has(measure.of);
   const width = bandWidth(high - low, isWhole);
   const bands = Math.max(2, Math.ceil((high - low) / width));
+  const edge = (at: number) => Number((low + at * width).toPrecision(6));
   return Array.from({ length: bands }, (_, at) => {
-    const [from, to] = [low + at * width, low + (at + 1) * width].map((end) => Number(end.toPrecision(6)));
-    if (from === undefined || to === undefined) throw new Error("A band has two ends.");
+    const [from, to] = [edge(at), edge(at + 1)];
     const isLast = at === bands - 1;
     const most = isWhole ? to - 1 : to;
     const between = most === from ? `${from} ${unit}` : `${from} to ${most} ${unit}`;

@@ -11,6 +11,7 @@ import {
   isOpening,
   isVoting,
   otherVote,
+  type PressEffect,
   questionKey,
   votesOf,
 } from "../../store/presenting.ts";
@@ -28,7 +29,7 @@ import { adviceOn, countLine, roomOf, tally } from "./tally.ts";
 import { chapterAfter, timesOf } from "./timetable.ts";
 import { withTurnWords } from "./turnWords.ts";
 
-function optionsOf(state: ViewState, play: CoursePlay): readonly LectureOption[] {
+function optionsOf(state: ViewState, play: CoursePlay): LectureOption[] {
   const question = sceneQuestion(play);
   if (question === undefined || (play.step !== "asking" && play.step !== "answered")) return [];
   const truth = play.step === "answered" ? answerOf(play) : undefined;
@@ -48,28 +49,15 @@ function optionsOf(state: ViewState, play: CoursePlay): readonly LectureOption[]
 /** A note that only the lecturer sees. The class reads the question instead. */
 const HOW_TO_COUNT = "Count hands: type a number, then Enter for the next answer.";
 
-const NEXT_WORDS = {
-  lift: "Next",
-  darken: "",
+/** Labels of the button for the next step. It has none while its press has another effect. */
+const NEXT_WORDS: Readonly<Partial<Record<PressEffect, string>>> = {
   reveal: "Reveal",
   nextScene: "Next",
-  sceneBefore: "",
   nextChapter: "Next chapter",
   nextTurn: "Next turn",
   backToLesson: "Back to the lesson",
-  turnBefore: "",
   arrive: "Skip ahead",
-  tryMistake: "",
-  pause: "",
-  slow: "",
-  code: "",
-  door: "",
-  tell: "",
-  less: "",
-  more: "",
-  otherNumber: "",
-  wait: "",
-} as const;
+};
 
 const VOTE_WORDS = { first: "First vote", second: "Vote again", none: "" } as const;
 
@@ -142,28 +130,20 @@ function chapterView(state: ViewState, play: CoursePlay) {
   const hands = step === "asking" ? countLine(votes, hasPhones) : step === "answered" ? tally(votes, options) : "";
   const invitation = step === "asking" && question?.kind === "draw" ? " Which curve comes nearest?" : "";
   const { note, ...mistake } = mistakeView(state, play);
+  const notes = [sceneOf(play)?.notes, note];
+  if (step === "asking" && question)
+    notes.push(temptingWords(question), hands === "" && !hasPhones ? HOW_TO_COUNT : "");
   return {
     ...mistake,
     title: words.title,
     more: state.notice?.text ?? (hands === "" ? `${words.more}${invitation}` : hands),
     place: step === "over" ? "The end" : `Scene ${at + 1} of ${chapter.scenes.length}`,
-    options: [...options],
+    options,
     advice: step === "asking" ? adviceOn(state, play) : "",
     truth: truthOf(play),
     curveTop: question?.kind === "draw" ? `${question.highest} ${curveUnit(question)}` : "",
     answer: step === "over" || question === undefined || truth === undefined ? "" : answerWords(question, truth),
-    notes:
-      step === "over"
-        ? ""
-        : [
-            sceneOf(play)?.notes ?? "",
-            note,
-            ...(step === "asking" && question
-              ? [temptingWords(question), hands === "" && !hasPhones ? HOW_TO_COUNT : ""]
-              : []),
-          ]
-            .filter((words) => words !== "")
-            .join(" "),
+    notes: step === "over" ? "" : notes.filter(Boolean).join(" "),
     coming: returnOf(state) === undefined ? comingIn(play, state.lesson?.name) : "The chapter goes on where it was.",
   };
 }
@@ -184,7 +164,7 @@ export function lectureOf(state: ViewState): LectureView | undefined {
   const votes = votesOf(state);
   const free = isOpening(state) ? openingView : freeView;
   const effect = effectOfPress(told, "next");
-  const next = NEXT_WORDS[returnOf(told) === undefined ? effect : "backToLesson"];
+  const next = NEXT_WORDS[returnOf(told) === undefined ? effect : "backToLesson"] ?? "";
   const view = play === undefined ? free(state) : chapterView(state, play);
   const moved = movedDrag(state);
   return withTurnWords(state, {

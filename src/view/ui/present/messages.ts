@@ -42,9 +42,8 @@ const room = z.object({
 
 /** The timetable, in minutes since the start of the lecturer's clock. */
 const plan = z.object({
-  /** Minutes at which the present scene, its chapter and the whole lecture should end. */
+  /** Minutes at which the present scene and the whole lecture should end. */
   scene: z.number(),
-  chapter: z.number(),
   whole: z.number(),
   /** The chapters of a lecture with the minutes at which they end; empty for a single chapter. */
   chapters: z.array(z.object({ say: z.string(), until: z.number(), isOpen: z.boolean() })),

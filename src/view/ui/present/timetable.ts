@@ -46,7 +46,6 @@ function lecturePlan(play: CoursePlay, joined: number): LecturePlan | undefined 
   });
   return {
     scene: lecture.low - joined + endOfScene(play, lecture.high - lecture.low),
-    chapter: lecture.high - joined,
     whole: Math.max(...all.map(({ until }) => until)),
     chapters: all,
   };
@@ -61,6 +60,6 @@ export function timesOf(
   const plan = course && lecturePlan(play, course.minute);
   if (course !== undefined && plan !== undefined) return { began: course.began, plan };
   const { minutes } = play.chapter.facts;
-  const alone = { scene: endOfScene(play, minutes), chapter: minutes, whole: minutes, chapters: [] };
+  const alone = { scene: endOfScene(play, minutes), whole: minutes, chapters: [] };
   return { began: chapter?.began ?? began, plan: alone };
 }

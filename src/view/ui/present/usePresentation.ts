@@ -1,5 +1,5 @@
 /** Hooks for a presentation: sizes of text, keys, and the connection to the lecturer's window. */
-import { useEffect, useLayoutEffect, useRef, useState } from "react";
+import { useEffect, useEffectEvent, useLayoutEffect, useRef } from "react";
 import { attempt } from "../../page/attempt.ts";
 import { hasWindows, searchNow } from "../../page/customer.ts";
 import { takeStep } from "../../page/steps.ts";
@@ -9,7 +9,7 @@ import { withClocks } from "../../store/presenting.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { Step } from "../../words/story.ts";
 import { actionById } from "../actions.ts";
-import { type AppServices, useServices, useView } from "../appContext.ts";
+import { type AppServices, useEqualView, useServices, useView } from "../appContext.ts";
 import { followRun } from "../course/playing.ts";
 import { usePlainPage } from "../course/scenePicture.ts";
 import { goOnWithCommand, pressWhatIf } from "../course/whatIf.ts";
@@ -20,7 +20,7 @@ import { pressInFreeRun } from "./freeRun.ts";
 import { noteLecture } from "./keptLecture.ts";
 import { leadRoom } from "./leadRoom.ts";
 import { lectureOf } from "./lecture.ts";
-import { type LectureView, lineOfClass, type ShownToLecturer, type WindowLine } from "./messages.ts";
+import { type LectureView, lineOfClass, type ShownToLecturer, type WindowLine, type Wish } from "./messages.ts";
 import { carryOutPress, carryOutWish, voteAgain } from "./presses.ts";
 import { fillScreen, leaveScreen, listenToScreen, openLecturerWindow, startPresenting } from "./start.ts";
 import { keepScreenOn } from "./wakeLock.ts";
@@ -92,20 +92,17 @@ function onOtherKey(services: AppServices, key: string): boolean {
 
 function useKeys(step: Step | undefined): void {
   const services = useServices();
-  const offered = useRef(step);
-  useEffect(() => {
-    offered.current = step;
-  }, [step]);
+  const onEnter = useEffectEvent(() => {
+    if (step === undefined || services.store.getState().presenting?.room?.showsCode === true) return false;
+    void takeStep(services, step.action);
+    return true;
+  });
   useEffect(() => {
     const stopKeys = listenToClicker({
       isBlack: () => services.store.getState().presenting?.isBlack === true,
       onPress: (pressed) => carryOutPress(services, pressed),
       hasSingleKeys: () => services.store.getState().singleKeys,
-      onEnter: () => {
-        if (services.store.getState().presenting?.room?.showsCode === true) return false;
-        if (offered.current !== undefined) void takeStep(services, offered.current.action);
-        return offered.current !== undefined;
-      },
+      onEnter,
       onKey: (key) => onOtherKey(services, key),
     });
     const stopScreen = listenToScreen(() => stopPresenting(services));
@@ -117,40 +114,24 @@ function useKeys(step: Step | undefined): void {
   }, [services]);
 }
 
-/** The state of the lecture as texts. It is the same object as before when no text has changed. */
-function useLecture(): LectureView | undefined {
-  const { store } = useServices();
-  const [lecture, setLecture] = useState(() => lectureOf(store.getState()));
-  useEffect(() => {
-    const look = () => {
-      const now = lectureOf(store.getState());
-      setLecture((known) => (JSON.stringify(known) === JSON.stringify(now) ? known : now));
-    };
-    look();
-    return store.subscribe(look);
-  }, [store]);
-  return lecture;
-}
-
 /** Sends every change to the lecturer's window, and carries out the messages from there. */
 function useLecturer(lecture: LectureView | undefined): void {
   const services = useServices();
   const id = useView(({ presenting }) => presenting?.lecture);
   const line = useRef<WindowLine<ShownToLecturer>>(undefined);
-  const latest = useRef(lecture);
+  const show = useEffectEvent(() => lecture && line.current?.say({ kind: "shows", lecture }));
+  const hear = useEffectEvent((wish: Wish) =>
+    wish.kind === "hello" ? show() : carryOutWish(services, wish, lecture?.question ?? ""),
+  );
   useEffect(() => {
-    latest.current = lecture;
-    if (lecture !== undefined) line.current?.say({ kind: "shows", lecture });
+    if (lecture !== undefined) show();
   }, [lecture]);
   useEffect(() => {
     if (id === undefined) return undefined;
-    const opened = lineOfClass(id, (wish) => {
-      if (wish.kind !== "hello") carryOutWish(services, wish, latest.current?.question ?? "");
-      else if (latest.current !== undefined) opened.say({ kind: "shows", lecture: latest.current });
-    });
+    const opened = lineOfClass(id, hear);
     const leave = () => opened.say({ kind: "closed" });
     line.current = opened;
-    if (latest.current !== undefined) opened.say({ kind: "shows", lecture: latest.current });
+    show();
     window.addEventListener("pagehide", leave);
     return () => {
       window.removeEventListener("pagehide", leave);
@@ -158,7 +139,7 @@ function useLecturer(lecture: LectureView | undefined): void {
       opened.close();
       line.current = undefined;
     };
-  }, [services, id]);
+  }, [id]);
 }
 
 /** Saves the lecture in this browser until it ends, so that it continues after the page was loaded again. */
@@ -187,7 +168,7 @@ export function usePresentation(step: Step | undefined): LectureView | undefined
   const services = useServices();
   const chapter = useView((state) => playOf(state)?.chapter);
   useProjector();
-  usePlainPage(true);
+  usePlainPage();
   useKeys(step);
   useEffect(keepScreenOn, []);
   useEffect(() => void attempt(services, () => startPresenting(services)), [services]);
@@ -203,7 +184,7 @@ export function usePresentation(step: Step | undefined): LectureView | undefined
   );
   useKeeping();
   useEffect(() => (isBegun ? leadRoom(services) : undefined), [services, isBegun]);
-  const lecture = useLecture();
+  const lecture = useEqualView(lectureOf);
   useLecturer(lecture);
   return lecture;
 }

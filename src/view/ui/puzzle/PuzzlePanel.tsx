@@ -14,6 +14,7 @@ import { LinkButton } from "../controls/LinkButton.tsx";
 import { CoursePanel } from "../course/CoursePanel.tsx";
 import { PresentButton } from "../course/PresentButton.tsx";
 import { usePlainPage } from "../course/scenePicture.ts";
+import { isFramed } from "../framed.ts";
 import { focusGuide } from "../keptFocus.ts";
 import { stopPresenting } from "../layers.ts";
 import { pageHere } from "../ownAddress.ts";
@@ -42,8 +43,6 @@ interface Played {
   readonly place: number;
   readonly tried: PuzzleAttempt;
   readonly stage: PuzzleStage;
-  /** True in the frame of another web page, which has no panels, and no way to leave the puzzle. */
-  readonly isFramed: boolean;
 }
 
 /** The time until the goal is judged, as a bar that runs out. */
@@ -60,10 +59,9 @@ function TimeLeft({ lesson: { puzzle } }: Played) {
   );
 }
 
-function Head({ lesson, place, stage, isFramed }: Played) {
+function Head({ lesson, place, stage }: Played) {
   const services = useServices();
   const presents = useView((state) => state.presents);
-  const canPresent = !useMedia(PHONE) && !presents && !isFramed;
   const name = place < 0 ? "Puzzle" : `Puzzle ${place + 1} of ${puzzleNames.length}`;
   const leave = presents ? "End the presentation" : "Leave the puzzle";
   return (
@@ -71,8 +69,8 @@ function Head({ lesson, place, stage, isFramed }: Played) {
       <p className="grow narrow strong quiet one-line">
         {stage === "solved" || stage === "missed" ? lesson.title : name}
       </p>
-      {canPresent ? <PresentButton /> : null}
-      {isFramed ? null : (
+      <PresentButton />
+      {isFramed() ? null : (
         <IconButton
           name={leave}
           title={leave}
@@ -117,31 +115,27 @@ function Spoken({ lesson: { puzzle }, tried: { moves }, stage }: Played) {
 }
 
 /** The button that leads on from this stage. */
-function mainStep(
-  services: AppServices,
-  { lesson, place, stage, isFramed }: Played,
-): readonly [say: string, go: () => unknown] {
+function mainStep(services: AppServices, { lesson, place, stage }: Played): readonly [say: string, go: () => unknown] {
   const { session, store } = services;
   if (stage === "waiting") return ["Let it run", () => session.play()];
   if (stage === "running" || stage === "judged")
     return ["Skip to the end", () => seekTo(services, lesson.puzzle.until)];
   if (stage === "missed") return ["Try again", () => startLesson(services, lesson)];
-  if (place < 0 || isFramed) return ["Find another way", () => startLesson(services, lesson)];
+  if (place < 0 || isFramed()) return ["Find another way", () => startLesson(services, lesson)];
   const next = builtInPuzzle(puzzleNames[place + 1] ?? "");
   if (next === undefined) return ["All puzzles", () => store.getState().openDialog({ kind: "lessons" })];
   return ["Next puzzle", () => startLesson(services, next)];
 }
 
 interface ActProps extends Played {
-  /** Shows the next hint, and after the last the first again; undefined if there is no other. */
-  readonly onHint: (() => void) | undefined;
-  /** Number of the hint that comes next, from 1; undefined before the first. */
-  readonly nextHint: number | undefined;
+  /** Number of times that a person has asked for a hint. After the last hint the first one comes again. */
+  readonly hints: number;
+  readonly onHint: () => void;
 }
 
-function Act({ onHint, nextHint, ...played }: ActProps) {
+function Act({ hints, onHint, ...played }: ActProps) {
   const services = useServices();
-  const { lesson, place, tried, stage, isFramed } = played;
+  const { lesson, place, tried, stage } = played;
   const { openDialog, setPanel, setSheetOpen } = services.store.getState();
   const isCluster = useView(({ store }) => store === undefined);
   const [say, go] = mainStep(services, played);
@@ -152,16 +146,15 @@ function Act({ onHint, nextHint, ...played }: ActProps) {
     void attempt(services, go);
   };
   usePuzzleKeys(goOn);
-  const canMove = stage === "waiting" && !isFramed;
+  // The frame of another web page has no panels.
+  const canMove = stage === "waiting" && !isFramed();
+  const allHints = lesson.puzzle.hints.length;
+  const hasOtherHint = allHints > Math.min(hints, 1);
   const ways: readonly (readonly [say: string, isOpen: boolean, go: () => unknown])[] = [
-    [
-      nextHint === undefined ? "A hint" : `Hint ${nextHint}`,
-      onHint !== undefined && stage !== "solved",
-      () => onHint?.(),
-    ],
+    [hints === 0 ? "A hint" : `Hint ${(hints % allHints) + 1}`, hasOtherHint && stage !== "solved", onHint],
     ["Cut…", canMove, () => openDialog({ kind: "partition" })],
     ["Settings", canMove && isCluster, () => setPanel("settings")],
-    ["Find another way", stage === "solved" && place >= 0 && !isFramed, () => startLesson(services, lesson)],
+    ["Find another way", stage === "solved" && place >= 0 && !isFramed(), () => startLesson(services, lesson)],
   ];
   // The button draws no attention before there is a move to try.
   const isMain = stage === "waiting" ? tried.moves.length > 0 : stage === "solved" || stage === "missed";
@@ -206,11 +199,10 @@ function FriendLink({ lesson, tried: { moves } }: Played) {
   return <LinkField address={address} label="Link for a friend" note={note} isMain={false} />;
 }
 
-function OpenPuzzle({ lesson, isFramed }: Pick<Played, "lesson" | "isFramed">) {
+function OpenPuzzle({ lesson }: Pick<Played, "lesson">) {
   const services = useServices();
   const { name, puzzle } = lesson;
   const [tried, setTried] = useState<PuzzleAttempt>({ moves: [] });
-  /** Number of times that a person has asked for a hint. */
   const [hints, setHints] = useState(0);
   const place = useMemo(() => (isBuiltInPuzzle(lesson) ? puzzleNames.indexOf(lesson.name) : -1), [lesson]);
   const stage = useView((state) => stageOfPuzzle(puzzle, tried, state));
@@ -223,9 +215,9 @@ function OpenPuzzle({ lesson, isFramed }: Pick<Played, "lesson" | "isFramed">) {
   }, [stage, place, name, moves]);
   // A puzzle begins with the focus, except in a frame, which would take it from the site around.
   useEffect(() => {
-    if (!isFramed && document.activeElement?.closest("[role=dialog]") === null) focusGuide();
-  }, [isFramed]);
-  const played = { lesson, place, tried, stage, isFramed };
+    if (!isFramed() && document.activeElement?.closest("[role=dialog]") === null) focusGuide();
+  }, []);
+  const played = { lesson, place, tried, stage };
   const told = (
     <>
       <Told {...played} />
@@ -241,25 +233,21 @@ function OpenPuzzle({ lesson, isFramed }: Pick<Played, "lesson" | "isFramed">) {
   );
   return (
     <CoursePanel name="Puzzle" place={String(isOver)} head={<Head {...played} />} told={told}>
-      <Act
-        {...played}
-        nextHint={hints === 0 ? undefined : (hints % puzzle.hints.length) + 1}
-        onHint={puzzle.hints.length > Math.min(hints, 1) ? () => setHints(hints + 1) : undefined}
-      />
+      <Act {...played} hints={hints} onHint={() => setHints(hints + 1)} />
     </CoursePanel>
   );
 }
 
-export default function PuzzlePanel({ isFramed = false }: { readonly isFramed?: boolean }) {
+export default function PuzzlePanel() {
   const lesson = useView((state) => state.lesson);
   const presents = useView((state) => state.presents);
-  usePlainPage(!isFramed);
+  usePlainPage();
   useRootMark("puzzle", "");
   if (!isPuzzleLesson(lesson)) return null;
   return (
     <>
       {presents ? <Projected /> : null}
-      <OpenPuzzle key={`${lesson.name} ${lesson.title}`} lesson={lesson} isFramed={isFramed} />
+      <OpenPuzzle key={`${lesson.name} ${lesson.title}`} lesson={lesson} />
     </>
   );
 }

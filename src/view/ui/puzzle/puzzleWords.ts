@@ -77,14 +77,8 @@ export function goalFigure({ labels }: Puzzle, requirement: Requirement, reading
   const isMet = meets(requirement, reading);
   if ("verdict" in requirement) {
     const label = own ?? `Breaks of “${PROMISES[requirement.verdict]}”`;
-    return {
-      value: reading === undefined ? "–" : count(reading),
-      label,
-      wanted: "none",
-      isMet,
-      isLoss: false,
-      share: undefined,
-    };
+    const value = reading === undefined ? "–" : count(reading);
+    return { value, label, wanted: "none", isMet, isLoss: false, share: undefined };
   }
   const { unit, least = 0 } = requirement;
   return {
