@@ -43,18 +43,18 @@ export function listenToCourseKeys(services: AppServices): () => void {
     // A number that was dragged has the focus, and needs only the arrows.
     const isOwn = focused?.closest(OWN) && (focused.closest(".drag-number") === null || event.key.startsWith("Arrow"));
     if (services.store.getState().dialog !== undefined || isOwn) return;
+    const { singleKeys, dragging } = services.store.getState();
+    // A person can turn off keys that are single letters, because speech input may press them by mistake (WCAG 2.1.4).
+    if (event.key.length === 1 && !singleKeys) return;
     const take = (act: () => unknown) => {
       event.preventDefault();
       event.stopPropagation();
       if (!event.repeat) act();
     };
     const key = event.key.toLowerCase();
-    // A person can turn off keys that are single letters, because speech input may press them by mistake (WCAG 2.1.4).
-    if (!event.repeat && services.store.getState().singleKeys && pressWhatIf(services, key))
-      return take(() => undefined);
+    if (!event.repeat && pressWhatIf(services, key)) return take(() => undefined);
     if (playOf(services.store.getState()) === undefined) return;
-    const { singleKeys, dragging } = services.store.getState();
-    if (singleKeys && key === "n" && dragging !== undefined && dragging.chosen.length > 1)
+    if (key === "n" && dragging !== undefined && dragging.chosen.length > 1)
       return take(() => changeDrag(services, (one) => afterDragPress(one, "otherNumber")));
     if (event.key === "Enter" && !focused?.closest(PRESSABLE)) take(() => pressEnter(services));
     else if (key === "b") take(() => goBack(services));
