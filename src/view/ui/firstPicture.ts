@@ -2,7 +2,7 @@
 import { fullRows, OPENING_LANES } from "../layout/timeRows.ts";
 import type { FrameSource } from "../store/frameSource.ts";
 import { OPENING_STORY } from "../words/opening.ts";
-import { firstStops } from "./draw/clusterFigure.ts";
+import { focusStopsIn } from "./draw/clusterFigure.ts";
 import { growthOf } from "./draw/palette.ts";
 import { FIRST_LESSON, noteEarly } from "./early.ts";
 import { openedAt } from "./opened.ts";
@@ -94,12 +94,11 @@ export function firstPicture(root: HTMLElement, frames: FrameSource): FirstPictu
   const painter = new StagePainter({
     elements: { field, plane, surface, canvas },
     frames,
-    hatchId: "first-picture-hatch",
     interestIn: (frame) => ({
       selection: undefined,
       hovered: undefined,
       message: undefined,
-      focusStops: firstStops(frame),
+      focusStops: focusStopsIn(frame),
       threatened: new Set(),
       readsLogs: false,
       scope,

@@ -4,9 +4,8 @@
  * of actions.
  */
 import { present } from "../../../base/assert.ts";
-import { type Address, clientIds, isClient, type ReplicaId, replicaId } from "../../../base/ids.ts";
+import { type Address, clientId, FIRST_CLIENT, isClient, type ReplicaId, replicaId } from "../../../base/ids.ts";
 import type { Selection } from "../../store/viewStore.ts";
-import type { Behaviour } from "./partitionDrag.ts";
 
 /** Replicas and clients are elements of the page, links are drawn. */
 type FigureElement = HTMLElement | SVGElement;
@@ -19,21 +18,24 @@ export interface FigureTarget {
   readonly at: { readonly x: number; readonly y: number } | undefined;
 }
 
-export interface FigureKeysOptions {
-  readonly surface: HTMLElement;
+interface FigureKeysOptions {
   readonly onOpen: (target: FigureTarget) => void;
   /** Called with the figure that has got the focus, and with undefined when no figure has it any more. */
   readonly onFocus: (selection: Selection | undefined) => void;
   readonly onHover: (replica: ReplicaId | undefined) => void;
   /** Returns the message at a position on the page, in CSS pixels. */
   readonly messageAt: (x: number, y: number) => Selection | undefined;
+  readonly signal: AbortSignal;
 }
 
 const FIGURES = ".stage-replica, .stage-link, .stage-client";
 const WHOLE_FIGURES = ".stage-replica, .stage-client";
 
-/** Handles keyboard and pointer for the figures on `surface`, until the returned behaviour is destroyed. */
-export function figureKeys({ surface, onOpen, onFocus, onHover, messageAt }: FigureKeysOptions): Behaviour {
+/** Handles keyboard and pointer for the figures on `surface`, until `signal` aborts. */
+export function figureKeys(
+  surface: HTMLElement,
+  { onOpen, onFocus, onHover, messageAt, signal }: FigureKeysOptions,
+): void {
   /** The message under the pointer. Messages are above links and the empty stage, but below replicas and clients. */
   const messageOf = (event: MouseEvent) =>
     figureOf(event)?.matches(WHOLE_FIGURES) === true ? undefined : messageAt(event.clientX, event.clientY);
@@ -64,17 +66,14 @@ export function figureKeys({ surface, onOpen, onFocus, onHover, messageAt }: Fig
   const leave = () => onHover(undefined);
   const move = (event: PointerEvent) => surface.toggleAttribute("data-on-message", messageOf(event) !== undefined);
 
-  const ending = new AbortController();
-  const until = { signal: ending.signal };
-  surface.addEventListener("click", open, until);
-  surface.addEventListener("contextmenu", open, until);
-  surface.addEventListener("keydown", press, until);
-  surface.addEventListener("focusin", focusIn, until);
-  surface.addEventListener("focusout", focusOut, until);
-  surface.addEventListener("pointerover", over, until);
-  surface.addEventListener("pointerleave", leave, until);
-  surface.addEventListener("pointermove", move, until);
-  return { destroy: () => ending.abort() };
+  surface.addEventListener("click", open, { signal });
+  surface.addEventListener("contextmenu", open, { signal });
+  surface.addEventListener("keydown", press, { signal });
+  surface.addEventListener("focusin", focusIn, { signal });
+  surface.addEventListener("focusout", focusOut, { signal });
+  surface.addEventListener("pointerover", over, { signal });
+  surface.addEventListener("pointerleave", leave, { signal });
+  surface.addEventListener("pointermove", move, { signal });
 }
 
 function figureOf({ target }: Event): FigureElement | undefined {
@@ -108,25 +107,15 @@ function selectionOf(element: FigureElement): Selection {
 /** The replica or client whose number is in an attribute. Replicas have lower numbers than clients. */
 function addressOf(text: string): Address {
   const value = Number(text);
-  const first = present(clientIds(1)[0], "the first client");
-  return value < first ? replicaId(value) : present(clientIds(value - first + 1).at(-1), "the client");
+  return value < FIRST_CLIENT ? replicaId(value) : clientId(value - FIRST_CLIENT + 1);
 }
 
 /** Moves the focus to another figure of the same kind. Returns false for a key without this effect. */
 function walk(element: FigureElement, key: string): boolean {
-  const steps: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
-  const parent = element.parentElement;
-  const siblings = parent === null ? [] : [...parent.querySelectorAll<FigureElement>(":scope > [role=button]")];
+  const siblings = [...(element.parentElement?.querySelectorAll<FigureElement>(":scope > [role=button]") ?? [])];
   const at = siblings.indexOf(element);
-  const step = steps[key];
-  const next =
-    step !== undefined
-      ? siblings[(at + step + siblings.length) % siblings.length]
-      : key === "Home"
-        ? siblings[0]
-        : key === "End"
-          ? siblings.at(-1)
-          : undefined;
+  const goal = { ArrowRight: at + 1, ArrowDown: at + 1, ArrowLeft: at - 1, ArrowUp: at - 1, Home: 0, End: -1 }[key];
+  const next = goal === undefined ? undefined : siblings.at(goal % siblings.length);
   next?.focus({ preventScroll: true });
   return next !== undefined;
 }

@@ -2,20 +2,24 @@
  * Lets a person pull a replica away from the others, or push it back, by its disc. Escape cancels this. A movement shorter
  * than `SHORTEST_PULL` is a click, and a finger that begins anywhere else scrolls the page.
  */
-import { type D3DragEvent, drag, select } from "d3";
+import { drag } from "d3";
 import { present } from "../../../base/assert.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { Micros } from "../../../base/units.ts";
 import { DISTANCES, distanceStep, LAST_STEP, type Pull } from "../../layout/distances.ts";
 import { centroid, distance, type Point, within } from "../../layout/geometry.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
-import type { Behaviour } from "./partitionDrag.ts";
+import {
+  attachDrag,
+  cancelByEscape,
+  type DragStage,
+  isPlainPress,
+  pointerOf,
+  type StageDragEvent,
+  zoomOf,
+} from "./stageDrag.ts";
 
-export interface PullDragOptions {
-  readonly surface: HTMLElement;
-  /** The element around the surface, with the same size. */
-  readonly container: HTMLElement;
-  readonly layout: () => StageLayout | undefined;
+interface PullDragOptions {
   /** Called when a person begins to pull. Returns the distance of the replica, or undefined if it has to stay. */
   readonly onTake: (replicaId: ReplicaId) => Micros | undefined;
   /** Called after every movement, and with undefined when the gesture ends without a change. */
@@ -28,8 +32,6 @@ const SHORTEST_PULL = 10;
 
 /** The movement for one step: a share of the stage's shorter side, and its bounds in units of the stage. */
 const STEP = { share: 0.06, least: 20, most: 48 };
-
-type PullEvent = D3DragEvent<HTMLElement, unknown, unknown>;
 
 /** A replica at the instant at which it was pressed. */
 interface Grip {
@@ -64,15 +66,12 @@ function pullOf({ replicaId, pressed, from, others, stepLength }: Grip, before: 
   return { replicaId, distance: wanted, hand: { at, beyond: steps - step } };
 }
 
-/** Lets a person pull the replicas on `surface`, until the returned behaviour is destroyed. */
-export function pullDrag({ surface, container, layout, onTake, onPull, onDrop }: PullDragOptions): Behaviour {
+/** Lets a person pull the replicas of the stage. */
+export function pullDrag(stage: DragStage, { onTake, onPull, onDrop }: PullDragOptions): void {
   let grip: Grip | undefined;
   let before: Micros | undefined;
   let pull: Pull | undefined;
 
-  /** CSS pixels for each unit of the stage. */
-  const zoom = () => surface.getBoundingClientRect().width / (layout()?.size.width ?? 0) || 1;
-  const placeOf = ({ x, y }: PullEvent): Point => ({ x: x / zoom(), y: y / zoom() });
   const end = (dropped?: Pull) => {
     const [wasPulled, isChanged] = [pull !== undefined, dropped?.distance !== before];
     [grip, before, pull] = [undefined, undefined, undefined];
@@ -81,41 +80,26 @@ export function pullDrag({ surface, container, layout, onTake, onPull, onDrop }:
   };
   const behaviour = drag<HTMLElement, unknown>()
     .filter(mayBegin)
-    .container(() => container)
     .clickDistance(SHORTEST_PULL)
-    .on("start", (event: PullEvent) => {
-      const [now, element] = [layout(), pressedReplica(event.sourceEvent)];
-      grip = now && element && gripOf(now, element, placeOf(event));
+    .on("start", (event: StageDragEvent) => {
+      const [now, element] = [stage.layout(), pressedReplica(event.sourceEvent)];
+      grip = now && element && gripOf(now, element, pointerOf(stage, event));
     })
-    .on("drag", (event: PullEvent) => {
+    .on("drag", (event: StageDragEvent) => {
       if (grip === undefined) return;
       // A second finger zooms.
       if (event.sourceEvent.touches?.length > 1) return end();
-      const pointer = placeOf(event);
-      if (before === undefined && zoom() * distance(grip.pressed, pointer) <= SHORTEST_PULL) return;
+      const pointer = pointerOf(stage, event);
+      if (before === undefined && zoomOf(stage) * distance(grip.pressed, pointer) <= SHORTEST_PULL) return;
       before ??= onTake(grip.replicaId);
       if (before === undefined) return end();
       pull = pullOf(grip, before, pointer);
       onPull(pull);
     })
-    .on("end", (event: PullEvent) => end(event.sourceEvent.type === "touchcancel" ? undefined : pull));
-  const onKey = (event: KeyboardEvent) => {
-    if (event.key !== "Escape" || pull === undefined) return;
-    event.stopPropagation();
-    end();
-  };
-
+    .on("end", (event: StageDragEvent) => end(event.sourceEvent.type === "touchcancel" ? undefined : pull));
   // The surface has the listeners of the line that cuts, under the same names.
-  const selection = select(container).call(behaviour);
-  // The library d3 forbids all touch actions there, and so the page could not be scrolled.
-  container.style.removeProperty("touch-action");
-  window.addEventListener("keydown", onKey, true);
-  return {
-    destroy: () => {
-      selection.on(".drag", null);
-      window.removeEventListener("keydown", onKey, true);
-    },
-  };
+  attachDrag(stage, stage.plane, behaviour);
+  cancelByEscape(stage, () => pull !== undefined, end);
 }
 
 function pressedReplica({ target }: Event): Element | undefined {
@@ -125,6 +109,6 @@ function pressedReplica({ target }: Event): Element | undefined {
 /** True for a press that may begin to pull: with the main button on a replica, or with one finger on its disc. */
 function mayBegin(event: MouseEvent | TouchEvent): boolean {
   if (pressedReplica(event) === undefined) return false;
-  if (!("touches" in event)) return event.view !== null && event.button === 0 && !event.ctrlKey && !event.metaKey;
+  if (!("touches" in event)) return isPlainPress(event);
   return event.touches.length === 1 && event.target instanceof Element && event.target.closest(".stage-card") === null;
 }

@@ -4,19 +4,18 @@
  */
 import { type D3ZoomEvent, select, type ZoomTransform, zoom, zoomIdentity } from "d3";
 import type { StageSize } from "../../layout/stageSizes.ts";
-import type { Behaviour } from "./partitionDrag.ts";
 
-export interface StageZoomOptions {
-  readonly surface: HTMLElement;
+interface StageZoomOptions {
   readonly size: () => StageSize;
   readonly onZoom: (transform: ZoomTransform) => void;
+  readonly signal: AbortSignal;
 }
 
 /** Largest zoom factor of the stage. */
 const MOST = 4;
 
-/** Lets a person zoom `surface` until the returned behaviour is destroyed. `size` is in the stage's own units. */
-export function stageZoom({ surface, size, onZoom }: StageZoomOptions): Behaviour {
+/** Lets a person zoom `surface` until `signal` aborts. `size` returns its size in CSS pixels. */
+export function stageZoom(surface: HTMLElement, { size, onZoom, signal }: StageZoomOptions): void {
   const extent = (): [[number, number], [number, number]] => [
     [0, 0],
     [size().width, size().height],
@@ -33,7 +32,7 @@ export function stageZoom({ surface, size, onZoom }: StageZoomOptions): Behaviou
     if (event.target instanceof Element && event.target.closest("[role=button]") !== null) return;
     selection.call(behaviour.transform, zoomIdentity);
   });
-  return { destroy: () => selection.on(".zoom", null) };
+  signal.addEventListener("abort", () => selection.on(".zoom", null));
 }
 
 function mayZoom(event: Event): boolean {

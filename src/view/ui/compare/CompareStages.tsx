@@ -1,5 +1,5 @@
 /** The small stages of the compared runs, all at the same instant. */
-import { useEffect, useId, useRef, useSyncExternalStore } from "react";
+import { useEffect, useRef, useSyncExternalStore } from "react";
 import { present } from "../../../base/assert.ts";
 import type { ComparedRun } from "../../../model/protocol/comparison.ts";
 import { lastAt } from "../../layout/timeLanes.ts";
@@ -37,9 +37,8 @@ interface StageFieldProps {
 
 function StageField({ title, position, playhead }: StageFieldProps) {
   const field = useRef<HTMLDivElement>(null);
-  const hatchId = useId();
   useEffect(() => {
-    const stage = new SmallStage(present(field.current, "the place of a small stage"), hatchId, title);
+    const stage = new SmallStage(present(field.current, "the place of a small stage"), title);
     const draw = () => {
       const frame = playhead.frames[position];
       if (frame !== undefined) stage.show(frame);
@@ -50,7 +49,7 @@ function StageField({ title, position, playhead }: StageFieldProps) {
       stop();
       stage.destroy();
     };
-  }, [hatchId, title, position, playhead]);
+  }, [title, position, playhead]);
   return <div className="compare-field frame relative" ref={field} role="img" aria-label={title} />;
 }
 

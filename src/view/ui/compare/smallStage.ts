@@ -61,7 +61,7 @@ export class SmallStage {
   #frame: Frame | undefined;
   #namedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(place: HTMLElement, hatchId: string, title: string) {
+  constructor(place: HTMLElement, title: string) {
     this.#place = place;
     this.#title = title;
     const stage = document.createElement("div");
@@ -76,7 +76,7 @@ export class SmallStage {
     surface.className = "stage-figure";
     stage.append(surface, canvas);
     place.replaceChildren(stage);
-    this.#figure = new ClusterFigure(surface, canvas, hatchId, CHANGING_RING);
+    this.#figure = new ClusterFigure(surface, canvas, CHANGING_RING);
     this.#stage = stage;
     this.#surface = new Surface(stage, () => this.#draw(), { usual: USUAL_SIZE, mostResolution: 2 });
   }

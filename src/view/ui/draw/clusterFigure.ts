@@ -92,7 +92,7 @@ export class ClusterFigure {
   #last: { runId: number; virtualNow: number; realNow: number } | undefined;
 
   /** Replaces the content of `surface`. Without `changing` only voters are drawn, and no wall. */
-  constructor(surface: HTMLElement, canvas: HTMLCanvasElement, hatchId: string, changing?: typeof CHANGING_RING) {
+  constructor(surface: HTMLElement, canvas: HTMLCanvasElement, changing?: typeof CHANGING_RING) {
     surface.replaceChildren();
     const svg = append(surface, "svg", "stage-drawing");
     const nodes = appendNode(surface, "div", "stage-nodes");
@@ -108,8 +108,8 @@ export class ClusterFigure {
       ({ from, to }) => linkName(from, to),
       ({ from, to }) => linkFigure(links, labels, from, to),
     );
-    this.#healed = wallFigure(svg, `${hatchId}-healed`, true);
-    this.#wall = wallFigure(svg, hatchId);
+    this.#healed = wallFigure(svg, true);
+    this.#wall = wallFigure(svg);
     const clients = group("Shops");
     this.#clients = new FigureSet(
       ({ clientId }) => clientId,
@@ -290,29 +290,23 @@ function redirectorOf(flights: readonly FlightFrame[], client: Address): string 
   return redirect === undefined || isClient(redirect.from) ? undefined : `r${redirect.from}`;
 }
 
-/** The figures that the Tab key reaches at first: the first of each kind. */
-export function firstStops(frame: Frame): FocusStops {
-  const [first, second] = votersAmong(frame.replicas).map(({ replicaId }) => replicaId);
-  return {
-    replica: first ?? 0,
-    link: first !== undefined && second !== undefined ? linkName(first, second) : "",
-    client: frame.clients[0]?.clientId ?? 0,
-  };
-}
-
-/** The figures that the Tab key reaches: those of `known`, unless their replicas have no place on the stage any more. */
-export function keptStops(known: FocusStops, frame: Frame): FocusStops {
-  const first = firstStops(frame);
+/**
+ * The figures that the Tab key reaches: those of `known` while they have a place on the stage, and else the first of
+ * each kind.
+ */
+export function focusStopsIn(frame: Frame, known?: FocusStops): FocusStops {
+  const voters = votersAmong(frame.replicas).map(({ replicaId }) => replicaId);
+  const clients = frame.clients.map(({ clientId }) => clientId);
+  const [a, b] = voters;
+  const first = { replica: a ?? 0, link: a && b ? linkName(a, b) : "", client: clients[0] ?? 0 };
+  if (known === undefined) return first;
   const there = new Set<number>(
     frame.replicas.flatMap((one) => (hasVote(one) || (one.alive && one.membership !== "left") ? [one.replicaId] : [])),
   );
-  const drawn = new Set<number>([
-    ...votersAmong(frame.replicas).map(({ replicaId }) => replicaId),
-    ...frame.clients.map(({ clientId }) => clientId),
-  ]);
+  const drawn = new Set<number>([...voters, ...clients]);
   return {
     replica: there.has(known.replica) ? known.replica : first.replica,
     link: known.link.split("-").every((end) => drawn.has(Number(end))) ? known.link : first.link,
-    client: frame.clients.some(({ clientId }) => clientId === known.client) ? known.client : first.client,
+    client: clients.some((id) => id === known.client) ? known.client : first.client,
   };
 }

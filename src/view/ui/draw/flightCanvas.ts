@@ -15,7 +15,7 @@ import { FlightSprites, type HuedFlight, halfOf, strokeTail, TAIL } from "./flig
 import { hueOf, type TermHues } from "./hues.ts";
 import { burstPath, mostUncounted } from "./messageShapes.ts";
 import type { Palette } from "./palette.ts";
-import { fitCanvas } from "./surface.ts";
+import { canvasPath, fitCanvas } from "./surface.ts";
 import { flightHue } from "./writerHues.ts";
 
 /** The picture in which messages move: the stage, or the row of one shard. */
@@ -136,7 +136,6 @@ export class FlightCanvas {
     options: FlightOptions,
   ): void {
     const { palette } = options;
-    const isHidden = layout.isCrowd;
     const drawnWays = new Set(layout.links.map((link) => linkName(link.from, link.to)));
     const all: PlacedFlight[] = [];
     for (const flight of flights) {
@@ -145,7 +144,7 @@ export class FlightCanvas {
       if (path === undefined) continue;
       all.push(placed(flight, path, frame, this.#hues));
       const key = linkName(from, to);
-      if (isHidden || drawnWays.has(key) || !(isClient(from) || isClient(to))) continue;
+      if (layout.isCrowd || drawnWays.has(key) || !(isClient(from) || isClient(to))) continue;
       // When a client talks to a replica that is not beside it, the line between them is drawn only during the message.
       drawnWays.add(key);
       drawWay(context, path, palette);
@@ -208,7 +207,7 @@ export class FlightCanvas {
     context.strokeStyle = palette.edge[hue] ?? palette.ink;
     context.lineWidth = TAIL.width;
     context.globalAlpha = isMark ? 1 : Math.max(0.25, 1 - opened * 0.75);
-    context.stroke(this.#sprites.pathOf(burstPath(opened)));
+    context.stroke(canvasPath(burstPath(opened)));
     context.beginPath();
     context.moveTo(-heading.x * 13, -heading.y * 13);
     context.lineTo(-heading.x * (13 + TAIL.length), -heading.y * (13 + TAIL.length));

@@ -5,8 +5,9 @@
  */
 import type { FlightFrame } from "../../../model/protocol/frame.ts";
 import type { Point } from "../../layout/geometry.ts";
-import { entryHalf, entryParts, MOST_ENTRY_SQUARES, SHAPES, type ShapePart } from "./messageShapes.ts";
+import { entryHalf, entryParts, MOST_ENTRY_SQUARES, SHAPES } from "./messageShapes.ts";
 import type { Palette } from "./palette.ts";
+import { canvasPath } from "./surface.ts";
 
 /** Length and width in CSS pixels of the line from a message back towards its sender. */
 export const TAIL = { length: 24, width: 2.5 };
@@ -52,13 +53,9 @@ function tailColour({ flight, hue }: HuedFlight, palette: Palette): string {
   return SHAPES[flight.shape].neutral ? palette.ink2 : (palette.edge[hue] ?? palette.ink);
 }
 
-/** Colours for the parts of a shape. */
-type PartPaint = Readonly<Record<"solid" | "paper" | "edge" | "mark", string>>;
-
 /** Draws and stores the pictures of messages. */
 export class FlightSprites {
   readonly #sprites = new Map<string, FlightSprite>();
-  readonly #paths = new Map<string, Path2D>();
   readonly #owner: Document;
   #style: SpriteStyle | undefined;
 
@@ -80,15 +77,6 @@ export class FlightSprites {
     const made = this.#make(hued, (turned / HEADING_STEPS) * 2 * Math.PI, withTail, style);
     if (made !== undefined) this.#sprites.set(key, made);
     return made;
-  }
-
-  /** The path for some SVG path data, which is parsed only once. */
-  pathOf(d: string): Path2D {
-    const known = this.#paths.get(d);
-    if (known !== undefined) return known;
-    const path = new Path2D(d);
-    this.#paths.set(d, path);
-    return path;
   }
 
   #wear(style: SpriteStyle): void {
@@ -118,50 +106,42 @@ export class FlightSprites {
     context.lineCap = "round";
     context.lineJoin = "round";
     if (withTail) strokeTail(context, heading, half, tail, hued, palette);
-    this.#drawShape(context, hued, angle, palette, scale);
+    drawShape(context, hued, angle, style);
     return { image, centre };
   }
+}
 
-  #drawShape(
-    context: CanvasRenderingContext2D,
-    { flight, hue }: HuedFlight,
-    angle: number,
-    palette: Palette,
-    scale: number,
-  ): void {
-    const figure = SHAPES[flight.shape];
-    const worn = figure.neutral ? 0 : hue;
-    const paint = {
-      solid: palette.hue[worn] ?? palette.ink,
-      paper: palette.surface,
-      edge: palette.edge[worn] ?? palette.ink,
-      mark: palette.on[worn] ?? palette.surface,
-    };
-    const parts = flight.shape === "entries" ? entryParts(flight.entries) : figure.parts;
-    context.save();
-    context.scale(scale, scale);
-    if (figure.turns) context.rotate(angle);
-    for (const part of parts) this.#drawPart(context, part, paint);
-    context.restore();
-    if (figure.letter === undefined) return;
-    // Text is never smaller than the smallest type size of the page.
-    context.font = `700 13px ${palette.font}`;
-    context.textAlign = "center";
-    context.textBaseline = "middle";
-    context.fillStyle = palette.ink;
-    context.fillText(figure.letter, 0, 1);
-  }
-
-  #drawPart(context: CanvasRenderingContext2D, part: ShapePart, paint: PartPaint): void {
-    const path = this.pathOf(part.d);
-    if (part.paint === "solid" || part.paint === "paper") {
-      context.fillStyle = paint[part.paint];
-      context.fill(path);
+function drawShape(
+  context: CanvasRenderingContext2D,
+  { flight, hue }: HuedFlight,
+  angle: number,
+  style: SpriteStyle,
+): void {
+  const { palette, scale } = style;
+  const figure = SHAPES[flight.shape];
+  const worn = figure.neutral ? 0 : hue;
+  const fills = { solid: palette.hue[worn] ?? palette.ink, paper: palette.surface };
+  context.save();
+  context.scale(scale, scale);
+  if (figure.turns) context.rotate(angle);
+  for (const { d, paint } of flight.shape === "entries" ? entryParts(flight.entries) : figure.parts) {
+    if (paint === "solid" || paint === "paper") {
+      context.fillStyle = fills[paint];
+      context.fill(canvasPath(d));
     }
-    context.strokeStyle = part.paint === "mark" ? paint.mark : paint.edge;
-    context.lineWidth = part.paint === "solid" ? 1 : LINE_WIDTH;
-    context.stroke(path);
+    context.strokeStyle =
+      paint === "mark" ? (palette.on[worn] ?? palette.surface) : (palette.edge[worn] ?? palette.ink);
+    context.lineWidth = paint === "solid" ? 1 : LINE_WIDTH;
+    context.stroke(canvasPath(d));
   }
+  context.restore();
+  if (figure.letter === undefined) return;
+  // Text is never smaller than the smallest type size of the page.
+  context.font = `700 13px ${palette.font}`;
+  context.textAlign = "center";
+  context.textBaseline = "middle";
+  context.fillStyle = palette.ink;
+  context.fillText(figure.letter, 0, 1);
 }
 
 /** Draws `length` CSS pixels of the tail behind a message that moves in the direction `heading`. */

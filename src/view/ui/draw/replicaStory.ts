@@ -123,11 +123,8 @@ const LONG_LAG = seconds(1);
 /** The texts and marks for one replica of a cluster with a leader. */
 export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow: number): ReplicaStory {
   const { status } = replica;
-  const name = nameOf(replica.replicaId);
   const shape = shapeOfRole(replica);
   const apart = apartOf(replica, cluster.progress);
-  const answering = answeringRows(replica, cluster.frame);
-  const roleWords = wordsOf(replica, cluster);
   // Such a replica lacks no entry, only the word of a leader that its last ones are committed.
   const isComplete = cluster.complete.includes(replica);
   const unapplied =
@@ -135,37 +132,32 @@ export function replicaStory(replica: ReplicaFrame, cluster: Cluster, virtualNow
   // A newcomer lacks entries from before it existed. That is no lag.
   const mayLag = !isComplete && apart === undefined;
   const isBehind = replica.alive && mayLag && replica.lag >= (shape === "leader" ? STUCK : SHORTEST_LAG);
-  const lag = isBehind ? duration(replica.lag) : "";
   const stands = shape === "candidate" && status.role === "candidate";
-  const faults = machineFaultsOf(replica);
   // The group of voters that lacks more votes counts, where there are two.
   const rows = stands ? voterRows(replica, cluster.frame, status.votes) : [];
   const [lacking] = rows.toSorted((a, b) => a.held - a.needed - (b.held - b.needed));
   const votes = lacking && { held: lacking.held, needed: lacking.needed };
-  const counted = answering.map(({ held, voters, needed }) => `${held} of ${voters} voters answer and ${needed} must`);
-  const ofMembers = apart === undefined ? counted : [apart.spoken, ...counted];
-  const named = accessibleName(name, roleWords, replica, lag, votes, faults, cluster.leftOut);
-  return {
-    name,
+  const story = {
+    name: nameOf(replica.replicaId),
     shape,
     term: status.currentTerm,
     hue: cluster.hues(status.currentTerm),
-    roleWords,
+    roleWords: wordsOf(replica, cluster),
     countdown: shape === "dead" || shape === "leader" ? undefined : countdownOf(replica, virtualNow),
     note: noteOf(replica, cluster),
     doomed: replica.doomedCount,
     lossWords: lossWordsOf(replica, cluster),
     votes,
-    answering,
+    answering: answeringRows(replica, cluster.frame),
     apart,
     queueDepth: shape === "leader" || votes !== undefined || isComplete ? 0 : replica.queueDepth,
     owedByDead: cluster.leader === undefined,
-    lag,
+    lag: isBehind ? duration(replica.lag) : "",
     unapplied,
     late: mayLag && replica.lag >= (replica.alive ? LONG_LAG : SHORTEST_LAG) ? duration(replica.lag) : "",
-    faults,
-    accessibleName: [named, ...ofMembers].join(", "),
+    faults: machineFaultsOf(replica),
   };
+  return { ...story, accessibleName: accessibleName(story, replica, cluster) };
 }
 
 /** The shape of a replica's disc for its role. */
@@ -217,15 +209,12 @@ function noteOf(replica: ReplicaFrame, cluster: Cluster): ReplicaNote {
 }
 
 function accessibleName(
-  name: string,
-  roleWords: string,
+  story: Omit<ReplicaStory, "accessibleName">,
   replica: ReplicaFrame,
-  lag: string,
-  votes: ReplicaStory["votes"],
-  faults: readonly MachineFault[],
-  leftOut: string,
+  { leftOut }: Cluster,
 ): string {
-  const parts = [`server ${name}`, roleWords, `term ${replica.status.currentTerm}`];
+  const { name, roleWords, term, votes, lag, faults, apart, answering } = story;
+  const parts = [`server ${name}`, roleWords, `term ${term}`];
   if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
   if (lag !== "") parts.push(`lag ${lag}`);
   parts.push(...faults.map(({ spoken }) => spoken));
@@ -233,5 +222,7 @@ function accessibleName(
   // The log of a newcomer ends before entry 0 until its snapshot has arrived.
   const end = replica.lastLogIndex < 0 ? "has no log yet" : `log ends at entry ${count(replica.lastLogIndex)}`;
   if (leftOut !== "") parts.push(`${end}, its strip leaves out ${leftOut}`);
+  if (apart !== undefined) parts.push(apart.spoken);
+  parts.push(...answering.map(({ held, voters, needed }) => `${held} of ${voters} voters answer and ${needed} must`));
   return parts.join(", ");
 }

@@ -122,3 +122,14 @@ export function blankContext(canvas: HTMLCanvasElement, surface: Surface): Canva
   context?.clearRect(0, 0, size.width, size.height);
   return context;
 }
+
+const paths = new Map<string, Path2D>();
+
+/** The path of a canvas for SVG path data, which is parsed only once. */
+export function canvasPath(d: string): Path2D {
+  const known = paths.get(d);
+  if (known !== undefined) return known;
+  const path = new Path2D(d);
+  paths.set(d, path);
+  return path;
+}

@@ -3,8 +3,13 @@ import { WALL_EDGES } from "../../layout/stageSizes.ts";
 import type { Wall } from "../../layout/wall.ts";
 import { append, show, writeAll, writeStyle } from "./svg.ts";
 
-/** Adds the wall of a cut to `parent`, a faint one if the cut `isHealed`. `hatchId` is the id for its hatching. */
-export function wallFigure(parent: Element, hatchId: string, isHealed = false) {
+/** The number of walls so far. The hatching of each needs an id that is unique in the document. */
+let walls = 0;
+
+/** Adds the wall of a cut to `parent`, a faint one if the cut `isHealed`. */
+export function wallFigure(parent: Element, isHealed = false) {
+  walls += 1;
+  const hatchId = `stage-hatch-${walls}`;
   const pattern = append(append(parent, "defs"), "pattern", "", {
     id: hatchId,
     patternUnits: "userSpaceOnUse",

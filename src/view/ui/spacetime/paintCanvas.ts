@@ -3,18 +3,9 @@
  * five thousand single lines would be too slow.
  */
 import type { Palette } from "../draw/palette.ts";
+import { canvasPath } from "../draw/surface.ts";
 import type { Drawing, Figure, Stroke } from "./drawing.ts";
 import type { Label } from "./labels.ts";
-
-const paths = new Map<string, Path2D>();
-
-function pathOf(d: string): Path2D {
-  const known = paths.get(d);
-  if (known !== undefined) return known;
-  const path = new Path2D(d);
-  paths.set(d, path);
-  return path;
-}
 
 function paintStroke(context: CanvasRenderingContext2D, { colour, width, dash, opacity, segments }: Stroke): void {
   context.strokeStyle = colour;
@@ -34,7 +25,7 @@ function paintFigure(context: CanvasRenderingContext2D, { d, at, angle, scale, f
   context.translate(at.x, at.y);
   context.rotate((angle * Math.PI) / 180);
   context.scale(scale, scale);
-  const path = pathOf(d);
+  const path = canvasPath(d);
   if (fill !== undefined) {
     context.fillStyle = fill;
     context.fill(path);

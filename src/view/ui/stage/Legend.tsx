@@ -58,7 +58,7 @@ function peerSign(mark: PeerMark, hue: number): ReactNode {
 }
 
 /** A cell of a log. */
-function logCell(state: "committed" | "appended" | "elsewhere" | "covered", strike = ""): ReactNode {
+function logCell(state: "committed" | "appended" | "covered", strike = ""): ReactNode {
   return (
     <g className="stage-cell" data-state={state}>
       <rect x={-7.5} y={-9} width={15} height={18} />
@@ -73,7 +73,6 @@ const BOX = "M-4.5-4.5h9v9h-9Z";
 const MARKS: Readonly<Record<Exclude<LegendMark, PeerMark>, { readonly name: string; readonly sign: ReactNode }>> = {
   committed: { name: "committed", sign: logCell("committed") },
   appended: { name: "not committed", sign: logCell("appended") },
-  elsewhere: { name: "another has it", sign: logCell("elsewhere") },
   covered: { name: "in its snapshot", sign: logCell("covered") },
   commit: { name: "commit", sign: <path strokeWidth={4} d="M0-11V11" /> },
   applied: { name: "applied", sign: <path className="filled" d="M0-5l6 9h-12Z" /> },

@@ -8,8 +8,7 @@ import "./figures.css";
 import "./nodes.css";
 import "./peers.css";
 import "./tags.css";
-import { useCallback, useEffect, useId, useRef, useState } from "react";
-import type { StageLayout } from "../../layout/stageLayout.ts";
+import { useCallback, useEffect, useRef, useState } from "react";
 import { attempt } from "../../page/attempt.ts";
 import { hasWindows, isShopWindowOpen, openShopWindow } from "../../page/customer.ts";
 import { asksForReplica, isAsking, playOf, whyHeld, whyNotCompared } from "../../store/course.ts";
@@ -49,16 +48,10 @@ function opensWindows(state: ViewState): boolean {
 export function Stage() {
   const services = useServices();
   const { store, session } = services;
-  const field = useRef<HTMLDivElement>(null);
-  const plane = useRef<HTMLDivElement>(null);
-  const surface = useRef<HTMLDivElement>(null);
-  const canvas = useRef<HTMLCanvasElement>(null);
-  const [layout, setLayout] = useState<StageLayout>();
   const [target, setTarget] = useState<FigureTarget>();
   const [isOpen, setOpen] = useState(false);
   /** True while the run is paused only because a person is choosing an action for a message. */
   const goesOn = useRef(false);
-  const hatchId = useId();
   const replicaCount = useView((state) => votersAmong(state.replicas).length);
   const isCourse = useView((state) => playOf(state) !== undefined);
   const showsAll = useView((state) => state.showsAll);
@@ -112,20 +105,20 @@ export function Stage() {
     target?.element.setAttribute("aria-expanded", String(isOpen));
     return () => target?.element.setAttribute("aria-expanded", "false");
   }, [target, isOpen]);
-  const { tooQuick } = useStageFigure({ field, plane, surface, canvas, hatchId, onLayout: setLayout, onOpen: open });
+  const { refs, layout, tooQuick } = useStageFigure(open);
   return (
     <>
-      <section className="stage" aria-label="Stage" ref={field}>
+      <section className="stage" aria-label="Stage" ref={refs.field}>
         <div className="stage-window">
-          <div className="stage-plane" ref={plane}>
+          <div className="stage-plane" ref={refs.plane}>
             <div
               className="stage-figure unringed"
-              ref={surface}
+              ref={refs.surface}
               role="group"
               tabIndex={-1}
               aria-label={`Cluster of ${replicaCount} servers`}
             />
-            <canvas className="stage-flights" ref={canvas} />
+            <canvas className="stage-flights" ref={refs.canvas} />
             <PartitionTag layout={layout} />
             {hasConflict && !isWatched && layout !== undefined ? <ConflictTag layout={layout} /> : null}
             {isCourse && layout !== undefined ? <CoursePins layout={layout} /> : null}

@@ -14,7 +14,6 @@ export type LegendMark =
   | PeerMark
   | "committed"
   | "appended"
-  | "elsewhere"
   | "covered"
   | "commit"
   | "applied"

@@ -3,8 +3,6 @@ import type { ReplicaId } from "../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../base/units.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { DISTANCES, givenDistance, type Pull, wayToOthers } from "../../layout/distances.ts";
-import { within } from "../../layout/geometry.ts";
-import type { StageLayout } from "../../layout/stageLayout.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { isAsking, whyHeld } from "../../store/course.ts";
 import { duration } from "../../store/format.ts";
@@ -12,9 +10,10 @@ import { votersAmong } from "../../store/roster.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { AppServices } from "../appContext.ts";
 import { pullDrag } from "../behaviours/pullDrag.ts";
-import { appendNode, show, writeBox, writeStyle, writeText } from "../draw/svg.ts";
+import type { DragStage } from "../behaviours/stageDrag.ts";
+import { dragWords } from "../draw/draftFigure.ts";
+import { show } from "../draw/svg.ts";
 import { type MenuGroup, ordering } from "./menuEntry.ts";
-import type { StageElements } from "./stagePainter.ts";
 
 /** The reason why no replica of this run can be pulled away; undefined if they can. */
 function whyFixed({ store, config }: ViewState): string | undefined {
@@ -54,16 +53,14 @@ export function distanceEntries(replicaId: ReplicaId, state: ViewState, frame: F
 /** Distance in units of the stage from the edge of a disc to the middle of the words. */
 const WORDS_AWAY = 24;
 
-/** Lets a person pull the replicas of a stage. `redraw` draws the stage, which asks for `pullIn` its frame. */
-export function pulling(
-  services: AppServices,
-  { surface, plane }: StageElements,
-  layout: () => StageLayout | undefined,
-  redraw: () => void,
-) {
+/**
+ * Lets a person pull the replicas of a stage, which `redraw` draws. The returned function gives the pull that a frame is
+ * drawn with.
+ */
+export function pulling(services: AppServices, stage: DragStage, redraw: () => void) {
   const { store, frames } = services;
-  const nodes = appendNode(surface, "div", "stage-nodes", { "aria-hidden": "true" });
-  const words = appendNode(nodes, "span", "stage-label stage-draft-words strong medium", { hidden: "" });
+  const { surface, layout } = stage;
+  const words = dragWords(surface);
   let pull: Pull | undefined;
 
   const showPull = (next: Pull | undefined) => {
@@ -72,19 +69,15 @@ export function pulling(
     const [now, frame] = [layout(), frames.latest];
     const held = next?.hand && now?.replicas.find(({ replicaId }) => replicaId === next.replicaId);
     surface.toggleAttribute("data-pulling", held !== undefined);
-    show(words, held !== undefined);
+    show(words.element, held !== undefined);
     if (next === undefined || held === undefined || now === undefined || frame === undefined) return;
-    writeText(words, `${wayWords(frame, next)} to the next server`);
-    // The words stand above the disc, where no finger covers them, and stay on the stage however long they are.
+    // The words stand above the disc, where no finger covers them.
     const away = now.sizes.reach + WORDS_AWAY;
-    writeBox(words, { x: held.x, y: held.y - away > WORDS_AWAY ? held.y - away : held.y + away });
-    writeStyle(words, "translate", `${-100 * within(0, held.x / now.size.width, 1)}% -50%`);
+    const at = { x: held.x, y: held.y - away > WORDS_AWAY ? held.y - away : held.y + away };
+    words.say(`${wayWords(frame, next)} to the next server`, at, now.size);
   };
 
-  const behaviour = pullDrag({
-    surface,
-    container: plane,
-    layout,
+  pullDrag(stage, {
     onTake: (replicaId) => {
       const state = store.getState();
       const why = whyFixed(state) ?? (isAsking(state) ? whyHeld(state) : undefined);
@@ -103,18 +96,11 @@ export function pulling(
     },
   });
 
-  /** The pull that a frame is drawn with. A replica that was let go keeps its new place until the run has the command. */
-  const pullIn = (frame: Frame): Pull | undefined => {
+  return (frame: Frame): Pull | undefined => {
+    // A replica that was let go keeps its new place until the run has the command.
     if (pull !== undefined && pull.hand === undefined && givenDistance(frame, pull.replicaId) === pull.distance) {
       pull = undefined;
     }
     return pull;
   };
-
-  const destroy = () => {
-    behaviour.destroy();
-    nodes.remove();
-  };
-
-  return { pullIn, destroy };
 }

@@ -1,7 +1,4 @@
-/**
- * Lets a client write to a particular replica. A follower refuses this and names the leader. The code is loaded when it
- * is needed.
- */
+/** Lets a client write to a particular replica. A follower refuses this and names the leader. */
 import type { ReplicaId } from "../../../base/ids.ts";
 import { contentFor } from "../../../data/dataset.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
