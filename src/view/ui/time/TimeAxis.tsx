@@ -17,7 +17,7 @@ import { growthOf } from "../draw/palette.ts";
 import { AxisLabels } from "./AxisLabels.tsx";
 import { AXIS_KINDS } from "./axisKinds.ts";
 import type { AxisStore } from "./axisStore.ts";
-import { AxisView } from "./axisView.ts";
+import { AxisView, axisElements } from "./axisView.ts";
 import { TimeSummary } from "./TimeSummary.tsx";
 import "./timeAxis.css";
 
@@ -49,24 +49,15 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
   const hasLag = useView((state) => barFiguresOf(state).lag);
   const isOfShards = useView((state) => state.allShards !== undefined);
   const hasLabels = !isBrief && !isOfShards;
-  const labels = useRef<HTMLDListElement>(null);
-  const plot = useRef<HTMLDivElement>(null);
-  const canvas = useRef<HTMLCanvasElement>(null);
-  const surface = useRef<HTMLDivElement>(null);
-  const marks = useRef<SVGSVGElement>(null);
-  const markLabel = useRef<HTMLDivElement>(null);
-  const playhead = useRef<HTMLDivElement>(null);
-  const hairline = useRef<HTMLDivElement>(null);
-  const hairlineLabel = useRef<HTMLDivElement>(null);
-  const growth = useGrowth(plot);
+  const root = useRef<HTMLDivElement>(null);
+  const growth = useGrowth(root);
   const rows = useMemo(() => {
     if (isOfShards) return grownRows(shardRows(isBrief ? scale : "full"), growth);
     return isBrief ? grownRows(briefRows(scale, hasLag), growth) : fullRows(lanes, growth);
   }, [isBrief, isOfShards, scale, hasLag, lanes, growth]);
 
   useEffect(() => {
-    const made = <T,>(ref: React.RefObject<T | null>, what: string): T => present(ref.current, what);
-    const element = made(plot, "plot");
+    const element = present(root.current, "the time axis");
     const panel = element.closest<HTMLElement>(".app-time");
     const sizes = {
       height: rows.height,
@@ -77,33 +68,17 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
       ruler: rows.ruler?.height ?? 0,
     };
     for (const [name, size] of Object.entries(sizes)) panel?.style.setProperty(`--axis-${name}`, `${size}px`);
-    const view = new AxisView({
-      services,
-      axis,
-      rows,
-      elements: {
-        plot: element,
-        canvas: made(canvas, "canvas"),
-        surface: made(surface, "surface"),
-        marks: made(marks, "marks"),
-        markLabel: made(markLabel, "label of a mark"),
-        playhead: made(playhead, "playhead"),
-        hairline: made(hairline, "hairline"),
-        hairlineLabel: made(hairlineLabel, "label of the hairline"),
-        labels: labels.current ?? undefined,
-      },
-    });
+    const view = new AxisView({ services, axis, rows, elements: axisElements(element) });
     return () => view.destroy();
   }, [services, axis, rows]);
 
   return (
-    <div className="time-axis grow narrow line gap-0 relative">
-      {!hasLabels ? null : <AxisLabels ref={labels} names={AXIS_KINDS[kind]} lanes={shownLanes(lanes)} />}
-      <div className="time-plot grow narrow relative" ref={plot}>
-        <canvas className="cover wide tall" ref={canvas} />
+    <div className="time-axis grow narrow line gap-0 relative" ref={root}>
+      {hasLabels ? <AxisLabels kind={AXIS_KINDS[kind]} lanes={shownLanes(lanes)} /> : null}
+      <div className="time-plot grow narrow relative">
+        <canvas className="cover wide tall" />
         <div
           className="time-surface"
-          ref={surface}
           role="slider"
           tabIndex={0}
           aria-label="Playhead"
@@ -112,19 +87,19 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
           aria-valuenow={0}
           aria-description="Left and Right go by one event, with Shift by one second; Page Up and Page Down from turn to turn of the story; Home to the beginning, End back to now. Up and Down read the values at other times while the run stays, Enter goes there. Plus and minus zoom."
         />
-        <div className="time-playhead" ref={playhead} aria-hidden="true">
+        <div className="time-playhead" aria-hidden="true">
           <svg className="time-handle" width="17" height="15" viewBox="0 0 17 15" aria-hidden="true">
             <path d="M8.5 1L16 7.5V14.5H1V7.5Z" />
           </svg>
         </div>
         <div className="time-hairline-clip" aria-hidden="true">
-          <div className="time-hairline" ref={hairline} hidden />
-          <div className="time-hairline-label unbroken small round pad-x-2" ref={hairlineLabel} />
+          <div className="time-hairline" hidden />
+          <div className="time-hairline-label unbroken small round pad-x-2" />
         </div>
         <div className="time-marks" role="group" aria-label="Marks on the time axis">
-          <svg ref={marks} width="1" height="1" tabIndex={-1} />
+          <svg width="1" height="1" tabIndex={-1} />
         </div>
-        <div className="time-mark-label box small pad-y-1 pad-x-2" ref={markLabel} hidden aria-hidden="true" />
+        <div className="time-mark-label box small pad-y-1 pad-x-2" hidden aria-hidden="true" />
       </div>
       <TimeSummary />
     </div>

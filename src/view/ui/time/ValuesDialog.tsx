@@ -4,26 +4,8 @@ import { duration } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { axisKindOf } from "./axisKinds.ts";
-import {
-  availabilityText,
-  keptOwner,
-  lagText,
-  ownerText,
-  queueText,
-  type ReplicaValue,
-  recallOwner,
-  recallText,
-  writeReading,
-} from "./reading.ts";
+import { laneTexts, ownedText } from "./reading.ts";
 import { readings } from "./values.ts";
-
-function named(text: string, owner: string): string {
-  return owner === "" ? text : `${text} ${owner}`;
-}
-
-function owned(text: string, value: ReplicaValue | undefined): string {
-  return named(text, ownerText(value));
-}
 
 /** The dialog with the values of the lanes as a table, at regular instants from the beginning to the playhead. */
 export default function ValuesDialog({ onClose }: { readonly onClose: () => void }) {
@@ -53,19 +35,20 @@ export default function ValuesDialog({ onClose }: { readonly onClose: () => void
           </thead>
           <tbody>
             {rows.map((reading) => {
-              const { at, lag, queue, kept: letters, recall, write, bucket } = reading;
+              const { at, bucket } = reading;
+              const texts = laneTexts(reading);
               return (
                 <tr key={at}>
                   <th scope="row">{formatClock(at)}</th>
                   <td>{kind.bandText(reading)}</td>
-                  <td>{owned(lagText(lag), lag)}</td>
-                  <td>{owned(queueText(queue), queue)}</td>
-                  {kind.keepsWrites ? <td>{named(queueText(letters), keptOwner(letters))}</td> : null}
-                  <td>{named(recallText(recall), recallOwner(recall))}</td>
-                  <td>{writeReading(write)}</td>
+                  <td>{ownedText(texts.lag)}</td>
+                  <td>{ownedText(texts.queue)}</td>
+                  {kind.keepsWrites ? <td>{ownedText(texts.kept)}</td> : null}
+                  <td>{ownedText(texts.recall)}</td>
+                  <td>{texts.writes.value}</td>
                   <td>{bucket?.p50 === undefined ? "–" : duration(bucket.p50)}</td>
                   <td>{bucket?.p99 === undefined ? "–" : duration(bucket.p99)}</td>
-                  <td>{availabilityText(bucket)}</td>
+                  <td>{texts.availability.value}</td>
                 </tr>
               );
             })}

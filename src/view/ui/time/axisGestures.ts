@@ -4,8 +4,12 @@
  * zoom. Every gesture has a key with the same effect. Gestures get the state of the axis from functions, so that they
  * always have the latest one.
  */
-import { seconds } from "../../../base/units.ts";
+import { micros, seconds } from "../../../base/units.ts";
 import { instantAt, readingStep, type TimeWindow, xOf } from "../../layout/timeWindow.ts";
+import { seekBy, seekTo } from "../../page/travel.ts";
+import { actionById } from "../actions.ts";
+import type { AppServices } from "../appContext.ts";
+import { performAction } from "../performAction.ts";
 import type { AxisStore, RowName } from "./axisStore.ts";
 
 /** The state of the time axis that gestures need: instants in virtual microseconds, and a width in CSS pixels. */
@@ -18,23 +22,11 @@ export interface AxisPlace {
   readonly playhead: number;
 }
 
-/**
- * Functions that move the playhead to an instant or by a duration, in virtual microseconds, by one event, or to a
- * turning point.
- */
-export interface AxisTravel {
-  readonly seek: (at: number) => void;
-  readonly by: (duration: number) => void;
-  readonly step: (direction: 1 | -1) => void;
-  readonly turn: (direction: 1 | -1) => void;
-  readonly toEnd: () => void;
-}
-
 interface GestureParts {
   readonly store: AxisStore;
   readonly place: () => AxisPlace;
   readonly rowAt: (y: number) => RowName;
-  readonly travel: AxisTravel;
+  readonly services: AppServices;
 }
 
 /** Shortest distance in CSS pixels by which a pressed pointer has to move to count as a drag. */
@@ -44,7 +36,7 @@ const TREMBLE = 4;
 const GRASP = { mouse: 9, touch: 20 };
 
 /** Virtual time by which an arrow key moves the playhead while Shift is held. */
-const LEAP = seconds(1);
+const LEAP: number = seconds(1);
 
 /** Strength of the zoom: the exponent for each pixel that a wheel scrolls, and the factor for one press of + or -. */
 const WHEEL_RATE = 0.0016;
@@ -57,6 +49,10 @@ export function attachAxisGestures(surface: HTMLElement, parts: GestureParts): (
   attachWheel(surface, parts, attached.signal);
   attachKeys(surface, parts, attached.signal);
   return () => attached.abort();
+}
+
+function seek({ services }: GestureParts, at: number): void {
+  void seekTo(services, micros(Math.round(at)));
 }
 
 function localX(surface: HTMLElement, event: { readonly clientX: number }): number {
@@ -102,13 +98,13 @@ class HeldPointers {
 }
 
 function attachPointer(surface: HTMLElement, parts: GestureParts, signal: AbortSignal): void {
-  const { store, place, rowAt, travel } = parts;
+  const { store, place, rowAt } = parts;
   const held = new HeldPointers();
   let isScrubbing = false;
   const scrubTo = (event: PointerEvent) => {
     const { window, width, now } = place();
     store.getState().read(undefined);
-    travel.seek(Math.min(Math.max(0, instantAt(window, width, localX(surface, event))), now));
+    seek(parts, Math.min(Math.max(0, instantAt(window, width, localX(surface, event))), now));
   };
   const isOnHandle = (event: PointerEvent) => {
     const { window, width, playhead } = place();
@@ -193,7 +189,7 @@ function attachKeys(surface: HTMLElement, parts: GestureParts, signal: AbortSign
     const goal = goalOf(event, parts, at);
     if (goal !== undefined) store.getState().readInstant(goal, now);
     else if (travels(event, parts)) store.getState().read(undefined);
-    else if (event.key === "Enter") parts.travel.seek(at);
+    else if (event.key === "Enter") seek(parts, at);
     else if (event.key === "+" || event.key === "=") store.getState().zoomBy(1 / KEY_FACTOR, at, now);
     else if (event.key === "-") store.getState().zoomBy(KEY_FACTOR, at, now);
     else if (event.key === "Escape" && store.getState().reading !== undefined) store.getState().read(undefined);
@@ -213,29 +209,24 @@ function readingInstant({ store, place }: GestureParts): number {
   return reading.kind === "instant" ? reading.at : Math.min(now, instantAt(window, width, reading.x));
 }
 
+/** The ids of the page's actions that keys on the axis stand for. */
+const KEY_ACTIONS: Readonly<Record<string, string>> = {
+  ArrowLeft: "stepBack",
+  ArrowRight: "step",
+  PageUp: "turnBefore",
+  PageDown: "turnAfter",
+  End: "backToNow",
+};
+
 /** Moves the playhead if the key stands for a movement. Returns true if it does. */
-function travels({ key, shiftKey }: KeyboardEvent, { travel }: GestureParts): boolean {
-  switch (key) {
-    case "ArrowLeft":
-    case "ArrowRight": {
-      const direction = key === "ArrowLeft" ? -1 : 1;
-      if (shiftKey) travel.by(direction * LEAP);
-      else travel.step(direction);
-      return true;
-    }
-    case "PageUp":
-    case "PageDown":
-      travel.turn(key === "PageUp" ? -1 : 1);
-      return true;
-    case "Home":
-      travel.seek(0);
-      return true;
-    case "End":
-      travel.toEnd();
-      return true;
-    default:
-      return false;
-  }
+function travels({ key, shiftKey }: KeyboardEvent, parts: GestureParts): boolean {
+  const action = KEY_ACTIONS[key];
+  if (shiftKey && key === "ArrowLeft") void seekBy(parts.services, -LEAP);
+  else if (shiftKey && key === "ArrowRight") void seekBy(parts.services, LEAP);
+  else if (key === "Home") seek(parts, 0);
+  else if (action !== undefined) void performAction(actionById(action), parts.services);
+  else return false;
+  return true;
 }
 
 /**
@@ -248,11 +239,11 @@ function goalOf({ key, shiftKey }: KeyboardEvent, parts: GestureParts, at: numbe
   return key === "ArrowUp" ? Math.floor(at / step + 1) * step : undefined;
 }
 
-/** The position in CSS pixels of the instant that a person reads; undefined if nothing is read, or nothing visible. */
-export function readingX(store: AxisStore, { window, width, now }: AxisPlace): number | undefined {
+/** The instant that a person reads, and its position in CSS pixels; undefined if nothing is read, or nothing visible. */
+export function readPoint(store: AxisStore, { window, width, now }: AxisPlace) {
   const { reading } = store.getState();
   if (reading === undefined) return undefined;
   const at = reading.kind === "instant" ? reading.at : instantAt(window, width, reading.x);
   const x = xOf(window, width, at);
-  return at > now || at < 0 || x < 0 || x > width ? undefined : x;
+  return at > now || at < 0 || x < 0 || x > width ? undefined : { at, x };
 }

@@ -4,6 +4,7 @@
  */
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import type { ClusterKind } from "../../../model/protocol/config.ts";
+import type { LaneName } from "../../layout/timeRows.ts";
 import { kindOfRun } from "../../store/kindOfRun.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { type Reading, type SpokenRows, writerText } from "./reading.ts";
@@ -51,4 +52,18 @@ export const AXIS_KINDS: Readonly<Record<ClusterKind, AxisKind>> = {
 /** The names and texts of the time axis for the kind of cluster in the open run. */
 export function axisKindOf(state: Pick<ViewState, "config">): AxisKind {
   return AXIS_KINDS[kindOfRun(state)];
+}
+
+const NAMES: Readonly<Record<Exclude<LaneName, "queue">, string>> = {
+  lag: "Lag",
+  kept: "Kept",
+  recall: "Recall",
+  writes: "Write",
+  quantiles: "p50|p99",
+  availability: "Available",
+};
+
+/** The short name of the band or of a lane. */
+export function rowName(row: "band" | LaneName, kind: AxisKind): string {
+  return row === "band" || row === "queue" ? kind[row] : NAMES[row];
 }

@@ -3,14 +3,13 @@ import { formatClock } from "../../../base/instants.ts";
 import type { BandPiece } from "../../layout/timeBand.ts";
 import { bucketLength } from "../../layout/timeBuckets.ts";
 import type { AxisRows } from "../../layout/timeRows.ts";
-import { instantAt } from "../../layout/timeWindow.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { show } from "../draw/svg.ts";
-import { type AxisPlace, readingX } from "./axisGestures.ts";
-import { axisKindOf } from "./axisKinds.ts";
+import { type AxisPlace, readPoint } from "./axisGestures.ts";
+import { axisKindOf, rowName } from "./axisKinds.ts";
 import type { AxisStore } from "./axisStore.ts";
-import { LabelColumn } from "./labelColumn.ts";
-import { everyText, type Reading, readAt, readingSentence, readNow } from "./reading.ts";
+import { labelColumn } from "./labelColumn.ts";
+import { everyText, ownerIn, type Reading, readAt, readingSentence, readNow } from "./reading.ts";
 
 interface AxisReaderParts {
   /** The element of the whole axis. It has the role of a slider. */
@@ -31,7 +30,6 @@ const LABEL_MARGIN = 150;
 
 /** Lanes with one line for each replica. */
 const EVERY = ["lag", "queue", "kept", "recall"] as const;
-const EVERY_NAMES = { lag: "Lag", kept: "Kept", recall: "Recall" };
 
 /** A card with text above the time axis. `x` is the horizontal position of its centre in CSS pixels. */
 interface Card {
@@ -40,7 +38,7 @@ interface Card {
 }
 
 /** Rows of the time axis that highlight a replica on the page while the pointer is over them. */
-const NAMING = ["lag", "queue", "kept", "recall", "band"] as const;
+const NAMING = [...EVERY, "band"] as const;
 
 /**
  * Shows the values of the time axis at one instant: in the column of names, on a card above the lane under the pointer,
@@ -48,59 +46,49 @@ const NAMING = ["lag", "queue", "kept", "recall", "band"] as const;
  */
 export class AxisReader {
   readonly #parts: AxisReaderParts;
-  readonly #labels: LabelColumn | undefined;
+  readonly #showLabels: ReturnType<typeof labelColumn> | undefined;
   #markCard: Card | undefined;
   #laneCard: Card | undefined;
   #ownHover: ReplicaId | undefined;
 
   constructor(parts: AxisReaderParts) {
     this.#parts = parts;
-    this.#labels = parts.labels && new LabelColumn(parts.labels);
+    this.#showLabels = parts.labels && labelColumn(parts.labels);
   }
 
   destroy(): void {
     this.#hover(undefined);
   }
 
-  /** The instant whose values a person reads; undefined while the present values are shown. */
-  get instant(): number | undefined {
-    const { axis, place } = this.#parts;
-    const { reading } = axis.getState();
-    const { window, width } = place();
-    if (reading === undefined || readingX(axis, place()) === undefined) return undefined;
-    return reading.kind === "instant" ? reading.at : instantAt(window, width, reading.x);
-  }
-
   /** Updates the values in the column of names, the card, the highlighted replica and the text for screen readers. */
   refresh(): void {
-    const { state, emphasised, pieces, place } = this.#parts;
+    const { axis, state, emphasised, pieces } = this.#parts;
     const { lanes, replicas, virtualNow, travelled, allShards } = state();
-    const reads = this.instant;
+    const place = this.#parts.place();
+    const point = readPoint(axis, place);
+    // Values belong to one shard. While all shards of a store are shown, only the instant is told.
     if (allShards !== undefined) {
-      this.#readInstant(reads ?? virtualNow);
+      const at = point?.at ?? virtualNow;
+      this.#laneCard = undefined;
+      this.#showCard();
+      this.#say(at, formatClock(at));
       return;
     }
-    const replica = this.#pointedLane === undefined ? emphasised() : undefined;
-    const stretch = bucketLength(place().window);
+    const { reading: chosen } = axis.getState();
+    const pointed =
+      point !== undefined && chosen?.kind === "pointer" ? NAMING.find((row) => row === chosen.row) : undefined;
+    const replica = pointed === undefined ? emphasised() : undefined;
+    const stretch = bucketLength(place.window);
     const reading: Reading =
-      reads === undefined
+      point === undefined
         ? readNow(lanes, replicas, { now: virtualNow, end: travelled.end }, replica, stretch)
-        : readAt(lanes, pieces(), reads, replica, stretch);
-    this.#labels?.show(reading, axisKindOf(state()).bandText(reading), reads !== undefined);
-    this.#laneCard = this.#cardOf(reading);
+        : readAt(lanes, pieces(), point.at, replica, stretch);
+    const kind = axisKindOf(state());
+    this.#showLabels?.(reading, kind.bandText(reading), point !== undefined);
+    this.#laneCard = point && this.#cardOf(reading, point.x);
     this.#showCard();
-    this.#hoverUnder(reading);
+    this.#hover(pointed === "band" ? kind.bandOwner(reading) : pointed && ownerIn(reading, pointed));
     this.#speak(reading);
-  }
-
-  /** Shows the instant `at` without values, which belong to one shard, while all shards of a store are shown. */
-  #readInstant(at: number): void {
-    const { surface, place } = this.#parts;
-    this.#laneCard = undefined;
-    this.#showCard();
-    surface.setAttribute("aria-valuemax", String(Math.round(place().now / 1_000) / 1_000));
-    surface.setAttribute("aria-valuenow", String(Math.round(at / 1_000) / 1_000));
-    surface.setAttribute("aria-valuetext", formatClock(at));
   }
 
   /** Shows `lines` on the card of a mark; undefined hides the card. */
@@ -108,25 +96,6 @@ export class AxisReader {
     this.#markCard = lines && { lines, x };
     this.#showCard();
   };
-
-  /** The row under the pointer; undefined if this row does not highlight a replica. */
-  get #pointedLane(): (typeof NAMING)[number] | undefined {
-    const { reading } = this.#parts.axis.getState();
-    if (reading?.kind !== "pointer" || this.instant === undefined) return undefined;
-    return NAMING.find((row) => row === reading.row);
-  }
-
-  /** Highlights the replica with the worst value in the lane under the pointer, or the replica in the band. */
-  #hoverUnder(reading: Reading): void {
-    const lane = this.#pointedLane;
-    if (lane === undefined) this.#hover(undefined);
-    else if (lane === "band") this.#hover(axisKindOf(this.#parts.state()).bandOwner(reading));
-    else {
-      const value = reading[lane];
-      const isHealthy = value?.value === (lane === "recall" ? 1 : 0);
-      this.#hover(isHealthy ? undefined : value?.replicaId);
-    }
-  }
 
   /** Changes the replica that is highlighted on the page, but keeps a highlight from another part of the page. */
   #hover(replicaId: ReplicaId | undefined): void {
@@ -142,26 +111,29 @@ export class AxisReader {
    * person chooses another instant with keys, because every change is read aloud.
    */
   #speak(reading: Reading): void {
-    const { surface, axis, place, state } = this.#parts;
+    const { surface, axis, state } = this.#parts;
     const chosen = axis.getState().reading;
     if (chosen !== undefined && chosen.kind !== "instant") return;
     const isFocused = document.activeElement === surface && surface.hasAttribute("aria-valuetext");
     if (chosen === undefined && isFocused && state().playing) return;
+    this.#say(reading.at, readingSentence(reading, axisKindOf(state())));
+  }
+
+  #say(at: number, text: string): void {
+    const { surface, place } = this.#parts;
     surface.setAttribute("aria-valuemax", String(Math.round(place().now / 1_000) / 1_000));
-    surface.setAttribute("aria-valuenow", String(Math.round(reading.at / 1_000) / 1_000));
-    surface.setAttribute("aria-valuetext", readingSentence(reading, axisKindOf(state())));
+    surface.setAttribute("aria-valuenow", String(Math.round(at / 1_000) / 1_000));
+    surface.setAttribute("aria-valuetext", text);
   }
 
   /** The card with the values of every replica: for the lane under the pointer, or with the keyboard for all. */
-  #cardOf(reading: Reading): Card | undefined {
-    const { axis, place, rows, state } = this.#parts;
+  #cardOf(reading: Reading, x: number): Card | undefined {
+    const { axis, rows, labels, state } = this.#parts;
     const { reading: chosen } = axis.getState();
-    const x = readingX(axis, place());
-    if (chosen === undefined || x === undefined || this.#labels === undefined) return undefined;
-    const names = { ...EVERY_NAMES, queue: axisKindOf(state()).queue };
+    if (chosen === undefined || labels === undefined) return undefined;
     const isRead = (lane: (typeof EVERY)[number]) => chosen.kind === "instant" || chosen.row === lane;
     const shown = EVERY.filter((lane) => rows[lane] !== undefined && isRead(lane));
-    const lines = shown.map((lane) => `${names[lane]}: ${everyText(reading, lane) || "–"}`);
+    const lines = shown.map((lane) => `${rowName(lane, axisKindOf(state()))}: ${everyText(reading, lane) || "–"}`);
     return lines.length === 0 ? undefined : { lines, x };
   }
 

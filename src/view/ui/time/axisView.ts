@@ -1,21 +1,20 @@
+import { present } from "../../../base/assert.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
 import { formatClock } from "../../../base/instants.ts";
-import { micros, ZERO } from "../../../base/units.ts";
+import { ZERO } from "../../../base/units.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { type BandPiece, bandPieces } from "../../layout/timeBand.ts";
 import { type AxisRows, LANES } from "../../layout/timeRows.ts";
 import { onPixels, type TimeWindow, xOf } from "../../layout/timeWindow.ts";
-import { seekBy, seekTo } from "../../page/travel.ts";
+import { seekTo } from "../../page/travel.ts";
 import { markWords } from "../../store/machineWords.ts";
 import type { AllShards } from "../../store/runFacts.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { actionById } from "../actions.ts";
 import type { AppServices } from "../appContext.ts";
 import { fitCanvas, Surface } from "../draw/surface.ts";
 import { show } from "../draw/svg.ts";
-import { performAction } from "../performAction.ts";
-import { type AxisPlace, type AxisTravel, attachAxisGestures, readingX } from "./axisGestures.ts";
+import { type AxisPlace, attachAxisGestures, readPoint } from "./axisGestures.ts";
 import { axisKindOf } from "./axisKinds.ts";
 import { AxisReader } from "./axisReader.ts";
 import type { AxisStore, RowName } from "./axisStore.ts";
@@ -23,21 +22,24 @@ import { MarksLayer } from "./marksLayer.ts";
 import { paintAxis } from "./paintAxis.ts";
 import { PastLayer } from "./pastLayer.ts";
 
-interface AxisElements {
-  readonly plot: HTMLElement;
-  readonly canvas: HTMLCanvasElement;
-  readonly surface: HTMLElement;
-  readonly marks: SVGSVGElement;
-  readonly markLabel: HTMLElement;
-  readonly playhead: HTMLElement;
-  readonly hairline: HTMLElement;
-  readonly hairlineLabel: HTMLElement;
-  /** The element of the column of names; undefined on a phone. */
-  readonly labels: HTMLElement | undefined;
+/** The elements of the time axis inside `root`, where `TimeAxis` has rendered them. A short axis has no column of names. */
+export function axisElements(root: HTMLElement) {
+  const find = (selector: string) => present(root.querySelector<HTMLElement>(selector), selector);
+  return {
+    plot: find(".time-plot"),
+    canvas: present(root.querySelector("canvas"), "the canvas"),
+    surface: find(".time-surface"),
+    marks: present(root.querySelector<SVGSVGElement>(".time-marks > svg"), "the marks"),
+    markLabel: find(".time-mark-label"),
+    playhead: find(".time-playhead"),
+    hairline: find(".time-hairline"),
+    hairlineLabel: find(".time-hairline-label"),
+    labels: root.querySelector<HTMLElement>(".time-labels") ?? undefined,
+  };
 }
 
 interface AxisViewParts {
-  readonly elements: AxisElements;
+  readonly elements: ReturnType<typeof axisElements>;
   readonly services: AppServices;
   readonly axis: AxisStore;
   readonly rows: AxisRows;
@@ -68,11 +70,8 @@ export class AxisView {
       this.#painted = "";
       this.#draw();
     });
-    const { surface, markLabel, labels } = elements;
     this.#reader = new AxisReader({
-      surface,
-      markLabel,
-      labels,
+      ...elements,
       axis,
       rows: parts.rows,
       state: () => this.#state,
@@ -95,7 +94,7 @@ export class AxisView {
         store: axis,
         place: () => this.#place,
         rowAt: (y) => this.#rowAt(y),
-        travel: travelOf(services),
+        services,
       }),
       () => this.#plot.destroy(),
       axis.subscribe(this.#onAxis),
@@ -259,11 +258,11 @@ export class AxisView {
 
   #drawHairline(place: AxisPlace): void {
     const { hairline, hairlineLabel, surface } = this.#parts.elements;
-    const x = readingX(this.#parts.axis, place);
-    show(hairline, x !== undefined);
-    if (x === undefined) return;
+    const point = readPoint(this.#parts.axis, place);
+    show(hairline, point !== undefined);
+    if (point === undefined) return;
+    const { at, x } = point;
     hairline.style.transform = `translateX(${x}px)`;
-    const at = this.#reader.instant ?? place.playhead;
     hairlineLabel.textContent = formatClock(at);
     const half = hairlineLabel.offsetWidth / 2;
     hairlineLabel.style.transform = `translateX(${Math.min(Math.max(x, half), place.width - half)}px)`;
@@ -280,15 +279,4 @@ export class AxisView {
     };
     return names.find(isUnder) ?? "ruler";
   }
-}
-
-function travelOf(services: AppServices): AxisTravel {
-  const perform = (id: string) => void performAction(actionById(id), services);
-  return {
-    seek: (at) => void seekTo(services, micros(Math.round(at))),
-    by: (duration) => void seekBy(services, duration),
-    step: (direction) => perform(direction === 1 ? "step" : "stepBack"),
-    turn: (direction) => perform(direction === 1 ? "turnAfter" : "turnBefore"),
-    toEnd: () => perform("backToNow"),
-  };
 }

@@ -10,6 +10,9 @@ import { MARK_SHAPES, MARK_WORDS } from "./markShapes.ts";
 /** Shortest distance between two marks in CSS pixels: their width and a gap. Marks that are closer form a group. */
 const REACH = 15;
 
+/** Largest distance in CSS pixels from the centre of a mark at which it can be pressed. */
+const TOUCH = 22;
+
 /** Estimated width of the widest letter in a label, in CSS pixels. */
 const LETTER = 8;
 
@@ -121,10 +124,14 @@ export class MarksLayer {
       .each((cluster, at, elements) => {
         const element = elements[at];
         if (element === undefined) return;
-        const room = (places[at + 1] ?? Number.POSITIVE_INFINITY) - (places[at] ?? 0);
-        const before = (places[at] ?? 0) - (places[at - 1] ?? Number.NEGATIVE_INFINITY);
-        this.#words.push(shape(select(element), cluster, { x: places[at] ?? 0, before, after: room, width }));
-        hitArea(select(element), { left: Math.min(before / 2, 22), right: Math.min(room / 2, 22), row, target });
+        const x = places[at] ?? 0;
+        const before = x - (places[at - 1] ?? Number.NEGATIVE_INFINITY);
+        const after = (places[at + 1] ?? Number.POSITIVE_INFINITY) - x;
+        this.#words.push(shape(select(element), cluster, { x, before, after, width }));
+        const [left, right] = [Math.min(before / 2, TOUCH), Math.min(after / 2, TOUCH)];
+        const hit = select(element).select(".time-mark-hit");
+        hit.attr("x", -left).attr("width", left + right);
+        hit.attr("y", -row.height / 2).attr("height", target);
       });
   }
 
@@ -235,20 +242,4 @@ function shape(
   const length = LETTER * (words.length + 1);
   const left = isLeft ? x - BESIDE - length : x + BESIDE;
   return { element: text.node(), left, right: left + length };
-}
-
-interface HitArea {
-  readonly left: number;
-  readonly right: number;
-  readonly row: AxisRow;
-  readonly target: number;
-}
-
-function hitArea(element: D3Selection<SVGGElement, Cluster, null, undefined>, { left, right, row, target }: HitArea) {
-  element
-    .select(".time-mark-hit")
-    .attr("x", -left)
-    .attr("width", left + right)
-    .attr("y", -row.height / 2)
-    .attr("height", target);
 }

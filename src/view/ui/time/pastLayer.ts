@@ -1,3 +1,4 @@
+import { fitCanvas } from "../draw/surface.ts";
 import type { AxisPicture } from "./axisPicture.ts";
 import { type PaintedPast, pastRefresh } from "./pastRefresh.ts";
 import type { StandingLane } from "./standingLane.ts";
@@ -15,7 +16,8 @@ export class PastLayer {
   /** Draws the past of `lanes` on the visible canvas, from the earlier drawing if that has only moved since. */
   paint(target: CanvasRenderingContext2D, picture: AxisPicture, lanes: readonly StandingLane[]): void {
     if (lanes.length === 0) return;
-    const own = this.#sizedAs(target.canvas);
+    if (fitCanvas(this.#canvas, target.canvas, 1)) this.#isKept = false;
+    const own = this.#canvas.getContext("2d");
     const next = { picture, lanes };
     const refresh = this.#before && pastRefresh(this.#before, next);
     const isKept = this.#isKept;
@@ -31,15 +33,6 @@ export class PastLayer {
     target.setTransform(1, 0, 0, 1, 0, 0);
     target.drawImage(this.#canvas, 0, 0);
     target.restore();
-  }
-
-  #sizedAs({ width, height }: { readonly width: number; readonly height: number }): CanvasRenderingContext2D | null {
-    if (this.#canvas.width !== width || this.#canvas.height !== height) {
-      this.#canvas.width = width;
-      this.#canvas.height = height;
-      this.#isKept = false;
-    }
-    return this.#canvas.getContext("2d");
   }
 }
 

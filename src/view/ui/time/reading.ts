@@ -6,11 +6,12 @@ import type { Leadership, WriteSample } from "../../../model/protocol/frame.ts";
 import { type BandPiece, pieceAt } from "../../layout/timeBand.ts";
 import { bucketAt, type WriteBucket } from "../../layout/timeBuckets.ts";
 import { lastAt, lowestOf, type Peak, peakOf } from "../../layout/timeLanes.ts";
+import type { LaneName } from "../../layout/timeRows.ts";
 import { duration, percent } from "../../store/format.ts";
 import type { LaneSeries, ReplicaSummary } from "../../store/viewStore.ts";
 
 /** A value, and the replica to which it belongs. */
-export interface ReplicaValue {
+interface ReplicaValue {
   readonly replicaId: ReplicaId;
   readonly value: number;
 }
@@ -142,30 +143,49 @@ export function readNow(
   };
 }
 
-/** The lag as text, such as "348 ms"; a dash when it is unknown. */
-export function lagText(value: ReplicaValue | undefined): string {
-  return value === undefined ? "–" : duration(micros(value.value));
+/** The value of a lane as text, and the replica to which it belongs if that stands out. A dash is an unknown value. */
+export interface LaneText {
+  readonly value: string;
+  readonly owner?: string;
 }
 
-/** The length of a queue as text; a dash when it is unknown. */
-export function queueText(value: ReplicaValue | undefined): string {
-  return value === undefined ? "–" : String(value.value);
+function shareText(share: number): string {
+  return percent(Math.round(share * 1_000) / 1_000);
 }
 
-/** The recall in percent; a dash when it is unknown. */
-export function recallText(value: ReplicaValue | undefined): string {
-  return value === undefined ? "–" : percent(Math.round(value.value * 1_000) / 1_000);
+const TEXTS = { lag: (lag: number) => duration(micros(lag)), queue: String, kept: String, recall: shareText };
+
+/** The replica that stands out in a lane; undefined while it has no lag or queue, or finds all neighbours. */
+export function ownerIn(reading: Reading, lane: keyof ReplicaRows): ReplicaId | undefined {
+  const read = reading[lane];
+  return read?.value === (lane === "recall" ? 1 : 0) ? undefined : read?.replicaId;
 }
 
-/** Name of the replica to which a recall belongs; empty if that replica finds all neighbours. */
-export function recallOwner(value: ReplicaValue | undefined): string {
-  return value === undefined || value.value === 1 ? "" : nameOf(value.replicaId);
+/** The texts of all lanes, such as "348 ms" and "r2". The quantiles are the median and the 99th percentile: "26|53 ms". */
+export function laneTexts(reading: Reading): Readonly<Record<LaneName, LaneText>> {
+  const { write, bucket } = reading;
+  const { p50, p99 } = bucket ?? {};
+  const ofReplica = (lane: keyof ReplicaRows): LaneText => {
+    const [read, owner] = [reading[lane], ownerIn(reading, lane)];
+    const value = read === undefined ? "–" : TEXTS[lane](read.value);
+    return owner === undefined ? { value } : { value, owner: lane === "kept" ? `for ${nameOf(owner)}` : nameOf(owner) };
+  };
+  return {
+    lag: ofReplica("lag"),
+    queue: ofReplica("queue"),
+    kept: ofReplica("kept"),
+    recall: ofReplica("recall"),
+    writes: { value: write?.outcome === "acknowledged" ? duration(write.latency) : (write?.outcome ?? "–") },
+    quantiles: {
+      value: p50 === undefined || p99 === undefined ? "–" : `${duration(p50).replace(" ms", "")}|${duration(p99)}`,
+    },
+    availability: { value: bucket === undefined ? "–" : shareText(bucket.availability) },
+  };
 }
 
-/** The latency of a write as text, or its outcome if it was not acknowledged; a dash if there is no write. */
-export function writeReading(write: WriteSample | undefined): string {
-  if (write === undefined) return "–";
-  return write.outcome === "acknowledged" ? duration(write.latency) : write.outcome;
+/** A value with its replica behind it, such as "348 ms r2". */
+export function ownedText({ value, owner }: LaneText): string {
+  return owner === undefined ? value : `${value} ${owner}`;
 }
 
 /** Name of the replica that accepted a write, such as "r2"; a dash when it is unknown. */
@@ -173,31 +193,12 @@ export function writerText(write: WriteSample | undefined): string {
   return write?.writer === undefined ? "–" : nameOf(write.writer);
 }
 
-const TEXTS = { lag: lagText, queue: queueText, kept: queueText, recall: recallText } as const;
-
 /** The values of every replica in one lane, such as "r1 0 ms · r2 12 ms · r3 –". */
 export function everyText({ rows }: Reading, lane: keyof ReplicaRows): string {
-  const text = (value: number, slot: number) => {
-    const owner = replicaId(slot + 1);
-    return `${nameOf(owner)} ${TEXTS[lane](Number.isNaN(value) ? undefined : { replicaId: owner, value })}`;
-  };
+  const text = (value: number, slot: number) =>
+    `${nameOf(replicaId(slot + 1))} ${Number.isNaN(value) ? "–" : TEXTS[lane](value)}`;
   const isPresent = (_: string, slot: number) => !Number.isNaN(rows.lag[slot] ?? Number.NaN);
   return rows[lane].map(text).filter(isPresent).join(" · ");
-}
-
-/** Median and 99th percentile of the latency of writes, such as "26|53 ms"; a dash without acknowledged writes. */
-export function quantilesText({ p50, p99 }: Partial<WriteBucket> = {}): string {
-  return p50 === undefined || p99 === undefined ? "–" : `${duration(p50).replace(" ms", "")}|${duration(p99)}`;
-}
-
-/** The share of writes that were acknowledged, in percent; a dash without writes. */
-export function availabilityText(bucket: WriteBucket | undefined): string {
-  return bucket === undefined ? "–" : percent(Math.round(bucket.availability * 1_000) / 1_000);
-}
-
-/** Name of the replica with this value; empty when the value is 0. */
-export function ownerText(value: ReplicaValue | undefined): string {
-  return value === undefined || value.value === 0 ? "" : nameOf(value.replicaId);
 }
 
 /** Parts of the sentence for screen readers that depend on the kind of cluster. */
@@ -210,39 +211,18 @@ export interface SpokenRows {
 
 /** All values of the time axis at one instant in one sentence, for screen readers. */
 export function readingSentence(reading: Reading, { spokenBand, spokenQueue, keepsWrites }: SpokenRows): string {
-  const parts = [
-    spokenBand(reading),
-    `lag ${withOwner(lagText(reading.lag), reading.lag)}`,
-    `${spokenQueue} ${withOwner(queueText(reading.queue), reading.queue)}`,
-    ...(keepsWrites ? [`kept writes ${queueText(reading.kept)} ${keptOwner(reading.kept)}`.trim()] : []),
-    `search recall ${withName(recallText(reading.recall), recallOwner(reading.recall))}`,
-    `last write ${writeReading(reading.write).replace("–", "none")}`,
-    ...bucketWords(reading.bucket),
-  ];
+  const { lag, queue, kept, recall, writes, availability } = laneTexts(reading);
+  const { p50, p99 } = reading.bucket ?? {};
+  const parts = [spokenBand(reading), `lag ${spoken(lag)}`, `${spokenQueue} ${spoken(queue)}`];
+  if (keepsWrites) parts.push(`kept writes ${ownedText(kept)}`);
+  parts.push(`search recall ${spoken(recall)}`, `last write ${writes.value.replace("–", "none")}`);
+  if (p50 !== undefined && p99 !== undefined) parts.push(`p50 ${duration(p50)}, p99 ${duration(p99)}`);
+  if (reading.bucket !== undefined) parts.push(`${availability.value} of writes acknowledged`);
   return `${formatClock(reading.at)}: ${parts.join("; ")}`;
 }
 
-function bucketWords(bucket: WriteBucket | undefined): readonly string[] {
-  if (bucket === undefined) return [];
-  const latency =
-    bucket.p50 === undefined || bucket.p99 === undefined
-      ? []
-      : [`p50 ${duration(bucket.p50)}, p99 ${duration(bucket.p99)}`];
-  return [...latency, `${availabilityText(bucket)} of writes acknowledged`];
-}
-
-/** The replica for which other replicas keep writes, such as "for r4"; empty when they keep none. */
-export function keptOwner(value: ReplicaValue | undefined): string {
-  const owner = ownerText(value);
-  return owner === "" ? "" : `for ${owner}`;
-}
-
-function withOwner(text: string, value: ReplicaValue | undefined): string {
-  return withName(text, ownerText(value));
-}
-
-function withName(text: string, owner: string): string {
-  return owner === "" ? text.replace("–", "unknown") : `${text} on ${owner}`;
+function spoken({ value, owner }: LaneText): string {
+  return owner === undefined ? value.replace("–", "unknown") : `${value} on ${owner}`;
 }
 
 function termsOf(leaderships: readonly Leader[]): string {
