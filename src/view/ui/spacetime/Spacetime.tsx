@@ -1,19 +1,20 @@
-import { useCallback, useEffect, useRef, useState } from "react";
+import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
-import { type Micros, micros } from "../../../base/units.ts";
+import { micros } from "../../../base/units.ts";
 import type { ChronicleEvent, ChronicleMessage, Reason, WhyQuestion } from "../../../model/protocol/chronicle.ts";
+import type { Passage } from "../../layout/spacetime.ts";
 import type { Pointed } from "../../layout/spacetimePlan.ts";
 import { attempt } from "../../page/attempt.ts";
 import { seekTo } from "../../page/travel.ts";
-import type { AppServices } from "../appContext.ts";
-import { useServices, useView } from "../appContext.ts";
+import type { WordContext } from "../../store/words.ts";
+import { type AppServices, useServices, useView } from "../appContext.ts";
 import { useRootMark } from "../rootMark.ts";
 import { useWordContext, wordContextOf } from "../wordContext.ts";
 import { DiagramView } from "./diagramView.ts";
 import { EventList } from "./EventList.tsx";
 import { eventWords, messageStory } from "./eventWords.ts";
-import { createSpacetimeStore, type SpacetimeStore } from "./spacetimeStore.ts";
+import { type Chosen, createSpacetimeStore, type SpacetimeStore } from "./spacetimeStore.ts";
 import { Toolbar } from "./Toolbar.tsx";
 import { WhyAnswer } from "./WhyAnswer.tsx";
 import "./spacetime.css";
@@ -42,53 +43,61 @@ function useAnswers(services: AppServices, diagram: SpacetimeStore): void {
 }
 
 /** Moves the playhead to the instant right after an event. */
-function goTo(services: AppServices, event: Pick<ChronicleEvent, "id"> & { readonly at: Micros }): Promise<void> {
+function goTo(services: AppServices, event: ChronicleEvent): Promise<void> {
   return seekTo(services, event.id > 0 ? { event: event.id } : { at: event.at, sequence: -event.id });
 }
 
-function eventQuestion({ at, id }: ChronicleEvent): WhyQuestion {
-  return { kind: "event", at, event: id };
+/** The message that caused an event; undefined if there is none, or if it is not loaded. */
+function messageBehind({ trigger }: ChronicleEvent, { messages }: Passage): ChronicleMessage | undefined {
+  return trigger.kind === "message" ? messages.find(({ id }) => id === trigger.flight) : undefined;
 }
 
-function messageQuestion({ id, sentAt, lost }: ChronicleMessage): WhyQuestion {
-  return { kind: "message", at: lost !== undefined && lost.at > sentAt ? lost.at : sentAt, flight: id };
+/** The chosen event or message: its words, the question why it happened, and the events to which a person can go. */
+function aboutChosen(chosen: Chosen, passage: Passage, context: WordContext) {
+  if (chosen.kind === "event") {
+    const event = passage.events.find(({ id }) => id === chosen.event);
+    if (event === undefined) return undefined;
+    const question: WhyQuestion = { kind: "event", at: event.at, event: event.id };
+    const words = eventWords(event, messageBehind(event, passage), context);
+    return { words, question, goals: [{ event, label: "Go there" }] };
+  }
+  const message = passage.messages.find(({ id }) => id === chosen.flight);
+  if (message === undefined) return undefined;
+  const { id: flight, sentAt, sentIn, arrivedIn, lost } = message;
+  const question: WhyQuestion = {
+    kind: "message",
+    at: lost !== undefined && lost.at > sentAt ? lost.at : sentAt,
+    flight,
+  };
+  const ends = passage.events.filter(({ id }) => id === sentIn || id === arrivedIn);
+  const goals = ends.map((event) => ({
+    event,
+    label: event.id === sentIn ? "Go to its sending" : "Go to its arrival",
+  }));
+  return { words: messageStory(message), question, goals };
 }
 
 /** The selected event or message, with buttons for it. */
-function ChosenThing({ diagram, services }: { readonly diagram: SpacetimeStore; readonly services: AppServices }) {
+function ChosenThing({ diagram }: { readonly diagram: SpacetimeStore }) {
+  const services = useServices();
   const chosen = useStore(diagram, (state) => state.chosen);
   const passage = useStore(diagram, (state) => state.passage);
   const context = useWordContext();
   const askWhy = useView((state) => state.askWhy);
-  if (chosen === undefined) return null;
-  const event = chosen.kind === "event" ? passage.events.find(({ id }) => id === chosen.event) : undefined;
-  const flight = event?.trigger.kind === "message" ? event.trigger.flight : undefined;
-  const wanted = chosen.kind === "message" ? chosen.flight : flight;
-  const message = wanted === undefined ? undefined : passage.messages.find(({ id }) => id === wanted);
-  const question =
-    event === undefined ? (message === undefined ? undefined : messageQuestion(message)) : eventQuestion(event);
-  if (question === undefined) return null;
-  const words =
-    event === undefined ? (message === undefined ? "" : messageStory(message)) : eventWords(event, message, context);
-  const ends = passage.events.filter(({ id }) => id === message?.sentIn || id === message?.arrivedIn);
+  const about = chosen && aboutChosen(chosen, passage, context);
+  if (about === undefined) return null;
   return (
     <section className="pad-y-1 rows line-below" aria-label="Chosen">
-      <p>{words}</p>
+      <p>{about.words}</p>
       <div className="buttons">
-        <button type="button" className="button" data-kind="primary" onClick={() => askWhy(question)}>
+        <button type="button" className="button" data-kind="primary" onClick={() => askWhy(about.question)}>
           Why?
         </button>
-        {event === undefined ? (
-          ends.map((end) => (
-            <button key={end.id} type="button" className="button" onClick={() => void goTo(services, end)}>
-              {end.id === message?.sentIn ? "Go to its sending" : "Go to its arrival"}
-            </button>
-          ))
-        ) : (
-          <button type="button" className="button" onClick={() => void goTo(services, event)}>
-            Go there
+        {about.goals.map(({ event, label }) => (
+          <button key={label} type="button" className="button" onClick={() => void goTo(services, event)}>
+            {label}
           </button>
-        )}
+        ))}
       </div>
     </section>
   );
@@ -98,13 +107,7 @@ function hoverWords(pointed: Pointed | undefined, diagram: SpacetimeStore, servi
   if (pointed === undefined) return "";
   if (pointed.kind === "message") return messageStory(pointed.arrow.message);
   const { event } = pointed;
-  const { passage } = diagram.getState();
-  const flight = event.trigger.kind === "message" ? event.trigger.flight : undefined;
-  return eventWords(
-    event,
-    passage.messages.find(({ id }) => id === flight),
-    wordContextOf(services.store.getState),
-  );
+  return eventWords(event, messageBehind(event, diagram.getState().passage), wordContextOf(services.store.getState));
 }
 
 const PAN_KEYS: Readonly<Record<string, number>> = {
@@ -136,20 +139,17 @@ function useDiagram(services: AppServices, diagram: SpacetimeStore) {
     setView(made);
     return () => made.destroy();
   }, [services, diagram]);
-  const onKey = useCallback(
-    (event: React.KeyboardEvent) => {
-      const pan = PAN_KEYS[event.key];
-      if (event.ctrlKey || event.metaKey || event.altKey) return;
-      if (pan !== undefined) view?.panBy(pan);
-      else if (event.key === "+" || event.key === "=") view?.zoomBy(1.6);
-      else if (event.key === "-") view?.zoomBy(1 / 1.6);
-      else if (event.key === "End") diagram.setState({ isFollowing: true });
-      else return;
-      event.preventDefault();
-      event.stopPropagation();
-    },
-    [view, diagram],
-  );
+  const onKey = (event: KeyboardEvent) => {
+    const pan = PAN_KEYS[event.key];
+    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (pan !== undefined) view?.panBy(pan);
+    else if (event.key === "+" || event.key === "=") view?.zoomBy(1.6);
+    else if (event.key === "-") view?.zoomBy(1 / 1.6);
+    else if (event.key === "End") diagram.setState({ isFollowing: true });
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
   return { surface, canvas, hint, view, onKey };
 }
 
@@ -214,7 +214,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
         <p className="spacetime-hint small raised" ref={hint} aria-hidden="true" />
       </div>
       <div className="scroller line-above pad-y-2 pad-x-3">
-        <ChosenThing diagram={diagram} services={services} />
+        <ChosenThing diagram={diagram} />
         <WhyAnswer
           answer={answer}
           context={context}

@@ -8,48 +8,38 @@ import type { WordContext } from "../../store/words.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import type { WhyOutcome } from "./spacetimeStore.ts";
 
-interface StepProps {
-  readonly reason: Reason;
+interface StepsProps {
+  readonly reasons: readonly Reason[];
   readonly context: WordContext;
   readonly onGo: (reason: Reason) => void;
 }
 
-function Step({ reason, context, onGo }: StepProps) {
-  const { claim, at, because, isRepeated } = reason;
-  const words = claimWords(claim, context);
-  return (
-    <li className="small">
-      {reason.event === undefined ? (
-        <span className="small">{words}</span>
-      ) : (
-        <button type="button" className="why-go row small wide round target" onClick={() => onGo(reason)}>
-          {at === undefined ? null : <span className="fixed faint to-right">{formatClock(at)}</span>}
-          <span>
-            {words}
-            {isRepeated ? " (see above)" : ""}
-          </span>
-        </button>
-      )}
-      {because.length === 0 ? null : (
-        <>
-          <span className="pad-x-4 faint fine block">because</span>
-          <Steps reasons={because} context={context} onGo={onGo} />
-        </>
-      )}
-    </li>
-  );
-}
-
-function Steps({
-  reasons,
-  context,
-  onGo,
-}: { readonly reasons: readonly Reason[] } & Pick<StepProps, "context" | "onGo">) {
+/** Reasons as a list, each with its own reasons below it. */
+function Steps({ reasons, context, onGo }: StepsProps) {
   return (
     <ul className="pad-x-2">
-      {reasons.map((reason, at) => (
-        <Step key={`${reason.event} ${reason.flight} ${at}`} reason={reason} context={context} onGo={onGo} />
-      ))}
+      {reasons.map((reason, position) => {
+        const { claim, event, flight, at, because, isRepeated } = reason;
+        const words = claimWords(claim, context);
+        return (
+          <li key={`${event} ${flight} ${position}`} className="small">
+            {event === undefined ? (
+              <span className="small">{words}</span>
+            ) : (
+              <button type="button" className="why-go row small wide round target" onClick={() => onGo(reason)}>
+                {at === undefined ? null : <span className="fixed faint to-right">{formatClock(at)}</span>}
+                <span>{isRepeated ? `${words} (see above)` : words}</span>
+              </button>
+            )}
+            {because.length === 0 ? null : (
+              <>
+                <span className="pad-x-4 faint fine block">because</span>
+                <Steps reasons={because} context={context} onGo={onGo} />
+              </>
+            )}
+          </li>
+        );
+      })}
     </ul>
   );
 }
@@ -85,7 +75,7 @@ function ExplanationText({
   );
 }
 
-interface WhyAnswerProps extends Pick<StepProps, "context" | "onGo"> {
+interface WhyAnswerProps extends Pick<StepsProps, "context" | "onGo"> {
   readonly answer: WhyOutcome;
   readonly onClose: () => void;
   /** Called when a person wants to search for reasons before the instant at which the search has ended. */

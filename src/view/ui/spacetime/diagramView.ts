@@ -19,11 +19,9 @@ import type { AppServices } from "../appContext.ts";
 import { historyHues } from "../draw/hues.ts";
 import { blankContext, Surface } from "../draw/surface.ts";
 import { ChronicleFeed } from "./chronicleFeed.ts";
-import { drawingOf, type Emphasis, lineLabels } from "./drawing.ts";
-import { paintDrawing } from "./paintCanvas.ts";
-import { paintFrame } from "./paintFrame.ts";
+import { drawingOf, type Emphasis } from "./drawing.ts";
+import { type DiagramPicture, paintPicture } from "./paintFrame.ts";
 import type { SpacetimeStore } from "./spacetimeStore.ts";
-import type { SvgPicture } from "./svgPicture.ts";
 
 /** Free space around the diagram in CSS pixels, for both directions of time. */
 const INSETS = { right: { left: 40, top: 8, after: 26 }, down: { left: 66, top: 28, after: 6 } } as const;
@@ -99,27 +97,17 @@ export class DiagramView {
     this.#parts.services.store.getState().hoverMessage(undefined);
   }
 
-  #drawing(plan: Plan) {
-    const hues = historyHues(this.#parts.services.store.getState().lanes.leaderships);
-    return drawingOf(plan, { ...this.#surface.palette, hues }, this.#emphasis());
+  /** The visible part of the diagram, as the canvas and files show it; undefined before it was first drawn. */
+  picture(): DiagramPicture | undefined {
+    return this.#plan && this.#pictureOf(this.#plan, this.#lines());
   }
 
-  /** The visible part of the diagram, for saving it as a file; undefined before it was first drawn. */
-  picture(): SvgPicture | undefined {
-    const plan = this.#plan;
-    if (plan === undefined) return undefined;
+  #pictureOf(plan: Plan, lines: DiagramPicture["lines"]): DiagramPicture {
+    const { services, diagram } = this.#parts;
     const { palette, size } = this.#surface;
-    const { spacing } = this.#parts.diagram.getState();
-    return {
-      plan,
-      plot: this.#plot(),
-      size,
-      palette,
-      isEven: spacing === "even",
-      names: lineLabels(this.#lines(), plan.direction, palette.ink),
-      drawing: this.#drawing(plan),
-      title: `Space-time diagram, ${formatClock(micros(Math.max(0, plan.from)))} to ${formatClock(micros(Math.max(0, plan.to)))}`,
-    };
+    const hues = historyHues(services.store.getState().lanes.leaderships);
+    const drawing = drawingOf(plan, { ...palette, hues }, this.#emphasis());
+    return { plan, drawing, lines, plot: this.#plot(), size, palette, isEven: diagram.getState().spacing === "even" };
   }
 
   /** Zooms by `factor` around the middle of the window. */
@@ -285,32 +273,20 @@ export class DiagramView {
   }
 
   #draw(now: number): void {
-    const { canvas } = this.#parts;
-    const direction = this.#direction;
-    const plot = this.#plot();
     const { passage, ...scene } = this.#scene;
     const lines = this.#lines();
-    const events = passage.events;
     const plan = planOf({
       ...scene,
-      events,
+      events: passage.events,
       scale: this.#scale,
       zoomed: this.#zoomedNow,
-      direction,
-      length: plot.length,
+      direction: this.#direction,
+      length: this.#plot().length,
       lines,
     });
     this.#plan = plan;
-    const { palette, size } = this.#surface;
-    const context = blankContext(canvas, this.#surface);
-    if (context !== null) {
-      const drawing = this.#drawing(plan);
-      const isEven = this.#parts.diagram.getState().spacing === "even";
-      const frame = { plan, plot, size, now, palette, isEven };
-      paintFrame(context, frame, lineLabels(lines, direction, palette.ink), () =>
-        paintDrawing(context, drawing, palette),
-      );
-    }
+    const context = blankContext(this.#parts.canvas, this.#surface);
+    if (context !== null) paintPicture(context, this.#pictureOf(plan, lines), now);
     this.#feed.want(plan.from, plan.to);
     this.#report(plan);
   }

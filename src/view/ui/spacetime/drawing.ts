@@ -3,7 +3,6 @@
  * From a distance, kinds of messages differ by the dashes and width of their lines; with more zoom, by the same shapes
  * as on the stage. The colour is that of the term. Red is not used.
  */
-import { isReplica, nameOf } from "../../../base/ids.ts";
 import type { EventId } from "../../../model/protocol/chronicle.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
 import type { Point } from "../../layout/geometry.ts";
@@ -321,19 +320,4 @@ export function drawingOf(plan: Plan, palette: DiagramPalette, emphasis: Emphasi
     drawEvent(strokes, figures, planned, palette, isPart ? 1 : FAINT, isLit);
   }
   return { strokes: strokes.all, figures, labels: labelsApart(labels) };
-}
-
-/** The names of the replicas and clients, at the beginning of their lines. */
-export function lineLabels(
-  lines: ReadonlyMap<Parameters<typeof nameOf>[0], number>,
-  direction: Plan["direction"],
-  colour: string,
-): readonly Label[] {
-  return [...lines].map(([who, across]) => ({
-    text: nameOf(who),
-    at: direction === "right" ? { x: 8, y: across + 5 } : { x: across, y: 18 },
-    anchor: direction === "right" ? "start" : "middle",
-    colour,
-    isStrong: isReplica(who),
-  }));
 }

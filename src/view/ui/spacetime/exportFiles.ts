@@ -1,7 +1,4 @@
-/**
- * Saves the space-time diagram as files: the visible part as SVG or PNG, and the whole run as a log for ShiViz. The
- * page loads this code when a person saves the first file.
- */
+/** Saves the space-time diagram as files: the visible part as SVG or PNG, and the whole run as a log for ShiViz. */
 import { formatClock } from "../../../base/instants.ts";
 import { micros, toSeconds, ZERO } from "../../../base/units.ts";
 import { SHIVIZ_PATTERN, ShivizWriter } from "../../layout/spacetimeLog.ts";
@@ -11,16 +8,16 @@ import type { AppServices } from "../appContext.ts";
 import { download } from "../controls/download.ts";
 import { refuseNoise } from "../draw/canvasNoise.ts";
 import { pngOf } from "../share/png.ts";
-import { TYPEFACE_RULE } from "../share/typeface.ts";
 import { eventWords } from "./eventWords.ts";
-import { heightWith, type PictureFoot, type SvgPicture, svgText } from "./svgPicture.ts";
+import type { DiagramPicture } from "./paintFrame.ts";
+import { heightWith, spanWords, svgText } from "./svgPicture.ts";
 
 /** Limit of events in one request to the session. */
 const PART = 10_000;
 /** Number of events up to which ShiViz can draw a log well. */
 const MOST_DRAWN = 5_000;
 
-function nameOfPart({ plan }: SvgPicture): string {
+function nameOfPart({ plan }: DiagramPicture): string {
   const [from, to] = [plan.from, plan.to].map((at) =>
     toSeconds(micros(Math.max(0, at)))
       .toFixed(3)
@@ -30,27 +27,23 @@ function nameOfPart({ plan }: SvgPicture): string {
 }
 
 /** The texts below the saved diagram: the run, and its settings at the playhead. */
-function footOf({ plan }: SvgPicture, { store }: AppServices): PictureFoot {
+function footOf(picture: DiagramPicture, { store }: AppServices): readonly string[] {
   const { config, virtualNow } = store.getState();
-  const [from, to] = [plan.from, plan.to].map((at) => formatClock(micros(Math.max(0, at))));
-  const lines =
-    config === undefined
-      ? []
-      : [
-          `Replicascope, seed ${config.seed}, ${from} to ${to}`,
-          `${settingsWords(config.cluster)}, at ${formatClock(virtualNow)}`,
-        ];
-  return { lines, typeface: TYPEFACE_RULE };
+  if (config === undefined) return [];
+  return [
+    `Replicascope, seed ${config.seed}, ${spanWords(picture)}`,
+    `${settingsWords(config.cluster)}, at ${formatClock(virtualNow)}`,
+  ];
 }
 
 /** Saves the visible part of the space-time diagram as an SVG file. */
-export function saveSvg(picture: SvgPicture, services: AppServices): void {
+export function saveSvg(picture: DiagramPicture, services: AppServices): void {
   const text = svgText(picture, footOf(picture, services));
   download(`${nameOfPart(picture)}.svg`, new Blob([text], { type: "image/svg+xml" }));
 }
 
 /** Saves the visible part of the space-time diagram as a PNG file, which is drawn from the SVG. */
-export async function savePng(picture: SvgPicture, services: AppServices): Promise<void> {
+export async function savePng(picture: DiagramPicture, services: AppServices): Promise<void> {
   refuseNoise();
   const foot = footOf(picture, services);
   const png = await pngOf(svgText(picture, foot), picture.size.width, heightWith(picture, foot));

@@ -1,26 +1,22 @@
 /** Draws everything around the space-time diagram: the ruler, the names of the lines, and the playhead. */
-import type { Plan } from "../../layout/spacetimePlan.ts";
-import { pointOf } from "../../layout/spacetimePlan.ts";
+import { type Address, isReplica, nameOf } from "../../../base/ids.ts";
+import { type Plan, pointOf } from "../../layout/spacetimePlan.ts";
 import { timeTicks } from "../../layout/timeTicks.ts";
 import type { Palette } from "../draw/palette.ts";
+import type { Drawing } from "./drawing.ts";
 import type { Label } from "./labels.ts";
+import { paintDrawing } from "./paintCanvas.ts";
 
-/** The visible part of the diagram, and its places on the canvas in CSS pixels. */
-export interface DiagramFrame {
+/** The visible part of the diagram, for the canvas and for files. Places are in CSS pixels. */
+export interface DiagramPicture {
   readonly plan: Plan;
+  readonly drawing: Drawing;
+  /** The position of each line across the time axis. */
+  readonly lines: ReadonlyMap<Address, number>;
   readonly plot: { readonly left: number; readonly top: number; readonly length: number; readonly breadth: number };
   readonly size: { readonly width: number; readonly height: number };
   readonly palette: Palette;
   readonly isEven: boolean;
-}
-
-interface FrameParts extends DiagramFrame {
-  readonly now: number;
-}
-
-interface Tick {
-  readonly along: number;
-  readonly label: string;
 }
 
 /** Distance in CSS pixels between two ticks when events have equal distances. */
@@ -30,7 +26,11 @@ const EVEN_TICK = 130;
  * The ticks of the ruler with their labels. When events have equal distances, round instants have no regular positions,
  * so each tick shows the exact instant at its position.
  */
-export function ticksOf({ plan, plot, isEven }: DiagramFrame): readonly Tick[] {
+function ticksOf({
+  plan,
+  plot,
+  isEven,
+}: DiagramPicture): readonly { readonly along: number; readonly label: string }[] {
   if (isEven) {
     return Array.from({ length: Math.floor(plot.length / EVEN_TICK) }, (_, at) => {
       const along = (at + 0.5) * EVEN_TICK;
@@ -41,69 +41,77 @@ export function ticksOf({ plan, plot, isEven }: DiagramFrame): readonly Tick[] {
   return ticks.flatMap(({ at, label }) => (label === undefined ? [] : [{ along: plan.along(at), label }]));
 }
 
-/** The names of replicas and clients beside the diagram, with their places on the canvas. */
-export function placedNames(names: readonly Label[], { plan, plot }: DiagramFrame): readonly Label[] {
-  const [left, top] = plan.direction === "right" ? [0, plot.top] : [plot.left, 0];
-  return names.map((name) => ({ ...name, at: { x: left + name.at.x, y: top + name.at.y } }));
+/** The ruler with its places on the canvas: for each tick a line across the diagram, and a label. */
+export function rulerOf(picture: DiagramPicture) {
+  const { plan, plot, size, palette } = picture;
+  const isRight = plan.direction === "right";
+  const placed = (along: number, across: number) => {
+    const { x, y } = pointOf(plan.direction, along, across);
+    return { x: plot.left + x, y: plot.top + y };
+  };
+  return ticksOf(picture).map(({ along, label: text }) => {
+    const at = isRight ? { x: plot.left + along, y: size.height - 8 } : { x: plot.left - 8, y: plot.top + along + 4 };
+    const label: Label = { text, at, anchor: isRight ? "middle" : "end", colour: palette.ink2, isStrong: false };
+    return { along, from: placed(along, 0), to: placed(along, plot.breadth), label };
+  });
 }
 
-/** Draws the ruler, the names of the lines and the playhead. `inside` draws the diagram behind the playhead. */
-export function paintFrame(
-  context: CanvasRenderingContext2D,
-  parts: FrameParts,
-  names: readonly Label[],
-  inside: () => void,
-): void {
-  const { plan, plot, size, palette, now } = parts;
-  const { direction } = plan;
-  paintTicks(context, parts, ticksOf(parts));
+/** The names of the replicas and clients at the beginning of their lines, with their places on the canvas. */
+export function lineLabels({ lines, plan, plot, palette }: DiagramPicture): readonly Label[] {
+  const isRight = plan.direction === "right";
+  return [...lines].map(([who, across]) => ({
+    text: nameOf(who),
+    at: isRight ? { x: 8, y: plot.top + across + 5 } : { x: plot.left + across, y: 18 },
+    anchor: isRight ? "start" : "middle",
+    colour: palette.ink,
+    isStrong: isReplica(who),
+  }));
+}
+
+/** Draws the diagram with its ruler, the names of its lines, and the playhead at the instant `now`. */
+export function paintPicture(context: CanvasRenderingContext2D, picture: DiagramPicture, now: number): void {
+  const { plan, drawing, plot, size, palette } = picture;
+  paintRuler(context, picture);
   context.save();
   context.beginPath();
-  if (direction === "right") context.rect(plot.left, 0, plot.length, size.height - 26);
+  if (plan.direction === "right") context.rect(plot.left, 0, plot.length, size.height - 26);
   else context.rect(plot.left, plot.top, plot.breadth, plot.length);
   context.clip();
   context.translate(plot.left, plot.top);
-  inside();
-  paintNow(context, parts, plan.along(now));
+  paintDrawing(context, drawing, palette);
+  paintNow(context, picture, plan.along(now));
   context.restore();
-  for (const { text, at, anchor, colour, isStrong } of placedNames(names, parts)) {
-    context.textAlign = anchor === "middle" ? "center" : anchor;
-    context.font = `${isStrong ? 700 : 450} 13px ${palette.font}`;
-    context.fillStyle = colour;
-    context.fillText(text, at.x, at.y);
-  }
+  for (const name of lineLabels(picture)) paintText(context, name, palette);
 }
 
-function paintTicks(context: CanvasRenderingContext2D, parts: FrameParts, ticks: readonly Tick[]): void {
-  const { plan, plot, size, palette } = parts;
+function paintText(context: CanvasRenderingContext2D, label: Label, { font }: Palette): void {
+  const { text, at, anchor, colour, isStrong } = label;
+  context.textAlign = anchor === "middle" ? "center" : anchor;
+  context.font = `${isStrong ? 700 : 450} 13px ${font}`;
+  context.fillStyle = colour;
+  context.fillText(text, at.x, at.y);
+}
+
+function paintRuler(context: CanvasRenderingContext2D, picture: DiagramPicture): void {
+  const { plan, palette } = picture;
+  const ticks = rulerOf(picture);
   context.strokeStyle = palette.lineStrong;
   context.globalAlpha = 0.35;
   context.lineWidth = 1;
   context.setLineDash([]);
   context.beginPath();
-  for (const { along } of ticks) {
-    const from = pointOf(plan.direction, along, 0);
-    const to = pointOf(plan.direction, along, plot.breadth);
-    context.moveTo(plot.left + from.x, plot.top + from.y);
-    context.lineTo(plot.left + to.x, plot.top + to.y);
+  for (const { from, to } of ticks) {
+    context.moveTo(from.x, from.y);
+    context.lineTo(to.x, to.y);
   }
   context.stroke();
   context.globalAlpha = 1;
-  context.font = `450 13px ${palette.font}`;
-  context.fillStyle = palette.ink2;
-  for (const { along, label } of ticks) {
-    if (plan.direction === "right") {
-      context.textAlign = "center";
-      if (along > 20) context.fillText(label, plot.left + along, size.height - 8);
-    } else {
-      context.textAlign = "end";
-      if (along > 8) context.fillText(label, plot.left - 8, plot.top + along + 4);
-    }
-  }
+  const first = plan.direction === "right" ? 20 : 8;
+  for (const { along, label } of ticks) if (along > first) paintText(context, label, palette);
 }
 
 /** Draws the playhead, and a transparent layer over the later part of the run, which was computed before. */
-function paintNow(context: CanvasRenderingContext2D, { plan, plot, palette }: FrameParts, along: number): void {
+function paintNow(context: CanvasRenderingContext2D, { plan, plot, palette }: DiagramPicture, along: number): void {
   const begin = pointOf(plan.direction, along, -plot.top);
   const end = pointOf(plan.direction, along, plot.breadth + 40);
   if (along < plot.length) {

@@ -1,17 +1,10 @@
 /** Writes the visible part of the space-time diagram as an SVG file, with the same drawing as on the canvas. */
-import { pointOf } from "../../layout/spacetimePlan.ts";
+import { formatClock } from "../../../base/instants.ts";
 import { xmlText } from "../draw/xmlText.ts";
-import type { Drawing, Figure, Stroke } from "./drawing.ts";
+import { TYPEFACE_RULE } from "../share/typeface.ts";
+import type { Figure, Stroke } from "./drawing.ts";
 import type { Label } from "./labels.ts";
-import { type DiagramFrame, placedNames, ticksOf } from "./paintFrame.ts";
-
-/** The data from which an SVG file of the diagram is made. */
-export interface SvgPicture extends DiagramFrame {
-  readonly names: readonly Label[];
-  readonly drawing: Drawing;
-  /** The title of the picture, which screen readers read. */
-  readonly title: string;
-}
+import { type DiagramPicture, lineLabels, rulerOf } from "./paintFrame.ts";
 
 function number(value: number): string {
   return String(Math.round(value * 10) / 10);
@@ -43,64 +36,51 @@ function figureMarkup({ d, at, angle, scale, fill, stroke }: Figure): string {
   return `<path d="${d}" transform="${place}" fill="${fill ?? "none"}" stroke="${stroke ?? "none"}" stroke-width="2.2"/>`;
 }
 
-function labelMarkup({ text, at, anchor, colour, isStrong }: Label, halo: string | undefined): string {
+function labelMarkup({ text, at, anchor, colour, isStrong }: Label, halo?: string): string {
   const around = halo === undefined ? "" : ` stroke="${halo}" stroke-width="4" paint-order="stroke"`;
   const weight = isStrong ? 650 : 450;
   return `<text x="${number(at.x)}" y="${number(at.y)}" text-anchor="${anchor}" fill="${colour}" font-weight="${weight}"${around}>${escaped(text)}</text>`;
 }
 
-function tickMarkup(picture: SvgPicture): string {
-  const { plan, plot, size, palette } = picture;
-  return ticksOf(picture)
-    .map(({ along, label }) => {
-      const from = pointOf(plan.direction, along, 0);
-      const to = pointOf(plan.direction, along, plot.breadth);
-      const isRight = plan.direction === "right";
-      const at = isRight ? { x: plot.left + along, y: size.height - 8 } : { x: plot.left - 8, y: plot.top + along + 4 };
-      const line = `<path d="M${number(plot.left + from.x)} ${number(plot.top + from.y)}L${number(plot.left + to.x)} ${number(plot.top + to.y)}" stroke="${palette.lineStrong}" opacity="0.35"/>`;
-      const name = {
-        text: label,
-        at,
-        anchor: isRight ? "middle" : "end",
-        colour: palette.ink2,
-        isStrong: false,
-      } as const;
-      return line + labelMarkup(name, undefined);
+function tickMarkup(picture: DiagramPicture): string {
+  return rulerOf(picture)
+    .map(({ from, to, label }) => {
+      const d = `M${number(from.x)} ${number(from.y)}L${number(to.x)} ${number(to.y)}`;
+      return `<path d="${d}" stroke="${picture.palette.lineStrong}" opacity="0.35"/>${labelMarkup(label)}`;
     })
     .join("");
-}
-
-/** The texts below the diagram, and the CSS rule that embeds the font in the file. */
-export interface PictureFoot {
-  readonly lines: readonly string[];
-  readonly typeface: string;
 }
 
 /** Distance between two lines of text below the diagram, in CSS pixels. */
 const FOOT_LINE = 20;
 
 /** The height of the picture in CSS pixels: the diagram and the texts below it. */
-export function heightWith({ size }: Pick<SvgPicture, "size">, { lines }: Pick<PictureFoot, "lines">): number {
-  return size.height + 8 + lines.length * FOOT_LINE;
+export function heightWith({ size }: DiagramPicture, foot: readonly string[]): number {
+  return size.height + 8 + foot.length * FOOT_LINE;
 }
 
-function footMarkup({ size, palette }: SvgPicture, { lines }: PictureFoot): readonly string[] {
-  return lines.map((text, position) => {
+function footMarkup({ size, palette }: DiagramPicture, foot: readonly string[]): readonly string[] {
+  return foot.map((text, position) => {
     const at = { x: 16, y: size.height + 16 + position * FOOT_LINE };
-    return labelMarkup({ text, at, anchor: "start", colour: palette.ink2, isStrong: false }, undefined);
+    return labelMarkup({ text, at, anchor: "start", colour: palette.ink2, isStrong: false });
   });
 }
 
-/** The text of the SVG file with the space-time diagram. */
-export function svgText(picture: SvgPicture, foot: PictureFoot): string {
-  const { plan, plot, size, palette, names, drawing, title } = picture;
+/** The first and the last visible instant in words. */
+export function spanWords({ plan }: DiagramPicture): string {
+  return `${formatClock(Math.max(0, plan.from))} to ${formatClock(Math.max(0, plan.to))}`;
+}
+
+/** The text of the SVG file with the space-time diagram, and the lines of `foot` below it. */
+export function svgText(picture: DiagramPicture, foot: readonly string[]): string {
+  const { plan, plot, size, palette, drawing } = picture;
   const whole = heightWith(picture, foot);
   const isRight = plan.direction === "right";
   const [width, height] = isRight ? [plot.length, plot.breadth] : [plot.breadth, plot.length];
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${size.width}" height="${whole}" viewBox="0 0 ${size.width} ${whole}" font-family="Inter Variable, Inter, system-ui, sans-serif" font-size="13" stroke-linecap="round" stroke-linejoin="round">`,
-    `<title>${escaped(title)}</title>`,
-    `<style>${foot.typeface}</style>`,
+    `<title>Space-time diagram, ${escaped(spanWords(picture))}</title>`,
+    `<style>${TYPEFACE_RULE}</style>`,
     `<defs><clipPath id="plot"><rect x="0" y="${-plot.top}" width="${number(width)}" height="${number(height + plot.top)}"/></clipPath></defs>`,
     `<rect width="100%" height="100%" fill="${palette.surface}"/>`,
     tickMarkup(picture),
@@ -109,7 +89,7 @@ export function svgText(picture: SvgPicture, foot: PictureFoot): string {
     ...drawing.figures.map(figureMarkup),
     ...drawing.labels.map((label) => labelMarkup(label, palette.surface)),
     "</g>",
-    ...placedNames(names, picture).map((name) => labelMarkup(name, undefined)),
+    ...lineLabels(picture).map((name) => labelMarkup(name)),
     ...footMarkup(picture, foot),
     "</svg>\n",
   ].join("\n");
