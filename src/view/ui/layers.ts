@@ -41,10 +41,7 @@ const LAYERS: readonly {
     isOpen: ({ notice, presents }) => notice !== undefined && !presents,
     close: ({ store }) => store.getState().dismissNotice(),
   },
-  {
-    isOpen: (state) => movedDrag(state) !== undefined,
-    close: putNumbersBack,
-  },
+  { isOpen: (state) => movedDrag(state) !== undefined, close: putNumbersBack },
   // This picture covers the stage and the selection there, so it closes before the selection.
   {
     isOpen: ({ picture, shard }) => picture === "rules" || (picture === "map" && shard !== undefined),
@@ -70,10 +67,7 @@ const LAYERS: readonly {
     close: ({ store }) => store.getState().setFootOpen(false),
   },
   { isOpen: ({ lookBack }) => lookBack !== undefined, close: returnToLive },
-  {
-    isOpen: ({ presents }) => presents,
-    close: (services) => stopPresenting(services),
-  },
+  { isOpen: ({ presents }) => presents, close: stopPresenting },
   {
     isOpen: isWhatIf,
     close: (services) => attempt(services, async () => (await import("./course/whatIf.ts")).backToChapter(services)),

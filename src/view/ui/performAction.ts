@@ -30,13 +30,14 @@ const COMPARES: ReadonlySet<string> = new Set(["compare", "rules", "suppose", "w
 const FOLLOWS_NUMBERS: ReadonlySet<string> = new Set(["less", "more", "escape", "theme", "showAll", "spacetime"]);
 
 /** True if the action opens the map of a store with shards, which shows the items that the last search has missed. */
-function opensStoreMap(action: Action | undefined, state: ViewState): boolean {
-  return action?.id === "map" && state.picture !== "map" && showsShards(state);
+function opensStoreMap(action: Action, state: ViewState): boolean {
+  return action.id === "map" && state.picture !== "map" && showsShards(state);
 }
 
 /** Carries out an action if it is possible now. If a lesson prevents it, a notice gives the reason. */
 export async function performAction(action: Action | undefined, services: AppServices): Promise<void> {
-  if (action === undefined || FOLLOWS_NUMBERS.has(action.id)) return await performNow(action, services);
+  if (action === undefined) return;
+  if (FOLLOWS_NUMBERS.has(action.id)) return await performNow(action, services);
   // The run of a number stands still, so the button says "Play" even if the open run was playing.
   const isPlay = action.id === "playPause" && services.store.getState().preview !== undefined;
   await onOwnRun(services, async () =>
@@ -44,18 +45,18 @@ export async function performAction(action: Action | undefined, services: AppSer
   );
 }
 
-async function performNow(action: Action | undefined, services: AppServices): Promise<void> {
-  const { store } = services;
-  const state = store.getState();
-  if (action?.id === "compare" && isPuzzled(state)) return state.notify("That could give the puzzle’s solution away.");
-  const held =
-    COMPARES.has(action?.id ?? "") || opensStoreMap(action, state)
-      ? whyNotCompared(state)
-      : LOOKS_AHEAD.has(action?.id ?? "")
-        ? whyHeld(state)
-        : undefined;
-  if (held !== undefined) return store.getState().notify(held);
-  if (action?.isAllowed(stateNow(services)) === true) await attempt(services, () => action.perform(services));
+/** The reason why a puzzle or a lesson prevents an action now; undefined if none does. */
+function whyPrevented(action: Action, state: ViewState): string | undefined {
+  if (action.id === "compare" && isPuzzled(state)) return "That could give the puzzle’s solution away.";
+  if (COMPARES.has(action.id) || opensStoreMap(action, state)) return whyNotCompared(state);
+  return LOOKS_AHEAD.has(action.id) ? whyHeld(state) : undefined;
+}
+
+async function performNow(action: Action, services: AppServices): Promise<void> {
+  const state = services.store.getState();
+  const why = whyPrevented(action, state);
+  if (why !== undefined) return state.notify(why);
+  if (action.isAllowed(stateNow(services))) await attempt(services, () => action.perform(services));
 }
 
 /** A key as text for the list of keyboard shortcuts, such as "Ctrl + Z". */

@@ -1,5 +1,3 @@
-import * as z from "zod/mini";
-
 /** Largest seed that a person can type. Nine digits can still be read aloud. */
 const MAX_SEED = 999_999_999;
 
@@ -21,13 +19,9 @@ type ParsedNumber = { readonly ok: true; readonly value: number } | { readonly o
 /** The number that a person typed, or a message for the field. A comma counts as a decimal point. */
 export function parseNumber(text: string, { label, min, max, unit }: NamedRange): ParsedNumber {
   const typed = text.trim().replace(",", ".");
-  const parsed = z
-    .number()
-    .check(z.gte(min), z.lte(max))
-    .safeParse(typed === "" ? Number.NaN : Number(typed));
-  if (parsed.success) return { ok: true, value: parsed.data };
+  const value = typed === "" ? Number.NaN : Number(typed);
+  if (value >= min && value <= max) return { ok: true, value };
   const range = `${label} is a number from ${min} to ${max.toLocaleString("en-US")}${unit === "" ? "" : ` ${unit}`}.`;
-  const value = Number(typed);
-  if (typed === "" || Number.isNaN(value)) return { ok: false, message: range };
+  if (Number.isNaN(value)) return { ok: false, message: range };
   return { ok: false, message: value < min ? `${typed} is too small. ${range}` : `${typed} is too large. ${range}` };
 }

@@ -3,14 +3,15 @@ import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { useState } from "react";
 import { leaveLessons } from "../../page/runChanges.ts";
 import { useServices, useView } from "../appContext.ts";
+import { IconButton } from "../controls/IconButton.tsx";
 
 /** The card with the title of the scenario that is played; empty without one, or after the person has hidden it. */
 export function LessonCard() {
   const services = useServices();
-  const { store } = services;
   const lesson = useView((state) => (state.hidesLesson ? undefined : state.lesson));
   const [isOpen, setOpen] = useState(false);
   if (lesson === undefined) return null;
+  const hide = () => services.store.setState({ hidesLesson: true });
   return (
     <aside className="card lesson rows gap-0 one-column box pad-y-1 pad-x-2" aria-label="Lesson">
       <div className="row apart">
@@ -28,15 +29,7 @@ export function LessonCard() {
           <button type="button" className="button" onClick={() => void leaveLessons(services)}>
             Back to your cluster
           </button>
-          <button
-            type="button"
-            className="button fixed"
-            data-kind="icon"
-            aria-label="Put this note away"
-            onClick={() => store.setState({ hidesLesson: true })}
-          >
-            <X size={16} aria-hidden="true" />
-          </button>
+          <IconButton className="fixed" name="Put this note away" Icon={X} size={16} onClick={hide} />
         </div>
       </div>
       {isOpen ? (

@@ -4,6 +4,7 @@ import { useEffect, useState } from "react";
 import { endScript, redoRun, undoRun } from "../../page/runChanges.ts";
 import { NOTICE_STAYS, type Notice } from "../../store/interfaceState.ts";
 import { useServices, useView } from "../appContext.ts";
+import { IconButton } from "../controls/IconButton.tsx";
 import { useRootMark } from "../rootMark.ts";
 import { useMedia } from "../useMedia.ts";
 import { LARGE } from "../windows.ts";
@@ -66,9 +67,7 @@ export function NoticeCard() {
           {offer.name}
         </button>
       )}
-      <button type="button" className="button" data-kind="icon" aria-label="Dismiss this message" onClick={dismiss}>
-        <X size={16} aria-hidden="true" />
-      </button>
+      <IconButton name="Dismiss this message" Icon={X} size={16} onClick={dismiss} />
     </div>
   );
 }

@@ -37,20 +37,17 @@ export function survivesRegion(config: RunConfig, { replicas }: Region): boolean
 export function regionFailureWords(config: RunConfig): string {
   const { regions } = config.cluster;
   const timeout = electionTimeoutOf(config.cluster);
-  const [spare, needed] = [true, false].map((goesOn) =>
-    regions.filter((region) => survivesRegion(config, region) === goesOn),
-  );
-  const names = (some: readonly Region[] | undefined) => (some ?? []).map(({ name }) => name);
+  const spare = regions.filter((region) => survivesRegion(config, region));
+  const needed = regions.filter((region) => !spare.includes(region));
+  const names = (some: readonly Region[]) => some.map(({ name }) => name);
   const home = regions.find(({ replicas }) => replicas.includes(leaderOf(config)));
   const sentences: string[] = [];
-  if (spare !== undefined && spare.length > 0) {
+  if (spare.length > 0) {
     const who = spare.length === 1 ? list(names(spare)) : `Any one of ${list(names(spare))}`;
     sentences.push(`${who} may go dark: writes go on.`);
   }
-  if (needed !== undefined && needed.length > 0) {
-    sentences.push(`Without ${list(names(needed), "or")} no write is acknowledged.`);
-  }
-  if (home !== undefined && spare?.includes(home) && timeout !== undefined) {
+  if (needed.length > 0) sentences.push(`Without ${list(names(needed), "or")} no write is acknowledged.`);
+  if (home !== undefined && spare.includes(home) && timeout !== undefined) {
     sentences.push(
       `Without ${home.name} a new leader has to be elected first, which begins ${duration(timeout.min)} to ${duration(timeout.max)} later.`,
     );
