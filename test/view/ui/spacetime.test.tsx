@@ -63,6 +63,7 @@ describe("the space-time diagram", () => {
     await user.click(await diagram.findByRole("button", { name: /r\d leads term \d+ with 2 votes/ }));
     await user.click(diagram.getByRole("button", { name: "Go there" }));
     expect(session.sought.at(-1)).toEqual({ event: elected.id });
+    expect(diagram.getByRole("button", { name: "Why?" })).toHaveAttribute("data-kind", "main");
     await user.click(diagram.getByRole("button", { name: "Why?" }));
     expect(session.whyAsked).toEqual([{ kind: "event", at: elected.at, event: elected.id }]);
     const why = await diagram.findByRole("region", { name: "Why" });

@@ -90,7 +90,7 @@ function ChosenThing({ diagram }: { readonly diagram: SpacetimeStore }) {
     <section className="pad-y-1 rows line-below" aria-label="Chosen">
       <p>{about.words}</p>
       <div className="buttons">
-        <button type="button" className="button" data-kind="primary" onClick={() => askWhy(about.question)}>
+        <button type="button" className="button" data-kind="main" onClick={() => askWhy(about.question)}>
           Why?
         </button>
         {about.goals.map(({ event, label }) => (
