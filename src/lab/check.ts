@@ -1,11 +1,10 @@
 /** `npm run -s check -- HISTORY`: checks whether a history of operations on registers is linearizable. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
-import { parseArgs } from "node:util";
 import { errorWords } from "../base/wording.ts";
 import { textOfFile } from "../data/scenarios/fileText.ts";
 import { checkHistory } from "../model/verdict/wingGongLowe.ts";
-import { reportProblem, runCommand } from "./ending.ts";
-import { asksForHelp, callOf, helpText, type Options, refusalIn } from "./help.ts";
+import { InputError, runCommand } from "./ending.ts";
+import { callOf, helpText, type Options, readArguments } from "./help.ts";
 import { brief, briefValue } from "./histories/brief.ts";
 import { ANY, type HistoryFile, readHistory } from "./histories/historyFile.ts";
 import { unansweredLine, verdictLine } from "./histories/words.ts";
@@ -53,66 +52,41 @@ const HELP = helpText({
   more: "Exit code: 0 it is linearizable, 1 it is not, 2 bad input, 3 unknown, or nothing was answered. More: docs/command-line.md.",
 });
 
-interface Asked {
-  readonly path: string;
-  readonly seconds: number;
-  readonly initial: string | undefined;
-}
-
-/** The options in the command line, or one line about their problem. */
-function readArguments(args: readonly string[]): Asked | string {
-  let read: { values: { seconds?: string | undefined; initial?: string | undefined }; positionals: string[] };
-  try {
-    const options = { seconds: { type: "string" }, initial: { type: "string" } } as const satisfies Record<
-      keyof typeof OPTIONS,
-      unknown
-    >;
-    read = parseArgs({ args: [...args], options, allowPositionals: true });
-  } catch (error) {
-    return refusalIn(error);
-  }
-  const [path, surplus] = read.positionals;
-  if (path === undefined) return `no history is given: ${callOf("check")} HISTORY`;
-  if (surplus !== undefined) return `${briefValue(surplus)} is one history too many`;
-  const given = read.values.seconds ?? String(DEFAULT_SECONDS);
+function secondsIn(given = String(DEFAULT_SECONDS)): number {
   const seconds = Number(given);
-  if (given.trim() === "" || !(seconds > 0 && seconds <= MOST_SECONDS)) {
-    return `--seconds: must be a number above 0, up to ${MOST_SECONDS}, not ${briefValue(given)}`;
-  }
-  return { path, seconds, initial: read.values.initial };
+  if (seconds > 0 && seconds <= MOST_SECONDS) return seconds;
+  throw new InputError(`--seconds: must be a number above 0, up to ${MOST_SECONDS}, not ${briefValue(given)}`);
 }
 
-function load({ path, initial }: Asked): HistoryFile | string {
+function load(path: string, initial: string | undefined): HistoryFile {
   const name = brief(path, LONGEST_PATH);
   let bytes: Uint8Array | undefined;
   try {
     bytes = readBytes(path, MOST_MEGABYTES * 1_000_000);
   } catch (error) {
-    return `${name} cannot be read: ${errorWords(error)}`;
+    throw new InputError(`${name} cannot be read: ${errorWords(error)}`);
   }
   if (bytes === undefined)
-    return `${name}: is larger than ${MOST_MEGABYTES} MB: check a part of the registers, or less time`;
+    throw new InputError(`${name}: is larger than ${MOST_MEGABYTES} MB: check a part of the registers, or less time`);
   const text = textOfFile(bytes);
-  if (!text.ok) return `${name}: ${text.problem}`;
-  const read = readHistory(text.value, initial);
-  return read.ok ? read.history : `${name}: ${read.problem}`;
+  const read = text.ok ? readHistory(text.value, initial) : text;
+  if (!read.ok) throw new InputError(`${name}: ${read.problem}`);
+  return read.history;
 }
 
 function main(args: readonly string[]): number {
-  if (asksForHelp(args)) {
-    process.stdout.write(HELP);
-    return 0;
-  }
-  const asked = readArguments(args);
-  if (typeof asked === "string") return reportProblem(asked);
-  const history = load(asked);
-  if (typeof history === "string") return reportProblem(history);
+  const { values, positionals } = readArguments(args, OPTIONS, { allowPositionals: true });
+  const [path, surplus] = positionals;
+  if (path === undefined) throw new InputError(`no history is given: ${callOf("check")} HISTORY`);
+  if (surplus !== undefined) throw new InputError(`${briefValue(surplus)} is one history too many`);
+  const seconds = secondsIn(values.seconds);
+  const history = load(path, values.initial);
   const unanswered = unansweredLine(history);
   if (unanswered !== undefined) {
     console.log(unanswered);
     return 3;
   }
-  const end = performance.now() + 1_000 * asked.seconds;
+  const end = performance.now() + 1_000 * seconds;
   const isOver = () => performance.now() > end;
   const verdict = checkHistory(history.operations, { ...history.beginning, isOver });
   console.log(verdictLine(verdict, history, isOver()));
@@ -120,4 +94,4 @@ function main(args: readonly string[]): number {
   return verdict.linearizable ? 0 : 1;
 }
 
-await runCommand(main);
+await runCommand(HELP, main);

@@ -1,4 +1,7 @@
 /** The form of the options that commands have. One table of options serves both for reading them and for `--help`. */
+import { parseArgs } from "node:util";
+import { errorWords } from "../base/wording.ts";
+import { InputError } from "./ending.ts";
 
 /** One option of a command. Without `value` it is a switch. */
 interface Option {
@@ -26,14 +29,29 @@ export function callOf(command: string): string {
 
 const HELP: Options = { help: { about: "print this and do nothing else" } };
 
-/** True if the arguments ask for help. All other arguments are then ignored. */
-export function asksForHelp(args: readonly string[]): boolean {
-  return args.includes("--help") || args.includes("-h");
-}
+/** The options that were given: true for a switch, else the text. A repeated option has one line for each value. */
+type Given<Of extends Options> = {
+  readonly [Name in keyof Of]?: "value" extends keyof Of[Name] ? string : boolean;
+};
 
-/** The first sentence of Node's error about wrong arguments. Its other sentences are for programmers. */
-export function refusalIn(error: unknown): string {
-  return error instanceof Error ? (error.message.split(". ")[0] ?? "") : "the arguments cannot be read";
+/** Reads a command line by the table of its `options`. Throws an {@link InputError}, whose message ends with `advice`. */
+export function readArguments<Of extends Options>(
+  args: readonly string[],
+  options: Of,
+  { allowPositionals = false, advice = "" } = {},
+): { readonly values: Given<Of>; readonly positionals: readonly string[] } {
+  const kinds = Object.entries(options).map(
+    ([name, { value, repeats = false }]) =>
+      [name, { type: value === undefined ? "boolean" : "string", multiple: repeats }] as const,
+  );
+  try {
+    const read = parseArgs({ args: [...args], options: Object.fromEntries(kinds), allowPositionals });
+    const given = Object.entries(read.values).map(([name, all]) => [name, Array.isArray(all) ? all.join("\n") : all]);
+    return { values: Object.fromEntries(given), positionals: read.positionals };
+  } catch (error) {
+    // The other sentences of Node's error are for programmers.
+    throw new InputError(`${errorWords(error).split(". ")[0]}${advice}`);
+  }
 }
 
 function linesOf(options: Options): readonly string[] {

@@ -2,7 +2,6 @@
 import { dirname } from "node:path";
 import { nearestIs } from "../data/scenarios/nearestWord.ts";
 import { reportProblem, runCommand } from "./ending.ts";
-import { asksForHelp } from "./help.ts";
 import { SERVE_HELP, serve } from "./serve.ts";
 
 interface Command {
@@ -26,10 +25,6 @@ function help(): string {
 
 async function main(args: readonly string[]): Promise<number> {
   const [name = ""] = args;
-  if (asksForHelp(args)) {
-    process.stdout.write(help());
-    return 0;
-  }
   if (name === "" || name.startsWith("-")) return await serve(args, dirname(import.meta.dirname));
   const known = Object.keys(commands);
   return reportProblem(
@@ -41,4 +36,4 @@ const [asked = ""] = process.argv.slice(2);
 if (Object.hasOwn(commands, asked)) {
   process.argv.splice(2, 1);
   await commands[asked]?.run();
-} else await runCommand(main);
+} else await runCommand(help(), main);

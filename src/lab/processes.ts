@@ -36,16 +36,14 @@ export async function runPieces(
   progress: (trials: number) => void,
 ): Promise<readonly Trial[]> {
   const done: (readonly Trial[])[] = [];
-  let next = 0;
+  // All processes take from this one iterator.
+  const waiting = pieces.entries();
   let trials = 0;
   const work = async () => {
     // The pipe tells a child process when this one is gone.
     const process = fork(child, [], { stdio: ["pipe", "ignore", "inherit", "ipc"] });
     try {
-      for (let at = next; at < pieces.length; at = next) {
-        next += 1;
-        const piece = pieces[at];
-        if (piece === undefined) break;
+      for (const [at, piece] of waiting) {
         done[at] = await runPiece(process, piece);
         trials += piece.count;
         progress(trials);

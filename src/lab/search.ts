@@ -3,20 +3,17 @@ import { readVectors } from "../data/readers/readVectors.ts";
 import { problemWords, type ReadChoices, type ReadProblem, rowPlace, type VectorTable } from "../data/readers/table.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import { type Answer, answerQueries } from "./answer.ts";
-import { reportProblem, runCommand } from "./ending.ts";
-import { asksForHelp } from "./help.ts";
+import { InputError, reportProblem, runCommand } from "./ending.ts";
 import { bytesIn } from "./readFile.ts";
-import { readSearchOptions, SEARCH_HELP, type SearchOptions } from "./searchOptions.ts";
+import { readSearchOptions, SEARCH_HELP } from "./searchOptions.ts";
 
-type Loaded = { readonly ok: true; readonly table: VectorTable } | { readonly ok: false; readonly problem: string };
-
-async function load(path: string, choices: ReadChoices): Promise<Loaded> {
+async function load(path: string, choices: ReadChoices): Promise<VectorTable> {
   const bytes = bytesIn(path);
-  if (typeof bytes === "string") return { ok: false, problem: `${path} ${bytes}` };
+  if (typeof bytes === "string") throw new InputError(`${path} ${bytes}`);
   const read = await readVectors(path, bytes, choices);
-  if (!read.ok) return { ok: false, problem: `${path}: ${problemWords(read.problem)}${remedies(read.problem)}` };
+  if (!read.ok) throw new InputError(`${path}: ${problemWords(read.problem)}${remedies(read.problem)}`);
   for (const note of [read.taken, ...(read.notes ?? [])]) if (note !== undefined) reportProblem(`${path}: ${note}`);
-  return read;
+  return read.table;
 }
 
 /** A sentence with the options that would make the file readable; empty if there are none. */
@@ -40,27 +37,16 @@ function textOf(answers: readonly Answer[], { ids, texts }: VectorTable): string
   return `${lines.join("\n")}\n`;
 }
 
-async function search({ file, queryFile, k, json, choices }: SearchOptions): Promise<number> {
+async function main(args: readonly string[]): Promise<number> {
+  const { file, queryFile, k, json, choices } = readSearchOptions(args);
   const data = await load(file, choices);
-  if (!data.ok) return reportProblem(data.problem);
-  const { dimension } = data.table;
   // Each query needs an answer, so no row of the query file may be left out.
   const all = { ...choices, sample: undefined, leavesOutNonFinite: undefined };
-  const queries = await load(queryFile, { ...all, dimension, queries: true });
-  if (!queries.ok) return reportProblem(queries.problem);
+  const queries = await load(queryFile, { ...all, dimension: data.dimension, queries: true });
   installFastestKernel();
-  const answers = answerQueries(data.table, queries.table, k);
-  process.stdout.write(json ? `${JSON.stringify(answers)}\n` : textOf(answers, data.table));
+  const answers = answerQueries(data, queries, k);
+  process.stdout.write(json ? `${JSON.stringify(answers)}\n` : textOf(answers, data));
   return 0;
 }
 
-async function main(args: readonly string[]): Promise<number> {
-  if (asksForHelp(args)) {
-    process.stdout.write(SEARCH_HELP);
-    return 0;
-  }
-  const read = readSearchOptions(args);
-  return read.ok ? search(read.options) : reportProblem(read.problem);
-}
-
-await runCommand(main);
+await runCommand(SEARCH_HELP, main);

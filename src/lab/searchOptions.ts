@@ -1,8 +1,9 @@
-/** Reads the command line of `npm run search`: the options, or one line about their problem. */
-import { parseArgs } from "node:util";
+/** Reads the command line of `npm run search`. */
 import { MAX_ROWS } from "../data/readers/table.ts";
 import { choicesIn, type FileChoices, type RowSample } from "../model/protocol/dataset.ts";
-import { callOf, helpText, type Options, refusalIn } from "./help.ts";
+import { InputError } from "./ending.ts";
+import { digitsFlag, wrongFlag } from "./flags.ts";
+import { callOf, helpText, type Options, readArguments } from "./help.ts";
 
 export interface SearchOptions {
   readonly file: string;
@@ -13,13 +14,9 @@ export interface SearchOptions {
   readonly choices: FileChoices;
 }
 
-type SearchOptionsResult =
-  | { readonly ok: true; readonly options: SearchOptions }
-  | { readonly ok: false; readonly problem: string };
-
 const SEARCH_USAGE = `${callOf("search")} --file PATH --query-file PATH --k 10 --json [--id-column NAME|N] [--vector-columns A-B]`;
 
-const DEFAULT_K = "10";
+const DEFAULT_K = 10;
 
 const OPTIONS = {
   file: { value: "PATH", about: "the vectors that are searched (required)" },
@@ -42,60 +39,36 @@ export const SEARCH_HELP = helpText({
   more: "Exit code: 0 answered, 2 bad input. Output: docs/command-line.md. Files: docs/embeddings.md.",
 });
 
-function failed(problem: string): SearchOptionsResult {
-  return { ok: false, problem };
+function separatorOf(given: string | undefined): string | undefined {
+  if (given === "tab") return "\t";
+  if (given === "space") return " ";
+  if (given === undefined || [...given].length === 1) return given;
+  throw wrongFlag("separator", 'must be one character, "tab" or "space"', given);
 }
 
-function parsed(args: readonly string[]) {
-  const text = { type: "string" } as const;
-  const flag = { type: "boolean" } as const;
-  const named = { file: text, "query-file": text, k: text, "id-column": text, "vector-columns": text };
-  const read = { separator: text, encoding: text, sample: text, "leave-out-non-finite": flag };
-  const options = { ...named, ...read, json: flag } as const satisfies Record<keyof typeof OPTIONS, unknown>;
-  return parseArgs({ args: [...args], options });
-}
-
-function separatorOf(given: string): string {
-  return given === "tab" ? "\t" : given === "space" ? " " : given;
-}
-
-/** The rows to read, in a text such as "first:12000" or "every:5"; undefined if the text is neither. */
-function sampleOf(given: string): RowSample | undefined {
+/** The rows to read, in a text such as "first:12000" or "every:5". */
+function sampleOf(given: string | undefined): RowSample | undefined {
+  if (given === undefined) return undefined;
   const [, which, digits] = /^(first|every):([1-9]\d{0,8})$/.exec(given) ?? [];
-  if (digits === undefined) return undefined;
+  if (digits === undefined) throw wrongFlag("sample", "must be first:N or every:N, as in first:12000", given);
   return which === "first" ? { first: Number(digits) } : { every: Number(digits) };
 }
 
-/** The options in the command line of `search`, or one line about their problem. */
-export function readSearchOptions(args: readonly string[]): SearchOptionsResult {
-  let values: ReturnType<typeof parsed>["values"];
-  try {
-    values = parsed(args).values;
-  } catch (error) {
-    return failed(`${refusalIn(error)}. Usage: ${SEARCH_USAGE}`);
-  }
-  const { file, "query-file": queryFile, k: given = DEFAULT_K, json = false } = values;
-  if (file === undefined) return failed(`--file is missing. Usage: ${SEARCH_USAGE}`);
-  if (queryFile === undefined) return failed(`--query-file is missing. Usage: ${SEARCH_USAGE}`);
-  const k = Number(given);
-  if (!/^\d+$/.test(given) || k < 1 || k > MAX_ROWS) {
-    return failed(`--k: must be a whole number from 1 to ${MAX_ROWS}, not ${JSON.stringify(given)}`);
-  }
-  const separator = values.separator === undefined ? undefined : separatorOf(values.separator);
-  if (separator !== undefined && [...separator].length !== 1) {
-    return failed(`--separator: must be one character, "tab" or "space", not ${JSON.stringify(values.separator)}`);
-  }
-  const sample = values.sample === undefined ? undefined : sampleOf(values.sample);
-  if (values.sample !== undefined && sample === undefined) {
-    return failed(`--sample: must be first:N or every:N, as in first:12000, not ${JSON.stringify(values.sample)}`);
-  }
+/** The options in the command line of `search`. Throws an {@link InputError}. */
+export function readSearchOptions(args: readonly string[]): SearchOptions {
+  const advice = `. Usage: ${SEARCH_USAGE}`;
+  const { values } = readArguments(args, OPTIONS, { advice });
+  const { file, "query-file": queryFile, json = false } = values;
+  if (file === undefined) throw new InputError(`--file is missing${advice}`);
+  if (queryFile === undefined) throw new InputError(`--query-file is missing${advice}`);
+  const k = digitsFlag(values, "k", 1, MAX_ROWS) ?? DEFAULT_K;
   const choices = choicesIn({
     idColumn: values["id-column"],
     vectorColumns: values["vector-columns"],
-    separator,
+    separator: separatorOf(values.separator),
     encoding: values.encoding,
-    sample,
+    sample: sampleOf(values.sample),
     leavesOutNonFinite: values["leave-out-non-finite"],
   });
-  return { ok: true, options: { file, queryFile, k, json, choices } };
+  return { file, queryFile, k, json, choices };
 }

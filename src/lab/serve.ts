@@ -4,10 +4,9 @@ import { once } from "node:events";
 import type { Server } from "node:http";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
-import { parseArgs } from "node:util";
 import { ClassServer, newSecret } from "./class/classServer.ts";
 import { reportProblem } from "./ending.ts";
-import { helpText, type Options, refusalIn } from "./help.ts";
+import { helpText, type Options, readArguments } from "./help.ts";
 import { pageFiles, pageServer } from "./pageServer.ts";
 
 /** Programs that open a web address, by Node's name of the system. All other systems use `xdg-open`, as Linux does. */
@@ -53,15 +52,6 @@ export const SERVE_HELP = helpText({
   more: "Exit code: 2 bad input. More: docs/hosting.md, docs/class.md, docs/command-line.md.",
 });
 
-function parsed(args: readonly string[]) {
-  const flag = { type: "boolean" } as const;
-  const options = { share: flag, port: { type: "string" }, "no-open": flag } as const satisfies Record<
-    keyof typeof OPTIONS,
-    unknown
-  >;
-  return parseArgs({ args: [...args], options }).values;
-}
-
 function isTaken(error: unknown): boolean {
   return error instanceof Error && "code" in error && error.code === "EADDRINUSE";
 }
@@ -102,12 +92,9 @@ function tellOthers(port: number): void {
 
 /** Serves the page in `folder` and returns the exit code. After code 0 the server runs until the process is stopped. */
 export async function serve(args: readonly string[], folder: string): Promise<number> {
-  let asked: ReturnType<typeof parsed>;
-  try {
-    asked = parsed(args);
-  } catch (error) {
-    return reportProblem(`${refusalIn(error)}. There are --share, --port, --no-open and --help.`);
-  }
+  const { values: asked } = readArguments(args, OPTIONS, {
+    advice: ". There are --share, --port, --no-open and --help.",
+  });
   const askedPort = asked.port === undefined ? undefined : Number(asked.port);
   if (askedPort !== undefined && !(/^\d+$/.test(asked.port ?? "") && askedPort <= 65_535)) {
     return reportProblem(`--port ${asked.port}: a port is a whole number up to 65535, and 0 takes any free one.`);

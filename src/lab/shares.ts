@@ -1,6 +1,7 @@
 /** Divides an experiment into parts that several machines compute, each in a file, and merges these files. */
 import { textOfFile } from "../data/scenarios/fileText.ts";
 import { MODEL_VERSION } from "../model/protocol/config.ts";
+import { InputError } from "./ending.ts";
 import type { Trial } from "./experiments/experiment.ts";
 import type { ExperimentOrder } from "./pieces.ts";
 import { bytesIn } from "./readFile.ts";
@@ -43,11 +44,6 @@ export function partText(
   return `${JSON.stringify(file)}\n`;
 }
 
-/** An error for a file that is not a part of this experiment. It is thrown and caught inside this file. */
-class PartError extends Error {
-  override readonly name = "PartError";
-}
-
 /** True if the content of a file is a part. Its first key shows this, because `--part` wrote all keys together. */
 function isPart(value: unknown): value is PartFile {
   return typeof value === "object" && value !== null && "format" in value && value.format === "replicascope-part";
@@ -55,19 +51,19 @@ function isPart(value: unknown): value is PartFile {
 
 function readPart(path: string): PartFile {
   const bytes = bytesIn(path);
-  if (typeof bytes === "string") throw new PartError(`${path} ${bytes}`);
+  if (typeof bytes === "string") throw new InputError(`${path} ${bytes}`);
   // Windows shells write redirected output as UTF-16.
   const text = textOfFile(bytes);
-  if (!text.ok) throw new PartError(`${path}: ${text.problem}`);
+  if (!text.ok) throw new InputError(`${path}: ${text.problem}`);
   let value: unknown;
   try {
     value = JSON.parse(text.value);
   } catch {
-    throw new PartError(`${path}: is not what --part prints, or not all of it`);
+    throw new InputError(`${path}: is not what --part prints, or not all of it`);
   }
-  if (!isPart(value)) throw new PartError(`${path}: is not what --part prints`);
+  if (!isPart(value)) throw new InputError(`${path}: is not what --part prints`);
   if (value.modelVersion !== MODEL_VERSION) {
-    throw new PartError(`${path}: was computed by another version of Replicascope: compute it anew`);
+    throw new InputError(`${path}: was computed by another version of Replicascope: compute it anew`);
   }
   return value;
 }
@@ -77,42 +73,31 @@ function commonOf({ order: { subject, ...order }, inputs, parts }: PartFile): st
   return JSON.stringify([order, inputs, parts]);
 }
 
-type Merged = Pick<PartFile, "order" | "trials">;
-
-function merged(paths: readonly string[]): Merged {
+/** The trials in all part files together, in order. Throws an {@link InputError}. */
+export function mergeParts(paths: readonly string[]): Pick<PartFile, "order" | "trials"> {
   const byPart = new Map<number, { readonly path: string; readonly file: PartFile }>();
   for (const path of paths) {
     const file = readPart(path);
     const [first] = byPart.values();
     if (first !== undefined && commonOf(first.file) !== commonOf(file)) {
-      throw new PartError(`${path}: is no part of the same experiment as ${first.path}`);
+      throw new InputError(`${path}: is no part of the same experiment as ${first.path}`);
     }
     const same = byPart.get(file.part);
-    if (same !== undefined) throw new PartError(`${path}: is part ${file.part}, and so is ${same.path}`);
+    if (same !== undefined) throw new InputError(`${path}: is part ${file.part}, and so is ${same.path}`);
     byPart.set(file.part, { path, file });
   }
   const [any] = byPart.values();
-  if (any === undefined) throw new PartError("--merge: no file is given");
+  if (any === undefined) throw new InputError("--merge: no file is given");
   const { parts } = any.file;
   const inOrder = Array.from({ length: parts }, (_, at) => byPart.get(at + 1)?.file.trials);
   const missing = inOrder.flatMap((trials, at) => (trials === undefined ? [at + 1] : []));
   if (missing.length > 0) {
     const [next, ...more] = missing;
-    throw new PartError(
+    throw new InputError(
       `--merge: part ${next} of ${parts} is missing${more.length > 0 ? `, and ${more.length} more` : ""}`,
     );
   }
   // The experiment names the scenario as the first part does, in whatever order the files are given.
   const { order } = (byPart.get(1) ?? any).file;
   return { order, trials: inOrder.flatMap((trials) => trials ?? []) };
-}
-
-/** The trials in all part files together, in order, or one line about the problem. */
-export function mergeParts(paths: readonly string[]): Merged | string {
-  try {
-    return merged(paths);
-  } catch (error) {
-    if (error instanceof PartError) return error.message;
-    throw error;
-  }
 }

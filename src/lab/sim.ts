@@ -6,7 +6,6 @@ import { installFastestKernel } from "../host/kernel.ts";
 import type { Observer } from "../model/watch/observers.ts";
 import { reportProblem, runCommand, warn } from "./ending.ts";
 import { findScenario } from "./findScenario.ts";
-import { asksForHelp } from "./help.ts";
 import { History } from "./history.ts";
 import { LAST_SEED, readOptions, SIM_HELP, type SimOptions } from "./options.ts";
 import { TRIED_SEEDS, tryLesson } from "./scenes.ts";
@@ -75,13 +74,7 @@ async function tellScenes({ scenario, until }: SimOptions, own: Scenario): Promi
 }
 
 async function main(args: readonly string[]): Promise<number> {
-  if (asksForHelp(args)) {
-    process.stdout.write(SIM_HELP);
-    return 0;
-  }
-  const read = readOptions(args);
-  if (!read.ok) return reportProblem(read.problem);
-  const { options } = read;
+  const options = readOptions(args);
   const found = await findScenario(options.scenario, options);
   if (!found.ok) return reportProblem(found.problem);
   if (options.scenes) return await tellScenes(options, found.value);
@@ -110,4 +103,4 @@ async function main(args: readonly string[]): Promise<number> {
 }
 
 installFastestKernel();
-await runCommand(main);
+await runCommand(SIM_HELP, main);

@@ -1,24 +1,16 @@
 /** A child process of `processes.ts`: it runs the trials of each piece that it receives, until its parent disconnects. */
 import { Worker } from "node:worker_threads";
 import { installFastestKernel } from "../host/kernel.ts";
-import { experimentNamed, openExperiment } from "./experiments/catalogue.ts";
-import type { Case, Trial } from "./experiments/experiment.ts";
-import type { ExperimentOrder, Piece } from "./pieces.ts";
-
-async function casesOf({ experiment: name, flags, subject }: ExperimentOrder): Promise<readonly Case[]> {
-  const experiment = experimentNamed(name);
-  if (experiment === undefined) throw new Error(`there is no experiment ${name}`);
-  const opened = await openExperiment(experiment, flags, subject);
-  if (!opened.ok) throw new Error(opened.problem);
-  return opened.cases;
-}
+import { experimentNamed } from "./experiments/catalogue.ts";
+import type { OpenedExperiment, Trial } from "./experiments/experiment.ts";
+import type { Piece } from "./pieces.ts";
 
 /** A process gets pieces of only one experiment, so the experiment's files are read once. */
-let cases: Promise<readonly Case[]> | undefined;
+let opened: OpenedExperiment | undefined;
 
 async function run({ order, position, firstSeed, count }: Piece): Promise<readonly Trial[]> {
-  cases ??= casesOf(order);
-  const one = (await cases)[position];
+  opened ??= await experimentNamed(order.experiment).open(order.flags, order.subject);
+  const one = opened.cases[position];
   if (one === undefined) throw new Error(`${order.experiment} has no case ${position}`);
   return Array.from({ length: count }, (_, at) => one.trial(firstSeed + at));
 }

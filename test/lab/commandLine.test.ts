@@ -13,6 +13,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { loadedContent, provideData, unloadAllBut } from "../../src/data/loaded.ts";
 import { PortHost } from "../../src/host/portHost.ts";
 import { HostedSession } from "../../src/host/session.ts";
+import { InputError } from "../../src/lab/ending.ts";
 import { readOptions } from "../../src/lab/options.ts";
 import { defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import { ChannelSupply } from "../host/channels.ts";
@@ -112,8 +113,8 @@ describe("replicascope sim", () => {
     [["a", "--scenes", "--trace", "t.jsonl"], "--trace: is for a report, and --scenes makes none"],
     [["a", "--speed", "3"], "Unknown option '--speed'"],
   ])("refuses the arguments %j", (args, line) => {
-    const read = readOptions(args);
-    expect(read.ok ? "" : read.problem).toContain(line);
+    expect(() => readOptions(args)).toThrow(InputError);
+    expect(() => readOptions(args)).toThrow(line);
   });
 });
 

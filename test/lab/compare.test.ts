@@ -7,8 +7,8 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { nextBelow, nextChance, rngStream } from "../../src/base/rng.ts";
 import { checkScenario } from "../../src/data/scenarios/scenario.ts";
+import { InputError } from "../../src/lab/ending.ts";
 import { readExperimentOptions } from "../../src/lab/experimentOptions.ts";
-import { openExperiment, openReport } from "../../src/lab/experiments/catalogue.ts";
 import { compare } from "../../src/lab/experiments/compare.ts";
 import { comparedSummary } from "../../src/lab/experiments/comparedTrials.ts";
 import { lossSummary } from "../../src/lab/experiments/lossOnFailover.ts";
@@ -205,7 +205,8 @@ describe("the options of experiment", () => {
     [["write-latency", "a"], "Unexpected argument 'a'"],
     [["--merge"], "--merge: no file is given"],
   ])("are refused: %j", (args, problem) => {
-    expect(readExperimentOptions(args)).toContain(problem);
+    expect(() => readExperimentOptions(args)).toThrow(InputError);
+    expect(() => readExperimentOptions(args)).toThrow(problem);
   });
 });
 
@@ -224,8 +225,7 @@ describe("a comparison of stores of shards", () => {
         until: "4s",
       };
       writeFileSync(path, JSON.stringify({ ...file, workload: { writesPerSecond: 20, searchesPerSecond: 10 } }));
-      const opened = await openExperiment(compare, { set: "shards.count=1,3\nshards.machines=3,6" }, path);
-      if (!opened.ok) throw new Error(opened.problem);
+      const opened = await compare.open({ set: "shards.count=1,3\nshards.machines=3,6" }, path);
       const trials = opened.cases.map(({ trial }) => trial(1));
       expect(trials).toHaveLength(4);
       for (const trial of trials) expect(trial).toMatchObject({ lost: 0, failed: 0 });
@@ -248,8 +248,7 @@ describe("a comparison", () => {
   it("prints a table, and the same from shares that were computed apart", async () => {
     const set = "cluster.mode=async,sync\nuntil=2s";
     const order = { experiment: "compare", subject: "two-am", flags: { set }, trials: 2, seed: 1 };
-    const opened = await openExperiment(compare, order.flags, order.subject);
-    if (!opened.ok) throw new Error(opened.problem);
+    const opened = await compare.open(order.flags, order.subject);
     const tried = (from: number, to: number) =>
       piecesOf(order, from, to, 20).flatMap(({ position, firstSeed, count }) =>
         Array.from({ length: count }, (_, at) => present(opened.cases[position], "a case").trial(firstSeed + at)),
@@ -264,15 +263,11 @@ describe("a comparison", () => {
     expect(beside).toMatch(/2 of 2 seeds/);
     expect(beside).not.toContain("made no difference");
 
-    const idle = await openExperiment(
-      compare,
-      { set: "cluster.writeQuorum=1,2\ncluster.readPolicy=any,quorum" },
-      "two-am",
-    );
+    const idle = await compare.open({ set: "cluster.writeQuorum=1,2\ncluster.readPolicy=any,quorum" }, "two-am");
     const [any, quorum] = [20, 50].map((read) =>
       Array(6).fill({ acknowledged: 1, lost: 0, answers: 9, stale: 0, unavailable: 0, clientReads: [read, 9] }),
     );
-    expect(idle.ok && idle.conclude?.([any ?? [], quorum ?? [], any ?? [], quorum ?? []])).toBe(
+    expect(idle.conclude?.([any ?? [], quorum ?? [], any ?? [], quorum ?? []])).toBe(
       "cluster.readPolicy=any comes out ahead over 6 seeds, with reads and searches in 20.0 ms at p50 (cluster.readPolicy=quorum 50.0 ms, worse in 6 of 6 seeds); cluster.writeQuorum made no difference in any run.",
     );
 
@@ -289,18 +284,16 @@ describe("a comparison", () => {
         return path;
       });
       const merged = mergeParts(files);
-      if (typeof merged === "string") throw new Error(merged);
       const { flags, subject } = merged.order;
-      const telling = await openReport(compare, flags, subject);
-      if (!telling.ok) throw new Error(telling.problem);
+      const telling = present(compare.tell, "a report without files")(flags, subject);
       expect(resultsText(merged.order, telling, merged.trials, "csv")).toEqual({ text, beside });
-      expect(mergeParts(files.slice(1))).toBe("--merge: part 3 of 3 is missing");
-      expect(mergeParts([...files, ...files.slice(2)])).toContain("1.json: is part 1, and so is ");
+      expect(() => mergeParts(files.slice(1))).toThrow(new InputError("--merge: part 3 of 3 is missing"));
+      expect(() => mergeParts([...files, ...files.slice(2)])).toThrow("1.json: is part 1, and so is ");
       writeFileSync(
         present(files[0], "a file"),
         partText({ ...order, seed: 2 }, opened.inputs, { part: 3, parts: 3 }, []),
       );
-      expect(mergeParts(files)).toContain("2.json: is no part of the same experiment as ");
+      expect(() => mergeParts(files)).toThrow("2.json: is no part of the same experiment as ");
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -6,6 +6,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { nextFraction, rngStream, Stream } from "../../src/base/rng.ts";
 import { readVectors } from "../../src/data/readers/readVectors.ts";
 import { answerQueries } from "../../src/lab/answer.ts";
+import { InputError } from "../../src/lab/ending.ts";
 import { readSearchOptions } from "../../src/lab/searchOptions.ts";
 import * as made from "../data/readers/files.ts";
 import { runCommand } from "../support/commandLine.ts";
@@ -105,8 +106,8 @@ describe("replicascope search", () => {
     [["--file", "a", "--query-file", "b", "--k", "ten"], "--k"],
     [["--file", "a", "--query-file", "b", "--n", "3"], "Unknown option '--n'"],
   ])("refuses the arguments %j", (args, line) => {
-    const read = readSearchOptions(args);
-    expect(read.ok ? "" : read.problem).toContain(line);
+    expect(() => readSearchOptions(args)).toThrow(InputError);
+    expect(() => readSearchOptions(args)).toThrow(line);
   });
 });
 

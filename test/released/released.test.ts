@@ -121,9 +121,7 @@ it("a run that lay in the browser's storage", async () => {
 });
 
 it("a call of the command line, and all that its report said", async () => {
-  const read = readOptions(call.arguments);
-  if (!read.ok) throw new Error(read.problem);
-  const scenario = await scenarioIn(read.options.scenario);
+  const scenario = await scenarioIn(readOptions(call.arguments).scenario);
   const { report } = runScenario(scenario);
   const { wallSeconds: _, ...said } = call.report;
   expect(report).toMatchObject(said);

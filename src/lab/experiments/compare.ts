@@ -5,10 +5,10 @@ import { count } from "../../base/wording.ts";
 import { conclusion } from "../../data/conclusion.ts";
 import { compileScenario, type Scenario } from "../../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../data/scenarios/schema.ts";
+import { InputError } from "../ending.ts";
 import { findScenarioFile } from "../findScenario.ts";
 import { comparedSummary, comparedTrial, outcomeOf } from "./comparedTrials.ts";
 import type { Experiment, ExperimentReport, Flags, OpenedExperiment, ReportedCase, Trial } from "./experiment.ts";
-import { FlagError } from "./flags.ts";
 import { combinationsOf, type SweptSetting, settingText, withSettings } from "./settings.ts";
 
 /** Largest number of combinations of settings: a longer table would be of no use. */
@@ -17,7 +17,7 @@ const MOST_COMBINATIONS = 1_000;
 function scenarioOf(file: ScenarioFile, seed: number): Scenario {
   // The actions were written for the scenario's own settings. Actions that do not fit the tried settings are left out.
   const compiled = compileScenario(file, { seed, leavesOut: true });
-  if (!compiled.ok) throw new FlagError(compiled.problem);
+  if (!compiled.ok) throw new InputError(compiled.problem);
   return compiled.value;
 }
 
@@ -92,16 +92,17 @@ function warningsAbout(warned: ReadonlyMap<string, readonly string[]>, all: numb
 }
 
 async function open(name: string | undefined, combinations: Combinations): Promise<OpenedExperiment> {
-  if (name === undefined) throw new FlagError("compare: no scenario is given, as in compare two-am");
+  if (name === undefined) throw new InputError("compare: no scenario is given, as in compare two-am");
   const found = await findScenarioFile(name);
-  const whole = found.ok ? compileScenario(found.value) : found;
-  if (!found.ok || !whole.ok) throw new FlagError(`${name}: ${whole.ok ? "cannot be read" : whole.problem}`);
+  if (!found.ok) throw new InputError(`${name}: ${found.problem}`);
+  const whole = compileScenario(found.value);
+  if (!whole.ok) throw new InputError(`${name}: ${whole.problem}`);
   const inputs = newHash();
   const { cases: told, ...telling } = tell(name, combinations);
   const warned = new Map<string, readonly string[]>();
   const cases = combinations.map((settings, at) => {
     const changed = withSettings(found.value, settings);
-    if (!changed.ok) throw new FlagError(`${name} with these settings: ${changed.problem}`);
+    if (!changed.ok) throw new InputError(`${name} with these settings: ${changed.problem}`);
     // This call refuses settings that do not fit together before any trial runs.
     for (const warning of new Set(scenarioOf(changed.value, 0).warnings)) {
       warned.set(warning, [...(warned.get(warning) ?? []), present(told[at], "a case").label]);
@@ -110,7 +111,7 @@ async function open(name: string | undefined, combinations: Combinations): Promi
     return { ...present(told[at], "a case"), trial: (seed: number) => comparedTrial(scenarioOf(changed.value, seed)) };
   });
   const warnings = [...found.warnings, ...warningsAbout(warned, cases.length)];
-  return { ok: true, ...telling, cases, inputs: hashText(inputs), warnings };
+  return { ...telling, cases, inputs: hashText(inputs), warnings };
 }
 
 /** All combinations of the values in the `--set` flags. The text `set` has one line for each flag. */

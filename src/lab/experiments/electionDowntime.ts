@@ -9,10 +9,11 @@ import { liveLeader } from "../../model/cluster/world.ts";
 import { killOf } from "../../model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD, type RunConfig } from "../../model/protocol/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
+import type { LatencyModel } from "../../model/protocol/latency.ts";
 import { together } from "../../model/watch/observers.ts";
 import { quantilesOf } from "../../model/watch/quantiles.ts";
+import { countFlag, durationFlag, rangeFlag, wordFlag } from "../flags.ts";
 import { type Experiment, meanOf, measuredValues, type Trial } from "./experiment.ts";
-import { countFlag, durationFlag, half, latencyBetween, rangeFlag, wordFlag } from "./flags.ts";
 import { nearClients } from "./nearClients.ts";
 
 export interface DowntimeSetting {
@@ -26,7 +27,7 @@ export interface DowntimeSetting {
   /** Time between granting a vote and sending it, while the vote is written to disk. */
   readonly disk: Micros;
   /** Time between heartbeats; half of the shortest election timeout if undefined. */
-  readonly heartbeat?: Micros;
+  readonly heartbeat?: Micros | undefined;
   /** Pre-vote and check-quorum are on, as in etcd. */
   readonly preVote?: boolean;
   /** Writes that clients beside the replicas ask for, all the time; none if undefined. */
@@ -52,10 +53,17 @@ const leader = replicaId(1);
 /** One way between a client and a replica, in a run with writes. */
 const CLIENT_WAY = micros(100);
 
+/** Half of `duration`, but at least a microsecond. */
+function half(duration: Micros): Micros {
+  return micros(Math.max(1, duration / 2));
+}
+
 function configOf(setting: DowntimeSetting, seed: number): RunConfig {
   const { electionTimeout, oneWay, replicas, disk, preVote = false, writesPerSecond = 0 } = setting;
   const [min, max] = electionTimeout;
   const quorum = majorityOf(replicas);
+  const [low, high] = oneWay;
+  const latency: LatencyModel = low === high ? { kind: "constant", value: low } : { kind: "uniform", low, high };
   return {
     seed,
     cluster: {
@@ -71,7 +79,7 @@ function configOf(setting: DowntimeSetting, seed: number): RunConfig {
     },
     network: {
       ...DEFAULT_NETWORK,
-      quality: { ...DEFAULT_NETWORK.quality, latency: latencyBetween(oneWay) },
+      quality: { ...DEFAULT_NETWORK.quality, latency },
       overrides: writesPerSecond === 0 ? [] : nearClients(replicas, replicas, CLIENT_WAY),
     },
     workload: {
@@ -205,18 +213,18 @@ export const electionDowntime: Experiment = {
   },
   trials: 1_000,
   open: (flags) => {
-    const replicas = countFlag(flags, "replicas", 3, 50, 5);
-    const electionTimeout = rangeFlag(flags, "election-timeout", FIGURE_16.electionTimeout);
+    const replicas = countFlag(flags, "replicas", 3, 50) ?? 5;
+    const electionTimeout = rangeFlag(flags, "election-timeout") ?? FIGURE_16.electionTimeout;
     const setting: DowntimeSetting = {
       electionTimeout,
-      oneWay: rangeFlag(flags, "one-way", FIGURE_16.oneWay),
+      oneWay: rangeFlag(flags, "one-way") ?? FIGURE_16.oneWay,
       replicas,
-      alive: countFlag(flags, "alive", majorityOf(replicas), replicas - 1, replicas - 1),
-      logs: wordFlag(flags, "logs", ["equal", "differ"], "equal"),
-      disk: durationFlag(flags, "disk", ZERO),
-      heartbeat: durationFlag(flags, "heartbeat", half(electionTimeout[0])),
-      preVote: wordFlag(flags, "pre-vote", ["on", "off"], "off") === "on",
-      writesPerSecond: countFlag(flags, "writes-per-second", 0, 1_000, 0),
+      alive: countFlag(flags, "alive", majorityOf(replicas), replicas - 1) ?? replicas - 1,
+      logs: wordFlag(flags, "logs", ["equal", "differ"]) ?? "equal",
+      disk: durationFlag(flags, "disk") ?? ZERO,
+      heartbeat: durationFlag(flags, "heartbeat"),
+      preVote: wordFlag(flags, "pre-vote", ["on", "off"]) === "on",
+      writesPerSecond: countFlag(flags, "writes-per-second", 0, 1_000) ?? 0,
     };
     const [min, max] = electionTimeout.map(toMillis);
     const one = {
@@ -224,6 +232,6 @@ export const electionDowntime: Experiment = {
       trial: (seed: number) => downtimeTrial(setting, seed),
       summarise: downtimeSummary,
     };
-    return { ok: true, cases: [one] };
+    return { cases: [one] };
   },
 };

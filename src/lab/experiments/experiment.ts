@@ -23,11 +23,12 @@ export interface ExperimentReport<One extends ReportedCase = ReportedCase> {
   readonly conclude?: (trials: readonly (readonly Trial[])[]) => string;
 }
 
-/** An experiment ready to run, or one line that says what is wrong with its flags. */
-export type OpenedExperiment =
-  /** `inputs` is a hash of the files that the trials depend on; undefined if they need no files. */
-  | ({ readonly ok: true; readonly inputs?: string; readonly warnings?: readonly string[] } & ExperimentReport<Case>)
-  | { readonly ok: false; readonly problem: string };
+/** An experiment ready to run. */
+export interface OpenedExperiment extends ExperimentReport<Case> {
+  /** A hash of the files that the trials depend on; undefined if they need no files. */
+  readonly inputs?: string;
+  readonly warnings?: readonly string[];
+}
 
 /** The experiment's own flags, as given on the command line. A repeated flag has one line for each value. */
 export type Flags = Readonly<Record<string, string | undefined>>;
@@ -40,9 +41,10 @@ export interface Experiment {
   readonly flags: Options;
   /** Number of trials of each case, unless the command line says otherwise. */
   readonly trials: number;
-  open(flags: Flags, subject: string | undefined): OpenedExperiment | Promise<OpenedExperiment>;
+  /** Throws an `InputError` for a wrong flag or file. */
+  readonly open: (flags: Flags, subject: string | undefined) => OpenedExperiment | Promise<OpenedExperiment>;
   /** Returns the report without reading the experiment's files; undefined if `open` reads no files either. */
-  tell?(flags: Flags, subject: string | undefined): ExperimentReport;
+  readonly tell?: (flags: Flags, subject: string | undefined) => ExperimentReport;
 }
 
 /** The values of the measure `name` in all trials that have it. */

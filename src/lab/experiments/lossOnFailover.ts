@@ -16,8 +16,8 @@ import {
   type RunConfig,
 } from "../../model/protocol/config.ts";
 import { MEASURED, monitorOf } from "../../model/watch/monitor.ts";
+import { countFlag } from "../flags.ts";
 import { type Experiment, meanOf, measuredValues, mostOf, type Trial } from "./experiment.ts";
-import { countFlag } from "./flags.ts";
 import { nearClients } from "./nearClients.ts";
 
 interface LossSetting {
@@ -93,7 +93,7 @@ export const lossOnFailover: Experiment = {
   flags: { "writes-per-second": { value: "N", about: "1 to 1000 (default 100)" } },
   trials: 100,
   open: (flags) => {
-    const writesPerSecond = countFlag(flags, "writes-per-second", 1, 1_000, 100);
+    const writesPerSecond = countFlag(flags, "writes-per-second", 1, 1_000) ?? 100;
     const settings = MODES.flatMap((how) =>
       LATENCIES.map((oneWayMillis) => ({ ...how, oneWayMillis, writesPerSecond })),
     );
@@ -105,6 +105,6 @@ export const lossOnFailover: Experiment = {
         summarise: lossSummary,
       };
     });
-    return { ok: true, cases };
+    return { cases };
   },
 };

@@ -2,7 +2,8 @@
 import { nearestIs } from "../../data/scenarios/nearestWord.ts";
 import { checkScenario, type ScenarioResult } from "../../data/scenarios/scenario.ts";
 import { type ScenarioFile, schemaText } from "../../data/scenarios/schema.ts";
-import { FlagError } from "./flags.ts";
+import { InputError } from "../ending.ts";
+import { wrongFlag } from "../flags.ts";
 
 /** One key of a scenario with one of the values to be tried. */
 export interface SweptSetting {
@@ -18,23 +19,18 @@ const NOT_HERE: ReadonlyMap<string, string> = new Map([
   ["version", "it says what the file is"],
 ]);
 
-function isJson(text: string): boolean {
+/** The value of a text in JSON, or else the result of `otherwise`. */
+function jsonOr<Value>(text: string, otherwise: () => Value): Value {
   try {
-    JSON.parse(text);
-    return true;
+    return JSON.parse(text);
   } catch {
-    return false;
+    return otherwise();
   }
-}
-
-function plainValue(text: string): unknown {
-  return isJson(text) ? JSON.parse(text) : text;
 }
 
 /** The values in a flag: `1,2,3`, `any,quorum`, or JSON: `["150ms","300ms"],["1s","2s"]`. */
 function valuesOf(text: string): readonly unknown[] {
-  const list = `[${text}]`;
-  return isJson(list) ? JSON.parse(list) : text.split(",").map(plainValue);
+  return jsonOr(`[${text}]`, () => text.split(",").map((one) => jsonOr<unknown>(one, () => one)));
 }
 
 /** The keys that a JSON Schema names, with the schema of each; undefined if it names no keys. */
@@ -54,7 +50,7 @@ function checkKey(key: string): void {
     if (!known.has(name)) {
       const where = passed.length === 0 ? "a scenario" : passed.join(".");
       const near = nearestIs(name, [...known.keys()]);
-      throw new FlagError(`--set ${key}: there is no such key; ${where} has ${[...known.keys()].join(", ")}${near}`);
+      throw new InputError(`--set ${key}: there is no such key; ${where} has ${[...known.keys()].join(", ")}${near}`);
     }
     schema = known.get(name);
     passed.push(name);
@@ -64,10 +60,9 @@ function checkKey(key: string): void {
 function readSetting(text: string): readonly SweptSetting[] {
   const [, key = "", values = ""] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
   const why = NOT_HERE.get(key);
-  if (why !== undefined) throw new FlagError(`--set ${key}: cannot be set here: ${why}`);
+  if (why !== undefined) throw new InputError(`--set ${key}: cannot be set here: ${why}`);
   if (!/^\w+(\.\w+)*$/.test(key) || values === "") {
-    const wanted = "must be a key of a scenario and its values, as in cluster.writeQuorum=1,2,3";
-    throw new FlagError(`--set: ${wanted}, not ${JSON.stringify(text)}`);
+    throw wrongFlag("set", "must be a key of a scenario and its values, as in cluster.writeQuorum=1,2,3", text);
   }
   checkKey(key);
   return valuesOf(values).map((value) => ({ key, value }));
@@ -97,9 +92,9 @@ export function combinationsOf(sets: readonly string[], most: number): readonly 
   const keys = read.map(([first]) => first?.key);
   const twice = keys.find((key, at) => keys.indexOf(key) < at);
   if (twice !== undefined)
-    throw new FlagError(`--set ${twice}: is given twice: one has all values, as in ${twice}=1,2`);
+    throw new InputError(`--set ${twice}: is given twice: one has all values, as in ${twice}=1,2`);
   const count = read.reduce((product, { length }) => product * length, 1);
-  if (count > most) throw new FlagError(`--set: makes ${count} combinations, and ${most} are the most`);
+  if (count > most) throw new InputError(`--set: makes ${count} combinations, and ${most} are the most`);
   const combinations = read.reduce<readonly (readonly SweptSetting[])[]>(
     (all, values) => all.flatMap((before) => values.map((setting) => [...before, setting])),
     [[]],

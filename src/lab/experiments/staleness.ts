@@ -9,9 +9,9 @@ import { nextBelow, rngStream, Stream } from "../../base/rng.ts";
 import { later, type Micros, micros, millis, toMillis, ZERO } from "../../base/units.ts";
 import { drawLatency } from "../../model/network/latency.ts";
 import type { LatencyModel } from "../../model/protocol/latency.ts";
+import { wordFlag } from "../flags.ts";
 import { type BareAnswer, Coordinator, LeaderlessReplica, type Quorums, type ReplicaRequest } from "./bareQuorum.ts";
 import { type Experiment, meanOf, measuredValues, type Trial } from "./experiment.ts";
-import { wordFlag } from "./flags.ts";
 
 interface MessageLatencies {
   readonly write: LatencyModel;
@@ -167,7 +167,7 @@ export const staleness: Experiment = {
   flags: { latencies: { value: "NAME", about: `only one of ${NAMES.join(", ")}` } },
   trials: 20_000,
   open: (flags) => {
-    const only = wordFlag(flags, "latencies", ["all", ...NAMES], "all");
+    const only = wordFlag(flags, "latencies", ["all", ...NAMES]) ?? "all";
     const chosen = Object.entries(LATENCIES).filter(([name]) => only === "all" || only === name);
     const cases = chosen.flatMap(([name, latencies]) =>
       QUORUMS.map((quorums) => ({
@@ -176,6 +176,6 @@ export const staleness: Experiment = {
         summarise: stalenessSummary,
       })),
     );
-    return { ok: true, cases };
+    return { cases };
   },
 };

@@ -121,7 +121,6 @@ export const writeLatency: Experiment = {
   flags: {},
   trials: 50,
   open: () => ({
-    ok: true,
     cases: LATENCY_SETTINGS.map((setting) => ({
       label: labelOf(setting),
       trial: (seed: number) => writeLatencyTrial(setting, seed),
