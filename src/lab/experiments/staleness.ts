@@ -1,16 +1,15 @@
 /**
  * Measures how often a read is stale in a cluster without a leader, as in "Probabilistically bounded staleness" (Bailis
  * and others, VLDB 2012): three replicas, no repair, no timeouts, clients that ask the replicas themselves. One client
- * writes an item, and another reads it as soon as the write is acknowledged.
+ * writes an item, and another reads it as soon as the write is acknowledged. `model/leaderless` is the full cluster,
+ * which people run.
  */
 import { Heap } from "../../base/heap.ts";
-import { clientId } from "../../base/ids.ts";
 import { nextBelow, rngStream, Stream } from "../../base/rng.ts";
 import { later, type Micros, micros, millis, toMillis, ZERO } from "../../base/units.ts";
 import { drawLatency } from "../../model/network/latency.ts";
 import type { LatencyModel } from "../../model/protocol/latency.ts";
 import { wordFlag } from "../flags.ts";
-import { type BareAnswer, Coordinator, LeaderlessReplica, type Quorums, type ReplicaRequest } from "./bareQuorum.ts";
 import { type Experiment, meanOf, measuredValues, type Trial } from "./experiment.ts";
 
 interface MessageLatencies {
@@ -21,12 +20,17 @@ interface MessageLatencies {
   readonly elsewhere?: Micros;
 }
 
+/** Number of replicas that a write and a read wait for. */
+interface Quorums {
+  readonly writeQuorum: number;
+  readonly readQuorum: number;
+}
+
 interface StalenessSetting extends Quorums {
   readonly latencies: MessageLatencies;
 }
 
 const REPLICAS = 3;
-const ITEM = "item";
 
 /** A mixture: a `share` of latencies has a Pareto tail from `scale` ms, others are exponential, mean 1/`rate` ms. */
 function tailed(share: number, scale: number, shape: number, rate: number): LatencyModel {
@@ -60,9 +64,6 @@ interface Arrival {
 /** One trial: a write and the read directly after it. Times are in milliseconds. */
 export function stalenessTrial({ latencies, writeQuorum, readQuorum }: StalenessSetting, seed: number): Trial {
   const rng = rngStream(seed, Stream.link);
-  const replicas = Array.from({ length: REPLICAS }, () => new LeaderlessReplica());
-  const writer = new Coordinator(clientId(1), { writeQuorum, readQuorum });
-  const reader = new Coordinator(clientId(2), { writeQuorum, readQuorum });
   const queue = new Heap<Arrival>((a, b) => a.at < b.at || (a.at === b.at && a.sent < b.sent));
   let sent = 0;
   const { elsewhere = ZERO } = latencies;
@@ -72,59 +73,57 @@ export function stalenessTrial({ latencies, writeQuorum, readQuorum }: Staleness
     sent += 1;
     queue.push({ at: micros(at + drawLatency(rng, latency) + (isAway ? elsewhere : 0)), sent, act });
   };
-  /** Asks every replica. `onAsked` is called when the message reaches a replica, `onAnswer` when the answer arrives. */
+  /**
+   * Asks every replica. `onAsked` is called when the message reaches a replica, and `onAnswered` once `quorum` answers
+   * have arrived, with the replicas that gave them.
+   */
   const askAll = (
     at: Micros,
-    ask: ReplicaRequest,
+    kind: "write" | "read",
+    quorum: number,
     onAsked: (replica: number, at: Micros) => void,
-    onAnswer: (replica: number, answer: BareAnswer, at: Micros) => void,
+    onAnswered: (replicas: readonly number[], at: Micros) => void,
   ) => {
-    for (const [position, replica] of replicas.entries()) {
-      const isAway = position !== homes[ask.kind];
-      send(at, ask.kind === "write" ? latencies.write : latencies.others, isAway, (asked) => {
-        onAsked(position, asked);
-        const answer = replica.answer(ask);
-        send(asked, latencies.others, isAway, (heard) => onAnswer(position, answer, heard));
+    const answered: number[] = [];
+    for (let replica = 0; replica < REPLICAS; replica += 1) {
+      const isAway = replica !== homes[kind];
+      send(at, kind === "write" ? latencies.write : latencies.others, isAway, (asked) => {
+        onAsked(replica, asked);
+        send(asked, latencies.others, isAway, (heard) => {
+          answered.push(replica);
+          if (answered.length === quorum) onAnswered([...answered], heard);
+        });
       });
     }
   };
 
   const writtenAt = new Map<number, Micros>();
   const askedAt = new Map<number, Micros>();
-  const readFrom: number[] = [];
-  const found = { write: ZERO, read: ZERO, isFresh: false };
-  const read = (begun: Micros) =>
-    askAll(
-      begun,
-      reader.read(ITEM),
-      (replica, at) => void askedAt.set(replica, at),
-      (replica, answer, at) => {
-        if (readFrom.length < readQuorum) readFrom.push(replica);
-        const outcome = reader.hear(answer);
-        if (outcome?.kind !== "answered") return;
-        found.read = micros(at - begun);
-        found.isFresh = outcome.version !== undefined;
-      },
-    );
-  askAll(
-    ZERO,
-    writer.write(ITEM, ZERO),
-    (replica, at) => void writtenAt.set(replica, at),
-    (_, answer, at) => {
-      if (writer.hear(answer)?.kind !== "acknowledged") return;
-      found.write = at;
-      read(at);
-    },
-  );
+  /** The replicas that had the write when the read reached them. */
+  const fresh = new Set<number>();
+  const onWrite = (replica: number, at: Micros) => writtenAt.set(replica, at);
+  const onRead = (replica: number, at: Micros) => {
+    askedAt.set(replica, at);
+    if (writtenAt.has(replica)) fresh.add(replica);
+  };
+  const took = { write: ZERO, read: ZERO };
+  let readFrom: readonly number[] = [];
+  askAll(ZERO, "write", writeQuorum, onWrite, (_, acknowledged) => {
+    took.write = acknowledged;
+    askAll(acknowledged, "read", readQuorum, onRead, (replicas, at) => {
+      took.read = micros(at - acknowledged);
+      readFrom = replicas;
+    });
+  });
   for (let next = queue.pop(); next !== undefined; next = queue.pop()) next.act(next.at);
 
   // The time by which the read came too early to see the write, at each replica whose answer it used. The read would
   // have been fresh if it had begun later by the shortest of these times.
   const missedBy = readFrom.map((replica) => (writtenAt.get(replica) ?? 0) - (askedAt.get(replica) ?? 0));
   return {
-    write: toMillis(found.write),
-    read: toMillis(found.read),
-    fresh: found.isFresh ? 1 : 0,
+    write: toMillis(took.write),
+    read: toMillis(took.read),
+    fresh: readFrom.some((replica) => fresh.has(replica)) ? 1 : 0,
     freshAfter: toMillis(later(ZERO, micros(Math.min(...missedBy)))),
   };
 }
