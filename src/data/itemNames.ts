@@ -6,7 +6,9 @@ import { productPayloads } from "./products.ts";
 type Payloads = ReadonlyMap<string, ItemPayload>;
 
 /** The contents and names of items by their id, for the data set that was asked for last, under its name or digest. */
-const made = new Map<string, { readonly payloads: Payloads; readonly names: ReadonlyMap<string, string> }>();
+let last:
+  | { readonly key: string; readonly payloads: Payloads; readonly names: ReadonlyMap<string, string> }
+  | undefined;
 
 function payloadsOf(dataset: DatasetName): Payloads {
   if (dataset === "products") return productPayloads();
@@ -21,13 +23,10 @@ function payloadsOf(dataset: DatasetName): Payloads {
 
 function itemsOf(dataset: DatasetName) {
   const key = isLoaded(dataset) ? dataset.digest : dataset;
-  const known = made.get(key);
-  if (known !== undefined) return known;
+  if (last?.key === key) return last;
   const payloads = payloadsOf(dataset);
-  const items = { payloads, names: new Map([...payloads].map(([id, { name }]) => [id, name])) };
-  made.clear();
-  made.set(key, items);
-  return items;
+  last = { key, payloads, names: new Map([...payloads].map(([id, { name }]) => [id, name])) };
+  return last;
 }
 
 /** The names of a data set's items by their id. Empty for loaded vectors that this thread does not have. */

@@ -18,12 +18,6 @@ export interface LoadedTable {
 /** Thrown when this thread lacks the loaded vectors of a run. A person has to open the file. */
 export class MissingDataError extends Error {
   override readonly name = "MissingDataError";
-  readonly data: LoadedData;
-
-  constructor(data: LoadedData) {
-    super(missingWords(data));
-    this.data = data;
-  }
 }
 
 /** The request to open a missing file: "This run uses vectors.npy (1.2 MB). Open the file to go on." */
@@ -110,7 +104,7 @@ export function isInMemory(name: DatasetName): boolean {
 /** The data set of loaded vectors; throws {@link MissingDataError} when this thread does not have it. */
 export function loadedContent(data: LoadedData): DatasetContent {
   const content = held.get(data.digest);
-  if (content === undefined) throw new MissingDataError(data);
+  if (content === undefined) throw new MissingDataError(missingWords(data));
   return content;
 }
 

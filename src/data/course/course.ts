@@ -1,83 +1,139 @@
 /** The chapters of the course in order: lessons that ask for a guess before they show the answer. */
+
+import addFirst from "./add-first.json" with { type: "json" };
+import addFirstAgain from "./again/add-first.json" with { type: "json" };
+import allRestartAgain from "./again/all-restart.json" with { type: "json" };
 import cutOffShopAgain from "./again/cut-off-shop.json" with { type: "json" };
+import darkZoneAgain from "./again/dark-zone.json" with { type: "json" };
+import deletedShoeAgain from "./again/deleted-shoe.json" with { type: "json" };
 import farCopyAgain from "./again/far-copy.json" with { type: "json" };
+import fastClockAgain from "./again/fast-clock.json" with { type: "json" };
 import fortyOrdersAgain from "./again/forty-orders.json" with { type: "json" };
+import goneForGoodAgain from "./again/gone-for-good.json" with { type: "json" };
+import halfReembeddedAgain from "./again/half-reembedded.json" with { type: "json" };
 import justSavedAgain from "./again/just-saved.json" with { type: "json" };
+import keptLetterAgain from "./again/kept-letter.json" with { type: "json" };
+import nearestShardAgain from "./again/nearest-shard.json" with { type: "json" };
+import neverStartsAgain from "./again/never-starts.json" with { type: "json" };
+import oneDeadMachineAgain from "./again/one-dead-machine.json" with { type: "json" };
+import oneLeaderOfSixAgain from "./again/one-leader-of-six.json" with { type: "json" };
 import oneMoreReplicaAgain from "./again/one-more-replica.json" with { type: "json" };
+import onePressAgain from "./again/one-press.json" with { type: "json" };
+import oneShoeTwiceAgain from "./again/one-shoe-twice.json" with { type: "json" };
 import oneWriteAgain from "./again/one-write.json" with { type: "json" };
+import otherContinentAgain from "./again/other-continent.json" with { type: "json" };
+import pluggedInAgainAgain from "./again/plugged-in-again.json" with { type: "json" };
+import seventhMachineAgain from "./again/seventh-machine.json" with { type: "json" };
 import sixSecondsAgain from "./again/six-seconds.json" with { type: "json" };
+import sixTimesTheSavesAgain from "./again/six-times-the-saves.json" with { type: "json" };
+import threeBecomeFiveAgain from "./again/three-become-five.json" with { type: "json" };
+import twoDeadMachinesAgain from "./again/two-dead-machines.json" with { type: "json" };
 import weekAsleepAgain from "./again/week-asleep.json" with { type: "json" };
 import whatIsAnEmbeddingAgain from "./again/what-is-an-embedding.json" with { type: "json" };
 import whoCanSaveAgain from "./again/who-can-save.json" with { type: "json" };
 import whoLeadsAgain from "./again/who-leads.json" with { type: "json" };
+import writeMeetsReadAgain from "./again/write-meets-read.json" with { type: "json" };
+import allRestart from "./all-restart.json" with { type: "json" };
 import cutOffShop from "./cut-off-shop.json" with { type: "json" };
+import darkZone from "./dark-zone.json" with { type: "json" };
+import deletedShoe from "./deleted-shoe.json" with { type: "json" };
 import farCopy from "./far-copy.json" with { type: "json" };
+import fastClock from "./fast-clock.json" with { type: "json" };
 import fortyOrders from "./forty-orders.json" with { type: "json" };
+import goneForGood from "./gone-for-good.json" with { type: "json" };
+import halfReembedded from "./half-reembedded.json" with { type: "json" };
 import justSaved from "./just-saved.json" with { type: "json" };
-import { ofClassAgain, turnChapters } from "./ofClass.ts";
-import { memberChapters, ofMembersAgain } from "./ofMembers.ts";
-import { ofShardsAgain, shardChapters } from "./ofShards.ts";
+import keptLetter from "./kept-letter.json" with { type: "json" };
+import nearestShard from "./nearest-shard.json" with { type: "json" };
+import neverStarts from "./never-starts.json" with { type: "json" };
+import oneDeadMachine from "./one-dead-machine.json" with { type: "json" };
+import oneLeaderOfSix from "./one-leader-of-six.json" with { type: "json" };
 import oneMoreReplica from "./one-more-replica.json" with { type: "json" };
+import onePress from "./one-press.json" with { type: "json" };
+import oneShoeTwice from "./one-shoe-twice.json" with { type: "json" };
 import oneWrite from "./one-write.json" with { type: "json" };
+import otherContinent from "./other-continent.json" with { type: "json" };
+import pluggedInAgain from "./plugged-in-again.json" with { type: "json" };
+import seventhMachine from "./seventh-machine.json" with { type: "json" };
 import sixSeconds from "./six-seconds.json" with { type: "json" };
+import sixTimesTheSaves from "./six-times-the-saves.json" with { type: "json" };
+import threeBecomeFive from "./three-become-five.json" with { type: "json" };
+import twoDeadMachines from "./two-dead-machines.json" with { type: "json" };
 import weekAsleep from "./week-asleep.json" with { type: "json" };
 import whatIsAnEmbedding from "./what-is-an-embedding.json" with { type: "json" };
 import whoCanSave from "./who-can-save.json" with { type: "json" };
 import whoLeads from "./who-leads.json" with { type: "json" };
-import { leaderlessChapters, withoutLeaderAgain } from "./withoutLeader.ts";
+import writeMeetsRead from "./write-meets-read.json" with { type: "json" };
 
-const files: Readonly<Record<string, unknown>> = {
-  "one-write": oneWrite,
-  "far-copy": farCopy,
-  "six-seconds": sixSeconds,
-  "what-is-an-embedding": whatIsAnEmbedding,
-  "just-saved": justSaved,
-  "cut-off-shop": cutOffShop,
-  "one-more-replica": oneMoreReplica,
-  "who-can-save": whoCanSave,
-  "who-leads": whoLeads,
-  "forty-orders": fortyOrders,
-  "week-asleep": weekAsleep,
-  ...leaderlessChapters,
-  ...shardChapters,
-  ...memberChapters,
-  ...turnChapters,
+/**
+ * The files of chapters by name, in the order in which they are taught. The second run asks the same question about
+ * another cluster. Its name is that of the chapter after `again/`, and a chapter offers it by `another`.
+ */
+type Chapters = Readonly<Record<string, readonly [chapter: unknown, secondRun: unknown]>>;
+
+const withLeader: Chapters = {
+  "one-write": [oneWrite, oneWriteAgain],
+  "far-copy": [farCopy, farCopyAgain],
+  "six-seconds": [sixSeconds, sixSecondsAgain],
+  "what-is-an-embedding": [whatIsAnEmbedding, whatIsAnEmbeddingAgain],
+  "just-saved": [justSaved, justSavedAgain],
+  "cut-off-shop": [cutOffShop, cutOffShopAgain],
+  "one-more-replica": [oneMoreReplica, oneMoreReplicaAgain],
+  "who-can-save": [whoCanSave, whoCanSaveAgain],
+  "who-leads": [whoLeads, whoLeadsAgain],
+  "forty-orders": [fortyOrders, fortyOrdersAgain],
+  "week-asleep": [weekAsleep, weekAsleepAgain],
 };
 
-/** Second runs of chapters: the same question about another cluster. A chapter names its second run by `another`. */
-const others: Readonly<Record<string, unknown>> = {
-  "again/one-write": oneWriteAgain,
-  "again/far-copy": farCopyAgain,
-  "again/six-seconds": sixSecondsAgain,
-  "again/what-is-an-embedding": whatIsAnEmbeddingAgain,
-  "again/just-saved": justSavedAgain,
-  "again/cut-off-shop": cutOffShopAgain,
-  "again/one-more-replica": oneMoreReplicaAgain,
-  "again/who-can-save": whoCanSaveAgain,
-  "again/who-leads": whoLeadsAgain,
-  "again/forty-orders": fortyOrdersAgain,
-  "again/week-asleep": weekAsleepAgain,
-  ...withoutLeaderAgain,
-  ...ofShardsAgain,
-  ...ofMembersAgain,
-  ...ofClassAgain,
+const withoutLeader: Chapters = {
+  "write-meets-read": [writeMeetsRead, writeMeetsReadAgain],
+  "kept-letter": [keptLetter, keptLetterAgain],
+  "fast-clock": [fastClock, fastClockAgain],
+  "deleted-shoe": [deletedShoe, deletedShoeAgain],
+  "one-shoe-twice": [oneShoeTwice, oneShoeTwiceAgain],
+  "half-reembedded": [halfReembedded, halfReembeddedAgain],
+  "other-continent": [otherContinent, otherContinentAgain],
 };
 
-export const chapterNames: readonly string[] = Object.keys(files);
+const ofShards: Chapters = {
+  "one-dead-machine": [oneDeadMachine, oneDeadMachineAgain],
+  "one-leader-of-six": [oneLeaderOfSix, oneLeaderOfSixAgain],
+  "six-times-the-saves": [sixTimesTheSaves, sixTimesTheSavesAgain],
+  "seventh-machine": [seventhMachine, seventhMachineAgain],
+  "nearest-shard": [nearestShard, nearestShardAgain],
+  "two-dead-machines": [twoDeadMachines, twoDeadMachinesAgain],
+  "gone-for-good": [goneForGood, goneForGoodAgain],
+  "dark-zone": [darkZone, darkZoneAgain],
+};
+
+const ofMembers: Chapters = {
+  "add-first": [addFirst, addFirstAgain],
+  "never-starts": [neverStarts, neverStartsAgain],
+  "three-become-five": [threeBecomeFive, threeBecomeFiveAgain],
+  "all-restart": [allRestart, allRestartAgain],
+  "plugged-in-again": [pluggedInAgain, pluggedInAgainAgain],
+};
+
+const ofClass: Chapters = { "one-press": [onePress, onePressAgain] };
+
+const chapters = new Map(Object.entries({ ...withLeader, ...withoutLeader, ...ofShards, ...ofMembers, ...ofClass }));
+
+export const chapterNames: readonly string[] = [...chapters.keys()];
 
 /** Names of the chapters of the second part, on clusters without a leader or across continents, in order. */
-export const secondPart: readonly string[] = Object.keys(leaderlessChapters);
+export const secondPart: readonly string[] = Object.keys(withoutLeader);
 
 /** Names of the chapters of the third part, on stores of several shards, in order. */
-export const thirdPart: readonly string[] = Object.keys(shardChapters);
+export const thirdPart: readonly string[] = Object.keys(ofShards);
 
 /** Names of the chapters of the fourth part, on servers that join, leave and restart, in order. */
-export const fourthPart: readonly string[] = Object.keys(memberChapters);
+export const fourthPart: readonly string[] = Object.keys(ofMembers);
 
 /** Names of the chapters of the fifth part, in which a class decides. */
-export const fifthPart: readonly string[] = Object.keys(turnChapters);
+export const fifthPart: readonly string[] = Object.keys(ofClass);
 
 /** The unchecked file of a chapter or a second run; undefined for an unknown name. */
 export function chapterFile(name: string): unknown {
-  return Object.hasOwn(files, name) ? files[name] : Object.hasOwn(others, name) ? others[name] : undefined;
+  const [chapter, secondRun] = chapters.get(name.replace(/^again\//, "")) ?? [];
+  return name.startsWith("again/") ? secondRun : chapter;
 }

@@ -70,16 +70,14 @@ export function linesFor(database: Database, cluster: ClusterConfig): DatabaseLi
   const own = isRegional ? database.ownRegion : undefined;
   const read =
     policy === "quorum" ? wordingFor(own?.read ?? database.read.quorum, readQuorum, groups) : database.read[policy];
+  const ifAny = (wording: Wording | undefined) =>
+    wording === undefined ? undefined : lineOf(wording, copies, cluster);
   return {
     database,
     write: lineOf(wordingFor(own?.write ?? database.write, copies, groups), copies, cluster),
-    disk: database.disk === undefined ? undefined : lineOf(database.disk, copies, cluster),
+    disk: ifAny(database.disk),
     read: lineOf(read, readQuorum, cluster),
-    regions:
-      regions.length === 0 || database.regions === undefined ? undefined : lineOf(database.regions, copies, cluster),
-    elections:
-      kindOfCluster(cluster) === "leaderless" || database.elections === undefined
-        ? undefined
-        : lineOf(database.elections, copies, cluster),
+    regions: regions.length === 0 ? undefined : ifAny(database.regions),
+    elections: kindOfCluster(cluster) === "leaderless" ? undefined : ifAny(database.elections),
   };
 }

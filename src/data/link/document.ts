@@ -90,12 +90,11 @@ function configText(inputs: RunInputs): string {
   return JSON.stringify(configParts(inputs.config));
 }
 
+/** Number of first actions that two runs have in common. */
 function sharedCount(a: RunInputs, b: RunInputs): number {
-  const [left, right] = [a, b].map(({ commands, config }) =>
-    actionsOf(commands, config).map((one) => JSON.stringify(one)),
-  );
-  const differs = left?.findIndex((one, at) => one !== right?.[at]) ?? 0;
-  return differs < 0 ? (left?.length ?? 0) : differs;
+  const [left, right] = [actionsOf(a.commands, a.config), actionsOf(b.commands, b.config)];
+  const differs = left.findIndex((one, at) => JSON.stringify(one) !== JSON.stringify(right[at]));
+  return differs < 0 ? left.length : differs;
 }
 
 function branchDocument({ name, inputs, at }: KeptBranch, open: RunInputs): BranchDocument {
@@ -118,9 +117,9 @@ function puzzleDocument(puzzle: Puzzle): z.infer<typeof keptPuzzle> {
   return { ...puzzleKeys(puzzle), from: durationText(from), until: durationText(until), friend };
 }
 
-function puzzleIn({ puzzle: kept }: LinkDocument): Pick<RunContent, "puzzle"> {
-  const puzzle = kept && puzzleOf(kept, durationOf(kept.from), durationOf(kept.until));
-  return puzzle === undefined ? {} : { puzzle: { ...puzzle, friend: kept?.friend } };
+function puzzleIn(kept: z.infer<typeof keptPuzzle>): Puzzle | undefined {
+  const puzzle = puzzleOf(kept, durationOf(kept.from), durationOf(kept.until));
+  return puzzle && { ...puzzle, friend: kept.friend };
 }
 
 /** The JSON text of the document for `content`, as a link or an autosave contains it. */
@@ -134,21 +133,22 @@ export function documentText(content: RunContent): string {
       ...scenarioOf(inputs, { at: place.at, speed }),
       ...(chapter === undefined ? {} : lessonKeys(chapter, inputs.config.shards !== undefined)),
     },
-    ...(place.events === undefined ? {} : { events: place.events }),
-    ...(place.hash === undefined ? {} : { hash: place.hash }),
-    ...(reached === undefined ? {} : { reached: durationText(reached) }),
+    events: place.events,
+    hash: place.hash,
+    reached: reached === undefined ? undefined : durationText(reached),
     speed,
-    ...(playing ? { playing } : {}),
-    ...(lesson === undefined ? {} : { lesson }),
-    ...(panel === undefined ? {} : { panel }),
-    ...(picture === undefined ? {} : { picture }),
-    ...(neighbours === undefined ? {} : { neighbours }),
-    ...(name === undefined ? {} : { branch: name }),
-    ...(branches.length === 0 ? {} : { branches: branches.map((kept) => branchDocument(kept, inputs)) }),
-    ...(scene === undefined ? {} : { scene: sceneDocument(scene) }),
-    ...(within === undefined ? {} : { within: { lesson: within.lesson, scene: sceneDocument(within.scene) } }),
-    ...(puzzle === undefined ? {} : { puzzle: puzzleDocument(puzzle) }),
+    playing: playing || undefined,
+    lesson,
+    panel,
+    picture,
+    neighbours,
+    branch: name,
+    branches: branches.length === 0 ? undefined : branches.map((kept) => branchDocument(kept, inputs)),
+    scene: scene && sceneDocument(scene),
+    within: within && { lesson: within.lesson, scene: sceneDocument(within.scene) },
+    puzzle: puzzle && puzzleDocument(puzzle),
   };
+  // This leaves out the keys without a value.
   return JSON.stringify(whole);
 }
 
@@ -191,7 +191,7 @@ function newerProblem(json: unknown): string | undefined {
 function contentOf(found: LinkDocument): LinkResult {
   const inputs = runOf(found.run, found);
   if (!inputs.ok) return unmade(inputs);
-  const { puzzle } = puzzleIn(found);
+  const puzzle = found.puzzle && puzzleIn(found.puzzle);
   if (puzzle !== undefined && (puzzle.goal.length === 0 || puzzle.until <= puzzle.from))
     return { ok: false, fault: "damaged", problem: "Its puzzle has no goal, or no time to reach it." };
   const branches: KeptBranch[] = [];

@@ -1,5 +1,6 @@
 /** Links to runs: a whole run is the fragment of an address, in the format of `docs/link-format.md`. */
 import { feedUint32, newHash } from "../../base/hash.ts";
+import { joinedBytes } from "../joined.ts";
 import { compressedText, uncompressedText } from "./compress.ts";
 import type { LinkFault, LinkResult, RunContent } from "./content.ts";
 import { documentText, readDocument } from "./document.ts";
@@ -59,10 +60,7 @@ function headerOf(body: Uint8Array): Uint8Array {
 /** The fragment of a link, without "#", for the JSON text of a document. */
 export function fragmentOf(text: string): string {
   const body = compressedText(text);
-  const whole = new Uint8Array(HEADER + body.length);
-  whole.set(headerOf(body));
-  whole.set(body, HEADER);
-  return `${LINK_KEY}${LINK_VERSION}.${base64Url(whole)}`;
+  return `${LINK_KEY}${LINK_VERSION}.${base64Url(joinedBytes([headerOf(body), body]))}`;
 }
 
 /** The fragment, without "#", of a link to `content`. */

@@ -88,9 +88,8 @@ export function isSameAnswer(question: SceneQuestion, one: SceneAnswer, other: S
 
 /** The run's answer to a question in words: the choice that is true, or else the value. */
 export function answerWords(question: SceneQuestion, answer: SceneAnswer): string {
-  if (question.kind === "choose")
-    return trueChoices(question.choices, answer)[0]?.say ?? valueWords(question.measure, answer.value);
-  return valueWords(question.measure, answer.value);
+  const [chosen] = question.kind === "choose" ? trueChoices(question.choices, answer) : [];
+  return chosen?.say ?? valueWords(question.measure, answer.value);
 }
 
 /** The conditions of a sentence, each with its number in one run. */
@@ -142,8 +141,11 @@ export function reasonOf(
   const isAbout = ({ guesses }: GuessReason) => typeof guess !== "number" || isInRange(guess, guesses);
   const reason = question.wrong?.find(isAbout);
   if (reason === undefined) return undefined;
-  const [fact, cost] = [reason.fact, reason.cost].map((text) => withNumbers(text, question, answer));
-  return { ...reason, fact: fact ?? "", cost: cost ?? "" };
+  return {
+    ...reason,
+    fact: withNumbers(reason.fact, question, answer),
+    cost: withNumbers(reason.cost, question, answer),
+  };
 }
 
 /** The reason why many people give the tempting wrong answer; empty when the lesson names none. */

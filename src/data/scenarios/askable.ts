@@ -1,4 +1,4 @@
-import { type Address, type ClientId, clientId, nameOf, type ReplicaId, replicaIds } from "../../base/ids.ts";
+import { type Address, type ClientId, clientIds, nameOf, type ReplicaId, replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { type ClusterKind, kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
 import type {
@@ -174,7 +174,7 @@ const ASKABLE: Readonly<Record<ClusterKind, AskableOfKind>> = {
 /** All questions that fit a run with this configuration. */
 export function askablesOf({ cluster, workload }: RunConfig): readonly Askable[] {
   const replicas = replicaIds(Math.min(cluster.replicaCount, MOST_MEMBERS));
-  const clients = Array.from({ length: Math.min(workload.clients, MOST_MEMBERS) }, (_, at) => clientId(at + 1));
+  const clients = clientIds(Math.min(workload.clients, MOST_MEMBERS));
   const { ofAll, ofReplica } = ASKABLE[kindOfCluster(cluster)];
   return [...ofAll, ...replicas.flatMap(ofReplica), ...clients.flatMap(ofClient)];
 }

@@ -3,6 +3,7 @@ import { type Micros, ZERO } from "../../base/units.ts";
 import type { PersonalCommand, TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { FileActions } from "../../model/protocol/scene.ts";
+import type { RunInputs } from "../../model/protocol/session.ts";
 import { actionsIn } from "./actionSchema.ts";
 import { type CommandsResult, commandsOf } from "./commandsOf.ts";
 import { untilOf } from "./defaults.ts";
@@ -60,4 +61,16 @@ export function commandsOfButton(actions: FileActions, config: RunConfig): reado
       throw new Error("The action of a button must name its replica, such as r1.");
     return command;
   });
+}
+
+/** The run of `inputs` with `added` in its script. At one instant they follow the run's own commands. */
+export function withMoreScript(inputs: RunInputs, added: readonly TimedCommand[]): RunInputs {
+  const given = added.map((timed) => ({ ...timed, script: true as const }));
+  return { ...inputs, commands: [...inputs.commands, ...given].toSorted((one, other) => one.at - other.at) };
+}
+
+/** The run of `inputs` in whose script a button is pressed at the instant `at`. */
+export function withPress(inputs: RunInputs, actions: FileActions, at: Micros): RunInputs {
+  const pressed = commandsOfButton(actions, inputs.config).map((command) => ({ at, command }));
+  return withMoreScript(inputs, pressed);
 }

@@ -3,15 +3,14 @@ import type { Micros } from "../../base/units.ts";
 import type { Drag, FileActions, NumberToDrag, Scene, SceneDrag, SceneTime } from "../../model/protocol/scene.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { valueWords } from "./answers.ts";
-import { commandsOfDrag } from "./buttons.ts";
+import { commandsOfDrag, withMoreScript } from "./buttons.ts";
 import { type DragValues, filledActions } from "./dragChoices.ts";
 
 /** The lesson's run with the values of `choice`. Its script ends at `end`. */
 export function draggedInputs(inputs: RunInputs, drag: SceneDrag, choice: DragValues, end: Micros): RunInputs {
   const actions: FileActions = filledActions(drag.actions, drag.numbers, choice);
-  const given = commandsOfDrag(actions, inputs.config, end).map((timed) => ({ ...timed, script: true as const }));
-  const kept = inputs.commands.filter(({ at }) => drag.without?.includes(at) !== true);
-  return { ...inputs, commands: [...kept, ...given].toSorted((one, other) => one.at - other.at) };
+  const commands = inputs.commands.filter(({ at }) => drag.without?.includes(at) !== true);
+  return withMoreScript({ ...inputs, commands }, commandsOfDrag(actions, inputs.config, end));
 }
 
 /** Two scenes, whose second is planned at the outcome, with the results since `from` as its `provided`. */

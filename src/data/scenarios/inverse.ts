@@ -16,11 +16,9 @@ export function inverseOf(action: ActionFile): ActionFile | undefined {
     case "refuseWrites":
       return { do: "acceptWrites", ...whomOf(action) };
     case "clock":
-      return { do: "clock", ...whomOf(action) };
     case "disk":
-      return { do: "disk", ...whomOf(action) };
     case "distance":
-      return { do: "distance", ...whomOf(action) };
+      return { do: action.do, ...whomOf(action) };
     case "cut":
       return { do: "restore", from: action.from, to: action.to };
     case "isolate":

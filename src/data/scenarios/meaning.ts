@@ -46,19 +46,23 @@ function memberProblem(cast: Cast, path: Path, name: string | undefined): Proble
   return undefined;
 }
 
+function quorumsProblem(
+  { replicas }: Cast,
+  path: Path,
+  given: Pick<ActionOf<"setQuorum">, "writeQuorum" | "readQuorum">,
+): Problem {
+  const key = (["writeQuorum", "readQuorum"] as const).find((name) => (given[name] ?? 0) > replicas);
+  return key && problemAt([...path, key], `must be from 1 to ${replicas}, the number of replicas`, given[key]);
+}
+
 function clusterProblem(file: ScenarioFile, cast: Cast): Problem {
-  const { writeQuorum, readQuorum, leader, electionTimeout } = file.cluster ?? {};
-  const quorum = (key: string, value: number | undefined) =>
-    value !== undefined && value > cast.replicas
-      ? problemAt(["cluster", key], `must be from 1 to ${cast.replicas}, the number of replicas`, value)
-      : undefined;
+  const { leader, electionTimeout } = file.cluster ?? {};
   const { min } = LIMITS.timing;
   if (electionTimeout !== undefined && durationOf(electionTimeout[0]) < min) {
     return problemAt(["cluster", "electionTimeout", 0], `must be at least ${durationText(min)}`, electionTimeout[0]);
   }
   return (
-    quorum("writeQuorum", writeQuorum) ??
-    quorum("readQuorum", readQuorum) ??
+    quorumsProblem(cast, ["cluster"], file.cluster ?? {}) ??
     memberProblem(cast, ["cluster", "leader"], leader) ??
     indexProblem(cast, ["cluster", "searchIndex"], file.cluster?.searchIndex?.replicas) ??
     regionsProblem(cast) ??
@@ -82,7 +86,8 @@ function narrowRegion(file: ScenarioFile, { regions }: Cast): Problem {
   return quorum("writeQuorum", writeQuorum) ?? quorum("readQuorum", readQuorum);
 }
 
-function regionsProblem({ regions, ...cast }: Cast): Problem {
+function regionsProblem(cast: Cast): Problem {
+  const { regions } = cast;
   const seen = new Map<string, string>();
   return firstWrong(regions, ({ name, replicas }, at) => {
     if (regions.findIndex((other) => other.name === name) < at) {
@@ -94,7 +99,7 @@ function regionsProblem({ regions, ...cast }: Cast): Problem {
       if (other !== undefined)
         return problemAt(path, `must be in one region only, and is in "${other}" already`, replica);
       seen.set(replica, name);
-      return memberProblem({ ...cast, regions }, path, replica);
+      return memberProblem(cast, path, replica);
     });
   });
 }
@@ -270,17 +275,8 @@ function verbProblem(cast: Cast, path: Path, action: ActionFile): Problem {
       return messageProblem(cast, path, action);
     case "partition":
       return groupsProblem(cast, [...path, "groups"], action.groups);
-    case "setQuorum": {
-      const quorums = [
-        ["writeQuorum", action.writeQuorum],
-        ["readQuorum", action.readQuorum],
-      ] as const;
-      return firstWrong(quorums, ([key, value]) =>
-        value === undefined || value <= cast.replicas
-          ? undefined
-          : problemAt([...path, key], `must be from 1 to ${cast.replicas}, the number of replicas`, value),
-      );
-    }
+    case "setQuorum":
+      return quorumsProblem(cast, path, action);
     case "reembed":
       return clientsProblem(cast, [...path, "clients"], action.clients);
     case "setSearchIndex":

@@ -77,15 +77,10 @@ function workloadFile(config: WorkloadConfig): WorkloadFile {
   return { ...changed, writesPerSecond, readsPerSecond, searchesPerSecond, ...ways };
 }
 
-function filled(part: object): boolean {
-  return Object.keys(part).length > 0;
-}
-
 /** The keys of a scenario file that hold this configuration. */
 export function configParts(
   config: RunConfig,
 ): Pick<ScenarioFile, "seed" | "reach" | "clocks" | "faults" | "cluster" | "shards" | "network" | "workload"> {
-  const cluster = clusterFile(config.cluster);
   const { links, ...quality } = networkFile(config.network);
   const named = links?.map((link) => ({ ...link, from: asMachine(link.from), to: asMachine(link.to) }));
   const network = { ...quality, ...(links && { links: config.shards === undefined ? links : named }) };
@@ -94,9 +89,9 @@ export function configParts(
     reach: config.reach ?? "wide",
     clocks: config.clocks ?? "sinceSet",
     faults: config.faults ?? "apart",
-    ...(filled(cluster) ? { cluster } : {}),
+    cluster: clusterFile(config.cluster),
     ...(config.shards === undefined ? {} : { shards: shardsForm.write(config.shards) }),
-    ...(filled(network) ? { network } : {}),
+    ...(Object.keys(network).length > 0 ? { network } : {}),
     workload: workloadFile(config.workload),
   };
 }

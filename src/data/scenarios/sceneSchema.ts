@@ -13,7 +13,7 @@ import { PHONE_SEARCHES, phoneSearchFor } from "../class/searches.ts";
 import { action, actionsIn } from "./actionSchema.ts";
 import { flag, manyOf, numberWithin, oneOf, orMissing, recordOf, wholeWithin, words } from "./checks.ts";
 import { durationOf, durationText, durationTextProblem } from "./duration.ts";
-import { fields, form, kinds, many, maybe, renamed, usually } from "./forms.ts";
+import { checked, fields, form, kinds, many, maybe, renamed, usually } from "./forms.ts";
 import { replicaNamed } from "./names.ts";
 import { client, member, mode, replica, server, timeSpan } from "./values.ts";
 
@@ -248,11 +248,9 @@ function asked<Name extends Kind, Keys extends object>(kind: Name, keys: Keys) {
   });
 }
 
-const choices = many(fields({ say: prose, is }), 2);
-
 const ask = kinds("kind", [
   asked("choose", {
-    choices: { ...choices, check: choices.check.check(z.maxLength(4, "must have at most 4 entries")) },
+    choices: checked(many(fields({ say: prose, is }), 2), z.maxLength(4, "must have at most 4 entries")),
     /** The position of the choice that most people take wrongly, from 1. */
     tempting: choice,
   }),

@@ -2,7 +2,7 @@
 import { after, later, type Micros, micros, toSeconds } from "../../base/units.ts";
 import type { GuessTrial, Scene } from "../../model/protocol/scene.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { commandsOfButton } from "./buttons.ts";
+import { withPress } from "./buttons.ts";
 
 /** Longest time in real seconds from the change to its outcome: the person has seen this run once already. */
 const LONGEST_WAY = 5;
@@ -27,12 +27,6 @@ export function trialRun(
   trial: GuessTrial,
 ): ToldRun | undefined {
   if (ask === undefined || trial.after === undefined) return undefined;
-  const given = commandsOfButton(trial.actions, inputs.config).map((command) => ({
-    at,
-    command,
-    script: true as const,
-  }));
-  const commands = [...inputs.commands, ...given].toSorted((one, other) => one.at - other.at);
   const end = trial.until ?? ask.until;
   const way = typeof end === "number" ? toSeconds(end) - toSeconds(at) : 0;
   const both = { speed: Math.min(FASTEST, Math.max(speed, way / LONGEST_WAY)), figure, notes: "" };
@@ -42,5 +36,9 @@ export function trialRun(
     { ...both, picture, at: after(at, micros(1)), say: `Back to the question, with a change: ${trial.say}.` },
     { ...both, picture: shown, at: end, say: trial.after, provided: trial.provided },
   ];
-  return { inputs: { ...inputs, commands }, scenes, until: typeof end === "number" ? later(until, end) : until };
+  return {
+    inputs: withPress(inputs, trial.actions, at),
+    scenes,
+    until: typeof end === "number" ? later(until, end) : until,
+  };
 }

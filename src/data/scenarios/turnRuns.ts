@@ -6,7 +6,7 @@ import type { RunInputs } from "../../model/protocol/session.ts";
 import type { TurnGauging } from "../../model/protocol/turn.ts";
 import type { TurnPress } from "../class/classMessages.ts";
 import { TURN_STEPS_A_SECOND } from "../class/limits.ts";
-import { commandsOfButton } from "./buttons.ts";
+import { withPress } from "./buttons.ts";
 import type { ToldRun } from "./trial.ts";
 
 const STEP = millis(1_000 / TURN_STEPS_A_SECOND);
@@ -40,14 +40,7 @@ function instantOfStep({ from }: PlacedTurn, step: number): Micros {
 export function pressedInputs(turn: PlacedTurn, press: TurnPress): RunInputs {
   const { inputs, actions } = turn;
   const action = press.action === null ? undefined : actions[press.action];
-  if (action === undefined) return inputs;
-  const at = instantOfStep(turn, press.step);
-  const given = commandsOfButton(action.actions, inputs.config).map((command) => ({
-    at,
-    command,
-    script: true as const,
-  }));
-  return { ...inputs, commands: [...inputs.commands, ...given].toSorted((one, other) => one.at - other.at) };
+  return action === undefined ? inputs : withPress(inputs, action.actions, instantOfStep(turn, press.step));
 }
 
 /** Each action at `moments` moments that are spread over the span, and then no press. */
