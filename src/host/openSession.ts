@@ -17,7 +17,7 @@ import { defaultInputs, OPENING } from "./firstRun.ts";
 import { FrameKeeper } from "./frameLine.ts";
 import { Line, LineError } from "./line.ts";
 import type { LoopApi, LoopOrder } from "./loop.ts";
-import type { PortSupply, SuppliedPort } from "./portHost.ts";
+import type { SuppliedPort } from "./portHost.ts";
 import { PAUSES, runWorker } from "./runWorkers.ts";
 import { commandOutcome, refusal, type SteerableSession } from "./steerable.ts";
 import { WorkerSupply } from "./workerSupply.ts";
@@ -56,7 +56,7 @@ class LoopThread {
     const ready = replicas.map((id): readonly [ReplicaId, SuppliedPort] => [id, this.supply.make(id)]);
     const supplyChannel = new MessageChannel();
     const serviceChannel = new MessageChannel();
-    expose(pageSupply(this.supply), supplyChannel.port1);
+    expose(this.supply, supplyChannel.port1);
     const order: LoopOrder = {
       supply: supplyChannel.port2,
       service: serviceChannel.port2,
@@ -87,20 +87,6 @@ function tableFor({ vectors }: LoopThread, inputs: RunInputs): LoadedTable | und
   if (!isLoaded(dataset) || dataset.digest === vectors) return undefined;
   const table = copyOfTable(dataset);
   return transfer(table, [table.vectors.buffer]);
-}
-
-function handedOver(supplied: SuppliedPort): SuppliedPort {
-  return transfer(supplied, [supplied.port]);
-}
-
-/** The methods of `supply` as the event loop calls them through Comlink: ports are transferred, not cloned. */
-function pageSupply(supply: WorkerSupply): Required<PortSupply> {
-  return {
-    runs: () => supply.runs(),
-    spawn: async (id) => handedOver(supply.make(id)),
-    spawnOn: async (machine) => handedOver(supply.makeOn(machine)),
-    terminate: (worker) => supply.terminate(worker),
-  };
 }
 
 /** Distance between the first run ids of two event loops: more runs than one event loop ever opens. */

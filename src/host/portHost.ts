@@ -159,19 +159,18 @@ export class PortHost implements ReplicaHost {
   }
 
   async #open(id: ReplicaId): Promise<Line<ReplicaApi>> {
-    return this.#connect(id, await this.#supply.spawn(id)).line;
+    return this.#connect(id, await this.#supply.spawn(id));
   }
 
-  #connect(id: ReplicaId, { worker, port }: SuppliedPort): Connection {
+  #connect(id: ReplicaId, { worker, port }: SuppliedPort): Line<ReplicaApi> {
     const line = new Line<ReplicaApi>(nameOf(id), port, () => port.close(), {
       patience: this.#patience,
       pageRuns: () => this.#supply.runs(),
     });
-    const connection = { worker, line };
-    this.#connections.set(id, connection);
+    this.#connections.set(id, { worker, line });
     const broken = this.#brokenEarly.get(worker);
     if (broken !== undefined) line.end("broken", broken);
-    return connection;
+    return line;
   }
 
   #line(id: ReplicaId): Line<ReplicaApi> {

@@ -1,5 +1,5 @@
 /** The page's side of reading a person's file. Each file has a worker of its own. */
-import { type FileReading, type ReadElsewhere, unreadable } from "../data/reading.ts";
+import { type DataFileResult, type FileReading, type ReadElsewhere, unreadable } from "../data/reading.ts";
 import type { ReadNews, ReadOrder } from "./reader.ts";
 import { runWorker } from "./runWorkers.ts";
 
@@ -22,23 +22,19 @@ function newWorker(): ReadWorker {
   };
 }
 
-function newsIn(event: Event): ReadNews | undefined {
-  return event instanceof MessageEvent ? event.data : undefined;
-}
-
 /** Returns a function that reads a file in a worker, which `make` makes. */
 export function fileReaderIn(make: () => ReadWorker): ReadElsewhere {
   return (file, name, choices, onProgress): FileReading => {
     const worker = make();
-    let settle: (result: Awaited<FileReading["result"]>) => void = () => undefined;
-    const result = new Promise<Awaited<FileReading["result"]>>((resolve) => {
+    let settle: (result: DataFileResult) => void = () => undefined;
+    const result = new Promise<DataFileResult>((resolve) => {
       settle = (found) => {
         worker.terminate();
         resolve(found);
       };
     });
     worker.addEventListener("message", (event) => {
-      const news = newsIn(event);
+      const news: ReadNews | undefined = event instanceof MessageEvent ? event.data : undefined;
       if (news?.kind === "progress") onProgress(news.share);
       else if (news !== undefined) settle(news.result);
     });

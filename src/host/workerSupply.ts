@@ -1,4 +1,5 @@
 /** The page's side of the replicas' workers: it makes and terminates them, and hears their errors. */
+import { transfer } from "comlink";
 import { nameOf, type ReplicaId } from "../base/ids.ts";
 import { type MachineId, machineName } from "../model/protocol/shards.ts";
 import type { PortSupply, SuppliedPort } from "./portHost.ts";
@@ -24,8 +25,12 @@ export class WorkerSupply implements PortSupply {
     return this.#supplied((...work) => runWorker(nameOf(id), ...work));
   }
 
+  async spawn(id: ReplicaId): Promise<SuppliedPort> {
+    return this.make(id);
+  }
+
   /** Makes the port for a copy of a shard. All copies on one machine share a worker, which ends with the last. */
-  makeOn(id: MachineId): SuppliedPort {
+  async spawnOn(id: MachineId): Promise<SuppliedPort> {
     const machine = this.#machines.get(id) ?? this.#newMachine(id);
     return this.#supplied((...work) => machine.serve(...work));
   }
@@ -36,7 +41,8 @@ export class WorkerSupply implements PortSupply {
     const { port1, port2 } = new MessageChannel();
     const report = (reason: string) => this.#report(number, reason);
     this.#workers.set(number, begin({ part: "replica", port: port2 }, [port2], report));
-    return { worker: number, port: port1 };
+    // When the event loop has asked for it, the port is transferred, not cloned.
+    return transfer({ worker: number, port: port1 }, [port1]);
   }
 
   #newMachine(id: MachineId): MachineWorker {
@@ -49,14 +55,6 @@ export class WorkerSupply implements PortSupply {
 
   async runs(): Promise<void> {
     // An answered call proves that the page's thread runs.
-  }
-
-  async spawn(id: ReplicaId): Promise<SuppliedPort> {
-    return this.make(id);
-  }
-
-  async spawnOn(machine: MachineId): Promise<SuppliedPort> {
-    return this.makeOn(machine);
   }
 
   async terminate(worker: number): Promise<void> {
