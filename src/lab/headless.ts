@@ -24,7 +24,8 @@ import type { Report } from "./promised.ts";
 
 /** Makes replicas behind channels in this thread, so that messages are copied as they are for a worker. */
 class ChannelSupply implements PortSupply {
-  readonly #far = new Map<number, MessagePort>();
+  /** For each replica, by its number, the function that ends it. */
+  readonly #ends = new Map<number, () => void>();
   #made = 0;
 
   runs(): Promise<void> {
@@ -34,14 +35,13 @@ class ChannelSupply implements PortSupply {
   spawn(): Promise<SuppliedPort> {
     this.#made += 1;
     const { port1: near, port2: far } = new MessageChannel();
-    serveReplica(far);
-    this.#far.set(this.#made, far);
+    this.#ends.set(this.#made, serveReplica(far));
     return Promise.resolve({ worker: this.#made, port: near });
   }
 
   terminate(worker: number): Promise<void> {
-    this.#far.get(worker)?.close();
-    this.#far.delete(worker);
+    this.#ends.get(worker)?.();
+    this.#ends.delete(worker);
     return Promise.resolve();
   }
 }
