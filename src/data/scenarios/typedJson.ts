@@ -58,8 +58,14 @@ function parsed(text: string, spaced: string): Typed<unknown> {
     open = outer.pop() ?? open;
     open.values.push(value);
   };
-  // People's own texts keep their spaces, so they are taken from the file as it is.
-  const textAt = (offset: number, length: number): string => JSON.parse(text.slice(offset, offset + length));
+  // People's own texts keep their spaces, so they are taken from the file as it is. JSON has two of them as escapes only.
+  const textAt = (offset: number, length: number): string =>
+    JSON.parse(
+      text
+        .slice(offset, offset + length)
+        .replaceAll("\v", "\\u000b")
+        .replaceAll("\f", "\\f"),
+    );
   const takeKey = (key: string, line: number, pathOf: () => JSONPath): void => {
     const before = open.lines.get(key);
     open.keys.push(key);

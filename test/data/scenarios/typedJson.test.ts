@@ -32,6 +32,10 @@ describe("JSON as people type it", () => {
     );
   });
 
+  it("keeps the line and page breaks of a word processor in a text", () => {
+    expect(readTypedJson('{\f"a\fb": "one\vtwo"\v}')).toMatchObject({ value: { "a\fb": "one\vtwo" } });
+  });
+
   it("names a key that one object has twice, with its path and its lines, and takes the last", () => {
     const text = '{ "a": [{ "b": 1 }, { "b": 2, "\\u0062": 3 }],\r\n"c": 1, /* one\ntwo */ "c": 2 }';
     expect(readTypedJson(text)).toEqual({
