@@ -62,6 +62,7 @@ describe("a file is refused", () => {
     [{ numbers: [{ ...COPIES, values: [2, 4] }] }, "do[0].writeQuorum"],
     [{ say: "What if?" }, "say: must name {copies} once"],
     [{ after: "It takes {long}." }, "after: names {long}"],
+    [{ after: "It takes {value}." }, 'after: names {value}, which is not in "results": "It takes {value}."'],
     [{ do: [{ ...SET, writeQuorum: "{copy}" }] }, "do[0].writeQuorum"],
     [{ do: [{ at: "1s", do: "crash", replica: "r2", for: "{copies}s" }] }, "do[0].for: has no place in a drag"],
     [{ do: [{ ...SET, at: undefined }] }, "do[0].at: is missing"],

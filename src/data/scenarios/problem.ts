@@ -28,8 +28,11 @@ export function firstWrong<Item>(
   return undefined;
 }
 
-/** Placeholder for the wrong value in a message. A message without it is followed by the value. */
-export const VALUE = "{value}";
+/**
+ * Placeholder for the wrong value in a message. A message without it is followed by the value. Messages quote people's
+ * words too, so it is a code that Unicode keeps out of all texts.
+ */
+export const VALUE = "\uffff";
 
 /** Words for an unknown value of these keys in a message. For all other keys the word is "verb". */
 const NOUNS: ReadonlyMap<string, string> = new Map([
@@ -113,7 +116,7 @@ export function firstProblem(file: unknown, issues: readonly z.core.$ZodIssue[])
       message:
         value === undefined
           ? missingWords(file, issue.path)
-          : `is no ${NOUNS.get(issue.discriminator ?? "") ?? "verb"} that is known: ${VALUE}${nearestIs(String(value), known)}`,
+          : `is no ${NOUNS.get(issue.discriminator ?? "") ?? "verb"} that is known: ${VALUE}${typeof value === "string" ? nearestIs(value, known) : ""}`,
       value,
     };
   }

@@ -38,6 +38,12 @@ describe("a scenario file", () => {
     expect(problemOf("  \n")).toBe("the file is empty");
   });
 
+  it("is refused in one line when its verb is an object that cannot become a text", () => {
+    expect(problemWith(action({ do: { toString: 1 } }))).toBe(
+      'actions[0].do: is no verb that is known: {"toString":1}',
+    );
+  });
+
   it.each([
     ["a list", "[]", ": must be an object, not []"],
     ["another format", JSON.stringify({ ...head, format: "x" }), 'format: must be "replicascope-scenario", not "x"'],
