@@ -2,7 +2,7 @@
 import { after, later, type Micros, micros, toSeconds } from "../../base/units.ts";
 import type { GuessTrial, Scene } from "../../model/protocol/scene.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { withPress } from "./buttons.ts";
+import { withButtonPressed } from "./buttons.ts";
 
 /** Longest time in real seconds from the change to its outcome: the person has seen this run once already. */
 const LONGEST_WAY = 5;
@@ -37,7 +37,7 @@ export function trialRun(
     { ...both, picture: shown, at: end, say: trial.after, provided: trial.provided },
   ];
   return {
-    inputs: withPress(inputs, trial.actions, at),
+    inputs: withButtonPressed(inputs, trial.actions, at),
     scenes,
     until: typeof end === "number" ? later(until, end) : until,
   };

@@ -6,7 +6,7 @@ import type { RunInputs } from "../../model/protocol/session.ts";
 import type { TurnGauging } from "../../model/protocol/turn.ts";
 import type { TurnPress } from "../class/classMessages.ts";
 import { TURN_STEPS_A_SECOND } from "../class/limits.ts";
-import { withPress } from "./buttons.ts";
+import { withButtonPressed } from "./buttons.ts";
 import type { ToldRun } from "./trial.ts";
 
 const STEP = millis(1_000 / TURN_STEPS_A_SECOND);
@@ -40,7 +40,7 @@ function instantOfStep({ from }: PlacedTurn, step: number): Micros {
 export function pressedInputs(turn: PlacedTurn, press: TurnPress): RunInputs {
   const { inputs, actions } = turn;
   const action = press.action === null ? undefined : actions[press.action];
-  return action === undefined ? inputs : withPress(inputs, action.actions, instantOfStep(turn, press.step));
+  return action === undefined ? inputs : withButtonPressed(inputs, action.actions, instantOfStep(turn, press.step));
 }
 
 /** Each action at `moments` moments that are spread over the span, and then no press. */
