@@ -57,6 +57,13 @@ export function countWord(value: number): string {
   return smallNumbers[value] ?? String(value);
 }
 
+/** A name of at most `most` letters. A longer one ends with "…". */
+export function shortened(name: string, most: number): string {
+  const letters = [...name];
+  const start = letters.slice(0, most - 1).join("");
+  return letters.length > most ? `${start.trimEnd()}…` : name;
+}
+
 /** A price in euros, on one line. */
 export function price(cents: number): string {
   return `${(cents / 100).toFixed(2)}\u00a0€`;

@@ -8,7 +8,7 @@ import { candidateOf } from "../store/elections.ts";
 import { weightOf } from "../store/words.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Story } from "./shape.ts";
-import { doingWithoutLeader, explaining, waitingForOwn } from "./steps.ts";
+import { askingHow, doingWithoutLeader, ordering } from "./steps.ts";
 import { inQuotes, shopsBeside } from "./wording.ts";
 
 /** Number of acknowledged writes after which an earlier refusal of the same shop is no longer worth a story. */
@@ -42,25 +42,11 @@ export function refusedChange({ past, facts }: StoryScene): Story | undefined {
   };
 }
 
-function lostWords({ name, fault }: AskedNeighbour): string {
-  switch (fault) {
-    case "missing":
-      return `The search did not find ${inQuotes(name)}.`;
-    case "ghost":
-      return `The search still found ${inQuotes(name)}.`;
-    default:
-      return `The search found an old ${inQuotes(name)}.`;
-  }
-}
-
-function lossOf({ fault }: AskedNeighbour): string {
-  if (fault === "missing") return "It was saved";
-  return fault === "ghost" ? "That it was deleted was saved" : "Its newest change was saved";
-}
-
-/** The question about a lost change, which is answered by the event of its loss. */
-function howLost(loss: Parameters<typeof explaining>[1]): Pick<Story, "question" | "step"> {
-  return { question: "How could that happen?", step: explaining("Show how", loss) };
+/** The sentence about an item that a lost change has spoiled in an answer, and the beginning of its reason. */
+function lostWords({ name, fault }: AskedNeighbour): readonly [sentence: string, saved: string] {
+  if (fault === "missing") return [`The search did not find ${inQuotes(name)}.`, "It was saved"];
+  if (fault === "ghost") return [`The search still found ${inQuotes(name)}.`, "That it was deleted was saved"];
+  return [`The search found an old ${inQuotes(name)}.`, "Its newest change was saved"];
 }
 
 /** The story when a lost write spoiled the answer to a person's last search. `why` is added to the reason. */
@@ -72,10 +58,11 @@ export function lostInAnswer({ facts, past }: StoryScene, why?: string): Story |
   const last = past.done.at(-1);
   if (lost === undefined || (last !== undefined && last.event.at > answeredAt)) return undefined;
   const loss = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === lost.id);
+  const [sentence, saved] = lostWords(lost);
   return {
-    sentence: lostWords(lost),
-    reason: `${lossOf(lost)}, and is lost.${why === undefined ? "" : ` ${why}`}`,
-    ...(loss === undefined ? { note: "Nothing brings it back." } : howLost(loss)),
+    sentence,
+    reason: `${saved}, and is lost.${why === undefined ? "" : ` ${why}`}`,
+    ...(loss === undefined ? { note: "Nothing brings it back." } : askingHow(loss)),
   };
 }
 
@@ -91,19 +78,19 @@ export function missedOwnChange({ facts, config, past }: StoryScene): Story | un
   // No later search finds a change that is lost.
   return loss === undefined
     ? { about: client.home, sentence, ...why }
-    : { about: client.home, sentence, reason: why.reason, ...howLost(loss) };
+    : { about: client.home, sentence, reason: why.reason, ...askingHow(loss) };
 }
 
 type WhyMissed = (missed: MissedWrite, config: ClusterConfig) => Omit<Story, "sentence">;
 
 /** Functions that explain, for each kind of cluster, why a shop's search did not show the shop's own change. */
 const WHY_MISSED: Readonly<Record<ClusterKind, WhyMissed>> = {
-  led: ({ by, behind }, config) => ({
-    reason: `${nameOf(by)} answered, and ${behind ? "did not have it yet" : "no longer has it"}.`,
-    ...(config.readPolicy === "any" && behind
-      ? { question: "What if searches waited for it?", step: waitingForOwn(config) }
-      : { note: "The next search may find it." }),
-  }),
+  led: ({ by, behind }, { readPolicy, stalenessBound }) => {
+    const reason = `${nameOf(by)} answered, and ${behind ? "did not have it yet" : "no longer has it"}.`;
+    if (readPolicy !== "any" || !behind) return { reason, note: "The next search may find it." };
+    const step = ordering("Let searches wait", { kind: "setPolicy", readPolicy: "session", stalenessBound });
+    return { reason, question: "What if searches waited for it?", step };
+  },
   leaderless: ({ by, outstamped }) => ({
     reason: outstamped
       ? `${nameOf(by)} has an older change with a later time: a clock was wrong.`

@@ -3,7 +3,6 @@
 import { nameOf } from "../../base/ids.ts";
 import { withCapital } from "../../base/wording.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../model/protocol/config.ts";
-import type { Leadership } from "../../model/protocol/frame.ts";
 import { isConnected } from "../store/clusterShape.ts";
 import { list } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
@@ -12,7 +11,7 @@ import { election, takesAway, wasDone } from "./past.ts";
 import { remedyFor } from "./remedy.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
-import { canSave, copiesOf, isAwake, neededBy, reachOf, type Situation } from "./situation.ts";
+import { canSave, copiesOf, cutOffFrom, isAwake, neededBy, reachOf, type Situation } from "./situation.ts";
 import { accepting, explaining, replacing, starting } from "./steps.ts";
 import {
   copies,
@@ -36,13 +35,11 @@ interface Away {
 
 /** The servers that `leader` has to do without, grouped by the reason. Each server is in one group only. */
 function awayFrom(situation: Situation, leader: ReplicaSummary): Away {
-  const reached = reachOf(situation, leader);
-  const { dead, alive } = situation;
-  const near = alive.filter((replica) => reached.includes(replica.replicaId) && replica !== leader);
+  const near = reachOf(situation, leader).filter((replica) => replica !== leader);
   const awake = near.filter(isAwake);
   return {
-    dead,
-    cutOff: alive.filter(({ replicaId }) => !reached.includes(replicaId)),
+    dead: situation.dead,
+    cutOff: cutOffFrom(situation, leader),
     paused: near.filter((replica) => !isAwake(replica)),
     refusing: awake.filter(({ conditions }) => conditions.refusesWrites),
     damaged: awake.filter(({ quarantined, conditions }) => quarantined && !conditions.refusesWrites),
@@ -86,18 +83,15 @@ function whatNext(scene: StoryScene, { dead, cutOff, paused, refusing }: Away): 
     : whenBack(scene, first, cutOff.includes(first));
 }
 
-/** Returns a function that finds the leadership of `leader` in its present term. */
-function isOf({ replicaId, term }: ReplicaSummary): (leadership: Leadership) => boolean {
-  return (leadership) => leadership.replicaId === replicaId && leadership.term === term;
-}
-
 /** The story when the leader was chosen because the one before it died, no server has left since, and no write is lost. */
 function tookOver(
   { situation: { dead, majority }, facts, losses, past }: StoryScene,
   leader: ReplicaSummary,
 ): Story | undefined {
   const former = facts.lanes.leaderships.findLast(({ term }) => term < leader.term);
-  const before = former && dead.find((one) => one.role === "leader" && isOf(one)(former));
+  const before = dead.find(
+    (one) => one.role === "leader" && one.replicaId === former?.replicaId && one.term === former.term,
+  );
   if (former === undefined || before === undefined || losses.total > 0) return undefined;
   const won = election(past, leader.replicaId);
   if (past.done.some(({ command, event }) => takesAway(command) && event.sequence > (won?.sequence ?? 0)))
@@ -130,11 +124,10 @@ export function withoutSome(scene: StoryScene, leader: ReplicaSummary): Story | 
   const absent = Object.values(away).reduce((sum: number, who: readonly ReplicaSummary[]) => sum + who.length, 0);
   const many = withCapital(`${numberWord(absent)} of ${servers(situation.total)} are away`);
   if (!canSave(situation, leader)) {
-    const step = remedyFor(situation, (after) => after.leaders.some((one) => canSave(after, one)));
     return {
       sentence: fittingSentence(`${words}: nobody can save.`, `${many}: nobody can save.`),
       reason: shortage(situation, leader),
-      ...(step === undefined ? {} : { question: "How can the shops save again?", step }),
+      ...remedyFor(situation, (after) => after.leaders.some((one) => canSave(after, one))),
     };
   }
   const [first] = away.cutOff;

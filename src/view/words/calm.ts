@@ -2,7 +2,6 @@
 
 import { nameOf } from "../../base/ids.ts";
 import { withCapital } from "../../base/wording.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { requiredCopies } from "../../model/protocol/inForce.ts";
 import { nearestCopies, roundTrip } from "../../model/protocol/roundTrips.ts";
 import { distanceWords } from "../store/format.ts";
@@ -11,14 +10,12 @@ import { isCut, wasDone } from "./past.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
 import {
-  acknowledgingAtOnce,
   cuttingOff,
   cuttingOffRegion,
   doingWithoutLeader,
-  endingFaults,
-  endingStory,
   killing,
-  reembedding,
+  ordering,
+  orderingAtRealSpeed,
   waitingForCopies,
 } from "./steps.ts";
 import {
@@ -50,7 +47,7 @@ export function storyGoingOn({ facts }: StoryScene, sentence: string): Story | u
       sentence: "Something breaks again and again, by itself.",
       reason: "Each fault is mended after a while.",
       question: "Does everything recover when that ends?",
-      step: endingFaults(),
+      step: ordering("End the faults", { kind: "setGameDay", plan: undefined }),
     };
   }
   if (facts.travelled.scriptEnd === undefined) return undefined;
@@ -58,7 +55,7 @@ export function storyGoingOn({ facts }: StoryScene, sentence: string): Story | u
     sentence,
     reason: "A story runs here: more happens by itself.",
     question: "What if nothing more happened?",
-    step: endingStory(),
+    step: { label: "End the story here", action: { kind: "endScript" } },
   };
 }
 
@@ -79,7 +76,7 @@ export function twoModels({ facts }: StoryScene): Story | undefined {
     sentence: "The shops use two different embedding models.",
     reason: "Their embeddings cannot be compared: a search may miss products.",
     question: "What if all used the new one?",
-    step: reembedding(first),
+    step: orderingAtRealSpeed("Give all shops the new one", { kind: "reembed", clients: first, perSecond: 20 }),
   };
 }
 
@@ -151,15 +148,11 @@ function waitingForAll({ situation, config, past }: StoryScene, leader: ReplicaS
   };
 }
 
-function savedWhen(config: ClusterConfig, { replicaId }: ReplicaSummary): string {
-  return `${nameOf(replicaId)} tells a shop “saved” once ${servers(requiredCopies(config))} have a copy.`;
-}
-
 /** The next experiment that nobody has tried yet, in the order in which a cluster with a leader is best explored. */
 function nextToTry(scene: StoryScene, leader: ReplicaSummary): Next & Pick<Story, "reason"> {
   const { past, config } = scene;
   const who = nameOf(leader.replicaId);
-  const reason = savedWhen(config, leader);
+  const reason = `${who} tells a shop “saved” once ${servers(requiredCopies(config))} have a copy.`;
   if (!wasDone(past, ({ kind }) => kind === "crash")) {
     return {
       reason: past.done.length === 0 ? "They run in this page. You can break them." : reason,
@@ -168,8 +161,8 @@ function nextToTry(scene: StoryScene, leader: ReplicaSummary): Next & Pick<Story
     };
   }
   if (!wasDone(past, (command) => command.kind === "setMode" && command.mode === "asynchronous")) {
-    const question = `What if ${who} did not wait for that?`;
-    return { about: leader.replicaId, reason, question, step: acknowledgingAtOnce() };
+    const step = ordering("Say “saved” at once", { kind: "setMode", mode: "asynchronous" });
+    return { about: leader.replicaId, reason, question: `What if ${who} did not wait for that?`, step };
   }
   if (!wasDone(past, isCut)) return { reason, ...cutNext(scene, leader, `What if ${who} is cut off?`) };
   return {

@@ -2,16 +2,18 @@
 import { nameOf } from "../../base/ids.ts";
 import { type Micros, micros } from "../../base/units.ts";
 import { withCapital } from "../../base/wording.ts";
-import { kindOfCluster } from "../../model/protocol/config.ts";
+import { kindOfCluster, type Rules } from "../../model/protocol/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { MemberOrder } from "../../model/protocol/members.ts";
 import { distanceWords, names } from "../store/format.ts";
 import { freshLoss } from "./past.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
-import { isAwake } from "./situation.ts";
-import { changingMembers, ignoringCandidates, killing, starting } from "./steps.ts";
+import { canVote, isAwake } from "./situation.ts";
+import { changingMembers, killing, ordering, starting } from "./steps.ts";
 import { answerShare, fittingSentence, isOrAre, mayDie, mustAnswer, numberWord, servers } from "./wording.ts";
+
+const ruleOn = (rule: keyof Rules) => ({ kind: "setRule", rule, on: true }) as const;
 
 /** The story of a removed server that runs, and will never hear of its removal. */
 function unaware({ facts, config, past }: StoryScene): Story | undefined {
@@ -38,7 +40,7 @@ function unaware({ facts, config, past }: StoryScene): Story | undefined {
         sentence,
         reason: "It asks for votes again and again, and the leader has to go each time.",
         question: "What if the others took no notice?",
-        step: ignoringCandidates(),
+        step: ordering("Let the others ignore it", ruleOn("checkQuorum"), ruleOn("preVote")),
       };
 }
 
@@ -48,16 +50,11 @@ function refused({ past, situation: { dead } }: StoryScene, { joining, leaving }
   const { needed, voters, answering } = fact;
   const reason = `${withCapital(numberWord(needed))} of ${numberWord(voters)} would have had to answer, and only ${numberWord(answering)} did.`;
   if (joining.length === 1 && leaving.length === 0) {
-    const step = changingMembers(
-      "Let it learn first",
-      { kind: "setRule", rule: "learnersFirst", on: true },
-      { kind: "addReplica" },
-    );
     return {
       sentence: `${names(joining)} cannot vote yet.`,
       reason,
       question: "What if a newcomer got its copy first?",
-      step,
+      step: changingMembers("Let it learn first", ruleOn("learnersFirst"), { kind: "addReplica" }),
     };
   }
   const [down] = dead;
@@ -142,8 +139,7 @@ export function changedStory(scene: StoryScene): Story | undefined {
   const { facts, past, situation, losses, config } = scene;
   if (facts.group?.orders.length !== 0 || losses.doomed > 0 || freshLoss(past) !== undefined) return undefined;
   const isWell =
-    facts.cuts.length === 0 &&
-    situation.facts.replicas.every((one) => isAwake(one) && !one.conditions.refusesWrites && !one.quarantined);
+    facts.cuts.length === 0 && situation.facts.replicas.every((one) => canVote(one) && !one.conditions.refusesWrites);
   const stray = isWell ? unaware(scene) : undefined;
   if (stray !== undefined) return stray;
   const end = past.events.findLast(({ fact }) => fact.kind === "orderEnded");

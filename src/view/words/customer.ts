@@ -11,7 +11,7 @@ import { canWin } from "./noLeader.ts";
 import { outlooksOf } from "./peerSituation.ts";
 import { awaitedChange, hurryingOver, OTHERS_SAVE, type StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
-import { canSave, isAwake, reachOf, type Situation } from "./situation.ts";
+import { canSave, cutOffFrom, isAwake, reachOf, type Situation } from "./situation.ts";
 import {
   askingInstead,
   comparingAnswers,
@@ -75,7 +75,7 @@ const SPREADING: Readonly<Record<ClusterKind, Spreading>> = {
 function isReached({ situation }: StoryScene, server: ReplicaSummary): boolean {
   return SPREADING[kindOfCluster(situation.config)]
     .sources(situation, server)
-    .some((source) => source === server || reachOf(situation, source).includes(server.replicaId));
+    .some((source) => source === server || reachOf(situation, source).includes(server));
 }
 
 function lacking(scene: StoryScene, server: ReplicaSummary, behind: Behind): string {
@@ -172,8 +172,7 @@ function duringCut(scene: StoryScene, server: ReplicaSummary, { isInstead }: Wat
     const step = searchingFor("Search for that", server.replicaId, unheard.sequence);
     return { question: "What has changed meanwhile?", step };
   }
-  const side = reachOf(situation, server);
-  const beyond = situation.alive.filter((one) => isAwake(one) && !side.includes(one.replicaId));
+  const beyond = cutOffFrom(situation, server).filter(isAwake);
   if (unheard === undefined && isSavedBy(scene, beyond))
     return awaitedChange(scene, `What will ${who} miss?`, OTHERS_SAVE);
   const [other] = beyond;

@@ -10,7 +10,7 @@ import type { StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
 import { canSave } from "./situation.ts";
 import { savesWithout } from "./slow.ts";
-import { bringingBack, waitingForAllCopies } from "./steps.ts";
+import { ordering } from "./steps.ts";
 import { isOrAre, namesOf, servers } from "./wording.ts";
 
 function isFar({ conditions }: ReplicaSummary): boolean {
@@ -26,17 +26,16 @@ function whoIsFar(far: readonly ReplicaSummary[]): string {
 
 /** The question and the button that bring the servers back. */
 function backNext([first, ...others]: readonly [ReplicaSummary, ...ReplicaSummary[]]): Next {
-  const step = bringingBack(first, ...others);
+  const back = ({ replicaId }: ReplicaSummary) => ({ kind: "distance", replicaId, extra: ZERO }) as const;
+  const who = others.length > 0 ? "them" : nameOf(first.replicaId);
+  const step = ordering(`Bring ${who} back`, back(first), ...others.map(back));
   if (others.length > 0) return { question: "What if all were near again?", step };
-  return { about: first.replicaId, question: `What if ${nameOf(first.replicaId)} were near again?`, step };
+  return { about: first.replicaId, question: `What if ${who} were near again?`, step };
 }
 
 /** The time of a save at these shops, such as "52 ms, was 49"; undefined before their first one. */
 function timeWords(scene: StoryScene, shops: readonly ClientSummary[]): string | undefined {
-  const { now, before } = saveTimes(
-    scene,
-    shops.map(({ clientId }) => clientId),
-  );
+  const { now, before } = saveTimes(scene, shops);
   if (now === undefined) return undefined;
   // A number stays on one line with its unit.
   const [is, was] = [now, before].map((time) => time && duration(time).replace(" ", "\u00a0"));
@@ -87,14 +86,10 @@ export function farStory(scene: StoryScene, leader?: ReplicaSummary): Story | un
     return { sentence: `${who}${waits}.`, ...back };
   }
   const sentence = `${who}. The others save without ${them}.`;
-  const couldAll = leader !== undefined && canSave({ ...situation, config: ofAll(config) }, leader);
-  return couldAll
-    ? { sentence, reason, question: "What if a save waited for all servers?", step: waitingForAllCopies() }
-    : { sentence, ...back };
-}
-
-function ofAll(config: StoryScene["config"]): StoryScene["config"] {
-  return { ...config, mode: "synchronous", synchronousDegrades: false };
+  const ofAll = { ...config, mode: "synchronous", synchronousDegrades: false } as const;
+  if (leader === undefined || !canSave({ ...situation, config: ofAll }, leader)) return { sentence, ...back };
+  const step = ordering("Wait for all copies", { kind: "setMode", mode: "synchronous" });
+  return { sentence, reason, question: "What if a save waited for all servers?", step };
 }
 
 /** True when the last command has moved a server. Its story then comes before that of earlier trouble. */

@@ -11,7 +11,7 @@ import { isCut } from "./past.ts";
 import { remedyFor } from "./remedy.ts";
 import { awaited, awaitedChange, OTHERS_SAVE, type StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
-import { canSave, copiesOf, hasShop, isAwake, neededBy, reachOf, type Situation } from "./situation.ts";
+import { canSave, copiesOf, cutOffFrom, hasShop, isAwake, neededBy, reachOf, type Situation } from "./situation.ts";
 import { healing, resuming, searchingFor, showingPromises, starting } from "./steps.ts";
 import { copies, fittingSentence, hasOrHave, namesOf, numberWord, shopsBeside } from "./wording.ts";
 
@@ -42,7 +42,7 @@ export function unheardBy(
   replica: ReplicaSummary,
 ): { readonly id: string; readonly sequence: number } | undefined {
   const cut = past.done.findLast(({ command }) => isCut(command));
-  const side = reachOf(situation, replica);
+  const side = reachOf(situation, replica).map(({ replicaId }) => replicaId);
   const [leader] = situation.leaders;
   if (cut === undefined) return undefined;
   for (const { at, fact, sequence } of past.events) {
@@ -98,8 +98,7 @@ export function oldAnswer({ facts }: StoryScene, { replicaId }: ReplicaSummary):
 
 /** The shops that are cut off together with `leader`: they reach no server on the other side. */
 function captives({ facts, situation }: StoryScene, leader: ReplicaSummary): readonly ClientSummary[] {
-  const side = reachOf(situation, leader);
-  const beyond = situation.alive.filter(({ replicaId }) => !side.includes(replicaId));
+  const beyond = cutOffFrom(situation, leader);
   return facts.clients.filter(
     ({ clientId }) =>
       isConnected(facts.cuts, clientId, leader.replicaId) &&
@@ -133,8 +132,7 @@ function cutOffWords(scene: StoryScene, leader: ReplicaSummary): string {
 export function leaderCutOff(scene: StoryScene, leader: ReplicaSummary): Story {
   const { situation, facts } = scene;
   const who = nameOf(leader.replicaId);
-  const side = reachOf(situation, leader);
-  const beyond = situation.alive.filter(({ replicaId }) => !side.includes(replicaId));
+  const beyond = cutOffFrom(situation, leader);
   const sentence = cutOffWords(scene, leader);
   const hears = beyond.some(
     ({ replicaId }) => !facts.cuts.some(({ from, to }) => from === leader.replicaId && to === replicaId),
@@ -147,8 +145,8 @@ export function leaderCutOff(scene: StoryScene, leader: ReplicaSummary): Story {
     const reason = "The others are too few to choose a new leader.";
     // With servers that are down, the leader may be cut off from a single one: then it is not the one that comes back.
     const isShort = situation.dead.length > 0 && !canSave(situation, leader);
-    const step = isShort ? remedyFor(situation, (after) => canSave(after, leader)) : undefined;
-    return { sentence, reason, ...(step === undefined ? back : { question: "How can the shops save again?", step }) };
+    const remedy = isShort ? remedyFor(situation, (after) => canSave(after, leader)) : undefined;
+    return { sentence, reason, ...(remedy ?? back) };
   }
   return {
     sentence,
@@ -250,7 +248,7 @@ function besideStale(scene: StoryScene, leader: ReplicaSummary, stale: ReplicaSu
       step: resuming(stale.replicaId),
     };
   }
-  if (reachOf(situation, leader).includes(stale.replicaId)) return bothHeard(scene, leader, stale);
+  if (reachOf(situation, leader).includes(stale)) return bothHeard(scene, leader, stale);
   const sentence = cutOffWords(scene, stale);
   const unaware = `${now} leads now, and ${before} does not know it.`;
   if (canSave(situation, stale)) {

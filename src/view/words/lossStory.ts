@@ -1,4 +1,5 @@
 /** Stories about acknowledged writes that are lost, or that the leader does not have. */
+import { present } from "../../base/assert.ts";
 import { majorityOf, nameOf, type ReplicaId } from "../../base/ids.ts";
 import { requiredCopies } from "../../model/protocol/inForce.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
@@ -7,8 +8,8 @@ import { freshLoss, healedCut, isCut } from "./past.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Next, Step, Story } from "./shape.ts";
 import { isAwake, reachOf } from "./situation.ts";
-import { explaining, healing, resuming, starting, waitingForCopies } from "./steps.ts";
-import { changes, keepsEnough, namesOf, numberWord } from "./wording.ts";
+import { askingHow, healing, waitingForCopies, waking } from "./steps.ts";
+import { changes, hasOrHave, keepsEnough, namesOf, numberWord } from "./wording.ts";
 
 /** A button that repeats the last cut or kill, if it was a person's own, with every write waiting for a majority. */
 function again({ past, config }: StoryScene): Step | undefined {
@@ -36,8 +37,7 @@ function whatNext(scene: StoryScene): Next {
     return { question: `What if it had waited for ${numberWord(more)} more ${more === 1 ? "copy" : "copies"}?`, step };
   }
   const loss = freshLoss(past);
-  if (loss === undefined) return { note: "They give way to what the leader has." };
-  return { question: "How could that happen?", step: explaining("Show how", loss) };
+  return loss === undefined ? { note: "They give way to what the leader has." } : askingHow(loss);
 }
 
 /** The part of a story with a button that shows the instant of the first loss; empty if that instant is not known. */
@@ -55,12 +55,6 @@ function chosenMeanwhile({ past }: StoryScene, holder: ReplicaId): ReplicaId | u
   return chosen?.source === "replica" ? chosen.replicaId : undefined;
 }
 
-/** The only server that had the lost writes; undefined if several had them, or if it is not known. */
-function whoHadThem(scene: StoryScene): ReplicaId | undefined {
-  const holders = keptWrites(scene)?.heldBy ?? [];
-  return holders.length === 1 ? holders[0] : undefined;
-}
-
 /** Marks that stay on the stage while the story is about a loss: the cut that caused it, and the number of writes. */
 function traceOf({ past, facts, losses }: StoryScene, holder: ReplicaId | undefined): Pick<Story, "trace"> {
   const cause = past.done.findLast(({ command }) => isCut(command) || command.kind === "crash");
@@ -75,7 +69,8 @@ function traceOf({ past, facts, losses }: StoryScene, holder: ReplicaId | undefi
 /** The story of writes that no server will have. */
 function lostChangesStory(scene: StoryScene): Story {
   const lost = scene.losses.total;
-  const holder = whoHadThem(scene);
+  const heldBy = keptWrites(scene)?.heldBy;
+  const holder = heldBy?.length === 1 ? heldBy[0] : undefined;
   const [are, them] = lost === 1 ? ["is", "it"] : ["are", "them"];
   const chosen = holder === undefined ? undefined : chosenMeanwhile(scene, holder);
   const only = holder === undefined ? "" : `: only ${nameOf(holder)} had ${them}`;
@@ -94,19 +89,16 @@ function lostChangesStory(scene: StoryScene): Story {
 
 /** The story of writes that the leader lacks, but that a server which is down, paused or cut off still has. */
 function missing({ losses }: StoryScene, leader: ReplicaSummary, holders: readonly ReplicaSummary[]): Story {
-  const [first] = holders;
+  const first = present(holders[0], "a server with the writes");
   const who = namesOf(holders);
-  const isOne = losses.doomed === 1;
-  const them = isOne ? "it" : "them";
-  const back = ({ replicaId, alive }: ReplicaSummary) => (alive ? resuming(replicaId) : starting(replicaId));
+  const them = losses.doomed === 1 ? "it" : "them";
   return {
     sentence: `${nameOf(leader.replicaId)} leads now, and lacks ${changes(losses.doomed, "saved")}.`,
     readsLogs: true,
-    reason: `Only ${who} ${holders.length === 1 ? "has" : "have"} ${them}. Yet the shops were told “saved”.`,
+    reason: `Only ${who} ${hasOrHave(holders)} ${them}. Yet the shops were told “saved”.`,
     question: `Does ${who} bring ${them} back?`,
-    ...(first === undefined
-      ? {}
-      : { about: first.replicaId, step: first.alive && isAwake(first) ? healing() : back(first) }),
+    about: first.replicaId,
+    step: isAwake(first) ? healing() : waking(first),
   };
 }
 
@@ -116,7 +108,7 @@ export function lossStory(scene: StoryScene, leader: ReplicaSummary): Story | un
   if (losses.doomed > 0) {
     const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
     const reached = reachOf(situation, leader);
-    const isBack = holders.some((holder) => isAwake(holder) && reached.includes(holder.replicaId));
+    const isBack = holders.some((holder) => isAwake(holder) && reached.includes(holder));
     // The servers with these writes drop them as soon as they hear from a leader that does not have them.
     if (isBack) return lostChangesStory(scene);
     if (holders.length > 0) return missing(scene, leader, holders);

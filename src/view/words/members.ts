@@ -18,8 +18,8 @@ import type { ReplicaSummary } from "../store/runFacts.ts";
 import { removalWaitsFor } from "./memberCost.ts";
 import { awaited, hurryingOver, type StoryScene } from "./scene.ts";
 import type { Next, Step, Story } from "./shape.ts";
-import { canSave, isAwake, reachOf } from "./situation.ts";
-import { callingOff, goingOnAlone, healing, removing, resuming, starting } from "./steps.ts";
+import { canSave, canVote, isAwake, reachOf } from "./situation.ts";
+import { callingOff, goingOnAlone, healing, removing, starting, waking } from "./steps.ts";
 import { answerShare, fittingSentence, isOrAre, mustAnswer, namesOf, numberWord } from "./wording.ts";
 
 /** True for a server that goes by the committed voters, and is one of them. */
@@ -44,7 +44,7 @@ function shortfallOf({ facts }: StoryScene, group: GroupFrame, leader: ReplicaSu
 function bringingBack({ facts }: StoryScene, ids: readonly ReplicaId[]): Step | undefined {
   if (facts.cuts.length > 0) return healing();
   const away = facts.replicas.find((one) => ids.includes(one.replicaId) && !isAwake(one));
-  return away && (away.alive ? resuming : starting)(away.replicaId);
+  return away && waking(away);
 }
 
 function whenAllAnswer(scene: StoryScene, ids: readonly ReplicaId[]): Next {
@@ -75,7 +75,7 @@ function restarting(scene: StoryScene, group: GroupFrame, { stopped, plan }: Res
     const [leader, rival] = situation.leaders;
     if (leader === undefined || rival !== undefined || !canSave(situation, leader) || losses.doomed > 0)
       return undefined;
-    if (plan.caughtUp && last?.alive === true && !reachOf(situation, leader).includes(last.replicaId)) {
+    if (plan.caughtUp && last?.alive === true && !reachOf(situation, leader).includes(last)) {
       const who = nameOf(last.replicaId);
       return {
         sentence: "The restart of all servers is held up.",
@@ -190,7 +190,7 @@ function underWay(scene: StoryScene, group: GroupFrame, order: MemberOrder, lead
 /** The story when most voters are down; undefined while a majority is up, or nobody who could go on alone. */
 function majorityGone(scene: StoryScene, group: GroupFrame, leader?: ReplicaSummary): Story | undefined {
   const { alive, dead, total, majority } = scene.situation;
-  const able = alive.filter((one) => isAwake(one) && !one.quarantined).toSorted((a, b) => a.lagEntries - b.lagEntries);
+  const able = alive.filter(canVote).toSorted((a, b) => a.lagEntries - b.lagEntries);
   const [survivor, gone] = [able.find((one) => one === leader) ?? able[0], dead.at(-1)];
   if (alive.length >= majority || survivor === undefined || gone === undefined) return undefined;
   const left = (who: string) => `Only ${who} ${isOrAre(alive)} left of ${numberWord(total)}.`;

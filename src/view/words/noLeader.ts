@@ -6,18 +6,14 @@ import type { ReplicaSummary } from "../store/runFacts.ts";
 import { lateVotes } from "./far.ts";
 import { remedyFor } from "./remedy.ts";
 import { awaited, type StoryScene } from "./scene.ts";
-import type { Story } from "./shape.ts";
-import { isAwake, reachOf, type Situation } from "./situation.ts";
-import { forcing, starting } from "./steps.ts";
+import type { Next, Story } from "./shape.ts";
+import { canVote, reachOf, type Situation } from "./situation.ts";
+import { ordering, starting } from "./steps.ts";
 import { fittingSentence, isOrAre, namesOf, numberWord, servers } from "./wording.ts";
-
-const canVote = (replica: ReplicaSummary): boolean => isAwake(replica) && !replica.quarantined;
 
 /** True when `replica` can get the votes of a majority. */
 export function canWin(situation: Situation, replica: ReplicaSummary): boolean {
-  const reached = reachOf(situation, replica);
-  const voters = situation.alive.filter((other) => canVote(other) && reached.includes(other.replicaId));
-  return canVote(replica) && voters.length >= situation.majority;
+  return canVote(replica) && reachOf(situation, replica).filter(canVote).length >= situation.majority;
 }
 
 function canElect(situation: Situation): boolean {
@@ -112,25 +108,22 @@ function electing(scene: StoryScene): Story {
   };
 }
 
+/** The way on when only damage keeps the servers from an election: a leader that is made by hand. */
+function lastResort({ alive }: Situation): Next {
+  const replicaId = alive.find(canVote)?.replicaId;
+  if (replicaId === undefined) return { note: "Only a leader can repair them, and nobody is whole enough to lead." };
+  return {
+    question: "How can the shops save again?",
+    step: ordering(`Make ${nameOf(replicaId)} the leader`, { kind: "promote", replicaId }),
+    note: "Only a leader can repair the others. What it lacks itself is lost.",
+  };
+}
+
 /** The story while no server leads: the reason, and a way to save changes again. */
 export function withoutLeader(scene: StoryScene): Story {
   const { situation } = scene;
   if (situation.alive.length === 0) return allDown(scene);
   if (canElect(situation)) return electing(scene);
   const { sentence, reason } = stuck(scene);
-  const step = remedyFor(situation, canElect);
-  if (step !== undefined)
-    return { sentence: withCapital(sentence), reason, question: "How can the shops save again?", step };
-  const whole = situation.alive.find(canVote);
-  return {
-    sentence: withCapital(sentence),
-    reason,
-    ...(whole === undefined
-      ? { note: "Only a leader can repair them, and nobody is whole enough to lead." }
-      : {
-          question: "How can the shops save again?",
-          step: forcing(whole.replicaId),
-          note: "Only a leader can repair the others. What it lacks itself is lost.",
-        }),
-  };
+  return { sentence: withCapital(sentence), reason, ...(remedyFor(situation, canElect) ?? lastResort(situation)) };
 }

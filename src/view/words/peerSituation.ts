@@ -9,15 +9,9 @@ import { isAwake, reachOf, type Situation } from "./situation.ts";
 /** A server as the coordinator of a write (it asks the other servers for copies), and the help that it would get. */
 interface Taker {
   readonly replicaId: ReplicaId;
-  /**
-   * Number of servers that can store a copy, the coordinator included. If only its own region counts for the write,
-   * servers of other regions are left out.
-   */
+  /** Number of servers that can store a copy, the coordinator included. Only those of {@link countingFor} count. */
   readonly copies: number;
-  /**
-   * Number of servers that answer the coordinator, itself included. If only its own region counts for the write,
-   * servers of other regions are left out.
-   */
+  /** Number of those servers that answer the coordinator, itself included. */
   readonly answers: number;
 }
 
@@ -35,19 +29,15 @@ function canSaveAt(config: ClusterConfig, { copies, answers }: Taker): boolean {
   return copies >= config.writeQuorum && (!asksBeforeWriting(config) || answers >= config.readQuorum);
 }
 
-/** The servers whose copies and answers count for a write that `taker` coordinates. */
+/** The servers whose copies and answers count for a write that `taker` coordinates: of all regions, or of its own. */
 function countingFor(situation: Situation, taker: ReplicaSummary): readonly ReplicaSummary[] {
-  const { config, facts } = situation;
-  const reached = reachOf(situation, taker);
+  const { config } = situation;
   const own =
     leaderlessOf(config).quorumOf === "all"
       ? undefined
       : config.regions.find(({ replicas }) => replicas.includes(taker.replicaId));
-  return facts.replicas.filter(
-    (replica) =>
-      isAwake(replica) &&
-      reached.includes(replica.replicaId) &&
-      (own === undefined || own.replicas.includes(replica.replicaId)),
+  return reachOf(situation, taker).filter(
+    (one) => isAwake(one) && (own === undefined || own.replicas.includes(one.replicaId)),
   );
 }
 

@@ -1,9 +1,10 @@
-import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import { nameOf } from "../../base/ids.ts";
 import type { Receipt } from "../../model/protocol/receipt.ts";
 import { duration, names } from "../store/format.ts";
 import { votersAmong } from "../store/roster.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { versionWordsIn } from "../store/words.ts";
+import { namesOf } from "./wording.ts";
 
 /** The displayed outcome of a write. Each has its own sign, so that colour is never the only difference. */
 export type ReceiptState = "pending" | "acknowledged" | "unknown" | "failed" | "rolledBack" | "lost";
@@ -52,8 +53,7 @@ export function copyWords(
   const without = replicas.filter(({ replicaId }) => !copies.includes(replicaId) && !rolledBack.includes(replicaId));
   const isBack = outcome === "lost" && version.stamp !== undefined && copies.length > 0;
   const parts = [`${isBack ? "back with " : ""}${held.length} of ${replicas.length} copies`];
-  if (without.length > 0 && outcome !== "lost")
-    parts.push(`${names(without.map(({ replicaId }): ReplicaId => replicaId))} pending`);
+  if (without.length > 0 && outcome !== "lost") parts.push(`${namesOf(without)} pending`);
   if (rolledBack.length > 0) parts.push(`rolled back on ${names(rolledBack)}`);
   return parts.join(", ");
 }

@@ -1,5 +1,8 @@
 /** Finds the button that repairs something: tries each possible action on a copy of the facts. */
-import type { Step } from "./shape.ts";
+
+import type { ReplicaId } from "../../base/ids.ts";
+import type { ReplicaSummary } from "../store/runFacts.ts";
+import type { Next, Step } from "./shape.ts";
 import { type Situation, type SituationFacts, situationOf } from "./situation.ts";
 import { accepting, healing, resuming, starting } from "./steps.ts";
 
@@ -9,39 +12,25 @@ interface Remedy {
   readonly after: SituationFacts;
 }
 
-function remediesOf({ facts }: Situation): readonly Remedy[] {
-  const { replicas, cuts } = facts;
-  const changed = (at: number, change: Partial<(typeof replicas)[number]>): SituationFacts => ({
-    ...facts,
-    replicas: replicas.map((replica, place) => (place === at ? { ...replica, ...change } : replica)),
+function remediesOf({ facts, dead, alive }: Situation): readonly Remedy[] {
+  const remedy = (step: Step, replica: ReplicaSummary, change: Partial<ReplicaSummary>): Remedy => ({
+    step,
+    after: { ...facts, replicas: facts.replicas.map((one) => (one === replica ? { ...one, ...change } : one)) },
   });
-  const started = replicas.flatMap(({ replicaId, alive, role }, at): readonly Remedy[] =>
+  const ending = (fault: "paused" | "refusesWrites", stepFor: (id: ReplicaId) => Step) =>
     alive
-      ? []
-      : [
-          {
-            step: starting(replicaId),
-            after: changed(at, { alive: true, role: role === "peer" ? "peer" : "follower" }),
-          },
-        ],
+      .filter(({ conditions }) => conditions[fault])
+      .map((one) => remedy(stepFor(one.replicaId), one, { conditions: { ...one.conditions, [fault]: false } }));
+  const started = dead.map((one) =>
+    remedy(starting(one.replicaId), one, { alive: true, role: one.role === "peer" ? "peer" : "follower" }),
   );
-  const healed = cuts.length === 0 ? [] : [{ step: healing(), after: { ...facts, cuts: [] } }];
-  const resumed = replicas.flatMap(({ replicaId, alive, conditions }, at): readonly Remedy[] =>
-    alive && conditions.paused
-      ? [{ step: resuming(replicaId), after: changed(at, { conditions: { ...conditions, paused: false } }) }]
-      : [],
-  );
-  const accepted = replicas.flatMap(({ replicaId, alive, conditions }, at): readonly Remedy[] =>
-    alive && conditions.refusesWrites
-      ? [{ step: accepting(replicaId), after: changed(at, { conditions: { ...conditions, refusesWrites: false } }) }]
-      : [],
-  );
-  return [...healed, ...started, ...resumed, ...accepted];
+  const healed = facts.cuts.length === 0 ? [] : [{ step: healing(), after: { ...facts, cuts: [] } }];
+  return [...healed, ...started, ...ending("paused", resuming), ...ending("refusesWrites", accepting)];
 }
 
-/** The button after whose action `works` returns true, or else any repair; undefined if nothing can be repaired. */
-export function remedyFor(situation: Situation, works: (after: Situation) => boolean): Step | undefined {
+/** A question with the button after whose action `works` returns true, or else any repair; undefined if there is none. */
+export function remedyFor(situation: Situation, works: (after: Situation) => boolean): Next | undefined {
   const remedies = remediesOf(situation);
-  const enough = remedies.find(({ after }) => works(situationOf(after, situation.config)));
-  return (enough ?? remedies[0])?.step;
+  const best = remedies.find(({ after }) => works(situationOf(after, situation.config))) ?? remedies[0];
+  return best && { question: "How can the shops save again?", step: best.step };
 }

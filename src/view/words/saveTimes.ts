@@ -1,7 +1,8 @@
 /** The time that a save takes since the last change of a run, and before it, from the writes that the run has made. */
-import type { ClientId } from "../../base/ids.ts";
+
 import { type Micros, ZERO } from "../../base/units.ts";
 import type { WriteSample } from "../../model/protocol/frame.ts";
+import type { ClientSummary } from "../store/runFacts.ts";
 import type { StoryScene } from "./scene.ts";
 
 /** The time for which some shops waited for a save. Each number is that of one save; undefined without such a save. */
@@ -18,7 +19,7 @@ function middleOf(saves: readonly WriteSample[]): Micros | undefined {
 }
 
 /** The times of the first saves that `shops` began after the last command or election, and of their last ones before it. */
-export function saveTimes({ facts, past }: StoryScene, shops: readonly ClientId[]): SaveTimes {
+export function saveTimes({ facts, past }: StoryScene, shops: readonly ClientSummary[]): SaveTimes {
   const changed = past.done.at(-1)?.event.at ?? ZERO;
   const elected = past.events.findLast(({ fact }) => fact.kind === "becameLeader")?.at ?? ZERO;
   // The list of writes goes on beyond the instant that is shown, if a person went back.
@@ -27,7 +28,7 @@ export function saveTimes({ facts, past }: StoryScene, shops: readonly ClientId[
   const since: WriteSample[] = [];
   for (const save of facts.lanes.writes) {
     if (save.at > shown || since.length === SAVES) break;
-    if (save.client === undefined || !shops.includes(save.client)) continue;
+    if (!shops.some(({ clientId }) => clientId === save.client)) continue;
     if (save.at <= changed) before.push(save);
     else if (save.at - save.latency >= Math.max(changed, elected)) since.push(save);
   }

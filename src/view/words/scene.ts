@@ -4,7 +4,7 @@ import { type LossCounts, lossCounts } from "../store/losses.ts";
 import { pastOf, type StoryPast } from "./past.ts";
 import type { Next, Step, StoryFacts } from "./shape.ts";
 import { type Situation, situationOf } from "./situation.ts";
-import { GOING_ON, hurrying } from "./steps.ts";
+import { GOING_ON } from "./steps.ts";
 
 export interface StoryScene {
   readonly facts: StoryFacts;
@@ -33,8 +33,11 @@ const PATIENCE = 10;
 const OTHER_SERVER = 2.5;
 
 /** A button for a faster speed; undefined if `wait` virtual seconds take less than {@link PATIENCE} now. */
-export function hurryingOver({ facts }: StoryScene, wait = OTHER_SERVER): Step | undefined {
-  return wait / facts.playbackRate > PATIENCE ? hurrying(facts.playbackRate) : undefined;
+export function hurryingOver({ facts: { playbackRate } }: StoryScene, wait = OTHER_SERVER): Step | undefined {
+  if (wait / playbackRate <= PATIENCE) return undefined;
+  return playbackRate < 1
+    ? { label: "Go on at real speed", action: { kind: "play", rate: 1 } }
+    : { label: "Go on ten times as fast", action: { kind: "play", rate: 10 * playbackRate } };
 }
 
 /**

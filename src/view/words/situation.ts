@@ -1,8 +1,8 @@
 /** The state of a cluster as stories need it: which servers lead, which work, and how many copies a write can get. */
-import { majorityOf, type ReplicaId } from "../../base/ids.ts";
+import { majorityOf } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { requiredCopies } from "../../model/protocol/inForce.ts";
-import { candidatesOf, isConnected, leadersOf, reachableFrom } from "../store/clusterShape.ts";
+import { candidatesOf, isConnected, leadersOf } from "../store/clusterShape.ts";
 import { votersAmong } from "../store/roster.ts";
 import type { ReplicaSummary, RunFacts } from "../store/runFacts.ts";
 
@@ -40,9 +40,19 @@ export function isAwake({ alive, conditions }: ReplicaSummary): boolean {
   return alive && !conditions.paused;
 }
 
+/** True when a replica works and has a whole log. */
+export function canVote(replica: ReplicaSummary): boolean {
+  return isAwake(replica) && !replica.quarantined;
+}
+
 /** Live replicas that can exchange messages with `replica`, including `replica` itself. */
-export function reachOf({ facts }: Situation, replica: ReplicaSummary): readonly ReplicaId[] {
-  return reachableFrom(facts, replica.replicaId);
+export function reachOf({ alive, facts }: Situation, replica: ReplicaSummary): readonly ReplicaSummary[] {
+  return alive.filter(({ replicaId }) => isConnected(facts.cuts, replica.replicaId, replicaId));
+}
+
+/** Live replicas that are cut off from `replica`. */
+export function cutOffFrom({ alive, facts }: Situation, replica: ReplicaSummary): readonly ReplicaSummary[] {
+  return alive.filter(({ replicaId }) => !isConnected(facts.cuts, replica.replicaId, replicaId));
 }
 
 /** True when some shop can exchange messages with `replica`. */
@@ -62,10 +72,7 @@ function canCopy({ config }: Situation, leader: ReplicaSummary, follower: Replic
 /** Number of copies that a write on `leader` can get, including that of the leader. */
 export function copiesOf(situation: Situation, leader: ReplicaSummary): number {
   if (!isAwake(leader)) return 0;
-  const reached = reachOf(situation, leader);
-  return situation.facts.replicas.filter(
-    (replica) => reached.includes(replica.replicaId) && canCopy(situation, leader, replica),
-  ).length;
+  return reachOf(situation, leader).filter((replica) => canCopy(situation, leader, replica)).length;
 }
 
 /** Number of copies that a write needs now: just one if synchronous replication may degrade and a replica is silent. */

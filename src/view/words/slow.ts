@@ -1,14 +1,17 @@
 /** Stories about servers and links that work, but more slowly than usual. */
 import { type Address, nameOf } from "../../base/ids.ts";
 import { withCapital } from "../../base/wording.ts";
+import type { PersonalCommand } from "../../model/protocol/commands.ts";
 import { roundTrip } from "../../model/protocol/roundTrips.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { everybodySaves } from "./peerSituation.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Story } from "./shape.ts";
 import { copiesOf, neededBy, type Situation, situationOf } from "./situation.ts";
-import { quickening } from "./steps.ts";
+import { ordering } from "./steps.ts";
 import { isOrAre, namesOf, numberWord, servers, shopsBeside } from "./wording.ts";
+
+type Link = readonly [Address, Address];
 
 function isSlow({ alive, conditions }: ReplicaSummary): boolean {
   return alive && conditions.slowFactor > 1;
@@ -18,11 +21,7 @@ function isSlow({ alive, conditions }: ReplicaSummary): boolean {
 const SLOW = 1.05;
 
 /** Slow links between two servers of one region, and between a shop and the server beside it. */
-function slowLinks({
-  run: { network, cluster },
-  facts,
-  situation,
-}: StoryScene): readonly (readonly [Address, Address])[] {
+function slowLinks({ run: { network, cluster }, facts, situation }: StoryScene): readonly Link[] {
   const regionOf = (id: Address) => cluster.regions.findIndex(({ replicas }) => replicas.some((one) => one === id));
   const ids = situation.facts.replicas.map(({ replicaId }) => replicaId);
   const near = ids.flatMap((id, at) => ids.slice(at + 1).map((other) => [id, other] as const));
@@ -35,7 +34,7 @@ function slowLinks({
 }
 
 /** The story of a single slow link, or of several. */
-function ofLinks({ facts }: StoryScene, links: readonly (readonly [Address, Address])[]): Story {
+function ofLinks({ facts }: StoryScene, links: readonly Link[]): Story {
   const [[from, to] = []] = links;
   const shop = facts.clients.find(({ clientId }) => clientId === to);
   const sentence =
@@ -84,17 +83,22 @@ function ofServers({ situation, facts }: StoryScene, slow: readonly ReplicaSumma
   };
 }
 
+const usualLink = (from: Address, to: Address): PersonalCommand => ({ kind: "setLink", from, to, quality: undefined });
+
 /** The story of slow servers and links; undefined when nothing is slow. `leader` is undefined if nobody leads. */
 export function slowStory(scene: StoryScene, leader?: ReplicaSummary): Story | undefined {
   const slow = scene.situation.alive.filter(isSlow);
   const links = slowLinks(scene);
-  const step = quickening(slow, links);
-  if (step === undefined) return undefined;
+  const [first, ...others] = [
+    ...slow.map(({ replicaId }): PersonalCommand => ({ kind: "slow", replicaId, factor: 1 })),
+    ...links.flatMap(([from, to]) => [usualLink(from, to), usualLink(to, from)]),
+  ];
+  if (first === undefined) return undefined;
   const told =
     links.length === 0
       ? ofServers(scene, slow, leader)
       : slow.length === 0
         ? ofLinks(scene, links)
         : { sentence: "Servers and links are slow.", reason: "Every message there takes longer." };
-  return { ...told, question: "What if nothing were slow?", step };
+  return { ...told, question: "What if nothing were slow?", step: ordering("Make everything quick", first, ...others) };
 }

@@ -4,10 +4,10 @@ import { type MachineId, machineName, shardName } from "../../model/protocol/sha
 import { list, plural, shortTime } from "../store/format.ts";
 import { machineToKill } from "../store/wholeStore.ts";
 import type { Story } from "./shape.ts";
-import { killing } from "./steps.ts";
+import { killing, ordering } from "./steps.ts";
 import { mendingAfter } from "./storeHealing.ts";
 import { couldElect, deathOf, type StoreScene, stoppedIn } from "./storeScene.ts";
-import { fittingSentence, numberWord } from "./wording.ts";
+import { fittingSentence, numbered } from "./wording.ts";
 
 /** The story for a person who is considering the death of a machine. */
 export function supposedDeath(scene: StoreScene): Story | undefined {
@@ -25,16 +25,9 @@ export function supposedDeath(scene: StoreScene): Story | undefined {
   const already = scene.stuck.flatMap(({ shard, situation }) => (couldElect(situation) ? [] : [shard]));
   const stopped = stoppedIn(fates).filter((shard) => !already.includes(shard));
   const before =
-    already.length === 0
-      ? ""
-      : `${withCapital(numberWord(already.length))} ${already.length === 1 ? "shard has" : "shards have"} stopped already.`;
+    already.length === 0 ? "" : `${withCapital(numbered(already.length, "shard has", "shards have"))} stopped already.`;
   const elect = fates.flatMap((fate, shard) => (fate === "elects" ? [shardName(shard)] : []));
-  const led =
-    elect.length === 0
-      ? ""
-      : elect.length === 1
-        ? `Shard ${elect[0]} elects a new leader.`
-        : `${list(elect)} elect new leaders.`;
+  const led = elect.length === 1 ? `Shard ${elect[0]} elects a new leader.` : `${list(elect)} elect new leaders.`;
   const bad = seconds.filter((one) => one.stopped.length > 0).length;
   const second =
     stopped.length > 0 || seconds.length === 0 || already.length > 0
@@ -44,7 +37,7 @@ export function supposedDeath(scene: StoreScene): Story | undefined {
     isMended && second === "" && before === "" ? `New copies come after ${shortTime(healing.healAfter)}.` : "";
   const key = machineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
-  const darkening = { kind: "give", commands: [crash(machine), ...others.map(crash)] } as const;
+  const darkening = ordering("Switch the zone off", crash(machine), ...others.map(crash));
   const usual = stopped.length === 0 ? "Its other copies are elsewhere." : "Too few copies are elsewhere.";
   return {
     sentence:
@@ -57,11 +50,8 @@ export function supposedDeath(scene: StoreScene): Story | undefined {
               `If ${dies}, nobody can save to ${plural(stopped.length, "shard")}.`,
               `Then nobody can save to ${plural(stopped.length, "shard")}.`,
             ),
-    reason: [before, led, second, after].filter((words) => words !== "").join(" ") || usual,
+    reason: [before, elect.length === 0 ? "" : led, second, after].filter((words) => words !== "").join(" ") || usual,
     question: "Is that so?",
-    step:
-      zone === undefined
-        ? { ...killing(machine, `Kill ${name}`), ...key }
-        : { label: "Switch the zone off", action: darkening },
+    step: zone === undefined ? { ...killing(machine, `Kill ${name}`), ...key } : darkening,
   };
 }

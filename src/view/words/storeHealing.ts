@@ -9,7 +9,7 @@ import { healedTable } from "../../model/protocol/placement.ts";
 import { healingTime, type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { list, shortTime } from "../store/format.ts";
 import { type NewCopy, newCopiesIn, standingIn } from "./storePlan.ts";
-import { numberWord } from "./wording.ts";
+import { numbered } from "./wording.ts";
 
 /** Whole seconds until the first of these copies is given up; undefined if all have been, or if that leads nowhere. */
 export function secondsLeft(missing: readonly MissingCopy[], now: Micros): number | undefined {
@@ -55,15 +55,15 @@ export function healingReason(store: StoreFrame, config: RunConfig, away: readon
   const short = all.filter(({ together, voters }) => together < Math.max(voters, config.cluster.replicaCount));
   if (short.length === 0) {
     const { length } = store.rebuilt.filter(({ from }) => away.includes(from));
-    const made = length === 1 ? "One copy was" : `${withCapital(numberWord(length))} copies were`;
+    const made = withCapital(numbered(length, "copy was", "copies were"));
     return `Every shard has all its copies.${length === 0 ? "" : ` ${made} made anew.`}`;
   }
   const brink = short.filter(({ together, needed }) => together <= needed).map(({ name }) => name);
   const isAny = brink.length === all.length && all.length > 2;
   const danger =
     brink.length === 0
-      ? `${withCapital(numberWord(short.length))} ${short.length === 1 ? "shard lacks" : "shards lack"} a copy.`
-      : `One more death can stop ${isAny ? "any shard" : list(brink).replace(" and ", " or ")}.`;
+      ? `${withCapital(numbered(short.length, "shard lacks", "shards lack"))} a copy.`
+      : `One more death can stop ${isAny ? "any shard" : list(brink, "or")}.`;
   const hasSilent = short.some(({ together, voters }) => together < voters);
   return hasSilent || store.rebuilds.length > 0 ? `${danger} ${nextCopies(store, healAfter)}` : danger;
 }

@@ -4,7 +4,7 @@ import { withCapital } from "../../base/wording.ts";
 import { type LackedItem, type LivingItem, type MergedAnswer, shardName } from "../../model/protocol/shards.ts";
 import { list } from "../store/format.ts";
 import { answeredWords, FAULT_WORDS } from "./storeSearch.ts";
-import { numberWord } from "./wording.ts";
+import { numbered, numberWord } from "./wording.ts";
 
 /** One of the items that are truly nearest to the question of a search. */
 interface NearItem extends LivingItem {
@@ -139,16 +139,12 @@ function foundWords(found: number, wanted: number): string {
 export function searchTitle(search: SearchOnMap): readonly [string, string] {
   const { asked, nearest, isReal, answer } = search;
   if (answer.outcome === "skipped") return ["The shop did not search.", "It had too much to do."];
-  const shards = withCapital(`${numberWord(asked.length)} ${asked.length === 1 ? "shard" : "shards"}`);
+  const shards = withCapital(numbered(asked.length, "shard"));
   if (nearest.length === 0) return [`${shards} asked.`, `${withCapital(answeredWords(answer))}.`];
   const away = nearest.filter(({ fault }) => fault !== undefined);
   const found = nearest.length - away.length;
-  const second =
-    away.length > 0
-      ? faultSentence(away, found)
-      : nearest.length === 1
-        ? `It lives in ${homesOfItems(nearest)}.`
-        : `The nearest live in ${homesOfItems(nearest)}.`;
+  const homes = `${nearest.length === 1 ? "It lives" : "The nearest live"} in ${homesOfItems(nearest)}.`;
+  const second = away.length > 0 ? faultSentence(away, found) : homes;
   if (nearest.length === 1) {
     const not = found === 0 ? "not " : "";
     return [isReal ? `${shards} asked, the nearest ${not}found.` : `${shards} would ${not}find the nearest.`, second];

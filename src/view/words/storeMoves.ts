@@ -1,7 +1,9 @@
 /** Words for the progress of a copy that moves to another machine, and for the machine that holds it up. */
+
 import { slotOf } from "../../base/ids.ts";
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { type CopyMove, type MachineId, machineName } from "../../model/protocol/shards.ts";
+import { isConnected } from "../store/clusterShape.ts";
 
 type Places = Pick<StoreFrame, "machines" | "shards" | "cuts">;
 
@@ -11,16 +13,15 @@ function awaited(
   { shard, copy, from, to, phase }: CopyMove,
 ): MachineId | undefined {
   const isAway = (id: MachineId) => machines.some((one) => one.id === id && (!one.isUp || one.isPaused));
-  const isCut = (a: MachineId, b: MachineId) =>
-    cuts.some((cut) => (cut.from === a && cut.to === b) || (cut.from === b && cut.to === a));
+
   const away = [from, to].find(isAway);
   if (away !== undefined) return away;
-  if (isCut(from, to)) return from;
+  if (!isConnected(cuts, from, to)) return from;
   // The copy stops for its move only when all other copies of the shard are up and have caught up.
   const others = (shards[shard]?.copies ?? []).flatMap(({ machine, membership }, slot) =>
     slot === slotOf(copy) || membership !== "voter" ? [] : (machine ?? []),
   );
-  return phase === "ready" ? others.find((machine) => isAway(machine) || isCut(machine, from)) : undefined;
+  return phase === "ready" ? others.find((machine) => isAway(machine) || !isConnected(cuts, machine, from)) : undefined;
 }
 
 /** The progress of a move in a few words, such as "40 %" or "waits for m3". */

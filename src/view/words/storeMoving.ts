@@ -1,21 +1,19 @@
 /** The stories of a store before a machine joins or leaves, and while its copies move. */
+
 import { withCapital } from "../../base/wording.ts";
 import { machineName, sideToJoin } from "../../model/protocol/shards.ts";
 import { list } from "../store/format.ts";
 import type { Story } from "./shape.ts";
+import { ordering } from "./steps.ts";
 import { machineNames } from "./storeAway.ts";
 import { machinePlanOf } from "./storePlan.ts";
 import type { StoreScene } from "./storeScene.ts";
 import { looking } from "./storeSteps.ts";
-import { fittingSentence, numberWord } from "./wording.ts";
+import { fittingSentence, numbered, numberWord } from "./wording.ts";
 
 /** A number of moving copies: "one copy moves", "two more copies move". */
 function moving(count: number, more: "" | "more " = ""): string {
-  return count === 0
-    ? `no ${more}copy moves`
-    : count === 1
-      ? `one ${more}copy moves`
-      : `${numberWord(count)} ${more}copies move`;
+  return `${numberWord(count)} ${more}${count > 1 ? "copies move" : "copy moves"}`;
 }
 
 const STAYS = "No item changes its shard: only where that lives does.";
@@ -26,13 +24,11 @@ export function planning({ facts, store }: StoreScene): Story | undefined {
   if (plan === undefined) return undefined;
   const { joins, machine, moves, takes } = plan;
   const name = machineName(machine);
-  const beside = sideToJoin(
-    store.groups,
-    store.machines.map((one) => one.id),
-  );
+  const ids = store.machines.map(({ id }) => id);
+  const beside = sideToJoin(store.groups, ids);
   const isApart = joins && beside.length < store.machines.length;
   const moved = moving(moves.length, store.moves.length > 0 ? "more " : "");
-  const taking = `it takes ${takes.length === 1 ? "one missing copy" : `${numberWord(takes.length)} missing copies`}`;
+  const taking = `it takes ${numbered(takes.length, "missing copy", "missing copies")}`;
   const command = joins ? ({ kind: "addMachine" } as const) : ({ kind: "removeMachine", machine } as const);
   return {
     sentence: `If ${joins ? "a machine joins" : `${name} leaves`}, ${takes.length > 0 ? taking : moved}.`,
@@ -44,7 +40,7 @@ export function planning({ facts, store }: StoreScene): Story | undefined {
           ? "Every machine keeps what it has."
           : STAYS,
     question: "Is that so?",
-    step: { label: joins ? "Add a machine" : `Take ${name} out`, action: { kind: "give", commands: [command] } },
+    step: ordering(joins ? "Add a machine" : `Take ${name} out`, command),
   };
 }
 

@@ -16,11 +16,13 @@ import {
   storeSides,
 } from "../store/wholeStore.ts";
 import { somebodySaves } from "./peerSituation.ts";
-import { canSave, isAwake, reachOf, type Situation, situationOf } from "./situation.ts";
+import { canSave, canVote, isAwake, reachOf, type Situation, situationOf } from "./situation.ts";
 
 /** The parts of the view's state from which the stories of a store of shards are made. */
 export type StoreFacts = Pick<ViewState, "store" | "config" | "clients" | "lanes" | "playing"> &
   Partial<Pick<ViewState, "supposed" | "playbackRate">>;
+
+export type ShardCopy = StoreFrame["shards"][number]["copies"][number];
 
 export interface StoreScene {
   readonly store: StoreFrame;
@@ -73,10 +75,8 @@ export function asNextLeader({ facts }: Situation, copy: ReplicaSummary): Replic
 
 function canElect(situation: Situation): boolean {
   const { alive, majority } = situation;
-  const voters = alive.filter((replica) => isAwake(replica) && !replica.quarantined);
-  return voters.some((one) => {
-    const reached = reachOf(situation, one);
-    const others = voters.filter(({ replicaId }) => reached.includes(replicaId));
+  return alive.filter(canVote).some((one) => {
+    const others = reachOf(situation, one).filter(canVote);
     const isLed = others.some(({ role }) => role === "leader");
     return !isLed && others.length >= majority && canSave(situation, asNextLeader(situation, one));
   });
@@ -105,18 +105,22 @@ export function storeSceneOf(facts: StoreFacts, store: StoreFrame, cluster: Clus
  */
 export type ShardFate = "same" | "elects" | "stuck" | "silent";
 
-/** The store as it would be if these machines were dead. */
-function withoutMachines(store: StoreFrame, dead: readonly MachineId[]): StoreFrame {
+/** The store as it would be after `change` of each copy on these machines. */
+export function withCopiesOn(
+  store: StoreFrame,
+  ids: readonly MachineId[],
+  change: (copy: ShardCopy) => ShardCopy,
+): StoreFrame {
   const shards = store.shards.map((shard) => ({
     ...shard,
-    copies: shard.copies.map((copy) => (dead.some((id) => id === copy.machine) ? { ...copy, alive: false } : copy)),
+    copies: shard.copies.map((copy) => (ids.some((id) => id === copy.machine) ? change(copy) : copy)),
   }));
   return { ...store, shards };
 }
 
 /** The effect on each shard if these machines die, after the remaining copies have held elections. */
 function fatesWithout(store: StoreFrame, cluster: ClusterConfig, dead: readonly MachineId[]): readonly ShardFate[] {
-  const after = withoutMachines(store, dead);
+  const after = withCopiesOn(store, dead, (copy) => ({ ...copy, alive: false }));
   return after.shards.map((_, shard) => {
     const situation = situationIn(after, shard, cluster);
     if (!situation.alive.some(isAwake)) return "silent";

@@ -9,17 +9,17 @@ import { showsShards } from "../store/shownShard.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { machineToKill, withClients } from "../store/wholeStore.ts";
 import type { Step, Story } from "./shape.ts";
-import { killing } from "./steps.ts";
+import { killing, ordering, orderingAtRealSpeed } from "./steps.ts";
 import { awayWords, fittingReason } from "./storeAway.ts";
 import { supposedDeath } from "./storeDeath.ts";
 import { healingReason } from "./storeHealing.ts";
 import { onTheWay, planning } from "./storeMoving.ts";
 import { canJoin } from "./storePlan.ts";
 import { restarting, withRestarts } from "./storeRestarts.ts";
-import { couldElect, type StoreFacts, type StoreScene, storeSceneOf } from "./storeScene.ts";
-import { AT_REAL_SPEED, looking, mending, type ShardCopy } from "./storeSteps.ts";
+import { couldElect, type ShardCopy, type StoreFacts, type StoreScene, storeSceneOf } from "./storeScene.ts";
+import { AT_REAL_SPEED, looking, mending } from "./storeSteps.ts";
 import { COMPUTING, isComputed } from "./story.ts";
-import { fittingSentence, numberWord } from "./wording.ts";
+import { fittingSentence, numbered, numberWord } from "./wording.ts";
 
 const TOO_FEW = "Too few of their copies take changes.";
 
@@ -74,10 +74,7 @@ function cannotSave(scene: StoreScene): Story {
   const names = list(stuck.map(({ shard }) => shardName(shard)));
   const others = store.shards.length - stuck.length;
   const away = awayWords(scene);
-  const goesOn =
-    others === 0
-      ? ""
-      : `${others === 1 ? "One other shard goes" : `${withCapital(numberWord(others))} other shards go`} on.`;
+  const goesOn = others === 0 ? "" : `${withCapital(numbered(others, "other shard goes", "other shards go"))} on.`;
   const electing = stuck.every(({ situation }) => couldElect(situation));
   const told = {
     sentence: fittingSentence(
@@ -119,7 +116,7 @@ function withoutSome(scene: StoreScene, away: string): Story {
       : ((facts.config && healingReason(store, facts.config, [...missing])) ??
         `${withCapital(numberWord(hit))} of ${numberWord(store.shards.length)} shards ${hit === 1 ? "has" : "have"} a copy there, and others elsewhere.`);
   if (store.missing.some(({ obstacle }) => obstacle === "room") && canJoin(store)) {
-    const step = { label: "Add a machine", action: { kind: "give", commands: [{ kind: "addMachine" }] } } as const;
+    const step = ordering("Add a machine", { kind: "addMachine" });
     return { sentence, reason, question: "What does a new machine take first?", step };
   }
   const next = missing.size === 1 && dead.length === 1 ? killingOne(scene, " too") : undefined;
@@ -131,15 +128,9 @@ function withoutSome(scene: StoreScene, away: string): Story {
 function halving({ machines, facts, store }: StoreScene): Step {
   const half = machines.slice(0, Math.floor(machines.length / 2)).map(({ id }) => id);
   const clients = facts.clients.map(({ clientId }) => clientId);
-  const groups = [half, machines.map(({ id }) => id).filter((id) => !half.includes(id))];
-  return {
-    label: "Cut the network in half",
-    action: {
-      kind: "give",
-      isReal: true,
-      commands: [{ kind: "partition", groups: groups.map((group) => withClients(group, clients, store)) }],
-    },
-  };
+  const rest = machines.slice(half.length).map(({ id }) => id);
+  const groups = [half, rest].map((group) => withClients(group, clients, store));
+  return orderingAtRealSpeed("Cut the network in half", { kind: "partition", groups });
 }
 
 function whatNext(scene: StoreScene): Pick<Story, "question" | "step"> {
@@ -164,10 +155,7 @@ function lossStory(scene: StoreScene): Story | undefined {
   const others = lost.length - lossy.length;
   return {
     sentence: `${where} lost ${many}.`,
-    reason:
-      others === 0
-        ? "No shard kept everything."
-        : `${withCapital(numberWord(others))} ${others === 1 ? "shard" : "shards"} lost nothing.`,
+    reason: others === 0 ? "No shard kept everything." : `${withCapital(numbered(others, "shard"))} lost nothing.`,
     question: "How does it look in there?",
     step: looking(first),
   };
@@ -176,10 +164,10 @@ function lossStory(scene: StoreScene): Story | undefined {
 function calm(scene: StoreScene): Story {
   const { store, cluster } = scene;
   const [shards, machines] = [store.shards.length, store.machines.length];
-  const copies = cluster.replicaCount === 1 ? "one copy" : `${numberWord(cluster.replicaCount)} copies`;
+  const copies = numbered(cluster.replicaCount, "copy", "copies");
   const asking = `A search asks ${nprobeWords(store.config.nprobe)}.`;
   return {
-    sentence: `${withCapital(numberWord(shards))} ${shards === 1 ? "shard" : "shards"} on ${numberWord(machines)} ${machines === 1 ? "machine" : "machines"} make one store.`,
+    sentence: `${withCapital(numbered(shards, "shard"))} on ${numbered(machines, "machine")} make one store.`,
     reason: `Each shard has ${copies}${KINDS[kindOfCluster(cluster)].savers}. ${asking}`,
     ...whatNext(scene),
   };

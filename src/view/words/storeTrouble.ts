@@ -27,8 +27,7 @@ function copyTrouble(situation: Situation, copy: ReplicaSummary): string | undef
   if (copy.quarantined) return "no vote";
   if (copy.role === "leader" && canSave(situation, copy)) return undefined;
   const awake = situation.alive.filter(isAwake);
-  const reached = reachOf(situation, copy);
-  const group = awake.filter(({ replicaId }) => reached.includes(replicaId)).length;
+  const group = reachOf(situation, copy).filter(isAwake).length;
   if (group < awake.length && group < situation.majority) return "cut off";
   if (isSaving(situation) || couldElect(situation)) return undefined;
   return group === 1 ? "alone" : "too few";

@@ -1,9 +1,10 @@
 /** Stories about a cluster without a leader: whether writes get enough copies, and how servers get what they lack. */
 
-import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import { nameOf } from "../../base/ids.ts";
+import { ZERO } from "../../base/units.ts";
 import { withCapital } from "../../base/wording.ts";
 import { countsOwnRegion, leaderlessOf } from "../../model/protocol/inForce.ts";
-import { HINT_AFTER } from "../../model/protocol/leaderless.ts";
+import { HINT_AFTER, type LeaderlessConfig } from "../../model/protocol/leaderless.ts";
 import { list } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { lostInAnswer, missedOwnChange } from "./asked.ts";
@@ -16,58 +17,26 @@ import { freshLoss, isCut, type StoryPast, wasDone } from "./past.ts";
 import { outlooksOf, type ShopOutlook } from "./peerSituation.ts";
 import { remedyFor } from "./remedy.ts";
 import type { StoryScene } from "./scene.ts";
-import type { Story } from "./shape.ts";
+import type { Next, Step, Story } from "./shape.ts";
 import { guidedEnd, leftOutMode, rewritingShoe, shoeNext } from "./shoe.ts";
 import { isAwake, reachOf, type Situation } from "./situation.ts";
 import { slowStory } from "./slow.ts";
-import {
-  askingFirst,
-  askingMore,
-  comparing,
-  comparingRules,
-  cuttingOff,
-  cuttingOffRegion,
-  explaining,
-  killing,
-  openingLessons,
-  settingClock,
-} from "./steps.ts";
+import { askingHow, comparingRules, cuttingOff, cuttingOffRegion, killing, openingLessons, ordering } from "./steps.ts";
 import { conflictReason, conflictSentence, freshConflict, isDecided } from "./twoTexts.ts";
 import { changes, copies, fittingSentence, namesOf, numberWord, servers, shopsBeside, statesOf } from "./wording.ts";
 
-/** The absent servers in words such as "r2 is down and r3 is cut off", and the first of them. */
-interface Absence {
-  readonly words: string;
-  readonly count: number;
-  readonly many: string;
-  readonly first: ReplicaSummary | undefined;
-  readonly isCutOff: boolean;
+const GUESSING: Next = { question: "Can you guess what happens next?", step: openingLessons() };
+
+/** A button that changes some settings of a cluster without a leader. */
+function setting(label: string, { config }: StoryScene, change: Partial<LeaderlessConfig>): Step {
+  return ordering(label, { kind: "setLeaderless", settings: { ...leaderlessOf(config), ...change } });
 }
 
 /** Live servers outside the largest group that can communicate. */
 function outsidersOf(situation: Situation): readonly ReplicaSummary[] {
   const { alive } = situation;
-  let most: readonly ReplicaId[] = [];
-  for (const replica of alive) {
-    const reached = reachOf(situation, replica);
-    if (reached.length > most.length) most = reached;
-  }
-  return alive.filter(({ replicaId }) => !most.includes(replicaId));
-}
-
-function absenceOf(situation: Situation): Absence {
-  const { dead, alive, total } = situation;
-  const cutOff = outsidersOf(situation);
-  const paused = alive.filter((replica) => !isAwake(replica) && !cutOff.includes(replica));
-  const away = [...dead, ...paused, ...cutOff];
-  const [first] = away;
-  return {
-    words: list(statesOf([dead, "down"], [paused, "paused"], [cutOff, "cut off"])),
-    count: away.length,
-    many: withCapital(`${numberWord(away.length)} of ${servers(total)} are away`),
-    first,
-    isCutOff: first !== undefined && cutOff.includes(first),
-  };
+  const [most = []] = alive.map((replica) => reachOf(situation, replica)).sort((a, b) => b.length - a.length);
+  return alive.filter((replica) => !most.includes(replica));
 }
 
 function whyNot({ config }: StoryScene, { best }: ShopOutlook): string {
@@ -84,11 +53,10 @@ function whyNot({ config }: StoryScene, { best }: ShopOutlook): string {
 function nobodySaves(scene: StoryScene, outlooks: readonly ShopOutlook[]): Story | undefined {
   const [first] = outlooks;
   if (first === undefined || outlooks.some(({ canSave }) => canSave)) return undefined;
-  const step = remedyFor(scene.situation, (after) => outlooksOf(after).some(({ canSave }) => canSave));
   return {
     sentence: "Nobody can save: too few servers answer.",
     reason: whyNot(scene, first),
-    ...(step === undefined ? {} : { question: "How can the shops save again?", step }),
+    ...remedyFor(scene.situation, (after) => outlooksOf(after).some(({ canSave }) => canSave)),
   };
 }
 
@@ -105,24 +73,23 @@ function repairWords({ config }: StoryScene): string {
 /** The story when some servers are away or some shops cannot save, while others still can. */
 function reduced(scene: StoryScene, outlooks: readonly ShopOutlook[]): Story | undefined {
   const { situation, facts, config } = scene;
-  const absence = absenceOf(situation);
-  const { words, count, many, first, isCutOff } = absence;
+  const { dead, alive, total } = situation;
+  const cutOff = outsidersOf(situation);
+  const paused = alive.filter((replica) => !isAwake(replica) && !cutOff.includes(replica));
+  const away = [...dead, ...paused, ...cutOff];
+  const [first] = away;
+  const isCutOff = first !== undefined && cutOff.includes(first);
   const unable = outlooks.filter(({ canSave }) => !canSave);
   const [failing] = unable;
   if (first === undefined && failing === undefined) return undefined;
-  const old = isCutOff && first !== undefined ? oldAnswer(scene, first) : undefined;
+  const old = isCutOff ? oldAnswer(scene, first) : undefined;
   if (old !== undefined) return old;
+  const words = list(statesOf([dead, "down"], [paused, "paused"], [cutOff, "cut off"]));
+  const back = first && whenBack(scene, first, isCutOff);
   if (failing !== undefined) {
     const shops = shopsBeside(unable, facts.clients);
     const home = facts.clients.find(({ clientId }) => clientId === failing.clientId)?.home;
-    const isAlone = count === 1 && unable.length === 1 && home === first?.replicaId;
-    const step = remedyFor(situation, (after) => outlooksOf(after).every(({ canSave }) => canSave));
-    const next =
-      first === undefined && step !== undefined
-        ? { question: "How can the shops save again?", step }
-        : first === undefined
-          ? {}
-          : whenBack(scene, first, isCutOff);
+    const isAlone = away.length === 1 && unable.length === 1 && home === first?.replicaId;
     return {
       sentence: fittingSentence(
         isAlone ? `${words}, and its shop cannot save.` : `${words === "" ? "" : `${words}. `}${shops} cannot save.`,
@@ -130,19 +97,20 @@ function reduced(scene: StoryScene, outlooks: readonly ShopOutlook[]): Story | u
         "Some shops cannot save.",
       ),
       reason: whyNot(scene, failing),
-      ...next,
+      ...(back ?? remedyFor(situation, (after) => outlooksOf(after).every(({ canSave }) => canSave))),
     };
   }
+  const many = withCapital(`${numberWord(away.length)} of ${servers(total)} are away`);
   const moved = outlooks.filter(({ asksElsewhere }) => asksElsewhere);
   return {
     sentence: fittingSentence(`${words}. Saving goes on.`, `${many}. Saving goes on.`),
     reason:
       moved.length > 0
         ? `${shopsBeside(moved, facts.clients)} ${moved.length === 1 ? "asks" : "ask"} another server now.`
-        : config.writeQuorum < situation.total
+        : config.writeQuorum < total
           ? repairWords(scene)
           : `A change needs ${copies(config.writeQuorum)}, and gets them.`,
-    ...(first === undefined ? {} : whenBack(scene, first, isCutOff)),
+    ...back,
   };
 }
 
@@ -161,7 +129,7 @@ function behind(scene: StoryScene): Story | undefined {
     ),
     reason: repairWords(scene),
     question: "What if the servers compared notes?",
-    step: comparing(config),
+    step: setting("Let the servers compare", scene, { antiEntropy: true }),
   };
 }
 
@@ -172,19 +140,13 @@ function aftermath(scene: StoryScene): Story | undefined {
   if (loss?.fact.kind !== "writeLost" || total === 0) return undefined;
   const isOne = total === 1;
   const told = { sentence: `${changes(total, "saved")} ${isOne ? "is" : "are"} gone.`, ...showingLoss(scene) };
-  return loss.fact.to === undefined
-    ? {
-        ...told,
-        reason: "No server has a copy any more.",
-        question: "How could that happen?",
-        step: explaining("Show how", loss),
-      }
-    : {
-        ...told,
-        reason: clockWords(scene) ?? "Somebody else changed the same product, and only one change stays.",
-        question: "Who decides which one stays?",
-        step: comparingRules("Show which one stays"),
-      };
+  if (loss.fact.to === undefined) return { ...told, reason: "No server has a copy any more.", ...askingHow(loss) };
+  return {
+    ...told,
+    reason: clockWords(scene) ?? "Somebody else changed the same product, and only one change stays.",
+    question: "Who decides which one stays?",
+    step: comparingRules("Show which one stays"),
+  };
 }
 
 /** Servers with a wrong clock, when clocks decide which version of an item remains. */
@@ -208,7 +170,7 @@ function wrongClock(scene: StoryScene): Story | undefined {
     sentence: `The clock of ${who} is wrong.`,
     reason: "Of two changes of one product the later one may lose.",
     question: "What if it were right?",
-    step: settingClock(first.replicaId),
+    step: ordering(`Set the clock of ${who}`, { kind: "clock", replicaId: first.replicaId, offset: ZERO, drift: 0 }),
   };
 }
 
@@ -221,7 +183,7 @@ function narrow({ config, facts, past }: StoryScene): Story | undefined {
       sentence: "A change is saved once its own region has it.",
       reason: "A search in another region may miss it.",
       ...(wasDone(past, isCut)
-        ? { question: "Can you guess what happens next?", step: openingLessons() }
+        ? GUESSING
         : { question: "What if a region goes dark?", step: cuttingOffRegion(region.replicas, facts.clients) }),
     };
   }
@@ -231,7 +193,7 @@ function narrow({ config, facts, past }: StoryScene): Story | undefined {
     sentence: "A search may miss what was just saved.",
     reason: `${withCapital(servers(writeQuorum))} ${writeQuorum === 1 ? "has" : "have"} it at first, and a search may ask ${readQuorum === 1 ? "another" : "others"}.`,
     question: `What if a search asked ${servers(enough)}?`,
-    step: askingMore(config, enough),
+    step: ordering(`Let ${enough} servers answer`, { kind: "setQuorum", writeQuorum, readQuorum: enough }),
   };
 }
 
@@ -256,9 +218,9 @@ function nextToTry(scene: StoryScene): Pick<Story, "question" | "step"> {
   if (first !== undefined && !hasCut) {
     return { question: "What if the network splits?", step: cuttingOff(first.replicaId, facts.clients) };
   }
-  return losses.total > 0 && !leaderlessOf(config).askBeforeWriting
-    ? { question: "What if servers asked each other first?", step: askingFirst(config) }
-    : { question: "Can you guess what happens next?", step: openingLessons() };
+  if (losses.total === 0 || leaderlessOf(config).askBeforeWriting) return GUESSING;
+  const step = setting("Ask before each change", scene, { askBeforeWriting: true });
+  return { question: "What if servers asked each other first?", step };
 }
 
 /** A sentence about the last command, if it brought back a server or the network. */

@@ -10,7 +10,7 @@ import {
 } from "../../base/ids.ts";
 import { type ClusterConfig, kindOfCluster } from "../../model/protocol/config.ts";
 import { asksBeforeWriting, quorumAmong, requiredCopies } from "../../model/protocol/inForce.ts";
-import { count, countWord, list, names } from "../store/format.ts";
+import { count, countWord, list, names, shortened } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runFacts.ts";
 
 /** Limit of characters in the sentence of a story. If it is longer, the story uses a shorter form. */
@@ -22,14 +22,19 @@ export function numberWord(value: number): string {
   return countWord(value).toLowerCase();
 }
 
+/** A number in words with its noun: "one shard", "two shards". */
+export function numbered(value: number, one: string, many = `${one}s`): string {
+  return `${numberWord(value)} ${value === 1 ? one : many}`;
+}
+
 /** A number of copies: "one copy", "two copies". */
 export function copies(value: number): string {
-  return value === 1 ? "one copy" : `${numberWord(value)} copies`;
+  return numbered(value, "copy", "copies");
 }
 
 /** A number of servers: "one server", "two servers". */
 export function servers(value: number): string {
-  return value === 1 ? "one server" : `${numberWord(value)} servers`;
+  return numbered(value, "server");
 }
 
 /** A number of writes, which stories call changes: "1 change", "5 saved changes". */
@@ -85,9 +90,7 @@ export function stillWaiting(shops: Shops, clients: readonly ClientSummary[]): s
 
 /** The name of a product in quotes, shortened to fit into a sentence. */
 export function inQuotes(name: string): string {
-  const letters = [...name];
-  const start = letters.slice(0, NAME_LETTERS - 1).join("");
-  return `“${letters.length > NAME_LETTERS ? `${start.trimEnd()}…` : name}”`;
+  return `“${shortened(name, NAME_LETTERS)}”`;
 }
 
 /** The first sentence that is short enough for a story, or else the last one. */

@@ -14,11 +14,7 @@ export function dotsWidth({ replicaCount }: Pick<ClusterConfig, "replicaCount">)
  * A dot for each server of a store. A ring marks the leader. A filled dot is a server that has its copy before a shop
  * hears "saved", and a hollow one gets it later.
  */
-export function KindDots({
-  cluster,
-}: {
-  readonly cluster: Pick<ClusterConfig, "mode" | "writeQuorum" | "replicaCount">;
-}) {
+export function KindDots({ cluster }: { readonly cluster: ClusterConfig }) {
   const dots = kindDots(cluster);
   return (
     <svg width={dotsWidth(cluster)} height={18} aria-hidden="true">
