@@ -1,4 +1,5 @@
 /** Reduces a lane, one chart of the time axis, to one point for each column of pixels, however long the run is. */
+import { maxIndex, minIndex } from "d3";
 import type { TimeWindow } from "./timeWindow.ts";
 
 export interface LaneSource<Sample extends { readonly at: number }> {
@@ -75,12 +76,8 @@ function keep(list: Float64Array, at: number, value: number, keeps: "highest" | 
 
 /** The highest or lowest value of all columns; undefined when the lane shows only gaps. */
 export function furthestOf({ count, extreme }: LaneColumns, keeps: "highest" | "lowest"): number | undefined {
-  let furthest: number | undefined;
-  for (const value of extreme.subarray(0, count)) {
-    if (Number.isNaN(value)) continue;
-    if (furthest === undefined || (keeps === "highest" ? value > furthest : value < furthest)) furthest = value;
-  }
-  return furthest;
+  const values = extreme.subarray(0, count);
+  return values[keeps === "highest" ? maxIndex(values) : minIndex(values)];
 }
 
 /** The index of the last column at `x` or to its left; 0 when there is none. */

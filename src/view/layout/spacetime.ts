@@ -1,4 +1,5 @@
 /** The space-time diagram: positions along the time axis, and the lines and states of replicas and clients. */
+import { bisector } from "d3";
 import { type Address, clientIds, isReplica, type ReplicaId, replicaIds } from "../../base/ids.ts";
 import type { BeginningOf, ChronicleEvent, ChronicleMessage } from "../../model/protocol/chronicle.ts";
 import type { Role } from "../../model/protocol/step.ts";
@@ -34,23 +35,11 @@ export interface TimeScale {
 
 const TRUE_SCALE: TimeScale = { placeOf: (at) => at / 1_000, instantOf: (place) => place * 1_000 };
 
-/** The index of the last item whose key is at most `key`, among items sorted by key; -1 when there is none. */
-export function lastAtMost<Item>(items: readonly Item[], keyOf: (item: Item) => number, key: number): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const item = items[middle];
-    if (item !== undefined && keyOf(item) <= key) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
-}
-
-const itself = (value: number) => value;
+const byValue = bisector((value: number) => value);
 
 /** Linear interpolation between the nearest two of the given values, and continuation with `slope` outside them. */
 function interpolate(from: readonly number[], to: readonly number[], value: number, slope: number): number {
-  const at = lastAtMost(from, itself, value);
+  const at = byValue.right(from, value) - 1;
   const [x0, y0] = [from[Math.max(0, at)] ?? 0, to[Math.max(0, at)] ?? 0];
   const [x1, y1] = [from[at + 1], to[at + 1]];
   if (at < 0 || x1 === undefined || y1 === undefined) return y0 + (value - x0) * slope;
@@ -194,12 +183,7 @@ export function longestWay(arrows: readonly Arrow[]): number {
  * times are in virtual microseconds.
  */
 export function arrowsWithin(arrows: readonly Arrow[], longest: number, from: number, to: number): readonly Arrow[] {
-  const found: Arrow[] = [];
-  const first = lastAtMost(arrows, ({ sentAt }) => sentAt, from - longest - 1) + 1;
-  for (let at = first; at < arrows.length; at += 1) {
-    const arrow = arrows[at];
-    if (arrow === undefined || arrow.sentAt > to) break;
-    if (arrow.arrivesAt >= from) found.push(arrow);
-  }
-  return found;
+  const bySending = bisector(({ sentAt }: Arrow) => sentAt);
+  const sent = arrows.slice(bySending.right(arrows, from - longest - 1), bySending.right(arrows, to));
+  return sent.filter(({ arrivesAt }) => arrivesAt >= from);
 }

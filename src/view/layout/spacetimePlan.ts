@@ -1,8 +1,10 @@
 /** One picture of the space-time diagram in pixels. The canvas, the SVG file and the pointer use the same numbers. */
+
 import { type Address, isClient } from "../../base/ids.ts";
 import type { ChronicleEvent } from "../../model/protocol/chronicle.ts";
 import { distanceToSegment, type Point } from "./geometry.ts";
-import { type Arrow, arrowsWithin, lastAtMost, type Stretch, type TimeScale } from "./spacetime.ts";
+import { type Arrow, arrowsWithin, type Stretch, type TimeScale } from "./spacetime.ts";
+import { lastIndexAt } from "./timeLanes.ts";
 
 /** The direction in which time runs in the diagram. */
 export type Direction = "right" | "down";
@@ -132,8 +134,7 @@ export function planOf(parts: PlanParts): Plan {
 
 /** The events that happen between two instants, in virtual microseconds. `events` must be in order of time. */
 export function eventsWithin(events: readonly ChronicleEvent[], from: number, to: number): readonly ChronicleEvent[] {
-  const atOf = ({ at }: ChronicleEvent) => at;
-  return events.slice(lastAtMost(events, atOf, from - 1) + 1, lastAtMost(events, atOf, to) + 1);
+  return events.slice(lastIndexAt(events, from - 1) + 1, lastIndexAt(events, to) + 1);
 }
 
 /** The event or message under the pointer. */

@@ -38,5 +38,5 @@ function short(value: number): string {
 }
 
 function plain(value: number): string {
-  return String(value >= 9.95 ? Math.round(value) : Math.round(value * 10) / 10);
+  return value >= 9.95 ? String(Math.round(value)) : short(value);
 }

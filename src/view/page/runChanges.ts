@@ -95,7 +95,7 @@ export async function retellRun(services: AppServices, retell: Retell, first?: (
     await first?.();
     await openRetelling(services, retell);
   };
-  await inPlace(services, async () => void (await attempt(services, open)));
+  await inPlace(services, () => attempt(services, open));
 }
 
 /** The open run for undo and branches. While an earlier instant is shown again, the instant from before that counts. */
@@ -228,14 +228,13 @@ async function start(services: AppServices, run: SavedRun, notice: string, opene
     if (!isPuzzled(store.getState())) store.getState().notify(notice, "undo");
     opened?.();
   };
-  await inPlace(services, async () => void (await attempt(services, begin)));
+  await inPlace(services, () => attempt(services, begin));
 }
 
 /** Starts the run that a dialog has offered, and closes the dialog. */
 export async function confirmRun(services: AppServices, change: RunChange): Promise<void> {
   services.store.getState().closeDialog();
-  const { inputs, at, lesson } = change;
-  await start(services, { inputs, at, lesson }, "Another run started.");
+  await start(services, change, "Another run started.");
 }
 
 /** Starts the same run again, with its seed, configuration and script, but without the commands of a person. */
@@ -280,7 +279,7 @@ export async function switchBranch(services: AppServices, target: Branch): Promi
     store.getState().enterBranch(target, left);
     store.getState().notify(`“${target.name}”, where it was left, at ${formatClock(target.at)}.`, "undo");
   };
-  await inTurn(services, async () => void (await attempt(services, enter)));
+  await inTurn(services, () => attempt(services, enter));
 }
 
 /** Continues from now without the rest of the script. The run with the complete script is kept as a branch. */
@@ -294,7 +293,7 @@ export async function endScript(services: AppServices): Promise<void> {
       says: (kept) => `The story has ended here. The run with all of it is kept as “${kept}”.`,
     };
   };
-  await inTurn(services, async () => void (await attempt(services, () => openRetelling(services, withoutRest))));
+  await inTurn(services, () => attempt(services, () => openRetelling(services, withoutRest)));
 }
 
 /** Takes back the last change of the run, switch of branches or opening of a run. */

@@ -49,14 +49,6 @@ export class Seeker {
 
 const seekers = new WeakMap<ClusterSession, Seeker>();
 
-function seekerOf(session: ClusterSession): Seeker {
-  const known = seekers.get(session);
-  if (known !== undefined) return known;
-  const seeker = new Seeker(session);
-  seekers.set(session, seeker);
-  return seeker;
-}
-
 /** The instant of the playhead, and the latest instant that the run has reached. */
 export function playheadNow({ frames, store }: AppServices): { readonly now: Micros; readonly end: Micros } {
   const { virtualNow, travelled } = frames.latest ?? store.getState();
@@ -70,7 +62,9 @@ export async function seekTo(services: AppServices, to: Destination): Promise<vo
   if (now >= end) store.setState({ leftPlaying: frames.latest?.playing ?? store.getState().playing });
   store.setState({ lookBack: undefined });
   store.getState().leaveNotice();
-  await attempt(services, () => seekerOf(session).to(to));
+  const seeker = seekers.get(session) ?? new Seeker(session);
+  seekers.set(session, seeker);
+  await attempt(services, () => seeker.to(to));
 }
 
 /** Moves the playhead by a duration in virtual microseconds, within the part of the run that was computed. */

@@ -4,8 +4,7 @@ import { formatClock } from "../../base/instants.ts";
 import type { PersonalCommand } from "../../model/protocol/commands.ts";
 import type { CommandOutcome } from "../../model/protocol/session.ts";
 import { type GivenCommand, leavesFuture } from "../store/branches.ts";
-import { commandName } from "../store/commandWords.ts";
-import { adaptedCommand, type PlacedCommand, remarkOn } from "../store/machineCommands.ts";
+import { adaptedCommand, remarkOn } from "../store/machineCommands.ts";
 import { nameOfGiven } from "../store/machineWords.ts";
 import { isPuzzled } from "../store/puzzle.ts";
 import { crowdProblem } from "../store/roster.ts";
@@ -39,32 +38,26 @@ async function carryOut(
 ): Promise<CommandOutcome> {
   const { session, frames, store } = services;
   const shown = store.getState();
-  const isOfStore = shown.store !== undefined;
-  const placedOf = (given: PersonalCommand): PlacedCommand =>
-    isOfStore ? adaptedCommand(shown, given) : { command: given };
-  const give = (given: PersonalCommand) => {
-    const { command: own, shard } = placedOf(given);
-    return session.command(own, shard);
-  };
+  const placed = adaptedCommand(shown, command);
+  const others = more.map((one) => adaptedCommand(shown, one));
   const crowded = [command, ...more].map((one) => crowdProblem(frames.latest?.replicas ?? [], one)).find(Boolean);
   if (crowded !== undefined) return { taken: false, problem: { field: "replicaId", message: crowded } };
   const { inputs: before, at: now } = await session.inputs();
   const puzzle = shown.lesson?.puzzle;
-  const moves = [command, ...more].map((one) => ({ at: now, ...placedOf(one) }));
+  const moves = [placed, ...others].map((one) => ({ at: now, ...one }));
   const foul = puzzle && (await import("../../model/protocol/puzzleMoves.ts")).foulOfNext(before, moves, puzzle);
   if (foul !== undefined) return { taken: false, problem: { field: "kind", message: foul } };
-  const outcome = await give(command);
+  const outcome = await session.command(placed.command, placed.shard);
   if (!outcome.taken) return outcome;
-  for (const next of more) {
-    const also = await give(next);
+  for (const next of others) {
+    const also = await session.command(next.command, next.shard);
     if (!also.taken) return also;
   }
   const { at } = outcome;
   const { lanes, currentBranch, noteCommandGiven } = store.getState();
   // The latest instant of a run never decreases, so a frame that is slightly old is good enough.
   const end = frames.own?.travelled.end ?? at;
-  const name = isOfStore ? nameOfGiven(shown, placedOf(command), at, lanes) : commandName(command, at, lanes);
-  const given = { before, at, end, name, rate };
+  const given = { before, at, end, name: nameOfGiven(shown, placed, at, lanes), rate };
   const isStep = !isOfPage || leavesFuture(given);
   if (isStep) noteCommandGiven(given);
   // A later search of all shards belongs to the future that is left.
@@ -72,7 +65,7 @@ async function carryOut(
     lookBack: undefined,
     storeSearch: storeSearch !== undefined && storeSearch.at > at ? undefined : storeSearch,
   }));
-  if (isStep) tell(services, given, currentBranch.name, says ?? (isOfStore ? remarkOn(command) : undefined));
+  if (isStep) tell(services, given, currentBranch.name, says ?? (shown.store && remarkOn(command)));
   return outcome;
 }
 

@@ -52,12 +52,8 @@ function clientOf({ clientId, home, writesTo, missed }: ClientFrame, { replicas,
 }
 
 function summaries(before: readonly ReplicaSummary[], replicas: readonly ReplicaFrame[]): readonly ReplicaSummary[] {
-  const now = replicas.map((replica, slot) => {
-    const summary = summaryOf(replica);
-    const known = before[slot];
-    return known !== undefined && isSame(known, summary) ? known : summary;
-  });
-  return now.length === before.length && now.every((summary, slot) => summary === before[slot]) ? before : now;
+  const now = replicas.map(summaryOf).map((summary, slot) => keepIfEqual(before[slot] ?? summary, summary));
+  return keepIfEqual(before, now);
 }
 
 /** The older events that stay in the feed, the list of events. Elections have their own limit, to leave others room. */

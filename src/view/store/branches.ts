@@ -39,18 +39,18 @@ export function leavesFuture({ before, at, end, endsScript = false, tellsAnew = 
   return end > at || before.commands.some((timed) => timed.at > at && (endsScript || timed.script !== true));
 }
 
-function bounded<T>(list: readonly T[], bound: number): readonly T[] {
-  return list.slice(-bound);
+function withStep(steps: readonly SavedRun[], step: SavedRun): readonly SavedRun[] {
+  return [...steps, step].slice(-UNDO_BOUND);
 }
 
 function withBranch(branches: readonly Branch[], branch: Branch): readonly Branch[] {
-  return bounded([...branches.filter(({ id }) => id !== branch.id), branch], BRANCH_BOUND);
+  return [...branches.filter(({ id }) => id !== branch.id), branch].slice(-BRANCH_BOUND);
 }
 
 /** Turns the steps that redo would restore into branches, because the person has done something else instead. */
 function keptRedo(state: BranchState): Pick<InterfaceState, "branches" | "branchesMade" | "redoRuns"> {
   let { branches, branchesMade } = state;
-  const seen = new Set([...branches.map(({ id }) => id)]);
+  const seen = new Set(branches.map(({ id }) => id));
   // The step that was undone first contains the whole branch; later ones contain only a part of it.
   for (const { branch, inputs, at, siblings = [] } of state.redoRuns) {
     for (const sibling of siblings) if (!seen.has(sibling.id)) branches = withBranch(branches, sibling);
@@ -69,7 +69,7 @@ export function afterCommand(state: BranchState, given: GivenCommand): Partial<I
   const kept = keptRedo(state);
   const { currentBranch, lesson } = state;
   const step: SavedRun = { inputs: given.before, at: given.at, lesson, branch: currentBranch, rate: given.rate };
-  const undoRuns = bounded([...state.undoRuns, step], UNDO_BOUND);
+  const undoRuns = withStep(state.undoRuns, step);
   if (!leavesFuture(given)) return { ...kept, undoRuns };
   const old = { ...currentBranch, inputs: given.before, at: given.end };
   const branchesMade = kept.branchesMade + 1;
@@ -87,7 +87,7 @@ export function afterOtherRun(state: BranchState, left: SavedRun): Partial<Inter
   const { branches, branchesMade } = keptRedo(state);
   const step: SavedRun = { ...left, branch: state.currentBranch, siblings: branches };
   return {
-    undoRuns: bounded([...state.undoRuns, step], UNDO_BOUND),
+    undoRuns: withStep(state.undoRuns, step),
     redoRuns: [],
     branches: [],
     branchesMade: branchesMade + 1,
@@ -101,7 +101,7 @@ export function afterSwitch(state: BranchState, left: SavedRun, target: Branch):
   const step: SavedRun = { ...left, branch: state.currentBranch };
   return {
     ...kept,
-    undoRuns: bounded([...state.undoRuns, step], UNDO_BOUND),
+    undoRuns: withStep(state.undoRuns, step),
     ...entered({ ...state, branches: kept.branches }, left, { ...target, branch: target }),
   };
 }
@@ -135,7 +135,7 @@ export function afterUndo(state: BranchState, left: SavedRun): Partial<Interface
   if (saved === undefined) return {};
   return {
     undoRuns: state.undoRuns.slice(0, -1),
-    redoRuns: bounded([...state.redoRuns, noted(state, left, saved)], UNDO_BOUND),
+    redoRuns: withStep(state.redoRuns, noted(state, left, saved)),
     ...entered(state, left, saved),
   };
 }
@@ -146,7 +146,7 @@ export function afterRedo(state: BranchState, left: SavedRun): Partial<Interface
   if (saved === undefined) return {};
   return {
     redoRuns: state.redoRuns.slice(0, -1),
-    undoRuns: bounded([...state.undoRuns, noted(state, left, saved)], UNDO_BOUND),
+    undoRuns: withStep(state.undoRuns, noted(state, left, saved)),
     ...entered(state, left, saved),
   };
 }

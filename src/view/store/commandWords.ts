@@ -1,4 +1,5 @@
 /** Commands of a person, the script or a game day in plain words, for the feed and for screen readers. */
+
 import { type Address, nameOf, type ReplicaId } from "../../base/ids.ts";
 import { formatClock } from "../../base/instants.ts";
 import { type Micros, micros, toMillis } from "../../base/units.ts";
@@ -12,13 +13,14 @@ import type {
   Rules,
   SearchIndexConfig,
 } from "../../model/protocol/config.ts";
+import type { WorldEvent } from "../../model/protocol/events.ts";
 import type { Leadership } from "../../model/protocol/frame.ts";
 import { longestLatency, shortestLatency } from "../../model/protocol/latency.ts";
 import type { Routing } from "../../model/protocol/shards.ts";
 import { duration, list, names, percent, plural } from "./format.ts";
 import { itemWords, type NameContext, writtenName } from "./itemWords.ts";
 import { leaderlessValue } from "./leaderlessWords.ts";
-import { orderSentence } from "./memberWords.ts";
+import { operatorSentence, orderSentence } from "./memberWords.ts";
 
 /** Facts that a sentence may need besides its event. */
 export interface WordContext extends NameContext {
@@ -91,33 +93,21 @@ function sidesWords(groups: readonly (readonly Address[])[]): string {
 
 function crashWords(replicaId: ReplicaId, at: Micros, context: WordContext): string {
   const term = termLed(context, replicaId, at);
-  return term === undefined
-    ? `You killed ${nameOf(replicaId)}`
-    : `You killed ${nameOf(replicaId)}, leader of term ${term}`;
+  return `You killed ${nameOf(replicaId)}${term === undefined ? "" : `, leader of term ${term}`}`;
 }
 
-function modeWords(mode: ReplicationMode): string {
-  switch (mode) {
-    case "asynchronous":
-      return "You chose asynchronous: a write is acknowledged at one copy";
-    case "quorum":
-      return "You chose quorum: a write is acknowledged at W copies";
-    case "synchronous":
-      return "You chose synchronous: a write is acknowledged at all copies";
-    case "leaderless":
-      return "You chose leaderless: any replica takes a write, and acknowledges it at W copies";
-  }
-}
+const MODE_WORDS: Readonly<Record<ReplicationMode, string>> = {
+  asynchronous: "a write is acknowledged at one copy",
+  quorum: "a write is acknowledged at W copies",
+  synchronous: "a write is acknowledged at all copies",
+  leaderless: "any replica takes a write, and acknowledges it at W copies",
+};
 
-function ratesWords({
-  writesPerSecond,
-  readsPerSecond,
-  searchesPerSecond,
-}: Extract<Command, { kind: "setRates" }>["rates"]): string {
+function ratesWords({ rates }: Extract<Command, { kind: "setRates" }>): string {
   const parts = [
-    plural(writesPerSecond, "write"),
-    plural(readsPerSecond, "read"),
-    plural(searchesPerSecond, "search", "searches"),
+    plural(rates.writesPerSecond, "write"),
+    plural(rates.readsPerSecond, "read"),
+    plural(rates.searchesPerSecond, "search", "searches"),
   ];
   return `Clients now ask for ${list(parts)} a second`;
 }
@@ -129,7 +119,7 @@ function costsWords({ processingCost, diskSync }: Extract<Command, { kind: "setC
 function indexWords(index: SearchIndexConfig | undefined): string {
   if (index === undefined) return "Every replica now searches exactly";
   const { m, efConstruction, ef, replicas } = index;
-  const who = replicas === "all" ? "Every replica" : list(replicas.map(nameOf));
+  const who = replicas === "all" ? "Every replica" : names(replicas);
   const verb = replicas === "all" || replicas.length === 1 ? "searches" : "search";
   return `${who} now ${verb} with an HNSW index: M ${m}, efConstruction ${efConstruction}, ef ${ef}`;
 }
@@ -169,47 +159,58 @@ function gameDayWords(plan: GameDay | undefined): string {
   return `You began a game day: ${gameDayFaultWords(plan.fault)} every ${duration(plan.every)}, for ${duration(plan.lasts)}`;
 }
 
-/** A command of the script as a sentence. It never begins with "You", because this person did not give the command. */
-export function storySentence(command: Command, at: Micros, context: WordContext): string {
-  const sentence = commandSentence(command, at, context);
-  return sentence.startsWith("You ") ? `The story ${sentence.slice("You ".length)}` : sentence;
-}
-
-/** The end of a pause, or of another command with a duration, as one sentence without a full stop. */
-export function timeSentence(command: Command, at: Micros, context: WordContext): string {
-  if (command.kind === "resume") return `${nameOf(command.replicaId)} goes on: its pause is over`;
-  return commandSentence(command, at, context);
-}
-
-/** A step in the move of a copy to another machine, as one sentence without a full stop. */
-export function movingSentence(command: Command, at: Micros, context: WordContext): string {
-  if (!("replicaId" in command)) return commandSentence(command, at, context);
+/** A step in the move of a copy to another machine; undefined for a command that names no copy. */
+function movingSentence(command: Command): string | undefined {
+  if (!("replicaId" in command)) return undefined;
   const who = nameOf(command.replicaId);
   if (command.kind === "crash") return `${who} stops, for it moves to another machine`;
   if (command.kind === "restart") return `${who} has moved, and starts`;
   return `The leader is to move: it is asked to hand over to ${who}`;
 }
 
-/** A random fault of a game day, or its end, as one sentence without a full stop. */
-export function gameDaySentence(command: Command, at: Micros, context: WordContext): string {
-  if (command.kind === "heal") return "Game day: the network is healed";
-  if (!("replicaId" in command)) return `Game day: ${commandSentence(command, at, context)}`;
+/** A random fault of a game day, or its end; undefined where the usual sentence about the command fits. */
+function gameDaySentence(command: Command): string | undefined {
+  if (command.kind === "heal") return "the network is healed";
+  if (!("replicaId" in command)) return undefined;
   const who = nameOf(command.replicaId);
   switch (command.kind) {
     case "crash":
-      return `Game day: ${who} is killed`;
+      return `${who} is killed`;
     case "restart":
-      return `Game day: ${who} starts again`;
+      return `${who} starts again`;
     case "pause":
-      return `Game day: ${who} pauses, as in a long garbage collection`;
+      return `${who} pauses, as in a long garbage collection`;
     case "resume":
-      return `Game day: ${who} goes on`;
+      return `${who} goes on`;
     case "isolate":
-      return `Game day: ${who} is cut off from everybody`;
+      return `${who} is cut off from everybody`;
     case "slow":
-      return command.factor === 1 ? `Game day: ${who} is at full speed again` : `Game day: ${who} is slow`;
+      return command.factor === 1 ? `${who} is at full speed again` : `${who} is slow`;
     default:
-      return `Game day: ${commandSentence(command, at, context)}`;
+      return undefined;
+  }
+}
+
+/** A command that was carried out, in the words that fit its giver: a person, the script, a game day or the operator. */
+export function doneSentence(
+  { command, by }: Extract<WorldEvent, { kind: "commandDone" }>,
+  at: Micros,
+  context: WordContext,
+): string {
+  const usual = commandSentence(command, at, context);
+  switch (by) {
+    case "gameDay":
+      return `Game day: ${gameDaySentence(command) ?? usual}`;
+    case "time":
+      return command.kind === "resume" ? `${nameOf(command.replicaId)} goes on: its pause is over` : usual;
+    case "script":
+      return usual.replace(/^You /, "The story ");
+    case "move":
+      return movingSentence(command) ?? usual;
+    case "order":
+      return operatorSentence(command) ?? usual;
+    default:
+      return usual;
   }
 }
 
@@ -320,7 +321,7 @@ export function commandSentence(command: Command, at: Micros, context: WordConte
     case "write":
       return writeWords(command, context);
     case "reembed": {
-      const who = list(command.clients.map(nameOf));
+      const who = names(command.clients);
       const [change, write] = command.clients.length === 1 ? ["changes", "writes"] : ["change", "write"];
       return `${who} ${change} to another embedding model and ${write} every item again, ${command.perSecond} a second`;
     }
@@ -337,7 +338,7 @@ export function commandSentence(command: Command, at: Micros, context: WordConte
     case "removeMachine":
       return `You took ${nameOf(command.machine)} out of the store`;
     case "setMode":
-      return modeWords(command.mode);
+      return `You chose ${command.mode}: ${MODE_WORDS[command.mode]}`;
     case "setQuorum":
       return `You set W to ${command.writeQuorum} and R to ${command.readQuorum}`;
     case "setDegrade":
@@ -351,7 +352,7 @@ export function commandSentence(command: Command, at: Micros, context: WordConte
     case "setRule":
       return `Rule ${command.on ? "on" : "off"}: ${RULE_WORDS[command.rule]}`;
     case "setRates":
-      return ratesWords(command.rates);
+      return ratesWords(command);
     case "setCosts":
       return costsWords(command);
     case "setSearchIndex":

@@ -96,14 +96,15 @@ function series(facts: ExportedFacts, stretches: readonly StretchValues[]): read
   ];
 }
 
+/** A metric with one value, at the instant `at`. */
+function single(at: Micros, kind: Metric["kind"], name: string, help: string, value: number): Metric {
+  return { name, kind, help, values: [{ at, labels: {}, value }] };
+}
+
 function totals({ counters, doomedWrites, customers, replicas, virtualNow, config }: ExportedFacts): readonly Metric[] {
   if (counters === undefined) return [];
-  const total = (name: string, help: string, value: number): Metric => ({
-    name,
-    kind: "counter",
-    help,
-    values: [{ at: virtualNow, labels: {}, value }],
-  });
+  const total = (name: string, help: string, value: number) => single(virtualNow, "counter", name, help, value);
+  const stale = "Answers to reads and searches that lacked a write acknowledged before.";
   return [
     {
       name: "replication_lag_entries",
@@ -118,15 +119,7 @@ function totals({ counters, doomedWrites, customers, replicas, virtualNow, confi
       "Acknowledged writes that are gone, or that the leader lacks.",
       lossCounts({ counters, doomedWrites }).total,
     ),
-    ...(customers === undefined
-      ? []
-      : [
-          total(
-            "stale_reads_total",
-            "Answers to reads and searches that lacked a write acknowledged before.",
-            customers.stale,
-          ),
-        ]),
+    ...(customers === undefined ? [] : [total("stale_reads_total", stale, customers.stale)]),
     total("reads_served_total", "Reads answered.", counters.readsServed),
     total("searches_empty_total", "Searches that found nothing or got no answer.", counters.searchesEmpty),
     total("messages_dropped_total", "Messages that did not arrive.", counters.messagesDropped),
@@ -136,12 +129,8 @@ function totals({ counters, doomedWrites, customers, replicas, virtualNow, confi
 /** The copies of a store of shards at this instant. */
 function ofStore({ store, virtualNow }: ExportedFacts): readonly Metric[] {
   if (store === undefined) return [];
-  const now = (name: string, kind: Metric["kind"], help: string, { length: value }: readonly unknown[]): Metric => ({
-    name,
-    kind,
-    help,
-    values: [{ at: virtualNow, labels: {}, value }],
-  });
+  const now = (name: string, kind: Metric["kind"], help: string, { length }: readonly unknown[]) =>
+    single(virtualNow, kind, name, help, length);
   const strengths = store.shards.map(({ strength }) => strength);
   const short = strengths.filter(({ together, voters }) => together < voters);
   const stopped = strengths.filter(({ together, needed }) => together < needed);

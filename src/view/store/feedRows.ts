@@ -4,7 +4,7 @@
  */
 import { nameOf } from "../../base/ids.ts";
 import { type ClientEvent, type ClusterEvent, isNextFact, type WorldEvent } from "../../model/protocol/events.ts";
-import { count, list, plural } from "./format.ts";
+import { count, names, plural } from "./format.ts";
 import { itemWords } from "./itemWords.ts";
 import { type VainElections, vainElections } from "./vainElections.ts";
 import { sentenceOf, versionWordsIn, type WordContext } from "./words.ts";
@@ -179,9 +179,8 @@ function electionWords({ replicaId, elections, isAtLeast }: Extract<FeedRow, { k
 
 function unknownWords(writes: readonly UnknownEvent[]): string {
   const clients = new Set(writes.map(({ clientId }) => clientId));
-  const names = list([...clients].sort((a, b) => a - b).map(nameOf));
   const were = clients.size === 1 ? "was" : "were";
-  return `${names} ${were} not told whether ${count(writes.length)} writes took effect: outcome unknown, not failed`;
+  return `${names([...clients].sort((a, b) => a - b))} ${were} not told whether ${count(writes.length)} writes took effect: outcome unknown, not failed`;
 }
 
 /** A row as one sentence without a full stop: "172 acknowledged writes lost when r1 rolled back". */

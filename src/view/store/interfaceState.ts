@@ -40,9 +40,6 @@ export function isWholePicture(picture: PictureName): boolean {
   return picture === "map" || picture === "rules";
 }
 
-/** The source of the answer in the shop panel: a replica's data, or what a client gets under the read policy. */
-type ShopSource = Address;
-
 /** A rectangle in the browser window, in CSS pixels. */
 export interface MapPlace {
   readonly left: number;
@@ -262,7 +259,7 @@ export interface InterfaceState {
   /** The product that the shop panel shows, in the state in which it was chosen. Undefined: the first product. */
   readonly shopItem: Item | undefined;
   /** The replica or client whose shop is shown. Undefined: the first client. */
-  readonly shopSource: ShopSource | undefined;
+  readonly shopSource: Address | undefined;
   /** The item that the write panel is changing. */
   readonly writeTarget: string | undefined;
   readonly watched: WatchedShop | undefined;

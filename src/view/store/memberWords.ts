@@ -1,9 +1,9 @@
 /** Changes of members in plain words, for the feed and for screen readers. */
-import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import { nameOf } from "../../base/ids.ts";
 import type { Command } from "../../model/protocol/commands.ts";
 import type { ReplicaEvent, WorldEvent } from "../../model/protocol/events.ts";
 import { type Members, type MembershipChange, MOST_ROUNDS, type Order } from "../../model/protocol/members.ts";
-import { duration, list } from "./format.ts";
+import { duration, names } from "./format.ts";
 
 type MemberFact = Extract<
   ReplicaEvent,
@@ -21,16 +21,12 @@ const WAYS: Readonly<Record<MembershipChange, string>> = {
   atOnce: "all at once",
 };
 
-function named(ids: readonly ReplicaId[]): string {
-  return list(ids.map(nameOf));
-}
-
 /** The members in words: "r1, r2 and r3 vote; r4 learns". */
 export function membersWords({ voters, learners, outgoing }: Members): string {
   const vote = voters.length === 1 ? "votes" : "vote";
-  const before = outgoing === undefined ? "" : `, and a majority of ${named(outgoing)} has to agree too`;
-  const learn = learners.length === 0 ? "" : `; ${named(learners)} ${learners.length === 1 ? "learns" : "learn"}`;
-  return `${named(voters)} ${vote}${before}${learn}`;
+  const before = outgoing === undefined ? "" : `, and a majority of ${names(outgoing)} has to agree too`;
+  const learn = learners.length === 0 ? "" : `; ${names(learners)} ${learners.length === 1 ? "learns" : "learn"}`;
+  return `${names(voters)} ${vote}${before}${learn}`;
 }
 
 function roundWords({ learner, number, took, caughtUp }: Extract<MemberFact, { kind: "roundEnded" }>): string {
@@ -65,7 +61,7 @@ export function memberSentence(who: string, fact: MemberFact): string {
 export function orderWords(order: Order): string {
   if (order.kind === "restarts") return "restart all replicas";
   const { joining, leaving } = order;
-  const [add, remove] = [`add ${named(joining)}`, `remove ${named(leaving)}`];
+  const [add, remove] = [`add ${names(joining)}`, `remove ${names(leaving)}`];
   return leaving.length === 0 ? add : joining.length === 0 ? remove : `${add}, and ${remove}`;
 }
 
@@ -89,7 +85,7 @@ export function orderSentence(command: OperatorCommand): string {
     case "addReplica":
       return command.voter ? "You ordered a new voter, which does not learn first" : "You ordered a new replica";
     case "changeMembers":
-      return `You ordered that ${named(command.voters)} ${command.voters.length === 1 ? "is the voter" : "are the voters"}`;
+      return `You ordered that ${names(command.voters)} ${command.voters.length === 1 ? "is the voter" : "are the voters"}`;
     case "restartAll":
       return `You ordered that all replicas restart, ${command.byZone ? "zone by zone" : "one after another"}, each for ${duration(command.lasts)}`;
     case "cancelOrder":

@@ -67,12 +67,10 @@ export function inShards(inputs: RunInputs, at: Micros): RunInputs {
 
 /** The run with the other rule for distributing items. If similar items are together, a search asks one shard only. */
 export function dealtOtherwise(inputs: RunInputs, at: Micros): RunInputs {
-  const { config } = inputs;
-  const { nprobe: _, ...shards } = config.shards ?? shardsFor(config.cluster.replicaCount);
-  const isNear = shards.by === "nearness";
-  const commands = told(inputs, at).filter(({ command }) => command.kind !== "setNprobe");
-  const other = isNear ? { ...shards, by: "hash" as const } : { ...shards, by: "nearness" as const, nprobe: 1 };
-  return { ...inputs, config: { ...config, shards: other }, commands };
+  const run = inStore(inputs, at, ({ nprobe: _, ...shards }) =>
+    shards.by === "nearness" ? { ...shards, by: "hash" } : { ...shards, by: "nearness", nprobe: 1 },
+  );
+  return { ...run, commands: run.commands.filter(({ command }) => command.kind !== "setNprobe") };
 }
 
 /** The run in a store with other settings. */

@@ -54,16 +54,11 @@ function copiedWords({ who, needed }: Said<"copied">): string {
   return `${had} when the client was told that it was safe: W was ${needed}`;
 }
 
-function diskLostWords({ who, how }: Said<"diskLost">): string {
-  switch (how) {
-    case "wiped":
-      return `${nameOf(who)} lost it with its disk`;
-    case "crashed":
-      return `${nameOf(who)} lost it in a crash, before it was safe on its disk`;
-    case "damaged":
-      return `${nameOf(who)} lost it with a damaged record`;
-  }
-}
+const DISK_LOSSES: Readonly<Record<Said<"diskLost">["how"], string>> = {
+  wiped: "with its disk",
+  crashed: "in a crash, before it was safe on its disk",
+  damaged: "with a damaged record",
+};
 
 function countedWords({ who, question }: Said<"counted">): string {
   const alone = who.length === 1 ? " alone" : "";
@@ -109,7 +104,7 @@ export function peerClaimWords(claim: PeerClaim, context: NameContext): string {
     case "copied":
       return copiedWords(claim);
     case "diskLost":
-      return diskLostWords(claim);
+      return `${nameOf(claim.who)} lost it ${DISK_LOSSES[claim.how]}`;
     case "counted":
       return countedWords(claim);
     case "missedBy":

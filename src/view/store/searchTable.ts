@@ -13,18 +13,10 @@ import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../mod
  * item took its place. `skipped`: an approximate index missed it. `unconfirmed` is no fault: a newer write is not
  * acknowledged yet.
  */
-export type SearchMark = "missing" | "displaced" | "skipped" | "outdated" | "ghost" | "lost" | "unconfirmed";
+export type SearchMark = (typeof SEARCH_MARKS)[number];
 
 /** The marks in the order in which the legend lists them. */
-const SEARCH_MARKS: readonly SearchMark[] = [
-  "missing",
-  "displaced",
-  "skipped",
-  "outdated",
-  "ghost",
-  "unconfirmed",
-  "lost",
-];
+const SEARCH_MARKS = ["missing", "displaced", "skipped", "outdated", "ghost", "unconfirmed", "lost"] as const;
 
 /** The place of one item in the answer of one replica, and the mark for its fault. */
 export interface SearchCell {
@@ -88,32 +80,32 @@ export function answeredMark(
   return standing.deleted ? "ghost" : "outdated";
 }
 
-type Places = ReadonlyMap<string, { readonly rank: number; readonly moved: boolean }>;
+/** The items of one answer by their ids, each with its rank there. */
+type Places = ReadonlyMap<string, { readonly found: JudgedNeighbour; readonly rank: number; readonly moved: boolean }>;
 
-interface CellParts {
-  readonly id: string;
+/** The item of a row, with all that is true of it. */
+interface Sought extends Pick<JudgedNeighbour, "id" | "score"> {
   readonly trueRank: number | undefined;
-  readonly answer: ReplicaAnswer;
-  readonly places: Places;
   readonly standing: Standing | undefined;
-  readonly k: number;
-  readonly trueScore: number | undefined;
 }
 
-function cellOf({ id, trueRank, answer, places, standing, k, trueScore }: CellParts): SearchCell {
+function cellOf(
+  { id, score, trueRank, standing }: Sought,
+  answer: ReplicaAnswer,
+  places: Places,
+  k: number,
+): SearchCell {
   const { replicaId, alive } = answer;
   const place = alive ? places.get(id) : undefined;
-  const found = place === undefined ? undefined : answer.neighbours[place.rank - 1];
-  const nowhere = { replicaId, alive, rank: undefined, shift: 0, moved: false };
-  if (!alive) return { ...nowhere, mark: undefined };
-  if (place !== undefined && found !== undefined) {
-    const shift = trueRank === undefined ? 0 : place.rank - trueRank;
-    const mark = answeredMark(found, standing, answer.replaced);
-    // When an item is at its true rank, no movement is visible. The items that passed it show it instead.
-    return { replicaId, alive, rank: place.rank, mark, shift, moved: place.moved && shift !== 0 };
+  if (place === undefined) {
+    const isLacked = alive && trueRank !== undefined;
+    const mark = isLacked ? absenceOf(answer, id, { isLost: standing?.lost === true, k, score }) : undefined;
+    return { replicaId, alive, rank: undefined, mark, shift: 0, moved: false };
   }
-  if (trueRank === undefined) return { ...nowhere, mark: undefined };
-  return { ...nowhere, mark: absenceOf(answer, id, { isLost: standing?.lost === true, k, score: trueScore }) };
+  const shift = trueRank === undefined ? 0 : place.rank - trueRank;
+  const mark = answeredMark(place.found, standing, answer.replaced);
+  // When an item is at its true rank, no movement is visible. The items that passed it show it instead.
+  return { replicaId, alive, rank: place.rank, mark, shift, moved: place.moved && shift !== 0 };
 }
 
 /** The reason why an item of the true answer is missing. "lost" and "missing": the replica lacks its right version. */
@@ -183,7 +175,7 @@ function placesOf({ neighbours }: ReplicaAnswer, truth: ReadonlyMap<string, read
     return [{ id, trueRank, isTrue: compareVersions(version, trueVersion) === 0, isInPlace: trueRank === at + 1 }];
   });
   const moved = movedAmong(placed);
-  return new Map(neighbours.map(({ id }, at) => [id, { rank: at + 1, moved: moved.has(id) }]));
+  return new Map(neighbours.map((found, at) => [found.id, { found, rank: at + 1, moved: moved.has(found.id) }]));
 }
 
 function strangersOf(comparison: SearchComparison): readonly JudgedNeighbour[] {
@@ -203,14 +195,9 @@ function strangersOf(comparison: SearchComparison): readonly JudgedNeighbour[] {
     .map(({ neighbour }) => neighbour);
 }
 
-function recallOf(rows: readonly SearchRow[], replicaId: ReplicaId): number {
-  return rows.filter(({ cells }) =>
-    cells.some(
-      (cell) =>
-        cell.replicaId === replicaId &&
-        (cell.mark === "unconfirmed" || (cell.mark === undefined && cell.rank !== undefined)),
-    ),
-  ).length;
+function recallOf(rows: readonly SearchRow[], slot: number): number {
+  const cells = rows.flatMap((row) => row.cells[slot] ?? []);
+  return cells.filter(({ mark, rank }) => mark === "unconfirmed" || (mark === undefined && rank !== undefined)).length;
 }
 
 /** The faults in one answer. They are counted over all rows, because missing items have rows too. */
@@ -256,22 +243,10 @@ export function searchTable(comparison: SearchComparison): SearchTable {
   const { truth, answers, k } = comparison;
   const standings = new Map(comparison.standing.map((standing) => [standing.id, standing]));
   const trueRanks = new Map(truth.map(({ id, version }, at) => [id, [at + 1, version] as const]));
-  const places = answers.map((answer) => placesOf(answer, trueRanks));
-  const nowhere: Places = new Map();
+  const placed = answers.map((answer) => ({ answer, places: placesOf(answer, trueRanks) }));
   const rowOf = ({ item, score }: JudgedNeighbour, rank: number | undefined): SearchRow => {
-    const standing = standingOf(standings, item, rank !== undefined);
-    const cells = answers.map((answer, slot) =>
-      cellOf({
-        id: item.id,
-        trueRank: rank,
-        answer,
-        places: places[slot] ?? nowhere,
-        standing,
-        k,
-        trueScore: rank === undefined ? undefined : score,
-      }),
-    );
-    return { item, rank, cells };
+    const sought = { id: item.id, score, trueRank: rank, standing: standingOf(standings, item, rank !== undefined) };
+    return { item, rank, cells: placed.map(({ answer, places }) => cellOf(sought, answer, places, k)) };
   };
   const rows = truth.map((neighbour, at) => rowOf(neighbour, at + 1));
   const strangers = strangersOf(comparison).map((neighbour) => rowOf(neighbour, undefined));
@@ -282,7 +257,7 @@ export function searchTable(comparison: SearchComparison): SearchTable {
     columns: answers.map(({ replicaId, alive }, slot) => ({
       replicaId,
       alive,
-      recall: recallOf(rows, replicaId),
+      recall: recallOf(rows, slot),
       faults: faultsOf(all, slot),
     })),
     rows,

@@ -7,42 +7,22 @@ import { isConnected } from "./clusterShape.ts";
 import type { LaneMark, ReplicaSummary, RunFacts } from "./runFacts.ts";
 import { markOf } from "./timeSeries.ts";
 
-export interface MachineSummary {
-  readonly id: MachineId;
+export type MachineSummary = StoreFrame["machines"][number] & {
   /** Numbers of the shards that have a copy on this machine. */
   readonly shards: readonly number[];
   /** Numbers of the shards whose leader is on this machine. */
   readonly leads: readonly number[];
-  readonly isUp: boolean;
-  /** True while the copies move to other machines, before this one is removed. */
-  readonly isLeaving: boolean;
-  readonly isPaused: boolean;
-  readonly slowFactor: number;
-  /** Share of the last seconds that the machine was busy, from 0 to 1. */
-  readonly busy: number;
-  /** Number of messages that wait until the machine has done its earlier work. */
-  readonly waiting: number;
-}
+};
 
 /** The machines of a store of shards, with the shards that each of them holds and leads. */
 export function machinesOf({ machines, shards }: StoreFrame): readonly MachineSummary[] {
-  return machines.map(({ id, isUp, isLeaving, isPaused, slowFactor, busy, waiting }) => {
+  return machines.map((machine) => {
     const here = shards.flatMap(({ copies, leader }, shard) => {
-      const at = copies.findIndex(({ machine }) => machine === id);
-      const copy = copies[at];
-      return copy === undefined ? [] : [{ ...copy, shard, isLeader: leader !== undefined && slotOf(leader) === at }];
+      const slot = copies.findIndex((copy) => copy.machine === machine.id);
+      return slot < 0 ? [] : [{ shard, isLeader: leader !== undefined && slotOf(leader) === slot }];
     });
-    return {
-      id,
-      shards: here.map(({ shard }) => shard),
-      leads: here.filter(({ isLeader }) => isLeader).map(({ shard }) => shard),
-      isUp,
-      isLeaving,
-      isPaused,
-      slowFactor,
-      busy,
-      waiting,
-    };
+    const leads = here.filter(({ isLeader }) => isLeader).map(({ shard }) => shard);
+    return { ...machine, shards: here.map(({ shard }) => shard), leads };
   });
 }
 

@@ -176,7 +176,7 @@ function lostAgain({ count, to }: Extract<Claim, { kind: "lost" }>, isNext: bool
 /** A short reference to reasons that were mentioned before, as a subject. It is even shorter directly after them. */
 function again([first, ...more]: SharedReasons, isNext: boolean): string {
   const { claim } = first;
-  if (more.length > 0) return claim.kind === "fact" && isPreVote(claim.fact) ? "they would" : "they voted";
+  if (more.length > 0) return isPreVote(first) ? "they would" : "they voted";
   switch (claim.kind) {
     case "fact":
       return factAgain(claim.fact) ?? "that happened";
@@ -205,20 +205,15 @@ function again([first, ...more]: SharedReasons, isNext: boolean): string {
   }
 }
 
-function isVote({ claim }: Reason): boolean {
-  return claim.kind === "fact" && claim.fact.fact.kind === "voteGranted";
-}
-
-function isPreVote({ fact }: ClusterEvent): boolean {
-  return fact.kind === "voteGranted" && fact.preVote;
+function isPreVote({ claim }: Reason): boolean {
+  return claim.kind === "fact" && claim.fact.fact.kind === "voteGranted" && claim.fact.fact.preVote;
 }
 
 function votersWords(votes: SharedReasons): string {
   const voters = votes.flatMap(({ claim }) =>
     claim.kind === "fact" && claim.fact.source === "replica" ? [claim.fact.replicaId] : [],
   );
-  const isBefore = votes.some(({ claim }) => claim.kind === "fact" && isPreVote(claim.fact));
-  return `${names(voters)} ${isBefore ? "would vote" : "voted"} for it`;
+  return `${names(voters)} ${votes.some(isPreVote) ? "would vote" : "voted"} for it`;
 }
 
 /** A key that is the same for equal reasons anywhere in the explanation. */
@@ -258,8 +253,8 @@ class Paragraph {
     const known = reasons.filter((reason) => this.#isNews(reason));
     const news = known.length > 0 ? known : reasons.filter(({ claim }) => claim.kind === "earlier").slice(0, 1);
     for (const reason of known) this.#told.add(keyOf(reason));
-    const [firstVote, ...votes] = news.filter(isVote);
-    const others = news.filter((reason) => !isVote(reason)).map((reason): SharedReasons => [reason]);
+    const [firstVote, ...votes] = news.filter((reason) => isFact(reason, "voteGranted"));
+    const others = news.filter((reason) => !isFact(reason, "voteGranted")).map((reason): SharedReasons => [reason]);
     return firstVote === undefined ? others : [[firstVote, ...votes], ...others];
   }
 

@@ -1,21 +1,13 @@
 /** Events in plain words, for the feed, the time axis and screen readers, and the importance of events. */
 import { nameOf } from "../../base/ids.ts";
 import { formatClock } from "../../base/instants.ts";
-import type { Micros } from "../../base/units.ts";
 import type { ClientEvent, ClusterEvent, ReplicaEvent, WorldEvent } from "../../model/protocol/events.ts";
 import type { Version, WriteOperation } from "../../model/protocol/item.ts";
-import {
-  commandSentence,
-  gameDaySentence,
-  movingSentence,
-  storySentence,
-  timeSentence,
-  type WordContext,
-} from "./commandWords.ts";
+import { doneSentence, type WordContext } from "./commandWords.ts";
 import { count, duration, plural } from "./format.ts";
 import { itemWords, writtenName } from "./itemWords.ts";
 import { leftOutSentence } from "./leftOutWords.ts";
-import { memberSentence, membersWords, operatorSentence, orderEndSentence } from "./memberWords.ts";
+import { memberSentence, membersWords, orderEndSentence } from "./memberWords.ts";
 
 export type { WordContext } from "./commandWords.ts";
 
@@ -37,34 +29,26 @@ type Fact<Kind extends ReplicaEvent["kind"]> = Extract<ReplicaEvent, { readonly 
 
 function refusalWords(who: string, { candidate, term, reason, preVote }: Fact<"voteRefused">): string {
   const asker = nameOf(candidate);
-  const what = preVote ? "pre-vote" : "vote";
-  switch (reason) {
-    case "logBehind":
-      return `${who} refused ${asker}'s ${what}: ${asker}'s log is behind`;
-    case "alreadyVoted":
-      return `${who} refused ${asker}'s ${what}: ${who} has voted in term ${term} already`;
-    case "staleTerm":
-      return `${who} refused ${asker}'s ${what}: ${asker}'s term is over`;
-    case "leaderAlive":
-      return `${who} refused ${asker}'s ${what}: ${who} still hears a leader`;
-    case "quarantined":
-      return `${who} refused ${asker}'s ${what}: ${who}'s own log is damaged`;
-  }
+  const why = {
+    logBehind: `${asker}'s log is behind`,
+    alreadyVoted: `${who} has voted in term ${term} already`,
+    staleTerm: `${asker}'s term is over`,
+    leaderAlive: `${who} still hears a leader`,
+    quarantined: `${who}'s own log is damaged`,
+  };
+  return `${who} refused ${asker}'s ${preVote ? "pre-vote" : "vote"}: ${why[reason]}`;
 }
 
 function stepDownWords(who: string, { term, newTerm, reason, was }: Fact<"steppedDown">): string {
   const act =
     was === "leader" ? `${who}, leader of term ${term}, steps down` : `${who} gives up its election in term ${term}`;
-  switch (reason) {
-    case "higherTerm":
-      return `${act}: it heard of term ${newTerm}`;
-    case "noQuorum":
-      return `${act}: it hears no majority`;
-    case "leaderFound":
-      return `${act}: another won`;
-    case "removed":
-      return `${act}: it is removed`;
-  }
+  const why = {
+    higherTerm: `it heard of term ${newTerm}`,
+    noQuorum: "it hears no majority",
+    leaderFound: "another won",
+    removed: "it is removed",
+  };
+  return `${act}: ${why[reason]}`;
 }
 
 function undoneWords(undone: number): string {
@@ -74,9 +58,8 @@ function undoneWords(undone: number): string {
 }
 
 function rollbackWords(who: string, { from, to, undone }: Fact<"rolledBack">): string {
-  const entries = from === to ? `entry ${from}` : `entries ${from} to ${to}`;
-  if (from === to) return `${who} rolled back ${entries}${undone > 0 ? ", which it had applied" : ""}`;
-  return `${who} rolled back ${entries}: ${undoneWords(undone)}`;
+  if (from === to) return `${who} rolled back entry ${from}${undone > 0 ? ", which it had applied" : ""}`;
+  return `${who} rolled back entries ${from} to ${to}: ${undoneWords(undone)}`;
 }
 
 function replicaSentence(who: string, fact: ReplicaEvent): string {
@@ -116,12 +99,9 @@ function replicaSentence(who: string, fact: ReplicaEvent): string {
     case "snapshotInstalled":
       return `${who} took in the snapshot: ${plural(fact.items, "item")} up to entry ${fact.lastIncludedIndex}${fact.undone > 0 ? `, ${undoneWords(fact.undone)}` : ""}`;
     case "writeRefused":
-      if (fact.leader !== undefined && nameOf(fact.leader) === who) {
-        return `${who} refused a write: it hands leadership over`;
-      }
-      return fact.leader === undefined
-        ? `${who} refused a write: it does not lead and knows no leader`
-        : `${who} refused a write: ${nameOf(fact.leader)} leads`;
+      if (fact.leader === undefined) return `${who} refused a write: it does not lead and knows no leader`;
+      if (nameOf(fact.leader) === who) return `${who} refused a write: it hands leadership over`;
+      return `${who} refused a write: ${nameOf(fact.leader)} leads`;
     case "logFull":
       return `${who} refused a write: its log is full`;
     case "degraded":
@@ -177,27 +157,10 @@ function clientSentence(who: string, fact: ClientEvent, context: WordContext): s
   }
 }
 
-function doneWords({ command, by }: Extract<WorldEvent, { kind: "commandDone" }>, at: Micros, context: WordContext) {
-  switch (by) {
-    case "gameDay":
-      return gameDaySentence(command, at, context);
-    case "time":
-      return timeSentence(command, at, context);
-    case "script":
-      return storySentence(command, at, context);
-    case "move":
-      return movingSentence(command, at, context);
-    case "order":
-      return operatorSentence(command) ?? commandSentence(command, at, context);
-    default:
-      return commandSentence(command, at, context);
-  }
-}
-
 function worldSentence(event: ClusterEvent, fact: WorldEvent, context: WordContext): string {
   switch (fact.kind) {
     case "commandDone":
-      return doneWords(fact, event.at, context);
+      return doneSentence(fact, event.at, context);
     case "replicaAdded":
       return `${nameOf(fact.replicaId)} starts with an empty disk`;
     case "replicaLeft":
