@@ -36,6 +36,7 @@ function lengthOf(text: string): number | undefined {
     return (Number(hours) * 3_600 + Number(minutes) * 60 + Number(rest)) * seconds(1);
   }
   const plain = /^(\d+(?:\.\d+)?|\.\d+)\s*([a-zµ]*)$/.exec(text);
-  const unit = UNITS[plain?.[2] ?? "?"];
+  const name = plain?.[2] ?? "?";
+  const unit = Object.hasOwn(UNITS, name) ? UNITS[name] : undefined;
   return plain === null || unit === undefined ? undefined : Number(plain[1]) * unit;
 }

@@ -26,9 +26,12 @@ describe("a typed instant", () => {
     expect(parseInstant(text, now)).toBe(at);
   });
 
-  it.each(["", "soon", "12 parsecs", "1:2:3:4", "101 h", "1e99", "NaN", "--5"])("refuses %j", (text) => {
-    expect(parseInstant(text, now)).toBeUndefined();
-  });
+  it.each(["", "soon", "12 parsecs", "5 constructor", "1:2:3:4", "101 h", "1e99", "NaN", "--5"])(
+    "refuses %j",
+    (text) => {
+      expect(parseInstant(text, now)).toBeUndefined();
+    },
+  );
 
   it("reads what the clock shows", () => {
     fc.assert(
