@@ -118,7 +118,7 @@ export const LED_CLAIMS: readonly Claim[] = [
   ...slowClaims(leadsQuickly),
   // Nobody leads.
   [
-    new RegExp(`^${N} of ${N} servers are down: nobody can save$`),
+    new RegExp(`^${N} of ${N} servers (?:is|are) down: nobody can save$`),
     (t, [, down, all]) => isNumber(down, t.dead) && isNumber(all, t.total) && t.nobodySaves,
   ],
   [
@@ -327,7 +327,7 @@ export const LED_CLAIMS: readonly Claim[] = [
     new RegExp(`^Only (${NAMES}) (?:has|have) (?:it|them)$`),
     (t, [, who = ""]) => t.lacking > 0 && t.hasAlone(idsIn(who)),
   ],
-  [new RegExp(`^Does (${NAMES}) bring (?:it|them) back$`), (t) => t.lacking > 0],
+  [new RegExp(`^Do(?:es)? (${NAMES}) bring (?:it|them) back$`), (t) => t.lacking > 0],
   // What was asked for.
   [
     /^(r\d) hands over to (r\d), and takes no changes$/,

@@ -126,7 +126,7 @@ export const UNLED_CLAIMS: readonly Claim[] = [
   // Everybody takes part.
   [/^Every server takes changes$|^Nobody leads$/, (t) => t.dead === 0 && allSave(t)],
   [
-    /^A change is saved once (\w+) of them have it$/,
+    /^A change is saved once (\w+) of them ha(?:s|ve) it$/,
     (t, [, many]) => (many === "all" ? t.required === t.total : isNumber(many, t.required)),
   ],
   [/^What is lost if one dies$|^What if the network splits$/, (t) => t.dead === 0],

@@ -96,7 +96,7 @@ function missing({ losses }: StoryScene, leader: ReplicaSummary, holders: readon
     sentence: `${nameOf(leader.replicaId)} leads now, and lacks ${changes(losses.doomed, "saved")}.`,
     readsLogs: true,
     reason: `Only ${who} ${hasOrHave(holders)} ${them}. Yet the shops were told “saved”.`,
-    question: `Does ${who} bring ${them} back?`,
+    question: `${holders.length === 1 ? "Does" : "Do"} ${who} bring ${them} back?`,
     about: first.replicaId,
     step: isAwake(first) ? healing() : waking(first),
   };

@@ -51,7 +51,7 @@ function stuck(scene: StoryScene): Pick<Story, "sentence" | "reason"> {
   const needs = votesNeeded(situation);
   if (alive.length < majority) {
     return {
-      sentence: `${numberWord(dead.length)} of ${numberWord(total)} servers are down: nobody can save.`,
+      sentence: `${numberWord(dead.length)} of ${numberWord(total)} servers ${isOrAre(dead)} down: nobody can save.`,
       reason: `${needs}, and ${servers(alive.length)} ${isOrAre(alive)} left.`,
     };
   }

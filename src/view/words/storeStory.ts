@@ -110,11 +110,12 @@ function withoutSome(scene: StoreScene, away: string): Story {
   const bare = store.shards.flatMap(({ copies }, shard) =>
     copies.every((copy) => isAway(copy) || copy.machine === undefined) ? [shardName(shard)] : [],
   );
-  const reason =
-    bare.length > 0
-      ? `No copy of ${list(bare)} is with the others.`
-      : ((facts.config && healingReason(store, facts.config, [...missing])) ??
-        `${withCapital(numberWord(hit))} of ${numberWord(store.shards.length)} shards ${hit === 1 ? "has" : "have"} a copy there, and others elsewhere.`);
+  const spread =
+    hit === 0
+      ? "No shard has a copy there."
+      : `${withCapital(numberWord(hit))} of ${numberWord(store.shards.length)} shards ${hit === 1 ? "has" : "have"} a copy there, and others elsewhere.`;
+  const healing = facts.config && healingReason(store, facts.config, [...missing]);
+  const reason = bare.length > 0 ? `No copy of ${list(bare)} is with the others.` : (healing ?? spread);
   if (store.missing.some(({ obstacle }) => obstacle === "room") && canJoin(store)) {
     const step = ordering("Add a machine", { kind: "addMachine" });
     return { sentence, reason, question: "What does a new machine take first?", step };

@@ -23,7 +23,17 @@ import { isAwake, reachOf, type Situation } from "./situation.ts";
 import { slowStory } from "./slow.ts";
 import { askingHow, comparingRules, cuttingOff, cuttingOffRegion, killing, openingLessons, ordering } from "./steps.ts";
 import { conflictReason, conflictSentence, freshConflict, isDecided } from "./twoTexts.ts";
-import { changes, copies, fittingSentence, namesOf, numberWord, servers, shopsBeside, statesOf } from "./wording.ts";
+import {
+  changes,
+  copies,
+  fittingSentence,
+  namesOf,
+  numbered,
+  numberWord,
+  servers,
+  shopsBeside,
+  statesOf,
+} from "./wording.ts";
 
 const GUESSING: Next = { question: "Can you guess what happens next?", step: openingLessons() };
 
@@ -241,7 +251,8 @@ function whole(scene: StoryScene): Story {
   const told = storyGoingOn(scene, "Every server takes changes. Nobody leads.") ?? wrongClock(scene) ?? narrow(scene);
   if (told !== undefined) return told;
   const isOne = replicaCount === 1;
-  const share = writeQuorum === replicaCount ? "all of them have it" : `${numberWord(writeQuorum)} of them have it`;
+  const share =
+    writeQuorum === replicaCount ? "all of them have it" : `${numbered(writeQuorum, "of them has", "of them have")} it`;
   const lost = `${changes(losses.total, "saved")} ${losses.total === 1 ? "is" : "are"} lost already.`;
   return {
     sentence: isOne ? "One server keeps everything." : "Every server takes changes. Nobody leads.",

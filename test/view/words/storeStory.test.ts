@@ -1,6 +1,8 @@
 // What the page says of a store of shards under random trouble, checked against the clusters themselves.
+
 import { describe, expect, it } from "vitest";
-import { replicaId } from "../../../src/base/ids.ts";
+import { present } from "../../../src/base/assert.ts";
+import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { after, millis, seconds } from "../../../src/base/units.ts";
 import { DEFAULT_CLUSTER, kindOfCluster, type ReplicationMode } from "../../../src/model/protocol/config.ts";
 import { shardNamed } from "../../../src/model/protocol/shards.ts";
@@ -132,6 +134,15 @@ describe("the story of a store of shards", () => {
     const untrue = { sentence: "m2 is down. All shards go on.", reason: "Nobody can save to shard D now." };
     const wrong = ["Nobody can save to shard D now", "m2 is down"];
     expect(wrongIn(untrue, new StoreTruth(run))).toEqual(wrong);
+  });
+
+  it("says so when a dead machine had no copy", () => {
+    const run = watchedStore(storeConfig(1, { count: 1 }), tinyDataset);
+    run.runUntil(seconds(1));
+    const [empty] = replicaIds(6).filter((machine) => !run.store.state.table.flat().includes(machine));
+    run.command({ kind: "crash", replicaId: present(empty, "a machine without a copy") });
+    const { store, config } = pictureOfStore(run);
+    expect(storeStory({ ...createViewStore().getState(), store, config })?.reason).toBe("No shard has a copy there.");
   });
 
   it.each(RUNS)("is true whatever happens to its machines, %s, seed %i", (mode, seed) => {

@@ -802,3 +802,22 @@ describe("the story", () => {
     expect(step?.action).toMatchObject({ kind: "why", question: { kind: "fact", at: seconds(6) } });
   });
 });
+
+describe("the verb of a sentence", () => {
+  it("is singular for one of two servers that is down", () => {
+    const replicas = [aReplica(r1, { alive: false }), aReplica(r2)];
+    const { sentence } = story(aFrame({ replicas, config: aConfig(2) }));
+    expect(sentence).toBe("One of two servers is down: nobody can save.");
+  });
+
+  it("is singular for the one copy that a change needs without a leader", () => {
+    expect(story(peers({ writeQuorum: 1, readQuorum: 3 })).reason).toBe("A change is saved once one of them has it.");
+  });
+
+  it("is plural for two servers that have what the leader lacks", () => {
+    const down = { alive: false, doomedCount: 2 };
+    const replicas = [aReplica(r1, down), aReplica(r2, down), aReplica(r3, { status: leading([r1, r2]) })];
+    const { question } = story(aFrame({ replicas, doomedWrites: 2, config: aConfig(3, { mode: "asynchronous" }) }));
+    expect(question).toBe("Do r1 and r2 bring them back?");
+  });
+});
