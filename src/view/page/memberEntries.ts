@@ -8,7 +8,7 @@ import { crowdProblem, hasVote, votersAmong } from "../store/roster.ts";
 import type { ReplicaSummary, ViewState } from "../store/viewStore.ts";
 import { costOf, type Regrouping, restartCost } from "../words/memberCost.ts";
 import type { Step } from "../words/shape.ts";
-import { callingOff, changingMembers, goingOnAlone, orderingAtRealSpeed, removing, replacing } from "../words/steps.ts";
+import { callingOff, changingMembers, givingAtRealSpeed, goingOnAlone, removing, replacing } from "../words/steps.ts";
 import { attempt } from "./attempt.ts";
 import type { AppServices } from "./services.ts";
 import { giveAtSpeed } from "./steps.ts";
@@ -96,7 +96,7 @@ export const RESTART_ALL = {
 export function groupEntries(facts: MemberFacts): readonly MemberEntry[] {
   const { config, store } = facts;
   if (config === undefined || store !== undefined) return [];
-  const restarting = orderingAtRealSpeed("Restart all, one after another", RESTART_ALL);
+  const restarting = givingAtRealSpeed("Restart all, one after another", RESTART_ALL);
   return [
     changeEntry(facts, "add", changingMembers("Add a server", { kind: "addReplica" }), { joining: 1, leaving: [] }),
     entryOf("restartAll", restarting, restartCost(config.cluster, facts)),

@@ -8,7 +8,7 @@ import { candidateOf } from "../store/elections.ts";
 import { weightOf } from "../store/words.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Story } from "./shape.ts";
-import { askingHow, doingWithoutLeader, ordering } from "./steps.ts";
+import { askingHow, doingWithoutLeader, giving } from "./steps.ts";
 import { inQuotes, shopsBeside } from "./wording.ts";
 
 /** Number of acknowledged writes after which an earlier refusal of the same shop is no longer worth a story. */
@@ -88,7 +88,7 @@ const WHY_MISSED: Readonly<Record<ClusterKind, WhyMissed>> = {
   led: ({ by, behind }, { readPolicy, stalenessBound }) => {
     const reason = `${nameOf(by)} answered, and ${behind ? "did not have it yet" : "no longer has it"}.`;
     if (readPolicy !== "any" || !behind) return { reason, note: "The next search may find it." };
-    const step = ordering("Let searches wait", { kind: "setPolicy", readPolicy: "session", stalenessBound });
+    const step = giving("Let searches wait", { kind: "setPolicy", readPolicy: "session", stalenessBound });
     return { reason, question: "What if searches waited for it?", step };
   },
   leaderless: ({ by, outstamped }) => ({

@@ -13,9 +13,9 @@ import {
   cuttingOff,
   cuttingOffRegion,
   doingWithoutLeader,
+  giving,
+  givingAtRealSpeed,
   killing,
-  ordering,
-  orderingAtRealSpeed,
   waitingForCopies,
 } from "./steps.ts";
 import {
@@ -47,7 +47,7 @@ export function storyGoingOn({ facts }: StoryScene, sentence: string): Story | u
       sentence: "Something breaks again and again, by itself.",
       reason: "Each fault is mended after a while.",
       question: "Does everything recover when that ends?",
-      step: ordering("End the faults", { kind: "setGameDay", plan: undefined }),
+      step: giving("End the faults", { kind: "setGameDay", plan: undefined }),
     };
   }
   if (facts.travelled.scriptEnd === undefined) return undefined;
@@ -76,7 +76,7 @@ export function twoModels({ facts }: StoryScene): Story | undefined {
     sentence: "The shops use two different embedding models.",
     reason: "Their embeddings cannot be compared: a search may miss products.",
     question: "What if all used the new one?",
-    step: orderingAtRealSpeed("Give all shops the new one", { kind: "reembed", clients: first, perSecond: 20 }),
+    step: givingAtRealSpeed("Give all shops the new one", { kind: "reembed", clients: first, perSecond: 20 }),
   };
 }
 
@@ -161,7 +161,7 @@ function nextToTry(scene: StoryScene, leader: ReplicaSummary): Next & Pick<Story
     };
   }
   if (!wasDone(past, (command) => command.kind === "setMode" && command.mode === "asynchronous")) {
-    const step = ordering("Say “saved” at once", { kind: "setMode", mode: "asynchronous" });
+    const step = giving("Say “saved” at once", { kind: "setMode", mode: "asynchronous" });
     return { about: leader.replicaId, reason, question: `What if ${who} did not wait for that?`, step };
   }
   if (!wasDone(past, isCut)) return { reason, ...cutNext(scene, leader, `What if ${who} is cut off?`) };

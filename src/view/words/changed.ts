@@ -10,7 +10,7 @@ import { freshLoss } from "./past.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
 import { canVote, isAwake } from "./situation.ts";
-import { changingMembers, killing, ordering, starting } from "./steps.ts";
+import { changingMembers, giving, killing, starting } from "./steps.ts";
 import { answerShare, fittingSentence, isOrAre, mayDie, mustAnswer, numberWord, servers } from "./wording.ts";
 
 const ruleOn = (rule: keyof Rules) => ({ kind: "setRule", rule, on: true }) as const;
@@ -40,7 +40,7 @@ function unaware({ facts, config, past }: StoryScene): Story | undefined {
         sentence,
         reason: "It asks for votes again and again, and the leader has to go each time.",
         question: "What if the others took no notice?",
-        step: ordering("Let the others ignore it", ruleOn("checkQuorum"), ruleOn("preVote")),
+        step: giving("Let the others ignore it", ruleOn("checkQuorum"), ruleOn("preVote")),
       };
 }
 

@@ -10,7 +10,7 @@ import type { StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
 import { canSave } from "./situation.ts";
 import { savesWithout } from "./slow.ts";
-import { ordering } from "./steps.ts";
+import { giving } from "./steps.ts";
 import { isOrAre, namesOf, servers } from "./wording.ts";
 
 function isFar({ conditions }: ReplicaSummary): boolean {
@@ -28,7 +28,7 @@ function whoIsFar(far: readonly ReplicaSummary[]): string {
 function backNext([first, ...others]: readonly [ReplicaSummary, ...ReplicaSummary[]]): Next {
   const back = ({ replicaId }: ReplicaSummary) => ({ kind: "distance", replicaId, extra: ZERO }) as const;
   const who = others.length > 0 ? "them" : nameOf(first.replicaId);
-  const step = ordering(`Bring ${who} back`, back(first), ...others.map(back));
+  const step = giving(`Bring ${who} back`, back(first), ...others.map(back));
   if (others.length > 0) return { question: "What if all were near again?", step };
   return { about: first.replicaId, question: `What if ${who} were near again?`, step };
 }
@@ -88,7 +88,7 @@ export function farStory(scene: StoryScene, leader?: ReplicaSummary): Story | un
   const sentence = `${who}. The others save without ${them}.`;
   const ofAll = { ...config, mode: "synchronous", synchronousDegrades: false } as const;
   if (leader === undefined || !canSave({ ...situation, config: ofAll }, leader)) return { sentence, ...back };
-  const step = ordering("Wait for all copies", { kind: "setMode", mode: "synchronous" });
+  const step = giving("Wait for all copies", { kind: "setMode", mode: "synchronous" });
   return { sentence, reason, question: "What if a save waited for all servers?", step };
 }
 

@@ -8,7 +8,7 @@ import { remedyFor } from "./remedy.ts";
 import { awaited, type StoryScene } from "./scene.ts";
 import type { Next, Story } from "./shape.ts";
 import { canVote, reachOf, type Situation } from "./situation.ts";
-import { ordering, starting } from "./steps.ts";
+import { giving, starting } from "./steps.ts";
 import { fittingSentence, isOrAre, namesOf, numberWord, servers } from "./wording.ts";
 
 /** True when `replica` can get the votes of a majority. */
@@ -114,7 +114,7 @@ function lastResort({ alive }: Situation): Next {
   if (replicaId === undefined) return { note: "Only a leader can repair them, and nobody is whole enough to lead." };
   return {
     question: "How can the shops save again?",
-    step: ordering(`Make ${nameOf(replicaId)} the leader`, { kind: "promote", replicaId }),
+    step: giving(`Make ${nameOf(replicaId)} the leader`, { kind: "promote", replicaId }),
     note: "Only a leader can repair the others. What it lacks itself is lost.",
   };
 }

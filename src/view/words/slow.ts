@@ -8,7 +8,7 @@ import { everybodySaves } from "./peerSituation.ts";
 import type { StoryScene } from "./scene.ts";
 import type { Story } from "./shape.ts";
 import { copiesOf, neededBy, type Situation, situationOf } from "./situation.ts";
-import { ordering } from "./steps.ts";
+import { giving } from "./steps.ts";
 import { isOrAre, namesOf, numberWord, servers, shopsBeside } from "./wording.ts";
 
 type Link = readonly [Address, Address];
@@ -100,5 +100,5 @@ export function slowStory(scene: StoryScene, leader?: ReplicaSummary): Story | u
       : slow.length === 0
         ? ofLinks(scene, links)
         : { sentence: "Servers and links are slow.", reason: "Every message there takes longer." };
-  return { ...told, question: "What if nothing were slow?", step: ordering("Make everything quick", first, ...others) };
+  return { ...told, question: "What if nothing were slow?", step: giving("Make everything quick", first, ...others) };
 }

@@ -10,12 +10,12 @@ import { shopsOf } from "./wording.ts";
 type Commands = readonly [PersonalCommand, ...PersonalCommand[]];
 
 /** A button that gives commands. */
-export function ordering(label: string, ...commands: Commands): Step {
+export function giving(label: string, ...commands: Commands): Step {
   return { label, action: { kind: "give", commands } };
 }
 
 /** A button for commands whose effect takes seconds of virtual time. The run then plays at real speed. */
-export function orderingAtRealSpeed(label: string, ...commands: Commands): Step {
+export function givingAtRealSpeed(label: string, ...commands: Commands): Step {
   return { label, action: { kind: "give", commands, isReal: true } };
 }
 
@@ -36,27 +36,27 @@ export function removing(replicaId: ReplicaId): Step {
 
 /** A button that takes an order back. */
 export function callingOff(order: number): Step {
-  return ordering("Call off", { kind: "cancelOrder", order });
+  return giving("Call off", { kind: "cancelOrder", order });
 }
 
 /** A button that makes one server the whole group, as a last resort. */
 export function goingOnAlone(replicaId: ReplicaId): Step {
-  return ordering(`Go on with ${nameOf(replicaId)} alone`, { kind: "forceNewCluster", replicaId });
+  return giving(`Go on with ${nameOf(replicaId)} alone`, { kind: "forceNewCluster", replicaId });
 }
 
 /** A button that kills a server. */
 export function killing(replicaId: ReplicaId, label = `Kill ${nameOf(replicaId)}`): Step {
-  return ordering(label, killOf(replicaId));
+  return giving(label, killOf(replicaId));
 }
 
 /** A button that starts a dead server. */
 export function starting(replicaId: ReplicaId): Step {
-  return ordering(`Start ${nameOf(replicaId)} again`, { kind: "restart", replicaId });
+  return giving(`Start ${nameOf(replicaId)} again`, { kind: "restart", replicaId });
 }
 
 /** A button that ends the pause of a server. */
 export function resuming(replicaId: ReplicaId): Step {
-  return ordering(`Let ${nameOf(replicaId)} go on`, { kind: "resume", replicaId });
+  return giving(`Let ${nameOf(replicaId)} go on`, { kind: "resume", replicaId });
 }
 
 /** A button that brings back a server which is down or paused. */
@@ -66,24 +66,24 @@ export function waking({ replicaId, alive }: ReplicaSummary): Step {
 
 /** A button that lets a server accept copies again. */
 export function accepting(replicaId: ReplicaId): Step {
-  return ordering(`Let ${nameOf(replicaId)} take copies again`, { kind: "acceptWrites", replicaId });
+  return giving(`Let ${nameOf(replicaId)} take copies again`, { kind: "acceptWrites", replicaId });
 }
 
 /** A button that ends all cuts of the network. */
 export function healing(): Step {
-  return ordering("Heal the network", { kind: "heal" });
+  return giving("Heal the network", { kind: "heal" });
 }
 
 /** A button that cuts off a server, together with the shop beside it. */
 export function cuttingOff(replicaId: ReplicaId, clients: readonly ClientSummary[]): Step {
   const group: readonly Address[] = [replicaId, ...shopsOf(replicaId, clients).map(({ clientId }) => clientId)];
-  return orderingAtRealSpeed(`Cut ${nameOf(replicaId)} off`, { kind: "partition", groups: [group] });
+  return givingAtRealSpeed(`Cut ${nameOf(replicaId)} off`, { kind: "partition", groups: [group] });
 }
 
 /** A button that cuts off the servers of a region, together with the shops beside them. */
 export function cuttingOffRegion(replicas: readonly ReplicaId[], clients: readonly ClientSummary[]): Step {
   const shops = clients.filter(({ home }) => replicas.includes(home)).map(({ clientId }) => clientId);
-  return orderingAtRealSpeed("Cut that region off", { kind: "partition", groups: [[...replicas, ...shops]] });
+  return givingAtRealSpeed("Cut that region off", { kind: "partition", groups: [[...replicas, ...shops]] });
 }
 
 /** A button for the setting with which every write waits for copies on a majority of servers. */
@@ -91,9 +91,9 @@ export function waitingForCopies({ replicaCount, writeQuorum, readQuorum, mode }
   const majority = majorityOf(replicaCount);
   const label = `Wait for ${majority} copies`;
   const quorum: PersonalCommand = { kind: "setQuorum", writeQuorum: majority, readQuorum };
-  if (mode === "quorum") return ordering(label, quorum);
+  if (mode === "quorum") return giving(label, quorum);
   const setMode: PersonalCommand = { kind: "setMode", mode: "quorum" };
-  return writeQuorum === majority ? ordering(label, setMode) : ordering(label, setMode, quorum);
+  return writeQuorum === majority ? giving(label, setMode) : giving(label, setMode, quorum);
 }
 
 /** A button that searches on `replicaId` for items similar to the product that was saved in the event `sequence`. */

@@ -4,7 +4,7 @@ import { type MachineId, machineName, shardName } from "../../model/protocol/sha
 import { list, plural, shortTime } from "../store/format.ts";
 import { machineToKill } from "../store/wholeStore.ts";
 import type { Story } from "./shape.ts";
-import { killing, ordering } from "./steps.ts";
+import { giving, killing } from "./steps.ts";
 import { mendingAfter } from "./storeHealing.ts";
 import { couldElect, deathOf, type StoreScene, stoppedIn } from "./storeScene.ts";
 import { fittingSentence, numbered } from "./wording.ts";
@@ -37,7 +37,7 @@ export function supposedDeath(scene: StoreScene): Story | undefined {
     isMended && second === "" && before === "" ? `New copies come after ${shortTime(healing.healAfter)}.` : "";
   const key = machineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
-  const darkening = ordering("Switch the zone off", crash(machine), ...others.map(crash));
+  const darkening = giving("Switch the zone off", crash(machine), ...others.map(crash));
   const usual = stopped.length === 0 ? "Its other copies are elsewhere." : "Too few copies are elsewhere.";
   return {
     sentence:

@@ -4,7 +4,7 @@ import { withCapital } from "../../base/wording.ts";
 import { machineName, sideToJoin } from "../../model/protocol/shards.ts";
 import { list } from "../store/format.ts";
 import type { Story } from "./shape.ts";
-import { ordering } from "./steps.ts";
+import { giving } from "./steps.ts";
 import { machineNames } from "./storeAway.ts";
 import { machinePlanOf } from "./storePlan.ts";
 import type { StoreScene } from "./storeScene.ts";
@@ -40,7 +40,7 @@ export function planning({ facts, store }: StoreScene): Story | undefined {
           ? "Every machine keeps what it has."
           : STAYS,
     question: "Is that so?",
-    step: ordering(joins ? "Add a machine" : `Take ${name} out`, command),
+    step: giving(joins ? "Add a machine" : `Take ${name} out`, command),
   };
 }
 

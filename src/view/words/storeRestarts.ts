@@ -5,7 +5,7 @@ import { machineName, RESTART_PATIENCE } from "../../model/protocol/shards.ts";
 import { list, shortTime } from "../store/format.ts";
 import type { MachineSummary } from "../store/wholeStore.ts";
 import type { Story } from "./shape.ts";
-import { ordering } from "./steps.ts";
+import { giving } from "./steps.ts";
 import { awayWords, fittingReason } from "./storeAway.ts";
 import type { StoreScene } from "./storeScene.ts";
 import { AT_REAL_SPEED, looking, mending } from "./storeSteps.ts";
@@ -15,7 +15,7 @@ type Restarts = NonNullable<StoreFrame["restarts"]>;
 
 /** The button that ends a restart of all machines after the present turn; none if that turn is the last. */
 function callingOff({ open }: Restarts, label: string): Pick<Story, "more"> {
-  return open.length === 0 ? {} : { more: ordering(label, { kind: "cancelOrder" }) };
+  return open.length === 0 ? {} : { more: giving(label, { kind: "cancelOrder" }) };
 }
 
 /** True while the next turn of a restart waits for the machines of the last one. */

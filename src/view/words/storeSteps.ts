@@ -4,7 +4,7 @@ import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../model/protocol/shards.ts";
 import type { Step } from "./shape.ts";
 import { isAwake, reachOf, type Situation } from "./situation.ts";
-import { healing, ordering } from "./steps.ts";
+import { giving, healing } from "./steps.ts";
 import { type StoreScene, situationIn, withCopiesOn } from "./storeScene.ts";
 
 /** A button that may repair something, with the store as it would be afterwards. */
@@ -16,11 +16,11 @@ interface Remedy {
 function remediesFor({ store, dead, paused, cutOff }: StoreScene): readonly Remedy[] {
   const healed = cutOff.length === 0 ? [] : [{ step: { ...healing(), key: "h" }, after: { ...store, cuts: [] } }];
   const started = dead.map(({ id }) => ({
-    step: ordering(`Start ${machineName(id)} again`, { kind: "restart", replicaId: id }),
+    step: giving(`Start ${machineName(id)} again`, { kind: "restart", replicaId: id }),
     after: withCopiesOn(store, [id], (copy) => ({ ...copy, alive: true })),
   }));
   const resumed = paused.map(({ id }) => ({
-    step: ordering(`Let ${machineName(id)} go on`, { kind: "resume", replicaId: id }),
+    step: giving(`Let ${machineName(id)} go on`, { kind: "resume", replicaId: id }),
     after: withCopiesOn(store, [id], ({ status, ...copy }) => ({
       ...copy,
       status: { ...status, conditions: { ...status.conditions, paused: false } },

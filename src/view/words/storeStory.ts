@@ -9,7 +9,7 @@ import { showsShards } from "../store/shownShard.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { machineToKill, withClients } from "../store/wholeStore.ts";
 import type { Step, Story } from "./shape.ts";
-import { killing, ordering, orderingAtRealSpeed } from "./steps.ts";
+import { giving, givingAtRealSpeed, killing } from "./steps.ts";
 import { awayWords, fittingReason } from "./storeAway.ts";
 import { supposedDeath } from "./storeDeath.ts";
 import { healingReason } from "./storeHealing.ts";
@@ -117,7 +117,7 @@ function withoutSome(scene: StoreScene, away: string): Story {
   const healing = facts.config && healingReason(store, facts.config, [...missing]);
   const reason = bare.length > 0 ? `No copy of ${list(bare)} is with the others.` : (healing ?? spread);
   if (store.missing.some(({ obstacle }) => obstacle === "room") && canJoin(store)) {
-    const step = ordering("Add a machine", { kind: "addMachine" });
+    const step = giving("Add a machine", { kind: "addMachine" });
     return { sentence, reason, question: "What does a new machine take first?", step };
   }
   const next = missing.size === 1 && dead.length === 1 ? killingOne(scene, " too") : undefined;
@@ -131,7 +131,7 @@ function halving({ machines, facts, store }: StoreScene): Step {
   const clients = facts.clients.map(({ clientId }) => clientId);
   const rest = machines.slice(half.length).map(({ id }) => id);
   const groups = [half, rest].map((group) => withClients(group, clients, store));
-  return orderingAtRealSpeed("Cut the network in half", { kind: "partition", groups });
+  return givingAtRealSpeed("Cut the network in half", { kind: "partition", groups });
 }
 
 function whatNext(scene: StoreScene): Pick<Story, "question" | "step"> {

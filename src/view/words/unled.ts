@@ -21,7 +21,7 @@ import type { Next, Step, Story } from "./shape.ts";
 import { guidedEnd, leftOutMode, rewritingShoe, shoeNext } from "./shoe.ts";
 import { isAwake, reachOf, type Situation } from "./situation.ts";
 import { slowStory } from "./slow.ts";
-import { askingHow, comparingRules, cuttingOff, cuttingOffRegion, killing, openingLessons, ordering } from "./steps.ts";
+import { askingHow, comparingRules, cuttingOff, cuttingOffRegion, giving, killing, openingLessons } from "./steps.ts";
 import { conflictReason, conflictSentence, freshConflict, isDecided } from "./twoTexts.ts";
 import {
   changes,
@@ -39,7 +39,7 @@ const GUESSING: Next = { question: "Can you guess what happens next?", step: ope
 
 /** A button that changes some settings of a cluster without a leader. */
 function setting(label: string, { config }: StoryScene, change: Partial<LeaderlessConfig>): Step {
-  return ordering(label, { kind: "setLeaderless", settings: { ...leaderlessOf(config), ...change } });
+  return giving(label, { kind: "setLeaderless", settings: { ...leaderlessOf(config), ...change } });
 }
 
 /** Live servers outside the largest group that can communicate. */
@@ -180,7 +180,7 @@ function wrongClock(scene: StoryScene): Story | undefined {
     sentence: `The clock of ${who} is wrong.`,
     reason: "Of two changes of one product the later one may lose.",
     question: "What if it were right?",
-    step: ordering(`Set the clock of ${who}`, { kind: "clock", replicaId: first.replicaId, offset: ZERO, drift: 0 }),
+    step: giving(`Set the clock of ${who}`, { kind: "clock", replicaId: first.replicaId, offset: ZERO, drift: 0 }),
   };
 }
 
@@ -203,7 +203,7 @@ function narrow({ config, facts, past }: StoryScene): Story | undefined {
     sentence: "A search may miss what was just saved.",
     reason: `${withCapital(servers(writeQuorum))} ${writeQuorum === 1 ? "has" : "have"} it at first, and a search may ask ${readQuorum === 1 ? "another" : "others"}.`,
     question: `What if a search asked ${servers(enough)}?`,
-    step: ordering(`Let ${enough} servers answer`, { kind: "setQuorum", writeQuorum, readQuorum: enough }),
+    step: giving(`Let ${enough} servers answer`, { kind: "setQuorum", writeQuorum, readQuorum: enough }),
   };
 }
 
