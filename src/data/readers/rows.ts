@@ -2,9 +2,10 @@
 import { TableBuilder } from "./builder.ts";
 import { isMissing, numberOf, quoted } from "./cells.ts";
 import { decideColumns, surveyOf } from "./columns.ts";
+import { doubtsAbout } from "./doubts.ts";
 import { formerDecision } from "./former.ts";
 import type { ColumnDecision, Sheet, SheetColumn } from "./sheet.ts";
-import { type ReadChoices, type ReadTable, Refusal, refuse, rowPlace, type VectorTable } from "./table.ts";
+import { type ReadChoices, type ReadTable, Refusal, refuse, rowPlace } from "./table.ts";
 import { cellNumber, cellWords, isFilled, isNumeric, labelOf, vectorIn } from "./vectors.ts";
 
 /** The line that tells a person the chosen columns, such as "Ids: column 1. Texts: none. Vectors: column 2." */
@@ -51,15 +52,6 @@ function idIn(cell: unknown, place: string): string {
   return labelOf(cell) ?? refuse(`${place}: the id is ${cellWords(cell)}, not a text or number.`);
 }
 
-/** A note if the last row is the sum of at least three others, as a spreadsheet has it below a table. */
-function totalNotes({ vectors, norms, dimension }: VectorTable): readonly string[] {
-  const last = norms.length - 1;
-  const restIn = (at: number) =>
-    norms.reduce((sum, norm, row) => sum + (row < last ? norm : -norm) * (vectors[row * dimension + at] ?? 0), 0);
-  const isSum = [...Array(dimension).keys()].every((at) => Math.abs(restIn(at)) * 1_000 < (norms[last] ?? 0));
-  return isSum && last > 2 ? ["The last row is the sum of the others, and was read as an item like them."] : [];
-}
-
 async function readRows(decision: ColumnDecision, choices: ReadChoices): Promise<ReadTable> {
   const { sheet, vector, texts, textOf, idSource } = decision;
   const id = choices.queries === true ? undefined : decision.id?.at;
@@ -91,7 +83,7 @@ async function readRows(decision: ColumnDecision, choices: ReadChoices): Promise
     ...found,
     taken: takenWords(isNumbered ? { ...decision, id: undefined, texts: rejected } : decision),
     columns: sheet.header?.filter((name, at) => !sheet.fields || (name !== "" && sheet.fields[at]?.place !== "key")),
-    notes: [...found.notes, ...notes, ...decision.notes, ...totalNotes(found.table)],
+    notes: [...found.notes, ...notes, ...decision.notes, ...doubtsAbout(found.table, sheet.header !== undefined)],
   };
 }
 

@@ -43,11 +43,16 @@ export function areWhole({ cells }: SheetColumn): boolean {
   return cells.every((cell) => isMissing(cell) || !((cellNumber(cell) ?? 0) % 1));
 }
 
+/** The name of a column so that its number ends it, also where that stands in brackets: `emb[12]`. */
+function numberedName({ name = "" }: SheetColumn): string {
+  return name.replace(/(?<=\d)[\])]$/, "");
+}
+
 /**
  * The groups of columns that are numbered under one name. Names of digits alone must count evenly: they may be terms.
  */
 function groupsIn(columns: readonly SheetColumn[]): readonly (readonly SheetColumn[])[] {
-  const groups = [...groupsByPrefix(columns.map(({ name = "" }) => name))];
+  const groups = [...groupsByPrefix(columns.map(numberedName))];
   return groups.flatMap(([prefix, places]) => {
     const group = places.flatMap((at) => columns[at] ?? []);
     const numbers = group.map(({ name }) => Number(name)).toSorted((a, b) => a - b);
@@ -68,7 +73,7 @@ export function mainGroup(columns: readonly SheetColumn[]): readonly SheetColumn
 export function inOrder({ survey, vector }: VectorCandidate, isGuess: boolean): readonly SheetColumn[] {
   if (mainGroup(vector)?.length !== vector.length) return vector;
   const all = isGuess && groupsIn(rowColumns(survey)).find((group) => group.some((each) => each === vector[0]));
-  const sorted = (all || vector).toSorted((a, b) => numberAtEnd(a.name) - numberAtEnd(b.name));
+  const sorted = (all || vector).toSorted((a, b) => numberAtEnd(numberedName(a)) - numberAtEnd(numberedName(b)));
   const isPart = sorted.map((each) => vector.includes(each));
   return sorted.slice(isPart.indexOf(true), isPart.lastIndexOf(true) + 1);
 }
@@ -92,7 +97,7 @@ function listCandidate(survey: SheetSurvey, column: SheetColumn): VectorCandidat
 
 function numbersCandidate(survey: SheetSurvey, vector: readonly SheetColumn[], rank: number): VectorCandidate {
   // Numbered columns and the coordinates x, y, z belong together, even if all their numbers are whole.
-  const apart = vector.filter(({ name = "0" }) => !/^[xyz]$|\d$/i.test(name));
+  const apart = vector.filter((column) => column.name !== undefined && !/^[xyz]$|\d$/i.test(numberedName(column)));
   const doubt = [
     vector.length === 1 && `Column ${rangeName(vector)} alone holds numbers, and one number is hardly a vector.`,
     apart.length * 2 > vector.length && vector.every(areWhole) && WHOLE,

@@ -43,6 +43,16 @@ describe("columns of the vector", () => {
     expect(await read(text)).toEqual([["a", "b"], 3, ["Tea", "Jam"]]);
   });
 
+  it.each(["[]", "()"])(
+    "are those with numbers in %s, in their order, not a score beside them",
+    async ([open, close]) => {
+      const names = [2, 0, 1].map((number) => `emb${open}${number}${close}`);
+      const found = await readVectors("a.csv", textFile("", `id,score,${names}\na,0.5,0,1,0\nb,0.7,1,0,0\n`).bytes);
+      expect(found.ok && [...found.table.vectors]).toEqual([1, 0, 0, 0, 0, 1]);
+      expect(found).toMatchObject({ notes: [expect.stringMatching(/no part of the vector: score/)] });
+    },
+  );
+
   it("are a column with lists", async () => {
     expect(await read('id,text,price,embedding\na,"x, y",5,"[1, 2.5e-3,3]"\nb,,6,"[4 5 6]"\n')).toEqual([
       ["a", "b"],
@@ -61,6 +71,16 @@ describe("columns of the vector", () => {
 });
 
 describe("a header", () => {
+  it("of fractions is a row, with a note that rows which are all sorted do not get", async () => {
+    const notesOf = async (...rows: string[]) => {
+      const found = await readVectors("a.csv", textFile("", rows.join("\n")).bytes);
+      return found.ok ? found.notes : found.problem;
+    };
+    const [names, measured] = [count(8, 400.5), "0.5,0.1,0.7,0.2,0.9,0.4,0.3,0.8"];
+    expect(await notesOf(names, measured, measured)).toEqual([expect.stringMatching(/first row are sorted/)]);
+    expect(await notesOf(names, count(8, 0.5), count(8, 7.5))).toEqual([]);
+  });
+
   it.each([
     ["of words", "id,x,y\na,1,2\n", ["a"], 2],
     ["of words, quoted", '"id","x","y"\r\n"a","1","2"\r\n', ["a"], 2],

@@ -161,6 +161,11 @@ describe.each(Object.entries(tableWriters))("columns of %s", (_, write) => {
     expect(await notesOf({ x, y, z })).toEqual([]);
   });
 
+  it("notes an id that stands inside each list", async () => {
+    const embedding = vectors.map((vector, row) => [...vector, 1.7e18 + row * 1_024]);
+    expect((await read(write({ id: words, embedding }))).notes).toEqual([expect.stringMatching(/^Number 5 of each/)]);
+  });
+
   it("takes the words for the text, not the numbers in a column called chunk", async () => {
     const columns = { id: words, chunk: words.map((_, row) => row % 3), summary: words.toReversed() };
     expect(await read(write({ ...columns, embedding: vectors }))).toMatchObject({ texts: columns.summary });
