@@ -100,7 +100,7 @@ function paintRuler(context: CanvasRenderingContext2D, picture: AxisPicture, row
     context.fillRect(Math.round(x), row.top, 1, label === undefined ? 3 : 5);
     if (label === undefined) continue;
     const half = textWidth(context, ink, "label", label) / 2;
-    if (at > 0 && x < half) continue;
+    if ((at > 0 && x < half) || x + half > width) continue;
     // The handle of the playhead would hide this label. The clock shows that instant.
     if (Math.abs(x - nowX) < half + HANDLE) continue;
     context.fillStyle = ink.ink3;
