@@ -22,7 +22,12 @@ export const hurriedClock: RealClock = {
 
 /** The services of a page that shows the usual run at two seconds, paused. */
 export async function pictureLessPage(clock = systemClock) {
-  const session = new HostedSession({ host: new InlineHost(), datasetByName, clock });
+  const session = new HostedSession({
+    host: new InlineHost(),
+    hostShard: () => new InlineHost(),
+    datasetByName,
+    clock,
+  });
   await session.pause();
   await session.open(defaultInputs(), seconds(2));
   const [frames, store, collector] = [new FrameSource(), createViewStore(), new FrameCollector()];

@@ -1,5 +1,6 @@
 /** The actions of buttons in a lesson: checked with the file, and turned into commands when a person presses one. */
 import { type Micros, ZERO } from "../../base/units.ts";
+import { configAfter } from "../../model/cluster/configAfter.ts";
 import type { PersonalCommand, TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { FileActions } from "../../model/protocol/scene.ts";
@@ -73,4 +74,11 @@ export function withMoreScript(inputs: RunInputs, added: readonly TimedCommand[]
 export function withButtonPressed(inputs: RunInputs, actions: FileActions, at: Micros): RunInputs {
   const pressed = commandsOfButton(actions, inputs.config).map((command) => ({ at, command }));
   return withMoreScript(inputs, pressed);
+}
+
+/** The commands of a button that is pressed at `at` in the run of `inputs`, with the settings of that instant. */
+export function commandsOfPress(actions: FileActions, inputs: RunInputs, at: Micros): readonly PersonalCommand[] {
+  const past = inputs.commands.filter((timed) => timed.at <= at);
+  const config = past.reduce((before, { command }) => configAfter(before, command), inputs.config);
+  return commandsOfButton(actions, config);
 }

@@ -325,6 +325,7 @@ export const lesson = fields({
   tryThis: prose,
   /** Actions of the button beside `tryThis`, which do the first step of that task. */
   firstStep: maybe(buttonActions),
+  tryFrom: z.optional(oneOf(["question", "end"])),
   /** The name of a built-in lesson that asks the same about another run, offered after a wrong guess. */
   another: z.optional(words),
 });

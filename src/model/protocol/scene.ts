@@ -247,6 +247,8 @@ export interface LessonFacts {
   readonly tryThis: string;
   /** Commands that do the first step of `tryThis`; undefined if the person does it. */
   readonly firstStep?: FileActions | undefined;
+  /** The place at which the run of `tryThis` begins; undefined for the last question. */
+  readonly tryFrom?: "question" | "end" | undefined;
   /** The name of a lesson that asks the same question about another run. */
   readonly another?: string | undefined;
 }

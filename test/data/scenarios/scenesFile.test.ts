@@ -126,6 +126,7 @@ const anyLesson: fc.Arbitrary<LessonPart> = fc.record({
     lecture: maybe(lecture.map(([low, high]) => ({ low: Math.min(low, high - 1), high }))),
     takeHome: text,
     tryThis: text,
+    tryFrom: maybe(fc.constantFrom("question", "end")),
   }),
   scenes: fc.array(scene, { minLength: 1, maxLength: 4 }),
   until: instant,

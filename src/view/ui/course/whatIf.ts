@@ -2,7 +2,7 @@
 
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { type Micros, seconds, toSeconds } from "../../../base/units.ts";
-import { commandsOfButton } from "../../../data/scenarios/buttons.ts";
+import { commandsOfButton, commandsOfPress } from "../../../data/scenarios/buttons.ts";
 import { trialRun } from "../../../data/scenarios/trial.ts";
 import { killOf } from "../../../model/protocol/commands.ts";
 import { electionTimeoutOf, requiredCopies, waitsForW } from "../../../model/protocol/inForce.ts";
@@ -75,8 +75,9 @@ async function begin(services: AppServices, { at, speed, about, actions = [] }: 
     const free = { ...lesson, at: at ?? lesson.at, speed, about, chapter: undefined, within: { lesson, left: play } };
     store.setState({ lesson: free, course: undefined, hidesLesson: false });
     store.getState().leaveNotice();
-    const { config } = store.getState();
-    const [first, ...more] = config === undefined ? [] : commandsOfButton(actions, config);
+    // The page's own configuration is that of one shard, and may be from before the seek.
+    const { inputs, at: now } = await session.inputs();
+    const [first, ...more] = commandsOfPress(actions, inputs, now);
     if (first !== undefined && (await giveCommand(services, first, { more }))) await session.play();
   });
 }
@@ -116,8 +117,11 @@ export async function tryInRun(services: AppServices): Promise<void> {
   const play = playOf(store.getState());
   if (play === undefined) return;
   const last = play.plan.findLastIndex(({ answer }) => answer !== undefined);
-  const { tryThis: about, firstStep } = play.chapter.facts;
-  await begin(services, { ...questionAt(play, Math.max(0, last)), about, actions: firstStep });
+  const { tryThis: about, firstStep, tryFrom } = play.chapter.facts;
+  const { at, speed } = questionAt(play, Math.max(0, last));
+  const end = play.plan.at(-1);
+  const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
+  await begin(services, { at: from, speed, about, actions: firstStep });
   const panel = firstStep === undefined ? panelNamedIn(about) : undefined;
   if (panel !== undefined) store.getState().setPanel(panel);
   else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().showPicture("rules");
@@ -168,13 +172,15 @@ async function kill(services: AppServices): Promise<void> {
 }
 
 async function cutOff(services: AppServices): Promise<void> {
-  const { config, cuts } = stateNow(services);
-  const struck = faultTarget(stateNow(services));
-  if (cuts.length > 0) return void (await giveCommand(services, { kind: "heal" }));
+  const state = stateNow(services);
+  const struck = faultTarget(state);
+  // The page's own configuration is that of one shard, which does not know all machines.
+  const config = showsShards(state) ? state.lesson?.inputs.config : state.config;
+  if (state.cuts.length > 0) return void (await giveCommand(services, { kind: "heal" }));
   if (config === undefined || struck === undefined) return;
   await hurry(services);
   // Clients are cut off together with the replica beside them.
-  const [cut] = commandsOfButton([{ do: "partition", groups: [[nameOf(struck.id)]] }], config);
+  const [cut] = commandsOfButton([{ do: "partition", groups: [[struck.name]] }], config);
   if (cut !== undefined) await giveCommand(services, cut);
 }
 
