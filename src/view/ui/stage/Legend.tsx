@@ -58,7 +58,7 @@ function peerSign(mark: PeerMark, hue: number): ReactNode {
 }
 
 /** A cell of a log. */
-function logCell(state: "committed" | "appended" | "covered", strike = ""): ReactNode {
+function logCell(state: "committed" | "appended" | "covered" | "elsewhere", strike = ""): ReactNode {
   return (
     <g className="stage-cell" data-state={state}>
       <rect x={-7.5} y={-9} width={15} height={18} />
@@ -74,6 +74,7 @@ const MARKS: Readonly<Record<Exclude<LegendMark, PeerMark>, { readonly name: str
   committed: { name: "committed", sign: logCell("committed") },
   appended: { name: "not committed", sign: logCell("appended") },
   covered: { name: "in its snapshot", sign: logCell("covered") },
+  lacking: { name: "only others have it", sign: logCell("elsewhere") },
   commit: { name: "commit", sign: <path strokeWidth={4} d="M0-11V11" /> },
   applied: { name: "applied", sign: <path className="filled" d="M0-5l6 9h-12Z" /> },
   waiting: { name: "waiting", sign: <path className="filled quiet" d={BOX} /> },

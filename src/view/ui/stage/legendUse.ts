@@ -15,6 +15,7 @@ export type LegendMark =
   | "committed"
   | "appended"
   | "covered"
+  | "lacking"
   | "commit"
   | "applied"
   | "waiting"
@@ -116,6 +117,7 @@ function marksOf(frame: Frame, tooQuick: boolean): readonly LegendMark[] {
   if (frame.group !== undefined && hasLeader) marks.push("voters");
   if (replicas.some(({ strip }) => strip.some(({ voters }) => voters !== undefined))) marks.push("members");
   if (hasCoveredCells(frame)) marks.push("covered");
+  if (hasLackingCells(frame)) marks.push("lacking");
   if (termsOfCells(frame, "appended").length > 0) marks.push("appended");
   if (termsOfCells(frame, "committed").length > 0) marks.push("committed");
   marks.push("commit", "applied");
@@ -127,6 +129,15 @@ function hasCoveredCells({ replicas, stripIndices }: Frame): boolean {
   return replicas.some(({ strip, lastLogIndex }) =>
     strip.some(({ term }, at) => term === 0 && (stripIndices[at] ?? Infinity) <= lastLogIndex),
   );
+}
+
+/** Number of dotted cells in one log from which they are explained. Fewer come and go with each write. */
+const MANY_LACKING = 3;
+
+/** True if a drawn log has several dotted cells: entries that only other replicas have. */
+function hasLackingCells({ replicas, stripIndices }: Frame): boolean {
+  const held = stripIndices.filter((_, at) => replicas.some(({ strip }) => (strip[at]?.term ?? 0) > 0));
+  return replicas.some(({ lastLogIndex }) => held.filter((index) => index > lastLogIndex).length >= MANY_LACKING);
 }
 
 type CellMark = Extract<LegendMark, "committed" | "appended" | "doomed">;

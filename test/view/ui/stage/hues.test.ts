@@ -57,3 +57,15 @@ it("explains grey cells where a replica has entries only in its snapshot", () =>
   expect(marksWith(5)).toContain("covered");
   expect(marksWith(4)).not.toContain("covered");
 });
+
+it("explains dotted cells where a replica lacks several entries of another", () => {
+  const stripIndices = [1, 2, 3, 4].map(logIndex);
+  const holding = (id: typeof r1, last: number) => {
+    const strip = stripIndices.map((index) => ({ term: term(index <= last ? 1 : 0), doomed: false }));
+    return aReplica(id, { strip, lastLogIndex: logIndex(last) });
+  };
+  const marksWith = (last: number) =>
+    legendEntriesOf(aFrame({ replicas: [holding(r1, 4), holding(r2, last)], stripIndices }), new Map(), false).marks;
+  expect(marksWith(1)).toContain("lacking");
+  expect(marksWith(3)).not.toContain("lacking");
+});
