@@ -106,7 +106,7 @@ export const MEMBER_CLAIMS: readonly Claim[] = [
           (voters) =>
             isNumber(all, voters.length) &&
             isNumber(needed, majorityOf(voters.length)) &&
-            isNumber(answering, heardBy(t, leader).filter((id) => voters.includes(id)).length),
+            isNumber(answering?.replace("none", "no"), heardBy(t, leader).filter((id) => voters.includes(id)).length),
         ),
       ),
   ],

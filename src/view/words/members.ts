@@ -260,9 +260,10 @@ function ledChange(scene: StoryScene, group: GroupFrame): Story | undefined {
     };
   }
   const { voters, answering } = lacking;
+  const heard = answering === 0 ? "none does" : `${numberWord(answering)} ${answering === 1 ? "does" : "do"}`;
   return {
     sentence: `${nameOf(leader.replicaId)} leads, and hears too few of its members.`,
-    reason: `Of ${numberWord(voters.length)}, ${numberWord(majorityOf(voters.length))} must answer, and ${numberWord(answering)} ${answering === 1 ? "does" : "do"}.`,
+    reason: `Of ${numberWord(voters.length)}, ${numberWord(majorityOf(voters.length))} must answer, and ${heard}.`,
     ...whenAllAnswer(scene, voters),
     ...takingBack(group),
   };

@@ -1,7 +1,7 @@
 /** The lower part of the map: how well it keeps neighbours together, progress of a better arrangement, and a legend. */
 import { useStore } from "zustand";
 import type { Holding } from "../../../model/protocol/holdings.ts";
-import { count, percent } from "../../store/format.ts";
+import { count, percent, plural } from "../../store/format.ts";
 import { useView } from "../appContext.ts";
 import { type MapModel, REEMBEDDED } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
@@ -53,7 +53,7 @@ export function ModelsLegend({ scene }: { readonly scene: MapScene }) {
     <ul className="map-models gap-4 line wrap ink" aria-label="Embeddings of the products">
       <li className="row">
         <span style={{ background: REEMBEDDED }} />
-        {count(reembedded.size)} new embeddings
+        {plural(reembedded.size, "new embedding")}
       </li>
       <li className="row">
         <span data-old="" />
