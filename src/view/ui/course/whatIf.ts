@@ -4,7 +4,7 @@ import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { type Micros, seconds, toSeconds } from "../../../base/units.ts";
 import { commandsOfButton, commandsOfPress } from "../../../data/scenarios/buttons.ts";
 import { trialRun } from "../../../data/scenarios/trial.ts";
-import { killOf } from "../../../model/protocol/commands.ts";
+import { killOf, type PersonalCommand } from "../../../model/protocol/commands.ts";
 import { electionTimeoutOf, requiredCopies, waitsForW } from "../../../model/protocol/inForce.ts";
 import type { FileActions, GuessTrial } from "../../../model/protocol/scene.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
@@ -19,7 +19,7 @@ import { type CoursePlay, isWhatIf, playOf, sceneOf } from "../../store/course.t
 import type { Lesson, PanelName } from "../../store/interfaceState.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { machineToKill } from "../../store/wholeStore.ts";
+import { machineToKill, withClients } from "../../store/wholeStore.ts";
 import { KINDS } from "../../words/kinds.ts";
 import type { AppServices } from "../appContext.ts";
 import { playAside, startChapter } from "./playing.ts";
@@ -171,17 +171,25 @@ async function kill(services: AppServices): Promise<void> {
   await giveCommand(services, killOf(struck.id));
 }
 
+/** The command that cuts off a replica or machine, together with the clients beside it. */
+function cutAround(id: ReplicaId, state: ViewState): PersonalCommand | undefined {
+  const { store, config, clients } = state;
+  // The page's own configuration is that of one shard, which does not know all machines.
+  if (store !== undefined && showsShards(state)) {
+    const shops = clients.map(({ clientId }) => clientId);
+    return { kind: "partition", groups: [withClients([id], shops, store)] };
+  }
+  return config && commandsOfButton([{ do: "partition", groups: [[nameOf(id)]] }], config)[0];
+}
+
 async function cutOff(services: AppServices): Promise<void> {
   const state = stateNow(services);
-  const struck = faultTarget(state);
-  // The page's own configuration is that of one shard, which does not know all machines.
-  const config = showsShards(state) ? state.lesson?.inputs.config : state.config;
   if (state.cuts.length > 0) return void (await giveCommand(services, { kind: "heal" }));
-  if (config === undefined || struck === undefined) return;
+  const struck = faultTarget(state);
+  const cut = struck && cutAround(struck.id, state);
+  if (cut === undefined) return;
   await hurry(services);
-  // Clients are cut off together with the replica beside them.
-  const [cut] = commandsOfButton([{ do: "partition", groups: [[struck.name]] }], config);
-  if (cut !== undefined) await giveCommand(services, cut);
+  await giveCommand(services, cut);
 }
 
 /** Changes the number of copies that a write waits for by `by`, and says the new number or why it stays. */

@@ -42,8 +42,9 @@ it("a fifth server keeps all orders going after the second death", async () => {
   expect((await session.pull()).counters).toMatchObject({ writesAttempted: 44, writesAcknowledged: 44 });
 });
 
-it("D cuts one machine off a store, and leaves all others together", async () => {
+it.each(["with", "without"])("D cuts one machine off a store %s a lesson, and no other", async (lesson) => {
   const { page } = await pressed("again/one-dead-machine");
+  if (lesson === "without") page.store.setState({ lesson: undefined });
   const struck = await vi.waitUntil(() => faultTarget(stateNow(page)));
   await WHAT_IF_ACTIONS.d(page);
   const { command } = (await page.session.inputs()).inputs.commands.at(-1) ?? {};
