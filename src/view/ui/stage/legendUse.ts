@@ -117,7 +117,7 @@ function marksOf(frame: Frame, tooQuick: boolean): readonly LegendMark[] {
   if (frame.group !== undefined && hasLeader) marks.push("voters");
   if (replicas.some(({ strip }) => strip.some(({ voters }) => voters !== undefined))) marks.push("members");
   if (hasCoveredCells(frame)) marks.push("covered");
-  if (hasLackingCells(frame)) marks.push("lacking");
+  if (hasLackingCells(frameNow(frame))) marks.push("lacking");
   if (termsOfCells(frame, "appended").length > 0) marks.push("appended");
   if (termsOfCells(frame, "committed").length > 0) marks.push("committed");
   marks.push("commit", "applied");

@@ -68,4 +68,9 @@ it("explains dotted cells where a replica lacks several entries of another", () 
     legendEntriesOf(aFrame({ replicas: [holding(r1, 4), holding(r2, last)], stripIndices }), new Map(), false).marks;
   expect(marksWith(1)).toContain("lacking");
   expect(marksWith(3)).not.toContain("lacking");
+  // The log of a replica that has left is not drawn.
+  const replicas = [holding(r1, 4), { ...holding(r2, 1), membership: "left" as const }];
+  const group = { members: { voters: [r1], learners: [] }, orders: [] };
+  const { marks } = legendEntriesOf({ ...aFrame({ replicas, stripIndices }), group }, new Map(), false);
+  expect(marks).not.toContain("lacking");
 });
