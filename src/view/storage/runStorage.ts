@@ -49,11 +49,7 @@ export class RunStorage {
   }
 
   /** `makeRoom` is called before any run is deleted. */
-  static async open(
-    name: string = NAME,
-
-    makeRoom: MakeRoom = () => Promise.resolve(false),
-  ): Promise<RunStorage> {
+  static async open(name: string = NAME, makeRoom: MakeRoom = () => Promise.resolve(false)): Promise<RunStorage> {
     const connection = await Connection.open(() =>
       openDB<RunSchema>(name, 1, {
         upgrade: (fresh) => {
