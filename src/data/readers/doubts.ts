@@ -21,10 +21,16 @@ function isSorted(row: Float32Array): boolean {
   return row.length >= TELLING_LENGTH && signs.size === 1 && !signs.has(0);
 }
 
-/** The place, from 0, of the number that is nearly the whole length of each of at least three rows; -1 if none is. */
-function overwhelming(rows: readonly Float32Array[]): number {
-  const [place = -1, other] = new Set(rows.map((row) => row.findIndex((value) => Math.abs(value) > NEARLY_ALL)));
-  return rows.length > 2 && (rows[0]?.length ?? 0) > 2 && other === undefined ? place : -1;
+/**
+ * The place, from 0, of the number that is nearly the whole length of every row from row `from` on, with one sign in
+ * all of them; -1 if none is, or if they are fewer than three.
+ */
+function overwhelming({ vectors, norms, dimension }: VectorTable, from: number): number {
+  const [rows, rest] = [norms.subarray(from), vectors.subarray(from * dimension)];
+  const place = rest.subarray(0, dimension).findIndex((value) => Math.abs(value) > NEARLY_ALL);
+  if (place < 0 || rows.length < 3 || dimension < 3) return -1;
+  const sign = Math.sign(rest[place] ?? 0);
+  return rows.every((_, row) => sign * (rest[row * dimension + place] ?? 0) > NEARLY_ALL) ? place : -1;
 }
 
 /** The notes on a table. The first row of one that `hasNames` for its columns is beyond doubt. */
@@ -34,7 +40,7 @@ export function doubtsAbout(table: VectorTable, hasNames: boolean): readonly str
     vectors.subarray(at * dimension, (at + 1) * dimension),
   );
   const beginsWithNames = !hasNames && rows.length > 2 && rows.every((row, at) => isSorted(row) === (at === 0));
-  const large = overwhelming(rows.slice(Number(beginsWithNames)));
+  const large = overwhelming(table, Number(beginsWithNames));
   return [
     beginsWithNames && "The numbers of the first row are sorted, as names of columns are. It was read as an item.",
     large >= 0 &&

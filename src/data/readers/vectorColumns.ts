@@ -43,9 +43,12 @@ export function areWhole({ cells }: SheetColumn): boolean {
   return cells.every((cell) => isMissing(cell) || !((cellNumber(cell) ?? 0) % 1));
 }
 
-/** The name of a column so that its number ends it, also where that stands in brackets: `emb[12]`. */
+/**
+ * The name of a column so that its number ends it, also where that stands in brackets: `emb[12]`. The cells of a grid,
+ * `px[1][2]` or `px(1, 2)`, keep their names: its rows are no vectors of their own.
+ */
 function numberedName({ name = "" }: SheetColumn): string {
-  return name.replace(/(?<=\d)[\])]$/, "");
+  return name.replace(/(?<![\])])([[(]\d+)[\])]$/, "$1");
 }
 
 /**

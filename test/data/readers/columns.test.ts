@@ -53,6 +53,12 @@ describe("columns of the vector", () => {
     },
   );
 
+  it.each(["px[R][C]", '"px(R, C)"'])("are all cells of a grid with names such as %s", async (form) => {
+    const cells = Array.from({ length: 64 }, (_, at) => at);
+    const names = cells.map((at) => form.replace("R", `${at >> 3}`).replace("C", `${at % 8}`));
+    expect(await read(`id,${names}\na,${count(64, 0.5)}\n`)).toEqual([["a"], 64, [""]]);
+  });
+
   it("are a column with lists", async () => {
     expect(await read('id,text,price,embedding\na,"x, y",5,"[1, 2.5e-3,3]"\nb,,6,"[4 5 6]"\n')).toEqual([
       ["a", "b"],
@@ -67,6 +73,16 @@ describe("columns of the vector", () => {
     const found = await readVectors("a.csv", textFile("", text).bytes);
     expect(found).toMatchObject({ ok: false, problem: { columns: ["dense", "sparse"] } });
     expect(await read(text, { vectorColumns: "dense" })).toEqual([["a", "b"], 2, ["", ""]]);
+  });
+});
+
+describe("a number that dwarfs the others", () => {
+  it.each([
+    ["only in the first hundred rows", [...Array(100).fill("1.0,0.0,0.0"), "0.0,1.0,0.0"]],
+    ["with both signs", ["5000.5,0.1,0.2", "-5000.5,0.2,0.1", "7000.5,0.3,0.1"]],
+  ])("%s does not make all items look alike", async (_, rows) => {
+    const found = await readVectors("a.csv", textFile("", ["x,y,z", ...rows].join("\n")).bytes);
+    expect(found).toMatchObject({ ok: true, notes: [] });
   });
 });
 
