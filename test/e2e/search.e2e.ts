@@ -54,6 +54,18 @@ test("shows on the first screen what a customer sees, and the truth once a serve
   }).toPass();
 });
 
+test("leads from a customer's wrong answer back to the story, once the network is whole", { tag: "@long" }, async ({
+  page,
+}) => {
+  await page.goto("./");
+  await page.getByRole("button", { name: /^shop 2/ }).click();
+  const words = page.getByRole("region", { name: "What happens" });
+  const presses = ["Cut r2 off", "Search for that", "Ask r1 instead", "Heal the network", "Ask the shop’s own server"];
+  for (const name of [...presses, "Back to the story"]) await words.getByRole("button", { name }).click();
+  await expect(page.getByRole("region", { name: "Shop 2’s customer" })).toHaveCount(0);
+  await expect(words.getByRole("heading", { name: "The network is whole, and nothing is lost." })).toBeVisible();
+});
+
 test("answers a question in words, one column per replica, and goes on from an item", { tag: "@long" }, async ({
   page,
 }) => {

@@ -185,6 +185,8 @@ export function wrongStep({ label, action }: Step, truth: ClusterTruth, state: V
         : `“${label}”, and it never broke`;
     case "endScript":
       return state.travelled.scriptEnd === undefined ? `“${label}”, and there is none` : undefined;
+    case "closeWindow":
+      return state.watched === undefined ? `“${label}”, and no window is open` : undefined;
     case "showShard":
       return `“${label}”, and there are no shards`;
     case "open":

@@ -4,7 +4,7 @@ import { REAL_RATE, SLOW_RATE } from "../layout/timeSpeed.ts";
 import type { StoryAction } from "../words/story.ts";
 import { attempt } from "./attempt.ts";
 import { chooseMode } from "./changeCluster.ts";
-import { askOther, openServerWindow } from "./customer.ts";
+import { askOther, closeWindow, openServerWindow } from "./customer.ts";
 import { giveCommand } from "./giveCommand.ts";
 import { canShowBreak, showBreak } from "./lookBack.ts";
 import { onOwnRun } from "./ownRun.ts";
@@ -68,6 +68,8 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
       return search(services, action);
     case "ask":
       return askOther(services, action.server);
+    case "closeWindow":
+      return closeWindow(services);
     case "why":
       return store.getState().askWhy(action.question);
     case "showBreak": {

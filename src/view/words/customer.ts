@@ -188,8 +188,11 @@ function onwards(scene: StoryScene, server: ReplicaSummary, watching: Watching):
   const who = nameOf(replicaId);
   if (situation.total === 1) return { question: `What can the shops do if ${who} dies?`, step: killing(replicaId) };
   if (facts.cuts.length > 0) return duringCut(scene, server, watching);
-  return watching.isInstead
-    ? { step: askingInstead("Ask the shop’s own server", undefined) }
+  if (watching.isInstead) return { step: askingInstead("Ask the shop’s own server", undefined) };
+  // After a cut and a search for a product that it kept away, another cut would tell the same again.
+  const isTold = scene.past.done.at(-1)?.command.kind === "heal" && facts.question.itemId !== undefined;
+  return isTold
+    ? { question: "What else is there to try?", step: { label: "Back to the story", action: { kind: "closeWindow" } } }
     : { question: `What if ${who} is cut off?`, step: cuttingOff(replicaId, facts.clients) };
 }
 

@@ -24,6 +24,8 @@ export type StoryAction =
   | { readonly kind: "search"; readonly replicaId: ReplicaId; readonly sequence: number }
   /** Shows the answer of `server` in a shop's open window; undefined means the server that the shop itself asks. */
   | { readonly kind: "ask"; readonly server: ReplicaId | undefined }
+  /** Closes the window of a shop, so that the story of the run is told again. */
+  | { readonly kind: "closeWindow" }
   | { readonly kind: "why"; readonly question: WhyQuestion }
   /** Shows the instant at which a promise was broken. */
   | { readonly kind: "showBreak"; readonly verdict: VerdictName }
