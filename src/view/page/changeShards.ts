@@ -4,7 +4,15 @@ import type { ReplicationMode } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ShardsConfig } from "../../model/protocol/shards.ts";
 import { playOf } from "../store/course.ts";
-import { dealtOtherwise, healedAfter, inOneGroup, inShards, inZones, whyNotInShards } from "../store/otherStore.ts";
+import {
+  dealtOtherwise,
+  healedAfter,
+  inOneGroup,
+  inShards,
+  inZones,
+  whyNotInShards,
+  whyNotRepeated,
+} from "../store/otherStore.ts";
 import { chooseMode } from "./changeCluster.ts";
 import { retellRun } from "./runChanges.ts";
 import type { AppServices } from "./services.ts";
@@ -22,11 +30,13 @@ async function openRetold(
     const inputs = retold(before, now);
     if (typeof inputs === "string") return inputs;
     const name = nameOf(inputs.config.shards);
+    const why = before.config.shards === undefined ? whyNotRepeated(before) : undefined;
+    const story = why === undefined ? "the same story up to here." : `a new story. ${why}`;
     return {
       inputs,
       name: `${name}, from the beginning`,
       tellsAnew: true,
-      says: (kept) => `${name}: the same story up to here. The earlier run is kept as “${kept}”.`,
+      says: (kept) => `${name}: ${story} The earlier run is kept as “${kept}”.`,
     };
   });
 }

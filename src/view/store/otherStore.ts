@@ -30,21 +30,23 @@ function told({ commands }: RunInputs, at: Micros): readonly TimedCommand[] {
   return commands.filter((timed) => (timed.script === true || timed.at <= at) && !SINGLE.has(timed.command.kind));
 }
 
-/** The reason why a run cannot be repeated in a store of shards; undefined when it can. */
-export function whyNotInShards({ config, commands }: RunInputs): string | undefined {
+/** The reason why a run's cluster cannot become a store of shards; undefined when it can. */
+export function whyNotInShards({ config }: RunInputs): string | undefined {
   if (config.cluster.regions.length > 0) return "A store of shards has no regions yet.";
-  if (config.cluster.replicaCount > MAX_INTERFACE_REPLICAS) {
-    return `A store of shards has up to ${MAX_INTERFACE_REPLICAS} machines on the page: fewer than a shard would have copies.`;
-  }
-  const kinds = new Set(commands.map(({ command }) => command.kind));
-  if (commands.some(({ command }) => (command.kind === "aimed" ? command.verb : command).kind === "distance")) {
-    return "In this run a server is moved away. The machines of a store of shards stay where they are.";
-  }
-  if (kinds.has("reembed")) return "A store of shards cannot change its embedding model yet.";
+  return config.cluster.replicaCount > MAX_INTERFACE_REPLICAS
+    ? `A store of shards has up to ${MAX_INTERFACE_REPLICAS} machines on the page: fewer than a shard would have copies.`
+    : undefined;
+}
+
+/** The reason why a store of shards cannot repeat the commands of a run; undefined when it can. */
+export function whyNotRepeated({ commands }: RunInputs): string | undefined {
+  const kinds = new Set(commands.map(({ command }) => (command.kind === "aimed" ? command.verb : command).kind));
+  if (kinds.has("distance")) return "Machines cannot be moved away.";
+  if (kinds.has("reembed")) return "A store cannot change its embedding model yet.";
   if (commands.some(({ command }) => isAboutMembers(command) && !OF_RESTARTS.has(command.kind))) {
-    return "In this run an order adds or removes servers. A store of shards takes no such orders.";
+    return "A store takes no orders that add or remove servers.";
   }
-  return kinds.has("setGameDay") ? "A store of shards has no game day yet." : undefined;
+  return kinds.has("setGameDay") ? "A store has no game day yet." : undefined;
 }
 
 /** The settings of the store of shards that is suggested for this number of copies. */
@@ -52,11 +54,15 @@ function shardsFor(replicaCount: number): ShardsConfig {
   return { ...DEFAULT_SHARDS, machines: Math.max(DEFAULT_SHARDS.machines, replicaCount), healAfter: PAGE_HEALS_AFTER };
 }
 
-/** The run in a store of shards. Commands for r2 are now for the machine m2; those for one copy are for shard A. */
+/**
+ * The run in a store of shards. Commands for r2 are now for the machine m2; those for one copy are for shard A. If the
+ * store cannot repeat all of them it gets none, since the rest would tell another story.
+ */
 export function inShards(inputs: RunInputs, at: Micros): RunInputs {
   const shards = shardsFor(inputs.config.cluster.replicaCount);
   const machines = replicaIds(shards.machines);
-  const commands = told(inputs, at).map((timed): TimedCommand => {
+  const repeated = whyNotRepeated(inputs) === undefined ? told(inputs, at) : [];
+  const commands = repeated.map((timed): TimedCommand => {
     const { command } = timed;
     if (isForOneShard(command)) return { ...timed, shard: 0 };
     if (command.kind !== "partition" || command.groups.length < 2) return timed;

@@ -4,7 +4,7 @@ import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
-import { inOneGroup, inShards, whyNotInShards } from "../../../src/view/store/otherStore.ts";
+import { inOneGroup, inShards, whyNotInShards, whyNotRepeated } from "../../../src/view/store/otherStore.ts";
 
 const [r1, r2, r3, m4, m5, m6] = [1, 2, 3, 4, 5, 6].map(replicaId);
 if (r1 === undefined || r2 === undefined || r3 === undefined) throw new Error("There are no replicas.");
@@ -59,13 +59,15 @@ describe("a story in another store", () => {
     const plan = { kind: "restartAll", lasts: seconds(1), caughtUp: true, leaderLast: true, handOver: true } as const;
     const stop: TimedCommand = { at: seconds(2), command: { kind: "cancelOrder" } };
     const restarted = { ...inputs, commands: [{ at: seconds(1), command: plan }, stop] };
-    expect(whyNotInShards(restarted)).toBeUndefined();
+    expect(whyNotRepeated(restarted)).toBeUndefined();
     const told = inShards(restarted, seconds(5));
     expect(told.commands).toEqual(restarted.commands);
     const byZone: TimedCommand = { at: seconds(1), command: { ...plan, byZone: true } };
     expect(inOneGroup({ ...told, commands: [byZone, stop] }, seconds(5))).toEqual(restarted);
     const added: TimedCommand = { at: seconds(1), command: { kind: "addReplica" } };
-    expect(whyNotInShards({ ...inputs, commands: [added, stop] })).toMatch(/adds or removes servers/);
+    const grown = { ...inputs, commands: [added, stop] };
+    expect(whyNotRepeated(grown)).toMatch(/add or remove servers/);
+    expect(inShards(grown, seconds(5))).toEqual({ ...told, commands: [] });
   });
 
   it("gives a reason where it cannot be told", () => {
