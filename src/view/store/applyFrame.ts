@@ -45,10 +45,15 @@ function summaryOf({ replicaId, alive, status, ...frame }: ReplicaFrame): Replic
   };
 }
 
-function clientOf({ clientId, home, writesTo, missed }: ClientFrame, { replicas, cuts }: Frame): ClientSummary {
+function clientOf(
+  { clientId, home, writesTo, openWrite, missed }: ClientFrame,
+  { replicas, cuts, config }: Frame,
+): ClientSummary {
   const isSilent = (id: ReplicaId) =>
     !isConnected(cuts, clientId, id) || replicas.some(({ replicaId, alive }) => replicaId === id && !alive);
-  return { clientId, home, strandedAt: writesTo.find(isSilent), missed };
+  // A client that has nothing to write waits for nobody.
+  const writes = openWrite !== undefined || config.workload.writesPerSecond > 0;
+  return { clientId, home, strandedAt: writes ? writesTo.find(isSilent) : undefined, missed };
 }
 
 function summaries(before: readonly ReplicaSummary[], replicas: readonly ReplicaFrame[]): readonly ReplicaSummary[] {

@@ -374,6 +374,8 @@ export function commandSentence(command: Command, at: Micros, context: WordConte
 
 /** The name of a change for the list of branches: "Killed r3, leader of term 2, at 7.000 s". */
 export function commandName(command: PersonalCommand, at: Micros, context: WordContext): string {
+  // The sentence about these settings lists all eight, which is too long for a name.
+  if (command.kind === "setLeaderless") return `Changed the settings without a leader, at ${formatClock(at)}`;
   const words = command.kind === "nextMessage" ? "Meddled with a message" : commandSentence(command, at, context);
   return `${withCapital(words.replace(/^You /, ""))}, at ${formatClock(at)}`;
 }

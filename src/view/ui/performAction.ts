@@ -48,6 +48,7 @@ export async function performAction(action: Action | undefined, services: AppSer
 /** The reason why a puzzle or a lesson prevents an action now; undefined if none does. */
 function whyPrevented(action: Action, state: ViewState): string | undefined {
   if (action.id === "compare" && isPuzzled(state)) return "That could give the puzzle’s solution away.";
+  if (action.id === "answers" && showsShards(state)) return "Each shard has its own servers. Open one to compare them.";
   if (COMPARES.has(action.id) || opensStoreMap(action, state)) return whyNotCompared(state);
   return LOOKS_AHEAD.has(action.id) ? whyHeld(state) : undefined;
 }

@@ -68,6 +68,15 @@ describe("folding frames", () => {
     expect(after.replicas[1]).toBe(before.replicas[1]);
   });
 
+  it("lets a shop wait for a dead server only if it has something to write", () => {
+    const strandedWith = (writesPerSecond: number) => {
+      const config = { ...healthyTrio.config, workload: { ...healthyTrio.config.workload, writesPerSecond } };
+      const replicas = healthyTrio.replicas.map((one) => ({ ...one, alive: one.replicaId !== r1 }));
+      return aFold().fold({ ...healthyTrio, config, replicas }).clients[0]?.strandedAt;
+    };
+    expect([strandedWith(10), strandedWith(0)]).toEqual([r1, undefined]);
+  });
+
   it("bounds the feed and counts what it left out", () => {
     const { fold } = aFold();
     const events = Array.from({ length: FEED_BOUND + 20 }, (_, at) => acknowledged(1, at));

@@ -241,6 +241,8 @@ describe("a store of shards", () => {
     await grid();
     await user.keyboard("m");
     expect(await screen.findByText(/^A store of shards does not have this yet/)).toBeVisible();
+    await user.keyboard("u");
+    expect(await screen.findByText(/^Each shard has its own servers/)).toBeVisible();
     expect(screen.queryByRole("dialog")).toBeNull();
   });
 

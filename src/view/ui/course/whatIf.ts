@@ -111,7 +111,7 @@ export async function tryGuess(services: AppServices, trial: GuessTrial): Promis
   else await playAside(services, run, at);
 }
 
-/** Starts a free run with the first action of the chapter's last suggestion, or with the panel or picture that it names. */
+/** Starts a free run with the first action of the chapter's last suggestion, and with the panel or picture that it names. */
 export async function tryInRun(services: AppServices): Promise<void> {
   const { store } = services;
   const play = playOf(store.getState());
@@ -122,7 +122,7 @@ export async function tryInRun(services: AppServices): Promise<void> {
   const end = play.plan.at(-1);
   const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
   await begin(services, { at: from, speed, about, actions: firstStep });
-  const panel = firstStep === undefined ? panelNamedIn(about) : undefined;
+  const panel = panelNamedIn(about);
   if (panel !== undefined) store.getState().setPanel(panel);
   else if (firstStep === undefined && about.startsWith("Compare the rules")) store.getState().showPicture("rules");
 }
