@@ -41,7 +41,7 @@ export function countFlag<Name extends string>(flags: Texts<Name>, flag: Name, l
   throw wrongFlag(flag, `must be a whole number from ${low} to ${high}`, text);
 }
 
-/** The same as {@link countFlag}, for a number that is written with digits only. */
+/** The value of a flag that {@link countFlag} takes, and that is written with digits only. */
 export function digitsFlag<Name extends string>(flags: Texts<Name>, flag: Name, low: number, high: number) {
   const text = flags[flag];
   if (text === undefined || /^\d+$/.test(text)) return countFlag(flags, flag, low, high);
