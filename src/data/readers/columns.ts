@@ -233,5 +233,7 @@ export function decideColumns(all: readonly SheetSurvey[], choices: ReadChoices)
   const idSource =
     id && mostRepeats !== undefined ? { name: columnWords(id), mostRepeats, areTexts: !text } : undefined;
   const notes = [...(note === undefined ? [] : [note]), ...vectorNotes(chosen, id, given.length === 0)];
-  return { sheet: survey.sheet, vector, id, idSource, texts: text ? [text] : [], textOf: labelOf, notes };
+  // A column that is called as texts are may be blank in the first rows only.
+  const blank = survey.columns.filter((it) => it.kind === "empty" && textRank(it.name) >= 0 && !taken.has(it));
+  return { sheet: survey.sheet, vector, id, idSource, texts: text ? [text] : blank, textOf: labelOf, notes };
 }

@@ -117,6 +117,13 @@ describe("a file read back", () => {
     );
   });
 
+  it.each(textFormats)("has texts that are blank in all rows which decide on the columns: %s", async (_, make) => {
+    for (const texts of [["\t"], [...Array<string>(120).fill(""), "a late text"]]) {
+      const content = { rows: texts.map((_text, row) => [0.5, row]), ids: texts.map((_text, row) => `a${row}`), texts };
+      expectRows(await tableOf(make(content)), content);
+    }
+  });
+
   it.each(textFormats)("has row numbers for ids where it has none: %s", async (_, make) => {
     await fc.assert(
       fc.asyncProperty(rowsOf(doubles), async (rows) => expectRows(await tableOf(make({ rows })), { rows })),
