@@ -45,7 +45,7 @@ export async function performAction(action: Action | undefined, services: AppSer
   );
 }
 
-/** The reason why a puzzle or a lesson prevents an action now; undefined if none does. */
+/** The reason why a puzzle, a lesson or a store of shards prevents an action now; undefined if none does. */
 function whyPrevented(action: Action, state: ViewState): string | undefined {
   if (action.id === "compare" && isPuzzled(state)) return "That could give the puzzle’s solution away.";
   if (action.id === "answers" && showsShards(state)) return "Each shard has its own servers. Open one to compare them.";

@@ -75,7 +75,7 @@ async function begin(services: AppServices, { at, speed, about, actions = [] }: 
     const free = { ...lesson, at: at ?? lesson.at, speed, about, chapter: undefined, within: { lesson, left: play } };
     store.setState({ lesson: free, course: undefined, hidesLesson: false });
     store.getState().leaveNotice();
-    // The page's own configuration is that of one shard, and may be from before the seek.
+    // The page's own configuration may be from before the seek, and in a store it is that of one shard.
     const { inputs, at: now } = await session.inputs();
     const [first, ...more] = commandsOfPress(actions, inputs, now);
     if (first !== undefined && (await giveCommand(services, first, { more }))) await session.play();
