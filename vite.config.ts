@@ -100,12 +100,7 @@ const unitTests = {
     name: "unit",
     environment: "node",
     ...inNode,
-    setupFiles: [
-      "test/support/waits.ts",
-      "test/support/sameSeed.ts",
-      "test/support/sharedKernel.ts",
-      "test/support/equalVectors.ts",
-    ],
+    setupFiles: ["test/support/nodeSetup.ts"],
     include: ["test/**/*.test.{ts,tsx}"],
     exclude: [...notForEveryRun, "test/**/*.browser.test.{ts,tsx}", "test/view/**/*.test.tsx"],
   },
@@ -120,12 +115,7 @@ const viewTests = {
     ...inNode,
     include: ["test/view/**/*.test.tsx"],
     exclude: [...notForEveryRun, "test/**/*.browser.test.tsx"],
-    setupFiles: [
-      "test/support/waits.ts",
-      "test/support/sameSeed.ts",
-      "test/support/sharedKernel.ts",
-      "test/support/viewSetup.ts",
-    ],
+    setupFiles: ["test/support/nodeSetup.ts", "test/support/viewSetup.ts"],
   },
 };
 
@@ -198,9 +188,8 @@ const packageTests = {
 };
 
 /** The tests of every commit with all their cases, and with others than fast-check draws for every commit. */
-function withAllCases<Project extends { readonly test: { readonly setupFiles: readonly string[] } }>(project: Project) {
-  const setupFiles = project.test.setupFiles.filter((file) => file !== "test/support/sameSeed.ts");
-  return { ...project, test: { ...project.test, setupFiles, env: allCases, testTimeout: longTests.testTimeout } };
+function withAllCases<Project extends { readonly test: object }>(project: Project) {
+  return { ...project, test: { ...project.test, env: allCases, testTimeout: longTests.testTimeout } };
 }
 
 /** Kilobytes: the tables of words and products are large, and are loaded late. */

@@ -126,7 +126,7 @@ async function withPhones(
   }
 }
 
-test("as many phones show an old price as the projector says", async ({ browser, page }) => {
+test("as many phones show an old price as the projector says", { tag: "@long" }, async ({ browser, page }) => {
   await withPhones({ browser, page }, 3, "?lesson=cut-off-shop&present=1", async (phones) => {
     await goOnTo(page, "Reveal");
     for (const phone of phones) await expect(phone.getByRole("list", { name: "Products" })).toBeHidden();

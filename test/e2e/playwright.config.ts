@@ -32,6 +32,8 @@ export default defineConfig({
     ...devices["Desktop Chrome"],
     viewport: { width: 1440, height: 900 },
     baseURL: address,
+    // The server would compress each script anew for each page, which takes a tenth of what opening it costs.
+    extraHTTPHeaders: { "Accept-Encoding": "identity" },
     // It would answer for the server. Tests of the page without a network allow it.
     serviceWorkers: "block",
     // A trace takes a picture of the page again and again, which costs more than the page itself: a third of all time. To see what

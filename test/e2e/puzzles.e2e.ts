@@ -1,6 +1,7 @@
 // Puzzles on the built page, with its workers: played by keyboard, mouse and touch, kept, passed on and presented.
 import type { Page } from "@playwright/test";
-import { chooseVerb, isKept, replica } from "./app.ts";
+import { everyCase } from "../support/cases.ts";
+import { chooseVerb, isKept, replica, skipAhead } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 
@@ -22,6 +23,8 @@ test("a puzzle is missed, tried again and solved by keyboard, and the list remem
   await page.keyboard.press("k");
   await expect(panel(page).getByRole("status").last()).toContainText("You have no move left. The run waits.");
   await page.keyboard.press("Enter");
+  await expect(button(page, "Let it run")).toHaveCount(0);
+  await skipAhead(page, "Enter");
   await expect(panel(page).getByRole("status").first()).toContainText(/Not yet.*took over.*Time with two leaders: 0 s/);
   await page.keyboard.press("Enter");
   await expect(moves(page)).toContainText("Your move");
@@ -30,6 +33,9 @@ test("a puzzle is missed, tried again and solved by keyboard, and the list remem
   await page.getByRole("menuitem", { name: "Isolate" }).press("Enter");
   await expect(moves(page)).toContainText("Cut r1 off from everybody");
   await button(page, "Let it run").press("Enter");
+  await expect(button(page, "Let it run")).toHaveCount(0);
+  // The run would take eight seconds to its end. The long run lets it.
+  if (!everyCase) await skipAhead(page, "Enter");
   await expect(heading(page)).toHaveText("Solved in one move.");
   await expect(page.getByLabel("Link for a friend")).toHaveValue(/\?scenario=two-leaders&solved=1$/);
   await axeFindsNothing(page, "a solved puzzle");

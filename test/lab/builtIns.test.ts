@@ -2,9 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { builtInNames, builtInScenario } from "../../src/data/scenarios/builtIns.ts";
 import { summaryOfBuiltIn } from "../../src/data/scenarios/summaries.ts";
+import { everyCase } from "../support/cases.ts";
 import { scenarioOf, tell } from "./scenarioRun.ts";
-
-// Seconds on a quiet machine; a machine that does ten other things must not fail them.
 
 describe("every built-in scenario", () => {
   it.each(builtInNames)("%s is a scenario with a title, a sentence and a paragraph", (name) => {
@@ -57,14 +56,18 @@ describe("slow-replica", () => {
 });
 
 describe("write-ceiling", () => {
+  const reportOf = (replicas: number) => tell("write-ceiling", { cluster: { replicas } }, 6).report;
+
   it("serves more reads with more replicas, never more writes", () => {
-    const [three, five, seven] = [3, 5, 7].map(
-      (replicas) => tell("write-ceiling", { cluster: { replicas } }, 6).report,
-    );
-    expect(five?.reads.served).toBeGreaterThan(1.1 * (three?.reads.served ?? 0));
-    expect(seven?.reads.served).toBeGreaterThan(1.05 * (five?.reads.served ?? 0));
-    expect(five?.writes.acknowledged).toBeLessThanOrEqual(three?.writes.acknowledged ?? 0);
-    expect(seven?.writes.acknowledged).toBeLessThanOrEqual(five?.writes.acknowledged ?? 0);
+    const [three, five] = [reportOf(3), reportOf(5)];
+    expect(five.reads.served).toBeGreaterThan(1.1 * three.reads.served);
+    expect(five.writes.acknowledged).toBeLessThanOrEqual(three.writes.acknowledged);
+  });
+
+  it.runIf(everyCase)("does so with seven replicas too", () => {
+    const [five, seven] = [reportOf(5), reportOf(7)];
+    expect(seven.reads.served).toBeGreaterThan(1.05 * five.reads.served);
+    expect(seven.writes.acknowledged).toBeLessThanOrEqual(five.writes.acknowledged);
   });
 });
 

@@ -1,5 +1,5 @@
-// Runs before each test file: `toEqual` walks a vector as it walks any list, with all its questions about each number, which takes
-// seconds for a data set. Equal vectors are recognised here; all others go the usual way, and are reported as usual.
+// `toEqual` walks a vector as it walks any list, with all its questions about each number, which takes seconds for a data set.
+// Equal vectors are recognised here; all others go the usual way, and are reported as usual.
 
 import { expect } from "vitest";
 
@@ -8,7 +8,4 @@ function areEqualVectors(one: unknown, other: unknown): true | undefined {
   return one.every((value, at) => Object.is(value, other[at])) ? true : undefined;
 }
 
-// The list of testers outlives a file, and would grow with each.
-const ADDED = Symbol.for("replicascope.equalVectors");
-if (!Reflect.has(globalThis, ADDED)) expect.addEqualityTesters([areEqualVectors]);
-Reflect.set(globalThis, ADDED, true);
+expect.addEqualityTesters([areEqualVectors]);

@@ -14,10 +14,11 @@ function share(prototype: object, key: symbol): void {
   });
 }
 
-// Each node has seven maps for the results of queries and two for listeners, which the garbage collector has to copy. Most nodes are
+// Each node has seven maps for the results of queries and four for listeners, which the garbage collector has to copy. Most nodes are
 // attributes and texts, whose maps stay empty: nobody queries them, or listens to an attribute.
 share(Attr.prototype, PropertySymbol.cache);
 share(Attr.prototype, PropertySymbol.listeners);
+share(Attr.prototype, PropertySymbol.listenerOptions);
 share(Text.prototype, PropertySymbol.cache);
 
 /** Without a style sheet, these decide the computed style of an element: its tag, its own style, and those of the elements around it. */

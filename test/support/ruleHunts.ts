@@ -73,7 +73,7 @@ export const HUNTS: Readonly<Record<GuardingRule, Hunt>> = {
   // An old leader's many entries, a later leader that nobody else has heard, and the return of both.
   commitCurrentTermOnly: {
     seeds: 40,
-    begins: 29,
+    begins: 30,
     until: seconds(40),
     replicas: 5,
     cluster: { electionTimeout: { min: millis(400), max: millis(800) }, heartbeatInterval: millis(100) },

@@ -1,4 +1,4 @@
-// Runs before each test file: `vi.waitFor` and `vi.waitUntil` give up after a second, and no setting of Vitest's changes that.
+// `vi.waitFor` and `vi.waitUntil` give up after a second, and no setting of Vitest's changes that.
 
 import { vi } from "vitest";
 import { WAIT } from "./patience.ts";
