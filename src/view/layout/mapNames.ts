@@ -111,7 +111,8 @@ interface Labelled extends Point {
 
 /** Distances in pixels between a point and its name, sideways and vertically, in the order in which they are tried. */
 const ASIDE = [16, 30, 48, 72, 100];
-const OFF = [0, 14, 28, 42, 58, 76, 96, 120, 150, 185];
+// A small map has shorter distances and the same type, so it needs the last ones.
+const OFF = [0, 14, 28, 42, 58, 76, 96, 120, 150, 185, 225, 270, 320, 375, 435];
 
 /** The boxes for the names of `points`, rather on the side away from `middle`. Distances are multiplied by `unit`. */
 export function namesBeside(
@@ -145,7 +146,7 @@ export function namesBeside(
           const known = { a: from, b: lineEnd(from, other) };
           return segmentsCross(leader, known) || segmentMeetsBox(leader, other) || segmentMeetsBox(known, box);
         }).length;
-      return cross + 1_500 * names + 400 * words + 300 * hidden + 60 * lines + 150 * mistakes;
+      return cross + 3_000 * names + 1_500 * words + 300 * hidden + 60 * lines + 150 * mistakes;
     };
     let best: { readonly box: Box; readonly cost: number } | undefined;
     for (const isRight of [true, false]) {

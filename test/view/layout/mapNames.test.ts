@@ -93,6 +93,23 @@ describe("the names of the nearest", () => {
   });
 });
 
+it("keeps names with notes off each other, and off the name of a region, on a low map", () => {
+  const rng = rngStream(10, 1);
+  for (let round = 0; round < 30; round += 1) {
+    const cross = { x: 60 + 440 * nextFraction(rng), y: 40 + 240 * nextFraction(rng) };
+    const points = Array.from({ length: 5 }, () => ({
+      x: cross.x + 50 * (nextFraction(rng) - 0.5),
+      y: cross.y + 50 * (nextFraction(rng) - 0.5),
+      width: 170 + 90 * nextFraction(rng),
+      height: 34,
+    }));
+    const region = { x: cross.x - 60, y: cross.y - 50, width: 160, height: 26 };
+    const boxes = namesBeside(points, cross, { width: 560, height: 320, taken: [region] }, 0.55);
+    for (const [at, box] of boxes.entries())
+      for (const other of [region, ...boxes.slice(at + 1)]) expect(sharedArea(box, other)).toBe(0);
+  }
+});
+
 describe("the lines from the nearest to their names", () => {
   it("do not cross where a tight group stands at the edge of the window", () => {
     const points = [
