@@ -55,18 +55,18 @@ async function builtCommand(): Promise<Environment> {
 }
 
 // Each worker loads and compiles the model or the page anew, so a step has few of them. The unit tests take half the cores for most of
-// the time, and the other steps follow one another on the rest. The end-to-end tests come last: a page that plays costs for as long as
-// it is open. They begin beside the end of the unit tests, as they leave a core idle while they load.
+// the time, and the other steps follow one another on the rest. The end-to-end tests often wait, so they run beside the unit tests. The
+// short steps come last, and keep all cores busy until the end.
 const phasesOfCommit = (): readonly Phase[] => [
   [
     build,
     vitest("view", ["--project=view", HALF_THE_CORES]),
     vitest("unit", ["--project=unit", HALF_THE_CORES], builtCommand),
     vitest("browser", ["--project=browser"]),
+    playwright([]),
     // The compiler keeps nearly all that it makes, so it need not look for garbage often.
     script("types", "typecheck", { GOGC: "400" }),
     script("lint", "lint"),
-    playwright([]),
   ],
 ];
 

@@ -32,7 +32,9 @@ test("a partition by region is one press", { tag: "@long" }, async ({ page }) =>
   ).toBeVisible();
 });
 
-test("a week is computed with progress while the page lives, and can be cancelled", async ({ visit: page }) => {
+test("a week is computed with progress while the page lives, and can be cancelled", { tag: "@long" }, async ({
+  visit: page,
+}) => {
   const before = await virtualNow(page);
   await page.keyboard.press("l");
   await page.getByRole("button", { name: "Open: The replica that was a week behind" }).click();

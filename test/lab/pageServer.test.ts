@@ -10,6 +10,7 @@ import { promisify } from "node:util";
 import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { pageFiles, pageServer } from "../../src/lab/pageServer.ts";
+import { everyCase } from "../support/cases.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -124,7 +125,7 @@ describe("a package of the project", () => {
     expect(new Set(manual.match(/replicascope-[\d.]+tgz/g))).toEqual(new Set([`replicascope-${version}.tgz`]));
   });
 
-  it("holds the build, the manual and nothing else, and brings no other package", async () => {
+  it.runIf(everyCase)("holds the build, the manual and nothing else, and brings no other package", async () => {
     const pack = "npm pack --dry-run --json --ignore-scripts";
     const { stdout } = await promisify(execFile)(pack, { cwd: root, shell: true, maxBuffer: 1 << 26 });
     const [{ files }] = JSON.parse(stdout);
