@@ -6,6 +6,7 @@ import { ONE_TRY } from "../support/patience.ts";
 import { skipAhead } from "./app.ts";
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
+import { pageFaults } from "./pageFaults.ts";
 
 const band = (page: Page) => page.getByRole("region", { name: "Lesson" });
 const words = (page: Page) => band(page).page().locator(".course-title");
@@ -88,6 +89,28 @@ test("the stage keeps its size from the first scene to the last, and nothing lie
     else await page.keyboard.press("Enter");
   }
   expect([...sizes]).toHaveLength(1);
+});
+
+test("the texts around the map of shards keep off each other in small windows", { tag: "@long" }, async ({ page }) => {
+  await page.goto("./?lesson=nearest-shard");
+  while ((await stop(page)) === "say") {
+    const before = await words(page).innerText();
+    await page.keyboard.press("Enter");
+    await expect(words(page)).not.toHaveText(before);
+  }
+  await guess(page);
+  await expect(band(page).getByRole("button", { name: "Just watch" })).toHaveCount(0);
+  await stop(page);
+  await expect(page.getByText(/^One shard asked/)).toBeVisible();
+  for (const [width, height] of [
+    [900, 600],
+    [1_024, 768],
+    [1_280, 580],
+    [1_280, 720],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(() => pageFaults(page, ".map-result, .map-key, .map-foot")).toEqual([]);
+  }
 });
 
 for (const [width, height] of [
