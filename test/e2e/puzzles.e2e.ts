@@ -35,6 +35,7 @@ test("a puzzle is missed, tried again and solved by keyboard, and the list remem
   await button(page, "Let it run").press("Enter");
   await expect(button(page, "Let it run")).toHaveCount(0);
   // The run would take eight seconds to its end. The long run lets it.
+  await heading(page).focus();
   if (!everyCase) await skipAhead(page, "Enter");
   await expect(heading(page)).toHaveText("Solved in one move.");
   await expect(page.getByLabel("Link for a friend")).toHaveValue(/\?scenario=two-leaders&solved=1$/);

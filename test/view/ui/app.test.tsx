@@ -1,7 +1,7 @@
 // The page as a person uses it: bar, keys, dialogs, failure. What leaves is a command, what comes back is a frame.
 
 import { screen, waitFor, within } from "@testing-library/react";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
 import { announcement, turnsSince } from "../../../src/view/ui/notices/LiveRegion.tsx";
@@ -14,6 +14,16 @@ describe("the page", () => {
   it("says what is happening now", async () => {
     await renderApp({ frame: healthyTrio });
     expect(screen.getByRole("heading", { level: 2, name: "Three servers keep the same data." })).toBeVisible();
+  });
+
+  it("shows how far a run is computed before it opens, and cancels that", async () => {
+    const { user, session, emit } = await renderApp({ frame: healthyTrio });
+    const cancel = vi.spyOn(session, "cancelOpening");
+    await emit({ opening: { reached: seconds(30), end: seconds(120) } });
+    const card = within(await screen.findByRole("region", { name: "Computing a run" }));
+    expect(card.getByRole("progressbar")).toHaveAttribute("value", String(seconds(30)));
+    await user.click(card.getByRole("button", { name: "Cancel" }));
+    expect(cancel).toHaveBeenCalledOnce();
   });
 
   it("counts what is saved, what is lost, and searches that found nothing", async () => {
