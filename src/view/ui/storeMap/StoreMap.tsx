@@ -2,7 +2,7 @@
  * The map of all shards. Where items live with their neighbours, each shard is a region, and the map shows which
  * regions the last search asked.
  */
-import { useEffect, useMemo, useState } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { MergedAnswer } from "../../../model/protocol/shards.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
@@ -21,11 +21,14 @@ import { NearShards } from "../shards/NearShards.tsx";
 import { useAsking } from "../shards/useAsking.ts";
 import { useHeldAnswer } from "../shards/useHeldAnswer.ts";
 import { ownSearch, useShownAnswer } from "../shards/useShownAnswer.ts";
+import { useMedia } from "../useMedia.ts";
+import { CRAMPED } from "../windows.ts";
 import { ShardKey } from "./ShardKey.tsx";
 import { StoreMapFoot } from "./StoreMapFoot.tsx";
 import { StoreMapList } from "./StoreMapList.tsx";
 import { StoreMapWords } from "./StoreMapWords.tsx";
 import { StoreLook } from "./storeLook.ts";
+import { useTightColumn } from "./useTightColumn.ts";
 import "../map/map.css";
 import "./storeMap.css";
 
@@ -80,13 +83,19 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
   // A lesson shows its own search from near, where a border and the products on both sides of it can be told apart.
   const { x, y } = (toldWords === "" || isFar ? undefined : look.middleOf(scene.model, shown)) ?? {};
   useEffect(() => map?.lookAt(x === undefined || y === undefined ? undefined : { x, y }), [map, x, y]);
+  const section = useRef<HTMLElement>(null);
+  const isCramped = useMedia(CRAMPED);
+  // The words of a lesson stand beside the map, and those of a presentation below it.
+  const isNarrow = useView(({ presents }) => isCramped && !presents);
+  const isTight = useTightColumn(section) || isNarrow;
   const digits = isNear && !isTold ? "1 to 9 say how many shards a search asks." : "";
   return (
     <section
+      ref={section}
       className="map cover"
       aria-label="Map of all shards"
       data-listed={showsList ? "" : undefined}
-      data-scene={isScene ? "" : undefined}
+      data-scene={isScene ? (isTight ? "tight" : "wide") : undefined}
     >
       <StoreMapWords scene={scene} search={search} isNear={isNear} isTold={isTold} toldWords={toldWords} />
       <MapSurface scene={scene} look={look} map={map} onMap={setMap} digits={digits} key={String(isTold)} />
