@@ -12,7 +12,7 @@ import { SIGN_NAMES, SIGNED } from "./signs.ts";
 function keptWords({ isOfColours, isArranged, plane }: MapModel, arrangement: Arrangement): string {
   if (isOfColours) return "Across: hue, greys on the left. Down: from light to dark.";
   if (isArranged && arrangement.kind === "there")
-    return `Of the five nearest, ${percent(Math.round(arrangement.kept * 100) / 100)} are among the ten nearest here.`;
+    return `On average, ${percent(Math.round(arrangement.kept * 100) / 100)} of the five nearest are among the ten nearest here.`;
   if (plane === undefined) return "";
   const [first, second] = plane.shares;
   const seen = Math.round((first + second) * 1_000) / 1_000;
