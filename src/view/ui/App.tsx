@@ -3,7 +3,7 @@
 import { CSPProvider } from "@base-ui/react/csp-provider";
 import { useEffect, useState } from "react";
 import { isPuzzled } from "../store/puzzle.ts";
-import { AppContext, type AppServices, useServices, useView } from "./appContext.ts";
+import { AppContext, type AppServices, useCloseDialog, useServices, useView } from "./appContext.ts";
 import "./app.css";
 import "./aroundStage.css";
 import "./notices/notices.css";
@@ -52,7 +52,9 @@ const Presentation = part("The presentation", () => import("./present/Presentati
 /** The page as another site shows it in a frame. */
 const Embedded = part("The page in this frame", () => import("./embed/Embedded.tsx"));
 const ComputingNote = part("The note on this run", () => import("./numbers/ComputingNote.tsx"), { isQuiet: true });
-const Dialogs = part("This dialog", () => import("./dialogs/Dialogs.tsx"), { closes: ({ onClose }) => onClose });
+const Dialogs = part<{ readonly onClose: () => void }>("This dialog", () => import("./dialogs/Dialogs.tsx"), {
+  closes: ({ onClose }) => onClose,
+});
 
 // The window of a shop and the picture of all shards report missing code, also for the parts beside them.
 const CustomerWindow = part("The window of this shop", () => import("./customer/CustomerWindow.tsx"));
@@ -81,11 +83,11 @@ const BackToShards = part(
   { isQuiet: true },
 );
 
-/** The open dialog. Its code is loaded when the first dialog opens. */
+/** The open dialog. Its code is loaded when the first dialog opens; `onClose` closes it also while that is missing. */
 function OpenDialog() {
   // A dialog is about the open run, so it waits until the run of a dragged number has gone.
   const isOpen = useView(({ dialog, preview }) => dialog !== undefined && preview === undefined);
-  const close = useView((state) => state.closeDialog);
+  const close = useCloseDialog();
   return isOpen ? <Dialogs onClose={close} /> : null;
 }
 

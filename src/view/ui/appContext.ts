@@ -24,6 +24,11 @@ export function useView<T>(selector: (state: ViewState) => T): T {
   return useStore(useServices().store, selector);
 }
 
+/** The function that closes the open dialog. */
+export function useCloseDialog(): () => void {
+  return useView((state) => state.closeDialog);
+}
+
 /** Plain data derived from the view's state. The component renders again only when its content changes. */
 export function useEqualView<T>(selector: (state: ViewState) => T): T {
   const last = useRef<T>(undefined);

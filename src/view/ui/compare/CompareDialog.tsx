@@ -304,7 +304,7 @@ function description(order: ComparisonOrder | undefined, { columns }: Chosen): s
 }
 
 /** The dialog for comparing runs: a person chooses them, they are computed, played together, and measured. */
-export default function CompareDialog({ onClose }: { readonly onClose: () => void }) {
+export default function CompareDialog() {
   const open = useOpenRun();
   const [chosen, setChosen] = useState<Chosen>({ basis: "here" });
   const order = useOrder(open, chosen);
@@ -317,12 +317,7 @@ export default function CompareDialog({ onClose }: { readonly onClose: () => voi
     setChosen(next);
   };
   return (
-    <DialogFrame
-      title="Compare"
-      description={isForClass ? undefined : description(order, chosen)}
-      wide="page"
-      onClose={onClose}
-    >
+    <DialogFrame title="Compare" description={isForClass ? undefined : description(order, chosen)} wide="page">
       {open === undefined || isForClass ? null : <FoldedChoices open={open} chosen={chosen} onChoose={choose} />}
       <Progress state={state} onCancel={cancel} onAgain={again} />
       <button type="button" className="button compare-audience" onClick={() => setForClass(!isForClass)}>

@@ -1,6 +1,7 @@
 import { Dialog } from "@base-ui/react/dialog";
 import { X } from "lucide-react";
 import type { ReactNode, RefObject } from "react";
+import { useCloseDialog } from "../appContext.ts";
 import "../styles/dialogs.css";
 
 interface DialogFrameProps {
@@ -10,14 +11,14 @@ interface DialogFrameProps {
   readonly wide?: boolean | "gallery" | "page";
   /** The element that gets the focus first; by default the first control. */
   readonly focus?: RefObject<HTMLElement | null> | undefined;
-  readonly onClose: () => void;
   readonly children: ReactNode;
 }
 
-/** A modal dialog, open as long as this component is rendered. */
-export function DialogFrame({ title, description, wide = false, focus, onClose, children }: DialogFrameProps) {
+/** The modal dialog that is open in the store, shown as long as this component is rendered. */
+export function DialogFrame({ title, description, wide = false, focus, children }: DialogFrameProps) {
+  const close = useCloseDialog();
   return (
-    <Dialog.Root open onOpenChange={(open) => open || onClose()}>
+    <Dialog.Root open onOpenChange={(open) => open || close()}>
       <Dialog.Portal>
         <Dialog.Backdrop className="dialog-backdrop" />
         <Dialog.Popup

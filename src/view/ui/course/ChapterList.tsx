@@ -6,7 +6,7 @@ import { textbookTerms } from "../../../data/course/textbookTerms.ts";
 import { shopPlaces } from "../../../data/places/shopPlaces.ts";
 import { chaptersDone } from "../../storage/courseProgress.ts";
 import { plural } from "../../store/format.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useCloseDialog, useServices, useView } from "../appContext.ts";
 import { useMedia } from "../useMedia.ts";
 import { PHONE } from "../windows.ts";
 import { allChapters, type ChapterLesson } from "./chapters.ts";
@@ -42,17 +42,17 @@ interface ChapterCardProps {
   /** The person's guesses in the chapter; undefined when it was never played to its end. */
   readonly guesses: readonly string[] | undefined;
   readonly button: Ref<HTMLButtonElement> | undefined;
-  readonly onClose: () => void;
 }
 
-function ChapterCard({ lesson, guesses, button, onClose }: ChapterCardProps) {
+function ChapterCard({ lesson, guesses, button }: ChapterCardProps) {
   const services = useServices();
+  const close = useCloseDialog();
   const isOpen = useView((state) => state.lesson?.name === lesson.name);
   const isPhone = useMedia(PHONE);
   const { chapter: number, question, minutes } = lesson.chapter.facts;
   const term = textbookTerms[lesson.name];
   const start = () => {
-    onClose();
+    close();
     void startChapter(services, lesson);
   };
   const present = () => {
@@ -115,11 +115,10 @@ function lectureWords(chapters: readonly ChapterLesson[]): string {
 interface ChapterListProps {
   /** Gets the button of the first chapter that is not done, so that the list can open there. */
   readonly next: Ref<HTMLButtonElement>;
-  readonly onClose: () => void;
 }
 
 /** The chapters in five groups: with a leader, without a leader, with shards, with changes of members, and with a turn. */
-export function ChapterList({ next, onClose }: ChapterListProps) {
+export function ChapterList({ next }: ChapterListProps) {
   const chapters = useMemo(allChapters, []);
   const done = useMemo(() => chaptersDone(), []);
   const firstOpen = chapters.find(({ name }) => done[name] === undefined);
@@ -131,7 +130,6 @@ export function ChapterList({ next, onClose }: ChapterListProps) {
           lesson={lesson}
           guesses={done[lesson.name]}
           button={lesson === firstOpen ? next : undefined}
-          onClose={onClose}
         />
       ))}
     </ul>

@@ -17,7 +17,7 @@ function mostlyOn(shards: readonly ShardFrame[], machines: readonly MachineId[])
   });
 }
 
-export function CutDialog({ onClose }: { readonly onClose: () => void }) {
+export function CutDialog() {
   const store = useView((state) => state.store);
   const clients = useView((state) => state.clients);
   const [off, setOff] = useState<readonly MachineId[]>(() =>
@@ -40,7 +40,6 @@ export function CutDialog({ onClose }: { readonly onClose: () => void }) {
       wide={false}
       groups={sides.map((side) => withClients(side, shops, store))}
       outlook={[...sides.map(said), `A machine that joins later is on the side of ${joined}.`]}
-      onClose={onClose}
     >
       <fieldset className="line gap-4 wrap">
         <legend className="only-read">Machines to cut off</legend>

@@ -1,7 +1,7 @@
 import { type ReactNode, useRef, useState } from "react";
 import type { Address } from "../../../base/ids.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
-import { useServices } from "../appContext.ts";
+import { useCloseDialog, useServices } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 
@@ -12,23 +12,23 @@ interface CutFrameProps {
   readonly groups: readonly (readonly Address[])[];
   /** Sentences about the things that each side could still do. */
   readonly outlook: readonly string[];
-  readonly onClose: () => void;
   /** The controls that choose the sides. */
   readonly children: ReactNode;
 }
 
 /** The dialog that cuts the network, of a cluster or of a store of shards. */
-export function CutFrame({ description, wide, groups, outlook, onClose, children }: CutFrameProps) {
+export function CutFrame({ description, wide, groups, outlook, children }: CutFrameProps) {
   const services = useServices();
+  const close = useCloseDialog();
   const isWhole = groups.length < 2;
   const main = useRef<HTMLButtonElement>(null);
   // Enter cuts the network with the first choice of sides, if that is possible.
   const [focus] = useState(isWhole ? undefined : main);
   const cut = async () => {
-    if (await giveCommand(services, { kind: "partition", groups })) onClose();
+    if (await giveCommand(services, { kind: "partition", groups })) close();
   };
   return (
-    <DialogFrame title="Cut the network" description={description} focus={focus} onClose={onClose} wide={wide}>
+    <DialogFrame title="Cut the network" description={description} focus={focus} wide={wide}>
       {children}
       <div role="status">
         {isWhole ? (
@@ -38,7 +38,7 @@ export function CutFrame({ description, wide, groups, outlook, onClose, children
         )}
       </div>
       <div className="line wrap last">
-        <button type="button" className="button" onClick={onClose}>
+        <button type="button" className="button" onClick={close}>
           Cancel
         </button>
         <button

@@ -140,13 +140,13 @@ function CopyAll({ text }: { readonly text: string }) {
 }
 
 /** Translates the present settings into those of real databases, with common misunderstandings. */
-export default function DatabasesDialog({ onClose }: { readonly onClose: () => void }) {
+export default function DatabasesDialog() {
   const cluster = useView((state) => state.config?.cluster);
   if (cluster === undefined) return null;
   const all = DATABASES.map((database) => linesFor(database, cluster));
   const settings = settingsWords(cluster);
   return (
-    <DialogFrame title="These settings in your database" description={settings} wide onClose={onClose}>
+    <DialogFrame title="These settings in your database" description={settings} wide>
       <CopyAll text={plainText(settings, all)} />
       {cluster.mode === "synchronous" && cluster.synchronousDegrades ? (
         <p className="note">

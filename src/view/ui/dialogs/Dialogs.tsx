@@ -20,55 +20,51 @@ import { PartitionDialog } from "./PartitionDialog.tsx";
 import { AboutDialog, NewRunDialog, SeedDialog } from "./SmallDialogs.tsx";
 import { VerdictsDialog } from "./VerdictsDialog.tsx";
 
-interface DialogProps {
-  readonly onClose: () => void;
-}
-
 /** The dialog that is open now, or nothing. */
-export default function Dialogs({ onClose: close }: DialogProps) {
+export default function Dialogs() {
   const open = useView((state) => state.dialog);
   const isOfShards = useView(showsShards);
   switch (open?.kind) {
     case "keys":
-      return <KeySheet onClose={close} />;
+      return <KeySheet />;
     case "about":
-      return <AboutDialog onClose={close} />;
+      return <AboutDialog />;
     case "seed":
-      return <SeedDialog onClose={close} />;
+      return <SeedDialog />;
     case "partition":
-      return isOfShards ? <CutDialog onClose={close} /> : <PartitionDialog onClose={close} />;
+      return isOfShards ? <CutDialog /> : <PartitionDialog />;
     case "regions":
-      return <RegionsDialog onClose={close} />;
+      return <RegionsDialog />;
     case "machine":
-      return <MachineDialog key={open.replicaId} replicaId={open.replicaId} onClose={close} />;
+      return <MachineDialog key={open.replicaId} replicaId={open.replicaId} />;
     case "gameDay":
-      return <GameDayDialog onClose={close} />;
+      return <GameDayDialog />;
     case "compare":
-      return <CompareDialog onClose={close} />;
+      return <CompareDialog />;
     case "answers":
-      return <AnswersDialog onClose={close} />;
+      return <AnswersDialog />;
     case "share":
-      return <ShareDialog onClose={close} />;
+      return <ShareDialog />;
     case "runs":
-      return <RunsDialog onClose={close} />;
+      return <RunsDialog />;
     case "load":
-      return <LoadDialog request={open.request} onClose={close} />;
+      return <LoadDialog request={open.request} />;
     case "branches":
-      return <BranchDialog onClose={close} />;
+      return <BranchDialog />;
     case "values":
-      return <ValuesDialog onClose={close} />;
+      return <ValuesDialog />;
     case "lessons":
-      return <LessonsDialog onClose={close} />;
+      return <LessonsDialog />;
     case "ownLesson":
-      return <OwnLessonDialog first={open.first} onClose={close} />;
+      return <OwnLessonDialog first={open.first} />;
     case "verdicts":
-      return <VerdictsDialog onClose={close} />;
+      return <VerdictsDialog />;
     case "databases":
-      return <DatabasesDialog onClose={close} />;
+      return <DatabasesDialog />;
     case "worth":
-      return <WorthDialog onClose={close} />;
+      return <WorthDialog />;
     case "newRun":
-      return <NewRunDialog change={open.change} onClose={close} />;
+      return <NewRunDialog change={open.change} />;
     case undefined:
       return null;
   }

@@ -5,7 +5,7 @@ import type { GameDay, GameDayFault } from "../../../model/protocol/commands.ts"
 import { inSeconds, LIMITS } from "../../../model/protocol/limits.ts";
 import { gameDayFaultWords } from "../../store/commandWords.ts";
 import { duration, plural } from "../../store/format.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useCloseDialog, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
@@ -48,22 +48,22 @@ function GoingOn({ onEnd }: { readonly onEnd: () => void }) {
 }
 
 /** The dialog for a game day, which repeats a fault regularly until a person ends it. */
-export function GameDayDialog({ onClose }: { readonly onClose: () => void }) {
+export function GameDayDialog() {
   const services = useServices();
+  const close = useCloseDialog();
   const inForce = useView((state) => state.gameDay?.plan);
   const [plan, setPlan] = useState<GameDay>(inForce ?? USUAL);
   const [problem, setProblem] = useState<string>();
   const give = async (next: GameDay | undefined) => {
     const wrong = await orderFromForm(services, { kind: "setGameDay", plan: next });
     setProblem(wrong);
-    if (wrong === undefined) onClose();
+    if (wrong === undefined) close();
   };
   const change = (part: Partial<GameDay>) => setPlan((before) => ({ ...before, ...part }));
   return (
     <DialogFrame
       title="Game day"
       description="The same fault again and again, each time for a running replica that the run's own dice choose: the same seed strikes the same ones. Times are virtual; the first fault comes at once."
-      onClose={onClose}
     >
       <GoingOn onEnd={() => void give(undefined)} />
       <SelectField
@@ -84,7 +84,7 @@ export function GameDayDialog({ onClose }: { readonly onClose: () => void }) {
       />
       {problem === undefined ? null : <FieldProblem>{problem}</FieldProblem>}
       <div className="line wrap last">
-        <button type="button" className="button" onClick={onClose}>
+        <button type="button" className="button" onClick={close}>
           Cancel
         </button>
         <button type="button" className="button" data-kind="main" onClick={() => void give(plan)}>

@@ -52,12 +52,12 @@ function rowsOf(group: ActionGroup, shown: ViewState): readonly KeyRow[] {
 }
 
 /** The list of all keyboard shortcuts. */
-export function KeySheet({ onClose }: { readonly onClose: () => void }) {
+export function KeySheet() {
   const { store } = useServices();
   const sections = useEqualView((state) => groups.map((group) => ({ group, rows: rowsOf(group, state) })));
   const singleKeys = useView((state) => state.singleKeys);
   return (
-    <DialogFrame title="Keys" onClose={onClose} wide>
+    <DialogFrame title="Keys" wide>
       <SwitchField
         label="Single keys"
         note="Off: letters, digits and signs do nothing by themselves. That helps whoever speaks to the computer, or presses keys by chance."

@@ -5,7 +5,7 @@ import { summaryOfBuiltIn } from "../../../data/scenarios/summaries.ts";
 import { startLesson } from "../../page/runChanges.ts";
 import { clockWords, plural } from "../../store/format.ts";
 import { isPuzzled } from "../../store/puzzle.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useCloseDialog, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { ChapterList } from "../course/ChapterList.tsx";
 import OwnLessons from "../editor/OwnLessons.tsx";
@@ -71,15 +71,16 @@ function LessonItem({ scenario, isOpen, onStart, onPresent }: LessonItemProps) {
   );
 }
 
-export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
+export function LessonsDialog() {
   const services = useServices();
+  const close = useCloseDialog();
   const current = useView((state) => state.lesson?.name);
   const scenarios = useMemo(allBuiltIns, []);
   const nextChapter = useRef<HTMLButtonElement>(null);
   const nextPuzzle = useRef<HTMLButtonElement>(null);
   const isInPuzzle = useView(isPuzzled);
   const start = (scenario: BuiltIn) => {
-    onClose();
+    close();
     void startLesson(services, lessonOf(scenario));
   };
   const isPhone = useMedia(PHONE);
@@ -93,7 +94,6 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
       description="Guess first, then watch. Each lesson opens as a run of its own; your run is kept, and Undo brings it back."
       wide="gallery"
       focus={isInPuzzle ? nextPuzzle : nextChapter}
-      onClose={onClose}
     >
       <div className="row wrap apart">
         <h3 className="large">The course</h3>
@@ -101,7 +101,7 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
           To the puzzles <ArrowDown size={16} aria-hidden="true" />
         </button>
       </div>
-      <ChapterList next={nextChapter} onClose={onClose} />
+      <ChapterList next={nextChapter} />
       <div>
         <button type="button" className="button" onClick={() => window.print()}>
           <Printer size={16} aria-hidden="true" />
@@ -109,8 +109,8 @@ export function LessonsDialog({ onClose }: { readonly onClose: () => void }) {
         </button>
       </div>
       <StudySheet />
-      <PuzzleList next={nextPuzzle} onClose={onClose} />
-      <OwnLessons onClose={onClose} />
+      <PuzzleList next={nextPuzzle} />
+      <OwnLessons />
       <h3 className="large">Fifteen corner cases, without questions</h3>
       <ul className="columns rows gap-4">
         {scenarios.map((scenario) => (

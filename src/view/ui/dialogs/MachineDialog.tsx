@@ -119,14 +119,13 @@ function DiskPart({ replica: { replicaId, conditions, disk } }: PartProps) {
 }
 
 /** The dialog for the faults of one replica's machine: speed, pause, clock and disk. */
-export function MachineDialog({ replicaId, onClose }: { readonly replicaId: ReplicaId; readonly onClose: () => void }) {
+export function MachineDialog({ replicaId }: { readonly replicaId: ReplicaId }) {
   const replica = useView((state) => state.replicas.find((summary) => summary.replicaId === replicaId));
   if (replica === undefined) return null;
   return (
     <DialogFrame
       title={`The machine of ${nameOf(replicaId)}`}
       description="What only this replica suffers from. Everything applies at once, and a crash mends none of it but a pause."
-      onClose={onClose}
     >
       <Work replica={replica} />
       <ClockPart replica={replica} />

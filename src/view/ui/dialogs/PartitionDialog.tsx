@@ -112,7 +112,7 @@ function SideTable({ members, sides, onChange }: SideTableProps) {
 }
 
 /** The dialog that cuts the network into sides, and says what each side could still do. */
-export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
+export function PartitionDialog() {
   const replicas = useView((state) => state.replicas);
   const clients = useView((state) => state.clients);
   const members = { replicas, clients };
@@ -129,7 +129,6 @@ export function PartitionDialog({ onClose }: { readonly onClose: () => void }) {
       wide
       groups={groups}
       outlook={cluster === undefined || isPuzzle ? [] : groups.map((group) => outlook(group, cluster, replicas))}
-      onClose={onClose}
     >
       {isPuzzle ? null : (
         <fieldset className="buttons">

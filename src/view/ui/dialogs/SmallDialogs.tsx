@@ -7,17 +7,13 @@ import type { RunChange } from "../../store/interfaceState.ts";
 import { configForNewRun } from "../../store/roster.ts";
 import { OPENING_INSTANT, patchedRun } from "../../store/runChange.ts";
 import { servers } from "../../words/wording.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useCloseDialog, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SeedForm } from "../panels/settings/RunSection.tsx";
 
-interface ClosableProps {
-  readonly onClose: () => void;
-}
-
-export function AboutDialog({ onClose }: ClosableProps) {
+export function AboutDialog() {
   return (
-    <DialogFrame title="Replicascope" onClose={onClose}>
+    <DialogFrame title="Replicascope">
       <p>
         A replicated vector store that lives in this browser tab, so that you can break it and watch what its search
         loses. Every replica is a program in its own worker; killing one ends that worker, and its memory is gone.
@@ -34,19 +30,19 @@ export function AboutDialog({ onClose }: ClosableProps) {
 }
 
 /** The dialog that starts a run with another seed and the same settings. */
-export function SeedDialog({ onClose }: ClosableProps) {
+export function SeedDialog() {
   const services = useServices();
+  const close = useCloseDialog();
   const config = useView(configForNewRun);
   if (config === undefined) return null;
   const start = async (seed: number) => {
-    onClose();
+    close();
     await startRun(services, patchedRun(config, { seed }), OPENING_INSTANT, `Another run, seed ${seed}.`);
   };
   return (
     <DialogFrame
       title="Another seed"
       description="A new run starts at virtual 5 s with this seed and the settings of now; this one is kept, and Undo brings it back."
-      onClose={onClose}
     >
       <SeedForm seed={config.seed} onSeed={(seed) => void start(seed)} />
     </DialogFrame>
@@ -67,28 +63,29 @@ function Way({ name, note, onChoose }: Pick<MemberEntry, "name" | "note"> & { re
 }
 
 /** Asks the person before a change that needs another run. The open run can get another number of servers too. */
-export function NewRunDialog({ change, onClose }: ClosableProps & { readonly change: RunChange }) {
+export function NewRunDialog({ change }: { readonly change: RunChange }) {
   const services = useServices();
+  const close = useCloseDialog();
   const facts = useView(useShallow(memberFactsOf));
   const { replicaCount: count, sentence } = change;
   const resize =
     count === undefined ? undefined : resizeEntry(facts, count, services.frames.latest?.replicas.length ?? 0);
   if (count !== undefined && resize !== undefined) {
     const now = () => {
-      onClose();
+      close();
       void resize.perform(services);
     };
     return (
-      <DialogFrame title={`${withCapital(servers(count))}: from when?`} onClose={onClose}>
+      <DialogFrame title={`${withCapital(servers(count))}: from when?`}>
         <Way name={resize.name} note={resize.note} onChoose={now} />
         <Way name="From the beginning" note={sentence} onChoose={() => void confirmRun(services, change)} />
       </DialogFrame>
     );
   }
   return (
-    <DialogFrame title="Start another run?" description={sentence} onClose={onClose}>
+    <DialogFrame title="Start another run?" description={sentence}>
       <div className="line wrap last">
-        <button type="button" className="button" onClick={onClose}>
+        <button type="button" className="button" onClick={close}>
           Keep this one
         </button>
         <button type="button" className="button" data-kind="main" onClick={() => void confirmRun(services, change)}>

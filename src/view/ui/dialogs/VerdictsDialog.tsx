@@ -5,7 +5,7 @@ import type { Verdict } from "../../../model/protocol/verdict.ts";
 import { canShowBreak, showBreak } from "../../page/lookBack.ts";
 import { count } from "../../store/format.ts";
 import { reasonWords, staleWords, verdictWords } from "../../store/verdict.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useCloseDialog, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { Segmented, type SegmentedChoice } from "../controls/Segmented.tsx";
 import { PromiseTable } from "./PromiseTable.tsx";
@@ -85,13 +85,14 @@ function rankOf(verdict: Verdict): number {
   return ["broken", "happened", "promised", "notPromised"].indexOf(standingOf(verdict));
 }
 
-function VerdictList({ onClose }: { readonly onClose: () => void }) {
+function VerdictList() {
   const services = useServices();
+  const close = useCloseDialog();
   const verdicts = useView((state) => state.verdicts);
   const doomed = useView((state) => state.doomedWrites);
   const stale = useView((state) => state.customers?.stale ?? 0);
   const show = (verdict: Verdict) => {
-    onClose();
+    close();
     void showBreak(services, verdict);
   };
   return (
@@ -111,17 +112,16 @@ const views: readonly SegmentedChoice<"now" | "table">[] = [
 ];
 
 /** All verdicts on the run, broken promises first, and the promises of every kind of cluster. */
-export function VerdictsDialog({ onClose }: { readonly onClose: () => void }) {
+export function VerdictsDialog() {
   const [view, setView] = useState<"now" | "table">("now");
   return (
     <DialogFrame
       title="What this cluster promises"
       description="Mode, rules, read policy and the faults so far decide together what is promised. What breaks is judged by what was promised when it was acknowledged or asked."
       wide
-      onClose={onClose}
     >
       <Segmented label="What to show" value={view} choices={views} onChoose={setView} />
-      {view === "now" ? <VerdictList onClose={onClose} /> : <PromiseTable />}
+      {view === "now" ? <VerdictList /> : <PromiseTable />}
     </DialogFrame>
   );
 }

@@ -6,7 +6,7 @@ import type { LessonFacts } from "../../../model/protocol/scene.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { attempt } from "../../page/attempt.ts";
 import { missingTexts, type OwnLesson, withScene } from "../../store/ownLesson.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useCloseDialog, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { download } from "../controls/download.ts";
 import { FieldProblem } from "../controls/Field.tsx";
@@ -151,8 +151,9 @@ function OtherRun({ lesson, onChange }: LessonProps) {
   );
 }
 
-function Editor({ lesson, onChange, onClose }: LessonProps & { readonly onClose: () => void }) {
+function Editor({ lesson, onChange }: LessonProps) {
   const services = useServices();
+  const close = useCloseDialog();
   const sentence = useRef<HTMLTextAreaElement>(null);
   const { plan, problem } = useAnswers(lesson, lesson.scenes);
   const [unkept, setUnkept] = useState<string>();
@@ -160,7 +161,7 @@ function Editor({ lesson, onChange, onClose }: LessonProps & { readonly onClose:
   const { place, scenes } = lesson;
   const scene = scenes[place];
   const begin = () => {
-    onClose();
+    close();
     services.store.setState({ ownLesson: undefined });
     services.store.getState().notify(`“${lesson.title}” is kept under Lessons. The next scene begins another lesson.`);
   };
@@ -171,7 +172,6 @@ function Editor({ lesson, onChange, onClose }: LessonProps & { readonly onClose:
       description="Each scene stops the run and says one sentence. To add one, close this, go to its instant and choose “Add a scene here”."
       wide="gallery"
       focus={sentence}
-      onClose={onClose}
     >
       <OtherRun lesson={lesson} onChange={onChange} />
       <div className="editor rows one-column gap-4 tops">
@@ -207,11 +207,10 @@ function Editor({ lesson, onChange, onClose }: LessonProps & { readonly onClose:
 interface OwnLessonDialogProps {
   /** A change of the lesson before the dialog appears. The dialog then opens again without this property. */
   readonly first?: "addScene" | "takeRun" | undefined;
-  readonly onClose: () => void;
 }
 
 /** The editor for a person's own lesson. */
-export default function OwnLessonDialog({ first, onClose }: OwnLessonDialogProps) {
+export default function OwnLessonDialog({ first }: OwnLessonDialogProps) {
   const services = useServices();
   const { store } = services;
   const lesson = useView((state) => state.ownLesson);
@@ -225,5 +224,5 @@ export default function OwnLessonDialog({ first, onClose }: OwnLessonDialogProps
     });
   }, [services, store, first]);
   if (lesson === undefined || first !== undefined) return null;
-  return <Editor lesson={lesson} onChange={(ownLesson) => store.setState({ ownLesson })} onClose={onClose} />;
+  return <Editor lesson={lesson} onChange={(ownLesson) => store.setState({ ownLesson })} />;
 }

@@ -5,7 +5,7 @@ import { lessonPartOf } from "../../../data/scenarios/scenesFile.ts";
 import { attempt } from "../../page/attempt.ts";
 import { dropLesson, type StoredLesson, storedLessons } from "../../storage/lessonStorage.ts";
 import { plural } from "../../store/format.ts";
-import { useServices } from "../appContext.ts";
+import { useCloseDialog, useServices } from "../appContext.ts";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { openScenario } from "../share/files.ts";
 import { editStored } from "./editing.ts";
@@ -21,11 +21,12 @@ function headingOf({ text }: StoredLesson): { readonly title: string; readonly a
 }
 
 /** The lessons that a person has written and that are stored in this browser, to start, edit or delete. */
-export default function OwnLessons({ onClose }: { readonly onClose: () => void }) {
+export default function OwnLessons() {
   const services = useServices();
+  const close = useCloseDialog();
   const [kept, setKept] = useState(() => storedLessons());
   const open = (work: () => Promise<unknown>) => {
-    onClose();
+    close();
     void attempt(services, work);
   };
   const remove = (id: string) => {

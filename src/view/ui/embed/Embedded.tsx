@@ -76,7 +76,6 @@ export default function Embedded() {
   const isMap = useView(({ picture }) => picture === "map");
   const isStore = useView(({ store }) => store !== undefined);
   const isOfShards = useView(showsShards);
-  const closeDialog = useView((state) => state.closeDialog);
   useRootMark("computing", useView(isComputed) ? "" : undefined);
   const [whole] = useState(() => wholeAddress(location.href));
   useTheme();
@@ -108,7 +107,7 @@ export default function Embedded() {
           </a>
         </section>
       </section>
-      <Dialogs onClose={closeDialog} />
+      <Dialogs />
       <LiveRegion />
     </div>
   );

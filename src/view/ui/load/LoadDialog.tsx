@@ -10,7 +10,7 @@ import { count } from "../../store/format.ts";
 import type { LoadRequest, WantedVectors } from "../../store/interfaceState.ts";
 import { configForNewRun } from "../../store/roster.ts";
 import { OPENING_INSTANT, patchedRun } from "../../store/runChange.ts";
-import { useServices } from "../appContext.ts";
+import { useCloseDialog, useServices } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 import { FileButton } from "../controls/FileButton.tsx";
@@ -119,14 +119,15 @@ function asWanted(table: LoadedTable, { digest }: WantedData): LoadedTable {
   return digest === undefined ? table : { ...table, data: { ...table.data, digest } };
 }
 
-function useGoOn(wanted: WantedVectors | undefined, phase: Phase, onClose: () => void): void {
+function useGoOn(wanted: WantedVectors | undefined, phase: Phase): void {
   const services = useServices();
+  const close = useCloseDialog();
   const isDone = useRef(false);
   const table = phase.kind === "preview" ? phase.read.table : undefined;
   useEffect(() => {
     if (wanted === undefined || table === undefined || isDone.current) return;
     isDone.current = true;
-    onClose();
+    close();
     const asked = asWanted(table, wanted.data);
     void attempt(services, async () => {
       await withVectors(services, asked, () => wanted.goOn(asked.data));
@@ -134,15 +135,16 @@ function useGoOn(wanted: WantedVectors | undefined, phase: Phase, onClose: () =>
       if (note !== undefined) services.store.getState().notify(note);
     });
     void storeVectors(asked);
-  }, [services, wanted, table, onClose]);
+  }, [services, wanted, table, close]);
 }
 
-function useStart(onClose: () => void) {
+function useStart() {
   const services = useServices();
+  const close = useCloseDialog();
   return (table: LoadedTable, replicaCount: number) => {
     const config = configForNewRun(services.store.getState());
     if (config === undefined) return;
-    onClose();
+    close();
     const { data } = table;
     const inputs = patchedRun(config, { dataset: data, replicaCount });
     void attempt(services, () =>
@@ -156,16 +158,15 @@ function useStart(onClose: () => void) {
 
 interface LoadDialogProps {
   readonly request: LoadRequest | undefined;
-  readonly onClose: () => void;
 }
 
 /** The dialog that loads a file with vectors in steps: choosing, reading, naming columns, preview. */
-export default function LoadDialog({ request, onClose }: LoadDialogProps) {
+export default function LoadDialog({ request }: LoadDialogProps) {
   const loading = useLoading(request);
   const { phase, choices } = loading;
   const wanted = request?.wanted;
-  const start = useStart(onClose);
-  useGoOn(wanted, phase, onClose);
+  const start = useStart();
+  useGoOn(wanted, phase);
   return (
     <DialogFrame
       title={wanted === undefined ? "Your own vectors" : "One file is missing"}
@@ -175,7 +176,6 @@ export default function LoadDialog({ request, onClose }: LoadDialogProps) {
           : wantedWords(wanted)
       }
       wide
-      onClose={onClose}
     >
       {phase.kind === "choose" ? <Choosing loading={loading} phase={phase} /> : null}
       {phase.kind === "reading" ? <ReadingBar name={phase.name} share={phase.share} onCancel={loading.cancel} /> : null}

@@ -4,7 +4,7 @@ import { type Ref, useMemo } from "react";
 import { puzzleNames } from "../../../data/puzzles/puzzles.ts";
 import { startLesson } from "../../page/runChanges.ts";
 import { solvedPuzzles } from "../../storage/solvedPuzzles.ts";
-import { useServices } from "../appContext.ts";
+import { useCloseDialog, useServices } from "../appContext.ts";
 import { builtInPuzzle, type PuzzleLesson } from "../share/puzzleLessons.ts";
 import { movesWords } from "./puzzleWords.ts";
 import "./puzzle.css";
@@ -12,16 +12,16 @@ import "./puzzle.css";
 interface PuzzleListProps {
   /** Gets the card of the first puzzle that is not solved, so that the list can open there. */
   readonly next: Ref<HTMLButtonElement>;
-  readonly onClose: () => void;
 }
 
-export function PuzzleList({ next, onClose }: PuzzleListProps) {
+export function PuzzleList({ next }: PuzzleListProps) {
   const services = useServices();
+  const close = useCloseDialog();
   const lessons = useMemo(() => puzzleNames.flatMap((name) => builtInPuzzle(name) ?? []), []);
   const solved = useMemo(solvedPuzzles, []);
   const firstOpen = lessons.find(({ name }) => !solved.has(name)) ?? lessons[0];
   const start = (lesson: PuzzleLesson) => {
-    onClose();
+    close();
     void startLesson(services, lesson);
   };
   return (

@@ -5,7 +5,7 @@ import { beginAnew } from "../../page/runChanges.ts";
 import { distanceWords, list } from "../../store/format.ts";
 import { KIND_WORDS } from "../../store/kindWords.ts";
 import { configForNewRun } from "../../store/roster.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useCloseDialog, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 import { pressable } from "../controls/pressable.ts";
@@ -68,11 +68,11 @@ function showWrongField(fields: HTMLDetailsElement | null): boolean {
 interface RegionsFormProps {
   readonly config: RunConfig;
   readonly first: RegionDraft;
-  readonly onClose: () => void;
 }
 
-function RegionsForm({ config, first, onClose }: RegionsFormProps) {
+function RegionsForm({ config, first }: RegionsFormProps) {
   const services = useServices();
+  const close = useCloseDialog();
   const own = useRef<HTMLDetailsElement>(null);
   const [draft, setDraft] = useState(first);
   const total = totalOf(draft.rows);
@@ -80,7 +80,7 @@ function RegionsForm({ config, first, onClose }: RegionsFormProps) {
   const planned = isTooMany ? undefined : placedRun(config, draft);
   const start = () => {
     if (showWrongField(own.current)) return;
-    onClose();
+    close();
     void beginAnew(services, planned?.cluster.replicaCount ?? total, (before) => placedRun(before, draft));
   };
   return (
@@ -98,7 +98,7 @@ function RegionsForm({ config, first, onClose }: RegionsFormProps) {
         </details>
       )}
       <div className="line wrap last">
-        <button type="button" className="button" onClick={onClose}>
+        <button type="button" className="button" onClick={close}>
           Cancel
         </button>
         <button type="button" className="button" data-kind="main" {...pressable(!isTooMany, start)}>
@@ -110,7 +110,7 @@ function RegionsForm({ config, first, onClose }: RegionsFormProps) {
 }
 
 /** The dialog that places the replicas in regions. It shows costs and risks before the run starts. */
-export default function RegionsDialog({ onClose }: { readonly onClose: () => void }) {
+export default function RegionsDialog() {
   const config = useView(configForNewRun);
   const leader = useView((state) => state.replicas.find(({ alive, role }) => alive && role === "leader")?.replicaId);
   const [first] = useState(() => (config === undefined ? undefined : draftOf(config, leader)));
@@ -118,13 +118,12 @@ export default function RegionsDialog({ onClose }: { readonly onClose: () => voi
     <DialogFrame
       title="Regions"
       description="Where the replicas stand. The run begins anew with them; this one is kept, and Undo brings it back."
-      onClose={onClose}
       wide
     >
       {config === undefined || first === undefined ? (
         <p className="note">The regions come with the run.</p>
       ) : (
-        <RegionsForm config={config} first={first} onClose={onClose} />
+        <RegionsForm config={config} first={first} />
       )}
     </DialogFrame>
   );

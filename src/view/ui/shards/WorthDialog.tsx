@@ -150,7 +150,7 @@ function Picture({ name, unit, read, copies, measured, shown, onShow }: PictureP
   );
 }
 
-export default function WorthDialog({ onClose }: { readonly onClose: () => void }) {
+export default function WorthDialog() {
   const copies = useView((state) => state.config?.cluster.replicaCount ?? 3);
   const message = useView(({ config }) => config?.cluster.processingCost) || WORK_COSTS.message;
   const scan = useView(({ config }) => config?.cluster.scanTime) || WORK_COSTS.scan;
@@ -164,7 +164,6 @@ export default function WorthDialog({ onClose }: { readonly onClose: () => void 
       title="What is sharding worth?"
       description={`The open cluster, cut into shards on several machines. ${costs}`}
       wide
-      onClose={onClose}
     >
       <p className="worth-said large strong" role="status">
         {worthSentence(shown, measured[keyOf(shown, copies)])}

@@ -4,7 +4,7 @@ import { errorWords } from "../../../base/wording.ts";
 import { attempt } from "../../page/attempt.ts";
 import type { StoredRunSummary } from "../../storage/storedRun.ts";
 import { clockWords, plural } from "../../store/format.ts";
-import { useServices, useView } from "../appContext.ts";
+import { useCloseDialog, useServices, useView } from "../appContext.ts";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
@@ -119,19 +119,20 @@ function RunItem({ run, onOpen, change }: RunItemProps) {
 }
 
 /** The dialog with the runs that are stored in this browser, to open, rename or delete. */
-export default function RunsDialog({ onClose }: { readonly onClose: () => void }) {
+export default function RunsDialog() {
   const services = useServices();
+  const close = useCloseDialog();
   const { runs, problem, refusal, complaint, change } = useRuns();
   const last = runs?.find(({ kind }) => kind === "auto");
   const open = (run: StoredRunSummary) => {
-    onClose();
+    close();
     void attempt(services, async () => {
       const keeper = await keeperOf(services);
       await openStored(services, keeper, run, true);
     });
   };
   return (
-    <DialogFrame title="Runs" description={refusal ?? complaint ?? KEPT} wide onClose={onClose}>
+    <DialogFrame title="Runs" description={refusal ?? complaint ?? KEPT} wide>
       {last === undefined ? null : (
         <button type="button" className="button" data-kind="main" onClick={() => open(last)}>
           <Play size={16} aria-hidden="true" />
@@ -152,7 +153,7 @@ export default function RunsDialog({ onClose }: { readonly onClose: () => void }
       <FileButton
         label="Open a file …"
         onFile={(file) => {
-          onClose();
+          close();
           void openFile(services, file);
         }}
       />

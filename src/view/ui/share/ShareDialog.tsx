@@ -167,7 +167,7 @@ function useShared(): Sharing | undefined {
 }
 
 /** The dialog that shares the run at the present instant as a link, a QR code, a file or a picture. */
-export default function ShareDialog({ onClose }: { readonly onClose: () => void }) {
+export default function ShareDialog() {
   const shared = useShared();
   const lesson = useView((state) => state.lesson);
   const isOpening = useView((state) => state.opening !== undefined);
@@ -177,7 +177,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
       ? "This run is still being computed. The link appears when it is there."
       : "Writing the run down …";
     return (
-      <DialogFrame title="Share this moment" onClose={onClose}>
+      <DialogFrame title="Share this moment">
         <p role="status">{shared === undefined ? waiting : `This run cannot be shared: ${shared.problem}`}</p>
       </DialogFrame>
     );
@@ -191,7 +191,6 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
       title="Share this moment"
       description={`The link${framed.isLesson ? " to this moment" : ""} opens the run exactly as it stands at ${formatClock(content.place.at)}. It can go on from there.`}
       wide
-      onClose={onClose}
     >
       {framed.isLesson ? (
         <LinkField

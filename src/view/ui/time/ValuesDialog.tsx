@@ -8,7 +8,7 @@ import { laneTexts, ownedText } from "./reading.ts";
 import { readings } from "./values.ts";
 
 /** The dialog with the values of the lanes as a table, at regular instants from the beginning to the playhead. */
-export default function ValuesDialog({ onClose }: { readonly onClose: () => void }) {
+export default function ValuesDialog() {
   const { store } = useServices();
   const [rows] = useState(() => readings(store.getState()));
   const kind = useView(axisKindOf);
@@ -18,7 +18,6 @@ export default function ValuesDialog({ onClose }: { readonly onClose: () => void
       title="Values of the time axis"
       description="Of each lane the replica that is furthest behind, search recall of the one that finds least; quantiles and availability of the writes asked for around each instant."
       wide
-      onClose={onClose}
     >
       <div className="scrolls">
         <table className="facts small wide unbroken to-right">
