@@ -5,11 +5,9 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
-import type { SearchComparison } from "../../model/protocol/searchComparison.ts";
 import type { Branch, BranchName } from "./branch.ts";
 import { afterCommand, afterOtherRun, afterRedo, afterSwitch, afterUndo, type GivenCommand } from "./branches.ts";
 import {
-  type AppliedTheme,
   type InterfaceState,
   isWholePicture,
   type Notice,
@@ -19,7 +17,6 @@ import {
   type PictureName,
   type SavedRun,
   type Selection,
-  type ThemeChoice,
   type TypedQuestion,
 } from "./interfaceState.ts";
 import { noFacts, type RunFacts } from "./runFacts.ts";
@@ -35,25 +32,19 @@ interface ViewActions {
   readonly hoverMessage: (flight: number | undefined) => void;
   /** Shows a tab of the side panel. On small screens the panel also opens. */
   readonly setPanel: (panel: PanelName) => void;
-  readonly setSheetOpen: (open: boolean) => void;
-  readonly setFootOpen: (open: boolean) => void;
   /** Shows all parts of the page, or only those that the run needs. The panel opens if the window has room for it. */
   readonly showAll: (all: boolean, isNarrow?: boolean) => void;
   readonly showPicture: (picture: PictureName) => void;
   /** Asks why an event happened: the space-time diagram answers, and a dialog closes. Undefined removes the answer. */
   readonly askWhy: (why: WhyQuestion | undefined) => void;
-  readonly setTheme: (theme: ThemeChoice) => void;
-  readonly setAppliedTheme: (theme: AppliedTheme) => void;
   readonly openDialog: (dialog: OpenDialog) => void;
   readonly closeDialog: () => void;
   readonly ask: (question: TypedQuestion) => void;
-  readonly setComparison: (comparison: SearchComparison | undefined) => void;
   /** Opens the write panel for an item; undefined for a new item. */
   readonly editItem: (itemId: string | undefined) => void;
   readonly focusSearch: () => void;
   /** Opens the settings of the link for the direction from `from` to `to`. */
   readonly tuneLink: (from: Address, to: Address) => void;
-  readonly showRoutine: (shown: boolean) => void;
   readonly notify: (text: string, offers?: Notice["offers"]) => void;
   /** Shows a message that stays until it is dismissed or replaced. */
   readonly notifyToStay: (text: string) => void;
@@ -121,8 +112,6 @@ function actionsOf(set: SetState): ViewActions {
     notifyToStay: (text) => set(afterNotice({ text, offers: undefined, stays: true })),
     dismissNotice: () => set({ notice: undefined }),
     leaveNotice: () => set(({ notice }) => (notice?.stays === true ? {} : { notice: undefined })),
-    setTheme: (theme) => set({ theme }),
-    setAppliedTheme: (appliedTheme) => set({ appliedTheme }),
     setPanel: (panel) => set({ panel, sheetOpen: true }),
     // When the diagram closes, its question is removed, so that it shows the present when it is opened again.
     showPicture: (picture) =>
@@ -143,18 +132,14 @@ function actionsOf(set: SetState): ViewActions {
             : { why, dialog: undefined, picture: "both", pictureBefore: picture };
         }),
       ),
-    setSheetOpen: (sheetOpen) => set({ sheetOpen }),
-    setFootOpen: (footOpen) => set({ footOpen }),
     showAll: (showsAll, isNarrow = false) =>
       set(({ sheetOpen }) => ({ showsAll, sheetOpen: showsAll && (sheetOpen || !isNarrow), footOpen: showsAll })),
     ask: (question) =>
       set(({ comparison }) => ({ question, comparison: question.vector === undefined ? undefined : comparison })),
-    setComparison: (comparison) => set({ comparison }),
     editItem: (writeTarget) => set({ writeTarget, panel: "write", sheetOpen: true }),
     focusSearch: () => set(({ searchFocus }) => ({ panel: "search", sheetOpen: true, searchFocus: searchFocus + 1 })),
     tuneLink: (from, to) =>
       set({ selection: { kind: "link", from, to }, panel: "settings", sheetOpen: true, wantsLink: true }),
-    showRoutine: (showsRoutine) => set({ showsRoutine }),
     noteCommandGiven: (given) => set(afterStep((state) => afterCommand(state, given))),
     rememberRun: (left) => set(afterStep((state) => afterOtherRun(state, left))),
     enterBranch: (target, left) => set(afterStep((state) => afterSwitch(state, left, target))),

@@ -226,8 +226,7 @@ function Page({ services }: { readonly services: AppServices }) {
   useEffect(() => followOpened(services.store, location), [services]);
   // While a person has chosen to see all parts, the side panel opens and closes depending on the room beside the stage.
   useEffect(() => {
-    const { showsAll, setSheetOpen } = services.store.getState();
-    if (showsAll) setSheetOpen(!hasNoRoom);
+    if (services.store.getState().showsAll) services.store.setState({ sheetOpen: !hasNoRoom });
   }, [services, hasNoRoom]);
   // On touch screens, the back gesture also closes the topmost dialog or panel.
   const isTouched = useMedia("(pointer: coarse)");

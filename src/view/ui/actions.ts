@@ -343,10 +343,7 @@ const lookActions: readonly Ungrouped[] = [
     name: "Switch between light and dark",
     key: "t",
     isAllowed: always,
-    perform: ({ store }) => {
-      const { appliedTheme, setTheme } = store.getState();
-      setTheme(appliedTheme === "light" ? "dark" : "light");
-    },
+    perform: ({ store }) => store.setState({ theme: store.getState().appliedTheme === "light" ? "dark" : "light" }),
   },
   {
     id: "kind",

@@ -60,11 +60,11 @@ const LAYERS: readonly {
   // While all parts are shown, the side panel and the time panel cannot be closed.
   {
     isOpen: ({ sheetOpen, showsAll }) => sheetOpen && !showsAll,
-    close: ({ store }) => store.getState().setSheetOpen(false),
+    close: ({ store }) => store.setState({ sheetOpen: false }),
   },
   {
     isOpen: ({ footOpen, showsAll }) => footOpen && !showsAll,
-    close: ({ store }) => store.getState().setFootOpen(false),
+    close: ({ store }) => store.setState({ footOpen: false }),
   },
   { isOpen: ({ lookBack }) => lookBack !== undefined, close: returnToLive },
   { isOpen: ({ presents }) => presents, close: stopPresenting },

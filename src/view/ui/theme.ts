@@ -17,6 +17,6 @@ export function useTheme(): void {
   const applied = resolveTheme(choice, useMedia("(prefers-color-scheme: dark)"));
   useEffect(() => {
     document.documentElement.dataset.theme = applied;
-    store.getState().setAppliedTheme(applied);
+    store.setState({ appliedTheme: applied });
   }, [applied, store]);
 }

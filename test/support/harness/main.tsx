@@ -42,7 +42,7 @@ const services = {
   judgePuzzle: judgeElsewhere,
   readElsewhere,
 };
-services.store.getState().setTheme(query.get("theme") === "dark" ? "dark" : "light");
+services.store.setState({ theme: query.get("theme") === "dark" ? "dark" : "light" });
 services.store.getState().showAll(query.get("show") === "all", true);
 startFrameLoop(services);
 createRoot(present(document.getElementById("root"), "the root element")).render(<App services={services} />);

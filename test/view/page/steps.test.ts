@@ -57,9 +57,9 @@ async function press(page: PictureLessPage, { step }: Story): Promise<void> {
   // The picture of the rules notes that it was seen.
   if (step.action.kind === "compareRules") store.setState({ seenConflict: store.getState().conflict?.at });
   if (step.action.kind !== "search") return;
-  const { question, setComparison } = store.getState();
+  const { question } = store.getState();
   if (question.vector === undefined) throw new Error("nothing was asked");
-  setComparison(await session.ask("search", question.vector, 5));
+  store.setState({ comparison: await session.ask("search", question.vector, 5) });
 }
 
 /** Who is elected depends on when a button is pressed. */

@@ -150,7 +150,7 @@ describe("the window of a shop", () => {
     await user.click(words().getByRole("button", { name: "Ask r1 instead" }));
     const now = twoOnTheirWay();
     const answers = now.answers.map((answer) => (answer.replicaId === r1 ? { ...answer, alive: false } : answer));
-    act(() => store.getState().setComparison({ ...now, answers }));
+    act(() => store.setState({ comparison: { ...now, answers } }));
     expect(words().getByRole("heading", { name: "r1 is down." })).toBeVisible();
     expect(words().getByRole("button", { name: "Ask r3 instead" })).toBeVisible();
   });

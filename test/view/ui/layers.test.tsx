@@ -104,7 +104,7 @@ it("closes the topmost thing with Back, and leaves the page when nothing is open
   expect(store.getState().sheetOpen).toBe(false);
   // Something that was closed otherwise leaves no entry behind that Back would have to take away.
   act(() => store.getState().setPanel("write"));
-  act(() => store.getState().setSheetOpen(false));
+  act(() => store.setState({ sheetOpen: false }));
   await waitFor(() => expect(browser.history.state).toEqual({}));
   expect(browser.left()).toBe(false);
   act(() => browser.back());

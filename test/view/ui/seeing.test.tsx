@@ -357,7 +357,7 @@ describe("the map", () => {
   it("gives the keyboard back to the button that opened it, and opens the sheet to answer", async () => {
     const { user, store } = await mapped();
     const list = within(screen.getByRole("region", { name: "Items of the map" }));
-    act(() => store.getState().setSheetOpen(false));
+    act(() => store.setState({ sheetOpen: false }));
     await user.click(list.getByRole("button", { name: /Oak boot/ }));
     expect(store.getState()).toMatchObject({ panel: "search", sheetOpen: true });
     await user.click(screen.getByRole("button", { name: "Back to the stage" }));

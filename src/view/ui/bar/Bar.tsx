@@ -50,10 +50,9 @@ function SearchButton({ hasWord }: { readonly hasWord: boolean }) {
   const services = useServices();
   const isWatched = useView(isShopWindowOpen);
   const isOpen = useView((state) => state.sheetOpen || isShopWindowOpen(state));
-  const setSheetOpen = useView((state) => state.setSheetOpen);
   const press = () => {
     if (isWatched) closeWindow(services);
-    else if (isOpen) setSheetOpen(false);
+    else if (isOpen) services.store.setState({ sheetOpen: false });
     else void searchNow(services);
   };
   return (

@@ -20,10 +20,10 @@ const themes: readonly { readonly value: ThemeChoice; readonly label: string }[]
 ];
 
 function ThemeItems() {
+  const { store } = useServices();
   const theme = useView((state) => state.theme);
-  const setTheme = useView((state) => state.setTheme);
   return (
-    <Menu.RadioGroup value={theme} onValueChange={setTheme}>
+    <Menu.RadioGroup value={theme} onValueChange={(chosen: ThemeChoice) => store.setState({ theme: chosen })}>
       <Menu.GroupLabel className="menu-heading">Theme</Menu.GroupLabel>
       {themes.map(({ value, label }) => (
         <Menu.RadioItem key={value} className="menu-item" value={value} closeOnClick>

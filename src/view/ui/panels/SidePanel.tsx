@@ -3,7 +3,7 @@ import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { type ComponentType, type FocusEvent, useLayoutEffect, useRef } from "react";
 import type { PanelName } from "../../store/interfaceState.ts";
 import { showsShards } from "../../store/shownShard.ts";
-import { useView } from "../appContext.ts";
+import { useServices, useView } from "../appContext.ts";
 import { Boundary } from "../controls/Boundary.tsx";
 import { moveFocus } from "../controls/moveFocus.ts";
 import { part } from "../controls/part.tsx";
@@ -41,10 +41,11 @@ interface SidePanelProps {
 }
 
 export function SidePanel({ isTall, onTall }: SidePanelProps) {
+  const { store } = useServices();
   const panel = useView((state) => state.panel);
   const isOpen = useView((state) => state.sheetOpen);
   const setPanel = useView((state) => state.setPanel);
-  const setSheetOpen = useView((state) => state.setSheetOpen);
+  const close = () => store.setState({ sheetOpen: false });
   // While all shards are shown, only two tabs are about all of them.
   const isOfShards = useView(showsShards);
   const isShop = panel === "shop";
@@ -99,7 +100,7 @@ export function SidePanel({ isTall, onTall }: SidePanelProps) {
             aria-pressed={isTall}
             onClick={() => onTall(!isTall)}
           />
-          <IconButton name="Close the panel" Icon={X} size={20} onClick={() => setSheetOpen(false)} />
+          <IconButton name="Close the panel" Icon={X} size={20} onClick={close} />
         </div>
         <div
           key={`${isOfShards} ${chosen}`}

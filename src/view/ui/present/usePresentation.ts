@@ -47,13 +47,13 @@ export function useProjector(): void {
   const { store } = useServices();
   useLayoutEffect(() => {
     const { documentElement: root, activeElement } = document;
-    const { theme, setTheme } = store.getState();
+    const { theme } = store.getState();
     // A replica or button that had the focus would take the keys of the lecture.
     if (activeElement instanceof HTMLElement || activeElement instanceof SVGElement) activeElement.blur();
     setSizes();
     root.dataset.presenter = "";
     // Dark pages are hard to read on a projector, so a dark theme is used only if the person has chosen it.
-    if (theme === "system") setTheme("light");
+    if (theme === "system") store.setState({ theme: "light" });
     window.addEventListener("resize", setSizes);
     return () => {
       window.removeEventListener("resize", setSizes);

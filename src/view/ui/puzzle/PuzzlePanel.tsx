@@ -136,13 +136,13 @@ interface ActProps extends Played {
 function Act({ hints, onHint, ...played }: ActProps) {
   const services = useServices();
   const { lesson, place, tried, stage } = played;
-  const { openDialog, setPanel, setSheetOpen } = services.store.getState();
+  const { openDialog, setPanel } = services.store.getState();
   const isCluster = useView(({ store }) => store === undefined);
   const [say, go] = mainStep(services, played);
   const isPhone = useMedia(PHONE);
   const goOn = () => {
     // On a phone the side panel has the room of the goal.
-    if (isPhone) setSheetOpen(false);
+    if (isPhone) services.store.setState({ sheetOpen: false });
     void attempt(services, go);
   };
   usePuzzleKeys(goOn);

@@ -4,7 +4,7 @@ import { useRef } from "react";
 import { kindOfCluster } from "../../../model/protocol/config.ts";
 import { isTaught } from "../../store/course.ts";
 import { showsShards } from "../../store/shownShard.ts";
-import { useView } from "../appContext.ts";
+import { useServices, useView } from "../appContext.ts";
 import { ActionButton, useAction } from "../controls/ActionButton.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { pressable } from "../controls/pressable.ts";
@@ -73,8 +73,8 @@ function Faults({ isShort }: { readonly isShort: boolean }) {
 
 /** The button that opens or closes the complete time panel. */
 export function FootToggle() {
+  const { store } = useServices();
   const isOpen = useView((state) => state.footOpen);
-  const setFootOpen = useView((state) => state.setFootOpen);
   const name = isOpen ? "Show less of time" : "Show everything about time";
   return (
     <IconButton
@@ -83,7 +83,7 @@ export function FootToggle() {
       Icon={isOpen ? ChevronDown : ChevronUp}
       aria-expanded={isOpen}
       title={name}
-      onClick={() => setFootOpen(!isOpen)}
+      onClick={() => store.setState({ footOpen: !isOpen })}
     />
   );
 }

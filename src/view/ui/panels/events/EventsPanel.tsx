@@ -13,7 +13,7 @@ import {
 import { count } from "../../../store/format.ts";
 import { kindWordsOf } from "../../../store/kindWords.ts";
 import { type WordContext, weightOf } from "../../../store/words.ts";
-import { useView } from "../../appContext.ts";
+import { useServices, useView } from "../../appContext.ts";
 import { SwitchField } from "../../controls/SwitchField.tsx";
 import { WhyButton } from "../../controls/WhyButton.tsx";
 import { useWordContext } from "../../wordContext.ts";
@@ -116,10 +116,11 @@ function Rows({ rows, fact }: RowsProps) {
 export default function EventsPanel() {
   const feed = useView((state) => state.feed);
   const feedOmitted = useView((state) => state.feedOmitted);
+  const { store } = useServices();
   const { firstFault } = useView(kindWordsOf);
   const fact = useFactNow();
   const showsRoutine = useView((state) => state.showsRoutine);
-  const showRoutine = useView((state) => state.showRoutine);
+  const showRoutine = (shown: boolean) => store.setState({ showsRoutine: shown });
   const lacksElections = useView((state) => state.lacksElections);
   const events = showsRoutine ? feed : feed.filter((event) => weightOf(event) !== "routine");
   const rows = feedRows(events, { fact, lacksElections });

@@ -15,7 +15,7 @@ function keepAsking(services: AppServices, vector: Float32Array): () => void {
       const { config, searchK } = store.getState();
       return config === undefined ? undefined : session.ask("search", vector, searchK ?? config.workload.k);
     },
-    onAnswer: (comparison) => store.getState().setComparison(comparison),
+    onAnswer: (comparison) => store.setState({ comparison }),
     onProblem: (error) => {
       const problem = `The replicas could not be asked: ${errorWords(error)}`;
       store.setState(({ question }) => ({ question: { ...question, problem } }));
