@@ -1,6 +1,7 @@
 /** A small picture of a chapter's cluster just before its first question. */
 import type { ReactNode } from "react";
 import { type LessonMoment, type MomentGrid, type MomentReplica, moments } from "../../../data/course/moment.ts";
+import { along, type Point } from "../../layout/geometry.ts";
 import { ringAngle } from "../../layout/ring.ts";
 import { hueOf } from "../draw/hues.ts";
 
@@ -14,13 +15,8 @@ const RING = { across: 62, down: 33 } as const;
 const LARGE = 15;
 const SMALL = 12;
 
-interface Place {
-  readonly x: number;
-  readonly y: number;
-}
-
 /** Places of `count` replicas on the ellipse. The group is vertically centred, even if no replica is at the bottom. */
-function placesOf(count: number): readonly Place[] {
+function placesOf(count: number): readonly Point[] {
   const angles = Array.from({ length: count }, (_, slot) => ringAngle(slot, count));
   const lowest = Math.max(...angles.map((angle) => -Math.cos(angle)));
   const middle = SIZE.height / 2 + (RING.down * (1 - lowest)) / 2;
@@ -30,13 +26,8 @@ function placesOf(count: number): readonly Place[] {
   }));
 }
 
-/** The place between `from` and `to` at the share `way` of the distance. */
-function along(from: Place, to: Place, way: number): Place {
-  return { x: from.x + (to.x - from.x) * way, y: from.y + (to.y - from.y) * way };
-}
-
 /** The place for the label of a link: beside the link, away from the centre. Labels are wider than high. */
-function outside({ x, y }: Place): Place {
+function outside({ x, y }: Point): Point {
   const [across, down] = [x - SIZE.width / 2, y - SIZE.height / 2];
   const share = 12 / Math.max(1, Math.hypot(across, down));
   return { x: x + 2 * across * share, y: y + down * share };
@@ -44,7 +35,7 @@ function outside({ x, y }: Place): Place {
 
 interface ReplicaProps {
   readonly replica: MomentReplica;
-  readonly place: Place;
+  readonly place: Point;
   readonly radius: number;
 }
 
