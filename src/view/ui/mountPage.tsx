@@ -3,6 +3,7 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { App } from "./App.tsx";
 import type { AppServices } from "./appContext.ts";
+import { Button } from "./controls/Button.tsx";
 import { plainAddress } from "./ownAddress.ts";
 import "./styles/page.css";
 import "./app.css";
@@ -25,9 +26,9 @@ function StartProblem({ reason }: { readonly reason: string }) {
         to send scripts as text/javascript. From a file, only the page in one file can start.
       </p>
       <div className="buttons">
-        <button type="button" className="button" data-kind="main" onClick={tryAgain}>
+        <Button kind="main" onClick={tryAgain}>
           Try again
-        </button>
+        </Button>
       </div>
     </main>
   );

@@ -137,7 +137,7 @@ export function Bar() {
             </ActionButton>
           </>
         )}
-        <PopupButton className="button" kind="icon" name="Menu" opens="menu" popup={MenuPopup}>
+        <PopupButton kind="icon" name="Menu" opens="menu" popup={MenuPopup}>
           <Menu size={20} aria-hidden="true" />
         </PopupButton>
       </div>

@@ -14,7 +14,7 @@ const KindPopup = popup("The kinds of store", () => import("./KindPopup.tsx"));
 /** A small button that opens the list of kinds of store, beside controls that already show the present kind. */
 export function MoreKinds() {
   return (
-    <PopupButton className="button kind-open" kind="icon" name="Kinds of store" opens="dialog" popup={KindPopup}>
+    <PopupButton className="kind-open" kind="icon" name="Kinds of store" opens="dialog" popup={KindPopup}>
       <ChevronDown size={18} aria-hidden="true" />
     </PopupButton>
   );
@@ -55,13 +55,13 @@ export function KindButton({ cluster, isNarrow, hasWords }: KindButtonProps) {
   const shards = useView((state) => state.store?.config.count);
   return (
     <div className="kind row">
-      <PopupButton className="button kind-button kind-open" opens="dialog" popup={KindPopup}>
+      <PopupButton className="kind-button kind-open" opens="dialog" popup={KindPopup}>
         <KindDots cluster={cluster} />
         <span>{kindName(cluster, shards, isNarrow)}</span>
         <ChevronDown size={16} aria-hidden="true" />
       </PopupButton>
       {hasNumbers ? (
-        <PopupButton className="button" kind="quiet" opens="dialog" popup={KindPopup}>
+        <PopupButton kind="quiet" opens="dialog" popup={KindPopup}>
           {numbersOf(cluster, shards !== undefined).map(({ letter, value, words }) => (
             <span key={letter} className="quiet plain">
               {letter} <strong className="ink">{value}</strong>{" "}

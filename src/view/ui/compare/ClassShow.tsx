@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
 import { toSeconds } from "../../../base/units.ts";
 import type { ComparedSpan } from "../../../model/protocol/comparison.ts";
+import { Button } from "../controls/Button.tsx";
 import { useMedia } from "../useMedia.ts";
 import { lossSentence, troubleWords, waitedWords } from "./answer.ts";
 import { CompareStages } from "./CompareStages.tsx";
@@ -87,14 +88,9 @@ export function ClassShow({ found, setUp }: ClassShowProps) {
         </>
       )}
       <div>
-        <button
-          type="button"
-          className="button"
-          data-kind={isOver && !isTable ? "main" : undefined}
-          onClick={() => setTable(!isTable)}
-        >
+        <Button kind={isOver && !isTable ? "main" : undefined} onClick={() => setTable(!isTable)}>
           {isTable ? "Back to the stages" : "Show the table"}
-        </button>
+        </Button>
       </div>
     </div>
   );

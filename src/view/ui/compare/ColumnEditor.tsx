@@ -1,6 +1,7 @@
 import { Plus, X } from "lucide-react";
 import type { ComparedSettings } from "../../../model/protocol/comparison.ts";
 import { type ClusterConfig, kindOfCluster } from "../../../model/protocol/config.ts";
+import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { columnTitles, MOST_COLUMNS, nextColumn, readChoiceOf, writeChoiceOf, writeChoices } from "./columns.ts";
 import { COMPARED_KINDS, type ColumnChoice } from "./comparedKinds.ts";
@@ -88,14 +89,12 @@ export function ColumnEditor({ cluster, columns, onChange }: ColumnEditorProps) 
 /** The button that adds another column with other settings to the comparison. */
 export function AddColumn({ cluster, columns, onChange }: ColumnEditorProps) {
   return (
-    <button
-      type="button"
-      className="button"
+    <Button
       disabled={columns.length >= MOST_COLUMNS}
       onClick={() => onChange([...columns, nextColumn(columns, cluster)])}
     >
       <Plus size={16} aria-hidden="true" />
       Add a column
-    </button>
+    </Button>
   );
 }

@@ -10,6 +10,7 @@ import { currentLeader } from "../../store/clusterShape.ts";
 import { configAtFirst, frameNow, votersAmong } from "../../store/roster.ts";
 import type { Branch } from "../../store/viewStore.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { Segmented, type SegmentedChoice } from "../controls/Segmented.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
@@ -232,9 +233,7 @@ function Progress({ state, onCancel, onAgain }: ProgressProps) {
     <div className="row gap-3 wrap target" role="status" aria-label={isComputing ? "Computing the runs" : undefined}>
       <p>{isComputing ? computingWords(state.found) : "Cancelled. Your run is as it was."}</p>
       {isComputing ? <progress max={1} value={state.share} aria-label="Share that is computed" /> : null}
-      <button type="button" className="button" onClick={isComputing ? onCancel : onAgain}>
-        {isComputing ? "Cancel" : "Compute them"}
-      </button>
+      <Button onClick={isComputing ? onCancel : onAgain}>{isComputing ? "Cancel" : "Compute them"}</Button>
     </div>
   );
 }
@@ -320,9 +319,9 @@ export default function CompareDialog() {
     <DialogFrame title="Compare" description={isForClass ? undefined : description(order, chosen)} wide="page">
       {open === undefined || isForClass ? null : <FoldedChoices open={open} chosen={chosen} onChoose={choose} />}
       <Progress state={state} onCancel={cancel} onAgain={again} />
-      <button type="button" className="button compare-audience" onClick={() => setForClass(!isForClass)}>
+      <Button className="compare-audience" onClick={() => setForClass(!isForClass)}>
         {isForClass ? "Settings and details" : "Show to a class"}
-      </button>
+      </Button>
       {found === undefined || isForClass ? null : <Outcome found={found} setUp={setUp} />}
       {isForClass && state.kind === "done" ? <ClassShow found={state.found} setUp={setUp} /> : null}
     </DialogFrame>

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { formatClock } from "../../../base/instants.ts";
 import type { ComparedSpan } from "../../../model/protocol/comparison.ts";
 import { kindOfCluster } from "../../../model/protocol/config.ts";
+import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { download } from "../controls/download.ts";
 import { COMPARED_KINDS } from "./comparedKinds.ts";
@@ -45,22 +46,18 @@ function Exports({ runs, span }: { readonly runs: readonly NamedRun[]; readonly 
   const Sign = isCopied ? Check : Copy;
   return (
     <div className="buttons">
-      <button
-        type="button"
-        className="button"
-        onClick={() => saveText("comparison.csv", "text/csv", tableAsCsv(runs, span))}
-      >
+      <Button onClick={() => saveText("comparison.csv", "text/csv", tableAsCsv(runs, span))}>
         <Download size={16} aria-hidden="true" />
         CSV
-      </button>
-      <button type="button" className="button" onClick={saveMarkdown}>
+      </Button>
+      <Button onClick={saveMarkdown}>
         <Download size={16} aria-hidden="true" />
         Markdown
-      </button>
-      <button type="button" className="button" onClick={() => void copy()}>
+      </Button>
+      <Button onClick={() => void copy()}>
         <Sign size={16} aria-hidden="true" />
         {isCopied ? "Copied" : "Copy as Markdown"}
-      </button>
+      </Button>
     </div>
   );
 }

@@ -1,6 +1,7 @@
 import { Pause, Play } from "lucide-react";
 import { useSyncExternalStore } from "react";
 import { formatClock } from "../../../base/instants.ts";
+import { Button } from "../controls/Button.tsx";
 import { type Playhead, RATES } from "./playhead.ts";
 
 const STEPS = 1_000;
@@ -17,15 +18,10 @@ export function PlayheadBar({ playhead }: { readonly playhead: Playhead }) {
   const { from, to } = playhead.span;
   return (
     <div className="compare-transport row gap-3 wrap raised" role="group" aria-label="Common playhead">
-      <button
-        type="button"
-        className="button play"
-        data-kind="main"
-        onClick={() => (isPlaying ? playhead.pause() : playhead.play())}
-      >
+      <Button className="play" kind="main" onClick={() => (isPlaying ? playhead.pause() : playhead.play())}>
         {isPlaying ? <Pause size={16} aria-hidden="true" /> : <Play size={16} aria-hidden="true" />}
         {isPlaying ? "Pause" : "Play"}
-      </button>
+      </Button>
       <span className="play large strong digits" role="timer" aria-label="Virtual time of the compared runs">
         {formatClock(at)}
       </span>

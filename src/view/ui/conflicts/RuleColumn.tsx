@@ -10,6 +10,7 @@ import {
   ruleTitle,
   whySameAsLast,
 } from "../../words/ruleOutcomes.ts";
+import { Button } from "../controls/Button.tsx";
 import { type AnswerRow, answerRows, answerRowWords, ownWords } from "./answerRows.ts";
 import { TextMark } from "./TextMark.tsx";
 
@@ -86,9 +87,9 @@ function SameModel({ compared, onNewer }: { readonly compared: Compared; readonl
       </ul>
       <p>{whySameAsLast(conflict)}</p>
       {onNewer === undefined ? null : (
-        <button type="button" className="button relative" onClick={onNewer}>
+        <Button className="relative" onClick={onNewer}>
           Give {sides[0]} a newer model
-        </button>
+        </Button>
       )}
     </div>
   );

@@ -13,6 +13,7 @@ import { list } from "../../store/format.ts";
 import { happenedTo, indexWords, RULES } from "../../words/ruleOutcomes.ts";
 import { nounOf, sideNames } from "../../words/twoTexts.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
@@ -136,9 +137,9 @@ function Nothing({ conflicts }: { readonly conflicts: Conflicts | undefined }) {
         While the network is cut both sides can write the same one, and neither hears of the other.
       </p>
       {canShow ? (
-        <button type="button" className="button large" data-kind="main" onClick={() => void writeTwice(services)}>
+        <Button className="large" kind="main" onClick={() => void writeTwice(services)}>
           Write one shoe on two sides
-        </button>
+        </Button>
       ) : null}
     </>
   );

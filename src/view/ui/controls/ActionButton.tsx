@@ -1,8 +1,8 @@
 /** Buttons with a tip, and those for actions of the page, which are also in menus and have keys. */
-import type { ComponentProps } from "react";
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
 import { actionName, keyLabel, performAction } from "../performAction.ts";
+import { Button, type ButtonProps } from "./Button.tsx";
 import { pressable } from "./pressable.ts";
 import { Tip } from "./Tip.tsx";
 
@@ -15,17 +15,16 @@ export function useAction(id: string) {
   return { action, name, isAllowed, perform: () => void performAction(action, services) };
 }
 
-interface TipButtonProps extends ComponentProps<"button"> {
+interface TipButtonProps extends Omit<ButtonProps, "className"> {
   readonly name: string;
   readonly tip?: string;
-  readonly kind?: "icon" | "main" | "quiet" | undefined;
 }
 
 /** A button with an icon. Its tip says what the button does. */
-export function TipButton({ name, tip = name, kind, ...rest }: TipButtonProps) {
+export function TipButton({ name, tip = name, ...rest }: TipButtonProps) {
   return (
     <Tip text={tip}>
-      <button type="button" className="button inverts" data-kind={kind} aria-label={name} {...rest} />
+      <Button className="inverts" aria-label={name} {...rest} />
     </Tip>
   );
 }

@@ -1,5 +1,6 @@
 import { Trash2 } from "lucide-react";
 import { useState } from "react";
+import { Button } from "./Button.tsx";
 
 interface DeleteButtonProps {
   /** The thing to delete, such as "scene 2". */
@@ -11,16 +12,14 @@ interface DeleteButtonProps {
 export function DeleteButton({ what, onDelete }: DeleteButtonProps) {
   const [isSure, setSure] = useState(false);
   return (
-    <button
-      type="button"
-      className="button"
-      data-kind={isSure ? undefined : "icon"}
+    <Button
+      kind={isSure ? undefined : "icon"}
       aria-label={isSure ? `Really delete ${what}` : `Delete ${what}`}
       onClick={() => (isSure ? onDelete() : setSure(true))}
       onBlur={() => setSure(false)}
     >
       <Trash2 size={16} aria-hidden="true" />
       {isSure ? "Really?" : null}
-    </button>
+    </Button>
   );
 }

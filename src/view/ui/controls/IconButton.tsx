@@ -1,7 +1,7 @@
 import type { LucideIcon } from "lucide-react";
-import type { ComponentProps } from "react";
+import { Button, type ButtonProps } from "./Button.tsx";
 
-interface IconButtonProps extends Omit<ComponentProps<"button">, "type" | "children"> {
+interface IconButtonProps extends Omit<ButtonProps, "type" | "kind" | "children"> {
   readonly name: string;
   readonly Icon: LucideIcon;
   /** Side of the icon in CSS pixels. */
@@ -9,10 +9,10 @@ interface IconButtonProps extends Omit<ComponentProps<"button">, "type" | "child
 }
 
 /** A button with an icon in place of its name, which only screen readers read. */
-export function IconButton({ name, Icon, size = 18, className = "", ...others }: IconButtonProps) {
+export function IconButton({ name, Icon, size = 18, ...others }: IconButtonProps) {
   return (
-    <button type="button" className={`button ${className}`} data-kind="icon" aria-label={name} {...others}>
+    <Button kind="icon" aria-label={name} {...others}>
       <Icon size={size} aria-hidden="true" />
-    </button>
+    </Button>
   );
 }

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { Button } from "./Button.tsx";
 import "./missing.css";
 
 interface MissingPartProps {
@@ -39,12 +40,10 @@ export function MissingPart({ name, error, onRetry }: MissingPartProps) {
             : "The run goes on."}
       </p>
       <div className="buttons">
-        <button type="button" className="button" data-kind="main" onClick={onRetry}>
+        <Button kind="main" onClick={onRetry}>
           Try again
-        </button>
-        <button type="button" className="button" onClick={() => void reload()}>
-          Reload the page
-        </button>
+        </Button>
+        <Button onClick={() => void reload()}>Reload the page</Button>
       </div>
     </div>
   );
@@ -61,9 +60,7 @@ export function MissingDialog({ onClose, ...part }: MissingDialogProps) {
   return (
     <dialog ref={dialog} className="popup ink pad-y-3 pad-x-3" aria-label={`${part.name} is missing`} onClose={onClose}>
       <MissingPart {...part} />
-      <button type="button" className="button" onClick={onClose}>
-        Close
-      </button>
+      <Button onClick={onClose}>Close</Button>
     </dialog>
   );
 }

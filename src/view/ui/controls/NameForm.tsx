@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { Button } from "./Button.tsx";
 
 const LONGEST_NAME = 80;
 
@@ -31,9 +32,7 @@ export function NameForm({ name, label, className, onDone }: NameFormProps) {
         autoFocus
         onChange={({ target }) => setTyped(target.value)}
       />
-      <button type="submit" className="button">
-        Rename
-      </button>
+      <Button type="submit">Rename</Button>
     </form>
   );
 }

@@ -7,6 +7,7 @@ import {
   useRef,
   useState,
 } from "react";
+import { Button } from "./Button.tsx";
 import { part } from "./part.tsx";
 
 /** The state of a menu or dialog that a button opens. `anchor` is this button. */
@@ -29,7 +30,7 @@ export function popup<Props extends PopupProps>(
 }
 
 interface PopupButtonProps {
-  readonly className: string;
+  readonly className?: string;
   readonly kind?: "icon" | "quiet";
   /** The name for screen readers, if the button has only an icon. */
   readonly name?: string;
@@ -63,11 +64,10 @@ export function PopupButton({ className, kind, name, opens, popup: Popup, childr
   };
   return (
     <>
-      <button
+      <Button
         ref={button}
-        type="button"
         className={className}
-        data-kind={kind}
+        kind={kind}
         aria-label={name}
         aria-haspopup={opens}
         aria-expanded={isOpen}
@@ -75,7 +75,7 @@ export function PopupButton({ className, kind, name, opens, popup: Popup, childr
         onKeyDown={onKeyDown}
       >
         {children}
-      </button>
+      </Button>
       {wasOpened ? <Popup isOpen={isOpen} byKey={byKey} early={early} anchor={button} onOpen={setOpen} /> : null}
     </>
   );

@@ -4,6 +4,7 @@ import { nameOf } from "../../../base/ids.ts";
 import { guessWords } from "../../../data/scenarios/answers.ts";
 import type { SceneQuestion } from "../../../model/protocol/scene.ts";
 import { useServices } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { usePresent } from "../usePresent.ts";
 import { DrawAnswer } from "./DrawAnswer.tsx";
 import { giveAnswer } from "./playing.ts";
@@ -78,12 +79,12 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
         />
         {high}
       </div>
-      <button type="submit" className="button large course-next at-start" data-kind="main">
+      <Button type="submit" className="large course-next at-start" kind="main">
         I say {guessWords(question, value)}{" "}
         <span aria-hidden="true">
           <kbd>↵</kbd>
         </span>
-      </button>
+      </Button>
     </form>
   );
 }

@@ -11,6 +11,7 @@ import { useMedia } from "../useMedia.ts";
 import { PHONE } from "../windows.ts";
 import { allChapters, type ChapterLesson } from "./chapters.ts";
 import "./course.css";
+import { Button } from "../controls/Button.tsx";
 import { MomentFigure } from "./MomentFigure.tsx";
 import { startChapter } from "./playing.ts";
 
@@ -76,28 +77,19 @@ function ChapterCard({ lesson, guesses, button }: ChapterCardProps) {
         </p>
       )}
       <div className="row wrap gap-1">
-        <button
+        <Button
           ref={button}
-          type="button"
-          className="button"
-          data-kind={guesses === undefined ? "main" : undefined}
+          kind={guesses === undefined ? "main" : undefined}
           aria-describedby={`chapter-${lesson.name}`}
           aria-label={`${isOpen ? "Start again" : "Start"}: ${question}`}
           onClick={start}
         >
           {isOpen ? "Start again" : "Start"}
-        </button>
+        </Button>
         {isPhone ? null : (
-          <button
-            type="button"
-            className="button"
-            data-kind="quiet"
-            aria-label={`Present: ${question}`}
-            title="Present to a class"
-            onClick={present}
-          >
+          <Button kind="quiet" aria-label={`Present: ${question}`} title="Present to a class" onClick={present}>
             Present
-          </button>
+          </Button>
         )}
       </div>
     </li>

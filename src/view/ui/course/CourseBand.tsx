@@ -16,6 +16,7 @@ import {
   toldPlay,
 } from "../../store/course.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { isFramed } from "../framed.ts";
@@ -84,17 +85,12 @@ function Next({ play }: { readonly play: CoursePlay }) {
   if (!isOver && !canGoOn(play)) return null;
   const after = isLast ? "All lessons" : "Next chapter";
   return (
-    <button
-      type="button"
-      className="button large course-next"
-      data-kind="main"
-      onClick={() => (isOver ? goOnwards : goOn)(services)}
-    >
+    <Button className="large course-next" kind="main" onClick={() => (isOver ? goOnwards : goOn)(services)}>
       {isOver ? after : returns ? "Go on with the chapter" : "Next"}{" "}
       <span aria-hidden="true">
         <kbd>↵</kbd>
       </span>
-    </button>
+    </Button>
   );
 }
 

@@ -8,6 +8,7 @@ import { playOf, sketched } from "../../store/course.ts";
 import { type DrawnLane, drawnLaneOf } from "../../store/drawnLane.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { CurveField, type DrawQuestion } from "./CurveField.tsx";
 import { Curves } from "./Curves.tsx";
 import { curvePath, curveUnit, pointsOf } from "./curve.ts";
@@ -81,15 +82,14 @@ export function DrawAnswer({ question }: { readonly question: DrawQuestion }) {
           onDone={() => giveCurve(services)}
         />
       </FieldFrame>
-      <button
-        type="button"
-        className="button large course-next at-start"
-        data-kind="main"
+      <Button
+        className="large course-next at-start"
+        kind="main"
         disabled={drawn === undefined}
         onClick={() => giveCurve(services)}
       >
         {drawn === undefined ? "Draw it first" : "That is my curve"}
-      </button>
+      </Button>
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { Presentation } from "lucide-react";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { isFramed } from "../framed.ts";
 import { useMedia } from "../useMedia.ts";
 import { PHONE } from "../windows.ts";
@@ -10,15 +11,14 @@ export function PresentButton() {
   const presents = useView((state) => state.presents);
   if (useMedia(PHONE) || presents || isFramed()) return null;
   return (
-    <button
-      type="button"
-      className="button fixed"
-      data-kind="quiet"
+    <Button
+      className="fixed"
+      kind="quiet"
       title="Present to a class (F)"
       onClick={() => store.setState({ presents: true })}
     >
       <Presentation size={18} aria-hidden="true" />
       Present<span className="only-read"> to a class</span> <kbd>F</kbd>
-    </button>
+    </Button>
   );
 }

@@ -8,6 +8,7 @@ import { storyInStore } from "../../words/storeStory.ts";
 import { storyOf } from "../../words/story.ts";
 import { actionById } from "../actions.ts";
 import { useEqualView, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { pressable } from "../controls/pressable.ts";
 import { useKeptStory } from "../numbers/keptStory.ts";
@@ -128,14 +129,9 @@ export function WhatIf() {
       }
     >
       <div className="row wrap gap-4">
-        <button
-          type="button"
-          className="button large course-next"
-          data-kind="main"
-          onClick={() => void backToChapter(services)}
-        >
+        <Button className="large course-next" kind="main" onClick={() => void backToChapter(services)}>
           Back to the lesson <kbd>X</kbd>
-        </button>
+        </Button>
         <PlayLink />
       </div>
     </CoursePanel>

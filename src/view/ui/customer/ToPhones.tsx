@@ -5,6 +5,7 @@ import { changeRoom } from "../../store/changeRoom.ts";
 import { playOf } from "../../store/course.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 
 export function canSendToPhones(state: ViewState): boolean {
   const { presents, presenting, config } = state;
@@ -22,8 +23,8 @@ export function ToPhones() {
     closeWindow(services);
   };
   return (
-    <button type="button" className="button fixed unbroken" onClick={send}>
+    <Button className="fixed unbroken" onClick={send}>
       To the phones
-    </button>
+    </Button>
   );
 }

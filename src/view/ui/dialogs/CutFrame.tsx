@@ -2,6 +2,7 @@ import { type ReactNode, useRef, useState } from "react";
 import type { Address } from "../../../base/ids.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { useCloseDialog, useServices } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 
@@ -38,19 +39,10 @@ export function CutFrame({ description, wide, groups, outlook, children }: CutFr
         )}
       </div>
       <div className="line wrap last">
-        <button type="button" className="button" onClick={close}>
-          Cancel
-        </button>
-        <button
-          ref={main}
-          type="button"
-          className="button"
-          data-kind="main"
-          disabled={isWhole}
-          onClick={() => void cut()}
-        >
+        <Button onClick={close}>Cancel</Button>
+        <Button ref={main} kind="main" disabled={isWhole} onClick={() => void cut()}>
           Cut the network
-        </button>
+        </Button>
       </div>
     </DialogFrame>
   );

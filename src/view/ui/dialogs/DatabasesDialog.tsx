@@ -7,6 +7,7 @@ import { countsOwnRegion, policyInForce, requiredCopies } from "../../../model/p
 import { POLICY_NAMES } from "../../store/commandWords.ts";
 import { plural } from "../../store/format.ts";
 import { useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 
@@ -128,10 +129,10 @@ function CopyAll({ text }: { readonly text: string }) {
   const isCopied = copied === text;
   return (
     <div className="buttons">
-      <button type="button" className="button" onClick={() => void copy()}>
+      <Button onClick={() => void copy()}>
         {isCopied ? <Check size={16} aria-hidden="true" /> : <Copy size={16} aria-hidden="true" />}
         Copy all as text
-      </button>
+      </Button>
       <span className="note" role="status">
         {isRefused ? "The browser does not allow copying here: select the text instead." : isCopied ? "Copied" : ""}
       </span>

@@ -6,6 +6,7 @@ import { inSeconds, LIMITS } from "../../../model/protocol/limits.ts";
 import { gameDayFaultWords } from "../../store/commandWords.ts";
 import { duration, plural } from "../../store/format.ts";
 import { useCloseDialog, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
@@ -40,9 +41,7 @@ function GoingOn({ onEnd }: { readonly onEnd: () => void }) {
         {withCapital(gameDayFaultWords(plan.fault))} every {duration(plan.every)}, for {duration(plan.lasts)}:{" "}
         {plural(struck, "fault")} so far.
       </p>
-      <button type="button" className="button" onClick={onEnd}>
-        End the game day
-      </button>
+      <Button onClick={onEnd}>End the game day</Button>
     </div>
   );
 }
@@ -84,12 +83,10 @@ export function GameDayDialog() {
       />
       {problem === undefined ? null : <FieldProblem>{problem}</FieldProblem>}
       <div className="line wrap last">
-        <button type="button" className="button" onClick={close}>
-          Cancel
-        </button>
-        <button type="button" className="button" data-kind="main" onClick={() => void give(plan)}>
+        <Button onClick={close}>Cancel</Button>
+        <Button kind="main" onClick={() => void give(plan)}>
           {inForce === undefined ? "Start" : "Start anew"}
-        </button>
+        </Button>
       </div>
     </DialogFrame>
   );

@@ -6,6 +6,7 @@ import { startLesson } from "../../page/runChanges.ts";
 import { clockWords, plural } from "../../store/format.ts";
 import { isPuzzled } from "../../store/puzzle.ts";
 import { useCloseDialog, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { ChapterList } from "../course/ChapterList.tsx";
 import OwnLessons from "../editor/OwnLessons.tsx";
@@ -44,27 +45,18 @@ function LessonItem({ scenario, isOpen, onStart, onPresent }: LessonItemProps) {
         <p>{factsOf(scenario)}</p>
       </details>
       <div className="row wrap gap-1">
-        <button
-          type="button"
-          className="button"
+        <Button
           aria-describedby={`lesson-${name}`}
           aria-label={`${isOpen ? "Start again" : "Open"}: ${title}`}
           onClick={onStart}
         >
           <Play size={16} aria-hidden="true" />
           {isOpen ? "Start again" : "Open"}
-        </button>
+        </Button>
         {onPresent === undefined ? null : (
-          <button
-            type="button"
-            className="button"
-            data-kind="quiet"
-            aria-label={`Present: ${title}`}
-            title="Present to a class"
-            onClick={onPresent}
-          >
+          <Button kind="quiet" aria-label={`Present: ${title}`} title="Present to a class" onClick={onPresent}>
             Present
-          </button>
+          </Button>
         )}
       </div>
     </li>
@@ -97,16 +89,16 @@ export function LessonsDialog() {
     >
       <div className="row wrap apart">
         <h3 className="large">The course</h3>
-        <button type="button" className="button" onClick={() => nextPuzzle.current?.focus()}>
+        <Button onClick={() => nextPuzzle.current?.focus()}>
           To the puzzles <ArrowDown size={16} aria-hidden="true" />
-        </button>
+        </Button>
       </div>
       <ChapterList next={nextChapter} />
       <div>
-        <button type="button" className="button" onClick={() => window.print()}>
+        <Button onClick={() => window.print()}>
           <Printer size={16} aria-hidden="true" />
           Print what to learn
-        </button>
+        </Button>
       </div>
       <StudySheet />
       <PuzzleList next={nextPuzzle} />

@@ -7,6 +7,7 @@ import { giveCommand } from "../../page/giveCommand.ts";
 import { kindWordsOf } from "../../store/kindWords.ts";
 import type { ReplicaSummary } from "../../store/viewStore.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
 import { pressable } from "../controls/pressable.ts";
@@ -35,23 +36,17 @@ function Work({ replica: { replicaId, alive, conditions } }: PartProps) {
       />
       <NumberField range={{ label: "Length of a pause", ...inMillis(LIMITS.pause) }} value={pause} onValue={setPause} />
       <div className="buttons">
-        <button
-          type="button"
-          className="button"
+        <Button
           {...pressable(
             alive && !paused,
             () => void giveCommand(services, { kind: "pause", replicaId, lasts: millis(pause) }),
           )}
         >
           Pause for that long
-        </button>
-        <button
-          type="button"
-          className="button"
-          {...pressable(alive && paused, () => void giveCommand(services, { kind: "resume", replicaId }))}
-        >
+        </Button>
+        <Button {...pressable(alive && paused, () => void giveCommand(services, { kind: "resume", replicaId }))}>
           Resume
-        </button>
+        </Button>
       </div>
       <SwitchField
         label={refusing.state}

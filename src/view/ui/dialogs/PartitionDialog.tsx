@@ -4,6 +4,7 @@ import { isPuzzled } from "../../store/puzzle.ts";
 import { hasVote } from "../../store/roster.ts";
 import { stageNames } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { CutFrame } from "./CutFrame.tsx";
 import {
   addressesOf,
@@ -134,15 +135,14 @@ export function PartitionDialog() {
         <fieldset className="buttons">
           <legend className="only-read">Ready-made sides</legend>
           {presets.map((preset) => (
-            <button
+            <Button
               key={preset.name}
-              type="button"
-              className="button inverts"
+              className="inverts"
               aria-pressed={isSameSides(preset.sides, sides)}
               onClick={() => setSides(preset.sides)}
             >
               {preset.name}
-            </button>
+            </Button>
           ))}
         </fieldset>
       )}

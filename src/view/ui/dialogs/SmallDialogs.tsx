@@ -8,6 +8,7 @@ import { configForNewRun } from "../../store/roster.ts";
 import { OPENING_INSTANT, patchedRun } from "../../store/runChange.ts";
 import { servers } from "../../words/wording.ts";
 import { useCloseDialog, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SeedForm } from "../panels/settings/RunSection.tsx";
 
@@ -54,9 +55,9 @@ function Way({ name, note, onChoose }: Pick<MemberEntry, "name" | "note"> & { re
   const id = useId();
   return (
     <div className="rows gap-1 starts">
-      <button type="button" className="button" aria-describedby={id} onClick={onChoose}>
+      <Button aria-describedby={id} onClick={onChoose}>
         {name}
-      </button>
+      </Button>
       <p id={id}>{note}</p>
     </div>
   );
@@ -85,12 +86,10 @@ export function NewRunDialog({ change }: { readonly change: RunChange }) {
   return (
     <DialogFrame title="Start another run?" description={sentence}>
       <div className="line wrap last">
-        <button type="button" className="button" onClick={close}>
-          Keep this one
-        </button>
-        <button type="button" className="button" data-kind="main" onClick={() => void confirmRun(services, change)}>
+        <Button onClick={close}>Keep this one</Button>
+        <Button kind="main" onClick={() => void confirmRun(services, change)}>
           Start it
-        </button>
+        </Button>
       </div>
     </DialogFrame>
   );

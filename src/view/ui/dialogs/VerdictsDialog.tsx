@@ -6,6 +6,7 @@ import { canShowBreak, showBreak } from "../../page/lookBack.ts";
 import { count } from "../../store/format.ts";
 import { reasonWords, staleWords, verdictWords } from "../../store/verdict.ts";
 import { useCloseDialog, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { Segmented, type SegmentedChoice } from "../controls/Segmented.tsx";
 import { PromiseTable } from "./PromiseTable.tsx";
@@ -73,9 +74,9 @@ function VerdictRow({ verdict, doomed, stale, onShow }: VerdictRowProps) {
         ) : null}
       </div>
       {canShowBreak(verdict) ? (
-        <button type="button" className="button" aria-label={`Show me: ${verdictWords(name).broken}`} onClick={onShow}>
+        <Button aria-label={`Show me: ${verdictWords(name).broken}`} onClick={onShow}>
           Show me
-        </button>
+        </Button>
       ) : null}
     </li>
   );

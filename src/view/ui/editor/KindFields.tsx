@@ -3,6 +3,7 @@ import { Plus } from "lucide-react";
 import { useId } from "react";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { Choice, SceneQuestion } from "../../../model/protocol/scene.ts";
+import { Button } from "../controls/Button.tsx";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
@@ -69,10 +70,10 @@ export function ChooseFields({ ask, onAsk }: KindProps<"choose">) {
         );
       })}
       {choices.length < MOST_CHOICES ? (
-        <button type="button" className="button" onClick={add}>
+        <Button onClick={add}>
           <Plus size={16} aria-hidden="true" />
           Add a choice
-        </button>
+        </Button>
       ) : null}
     </fieldset>
   );

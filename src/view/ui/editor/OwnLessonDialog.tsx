@@ -7,6 +7,7 @@ import type { RunInputs } from "../../../model/protocol/session.ts";
 import { attempt } from "../../page/attempt.ts";
 import { missingTexts, type OwnLesson, withScene } from "../../store/ownLesson.ts";
 import { useCloseDialog, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { download } from "../controls/download.ts";
 import { FieldProblem } from "../controls/Field.tsx";
@@ -79,23 +80,19 @@ function TakeAlong({ lesson }: Pick<LessonProps, "lesson">) {
   return (
     <>
       <div className="gap-3 row wrap">
-        <button
-          type="button"
-          className="button"
+        <Button
           onClick={() => download(fileNameOf(lesson), new Blob([lessonText(lesson)], { type: "application/json" }))}
         >
           <Download size={16} aria-hidden="true" />
           File
-        </button>
-        <button
-          type="button"
-          className="button"
+        </Button>
+        <Button
           aria-expanded={address !== undefined}
           onClick={() => setLink({ lesson, address: addressOf(linkFragment(lessonContent(lesson))) })}
         >
           <Link size={16} aria-hidden="true" />
           Link
-        </button>
+        </Button>
       </div>
       {address === undefined ? null : address.length > LONGEST_LINK ? (
         <FieldProblem>This lesson is too long for a link. Take the file.</FieldProblem>
@@ -144,9 +141,7 @@ function OtherRun({ lesson, onChange }: LessonProps) {
   return (
     <div className="gap-3 row wrap">
       <p>The run that is open is not the run of this lesson.</p>
-      <button type="button" className="button" onClick={() => onChange({ ...lesson, inputs: other })}>
-        Use the open run
-      </button>
+      <Button onClick={() => onChange({ ...lesson, inputs: other })}>Use the open run</Button>
     </div>
   );
 }
@@ -192,10 +187,10 @@ function Editor({ lesson, onChange }: LessonProps) {
       <OpenPoints lesson={lesson} problems={[...failed, ...(unkept === undefined ? [] : [unkept])]} />
       {scene === undefined ? null : (
         <div className="gap-3 row wrap">
-          <button type="button" className="button" data-kind="main" onClick={() => void playDraft(services, lesson)}>
+          <Button kind="main" onClick={() => void playDraft(services, lesson)}>
             <Play size={16} aria-hidden="true" />
             Try it
-          </button>
+          </Button>
           <TakeAlong lesson={lesson} />
           <LinkButton onPress={begin}>Begin another lesson</LinkButton>
         </div>

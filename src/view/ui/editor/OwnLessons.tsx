@@ -6,6 +6,7 @@ import { attempt } from "../../page/attempt.ts";
 import { dropLesson, type StoredLesson, storedLessons } from "../../storage/lessonStorage.ts";
 import { plural } from "../../store/format.ts";
 import { useCloseDialog, useServices } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { openScenario } from "../share/files.ts";
 import { editStored } from "./editing.ts";
@@ -51,24 +52,17 @@ export default function OwnLessons() {
                 <h4 className="bold balanced">{title}</h4>
                 <p className="note">{about}</p>
               </div>
-              <button
-                type="button"
-                className="button"
+              <Button
                 aria-label={`Start: ${title}`}
                 onClick={() => open(() => openScenario(services, lesson.text, lesson.id))}
               >
                 <Play size={16} aria-hidden="true" />
                 Start
-              </button>
-              <button
-                type="button"
-                className="button"
-                aria-label={`Edit: ${title}`}
-                onClick={() => open(() => editStored(services, lesson))}
-              >
+              </Button>
+              <Button aria-label={`Edit: ${title}`} onClick={() => open(() => editStored(services, lesson))}>
                 <Pencil size={16} aria-hidden="true" />
                 Edit
-              </button>
+              </Button>
               <DeleteButton what={title} onDelete={() => remove(lesson.id)} />
             </li>
           );

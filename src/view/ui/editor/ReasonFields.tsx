@@ -3,6 +3,7 @@ import { Plus } from "lucide-react";
 import { nameOf, replicaIds } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { GuessReason, NumberRange, SceneQuestion } from "../../../model/protocol/scene.ts";
+import { Button } from "../controls/Button.tsx";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
 import { ButtonActions } from "./ButtonActions.tsx";
@@ -169,10 +170,10 @@ export function ReasonFields({ ask, cluster, check, onAsk }: ReasonFieldsProps) 
           />
         </fieldset>
       ))}
-      <button type="button" className="button" onClick={add}>
+      <Button onClick={add}>
         <Plus size={16} aria-hidden="true" />
         Say why a guess is wrong
-      </button>
+      </Button>
     </>
   );
 }

@@ -24,6 +24,7 @@ import { useRootMark } from "../rootMark.ts";
 import { Stage } from "../stage/Stage.tsx";
 import { useTheme } from "../theme.ts";
 import "./embed.css";
+import { Button } from "../controls/Button.tsx";
 import { wholeAddress } from "../framed.ts";
 import ShardGrid from "../shards/ShardGrid.tsx";
 import { BackToShards, ShardHeadline } from "../shards/ShardWords.tsx";
@@ -50,15 +51,10 @@ function PlayButton() {
   const services = useServices();
   const isPlaying = useView((state) => state.playing);
   return (
-    <button
-      type="button"
-      className="button play"
-      data-kind="main"
-      onClick={() => void performAction(actionById("playPause"), services)}
-    >
+    <Button className="play" kind="main" onClick={() => void performAction(actionById("playPause"), services)}>
       {isPlaying ? <Pause size={16} aria-hidden="true" /> : <Play size={16} aria-hidden="true" />}
       {isPlaying ? "Pause" : "Play"}
-    </button>
+    </Button>
   );
 }
 

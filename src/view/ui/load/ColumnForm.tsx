@@ -1,6 +1,7 @@
 import { type FormEvent, useEffect, useId, useRef, useState } from "react";
 import { BINARY_ENDING, endingOf } from "../../../data/readers/endings.ts";
 import { choicesIn, type FileChoices } from "../../../model/protocol/dataset.ts";
+import { Button } from "../controls/Button.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 import { InputField } from "../controls/InputField.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
@@ -104,12 +105,10 @@ export function ColumnForm({ problem, file, columns, choices, backLabel, onRead,
       ) : null}
       {isText ? <SelectField label="Encoding" value={encoding} choices={ENCODINGS} onChoose={setEncoding} /> : null}
       <div className="line wrap last">
-        <button type="button" className="button" onClick={onBack}>
-          {backLabel}
-        </button>
-        <button type="submit" className="button" data-kind="main">
+        <Button onClick={onBack}>{backLabel}</Button>
+        <Button type="submit" kind="main">
           Read these
-        </button>
+        </Button>
       </div>
     </form>
   );

@@ -11,6 +11,7 @@ import type { LoadRequest, WantedVectors } from "../../store/interfaceState.ts";
 import { configForNewRun } from "../../store/roster.ts";
 import { OPENING_INSTANT, patchedRun } from "../../store/runChange.ts";
 import { useCloseDialog, useServices } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 import { FileButton } from "../controls/FileButton.tsx";
@@ -45,9 +46,9 @@ function AddressForm({ onAddress }: { readonly onAddress: (address: string) => v
         value={address}
         onText={setAddress}
       />
-      <button type="submit" className="button" disabled={address.trim() === ""}>
+      <Button type="submit" disabled={address.trim() === ""}>
         Fetch it
-      </button>
+      </Button>
     </form>
   );
 }
@@ -68,9 +69,9 @@ function Choosing({ loading, phase: { problem, remedies = [] } }: ChoosingProps)
       {remedies.length === 0 ? null : (
         <div className="line wrap last">
           {remedies.map(({ label, choices }) => (
-            <button key={label} type="button" className="button" onClick={() => loading.readAgain(choices)}>
+            <Button key={label} onClick={() => loading.readAgain(choices)}>
               {label}
-            </button>
+            </Button>
           ))}
         </div>
       )}
@@ -104,9 +105,9 @@ function ReadingBar({ name, share, onCancel }: ReadingBarProps) {
       <p role="status">Reading {name} …</p>
       <progress className="wide" max={1} value={share} aria-label={`Share of ${name} that is read`} />
       <p aria-hidden="true">{done}</p>
-      <button type="button" className="button at-start" ref={cancel} onClick={onCancel}>
+      <Button className="at-start" ref={cancel} onClick={onCancel}>
         Cancel
-      </button>
+      </Button>
     </div>
   );
 }

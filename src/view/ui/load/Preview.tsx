@@ -5,6 +5,7 @@ import { FEW_REPLICAS, memoryNeed, needsMuchMemory } from "../../../data/memoryN
 import type { SearchIndexConfig } from "../../../model/protocol/config.ts";
 import { count, plural } from "../../store/format.ts";
 import { useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { SwitchField } from "../controls/SwitchField.tsx";
 import { ColumnForm } from "./ColumnForm.tsx";
 import type { Loading, ReadFile } from "./useLoading.ts";
@@ -158,15 +159,11 @@ export function Preview({ read, loading, stays, onStart }: PreviewProps) {
         Search works by item: the model that made these vectors is not here, so words cannot be turned into one. {stays}
       </p>
       <div className="line wrap last">
-        <button type="button" className="button" onClick={() => setShowsColumns(true)}>
-          Other columns …
-        </button>
-        <button type="button" className="button" onClick={loading.cancel}>
-          Another file
-        </button>
-        <button type="button" className="button" data-kind="main" ref={button} onClick={() => onStart(table, replicas)}>
+        <Button onClick={() => setShowsColumns(true)}>Other columns …</Button>
+        <Button onClick={loading.cancel}>Another file</Button>
+        <Button kind="main" ref={button} onClick={() => onStart(table, replicas)}>
           Start the run
-        </button>
+        </Button>
       </div>
     </>
   );

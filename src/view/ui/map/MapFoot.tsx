@@ -3,6 +3,7 @@ import { useStore } from "zustand";
 import type { Holding } from "../../../model/protocol/holdings.ts";
 import { count, percent, plural } from "../../store/format.ts";
 import { useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { type MapModel, REEMBEDDED } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 import type { Arrangement } from "./mapStore.ts";
@@ -78,9 +79,7 @@ export function Arranging({ scene }: { readonly scene: MapScene }) {
         aria-label="Share of it that is done"
         {...(arrangement.share === 0 ? {} : { value: arrangement.share })}
       />
-      <button type="button" className="button" onClick={scene.cancelArranging}>
-        Cancel
-      </button>
+      <Button onClick={scene.cancelArranging}>Cancel</Button>
     </div>
   );
 }

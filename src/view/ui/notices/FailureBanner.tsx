@@ -6,6 +6,7 @@ import { formatClock } from "../../../base/instants.ts";
 import { type Failure, WORKER_ENDED } from "../../../model/protocol/frame.ts";
 import { restartRun } from "../../page/runChanges.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
 
 /** The text about an exception for a bug report: the seed, the instant, the replica, and the stack trace. */
@@ -24,11 +25,7 @@ function CopyButton({ failure }: { readonly failure: Failure }) {
       setLabel("Copying was refused");
     }
   };
-  return (
-    <button type="button" className="button" onClick={() => void copy()}>
-      {label}
-    </button>
-  );
+  return <Button onClick={() => void copy()}>{label}</Button>;
 }
 
 /** The banner over the stage after an exception has stopped the run; empty without one. */
@@ -50,9 +47,9 @@ export function FailureBanner() {
           : `This is a defect of Replicascope. Seed ${failure.seed} and what you did bring it back.`}
       </p>
       <div className="buttons">
-        <button type="button" className="button" data-kind="main" onClick={() => void restartRun(services)}>
+        <Button kind="main" onClick={() => void restartRun(services)}>
           Restart this run
-        </button>
+        </Button>
         <CopyButton failure={failure} />
       </div>
     </section>

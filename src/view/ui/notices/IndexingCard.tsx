@@ -3,6 +3,7 @@ import { attempt } from "../../page/attempt.ts";
 import { giveCommand } from "../../page/giveCommand.ts";
 import { count } from "../../store/format.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { ProgressCard } from "./OpeningCard.tsx";
 
 /** Cancels the person's choice of search indexes, or removes them from the open run, which then searches exactly. */
@@ -34,9 +35,9 @@ export default function IndexingCard() {
       total={total}
     >
       {isOpening ? null : (
-        <button type="button" className="button" onClick={() => void giveUp(services, canCancel)}>
+        <Button onClick={() => void giveUp(services, canCancel)}>
           {canCancel ? "Cancel" : "Search exactly instead"}
-        </button>
+        </Button>
       )}
     </ProgressCard>
   );

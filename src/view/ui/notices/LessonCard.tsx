@@ -3,6 +3,7 @@ import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { useState } from "react";
 import { leaveLessons } from "../../page/runChanges.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 
 /** The card with the title of the scenario that is played; empty without one, or after the person has hidden it. */
@@ -26,9 +27,7 @@ export function LessonCard() {
           {isOpen ? <ChevronDown size={16} aria-hidden="true" /> : <ChevronUp size={16} aria-hidden="true" />}
         </button>
         <div className="lesson-buttons row">
-          <button type="button" className="button" onClick={() => void leaveLessons(services)}>
-            Back to your cluster
-          </button>
+          <Button onClick={() => void leaveLessons(services)}>Back to your cluster</Button>
           <IconButton className="fixed" name="Put this note away" Icon={X} size={16} onClick={hide} />
         </div>
       </div>

@@ -5,6 +5,7 @@ import { formatClock } from "../../../base/instants.ts";
 import { returnToLive } from "../../page/lookBack.ts";
 import { verdictWords } from "../../store/verdict.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 
 /** The banner with the broken promise and a button that returns to where the person was; empty otherwise. */
 export function LookBackBanner() {
@@ -30,16 +31,10 @@ export function LookBackBanner() {
         </h2>
         <p className="small quiet">{message || lookBack.message}</p>
       </div>
-      <button
-        ref={button}
-        type="button"
-        className="button"
-        data-kind="main"
-        onClick={() => void returnToLive(services)}
-      >
+      <Button ref={button} kind="main" onClick={() => void returnToLive(services)}>
         <Undo2 size={16} aria-hidden="true" />
         Return to the run, at {formatClock(from)}
-      </button>
+      </Button>
     </section>
   );
 }

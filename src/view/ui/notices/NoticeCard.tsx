@@ -4,6 +4,7 @@ import { useEffect, useState } from "react";
 import { endScript, redoRun, undoRun } from "../../page/runChanges.ts";
 import { NOTICE_STAYS, type Notice } from "../../store/interfaceState.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { useRootMark } from "../rootMark.ts";
 import { useMedia } from "../useMedia.ts";
@@ -62,11 +63,7 @@ export function NoticeCard() {
       onBlur={() => setRead(false)}
     >
       <NoticeText notice={notice} />
-      {offer === undefined ? null : (
-        <button type="button" className="button" onClick={() => void offer.act(services)}>
-          {offer.name}
-        </button>
-      )}
+      {offer === undefined ? null : <Button onClick={() => void offer.act(services)}>{offer.name}</Button>}
       <IconButton name="Dismiss this message" Icon={X} size={16} onClick={dismiss} />
     </div>
   );

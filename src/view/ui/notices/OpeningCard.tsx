@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { attempt } from "../../page/attempt.ts";
 import { clockWords } from "../../store/format.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 
 interface ProgressCardProps {
   /** A name such as "Computing a run". Screen readers announce only this, not each step of the progress. */
@@ -52,13 +53,7 @@ export function OpeningCard() {
       done={reached}
       total={end}
     >
-      <button
-        type="button"
-        className="button"
-        onClick={() => void attempt(services, () => services.session.cancelOpening())}
-      >
-        Cancel
-      </button>
+      <Button onClick={() => void attempt(services, () => services.session.cancelOpening())}>Cancel</Button>
     </ProgressCard>
   );
 }

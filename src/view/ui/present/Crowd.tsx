@@ -3,6 +3,7 @@ import { changeRoom } from "../../store/changeRoom.ts";
 import { plural } from "../../store/format.ts";
 import type { ClassCustomers, ShopCrowd } from "../../store/presenting.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { crowdSentences } from "./crowdWords.ts";
 import type { LectureRoom } from "./messages.ts";
@@ -86,14 +87,9 @@ export function Crowd({ room }: { readonly room: LectureRoom }) {
       </div>
       {picture === "orders" && orders !== undefined ? <Orders {...orders} /> : <Shops shops={shops} />}
       <div className="room-crowd-steps">
-        <button
-          type="button"
-          className="button unbroken"
-          title={`${room.tell} (O)`}
-          onClick={() => carryOutPress(services, "tell")}
-        >
+        <Button className="unbroken" title={`${room.tell} (O)`} onClick={() => carryOutPress(services, "tell")}>
           {room.tell}
-        </button>
+        </Button>
         {isSent ? <LinkButton onPress={close}>Close the shop</LinkButton> : null}
       </div>
     </section>

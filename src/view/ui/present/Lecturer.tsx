@@ -4,6 +4,7 @@ import { createRoot } from "react-dom/client";
 import "../styles/page.css";
 import "../styles/controls.css";
 import { isLectureId, type LectureId, type Press } from "../../store/presenting.ts";
+import { Button } from "../controls/Button.tsx";
 import { resolveTheme } from "../theme.ts";
 import { useMedia } from "../useMedia.ts";
 import { listenToClicker } from "./clicker.ts";
@@ -79,23 +80,16 @@ function ClassSide({ lecture, say }: SideProps) {
         <p className="lecturer-advice">{`${room.answered} of ${room.here} played. Reveal closes the turn.`}</p>
       ) : null}
       <div className="lecturer-verbs rows halves gap-3">
-        <button type="button" className="button" onClick={press("back")}>
-          Back
-        </button>
-        <button type="button" className="button large" data-kind="main" disabled={next === ""} onClick={press("next")}>
+        <Button onClick={press("back")}>Back</Button>
+        <Button className="large" kind="main" disabled={next === ""} onClick={press("next")}>
           {next || place || "Next"}
-        </button>
-        <button type="button" className="button inverts" aria-pressed={isBlack} onClick={press("black")}>
+        </Button>
+        <Button className="inverts" aria-pressed={isBlack} onClick={press("black")}>
           Black screen
-        </button>
-        <button
-          type="button"
-          className="button"
-          disabled={otherVote === ""}
-          onClick={() => say({ kind: "voteAgain", question })}
-        >
+        </Button>
+        <Button disabled={otherVote === ""} onClick={() => say({ kind: "voteAgain", question })}>
           {otherVote === "" ? "Vote again" : otherVote}
-        </button>
+        </Button>
       </div>
     </section>
   );
@@ -119,16 +113,16 @@ function Phones({ room, say }: { readonly room: LectureRoom } & Pick<SideProps, 
       <p className={room.trouble === "" ? undefined : "late"}>{room.trouble || room.following || hereWords(room)}</p>
       {room.customers === "" ? null : <p className="bold">{room.customers}</p>}
       <div className="lecturer-verbs rows halves gap-3 pad-y-2">
-        <button type="button" className="button" onClick={() => say({ kind: "press", press: "code" })}>
+        <Button onClick={() => say({ kind: "press", press: "code" })}>
           {room.showsCode ? "Hide the code" : "Show the code"}
-        </button>
-        <button type="button" className="button" onClick={() => say({ kind: "press", press: "door" })}>
+        </Button>
+        <Button onClick={() => say({ kind: "press", press: "door" })}>
           {room.isDoorOpen ? "Close the door" : "Open the door"}
-        </button>
+        </Button>
         {room.tell === "" ? null : (
-          <button type="button" className="button whole-row" onClick={() => say({ kind: "press", press: "tell" })}>
+          <Button className="whole-row" onClick={() => say({ kind: "press", press: "tell" })}>
             {room.tell}
-          </button>
+          </Button>
         )}
       </div>
     </Part>

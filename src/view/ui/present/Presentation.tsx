@@ -16,6 +16,7 @@ import { useKeptStory } from "../numbers/keptStory.ts";
 import StoryDrag from "../numbers/StoryDrag.tsx";
 import "../course/course.css";
 import type { Story } from "../../words/story.ts";
+import { Button } from "../controls/Button.tsx";
 import { useCustomerStory } from "../customer/useCustomerStory.ts";
 import { stopPresenting } from "../layers.ts";
 import { Crowd } from "./Crowd.tsx";
@@ -42,9 +43,9 @@ function Steps({ lecture }: { readonly lecture: LectureView }) {
   return (
     <div className="present-steps rows fixed to-middle">
       {next === "" ? null : (
-        <button type="button" className="button large" data-kind="main" onClick={() => carryOutPress(services, "next")}>
+        <Button className="large" kind="main" onClick={() => carryOutPress(services, "next")}>
           {next}
-        </button>
+        </Button>
       )}
       {otherVote === "" ? null : <LinkButton onPress={() => voteAgain(services)}>{otherVote}</LinkButton>}
       {answered === undefined ? null : <InOtherMode question={answered} />}
@@ -64,25 +65,15 @@ function StorySteps({ story: { question, step, note } }: { readonly story: Story
       {step === undefined ? (
         <>
           {note === undefined ? null : <p className="small quiet balanced">{note}</p>}
-          <button
-            type="button"
-            className="button large"
-            data-kind={note === undefined ? "main" : undefined}
-            onClick={nextTurn}
-          >
+          <Button className="large" kind={note === undefined ? "main" : undefined} onClick={nextTurn}>
             Next turn
-          </button>
+          </Button>
         </>
       ) : (
         <>
-          <button
-            type="button"
-            className="button"
-            data-kind="main"
-            onClick={() => void takeStep(services, step.action)}
-          >
+          <Button kind="main" onClick={() => void takeStep(services, step.action)}>
             {step.label} <kbd>Enter</kbd>
-          </button>
+          </Button>
           <LinkButton onPress={nextTurn}>Next turn</LinkButton>
         </>
       )}

@@ -9,6 +9,7 @@ import { leaveLessons, startLesson } from "../../page/runChanges.ts";
 import { seekTo } from "../../page/travel.ts";
 import { noteSolved } from "../../storage/solvedPuzzles.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { CoursePanel } from "../course/CoursePanel.tsx";
@@ -160,12 +161,12 @@ function Act({ hints, onHint, ...played }: ActProps) {
   const isMain = stage === "waiting" ? tried.moves.length > 0 : stage === "solved" || stage === "missed";
   return (
     <div className="puzzle-act row wrap">
-      <button type="button" className="button large course-next" data-kind={isMain ? "main" : undefined} onClick={goOn}>
+      <Button className="large course-next" kind={isMain ? "main" : undefined} onClick={goOn}>
         {say}{" "}
         <span aria-hidden="true">
           <kbd>↵</kbd>
         </span>
-      </button>
+      </Button>
       {ways.map(([name, isOpen, press], at) =>
         isOpen ? (
           <LinkButton key={at} isTarget onPress={press}>

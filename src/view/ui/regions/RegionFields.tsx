@@ -1,6 +1,7 @@
 import { Plus, X } from "lucide-react";
 import { pairKey } from "../../../data/scenarios/configOf.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../model/protocol/config.ts";
+import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { NumberField } from "../controls/NumberField.tsx";
 import { Section } from "../controls/Section.tsx";
@@ -100,14 +101,10 @@ export function RegionFields({ draft, onChange }: RegionFieldsProps) {
       </ul>
       <div className="gap-4 row wrap apart">
         {rows.length >= MOST_REGIONS || next === undefined ? null : (
-          <button
-            type="button"
-            className="button"
-            onClick={() => onChange({ ...draft, rows: [...rows, { name: next, replicas: 1 }] })}
-          >
+          <Button onClick={() => onChange({ ...draft, rows: [...rows, { name: next, replicas: 1 }] })}>
             <Plus size={16} aria-hidden="true" />
             Add a region
-          </button>
+          </Button>
         )}
         {rows.length < 2 ? null : (
           <SelectField

@@ -6,6 +6,7 @@ import { distanceWords, list } from "../../store/format.ts";
 import { KIND_WORDS } from "../../store/kindWords.ts";
 import { configForNewRun } from "../../store/roster.ts";
 import { useCloseDialog, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
 import { pressable } from "../controls/pressable.ts";
@@ -98,12 +99,10 @@ function RegionsForm({ config, first }: RegionsFormProps) {
         </details>
       )}
       <div className="line wrap last">
-        <button type="button" className="button" onClick={close}>
-          Cancel
-        </button>
-        <button type="button" className="button" data-kind="main" {...pressable(!isTooMany, start)}>
+        <Button onClick={close}>Cancel</Button>
+        <Button kind="main" {...pressable(!isTooMany, start)}>
           Start
-        </button>
+        </Button>
       </div>
     </>
   );

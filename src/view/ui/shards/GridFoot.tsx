@@ -8,6 +8,7 @@ import { runningIn } from "../../store/wholeStore.ts";
 import { canJoin } from "../../words/storePlan.ts";
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { shapeOfRole } from "../draw/replicaStory.ts";
 import { isFramed } from "../framed.ts";
 import { keyLabel, performAction } from "../performAction.ts";
@@ -38,23 +39,18 @@ function Buttons({ store, supposed }: Pick<FootProps, "store" | "supposed">) {
   const darken = supposing(supposed === "dark" || zone === undefined ? undefined : { what: "dark", zone });
   return (
     <>
-      <button
-        type="button"
-        className="button"
-        aria-pressed={supposed === "dies"}
-        onClick={() => void performAction(suppose, services)}
-      >
+      <Button aria-pressed={supposed === "dies"} onClick={() => void performAction(suppose, services)}>
         What if one dies? {hasKey ? <kbd>{keyLabel(suppose?.key ?? "")}</kbd> : null}
-      </button>
+      </Button>
       {canJoin(store) ? (
-        <button type="button" className="button" aria-pressed={supposed === "joins"} onClick={() => join(services)}>
+        <Button aria-pressed={supposed === "joins"} onClick={() => join(services)}>
           What if one joins?
-        </button>
+        </Button>
       ) : null}
       {zone === undefined ? null : (
-        <button type="button" className="button" aria-pressed={supposed === "dark"} onClick={() => darken(services)}>
+        <Button aria-pressed={supposed === "dark"} onClick={() => darken(services)}>
           What if a zone goes dark?
-        </button>
+        </Button>
       )}
     </>
   );

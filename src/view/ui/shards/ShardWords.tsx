@@ -3,6 +3,7 @@ import { showShard } from "../../page/shards.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import { storyInStore } from "../../words/storeStory.ts";
 import { useEqualView, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { StoryHeadline } from "../notices/Headline.tsx";
 import { StorySteps, WhatNext } from "../steps/Steps.tsx";
 
@@ -17,11 +18,7 @@ export function ShardWords() {
 /** The button that returns from a single shard to the picture of all shards. */
 export function BackToShards() {
   const services = useServices();
-  return (
-    <button type="button" className="button" onClick={() => void showShard(services, undefined)}>
-      Back to all shards
-    </button>
-  );
+  return <Button onClick={() => void showShard(services, undefined)}>Back to all shards</Button>;
 }
 
 /** The story of the store for a page that another site embeds. */

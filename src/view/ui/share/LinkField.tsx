@@ -1,5 +1,6 @@
 import { Check, Copy, Share2 } from "lucide-react";
 import { useRef, useState } from "react";
+import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { Field } from "../controls/Field.tsx";
 import { pageHere } from "../ownAddress.ts";
@@ -17,10 +18,10 @@ function SendButton({ address, onRefused }: { readonly address: string; readonly
       if (!isCancelled) onRefused();
     });
   return (
-    <button type="button" className="button" data-kind="main" onClick={() => void send()}>
+    <Button kind="main" onClick={() => void send()}>
       <Share2 size={16} aria-hidden="true" />
       Send…
-    </button>
+    </Button>
   );
 }
 
@@ -64,16 +65,10 @@ export function LinkField({ address, label = "Link", note, isMain = true, what =
               value={address}
               onFocus={({ target }) => target.select()}
             />
-            <button
-              type="button"
-              className="button"
-              data-kind={isMain && !canSend ? "main" : undefined}
-              aria-label={copies}
-              onClick={() => void copy()}
-            >
+            <Button kind={isMain && !canSend ? "main" : undefined} aria-label={copies} onClick={() => void copy()}>
               {said === "copied" ? <Check size={16} aria-hidden="true" /> : <Copy size={16} aria-hidden="true" />}
               {said === "copied" ? "Copied" : "Copy"}
-            </button>
+            </Button>
             {canSend ? <SendButton address={address} onRefused={() => void copy()} /> : null}
           </div>
           <p className="note" role="status">

@@ -1,6 +1,7 @@
 import { Dialog } from "@base-ui/react/dialog";
 import { Maximize, X } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
+import { Button } from "../controls/Button.tsx";
 import { InputField } from "../controls/InputField.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { type LinkCode, linkCode, MOST_LETTERS } from "../controls/linkCode.ts";
@@ -97,9 +98,9 @@ function PlaceForm({ page, onPage }: Pick<PhoneCodeProps, "page" | "onPage">) {
           setProblem(undefined);
         }}
       />
-      <button type="submit" className="button at-start">
+      <Button type="submit" className="at-start">
         Make the code
-      </button>
+      </Button>
     </form>
   );
 }

@@ -5,6 +5,7 @@ import { attempt } from "../../page/attempt.ts";
 import type { StoredRunSummary } from "../../storage/storedRun.ts";
 import { clockWords, plural } from "../../store/format.ts";
 import { useCloseDialog, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldProblem } from "../controls/Field.tsx";
@@ -66,10 +67,10 @@ function SaveForm({ change }: { readonly change: Change }) {
   return (
     <form className="line ends" onSubmit={save}>
       <InputField label="Save the open run as" maxLength={NAME_LENGTH} value={name} onText={setName} />
-      <button type="submit" className="button" disabled={name.trim() === ""}>
+      <Button type="submit" disabled={name.trim() === ""}>
         <Save size={16} aria-hidden="true" />
         Save
-      </button>
+      </Button>
     </form>
   );
 }
@@ -107,10 +108,10 @@ function RunItem({ run, onOpen, change }: RunItemProps) {
         <p className="note">{factsOf(run)}</p>
       </div>
       <div className="line gap-1">
-        <button type="button" className="button" aria-label={`Open ${run.name}`} onClick={onOpen}>
+        <Button aria-label={`Open ${run.name}`} onClick={onOpen}>
           <Play size={16} aria-hidden="true" />
           Open
-        </button>
+        </Button>
         <IconButton name={`Rename ${run.name}`} Icon={Pencil} size={16} onClick={() => setNaming(!isNaming)} />
         <DeleteButton what={run.name} onDelete={() => void change((keeper) => keeper.runs.delete(run.id))} />
       </div>
@@ -134,10 +135,10 @@ export default function RunsDialog() {
   return (
     <DialogFrame title="Runs" description={refusal ?? complaint ?? KEPT} wide>
       {last === undefined ? null : (
-        <button type="button" className="button" data-kind="main" onClick={() => open(last)}>
+        <Button kind="main" onClick={() => open(last)}>
           <Play size={16} aria-hidden="true" />
           Continue the last run: {last.name}, at {clockWords(last.at)}
-        </button>
+        </Button>
       )}
       {refusal === undefined ? <SaveForm change={change} /> : null}
       {problem === undefined ? null : <FieldProblem>{problem}</FieldProblem>}

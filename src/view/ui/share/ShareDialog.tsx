@@ -12,6 +12,7 @@ import { attempt } from "../../page/attempt.ts";
 import { classKey } from "../../storage/classKey.ts";
 import { settingsWords } from "../../store/settingsWords.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { download } from "../controls/download.ts";
 import { MOST_LETTERS } from "../controls/linkCode.ts";
@@ -90,22 +91,18 @@ function Files({ content, page }: { readonly content: RunContent; readonly page:
     void attempt(services, async () => download(fileName(content, at, kind), await make()));
   return (
     <div className="rows starts">
-      <button
-        type="button"
-        className="button"
-        onClick={() => offer("json", () => new Blob([fileText(content, title)], { type: "application/json" }))}
-      >
+      <Button onClick={() => offer("json", () => new Blob([fileText(content, title)], { type: "application/json" }))}>
         <Download size={16} aria-hidden="true" />
         File (JSON)
-      </button>
-      <button type="button" className="button" onClick={() => offer("svg", () => stageSvg(caption))}>
+      </Button>
+      <Button onClick={() => offer("svg", () => stageSvg(caption))}>
         <Picture size={16} aria-hidden="true" />
         Picture (SVG)
-      </button>
-      <button type="button" className="button" onClick={() => offer("png", () => stagePng(caption))}>
+      </Button>
+      <Button onClick={() => offer("png", () => stagePng(caption))}>
         <Picture size={16} aria-hidden="true" />
         Picture (PNG)
-      </button>
+      </Button>
     </div>
   );
 }

@@ -9,6 +9,7 @@ import { attempt } from "../../page/attempt.ts";
 import { seekTo } from "../../page/travel.ts";
 import type { WordContext } from "../../store/words.ts";
 import { type AppServices, useServices, useView } from "../appContext.ts";
+import { Button } from "../controls/Button.tsx";
 import { useRootMark } from "../rootMark.ts";
 import { useWordContext, wordContextOf } from "../wordContext.ts";
 import { DiagramView } from "./diagramView.ts";
@@ -90,13 +91,13 @@ function ChosenThing({ diagram }: { readonly diagram: SpacetimeStore }) {
     <section className="pad-y-1 rows line-below" aria-label="Chosen">
       <p>{about.words}</p>
       <div className="buttons">
-        <button type="button" className="button" data-kind="main" onClick={() => askWhy(about.question)}>
+        <Button kind="main" onClick={() => askWhy(about.question)}>
           Why?
-        </button>
+        </Button>
         {about.goals.map(({ event, label }) => (
-          <button key={label} type="button" className="button" onClick={() => void goTo(services, event)}>
+          <Button key={label} onClick={() => void goTo(services, event)}>
             {label}
-          </button>
+          </Button>
         ))}
       </div>
     </section>

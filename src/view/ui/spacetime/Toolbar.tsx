@@ -8,6 +8,7 @@ import { useStore } from "zustand";
 import { attempt } from "../../page/attempt.ts";
 import { useServices, useView } from "../appContext.ts";
 import { TipButton } from "../controls/ActionButton.tsx";
+import { Button } from "../controls/Button.tsx";
 import { moveFocus } from "../controls/moveFocus.ts";
 import { Segmented } from "../controls/Segmented.tsx";
 import { useOneStop } from "../controls/useOneStop.ts";
@@ -46,9 +47,9 @@ function ExportButtons({ view }: Pick<ToolbarProps, "view">) {
       </TipButton>
       {isOpen
         ? KINDS.map(({ kind, name }) => (
-            <button key={kind} type="button" className="button" onClick={() => make(kind)}>
+            <Button key={kind} onClick={() => make(kind)}>
               {name}
-            </button>
+            </Button>
           ))
         : null}
     </>

@@ -5,6 +5,7 @@ import type { Explanation, Reason } from "../../../model/protocol/chronicle.ts";
 import { paragraphOf } from "../../store/whyParagraph.ts";
 import { claimWords } from "../../store/whyWords.ts";
 import type { WordContext } from "../../store/words.ts";
+import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import type { WhyOutcome } from "./spacetimeStore.ts";
 
@@ -89,9 +90,9 @@ export function WhyAnswer({ answer, context, onGo, onClose, onFurther }: WhyAnsw
     <section className="rows line-below pad-y-1" aria-label="Why" aria-live="polite">
       <div className="row wrap apart">
         <h3 className="medium">Why?</h3>
-        <button type="button" className="button" data-kind="quiet" onClick={onClose}>
+        <Button kind="quiet" onClick={onClose}>
           Close
-        </button>
+        </Button>
       </div>
       {answer.kind === "asking" ? <p className="note">Looking back…</p> : null}
       {answer.kind === "unknown" ? <p className="note">Nothing in this run tells why.</p> : null}

@@ -196,7 +196,7 @@ export function Legend({ tooQuick }: { readonly tooQuick: () => boolean }) {
   return (
     <div className="stage-legend small quiet">
       <LegendContext value={<Entries use={use} />}>
-        <PopupButton className="button fixed" kind="icon" name={name} opens="dialog" popup={WholeLegend}>
+        <PopupButton className="fixed" kind="icon" name={name} opens="dialog" popup={WholeLegend}>
           {leftOver > 0 ? `+${leftOver}` : <List size={16} aria-hidden="true" />}
         </PopupButton>
       </LegendContext>

@@ -6,6 +6,7 @@ import { isTaught } from "../../store/course.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import { useServices, useView } from "../appContext.ts";
 import { ActionButton, useAction } from "../controls/ActionButton.tsx";
+import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { pressable } from "../controls/pressable.ts";
 import { useCrowding } from "../controls/useCrowding.ts";
@@ -43,11 +44,7 @@ function Pace() {
 /** A button that causes or ends a fault. */
 function Fault({ id, children }: { readonly id: string; readonly children: string }) {
   const { isAllowed, perform } = useAction(id);
-  return (
-    <button type="button" className="button" {...pressable(isAllowed, perform)}>
-      {children}
-    </button>
-  );
+  return <Button {...pressable(isAllowed, perform)}>{children}</Button>;
 }
 
 /** The buttons for faults, which a lesson hides. While the network is cut, the button for cuts heals it. */

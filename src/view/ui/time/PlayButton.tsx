@@ -3,6 +3,7 @@ import { ChevronsRight, Pause, Play } from "lucide-react";
 import { useStore } from "zustand";
 import { useView } from "../appContext.ts";
 import { ActionButton, useAction } from "../controls/ActionButton.tsx";
+import { Button } from "../controls/Button.tsx";
 import { pressable } from "../controls/pressable.ts";
 import type { AxisStore } from "./axisStore.ts";
 
@@ -26,14 +27,13 @@ export function NowButton({ axis }: { readonly axis: AxisStore }) {
     perform();
   };
   return (
-    <button
-      type="button"
-      className="button fine"
+    <Button
+      className="fine"
       {...pressable(!isFollowing || isPast, toNow)}
       aria-label={isPast ? "Back to now" : "Follow now"}
     >
       now
       <ChevronsRight size={16} aria-hidden="true" />
-    </button>
+    </Button>
   );
 }

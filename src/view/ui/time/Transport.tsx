@@ -40,7 +40,7 @@ function Branches() {
   // The name for screen readers contains the visible number.
   const name = others === 0 ? `Branches: ${current}` : `Branches: ${current}, ${others + 1} in all`;
   return (
-    <PopupButton className="button fine fixed" kind="icon" name={name} opens="dialog" popup={BranchPopup}>
+    <PopupButton className="fine fixed" kind="icon" name={name} opens="dialog" popup={BranchPopup}>
       <GitBranch size={18} aria-hidden="true" />
       {others === 0 ? null : <span aria-hidden="true">{others + 1}</span>}
     </PopupButton>
@@ -72,7 +72,7 @@ export function Transport({ axis, crowding }: { readonly axis: AxisStore; readon
             <ChevronLast size={18} aria-hidden="true" />
           </ActionButton>
         ) : null}
-        <PopupButton className="button" kind="icon" name="Run to…" opens="menu" popup={RunToMenu}>
+        <PopupButton kind="icon" name="Run to…" opens="menu" popup={RunToMenu}>
           <FastForward size={18} aria-hidden="true" />
         </PopupButton>
       </div>
@@ -106,7 +106,7 @@ export function PhoneTransport() {
         </div>
         <PhoneStamp />
       </div>
-      <PopupButton className="button" opens="menu" popup={BreakMenu}>
+      <PopupButton opens="menu" popup={BreakMenu}>
         Break
       </PopupButton>
     </>

@@ -46,7 +46,7 @@ export function WindowControls({ axis, hasZoom }: { readonly axis: AxisStore; re
           </TipButton>
         </>
       ) : null}
-      <PopupButton className="button" kind="icon" name="Lanes and values" opens="menu" popup={Lanes}>
+      <PopupButton kind="icon" name="Lanes and values" opens="menu" popup={Lanes}>
         <ChartLine size={16} aria-hidden="true" />
       </PopupButton>
       <NowButton axis={axis} />

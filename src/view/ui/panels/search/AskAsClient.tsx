@@ -7,6 +7,7 @@ import { giveCommand } from "../../../page/giveCommand.ts";
 import { askedOutcome, askedReason, askedWorth } from "../../../store/askedWords.ts";
 import { answeringWords } from "../../../store/policyAnswer.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { usePolicyAnswer } from "../../usePolicyAnswer.ts";
@@ -70,13 +71,11 @@ export default function AskAsClient({ vector }: { readonly vector: Float32Array 
           choices={clients.map(nameOf)}
           onChoose={setChosen}
         />
-        <button
-          type="button"
-          className="button"
+        <Button
           onClick={() => void giveCommand(services, { kind: "search", client, values: vector, k, ...keptWords(text) })}
         >
           Let {nameOf(client)} ask for real
-        </button>
+        </Button>
       </div>
       {searches.length === 0 ? null : (
         <ol className="rows" aria-label="Answers to clients, newest first">

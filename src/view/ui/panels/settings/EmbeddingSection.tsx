@@ -6,6 +6,7 @@ import { beginFromLetters } from "../../../page/fromLetters.ts";
 import { giveCommand } from "../../../page/giveCommand.ts";
 import { list, plural } from "../../../store/format.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 
 /** Virtual seconds in which all items are written again with the second model. */
@@ -57,9 +58,7 @@ function ByMeaning() {
         This shop compares texts by their meaning. A shop that still does it by letters can change to that while it
         runs.
       </p>
-      <button type="button" className="button" onClick={() => void beginFromLetters(services)}>
-        Begin by letters
-      </button>
+      <Button onClick={() => void beginFromLetters(services)}>Begin by letters</Button>
     </Section>
   );
 }
@@ -78,9 +77,9 @@ export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
     <Section title="Embedding model">
       <p className="note">{embedding === undefined ? changeWords(config.workload) : standingWords(embedding)}</p>
       {groupsOf(config, homes, embedding?.second ?? []).map((group) => (
-        <button key={group.name} type="button" className="button" onClick={() => change(group)}>
+        <Button key={group.name} onClick={() => change(group)}>
           Change {group.name}
-        </button>
+        </Button>
       ))}
     </Section>
   );

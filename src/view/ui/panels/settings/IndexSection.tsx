@@ -6,6 +6,7 @@ import type { DifferingQuestion, IndexReport, ReplicaIndexReport } from "../../.
 import { changeConfig, giveCommand } from "../../../page/giveCommand.ts";
 import { questionLike } from "../../../page/questions.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { pressable } from "../../controls/pressable.ts";
 import { Section } from "../../controls/Section.tsx";
 import { Segmented } from "../../controls/Segmented.tsx";
@@ -34,10 +35,9 @@ function ReplicaChoice({ index }: IndexProps) {
         const isOn = chosen.includes(id);
         const next = toggled(index, id, present);
         return (
-          <button
+          <Button
             key={id}
-            type="button"
-            className="button inverts"
+            className="inverts"
             aria-pressed={isOn}
             {...pressable(
               next !== undefined,
@@ -49,7 +49,7 @@ function ReplicaChoice({ index }: IndexProps) {
             )}
           >
             {nameOf(id)}
-          </button>
+          </Button>
         );
       })}
     </fieldset>

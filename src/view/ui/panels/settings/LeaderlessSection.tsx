@@ -7,6 +7,7 @@ import { inSeconds, LIMITS } from "../../../../model/protocol/limits.ts";
 import { changeConfig } from "../../../page/giveCommand.ts";
 import { CONFLICT_WORDS } from "../../../store/leaderlessWords.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
@@ -107,9 +108,7 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
         onChoose={(conflictRule) => set({ conflictRule })}
       />
       <p className="note">{RULE_COSTS[settings.conflictRule]}</p>
-      <button type="button" className="button" onClick={() => showPicture("rules")}>
-        Which version stays …
-      </button>
+      <Button onClick={() => showPicture("rules")}>Which version stays …</Button>
       <SelectField
         label="Reads repair"
         value={settings.readRepair}

@@ -3,6 +3,7 @@ import { type Address, clientIds, nameOf } from "../../../../base/ids.ts";
 import { type NetworkConfig, ownQuality, type RunConfig } from "../../../../model/protocol/config.ts";
 import { giveCommand } from "../../../page/giveCommand.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { pressable } from "../../controls/pressable.ts";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
@@ -54,20 +55,16 @@ function LinkActions({ network, from, to }: LinkActionsProps) {
     <div className="row apart">
       <p className="note">{isOwn ? "This direction has its own numbers." : "As the rest of the network."}</p>
       <span className="buttons">
-        <button
-          type="button"
-          className="button"
+        <Button
           {...pressable(isOwn, () => void giveCommand(services, { kind: "setLink", from: to, to: from, quality }))}
         >
           Both ways alike
-        </button>
-        <button
-          type="button"
-          className="button"
+        </Button>
+        <Button
           {...pressable(isOwn, () => void giveCommand(services, { kind: "setLink", from, to, quality: undefined }))}
         >
           As the rest
-        </button>
+        </Button>
       </span>
     </div>
   );

@@ -4,6 +4,7 @@ import { type ClusterConfig, kindOfCluster } from "../../../../model/protocol/co
 import type { ChangeCounts, MembershipChange } from "../../../../model/protocol/members.ts";
 import { changeConfig, giveCommand } from "../../../page/giveCommand.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { type RuleNotes, RuleSwitches } from "./RulesSection.tsx";
@@ -91,14 +92,9 @@ export function MemberSection({ cluster }: { readonly cluster: ClusterConfig }) 
           <p className="note">A replica that was removed while it was down does not know that.</p>
           <div className="buttons">
             {spent.map((replicaId) => (
-              <button
-                key={replicaId}
-                type="button"
-                className="button"
-                onClick={() => void giveCommand(services, { kind: "restart", replicaId })}
-              >
+              <Button key={replicaId} onClick={() => void giveCommand(services, { kind: "restart", replicaId })}>
                 Start {nameOf(replicaId)} again
-              </button>
+              </Button>
             ))}
           </div>
         </>

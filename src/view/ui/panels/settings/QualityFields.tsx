@@ -3,6 +3,7 @@ import type { LinkQuality, RunConfig } from "../../../../model/protocol/config.t
 import type { LatencyModel } from "../../../../model/protocol/latency.ts";
 import { changeNewest } from "../../../page/newestConfig.ts";
 import { useServices } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { Field } from "../../controls/Field.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
@@ -115,15 +116,11 @@ function MixtureFields({ scope, config, lens, model }: MixtureProps) {
           <NumberSettingField setting={weightSetting(scope, lens, at)} config={config} />
           <LatencyFields scope={scope} config={config} lens={partLatency(lens, at)} isPart />
           {parts.length > 1 ? (
-            <button type="button" className="button" onClick={() => setParts(parts.filter((_, place) => place !== at))}>
-              Remove part {at + 1}
-            </button>
+            <Button onClick={() => setParts(parts.filter((_, place) => place !== at))}>Remove part {at + 1}</Button>
           ) : null}
         </fieldset>
       ))}
-      <button type="button" className="button" onClick={() => setParts([...parts, ...parts.slice(-1)])}>
-        Add a part
-      </button>
+      <Button onClick={() => setParts([...parts, ...parts.slice(-1)])}>Add a part</Button>
     </>
   );
 }

@@ -4,6 +4,7 @@ import type { ClusterConfig } from "../../../../model/protocol/config.ts";
 import { giveCommand } from "../../../page/giveCommand.ts";
 import { list } from "../../../store/format.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 
 interface PlaceProps {
@@ -24,14 +25,12 @@ function Place({ name, replicas }: PlaceProps) {
         {leads ? `. ${nameOf(leader)} leads.` : ""}
       </span>
       {leader === undefined || leads || next === undefined ? null : (
-        <button
-          type="button"
-          className="button"
+        <Button
           aria-label={`Lead from ${name}`}
           onClick={() => giveCommand(services, { kind: "transfer", replicaId: next })}
         >
           Lead from here
-        </button>
+        </Button>
       )}
     </li>
   );
@@ -51,10 +50,10 @@ export function RegionSection({ cluster: { regions } }: { readonly cluster: Clus
           ))}
         </ul>
       )}
-      <button type="button" className="button" onClick={() => openDialog({ kind: "regions" })}>
+      <Button onClick={() => openDialog({ kind: "regions" })}>
         <Globe size={16} aria-hidden="true" />
         Place the replicas …
-      </button>
+      </Button>
     </Section>
   );
 }

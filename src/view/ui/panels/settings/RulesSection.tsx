@@ -9,6 +9,7 @@ import { HAS_RULE } from "../../../../model/protocol/rules.ts";
 import { giveCommand } from "../../../page/giveCommand.ts";
 import { RULE_WORDS } from "../../../store/commandWords.ts";
 import { useServices } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
 
@@ -59,9 +60,7 @@ export function RulesSection({ cluster }: { readonly cluster: ClusterConfig }) {
       <p className="note">Turning one off withdraws what it promised, for the rest of the run.</p>
       <RuleSwitches notes={notes} rules={rules} />
       {notes.length < RULE_NOTES.length ? null : (
-        <button type="button" className="button" onClick={() => void tutorial()}>
-          Elections as in a tutorial
-        </button>
+        <Button onClick={() => void tutorial()}>Elections as in a tutorial</Button>
       )}
     </Section>
   );

@@ -5,6 +5,7 @@ import { type BuiltInDataset, type DatasetName, isLoaded } from "../../../../mod
 import { proposeRun, redoRun, undoRun } from "../../../page/runChanges.ts";
 import { KIND_WORDS } from "../../../store/kindWords.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { InputField } from "../../controls/InputField.tsx";
 import { parseSeed } from "../../controls/parseNumber.ts";
 import { pressable } from "../../controls/pressable.ts";
@@ -33,10 +34,10 @@ function DatasetField({ dataset }: { readonly dataset: DatasetName }) {
         choices={[...builtIn, ...own]}
         onChoose={(chosen) => chosen === OWN || void proposeRun(services, { dataset: chosen })}
       />
-      <button type="button" className="button" onClick={() => openDialog({ kind: "load" })}>
+      <Button onClick={() => openDialog({ kind: "load" })}>
         <FileUp size={16} aria-hidden="true" />
         Load your own vectors …
-      </button>
+      </Button>
     </>
   );
 }
@@ -54,9 +55,7 @@ export function SeedForm({ seed, onSeed }: { readonly seed: number; readonly onS
   return (
     <form className="line ends" onSubmit={submit} noValidate>
       <InputField label="Seed" problem={problem} inputMode="numeric" value={text} onText={setText} />
-      <button type="submit" className="button">
-        Start
-      </button>
+      <Button type="submit">Start</Button>
     </form>
   );
 }
@@ -84,12 +83,8 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
       </p>
       {canUndo || canRedo ? (
         <div className="buttons">
-          <button type="button" className="button" {...pressable(canUndo, () => void undoRun(services))}>
-            Undo
-          </button>
-          <button type="button" className="button" {...pressable(canRedo, () => void redoRun(services))}>
-            Redo
-          </button>
+          <Button {...pressable(canUndo, () => void undoRun(services))}>Undo</Button>
+          <Button {...pressable(canRedo, () => void redoRun(services))}>Redo</Button>
         </div>
       ) : null}
     </Section>

@@ -13,6 +13,7 @@ import {
   stateOf,
 } from "../../../words/receiptWords.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { useInSight } from "../../controls/useInSight.ts";
 import { Swatch } from "../../goods/Swatch.tsx";
@@ -60,13 +61,12 @@ function ReceiptRow({ receipt, ref }: ReceiptRowProps) {
       {receipt.outcome === "unknown" ? (
         <>
           {retry.warning === undefined ? null : <p className="note">{retry.warning}</p>}
-          <button
-            type="button"
-            className="button at-start"
+          <Button
+            className="at-start"
             onClick={() => void giveCommand(services, { kind: "retry", requestId: receipt.requestId })}
           >
             {retry.label}
-          </button>
+          </Button>
         </>
       ) : null}
     </li>

@@ -8,6 +8,7 @@ import { attempt } from "../../../page/attempt.ts";
 import { shownDataset } from "../../../page/questions.ts";
 import { tryCommand } from "../../../page/tryCommand.ts";
 import { useServices, useView } from "../../appContext.ts";
+import { Button } from "../../controls/Button.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { RowFinder } from "../../load/RowFinder.tsx";
 import { ItemFields } from "./ItemFields.tsx";
@@ -106,9 +107,7 @@ function ItemChooser({ dataset, list }: { readonly dataset: DatasetName; readonl
       <span>
         Item <strong>{target}</strong>
       </span>
-      <button type="button" className="button" onClick={() => editItem(undefined)}>
-        Another
-      </button>
+      <Button onClick={() => editItem(undefined)}>Another</Button>
     </p>
   );
 }
@@ -168,14 +167,10 @@ function WriteForm() {
         onChange={(change) => setFields({ ...fields, ...change })}
       />
       <div className="buttons">
-        <button type="submit" className="button" data-kind="main" disabled={client === undefined}>
+        <Button type="submit" kind="main" disabled={client === undefined}>
           {chosen === undefined ? "Write it" : "Update it"}
-        </button>
-        {chosen === undefined ? null : (
-          <button type="button" className="button" onClick={() => void remove()}>
-            Delete it
-          </button>
-        )}
+        </Button>
+        {chosen === undefined ? null : <Button onClick={() => void remove()}>Delete it</Button>}
       </div>
     </form>
   );
