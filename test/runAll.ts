@@ -6,6 +6,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
+import { isBuilt } from "../src/build/unlessBuilt.ts";
 import { endAllProcesses, runNpm } from "./support/npmProcess.ts";
 import {
   type Counts,
@@ -38,20 +39,23 @@ const ALL_CORES = "--maxWorkers=100%";
 const HALF_THE_CORES = "--maxWorkers=50%";
 
 /** Whether this run has a build. The build begins before the steps that wait for it. */
-let isBuilt = Promise.resolve(false);
+let hasBuild = Promise.resolve(false);
+
+/** `npm ci` builds too, so a clean clone need not do it again. */
+const BUILT_BEFORE: Outcome = { passed: 1, failed: 0, skipped: 0, remarks: ["dist is newer than its sources"] };
 
 const build: Step = {
   name: "build",
   run: (print) => {
-    const outcome = script("build", "build").run(print);
-    isBuilt = outcome.then(({ failed }) => failed === 0);
+    const outcome = isBuilt(root) ? Promise.resolve(BUILT_BEFORE) : script("build", "build").run(print);
+    hasBuild = outcome.then(({ failed }) => failed === 0);
     return outcome;
   },
 };
 
 /** The tests of the commands take them from the build. Without one they bundle them. */
 async function builtCommand(): Promise<Environment> {
-  return (await isBuilt) ? { REPLICASCOPE_COMMAND: join(root, "dist/node/main.js") } : {};
+  return (await hasBuild) ? { REPLICASCOPE_COMMAND: join(root, "dist/node/main.js") } : {};
 }
 
 // Each worker loads and compiles the model or the page anew, so a step has few of them. The unit tests take half the cores for most of
@@ -180,7 +184,7 @@ function playwright(which: readonly string[]): Step {
     name: "e2e",
     run: async (print) => {
       // An older build may still lie in dist: testing that one would prove nothing.
-      if (!(await isBuilt))
+      if (!(await hasBuild))
         return outcomeOfTests({ exitCode: null, mishap: "not run, as there is no build to test" }, undefined);
       return outcomeOfTests(await npm([...args, ...which], print, environment), countsIn(report, playwrightCounts));
     },

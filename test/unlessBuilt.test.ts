@@ -1,4 +1,4 @@
-// `npm start` builds only when something has changed since.
+// `npm start` and `npm test` build only when something has changed since.
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,12 +10,15 @@ it("the page is built anew after a change to any of its sources, and not before"
   onTestFinished(() => rmSync(root, { recursive: true }));
   const paths = ["src/view", "public", "dist/node/lab"].map((folder) => join(root, folder));
   for (const path of paths) mkdirSync(path, { recursive: true });
-  const files = ["src/view/a.ts", "public/b.js", "index.html", "vite.config.ts", "package-lock.json"];
+  const settings = ["vite.config.ts", "tsconfig.json", "package.json", "package-lock.json"];
+  const files = ["src/view/a.ts", "public/b.js", "index.html", ...settings];
   const at = (name: string, second: number) => utimesSync(join(root, name), second, second);
   for (const name of files) writeFileSync(join(root, name), "");
   for (const name of [...files, "src/view", "src", "public"]) at(name, 1_000);
   expect(isBuilt(root)).toBe(false);
   writeFileSync(join(root, "dist/node/lab/scenarioFile.d.ts"), "");
+  expect(isBuilt(root), "after a build whose last step failed").toBe(false);
+  writeFileSync(join(root, "dist/node/lab/scenarioFile.d.ts"), "export type Scenario = object;");
   at("dist/node/lab/scenarioFile.d.ts", 2_000);
   expect(isBuilt(root)).toBe(true);
   // A file that was changed; a folder from which one was removed.

@@ -1,11 +1,20 @@
 /** First step of `npm start` and `npm pack`: builds unless `dist` is newer than all its sources. */
 import { execSync } from "node:child_process";
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-const MADE_FROM = ["src", "public", "index.html", "vite.config.ts", "package-lock.json"];
+const MADE_FROM = [
+  "src",
+  "public",
+  "index.html",
+  "vite.config.ts",
+  "tsconfig.json",
+  "package.json",
+  "package-lock.json",
+];
 
+/** The shell creates this file before the last step of the build fills it, so it is empty if that step has failed. */
 const LAST_BUILT = "dist/node/lab/scenarioFile.d.ts";
 
 /** Latest change in `path` or below, in milliseconds since 1970. An added or removed file changes its folder. */
@@ -17,8 +26,9 @@ function lastChange(path: string): number {
 
 /** True if `npm run build` came to its end in `root` after the last change to the sources. */
 export function isBuilt(root: string): boolean {
-  const last = join(root, LAST_BUILT);
-  return existsSync(last) && MADE_FROM.every((name) => lastChange(join(root, name)) <= statSync(last).mtimeMs);
+  const last = statSync(join(root, LAST_BUILT), { throwIfNoEntry: false });
+  if (last === undefined || last.size === 0) return false;
+  return MADE_FROM.every((name) => lastChange(join(root, name)) <= last.mtimeMs);
 }
 
 // npm runs its scripts in the project's folder, so the current folder is the root.
