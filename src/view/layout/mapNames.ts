@@ -1,8 +1,10 @@
 /** Positions of names on the map of embeddings: of categories beside their points, and of a few important items. */
 import {
   type Box,
+  contains,
   distanceToBox,
   distanceToSegment,
+  encloses,
   inflated,
   type Point,
   segmentMeetsBox,
@@ -12,6 +14,7 @@ import {
 import { betweenPoints } from "./mapNeighbours.ts";
 
 export interface KindPoint extends Point {
+  /** Empty if the point gets no name. Names keep off it all the same. */
   readonly kind: string;
 }
 
@@ -64,10 +67,11 @@ function costOf(box: Box, kind: string, points: readonly KindPoint[], placed: re
     const way = distanceToBox(point, box);
     if (way < nearest) [nearest, isOwn] = [way, point.kind === kind];
     if (way < 7) cost += 60;
-    else if (way < room.reach) cost += 8;
+    else if (way < room.reach) cost += room.isNeeded === true ? 30 : 8;
   }
-  // Beside the points of another category, the name would seem to belong to that one.
-  return isOwn ? cost : Number.POSITIVE_INFINITY;
+  // Far from its points, or beside those of another category, the name would seem to belong to something else.
+  if (room.isNeeded === true) return cost + (isOwn ? 0 : 30);
+  return isOwn && nearest <= room.reach + aside ? cost : Number.POSITIVE_INFINITY;
 }
 
 /** The names of categories, each beside the middle of its points. A category that has no room there gets no name. */
@@ -78,8 +82,9 @@ export function islandNames(
 ): readonly PlacedName[] {
   const placed: PlacedName[] = [];
   for (const name of new Set(points.map(({ kind }) => kind))) {
+    if (name === "") continue;
     const middle = betweenPoints(points.filter(({ kind }) => kind === name));
-    if (name === "" || !(room.isNeeded === true || isCommonest(name, middle, points))) continue;
+    if (!(room.isNeeded === true || isCommonest(name, middle, points))) continue;
     const { width, height } = sizeOf(name);
     let best: { readonly box: Box; readonly cost: number } | undefined;
     for (let direction = 0; direction < DIRECTIONS; direction += 1) {
@@ -101,6 +106,20 @@ export function islandNames(
     }
   }
   return placed;
+}
+
+/**
+ * The box of a name on an enlarged map, whose edge may cut it. It moves inside while the `middle` of its category is in
+ * sight. Otherwise a name that is cut has no box.
+ */
+export function nameInSight(
+  box: Box,
+  middle: Point,
+  { width, height }: Pick<Box, "width" | "height">,
+): Box | undefined {
+  const sight = { x: 0, y: 0, width, height };
+  if (contains(sight, middle)) return within(box, width, height);
+  return encloses(sight, box) ? box : undefined;
 }
 
 /** A point on the map with the size of its text. */

@@ -1,8 +1,8 @@
 // Names on a map: beside what they name, off each other, and only where they are true.
 import { describe, expect, it } from "vitest";
 import { nextFraction, rngStream } from "../../../src/base/rng.ts";
-import { distance, distanceToBox, segmentsCross, sharedArea } from "../../../src/view/layout/geometry.ts";
-import { islandNames, type KindPoint, lineEnd, namesBeside } from "../../../src/view/layout/mapNames.ts";
+import { centreOf, distance, distanceToBox, segmentsCross, sharedArea } from "../../../src/view/layout/geometry.ts";
+import { islandNames, type KindPoint, lineEnd, nameInSight, namesBeside } from "../../../src/view/layout/mapNames.ts";
 import { besideFirst, betweenPoints, nearestRows } from "../../../src/view/layout/mapNeighbours.ts";
 
 function island(kind: string, x: number, y: number, count: number, seed: number): readonly KindPoint[] {
@@ -42,6 +42,31 @@ describe("the names of islands", () => {
       const beside = { ...box, x: box.x - 11, width: box.width + 22 };
       expect(placed.filter((other) => other !== box && sharedArea(beside, other) > 0)).toEqual([]);
     }
+  });
+
+  it("keep off points that get no name", () => {
+    const needed = { ...room, isNeeded: true };
+    const [first] = islandNames(points, needed, sizeOf);
+    if (first === undefined) throw new Error("The tents have a name.");
+    const stray = { ...centreOf(first), kind: "" };
+    const placed = islandNames([...points, stray], needed, sizeOf);
+    expect(placed.map(({ name }) => name)).toEqual(["tents", "boots", "lamps"]);
+    for (const box of placed) expect(distanceToBox(stray, box)).toBeGreaterThan(0);
+  });
+
+  it("are missing rather than far from their points, unless they are needed", () => {
+    const tents = points.filter(({ kind }) => kind === "tents");
+    const crowded = { ...room, taken: [{ x: 60, y: 60, width: 160, height: 160 }] };
+    expect(islandNames(tents, crowded, sizeOf)).toEqual([]);
+    expect(islandNames(tents, { ...crowded, isNeeded: true }, sizeOf)).toHaveLength(1);
+  });
+
+  it("are never cut by the edge of an enlarged map, and stay while their island is in sight", () => {
+    const whole = { x: 100, y: 500, width: 32, height: 32 };
+    const cut = { ...whole, y: 590 };
+    expect(nameInSight(cut, { x: 100, y: 520 }, room)).toEqual({ ...cut, y: 564 });
+    expect(nameInSight(cut, { x: 100, y: 680 }, room)).toBeUndefined();
+    expect(nameInSight(whole, { x: 100, y: 680 }, room)).toEqual(whole);
   });
 
   it("are missing where another kind is commoner, and where words are in the way", () => {

@@ -98,7 +98,7 @@ export function MapFoot({ scene }: { readonly scene: MapScene }) {
         {showsAll && model.dimension > 2 && !model.isOfColours
           ? `A place is a list of ${count(model.dimension)} numbers. The map keeps two. `
           : ""}
-        {keptWords(model, arrangement)}
+        {keptWords(model, arrangement).replace(" %", "\u00a0%")}
       </p>
     </div>
   );

@@ -2,18 +2,23 @@
  * Names of islands on the large map, which are areas of points. Their places are computed once for each layout and
  * window.
  */
-import { type Box, centreOf, distance, distanceToBox, type Point, sharedArea } from "../../layout/geometry.ts";
+import {
+  type Box,
+  centreOf,
+  centroid,
+  distance,
+  distanceToBox,
+  type Point,
+  sharedArea,
+  within,
+} from "../../layout/geometry.ts";
 import { type Fit, pixelOf } from "../../layout/mapLayout.ts";
-import { islandNames, type PlacedName } from "../../layout/mapNames.ts";
+import { islandNames, nameInSight, type PlacedName } from "../../layout/mapNames.ts";
 import type { MapModel } from "./mapModel.ts";
 import { type Paper, paintText, widthOf } from "./paintAsked.ts";
 
-/**
- * Type sizes in CSS pixels. On a phone and in a low window, where the groups of points are small, names are smaller.
- */
-const SIZE = { usual: 21, small: 18, low: 15 } as const;
-/** Height of the map in CSS pixels below which its window is low. */
-const LOW = 400;
+/** Type size as a share of the side of a square with the map's area, and its limits in CSS pixels. */
+const SIZE = { share: 1 / 42, least: 15, most: 21 } as const;
 /** Distance of a name's baseline from the top of its box, as a share of the height. */
 export const BASELINE = 0.77;
 
@@ -35,9 +40,8 @@ export interface IslandPoint extends Point {
   readonly position: number;
 }
 
-function sizeOn({ width, height }: Paper): number {
-  if (height < LOW) return SIZE.low;
-  return width < 600 ? SIZE.small : SIZE.usual;
+function sizeOn({ width, height, unit }: Paper): number {
+  return within(SIZE.least, (SIZE.share * Math.sqrt(width * height)) / unit, SIZE.most);
 }
 
 /** The category of an item with its first letter in lower case, because it is a label and not a sentence. */
@@ -65,9 +69,10 @@ interface NamedMap {
   readonly standings: Uint8Array;
 }
 
-/** A name on the whole map, with the nearest point of its island. */
+/** A name on the whole map, with the nearest point and the middle of its island. */
 interface AnchoredName extends PlacedName {
   readonly anchor: Point;
+  readonly island: Point;
 }
 
 export class IslandNames {
@@ -90,17 +95,22 @@ export class IslandNames {
       this.#key = key;
       this.#names = this.#placed(paper, model, map);
     }
+    const zoomed = ({ x, y }: Point) => ({
+      x: ((x - home.shiftX) / home.scaleX) * fit.scaleX + fit.shiftX,
+      y: ((y - home.shiftY) / home.scaleY) * fit.scaleY + fit.shiftY,
+    });
     // A name moves with its point, and gives way to the growing ground. So it stays at the shore of its island.
-    return this.#names.map(({ anchor, ...name }) => {
+    return this.#names.flatMap(({ anchor, island, ...name }) => {
       const middle = centreOf(name);
       const stretch = (reach - map.reach) / Math.max(1, distance(anchor, middle));
-      const x = ((anchor.x - home.shiftX) / home.scaleX) * fit.scaleX + fit.shiftX;
-      const y = ((anchor.y - home.shiftY) / home.scaleY) * fit.scaleY + fit.shiftY;
-      return {
+      const { x, y } = zoomed(anchor);
+      const moved = {
         ...name,
         x: x + name.x - anchor.x + (middle.x - anchor.x) * stretch,
         y: y + name.y - anchor.y + (middle.y - anchor.y) * stretch,
       };
+      const box = nameInSight(moved, zoomed(island), paper);
+      return box === undefined ? [] : { ...name, ...box };
     });
   }
 
@@ -120,16 +130,13 @@ export class IslandNames {
       .filter((position) => (standings[position] ?? 0) > 0)
       .map((position) => ({ ...pixelOf(model.places, position, home), position }));
     const islands = this.#style.islandsOf(model, shown, reach);
-    const points = shown.flatMap(({ x, y }, at) => {
-      const kind = islands[at] ?? "";
-      return kind === "" ? [] : [{ x, y, kind }];
-    });
+    const points = shown.map(({ x, y }, at) => ({ x, y, kind: islands[at] ?? "" }));
     const { width, height } = paper;
     const room = { width, height, reach, taken, isNeeded: this.#style.isNeeded };
     return islandNames(points, room, (island) => this.#style.sizeOf(paper, island)).map((name) => {
       const own = points.filter(({ kind }) => kind === name.name);
       const [anchor = centreOf(name)] = own.sort((a, b) => distanceToBox(a, name) - distanceToBox(b, name));
-      return { ...name, anchor };
+      return { ...name, anchor, island: centroid(own) };
     });
   }
 }

@@ -214,14 +214,11 @@ export class StoreLook implements MapLook {
 
   /** Draws the letter of a region on a disc, which is hollow if the search does not ask it, and its categories. */
   #paintName(paper: Paper, region: string, { x, y }: Point): void {
-    const { context, colours, unit, width, height } = paper;
+    const { context, colours, unit } = paper;
     const shard = this.#named.get(region)?.shard ?? 0;
     const isAsked = this.#store?.search?.asked.includes(shard) ?? true;
     const size = discSize(paper);
-    const top = y - BASELINE * size;
-    // The edge of an enlarged map would cut the disc.
-    if (x < 0 || top < 0 || x + size > width || top + size > height) return;
-    const middle = { x: x + size / 2, y: top + size / 2 };
+    const middle = { x: x + size / 2, y: y - BASELINE * size + size / 2 };
     context.beginPath();
     context.arc(middle.x, middle.y, size / 2 - unit, 0, 2 * Math.PI);
     context.fillStyle = isAsked ? shardColour(shard) : colours.surface;
