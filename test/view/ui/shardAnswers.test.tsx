@@ -114,7 +114,7 @@ it("shows a search on the map, with a neighbour behind the border", async () => 
   const map = within(await screen.findByRole("region", { name: "Map of all shards" }));
   expect(map.queryByText(/asked|found/)).toBeNull();
   await show(1, "answered");
-  expect(await map.findByText("Search: “birds in the garden”")).toBeVisible();
+  expect(await map.findByText("One search: “birds in the garden”")).toBeVisible();
   expect(map.getByRole("heading", { name: /^One shard asked, four of five found. The other one lives/ })).toBeVisible();
   expect(map.getByText("near, and not asked")).toBeVisible();
   expect(map.getByText(/dots can look nearer than they are/)).toBeVisible();

@@ -13,12 +13,15 @@ interface ShardKeyProps {
   readonly scene: MapScene;
   readonly search: SearchOnMap | undefined;
   readonly shards: number;
+  /** True if the map has no room for a column of texts. */
+  readonly isTight: boolean;
 }
 
-export function ShardKey({ scene, search, shards }: ShardKeyProps) {
+export function ShardKey({ scene, search, shards, isTight }: ShardKeyProps) {
   useStore(scene.store, (state) => state.version);
+  const isShort = isTight || shards > MOST_LINES;
   return (
-    <ul className="map-key large" aria-label="Shards on the map" data-short={shards > MOST_LINES ? "" : undefined}>
+    <ul className="map-key large" aria-label="Shards on the map" data-short={isShort ? "" : undefined}>
       {Array.from({ length: shards }, (_, shard) => {
         const isAsked = search?.asked.includes(shard);
         const colour = shardColour(shard);
@@ -28,9 +31,9 @@ export function ShardKey({ scene, search, shards }: ShardKeyProps) {
             <span className="map-key-letter bold fixed" style={{ borderColor: colour, ...paint }}>
               {shardName(shard)}
             </span>{" "}
-            <span className="one-line">{kindsOfShard(scene.model, shard)}</span>{" "}
+            <span className={isShort ? "only-read" : "one-line"}>{kindsOfShard(scene.model, shard)}</span>{" "}
             {search === undefined ? null : (
-              <span className={isAsked ? "bold fixed" : "only-read"}>{askedWords(shard, search)}</span>
+              <span className={isAsked && !isShort ? "bold fixed" : "only-read"}>{askedWords(shard, search)}</span>
             )}
           </li>
         );

@@ -22,7 +22,7 @@ import { useAsking } from "../shards/useAsking.ts";
 import { useHeldAnswer } from "../shards/useHeldAnswer.ts";
 import { ownSearch, useShownAnswer } from "../shards/useShownAnswer.ts";
 import { useMedia } from "../useMedia.ts";
-import { CRAMPED } from "../windows.ts";
+import { CRAMPED, LOW, PHONE } from "../windows.ts";
 import { ShardKey } from "./ShardKey.tsx";
 import { StoreMapFoot } from "./StoreMapFoot.tsx";
 import { StoreMapList } from "./StoreMapList.tsx";
@@ -84,9 +84,8 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
   const { x, y } = (toldWords === "" || isFar ? undefined : look.middleOf(scene.model, shown)) ?? {};
   useEffect(() => map?.lookAt(x === undefined || y === undefined ? undefined : { x, y }), [map, x, y]);
   const section = useRef<HTMLElement>(null);
-  const isCramped = useMedia(CRAMPED);
   // The words of a lesson stand beside the map, and those of a presentation below it.
-  const isNarrow = useView(({ presents }) => isCramped && !presents);
+  const isNarrow = useMedia(useView(({ presents }) => (presents ? `${PHONE}, ${LOW}` : CRAMPED)));
   const isTight = useTightColumn(section) || isNarrow;
   const digits = isNear && !isTold ? "1 to 9 say how many shards a search asks." : "";
   return (
@@ -109,7 +108,7 @@ function StoreScreen({ scene }: { readonly scene: MapScene }) {
           </div>
         </>
       )}
-      {hasKey ? <ShardKey scene={scene} search={search} shards={config?.count ?? 0} /> : null}
+      {hasKey ? <ShardKey scene={scene} search={search} shards={config?.count ?? 0} isTight={isTight} /> : null}
       <StoreMapFoot scene={scene} search={search} isNear={isNear} hasKey={hasKey} />
       <StoreMapList scene={scene} search={search} shards={config?.count ?? 0} />
     </section>

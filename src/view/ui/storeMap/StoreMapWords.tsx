@@ -27,12 +27,12 @@ function calmTitle(isNear: boolean): readonly [string, string] {
     : ["Each shard is everywhere.", "A search has to ask them all."];
 }
 
-/** The texts above the map in a lesson: the words of the search, if they are known, and its result. */
+/** The texts above the map in a lesson: the words and the result of one search, beside the lesson's average of many. */
 function ToldWords({ search, words }: { readonly search: SearchOnMap; readonly words: string }) {
   const [first, second] = searchTitle(search);
   return (
     <div className="map-told map-result box large pad-x-3 pad-y-2" data-over="">
-      {words === "" ? null : <p className="bold">Search: “{words}”</p>}
+      <p className="bold">{words === "" ? "One of the searches" : `One search: “${words}”`}</p>
       <h2>
         {first} <span className="block">{second}</span>
       </h2>
