@@ -1,4 +1,5 @@
 /** The line below the picture of all shards: buttons that show a change beforehand, and the signs that are in use. */
+import type { Ref } from "react";
 import type { StoreFrame } from "../../../model/protocol/frame.ts";
 import type { MergedAnswer } from "../../../model/protocol/shards.ts";
 import { hasOpenQuestion, isTaught, playOf } from "../../store/course.ts";
@@ -17,6 +18,7 @@ import { useMessageSigns } from "./useMessageSigns.ts";
 import { squareSize } from "./Work.tsx";
 
 interface FootProps {
+  readonly ref: Ref<HTMLDivElement>;
   readonly store: StoreFrame;
   readonly supposed: Supposed["what"] | undefined;
   /** The searches that stand beside the shards. */
@@ -64,7 +66,7 @@ function hasMissed({ missing = [] }: MergedAnswer): boolean {
   return missing.some(({ why }) => why === "notAsked");
 }
 
-export function GridFoot({ store, supposed, answers, isCompared, hasNewCopies, hasMoved }: FootProps) {
+export function GridFoot({ ref, store, supposed, answers, isCompared, hasNewCopies, hasMoved }: FootProps) {
   const { copySign } = useView(kindWordsOf);
   const isOpen = useView(hasOpenQuestion);
   // A lesson in front of a class has its own way to ask what if, and needs the room.
@@ -86,7 +88,7 @@ export function GridFoot({ store, supposed, answers, isCompared, hasNewCopies, h
     ["counted", `×${mostCounted}: changes in one message`, mostCounted > 0],
   ] as const;
   return (
-    <div className="shards-foot row wrap quiet pad-y-1" data-buttons={hasButtons ? "" : undefined}>
+    <div ref={ref} className="shards-foot row wrap quiet pad-y-1">
       {hasButtons ? <Buttons store={store} supposed={supposed} /> : null}
       <ul className="line gap-4 wrap" aria-hidden="true">
         {signs.map(([sign, words, isUsed]) =>

@@ -4,7 +4,6 @@
 import { Fragment } from "react";
 import { slotOf } from "../../../base/ids.ts";
 import { between } from "../../../base/units.ts";
-import { withCapital } from "../../../base/wording.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import { type MergedAnswer, machineAt, machineName } from "../../../model/protocol/shards.ts";
 import { nprobeWords } from "../../store/commandWords.ts";
@@ -20,22 +19,21 @@ export function SearchHead({ answer }: { readonly answer: MergedAnswer | undefin
   const asked = useView(({ store }) => nprobeWords(store?.config.nprobe));
   if (answer === undefined)
     return <span className="quiet">{own === undefined ? "No search yet" : `Asking ${asked} …`}</span>;
-  const [first, ...more] = answeredWords(answer).split(/(?=[:,] )/);
+  const [first, mark, ...more] = answeredWords(answer).split(/([:,] )/);
   const isOwn = own?.client === answer.client && own.at === answer.askedAt;
   return (
     <>
-      <strong className="one-line block">
-        {isOwn ? (
-          `“${own.label}”`
-        ) : (
-          <span className="shards-whose block one-line">
-            <span className="shards-more">{withCapital(shopName(answer.client))}’s </span>search
-          </span>
-        )}
-      </strong>{" "}
+      {isOwn ? (
+        <strong className="one-line block">“{own.label}”</strong>
+      ) : (
+        <strong className="shards-whose if-room">
+          Search<span>{` by ${shopName(answer.client)}`}</span>
+        </strong>
+      )}{" "}
       <span className={answer.outcome === "whole" ? "quiet" : "late strong"}>
         {first}
-        {more.length === 0 ? null : <span className="shards-more">{more.join("")}</span>}
+        <span className="only-read">{mark}</span>
+        {more.length === 0 ? null : <span className="if-room">{more.join("")}</span>}
       </span>
     </>
   );

@@ -25,6 +25,7 @@ import { RowMessages } from "./rowMessages.ts";
 import { ComparedHead, SearchHead, SearchPart } from "./SearchPart.tsx";
 import { ShardRow } from "./ShardRow.tsx";
 import { FateText, SecondDeath } from "./Supposed.tsx";
+import { useFootHeight } from "./useFootHeight.ts";
 import { useLessonMarks } from "./useLessonMarks.ts";
 import { ownSearch, useShownAnswer } from "./useShownAnswer.ts";
 import { SavesKeptUp, squareSize } from "./Work.tsx";
@@ -155,6 +156,7 @@ export default function ShardGrid() {
   const field = useRef<HTMLElement>(null);
   const table = useRef<HTMLTableElement>(null);
   useOneStop(table);
+  const [foot, footHeight] = useFootHeight();
   const plan = store && config && machinePlanOf(store, config, supposed);
   const rows = store?.shards.length ?? 0;
   const columns = (store?.machines.length ?? 0) + (plan?.joins === true ? 1 : 0);
@@ -198,7 +200,7 @@ export default function ShardGrid() {
     <section
       ref={field}
       className="shards scrolls"
-      style={{ "--rows": rows, "--columns": columns } as CSSProperties}
+      style={{ "--rows": rows, "--columns": columns, "--foot-height": `${footHeight}px` } as CSSProperties}
       aria-label="Shards and machines"
       data-supposing={hasSecond ? "" : undefined}
       data-zoned={store.config.zones === undefined ? undefined : ""}
@@ -296,6 +298,7 @@ export default function ShardGrid() {
         )}
       </table>
       <GridFoot
+        ref={foot}
         store={store}
         supposed={isSupposing ? supposed?.what : undefined}
         answers={[before ?? [], now ?? []].flat()}
