@@ -72,7 +72,7 @@ export function withMoreScript(inputs: RunInputs, added: readonly TimedCommand[]
 
 /** The run of `inputs` in whose script a button is pressed at the instant `at`. */
 export function withButtonPressed(inputs: RunInputs, actions: FileActions, at: Micros): RunInputs {
-  const pressed = commandsOfButton(actions, inputs.config).map((command) => ({ at, command }));
+  const pressed = commandsOfPress(actions, inputs, at).map((command) => ({ at, command }));
   return withMoreScript(inputs, pressed);
 }
 
