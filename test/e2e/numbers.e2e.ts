@@ -123,6 +123,17 @@ test("beside the number of a story, the buttons of a lecture and the list of kin
   await expect(page.getByRole("group", { name: "What if" })).toContainText("“saved” after 1 of 3 copies");
 });
 
+test("a low window has room for the numbers under a wrong guess", { tag: "@long" }, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 625 });
+  await openAtNumbers(page, "forty-orders");
+  await page.keyboard.press("b");
+  await page.locator(".course-act").getByRole("slider").press("End");
+  await page.keyboard.press("Enter");
+  await skipAhead(page, "Enter");
+  await expect(page.getByText("40 orders, your guess")).toBeVisible();
+  await expect(page.locator(".drag-question")).toBeInViewport({ ratio: 1 });
+});
+
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: "reduce" });
 

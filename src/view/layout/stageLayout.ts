@@ -15,6 +15,7 @@ import {
   distanceToBox,
   distanceToSegment,
   gapBetween,
+  inflated,
   type Point,
   pointsAround,
   type Segment,
@@ -107,6 +108,9 @@ interface LateParts {
   readonly wallBetween: typeof wallBetween;
 }
 
+/** Distance by which the sign of a client's last request juts out at a corner. */
+const SHOP_SIGN = 10;
+
 /** The layout for the replicas and clients in `cast`. Walls, far replicas and those outside the ring get a place only with `late`. */
 export function stageLayout(size: StageSize, cast: StageCast, late?: LateParts): StageLayout {
   const told = withStory(fitOf(size, cast, late), cast);
@@ -125,8 +129,9 @@ export function stageLayout(size: StageSize, cast: StageCast, late?: LateParts):
   };
   const wall = late?.wallBetween(cast.groups, placed, bare, standing);
   const healed = cast.groups.length > 0 ? undefined : late?.wallBetween(cast.healed ?? [], placed, bare, standing);
+  const signs = shops.map(({ pill }) => inflated(pill, SHOP_SIGN));
   // Above the window of a shop there is no tag: the button in the panel below ends the partition.
-  const tag = wall === undefined || isOverWindow ? undefined : placeTag(wall.lines, standing);
+  const tag = wall === undefined || isOverWindow ? undefined : placeTag(wall.lines, withBoxes(standing, signs));
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
   const pathBetween = pathsOf(size, placed, lines, cast.groups);

@@ -77,12 +77,16 @@ const NOT_IN_SHARDS: ReadonlySet<OpenDialog["kind"] | PictureName> = new Set<Ope
   ...(["rules", "spacetime", "both"] as const),
 ]);
 
+/** True when the open run is a store of shards, for which this dialog or picture does not exist. */
+export function storeLacks({ store }: ViewState, what: OpenDialog["kind"] | PictureName): boolean {
+  return store !== undefined && NOT_IN_SHARDS.has(what);
+}
+
 /** Returns `next`, or a notice when the open run is a store of shards for which `what` does not exist. */
 function unlessShards(what: OpenDialog["kind"] | PictureName, next: (state: ViewState) => Partial<ViewState>) {
   return (state: ViewState): Partial<ViewState> => {
-    const isRefused = state.store !== undefined && NOT_IN_SHARDS.has(what);
     const text = "A store of shards does not have this yet. The list of kinds goes back to one group of servers.";
-    return isRefused ? afterNotice({ text, offers: undefined, stays: false })(state) : next(state);
+    return storeLacks(state, what) ? afterNotice({ text, offers: undefined, stays: false })(state) : next(state);
   };
 }
 

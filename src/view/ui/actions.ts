@@ -11,7 +11,7 @@ import { endScript, leaveLessons, redoRun, restartRun, startAfresh, undoRun } fr
 import { backToNow, goToTurnAfter, goToTurnBefore, stepBack } from "../page/travel.ts";
 import { replicaToKill } from "../store/clusterShape.ts";
 import { afterDragPress, type DRAG_KEYS, type DragPress } from "../store/dragging.ts";
-import { isWholePicture, type OpenDialog } from "../store/interfaceState.ts";
+import { isWholePicture, type OpenDialog, type PictureName } from "../store/interfaceState.ts";
 import { kindOfRun } from "../store/kindOfRun.ts";
 import { isPuzzled } from "../store/puzzle.ts";
 import { showsShards } from "../store/shownShard.ts";
@@ -35,6 +35,8 @@ export interface Action {
   /** The keyboard shortcut in the spelling of `keyOf`: "Space", "k", "?", "Mod+z". Undefined when there is none. */
   readonly key: string | undefined;
   readonly group: ActionGroup;
+  /** The dialog or picture that the action opens, which a store of shards may lack. */
+  readonly opens?: OpenDialog["kind"] | PictureName;
   readonly isAllowed: (state: ViewState) => boolean;
   readonly perform: (services: AppServices) => void | Promise<void>;
 }
@@ -57,7 +59,7 @@ function opening(
   dialog: OpenDialog,
   isAllowed: Action["isAllowed"] = hasConfig,
 ): Ungrouped {
-  return { id, name, key, isAllowed, perform: ({ store }) => store.getState().openDialog(dialog) };
+  return { id, name, key, opens: dialog.kind, isAllowed, perform: ({ store }) => store.getState().openDialog(dialog) };
 }
 
 const travelActions: readonly Ungrouped[] = [
@@ -304,6 +306,7 @@ const lookActions: readonly Ungrouped[] = [
     id: "spacetime",
     name: "Show or hide the space-time diagram",
     key: "d",
+    opens: "spacetime",
     isAllowed: always,
     perform: ({ store }) => {
       const { picture, showPicture } = store.getState();

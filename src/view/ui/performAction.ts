@@ -7,7 +7,7 @@ import { whyHeld, whyNotCompared } from "../store/course.ts";
 import { kindOfRun } from "../store/kindOfRun.ts";
 import { isPuzzled } from "../store/puzzle.ts";
 import { type ShownShard, showsShards } from "../store/shownShard.ts";
-import type { ViewState } from "../store/viewStore.ts";
+import { storeLacks, type ViewState } from "../store/viewStore.ts";
 import type { Action } from "./actions.ts";
 import type { AppServices } from "./appContext.ts";
 
@@ -18,6 +18,11 @@ export function actionName(
 ): string {
   if (storeName !== undefined && showsShards(state)) return storeName;
   return kindNames?.[kindOfRun(state)] ?? name;
+}
+
+/** False for an action that the open store of shards lacks. No menu or list offers it, and its key says why. */
+export function isOffered({ id, opens }: Action, state: ViewState): boolean {
+  return id === "answers" ? !showsShards(state) : opens === undefined || !storeLacks(state, opens);
 }
 
 /** Actions that would show more of the run than a lesson has reached. */

@@ -5,7 +5,7 @@ import { type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts"
 import { nextBelow, rngStream } from "../../../src/base/rng.ts";
 import { millis } from "../../../src/base/units.ts";
 import type { RegionGap } from "../../../src/model/protocol/roundTrips.ts";
-import { sharedArea } from "../../../src/view/layout/geometry.ts";
+import { boxAt, sharedArea } from "../../../src/view/layout/geometry.ts";
 import { groupOf } from "../../../src/view/layout/groups.ts";
 import { labelBox } from "../../../src/view/layout/linkLabels.ts";
 import type { StageCast } from "../../../src/view/layout/stageCast.ts";
@@ -44,6 +44,17 @@ it.each([2, 3, 4, 5, 6, 7, 8, 9])("every cut of %i replicas in two is one wall t
     }
   }
   expect(faults).toEqual([]);
+});
+
+it("the tag keeps off the signs at the upper corners of shops", () => {
+  const cast = castOf(3, 3, "plain");
+  for (const side of cutsInTwo(3)) {
+    const { tag, clients } = wholeLayout({ width: 600, height: 593 }, parted(cast, [side]));
+    const signs = clients.map(({ pill: { x, y, width }, align }) =>
+      boxAt({ x: align === "end" ? x - 1 : x + width + 1, y: y - 1 }, { width: 18, height: 18 }),
+    );
+    expect(signs.filter((sign) => sharedArea(sign, present(tag, "a tag")) > 0)).toEqual([]);
+  }
 });
 
 it("the search for wrong cuts finds a link that is left whole, and one that is cut", () => {

@@ -10,9 +10,12 @@ import { allBuiltIns, builtIn } from "../../../src/data/scenarios/lessons.ts";
 import type { Verdict } from "../../../src/model/protocol/verdict.ts";
 import { returnToLive, showBreak } from "../../../src/view/page/lookBack.ts";
 import { restartRun, startLesson, undoRun } from "../../../src/view/page/runChanges.ts";
+import { beginCourse } from "../../../src/view/store/course.ts";
 import { lessonOf } from "../../../src/view/ui/lessons.ts";
 import { requestIn } from "../../../src/view/ui/share/address.ts";
 import { everyCase } from "../../support/cases.ts";
+import { lessonNamed } from "../../support/lessonStops.ts";
+import "../../../src/view/ui/course/CourseBand.tsx";
 import { renderApp } from "../../support/renderApp.tsx";
 
 function twoAm() {
@@ -68,6 +71,18 @@ describe("the lessons", () => {
     const title = await screen.findByRole("button", { name: lesson.title });
     await user.click(title);
     expect(screen.getByText(lesson.about)).toBeDefined();
+  });
+
+  it("are not listed again by Enter while a chapter opens, also after the end of the last one", async () => {
+    const { user, store } = await renderApp({ shows: "plain", planScenes: () => new Promise(() => undefined) });
+    const lesson = lessonNamed(present(chapterNames.at(-1), "a chapter"));
+    act(() => store.setState({ lesson, course: { ...beginCourse(lesson.chapter, []), step: "over" } }));
+    await user.click(await screen.findByText("All lessons"));
+    await waitFor(() => expect(document.activeElement).toHaveTextContent(/^Start$/));
+    await user.keyboard("{Enter}");
+    await user.keyboard("{Enter}");
+    expect(store.getState().opensLesson?.name).toBe(chapterNames[0]);
+    expect(store.getState().dialog).toBeUndefined();
   });
 
   it("are printed with term, take-home and formula, only while they are listed", async () => {

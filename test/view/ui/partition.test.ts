@@ -5,7 +5,7 @@ import { clientId } from "../../../src/base/ids.ts";
 import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
 import { plainFacts } from "../../../src/view/store/applyFrame.ts";
 import { noFacts } from "../../../src/view/store/runFacts.ts";
-import { outlook } from "../../../src/view/ui/dialogs/partition.ts";
+import { groupsOf, outlook, presetsFor } from "../../../src/view/ui/dialogs/partition.ts";
 import { aConfig, r1, r2, r3 } from "../../support/frameBuilders.ts";
 import { healthyTrio } from "../../support/frames.ts";
 
@@ -35,6 +35,13 @@ describe("the outlook of a side", () => {
     const dead = trio.map((summary) => ({ ...summary, alive: summary.replicaId !== r1 }));
     expect(outlook([r1], asynchronous, dead)).toBe("r1: no running server, so no answers at all.");
   });
+});
+
+it("the suggested sides part running servers while the leader is dead, and name no leader", () => {
+  const replicas = trio.map((summary) => ({ ...summary, alive: summary.replicaId !== r1 }));
+  const presets = presetsFor({ replicas, clients: [] });
+  expect(presets.map(({ name }) => name)).toEqual(["r2 alone", "r2 and its shops", "Halves", "Everyone alone"]);
+  expect(presets.map(({ sides }) => groupsOf(sides))[1]).toEqual([[r2], [r1, r3]]);
 });
 
 describe("sides where nobody leads and only the own region counts", () => {

@@ -244,6 +244,10 @@ describe("a store of shards", () => {
     await user.keyboard("u");
     expect(await screen.findByText(/^Each shard has its own servers/)).toBeVisible();
     expect(screen.queryByRole("dialog")).toBeNull();
+    await user.click(screen.getByRole("button", { name: "Menu" }));
+    for (const name of [/space-time diagram/, /^Every server’s answer/, /^Compare the modes/, /^Game day/])
+      expect(await screen.findByText(name)).toHaveAttribute("aria-disabled", "true");
+    expect(screen.getByText(/map of the embeddings/)).not.toHaveAttribute("aria-disabled");
   });
 
   it("has a choice of the copy that is asked, and says how busy machines are where work takes time", async () => {

@@ -1,7 +1,7 @@
 /** Buttons with a tip, and those for actions of the page, which are also in menus and have keys. */
 import { actionById } from "../actions.ts";
 import { useServices, useView } from "../appContext.ts";
-import { actionName, keyLabel, performAction } from "../performAction.ts";
+import { actionName, isOffered, keyLabel, performAction } from "../performAction.ts";
 import { Button, type ButtonProps } from "./Button.tsx";
 import { pressable } from "./pressable.ts";
 import { Tip } from "./Tip.tsx";
@@ -10,7 +10,7 @@ import { Tip } from "./Tip.tsx";
 export function useAction(id: string) {
   const services = useServices();
   const action = actionById(id);
-  const isAllowed = useView((state) => action?.isAllowed(state) ?? false);
+  const isAllowed = useView((state) => action?.isAllowed(state) === true && isOffered(action, state));
   const name = useView((state) => (action === undefined ? "" : actionName(action, state)));
   return { action, name, isAllowed, perform: () => void performAction(action, services) };
 }

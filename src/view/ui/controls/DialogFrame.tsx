@@ -11,11 +11,13 @@ interface DialogFrameProps {
   readonly wide?: boolean | "gallery" | "page";
   /** The element that gets the focus first; by default the first control. */
   readonly focus?: RefObject<HTMLElement | null> | undefined;
+  /** Asked when the dialog closes: false keeps the focus from the button that opened it. */
+  readonly returnsFocus?: () => boolean;
   readonly children: ReactNode;
 }
 
 /** The modal dialog that is open in the store, shown as long as this component is rendered. */
-export function DialogFrame({ title, description, wide = false, focus, children }: DialogFrameProps) {
+export function DialogFrame({ title, description, wide = false, focus, returnsFocus, children }: DialogFrameProps) {
   const close = useCloseDialog();
   return (
     <Dialog.Root open onOpenChange={(open) => open || close()}>
@@ -25,6 +27,7 @@ export function DialogFrame({ title, description, wide = false, focus, children 
           className="dialog box column gap-3"
           data-wide={typeof wide === "string" ? wide : wide ? "" : undefined}
           initialFocus={focus}
+          finalFocus={returnsFocus}
         >
           <Dialog.Title className="dialog-title large row gap-0 target">{title}</Dialog.Title>
           {description === undefined ? null : <Dialog.Description className="quiet">{description}</Dialog.Description>}

@@ -28,15 +28,18 @@ function figureWords(state: ViewState, { of, replica }: SceneFigure): string {
   }
 }
 
-/** The number beside the text of a scene, hidden while an answer is shown. */
+/** The number of the present scene; undefined while an answer is shown, and while the facts have yet to reach its stop. */
+export function shownFigure(state: ViewState): SceneFigure | undefined {
+  const play = playOf(state);
+  // A curve question shows the same number in its field.
+  if (play === undefined || play.step === "answered" || drawnLaneOf(state) !== undefined) return undefined;
+  const isKnown = play.step === "coming" || state.travelled.end >= (play.plan[play.at]?.at ?? 0);
+  return isKnown ? sceneOf(play)?.figure : undefined;
+}
+
+/** The number beside the text of a scene. */
 export function CourseFigure() {
-  const figure = useView((state) => {
-    const play = playOf(state);
-    // A curve question shows the same number in its field.
-    return play === undefined || play.step === "answered" || drawnLaneOf(state) !== undefined
-      ? undefined
-      : sceneOf(play)?.figure;
-  });
+  const figure = useView(shownFigure);
   const words = useView((state) => (figure === undefined ? "" : figureWords(state, figure)));
   if (figure === undefined || words === "") return null;
   return (

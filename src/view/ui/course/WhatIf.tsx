@@ -16,7 +16,15 @@ import { performAction } from "../performAction.ts";
 import { ChoiceButton } from "./Answers.tsx";
 import { CoursePanel } from "./CoursePanel.tsx";
 import { CourseText } from "./CourseWords.tsx";
-import { backToChapter, faultTarget, freeRunOf, goOnWithCommand, WHAT_IF_ACTIONS } from "./whatIf.ts";
+import {
+  areShopsIdle,
+  backToChapter,
+  faultTarget,
+  freeRunOf,
+  goOnWithCommand,
+  WHAT_IF_ACTIONS,
+  wakeShops,
+} from "./whatIf.ts";
 
 /** The effect of switching to the next mode of replication, in words that follow "“saved”" if `isAboutCopies` is true. */
 function nextMode({ mode, writeQuorum }: ClusterConfig): { readonly say: string; readonly isAboutCopies: boolean } {
@@ -116,6 +124,7 @@ function PlayLink() {
 export function WhatIf() {
   const services = useServices();
   const { title, more } = useEqualView(whatIfWords);
+  const isIdle = useView(areShopsIdle);
   useEffect(() => goOnWithCommand(services), [services]);
   return (
     <CoursePanel
@@ -125,6 +134,12 @@ export function WhatIf() {
         <>
           <CourseText title={title} more={more} />
           <WhatIfButtons />
+          {isIdle ? (
+            <p>
+              No shop has anything more to save.{" "}
+              <LinkButton onPress={() => wakeShops(services)}>Let them keep saving</LinkButton>
+            </p>
+          ) : null}
         </>
       }
     >

@@ -6,6 +6,7 @@
 import { changeDrag } from "../../page/ownRun.ts";
 import { playOf, sceneQuestion } from "../../store/course.ts";
 import { afterDragPress } from "../../store/dragging.ts";
+import { isOpening } from "../../store/presenting.ts";
 import type { AppServices } from "../appContext.ts";
 import { goOnwards } from "./onwards.ts";
 import { giveAnswer, goBack, goOn } from "./playing.ts";
@@ -53,7 +54,8 @@ export function listenToCourseKeys(services: AppServices): () => void {
     };
     const key = event.key.toLowerCase();
     if (!event.repeat && pressWhatIf(services, key)) return take(() => undefined);
-    if (playOf(services.store.getState()) === undefined) return;
+    // While a chapter opens, the step is still that of the chapter before.
+    if (playOf(services.store.getState()) === undefined || isOpening(services.store.getState())) return;
     if (key === "n" && dragging !== undefined && dragging.chosen.length > 1)
       return take(() => changeDrag(services, (one) => afterDragPress(one, "otherNumber")));
     if (event.key === "Enter" && !focused?.closest(PRESSABLE)) take(() => pressEnter(services));

@@ -41,19 +41,20 @@ function saidIn({ chapter, guesses }: CoursePlay): readonly string[] {
   });
 }
 
-/** Shows the step `play`, lets the run continue to the stop of this step, and holds the run there. */
-async function take(services: AppServices, play: CoursePlay): Promise<void> {
-  const { session, store, frames } = services;
-  store.setState({ course: play });
+/** Shows the step `play`, and moves the run to its stop. */
+function take(services: AppServices, play: CoursePlay): Promise<void> {
+  const { store } = services;
+  // If the event for which a scene waits never happens in this run, only the text of the scene is shown.
+  store.setState({ course: goalOf(play) === undefined ? arrived(play) : play });
   if (play.step === "over") noteChapter(store.getState().lesson?.name ?? "", saidIn(play));
+  return moveRun(services, play);
+}
+
+/** Lets the run continue to the stop of the step `play`, and holds it there. */
+async function moveRun({ session, store, frames }: AppServices, play: CoursePlay): Promise<void> {
   const goal = goalOf(play);
   await session.hold(goal);
-  if (play.step === "over") return;
-  if (goal === undefined) {
-    // The event for which the scene waits never happens in this run, so only the text of the scene is shown.
-    store.setState({ course: arrived(play) });
-    return;
-  }
+  if (goal === undefined) return;
   const now = frames.own?.virtualNow ?? store.getState().virtualNow;
   if (!isOnItsWay(play)) {
     // If the run is already at its stop, it is not moved, so that the effect of the last change stays visible.
@@ -128,9 +129,9 @@ async function openChapter(services: AppServices, lesson: Lesson, left: CourseLe
 async function goOnFrom(services: AppServices, begun: CoursePlay, left: CourseLeft | undefined): Promise<void> {
   const play = left === undefined ? begun : resumedPlay(begun, left);
   await attempt(services, async () => {
-    // After the end of a chapter, the run stays at the stop of the last scene.
-    if (play.step === "over") await take(services, sceneBefore(play));
-    await take(services, play);
+    // The run goes first, or the step would show the figures of its beginning. After the end it stays at the last stop.
+    if (left !== undefined) await moveRun(services, play.step === "over" ? sceneBefore(play) : play);
+    if (services.store.getState().lesson?.chapter === play.chapter) await take(services, play);
   });
 }
 

@@ -4,7 +4,7 @@ import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { type Micros, seconds, toSeconds } from "../../../base/units.ts";
 import { commandsOfButton, commandsOfPress } from "../../../data/scenarios/buttons.ts";
 import { trialRun } from "../../../data/scenarios/trial.ts";
-import { killOf, type PersonalCommand } from "../../../model/protocol/commands.ts";
+import { killOf, type PersonalCommand, type TimedCommand } from "../../../model/protocol/commands.ts";
 import { electionTimeoutOf, requiredCopies, waitsForW } from "../../../model/protocol/inForce.ts";
 import type { FileActions, GuessTrial } from "../../../model/protocol/scene.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
@@ -206,6 +206,21 @@ async function stepCopies(services: AppServices, by: number): Promise<void> {
     return { kind: "setQuorum", writeQuorum: next, readQuorum };
   });
   services.store.getState().notify(problem ?? said);
+}
+
+/** True when the shops of a free run send nothing to save from now on: they have no rate, and the script has no more. */
+export function areShopsIdle({ config, lesson, virtualNow }: ViewState): boolean {
+  const sends = ({ at, command: { kind } }: TimedCommand) =>
+    kind === "reembed" || (at > virtualNow && (kind === "write" || kind === "setRates"));
+  return config?.workload.writesPerSecond === 0 && lesson?.inputs.commands.some(sends) === false;
+}
+
+/** Lets the shops of a free run save ten changes a second. */
+export async function wakeShops(services: AppServices): Promise<void> {
+  await changeNewest(services, ({ workload: { readsPerSecond, searchesPerSecond } }) => ({
+    kind: "setRates",
+    rates: { writesPerSecond: 10, readsPerSecond, searchesPerSecond },
+  }));
 }
 
 /** Switches to the next mode of replication. */

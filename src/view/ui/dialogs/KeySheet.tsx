@@ -7,7 +7,7 @@ import { ACTIONS, type Action, type ActionGroup } from "../actions.ts";
 import { useEqualView, useServices, useView } from "../appContext.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SwitchField } from "../controls/SwitchField.tsx";
-import { actionName, keyLabel } from "../performAction.ts";
+import { actionName, isOffered, keyLabel } from "../performAction.ts";
 
 const groups: readonly ActionGroup[] = ["Time", "Break and mend", "Look", "Run"];
 
@@ -45,9 +45,9 @@ function rowsOf(group: ActionGroup, shown: ViewState): readonly KeyRow[] {
     id === "less" || id === "more" ? numbers > 0 : id !== "suppose" || showsShards(shown);
   const nameOf = (action: Action) =>
     action.key === "n" && numbers > 1 ? "Take the other number in the question" : actionName(action, shown);
-  const rows = ACTIONS.filter((action) => action.group === group && !isSelecting(action) && isThere(action)).flatMap(
-    (action) => (action.key === undefined ? [] : [{ key: keyOf(action), name: nameOf(action) }]),
-  );
+  const rows = ACTIONS.filter((action) => action.group === group && action.key !== undefined)
+    .filter((action) => !isSelecting(action) && isThere(action) && isOffered(action, shown))
+    .map((action) => ({ key: keyOf(action), name: nameOf(action) }));
   return group === "Look" ? [...rows, selectRow(shown)] : rows;
 }
 

@@ -86,6 +86,8 @@ export function LessonsDialog() {
       description="Guess first, then watch. Each lesson opens as a run of its own; your run is kept, and Undo brings it back."
       wide="gallery"
       focus={isInPuzzle ? nextPuzzle : nextChapter}
+      // Enter belongs to a chapter that opens. On the button it would open this list again.
+      returnsFocus={() => services.store.getState().opensLesson === undefined}
     >
       <div className="row wrap apart">
         <h3 className="large">The course</h3>

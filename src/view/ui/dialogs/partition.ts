@@ -73,10 +73,15 @@ export interface Preset {
   readonly sides: Sides;
 }
 
-/** Suggested partitions. Clients are on the side of the replica beside them, unless the name says otherwise. */
+/**
+ * Suggested partitions, around the leader or else around a running voter. Clients are on the side of the replica beside
+ * them, unless the name says otherwise.
+ */
 export function presetsFor(members: Participants): readonly Preset[] {
-  const isUnled = members.replicas.some(({ role }) => role === "peer");
-  const leader = currentLeader(members.replicas)?.replicaId ?? members.replicas[0]?.replicaId;
+  const leading = currentLeader(members.replicas);
+  const isUnled = leading === undefined;
+  const leader = (leading ?? votersAmong(members.replicas).find(({ alive }) => alive) ?? members.replicas[0])
+    ?.replicaId;
   const one = isUnled && leader !== undefined ? nameOf(leader) : "Leader";
   const voters = votersAmong(members.replicas).map(({ replicaId }) => replicaId);
   const total = voters.length;

@@ -1,12 +1,18 @@
 // What if: a run of its own begins where the lesson stands, only there does a key break anything, and the lesson is back as it was.
 import { expect, it, onTestFinished, vi } from "vitest";
+import { seconds, ZERO } from "../../../../src/base/units.ts";
 import { chapterNames } from "../../../../src/data/course/course.ts";
+import { inputsDigest } from "../../../../src/data/scenarios/scenarioOf.ts";
 import { playOf } from "../../../../src/view/store/course.ts";
+import { createViewStore } from "../../../../src/view/store/viewStore.ts";
+import { shownFigure } from "../../../../src/view/ui/course/CourseFigure.tsx";
 import { stepWords } from "../../../../src/view/ui/course/CourseWords.tsx";
 import { chapterLesson, nameAfter } from "../../../../src/view/ui/course/chapters.ts";
 import { nextName } from "../../../../src/view/ui/course/onwards.ts";
 import { followRun, giveAnswer, goOn, startChapter } from "../../../../src/view/ui/course/playing.ts";
 import {
+  areShopsIdle,
+  askWhatIf,
   backToChapter,
   freeRunOf,
   goOnWithCommand,
@@ -14,8 +20,10 @@ import {
   pressWhatIf,
   tryGuess,
   tryInRun,
+  wakeShops,
 } from "../../../../src/view/ui/course/whatIf.ts";
 import { everyCase } from "../../../support/cases.ts";
+import { begunChapter, lessonNamed } from "../../../support/lessonStops.ts";
 import { hurriedClock, type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
 
 const play = ({ store }: PictureLessPage) => playOf(store.getState());
@@ -69,6 +77,35 @@ it("breaks nothing in a question, and everything behind X", async () => {
   // The question has its answer as before.
   giveAnswer(page, 1);
   await vi.waitFor(() => expect(play(page)).toMatchObject({ step: "answered", guesses: [undefined, 1, undefined] }));
+});
+
+it("lets idle shops save, and shows the lesson again only when its run is back at the stop", async () => {
+  const page = await playedTo("one-write", "over");
+  const { session, store } = page;
+  const own = store.getState().lesson?.inputs;
+  await askWhatIf(page);
+  onTestFinished(goOnWithCommand(page));
+  expect(areShopsIdle({ ...store.getState(), virtualNow: ZERO })).toBe(false);
+  expect(areShopsIdle(store.getState())).toBe(true);
+  await wakeShops(page);
+  await session.seek(seconds(4));
+  await vi.waitFor(() => expect(store.getState().counters?.writesAcknowledged).toBeGreaterThan(3));
+  expect(areShopsIdle(store.getState())).toBe(false);
+
+  const shownAt: Promise<unknown>[] = [];
+  onTestFinished(store.subscribe((state) => playOf(state) && shownAt.push(session.inputs().then(({ at }) => at))));
+  await backToChapter(page);
+  const { at, inputs } = await session.inputs();
+  expect(await shownAt[0]).toBe(at);
+  expect(inputsDigest(inputs)).toBe(own && inputsDigest(own));
+});
+
+it("shows no figure of a scene before the facts of its stop are there", async () => {
+  const lesson = lessonNamed("forty-orders");
+  const course = { ...(await begunChapter(lesson)), at: 2, step: "said" as const };
+  const state = { ...createViewStore().getState(), lesson, course };
+  const figureUpTo = (end: number) => shownFigure({ ...state, travelled: { ...state.travelled, end: seconds(end) } });
+  expect([figureUpTo(0.6), figureUpTo(11)?.of]).toEqual([undefined, "lost"]);
 });
 
 function trialsOf(page: PictureLessPage) {
