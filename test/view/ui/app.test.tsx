@@ -235,6 +235,14 @@ describe("the partition dialog", () => {
     await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
   });
 
+  it("keeps the focus on suggested sides whose name changes with the leader", async () => {
+    const { user, emit } = await renderApp();
+    await user.keyboard("p");
+    await user.click(await screen.findByText("Leader alone"));
+    await emit({ replicas: healthyTrio.replicas.map((replica) => ({ ...replica, alive: replica.replicaId !== r1 })) });
+    expect(await screen.findByText("r2 alone")).toHaveFocus();
+  });
+
   it("does not cut while everyone is on one side", async () => {
     const { user } = await renderApp();
     await user.keyboard("p");

@@ -83,6 +83,9 @@ describe("the lessons", () => {
     await user.keyboard("{Enter}");
     expect(store.getState().opensLesson?.name).toBe(chapterNames[0]);
     expect(store.getState().dialog).toBeUndefined();
+    const { selection } = store.getState();
+    await user.keyboard("2");
+    expect(store.getState().selection, "after a digit").toBe(selection);
   });
 
   it("are printed with term, take-home and formula, only while they are listed", async () => {

@@ -136,7 +136,7 @@ export function WhatIf() {
           <WhatIfButtons />
           {isIdle ? (
             <p>
-              No shop has anything more to save.{" "}
+              The shops make no new changes.{" "}
               <LinkButton onPress={() => wakeShops(services)}>Let them keep saving</LinkButton>
             </p>
           ) : null}

@@ -54,8 +54,9 @@ export function listenToCourseKeys(services: AppServices): () => void {
     };
     const key = event.key.toLowerCase();
     if (!event.repeat && pressWhatIf(services, key)) return take(() => undefined);
-    // While a chapter opens, the step is still that of the chapter before.
-    if (playOf(services.store.getState()) === undefined || isOpening(services.store.getState())) return;
+    // While a chapter opens, the step is still that of the chapter before. A digit would select a replica.
+    if (isOpening(services.store.getState())) return /^\d$/.test(key) ? take(() => undefined) : undefined;
+    if (playOf(services.store.getState()) === undefined) return;
     if (key === "n" && dragging !== undefined && dragging.chosen.length > 1)
       return take(() => changeDrag(services, (one) => afterDragPress(one, "otherNumber")));
     if (event.key === "Enter" && !focused?.closest(PRESSABLE)) take(() => pressEnter(services));

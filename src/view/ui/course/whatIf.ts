@@ -17,6 +17,7 @@ import { showShard } from "../../page/shards.ts";
 import { replicaToKill } from "../../store/clusterShape.ts";
 import { type CoursePlay, isWhatIf, playOf, sceneOf } from "../../store/course.ts";
 import type { Lesson, PanelName } from "../../store/interfaceState.ts";
+import { isOpening } from "../../store/presenting.ts";
 import { showsShards } from "../../store/shownShard.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { machineToKill, withClients } from "../../store/wholeStore.ts";
@@ -208,7 +209,7 @@ async function stepCopies(services: AppServices, by: number): Promise<void> {
   services.store.getState().notify(problem ?? said);
 }
 
-/** True when the shops of a free run send nothing to save from now on: they have no rate, and the script has no more. */
+/** True when the shops of a free run make no change from now on: they have no rate, and the script has no more. */
 export function areShopsIdle({ config, lesson, virtualNow }: ViewState): boolean {
   const sends = ({ at, command: { kind } }: TimedCommand) =>
     kind === "reembed" || (at > virtualNow && (kind === "write" || kind === "setRates"));
@@ -255,6 +256,8 @@ export function pressWhatIf(services: AppServices, key: string): boolean {
     else return false;
     return true;
   }
+  // The run of a chapter is open before its step is shown, and has to stay whole.
+  if (isOpening(state)) return key === "x" || HARMFUL.has(key);
   if (playOf(state) === undefined) return false;
   if (key === "x") void askWhatIf(services);
   else if (HARMFUL.has(key)) state.notify("X: what if. Only there does this key do anything.");

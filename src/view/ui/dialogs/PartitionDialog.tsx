@@ -134,9 +134,10 @@ export function PartitionDialog() {
       {isPuzzle ? null : (
         <fieldset className="buttons">
           <legend className="only-read">Ready-made sides</legend>
-          {presets.map((preset) => (
+          {presets.map((preset, at) => (
             <Button
-              key={preset.name}
+              // An election changes the names, and the button has to keep the focus.
+              key={at}
               className="inverts"
               aria-pressed={isSameSides(preset.sides, sides)}
               onClick={() => setSides(preset.sides)}

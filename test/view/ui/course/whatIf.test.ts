@@ -100,6 +100,18 @@ it("lets idle shops save, and shows the lesson again only when its run is back a
   expect(inputsDigest(inputs)).toBe(own && inputsDigest(own));
 });
 
+it("lets no key break the lesson's run while it returns to its stop", async () => {
+  const page = await playedTo("one-write", "over");
+  await askWhatIf(page);
+  const taken = new Set<boolean>();
+  const stop = page.store.subscribe((state) => {
+    if (freeRunOf(state) === undefined && playOf(state) === undefined) taken.add(pressWhatIf(page, "k"));
+  });
+  await backToChapter(page);
+  stop();
+  expect([...taken]).toEqual([true]);
+});
+
 it("shows no figure of a scene before the facts of its stop are there", async () => {
   const lesson = lessonNamed("forty-orders");
   const course = { ...(await begunChapter(lesson)), at: 2, step: "said" as const };
