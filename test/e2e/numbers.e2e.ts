@@ -149,10 +149,12 @@ test.describe("on a phone", () => {
       await screen.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: fingerAt(by) });
     await screen.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     await expect(answer(page)).toHaveText("The shop waits 184 ms (was 28 ms).");
+    await expect(page.getByRole("img", { name: /“Saved” after 184 ms/ })).toBeVisible();
   });
 });
 
 const OTHERS = [
+  "one-write",
   "cut-off-shop",
   "forty-orders",
   "write-meets-read",

@@ -1,8 +1,9 @@
 /** Computes the runs of a drag while a person reads, and shows the one whose values are chosen. */
 
-import type { Micros } from "../../base/units.ts";
+import { earlier, type Micros } from "../../base/units.ts";
 import { allChoices, startingChoice } from "../../data/scenarios/dragChoices.ts";
 import { measuringScenes } from "../../data/scenarios/dragRuns.ts";
+import type { ChronicleSpan } from "../../model/protocol/chronicle.ts";
 import type { Drag, PlanScenes, SceneTime } from "../../model/protocol/scene.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { MOST_WAY_EVENTS } from "../layout/messageWay.ts";
@@ -35,6 +36,12 @@ function mostNeeded(dragging: Dragging): DragChoice | undefined {
   return [before, chosen, ...nearest].find((choice) => outcomes[previewKey(dragging, choice)] === undefined);
 }
 
+/** The span for a picture of messages. A question may stop the run during its scripted write: the span then begins with that. */
+function spanFor({ commands, config }: RunInputs, from: Micros, to: Micros): ChronicleSpan {
+  const last = commands.findLast(({ at, command }) => command.kind === "write" && at <= to)?.at ?? from;
+  return { from: config.workload.writesPerSecond === 0 ? earlier(from, last) : from, to, limit: MOST_WAY_EVENTS };
+}
+
 async function computeRuns(services: AppServices, offer: DragOffer, id: number, givenUp: AbortSignal): Promise<void> {
   const { session, store, planMany } = services;
   const { inputs: open } = await session.inputs();
@@ -48,10 +55,11 @@ async function computeRuns(services: AppServices, offer: DragOffer, id: number, 
       const [key, inputs] = [previewKey({ id }, choice), offer.inputsOf(open, choice)];
       // A run whose outcome never comes is shown at its end, without results.
       const { at = offer.end, provided: values = [] } = (await plan(inputs, scenes, offer.end)).at(-1) ?? {};
-      const span = offer.drag.picture === "messages" ? { from: offer.from, to: at, limit: MOST_WAY_EVENTS } : undefined;
+      const span = offer.drag.picture === "messages" ? spanFor(inputs, offer.from, at) : undefined;
       await session.preparePreview(key, inputs, at, span);
       if (givenUp.aborted) return;
-      changeDrag(services, (dragging) => ({ ...dragging, outcomes: { ...dragging.outcomes, [key]: { at, values } } }));
+      const outcome = { at, values, span };
+      changeDrag(services, (dragging) => ({ ...dragging, outcomes: { ...dragging.outcomes, [key]: outcome } }));
     }
   };
   try {
@@ -72,7 +80,7 @@ function isCovered({ dialog, picture, store }: ViewState): boolean {
 /** Lets the numbers of `offer` be dragged, until the returned function is called. */
 export function offerDrag(services: AppServices, offer: DragOffer): () => void {
   const { session, store } = services;
-  const { drag, from } = offer;
+  const { drag } = offer;
   const start = startingChoice(drag.numbers);
   let id = 0;
   let computing: AbortController | undefined;
@@ -85,7 +93,7 @@ export function offerDrag(services: AppServices, offer: DragOffer): () => void {
     store.setState({ dragging: { ...dragging, id, outcomes: {} } });
     void attempt(services, () => computeRuns(services, offer, id, signal));
   };
-  begin({ drag, from, start, chosen: start, before: undefined, marked: 0 });
+  begin({ drag, start, chosen: start, before: undefined, marked: 0 });
   let shown: string | undefined;
   const show = async (key: string | undefined) => {
     shown = key;
@@ -94,20 +102,20 @@ export function offerDrag(services: AppServices, offer: DragOffer): () => void {
     // The session forgets its previews when a run is opened, as by undo.
     if (!isKept && shown === key && dragging?.id === id) begin(dragging);
   };
-  const stop = store.subscribe((_, earlier) => {
+  const stop = store.subscribe((_, before) => {
     // An earlier listener may have changed the state again.
     const state = store.getState();
     const { dragging, preview, why } = state;
     // The session has ended the preview, because a person has moved or changed the open run.
-    if (preview === undefined && earlier.preview !== undefined && shown !== undefined) {
+    if (preview === undefined && before.preview !== undefined && shown !== undefined) {
       shown = undefined;
       return putNumbersBack(services);
     }
     if (movedDrag(state) !== undefined && isCovered(state)) {
-      return isCovered(earlier) && state.dialog === undefined ? state.showPicture("stage") : putNumbersBack(services);
+      return isCovered(before) && state.dialog === undefined ? state.showPicture("stage") : putNumbersBack(services);
     }
     // The event of a question belongs to the run in which it was asked.
-    if (preview !== earlier.preview && why !== undefined) state.askWhy(undefined);
+    if (preview !== before.preview && why !== undefined) state.askWhy(undefined);
     const isComputed = chosenOutcome(dragging) !== undefined;
     const wanted = dragging?.before && (isComputed ? previewKey(dragging, dragging.chosen) : shown);
     if (wanted !== shown) void attempt(services, () => show(wanted));

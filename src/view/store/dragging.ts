@@ -1,5 +1,6 @@
 /** The numbers of a sentence that a person drags, and the outcomes of their runs. */
 import type { Micros } from "../../base/units.ts";
+import type { ChronicleSpan } from "../../model/protocol/chronicle.ts";
 import type { Drag } from "../../model/protocol/scene.ts";
 
 /** One value for each number of a drag, as its place in the number's values. */
@@ -9,14 +10,14 @@ export type DragChoice = readonly number[];
 export interface DragOutcome {
   readonly at: Micros;
   readonly values: readonly number[];
+  /** The part of the run whose messages are its picture, if they are. */
+  readonly span?: ChronicleSpan | undefined;
 }
 
 export interface Dragging {
   /** A number that no other drag of this page has had. */
   readonly id: number;
   readonly drag: Drag;
-  /** The instant from which the results are measured. */
-  readonly from: Micros;
   /** The values that the run has by itself. */
   readonly start: DragChoice;
   readonly chosen: DragChoice;
@@ -54,9 +55,8 @@ export function isBehindNumber({ dragging }: Pick<DragState, "dragging">): boole
 }
 
 /** The part of the shown preview whose messages are its picture; undefined if it has another picture. */
-export function spanOfPreview({ dragging, preview }: DragState): { from: Micros; to: Micros } | undefined {
-  const outcome = preview === undefined ? undefined : dragging?.outcomes[preview];
-  return outcome && dragging?.drag.picture === "messages" ? { from: dragging.from, to: outcome.at } : undefined;
+export function spanOfPreview({ dragging, preview }: DragState): ChronicleSpan | undefined {
+  return preview === undefined ? undefined : dragging?.outcomes[preview]?.span;
 }
 
 /** Milliseconds that a write took before the present gesture; undefined if that is no result, or has not changed. */

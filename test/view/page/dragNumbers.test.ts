@@ -2,24 +2,32 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
-import { seconds } from "../../../src/base/units.ts";
+import { seconds, toMillis } from "../../../src/base/units.ts";
 import { draggedInputs } from "../../../src/data/scenarios/dragRuns.ts";
 import { defaultInputs } from "../../../src/host/firstRun.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
+import { messageWay } from "../../../src/view/layout/messageWay.ts";
 import { type DragOffer, offerDrag } from "../../../src/view/page/dragNumbers.ts";
 import { movedWords } from "../../../src/view/page/dragWords.ts";
 import { giveCommand } from "../../../src/view/page/giveCommand.ts";
 import { changeDrag } from "../../../src/view/page/ownRun.ts";
 import { copiesOffer } from "../../../src/view/page/sameAgain.ts";
 import type { AppServices } from "../../../src/view/page/services.ts";
-import { chosenOutcome, isBehindNumber, previewKey, putBack, withPlaceOf } from "../../../src/view/store/dragging.ts";
+import {
+  chosenOutcome,
+  isBehindNumber,
+  previewKey,
+  putBack,
+  spanOfPreview,
+  withPlaceOf,
+} from "../../../src/view/store/dragging.ts";
 import { lossCounts } from "../../../src/view/store/losses.ts";
 import { actionById } from "../../../src/view/ui/actions.ts";
 import { WHAT_IF_ACTIONS } from "../../../src/view/ui/course/whatIf.ts";
 import { performAction } from "../../../src/view/ui/performAction.ts";
 import { contentNow } from "../../../src/view/ui/share/runContent.ts";
 import { ChronicleFeed } from "../../../src/view/ui/spacetime/chronicleFeed.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { begunChapter, lessonNamed } from "../../support/lessonStops.ts";
 import { pictureLessPage } from "../../support/pictureLessPage.ts";
 import { planHere } from "../../support/planHere.ts";
@@ -77,6 +85,18 @@ it("shows the run of the chosen values, and gives the open run back with all of 
   await page.session.open(offer.inputsOf(lesson.inputs, [1, 0]), shown.virtualNow);
   expect((await page.session.ask("hashNow")).runHash).toBe(shown.runHash);
 });
+
+it.each(["one-write", "far-copy", ...(everyCase ? ["other-continent", "write-meets-read"] : [])])(
+  "has the way of the write in the picture of %s, with the time that its sentence tells",
+  async (name) => {
+    const { page, offer } = await atAnswer(name);
+    onTestFinished(offerDrag(page, offer));
+    await move(page, 0, present(offer.drag.numbers[0], "a number").values.length - 1);
+    const span = present(spanOfPreview(page.store.getState()), "a span");
+    const waited = messageWay(await page.session.ask("chronicle", span), span.to)?.waited;
+    expect(titleOf(page)).toContain(`${Math.round(toMillis(present(waited, "a saved write")))} ms`);
+  },
+);
 
 it("moves the number before its run is there, and computes that run next", async () => {
   const { page, offer } = await atAnswer("one-write");

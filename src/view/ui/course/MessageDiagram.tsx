@@ -125,10 +125,18 @@ function FormerWait({ length }: Pick<MessageWay, "length">) {
   const former = useView((state) => (state.preview === undefined ? undefined : formerWriteTime(state.dragging)));
   if (former === undefined || former > toMillis(length)) return null;
   const x = share(former / toMillis(length));
+  const isRight = 2 * former > toMillis(length);
   return (
     <g className="way-former">
       <line x1={x} x2={x} y2="100%" />
-      <text className="way-words" x={x} y="100%" dx="0.3em" dy="-0.7em">
+      <text
+        className="way-words"
+        x={x}
+        y="100%"
+        dx={isRight ? "-0.3em" : "0.3em"}
+        dy="-0.7em"
+        textAnchor={isRight ? "end" : "start"}
+      >
         was {Math.round(former)} ms
       </text>
     </g>
@@ -206,7 +214,7 @@ export default function MessageDiagram() {
   return (
     <section className="way rows" aria-label="Messages over time">
       {found.way === undefined ? (
-        <p className="centre rows quiet">No order and no vote was sent.</p>
+        <p className="centre rows quiet">No order and no vote was sent since the last stop.</p>
       ) : (
         <Diagram way={found.way} />
       )}
