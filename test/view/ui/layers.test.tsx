@@ -142,7 +142,8 @@ it("returns with Back from an instant that is shown again", async () => {
 it("has a switch for single keys in the sheet of keys and in the menu", async () => {
   const { user, session } = await renderApp();
   await user.keyboard("?");
-  await user.click(await screen.findByRole("switch", { name: "Single keys" }));
+  await waitFor(() => expect(screen.getByRole("dialog", { name: "Keys" })).toHaveFocus());
+  await user.click(screen.getByRole("switch", { name: "Single keys" }));
   await user.keyboard("{Escape}");
   await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
   await user.keyboard("k");

@@ -1,6 +1,6 @@
 import { Dialog } from "@base-ui/react/dialog";
 import { X } from "lucide-react";
-import type { ReactNode, RefObject } from "react";
+import { type ReactNode, type RefObject, useRef } from "react";
 import { useCloseDialog } from "../appContext.ts";
 import "../styles/dialogs.css";
 
@@ -9,8 +9,8 @@ interface DialogFrameProps {
   readonly description?: string | undefined;
   /** The width: narrow by default, true for lists, "gallery" for several columns, "page" for the whole page. */
   readonly wide?: boolean | "gallery" | "page";
-  /** The element that gets the focus first; by default the first control. */
-  readonly focus?: RefObject<HTMLElement | null> | undefined;
+  /** The element that gets the focus first, or the dialog itself; by default the first control. */
+  readonly focus?: RefObject<HTMLElement | null> | "dialog" | undefined;
   /** Asked when the dialog closes: false keeps the focus from the button that opened it. */
   readonly returnsFocus?: () => boolean;
   readonly children: ReactNode;
@@ -19,14 +19,16 @@ interface DialogFrameProps {
 /** The modal dialog that is open in the store, shown as long as this component is rendered. */
 export function DialogFrame({ title, description, wide = false, focus, returnsFocus, children }: DialogFrameProps) {
   const close = useCloseDialog();
+  const popup = useRef<HTMLDivElement>(null);
   return (
     <Dialog.Root open onOpenChange={(open) => open || close()}>
       <Dialog.Portal>
         <Dialog.Backdrop className="dialog-backdrop" />
         <Dialog.Popup
+          ref={popup}
           className="dialog box column gap-3"
           data-wide={typeof wide === "string" ? wide : wide ? "" : undefined}
-          initialFocus={focus}
+          initialFocus={focus === "dialog" ? popup : focus}
           finalFocus={returnsFocus}
         >
           <Dialog.Title className="dialog-title large row gap-0 target">{title}</Dialog.Title>

@@ -56,11 +56,12 @@ export function KeySheet() {
   const { store } = useServices();
   const sections = useEqualView((state) => groups.map((group) => ({ group, rows: rowsOf(group, state) })));
   const singleKeys = useView((state) => state.singleKeys);
+  // With the focus on the switch, Space would turn the keys off for somebody who only wants to read on.
   return (
-    <DialogFrame title="Keys" wide>
+    <DialogFrame title="Keys" wide focus="dialog">
       <SwitchField
         label="Single keys"
-        note="Off: letters, digits and signs do nothing by themselves. That helps whoever speaks to the computer, or presses keys by chance."
+        note="Without them, letters, digits and signs do nothing by themselves. That helps people who speak to the computer, or press keys by chance."
         on={singleKeys}
         onChange={(on) => store.setState({ singleKeys: on })}
       />
