@@ -22,7 +22,9 @@ function hasOwnData({ config }: ViewState): boolean {
 function WordsField() {
   const dataset = useView(shownDataset);
   const field = dataset === "colours" ? "A colour that gets a place" : "Words that get a place";
-  const names = { form: "Words on the map", field, placeholder: suggestionsFor(dataset)[1] };
+  const example = suggestionsFor(dataset)[1];
+  // Bare words would look like those of the search that the map shows.
+  const names = { form: "Words on the map", field, placeholder: example && `Try: ${example}` };
   return <SearchField className="map-field large" names={names} describedBy={WORDS_END} />;
 }
 

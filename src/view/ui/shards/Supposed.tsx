@@ -40,7 +40,7 @@ export function SecondDeath({ death: { seconds, pairs }, machines }: SecondDeath
   return (
     <tr className="shards-second">
       <th scope="row">
-        <span className="shards-more">and</span> one more <span className="shards-more">stops saves to</span>
+        2nd death <span className="shards-more">stops saves to</span>
       </th>
       {machines.map((id) => {
         const second = seconds.find(({ machine }) => machine === id);

@@ -46,7 +46,7 @@ export function StoreMapWords({ scene, search, isNear, isTold, toldWords }: Stor
   const own = useView(ownSearch);
   const dropped = useStore(scene.store, (state) => state.dropped);
   const isPlace = droppedIn({ question, dropped }) !== undefined;
-  const shop = search === undefined ? "" : `${withCapital(shopName(search.answer.client))}’s search. `;
+  const shop = search === undefined ? "" : `${withCapital(shopName(search.answer.client))} has searched. `;
   const words = own && (isPlace ? "A place without words." : `“${own.label}”`);
   const title = search === undefined ? calmTitle(isNear) : searchTitle(search);
   if (isTold && search !== undefined) return <ToldWords search={search} words={toldWords} />;
