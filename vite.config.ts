@@ -12,6 +12,7 @@ import { offline } from "./src/build/offline.ts";
 import { phonePage, withoutUnused } from "./src/build/phonePage.ts";
 import { filesOf } from "./src/build/scriptFiles.ts";
 import { singleFile } from "./src/build/singleFile.ts";
+import { datedBack } from "./src/build/unlessBuilt.ts";
 import { WINDOWS } from "./src/view/ui/windows.ts";
 import { bundledWorker } from "./test/support/bundledWorker.ts";
 import { browserFlags, findQuickestBrowser } from "./test/support/findBrowser.ts";
@@ -243,7 +244,9 @@ const forBrowsers = (mode: string): ViteUserConfig => ({
   plugins: [
     react(),
     namedWindows(WINDOWS),
-    ...(mode === "single" ? singleFile : [strictContentSecurityPolicy, keptAssets, noRoom, lateFiles, offline]),
+    ...(mode === "single"
+      ? singleFile
+      : [strictContentSecurityPolicy, keptAssets, noRoom, lateFiles, offline, datedBack]),
   ],
   worker: {
     format: "es",

@@ -16,12 +16,14 @@ it("the page is built anew after a change to any of its sources, and not before"
   for (const name of files) writeFileSync(join(root, name), "");
   for (const name of [...files, "src/view", "src", "public"]) at(name, 1_000);
   expect(isBuilt(root)).toBe(false);
+  writeFileSync(join(root, "dist/index.html"), "");
+  at("dist/index.html", 2_000);
   writeFileSync(join(root, "dist/node/lab/scenarioFile.d.ts"), "");
   expect(isBuilt(root), "after a build whose last step failed").toBe(false);
   writeFileSync(join(root, "dist/node/lab/scenarioFile.d.ts"), "export type Scenario = object;");
-  at("dist/node/lab/scenarioFile.d.ts", 2_000);
+  at("dist/node/lab/scenarioFile.d.ts", 4_000);
   expect(isBuilt(root)).toBe(true);
-  // A file that was changed; a folder from which one was removed.
+  // A file that was changed, or a folder from which one was removed, while the build was under way.
   for (const name of [...files, "src/view"]) {
     at(name, 3_000);
     expect(isBuilt(root), name).toBe(false);

@@ -1,8 +1,9 @@
 /** First step of `npm start` and `npm pack`: builds unless `dist` is newer than all its sources. */
 import { execSync } from "node:child_process";
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import type { Plugin } from "vite";
 
 const MADE_FROM = [
   "src",
@@ -17,6 +18,16 @@ const MADE_FROM = [
 /** The shell creates this file before the last step of the build fills it, so it is empty if that step has failed. */
 const LAST_BUILT = "dist/node/lab/scenarioFile.d.ts";
 
+/** Dates the built page back to the beginning of its build, so that a source that was saved meanwhile is newer. */
+export const datedBack: Plugin = {
+  name: "replicascope:dated-back",
+  apply: "build",
+  writeBundle: ({ dir = "dist" }) => {
+    const began = new Date(performance.timeOrigin);
+    utimesSync(join(dir, "index.html"), began, began);
+  },
+};
+
 /** Latest change in `path` or below, in milliseconds since 1970. An added or removed file changes its folder. */
 function lastChange(path: string): number {
   const stats = statSync(path);
@@ -24,11 +35,13 @@ function lastChange(path: string): number {
   return readdirSync(path).reduce((latest, name) => Math.max(latest, lastChange(join(path, name))), stats.mtimeMs);
 }
 
-/** True if `npm run build` came to its end in `root` after the last change to the sources. */
+/** True if `npm run build` began in `root` after the last change to the sources, and came to its end. */
 export function isBuilt(root: string): boolean {
-  const last = statSync(join(root, LAST_BUILT), { throwIfNoEntry: false });
-  if (last === undefined || last.size === 0) return false;
-  return MADE_FROM.every((name) => lastChange(join(root, name)) <= last.mtimeMs);
+  const [page, last] = ["dist/index.html", LAST_BUILT].map((name) =>
+    statSync(join(root, name), { throwIfNoEntry: false }),
+  );
+  if (page === undefined || last === undefined || last.size === 0) return false;
+  return MADE_FROM.every((name) => lastChange(join(root, name)) <= page.mtimeMs);
 }
 
 // npm runs its scripts in the project's folder, so the current folder is the root.
