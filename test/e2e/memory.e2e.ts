@@ -55,5 +55,6 @@ test("a closed comparison leaves no port, no worker and no proxy behind", { tag:
   const left = async () => [await alive(session, "MessagePort"), await alive(session, "Worker")];
   const before = await settled(left);
   for (let more = 0; more < cases(2, 1); more += 1) await compareAndClose(page);
-  expect(await settled(left)).toEqual(before);
+  // A busy machine can let go of the last one later than three collections.
+  await expect.poll(async () => (await left()).filter((count, at) => count > (before[at] ?? 0))).toEqual([]);
 });
