@@ -250,14 +250,14 @@ const HARMFUL: ReadonlySet<string> = new Set(["k", "p", "h", "g"]);
 /** Handles a key during a lesson, which changes the cluster only in a free run. Returns false for unknown keys. */
 export function pressWhatIf(services: AppServices, key: string): boolean {
   const state = services.store.getState();
+  // The run of a chapter is open before its step is shown, and has to stay whole.
+  if (isOpening(state)) return key === "x" || HARMFUL.has(key) || isActionKey(key);
   if (isWhatIf(state)) {
     if (key === "x") void backToChapter(services);
     else if (isActionKey(key)) void WHAT_IF_ACTIONS[key](services);
     else return false;
     return true;
   }
-  // The run of a chapter is open before its step is shown, and has to stay whole.
-  if (isOpening(state)) return key === "x" || HARMFUL.has(key);
   if (playOf(state) === undefined) return false;
   if (key === "x") void askWhatIf(services);
   else if (HARMFUL.has(key)) state.notify("X: what if. Only there does this key do anything.");

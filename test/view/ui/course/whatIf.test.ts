@@ -105,11 +105,13 @@ it("lets no key break the lesson's run while it returns to its stop", async () =
   await askWhatIf(page);
   const taken = new Set<boolean>();
   const stop = page.store.subscribe((state) => {
-    if (freeRunOf(state) === undefined && playOf(state) === undefined) taken.add(pressWhatIf(page, "k"));
+    if (playOf(state) === undefined) taken.add(pressWhatIf(page, "k"));
   });
   await backToChapter(page);
   stop();
   expect([...taken]).toEqual([true]);
+  const { inputs } = await page.session.inputs();
+  expect(inputsDigest(inputs)).toBe(inputsDigest(lessonNamed("one-write").inputs));
 });
 
 it("shows no figure of a scene before the facts of its stop are there", async () => {
