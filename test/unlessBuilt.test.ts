@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { isBuilt } from "../src/build/unlessBuilt.ts";
+import { datedBack, isBuilt } from "../src/build/unlessBuilt.ts";
 
 it("the page is built anew after a change to any of its sources, and not before", () => {
   const root = mkdtempSync(join(tmpdir(), "replicascope-built-"));
@@ -29,4 +29,9 @@ it("the page is built anew after a change to any of its sources, and not before"
     expect(isBuilt(root), name).toBe(false);
     at(name, 1_000);
   }
+  // This process stands for the build, in which the source is saved before the page is written.
+  writeFileSync(join(root, "src/view/a.ts"), "changed");
+  writeFileSync(join(root, "dist/index.html"), "built");
+  datedBack.writeBundle({ dir: join(root, "dist") });
+  expect(isBuilt(root)).toBe(false);
 });

@@ -19,14 +19,14 @@ const MADE_FROM = [
 const LAST_BUILT = "dist/node/lab/scenarioFile.d.ts";
 
 /** Dates the built page back to the beginning of its build, so that a source that was saved meanwhile is newer. */
-export const datedBack: Plugin = {
+export const datedBack = {
   name: "replicascope:dated-back",
   apply: "build",
-  writeBundle: ({ dir = "dist" }) => {
+  writeBundle: ({ dir = "dist" }: { readonly dir?: string | undefined }): void => {
     const began = new Date(performance.timeOrigin);
     utimesSync(join(dir, "index.html"), began, began);
   },
-};
+} satisfies Plugin;
 
 /** Latest change in `path` or below, in milliseconds since 1970. An added or removed file changes its folder. */
 function lastChange(path: string): number {
