@@ -5,6 +5,7 @@ import { seconds } from "../../../../src/base/units.ts";
 import { chapterNames } from "../../../../src/data/course/course.ts";
 import { stateNow } from "../../../../src/view/page/giveCommand.ts";
 import { playOf } from "../../../../src/view/store/course.ts";
+import { showsShards } from "../../../../src/view/store/shownShard.ts";
 import { followRun, startChapter } from "../../../../src/view/ui/course/playing.ts";
 import { faultTarget, tryInRun, WHAT_IF_ACTIONS } from "../../../../src/view/ui/course/whatIf.ts";
 import { everyCase } from "../../../support/cases.ts";
@@ -45,7 +46,8 @@ it("a fifth server keeps all orders going after the second death", async () => {
 it.each(["with", "without"])("D cuts one machine off a store %s a lesson, and no other", async (lesson) => {
   const { page } = await pressed("again/one-dead-machine");
   if (lesson === "without") page.store.setState({ lesson: undefined });
-  const struck = await vi.waitUntil(() => faultTarget(stateNow(page)));
+  // The frames before are those of the usual run, in which D would cut a replica off.
+  const struck = await vi.waitUntil(() => showsShards(stateNow(page)) && faultTarget(stateNow(page)));
   await WHAT_IF_ACTIONS.d(page);
   const { command } = (await page.session.inputs()).inputs.commands.at(-1) ?? {};
   // The machines that no group names stay together.
