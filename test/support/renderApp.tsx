@@ -38,6 +38,7 @@ import "../../src/view/ui/time/BreakMenu.tsx";
 import "../../src/view/ui/time/LaneMenu.tsx";
 import "../../src/view/ui/time/RunToMenu.tsx";
 import "../../src/view/ui/time/ValuesDialog.tsx";
+import { SidePanel } from "../../src/view/ui/panels/SidePanel.tsx";
 import { Stage } from "../../src/view/ui/stage/Stage.tsx";
 import { type FakeParts, FakeSession } from "./fakeSession.ts";
 import { servicesHere } from "./planHere.ts";
@@ -68,8 +69,20 @@ interface AppParts
   readonly only?: ReactNode;
 }
 
-/** Renders the stage alone, for tests of its picture. */
-export const renderStage = (parts: AppParts = {}) => renderApp({ ...parts, only: <Stage /> });
+/** Renders the stage alone, for tests of its picture and its menus, which open in the main part of the page. */
+export const renderStage = (parts: AppParts = {}) =>
+  renderApp({
+    ...parts,
+    only: (
+      <main>
+        <Stage />
+      </main>
+    ),
+  });
+
+/** Renders the side panel alone, for tests of one of its tabs. */
+export const renderPanel = (parts: AppParts = {}) =>
+  renderApp({ ...parts, only: <SidePanel isTall={false} onTall={() => undefined} /> });
 
 /** Renders the page and shows it the fake's frame. */
 export async function renderApp(parts: AppParts = {}) {

@@ -7,7 +7,7 @@ import { HEALTHY } from "../../../src/model/protocol/step.ts";
 import "../../../src/view/ui/dialogs/Dialogs.tsx";
 import { aConfig, aFlight, aFrame, aReplica, c1, leading, r1, r2, r3 } from "../../support/frameBuilders.ts";
 import { healthyTrio, partitionOfFive } from "../../support/frames.ts";
-import { renderApp } from "../../support/renderApp.tsx";
+import { renderApp, renderStage } from "../../support/renderApp.tsx";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });
 
@@ -45,7 +45,7 @@ describe("the verbs of a replica", () => {
   ];
 
   it.each(cases)("%j", async (verbs, command) => {
-    const app = await renderApp({ frame: healthyTrio });
+    const app = await renderStage({ frame: healthyTrio });
     await choose(app, /^server r2/, ...verbs);
     expect(app.session.commands).toEqual([command]);
   });
@@ -53,7 +53,7 @@ describe("the verbs of a replica", () => {
   it("offer to mend what is wrong", async () => {
     const ill = { conditions: { ...HEALTHY, paused: true, refusesWrites: true } };
     const frame = aFrame({ replicas: [aReplica(r1, { status: leading([r2]) }), aReplica(r2, { status: ill })] });
-    const app = await renderApp({ frame });
+    const app = await renderStage({ frame });
     await choose(app, /^server r2/, "Resume");
     await choose(app, /^server r2/, "Accept writes");
     await choose(app, /^server r2/, "Slow down…", "Full speed");
@@ -96,7 +96,7 @@ describe("the messages of a link", () => {
     const late = aFlight(r1, r2, 0.2, { shape: "entries", entries: 2 });
     const soon = aFlight(r2, r1, 0.8, { shape: "accepted" });
     const frame = aFrame({ flights: [late, soon, aFlight(r1, r3, 0.5)] });
-    const app = await renderApp({ frame });
+    const app = await renderStage({ frame });
     await app.user.click(figure(/^link r1 to r2/));
     await press(app.user, "Messages on the way: 2");
     const listed = await screen.findAllByRole("menuitem", { name: /to go$/ });
@@ -148,7 +148,7 @@ describe("the messages of a link", () => {
 describe("a message on the stage", () => {
   it("can be clicked where it is drawn; time stands still for the choice and goes on after it", async () => {
     const flight = aFlight(r1, r2, 0.5, { shape: "entries", entries: 1 });
-    const app = await renderApp({ frame: aFrame({ flights: [flight], playing: true, playbackRate: 0.001 }) });
+    const app = await renderStage({ frame: aFrame({ flights: [flight], playing: true, playbackRate: 0.001 }) });
     await app.emit();
     const link = figure(/^link r1 to r2/);
     const middle = /M([\d.-]+) ([\d.-]+)[LQ].*?([\d.-]+) ([\d.-]+)$/.exec(
@@ -273,7 +273,7 @@ describe("game day", () => {
 
 describe("a client", () => {
   it("searches on its own account, as the read policy says", async () => {
-    const app = await renderApp({ frame: healthyTrio });
+    const app = await renderStage({ frame: healthyTrio });
     await choose(app, /^shop 1/, "Search: waterproof trail running shoe");
     expect(app.session.commands).toMatchObject([{ kind: "search", client: c1, k: 5 }]);
     const [command] = app.session.commands;

@@ -8,7 +8,7 @@ import type { Receipt } from "../../../src/model/protocol/receipt.ts";
 import type { SearchComparison } from "../../../src/model/protocol/searchComparison.ts";
 import { aConfig, aFrame, c1, healthyTrio, r1, r2, r3 } from "../../support/frames.ts";
 import { leaderlessTrouble } from "../../support/peerFrames.ts";
-import { renderApp } from "../../support/renderApp.tsx";
+import { renderApp, renderPanel } from "../../support/renderApp.tsx";
 import { acknowledged, done, lost, replicaEvent, rolledBack } from "../store/someEvents.ts";
 
 const colourConfig = { ...aConfig(3), workload: { ...aConfig(3).workload, dataset: "colours" as const } };
@@ -87,7 +87,7 @@ describe("the search tab", () => {
 
 describe("the write tab", () => {
   async function opened(parts: Parameters<typeof renderApp>[0] = {}) {
-    const app = await renderApp({ frame: healthyTrio, items: [larch], ...parts });
+    const app = await renderPanel({ frame: healthyTrio, items: [larch], ...parts });
     await app.user.click(screen.getByRole("tab", { name: "Write" }));
     await screen.findByRole("heading", { name: "Receipts" });
     return app;
@@ -195,7 +195,7 @@ describe("the write tab", () => {
 
 describe("the events tab", () => {
   it("hides routine until asked for, and says how much was left out", async () => {
-    const { user, emit } = await renderApp();
+    const { user, emit } = await renderPanel();
     await user.click(screen.getByRole("tab", { name: "Events" }));
     await emit({ events: [done({ kind: "crash", replicaId: r1 }), acknowledged(1, 42)], eventsOmitted: 12 });
     const list = within(await screen.findByRole("list", { name: "Events, newest first" }));
@@ -208,7 +208,7 @@ describe("the events tab", () => {
   });
 
   it("says where now is among what is known, and goes there after a seek, without taking the focus", async () => {
-    const { user, emit } = await renderApp();
+    const { user, emit } = await renderPanel();
     const tab = screen.getByRole("tab", { name: "Events" });
     await user.click(tab);
     const crashes = [6, 7, 8].map((at) => done({ kind: "crash", replicaId: r1 }, seconds(at)));
@@ -240,7 +240,7 @@ describe("the events tab", () => {
   });
 
   it("tells what was lost together once, and opens it by keyboard to names", async () => {
-    const { user, emit } = await renderApp();
+    const { user, emit } = await renderPanel();
     await user.click(screen.getByRole("tab", { name: "Events" }));
     const losses = Array.from({ length: 172 }, (_, n) => lost(1, 31 + n, seconds(62), n === 0 ? "p-001" : "my-1"));
     await emit({ events: [...losses, rolledBack(r1, 31, 202, seconds(62))] });
@@ -260,7 +260,7 @@ describe("the events tab", () => {
   });
 
   it("counts the elections that a replica holds in vain in one line, which opens to them by keyboard", async () => {
-    const { user, emit } = await renderApp();
+    const { user, emit } = await renderPanel();
     await user.click(screen.getByRole("tab", { name: "Events" }));
     const stands = (inTerm: number) =>
       replicaEvent(r3, { kind: "electionStarted", term: term(inTerm), preVote: false }, millis(6_000 + 200 * inTerm));
@@ -283,7 +283,7 @@ describe("the events tab", () => {
 
 describe("the settings tab", () => {
   async function opened(parts: Parameters<typeof renderApp>[0] = {}) {
-    const app = await renderApp(parts);
+    const app = await renderPanel(parts);
     await app.user.click(screen.getByRole("tab", { name: "Settings" }));
     const network = within(await screen.findByRole("region", { name: "Network, one way" }));
     return { ...app, network };

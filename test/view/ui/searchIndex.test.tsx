@@ -10,7 +10,7 @@ import type { DifferingQuestion, IndexReport, SearchPath } from "../../../src/mo
 import { reportInterval } from "../../../src/view/ui/panels/settings/useIndexReport.ts";
 import { aConfig, aFrame } from "../../support/frameBuilders.ts";
 import { healthyTrio } from "../../support/frames.ts";
-import { renderApp } from "../../support/renderApp.tsx";
+import { renderApp, renderPanel } from "../../support/renderApp.tsx";
 
 const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 const index: SearchIndexConfig = { kind: "hnsw", m: 16, efConstruction: 128, ef: 64, replicas: "all" };
@@ -60,7 +60,7 @@ beforeAll(async () => {
 });
 
 async function settingsOf(frame: Frame) {
-  const app = await renderApp({ frame });
+  const app = await renderPanel({ frame });
   app.session.indexReportNow = report;
   await app.user.click(screen.getByRole("tab", { name: "Settings" }));
   const section = within(await screen.findByRole("region", { name: "Search index" }));

@@ -11,7 +11,7 @@ import {
   leaderlessFive,
   leaderlessTrouble,
 } from "../../../support/peerFrames.ts";
-import { renderApp } from "../../../support/renderApp.tsx";
+import { renderStage } from "../../../support/renderApp.tsx";
 
 const figure = (name: RegExp) => screen.getByRole("button", { name });
 const inside = (element: Element, selector: string) => present(element.querySelector(selector), selector);
@@ -21,7 +21,7 @@ const isShown = (element: Element) => element.getAttribute("display") !== "none"
 
 describe("a replica that nobody leads", () => {
   it("is named by what it lacks, what it took and what it keeps, without a role or a term", async () => {
-    await renderApp({ frame: leaderlessFive });
+    await renderStage({ frame: leaderlessFive });
     expect(figure(/^server r2, lacks nothing, took p-240, which 3 of 5 have$/)).toBeInTheDocument();
     expect(
       figure(
@@ -32,7 +32,7 @@ describe("a replica that nobody leads", () => {
   });
 
   it("has its own hue only while a write that it took is not everywhere", async () => {
-    const { emit } = await renderApp({ frame: leaderlessFive });
+    const { emit } = await renderStage({ frame: leaderlessFive });
     const hue = (name: RegExp) => inside(figure(name), ".stage-glyph").getAttribute("data-hue");
     expect(hue(/server r2/)).toBe("2");
     expect(hue(/server r3/)).toBe("settled");
@@ -41,7 +41,7 @@ describe("a replica that nobody leads", () => {
   });
 
   it("counts what it lacks in its disc, and is down like any other", async () => {
-    await renderApp({ frame: leaderlessTrouble });
+    await renderStage({ frame: leaderlessTrouble });
     expect(inside(figure(/server r3/), ".stage-term")).toHaveTextContent("1");
     expect(inside(figure(/server r3/), ".stage-glyph-name")).toHaveTextContent("r3");
     const dead = figure(/^server r1, down, lacks the newest version of 3 items/);
@@ -50,7 +50,7 @@ describe("a replica that nobody leads", () => {
   });
 
   it("shows the copies of what it took, and an envelope with a number for what it keeps", async () => {
-    await renderApp({ frame: leaderlessTrouble });
+    await renderStage({ frame: leaderlessTrouble });
     const r2Figure = figure(/server r2/);
     expect(within(r2Figure).getByText("1 of 3 copies")).toBeInTheDocument();
     expect(inside(r2Figure, ".stage-copies .filled").getAttribute("d")?.match(/M/g)).toHaveLength(1);
@@ -60,19 +60,19 @@ describe("a replica that nobody leads", () => {
 
   it("says who asked it, which is true of one that is paused too", async () => {
     const last = anOperation(r3, { what: "search", id: "", outcome: "open", endedAt: undefined });
-    await renderApp({ frame: { ...leaderlessFive, clients: [aClient(c2, r3, { open: 1, last })] } });
+    await renderStage({ frame: { ...leaderlessFive, clients: [aClient(c2, r3, { open: 1, last })] } });
     expect(within(figure(/server r3/)).getByText("asked by c2")).toBeInTheDocument();
   });
 
   it("does not flash what passes in a moment at live speed", async () => {
-    await renderApp({ frame: { ...leaderlessFive, playing: true, playbackRate: 1 } });
+    await renderStage({ frame: { ...leaderlessFive, playing: true, playbackRate: 1 } });
     expect(inside(figure(/server r4/), ".stage-term")).toHaveTextContent("0");
     expect(inside(figure(/server r2/), ".stage-glyph")).toHaveAttribute("data-hue", "settled");
     expect(isShown(inside(figure(/server r2/), ".stage-item-frame"))).toBe(false);
   });
 
   it("is drawn anew when a run with a leader takes its place", async () => {
-    const { emit } = await renderApp({ frame: leaderlessCrowd(3) });
+    const { emit } = await renderStage({ frame: leaderlessCrowd(3) });
     await emit({ ...healthyTrio, runId: 2, written: undefined });
     expect(screen.getAllByRole("button", { name: /^server / })).toHaveLength(3);
     expect(figure(/^server r1, leader, term/)).toBeInTheDocument();
@@ -81,7 +81,7 @@ describe("a replica that nobody leads", () => {
 
 describe("the row of items", () => {
   it("has the same items at the same places, each trouble with a look of its own", async () => {
-    await renderApp({ frame: leaderlessTrouble });
+    await renderStage({ frame: leaderlessTrouble });
     expect(looks(/server r1/)).toEqual(["everywhere", "outdated", "everywhere", "missing", "missing"]);
     expect(looks(/server r2/)).toEqual(["everywhere", "newest", "everywhere", "newest", "taken"]);
     expect(looks(/server r3/)).toEqual(["everywhere", "newest", "everywhere", "conflict", "missing"]);
@@ -91,7 +91,7 @@ describe("the row of items", () => {
   });
 
   it("frames the write that was taken last on every replica, until all have it", async () => {
-    const { emit } = await renderApp({ frame: leaderlessTrouble });
+    const { emit } = await renderStage({ frame: leaderlessTrouble });
     const frames = () => [...document.querySelectorAll(".stage-item-frame")].filter(isShown);
     expect(new Set(frames().map((frame) => frame.getAttribute("transform"))).size).toBe(1);
     expect(frames()).toHaveLength(3);
@@ -105,7 +105,7 @@ describe("the row of items", () => {
 
 describe("the legend of a cluster without a leader", () => {
   it("explains the signs in use, and no others", async () => {
-    const { emit } = await renderApp({ frame: leaderlessTrouble });
+    const { emit } = await renderStage({ frame: leaderlessTrouble });
     const legend = within(screen.getByRole("list", { name: "Legend" }));
     for (const name of ["acknowledged write undone", "conflicting versions", "older version", "deleted"])
       expect(legend.getByText(name)).toBeInTheDocument();

@@ -220,14 +220,14 @@ describe("links and clients", () => {
 
 describe("the verbs", () => {
   it("isolates the replica chosen on the stage", async () => {
-    const { user, session } = await renderApp({ frame: healthyTrio });
+    const { user, session } = await renderStage({ frame: healthyTrio });
     await user.click(figure(/server r2, follower/));
     await user.click(await screen.findByRole("menuitem", { name: "Isolate" }));
     expect(session.commands).toEqual([{ kind: "isolate", replicaId: r2 }]);
   });
 
   it("kills a live replica and restarts a dead one", async () => {
-    const { user, session } = await renderApp({ frame: electionOfFive });
+    const { user, session } = await renderStage({ frame: electionOfFive });
     await user.click(figure(/server r1, down/));
     await user.click(await screen.findByRole("menuitem", { name: "Restart" }));
     await user.click(figure(/server r2/));
@@ -239,7 +239,7 @@ describe("the verbs", () => {
   });
 
   it("opens from the keyboard, and gives the focus back", async () => {
-    const { user } = await renderApp({ frame: healthyTrio });
+    const { user } = await renderStage({ frame: healthyTrio });
     const replica = figure(/server r3/);
     act(() => replica.focus());
     await user.keyboard("{Enter}");
@@ -249,7 +249,7 @@ describe("the verbs", () => {
   });
 
   it("cuts one direction of a link, slows it, and gives it the network's quality again", async () => {
-    const { user, session, emit } = await renderApp({ frame: healthyTrio });
+    const { user, session, emit } = await renderStage({ frame: healthyTrio });
     await user.click(figure(/link r1 to r2/));
     await user.click(await screen.findByRole("menuitem", { name: "Cut r1 → r2" }));
     await user.click(figure(/link r1 to r2/));

@@ -5,6 +5,7 @@ import { logIndex, type ReplicaId, term } from "../../../../src/base/ids.ts";
 import { millis, seconds } from "../../../../src/base/units.ts";
 import type { ClusterEvent } from "../../../../src/model/protocol/events.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
+import { TimePanel } from "../../../../src/view/ui/time/TimePanel.tsx";
 import { aFrame, aLeadership, aReplica, leading, r1, r2, r3 } from "../../../support/frames.ts";
 import { beOnPhone } from "../../../support/phone.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
@@ -62,7 +63,16 @@ const aHistory: Partial<Frame> = {
   events: [crash, election, lost],
 };
 
-const showHistory = () => renderApp({ frame: aFrame(aHistory) });
+/** Shows the time panel alone. Its menus open in the section around it. */
+const showHistory = () =>
+  renderApp({
+    frame: aFrame(aHistory),
+    only: (
+      <section>
+        <TimePanel />
+      </section>
+    ),
+  });
 const axis = () => screen.getByRole("slider", { name: "Playhead" });
 const row = (name: RegExp) => {
   const label = screen.getByText(name, { selector: "dt" });
@@ -294,7 +304,7 @@ describe("the axis", () => {
   });
 
   it("runs to the next of something, and says when there is none", async () => {
-    const { user, session } = await showHistory();
+    const { user, session } = await renderApp({ frame: aFrame(aHistory) });
     session.finding = "nothing";
     await user.click(screen.getByRole("button", { name: "Run to…" }));
     await user.click(await screen.findByRole("menuitem", { name: "Next lost write" }));
@@ -306,7 +316,7 @@ describe("the axis", () => {
   });
 
   it("keeps the old future when something is done in the past; branches are switched, renamed and deleted", async () => {
-    const { user, session, store, emit } = await showHistory();
+    const { user, session, store, emit } = await renderApp({ frame: aFrame(aHistory) });
     await emit({ virtualNow: millis(3_100), travelled: { end: millis(12_742), fact: 1, branch: 0 } });
     await user.keyboard("k");
     expect(await screen.findByText(/^Another branch begins at 3\.100 s/)).toBeVisible();
@@ -371,7 +381,7 @@ describe("the axis", () => {
   });
 
   it("shows the lanes that were chosen, and all values as a table", async () => {
-    const { user } = await showHistory();
+    const { user } = await renderApp({ frame: aFrame(aHistory) });
     expect(screen.queryByText("Available", { selector: "dt" })).toBeNull();
     await user.click(screen.getByRole("button", { name: "Lanes and values" }));
     await user.click(await screen.findByRole("menuitemcheckbox", { name: "Availability" }));
