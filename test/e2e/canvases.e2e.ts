@@ -11,14 +11,16 @@ function resolutionsOf(page: Page): Promise<readonly number[]> {
     .evaluateAll((all: HTMLCanvasElement[]) => all.map(({ width, clientWidth }) => Math.round(width / clientWidth)));
 }
 
-/** The pictures of the visible canvases that are not empty. */
-function picturesOf(page: Page): Promise<readonly string[]> {
+/** The checksums of the pixels of the visible canvases that are not empty. */
+function picturesOf(page: Page): Promise<readonly number[]> {
   return page.locator("canvas:visible").evaluateAll((canvases: HTMLCanvasElement[]) =>
     canvases.flatMap((canvas) => {
-      const { width, height } = canvas;
-      const empty = Object.assign(document.createElement("canvas"), { width, height }).toDataURL();
-      const picture = canvas.toDataURL();
-      return picture === empty ? [] : picture;
+      const image = canvas.getContext("2d")?.getImageData(0, 0, canvas.width, canvas.height);
+      if (image === undefined) throw new Error("A canvas is not painted in two dimensions.");
+      const pixels = new Uint32Array(image.data.buffer);
+      let sum = 0;
+      for (const pixel of pixels) sum = (Math.imul(sum, 31) + pixel) | 0;
+      return pixels.some((pixel) => pixel !== 0) ? sum : [];
     }),
   );
 }

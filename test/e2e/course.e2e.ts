@@ -57,6 +57,7 @@ for (const name of chapterNames) {
         if (questions === 1) await axeFindsNothing(page, `${name}: ${before}`);
         await guess(page);
         await expect(band(page).getByRole("button", { name: "Just watch" })).toHaveCount(0);
+        if (WITH_EVERY_COMMIT.includes(name)) await expect(band(page).getByRole("heading")).toBeFocused();
         expect(await stop(page)).toBe("say");
         await expect(
           band(page)

@@ -51,7 +51,9 @@ test("words for a search field that is not there yet are no keys", async ({ page
   await expect(replica(page, "r1", "leader")).toBeVisible();
 });
 
-test("a lesson takes the focus, keeps it after an answer, and says whether the guess was right", async ({ page }) => {
+test("a lesson takes the focus, keeps it after an answer, and says whether the guess was right", {
+  tag: "@long",
+}, async ({ page }) => {
   await page.goto("./?lesson=who-leads");
   const lesson = page.getByRole("region", { name: "Lesson" });
   await expect(lesson.getByRole("heading")).toBeFocused();

@@ -17,12 +17,29 @@ import {
   virtualNow,
   workersAre,
 } from "./app.ts";
+import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 
 test("opens on a running cluster: a worker for each replica, a leader, products, clients at work; it goes on by itself", async ({
   page,
 }) => {
-  await openApp(page);
+  await page.goto("./");
+  await expect(page).toHaveTitle(/Replicascope/);
+  await expect(page.locator("[data-boot]")).toHaveCount(0);
+  await page.waitForLoadState("networkidle");
+
+  await test.step("carries a content security policy that allows no inline script or style, and to compile WebAssembly", async () => {
+    const policy = await page.locator("meta[http-equiv=Content-Security-Policy]").getAttribute("content");
+    expect(policy).toContain("default-src 'none'");
+    expect(policy).toContain("script-src 'self' 'wasm-unsafe-eval';");
+    expect(policy?.replace("'wasm-unsafe-eval'", "")).not.toContain("unsafe");
+  });
+
+  await test.step("has nothing that axe objects to", () => axeFindsNothing(page, "the first picture"));
+
+  // The first screen shows less than is read below.
+  await page.keyboard.press("i");
+  await expect(page.getByRole("button", { name: /^Run hash/ })).toBeVisible();
   const names = await Promise.all(page.workers().map((worker) => worker.evaluate(() => self.name)));
   expect(names.sort()).toEqual(["event loop", "r1", "r2", "r3"]);
   expect(await virtualNow(page)).toBeGreaterThanOrEqual(5);

@@ -15,6 +15,9 @@ process.env.REPLICASCOPE_E2E_PORT ??= String(await freePort());
 const port = process.env.REPLICASCOPE_E2E_PORT;
 const address = `http://127.0.0.1:${port}/`;
 
+/** A page that lives for seconds gets nothing back from V8's slowest compiler. The long run and the tests of workers keep it. */
+const SHORT_VISITS = ["--js-flags=--no-opt"];
+
 export default defineConfig({
   testDir: ".",
   testMatch: "**/*.e2e.ts",
@@ -39,7 +42,10 @@ export default defineConfig({
     // A trace takes a picture of the page again and again, which costs more than the page itself: a third of all time. To see what
     // led to a failure, run its test once more with --trace on.
     trace: "off",
-    launchOptions: { executablePath: findQuickestBrowser(), args: [...browserFlags] },
+    launchOptions: {
+      executablePath: findQuickestBrowser(),
+      args: [...browserFlags, ...(everyCase ? [] : SHORT_VISITS)],
+    },
   },
   webServer: {
     command: `npx vite preview --host 127.0.0.1 --port ${port} --strictPort --outDir ${process.env.REPLICASCOPE_DIST ?? "dist"}`,

@@ -84,3 +84,14 @@ test("when the script does not come to an end", { tag: "@long" }, async ({ page 
   await openApp(page);
   await expect(late).toHaveCount(0);
 });
+
+test.describe("without JavaScript", () => {
+  test.use({ javaScriptEnabled: false });
+
+  test("says that it needs JavaScript, and shows no loading picture that never ends", async ({ page }) => {
+    await page.goto("./");
+    // Found by its mark: Playwright looks for no text inside <noscript>.
+    await expect(page.locator("[data-boot=noscript]")).toBeVisible();
+    await expect(page.locator("[data-boot=loading]")).toBeHidden();
+  });
+});
