@@ -32,9 +32,6 @@ interface Step {
   readonly run: (print: Print) => Promise<Outcome>;
 }
 
-/** Steps that run two at a time, begun in this order. */
-type Phase = readonly Step[];
-
 const ALL_CORES = "--maxWorkers=100%";
 const HALF_THE_CORES = "--maxWorkers=50%";
 
@@ -61,33 +58,30 @@ async function builtCommand(): Promise<Environment> {
 // Each worker loads and compiles the model or the page anew, so a step has few of them. The unit tests take half the cores for most of
 // the time, and the other steps follow one another on the rest. The end-to-end tests often wait, so they run beside the unit tests. The
 // short steps come last, and keep all cores busy until the end.
-const phasesOfCommit = (): readonly Phase[] => [
-  [
-    build,
-    vitest("view", ["--project=view", HALF_THE_CORES]),
-    vitest("unit", ["--project=unit", HALF_THE_CORES], builtCommand),
-    vitest("browser", ["--project=browser"]),
-    playwright([]),
-    // The compiler keeps nearly all that it makes, so it need not look for garbage often.
-    script("types", "typecheck", { GOGC: "400" }),
-    script("lint", "lint"),
-  ],
+const stepsOfCommit = (): readonly Step[] => [
+  build,
+  vitest("view", ["--project=view", HALF_THE_CORES]),
+  vitest("unit", ["--project=unit", HALF_THE_CORES], builtCommand),
+  vitest("browser", ["--project=browser"]),
+  playwright([]),
+  // The compiler keeps nearly all that it makes, so it need not look for garbage often.
+  script("types", "typecheck", { GOGC: "400" }),
+  script("lint", "lint"),
 ];
 
-async function phasesOfLongRun(): Promise<readonly Phase[]> {
+async function stepsOfLongRun(): Promise<readonly Step[]> {
   const { importsOfTests, withMoreCases } = await import("./support/moreCases.ts");
   const files = withMoreCases(importsOfTests(root));
   const allCasesOf = (project: string) =>
     vitest(project, [`--project=${project}`, ALL_CORES, ...files.filter(isVitestFile)]);
   const pages = files.filter((file) => file.endsWith(".e2e.ts")).map((file) => posix.basename(file));
+  // The end-to-end tests often wait, so they run beside the unit tests here too.
   return [
-    [
-      vitest("sweeps", ["--project=sweeps", ALL_CORES]),
-      build,
-      vitest("package", ["--project=package"]),
-      ...["browser", "view", "unit"].map(allCasesOf),
-    ],
-    [playwright(["--grep", ["@long", ...pages].join("|")])],
+    vitest("sweeps", ["--project=sweeps", ALL_CORES]),
+    build,
+    vitest("package", ["--project=package"]),
+    ...["unit", "browser", "view"].map(allCasesOf),
+    playwright(["--grep", ["@long", ...pages].join("|")]),
   ];
 }
 
@@ -104,10 +98,7 @@ interface Ended {
 async function main(): Promise<void> {
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, interrupted);
   const startedAt = Date.now();
-  const ended: Ended[] = [];
-  for (const phase of chosenOf(isLong ? await phasesOfLongRun() : phasesOfCommit())) {
-    ended.push(...(await runPhase(phase)));
-  }
+  const ended = await runSteps(chosenOf(isLong ? await stepsOfLongRun() : stepsOfCommit()));
 
   const sum = sumOf(ended.map(({ outcome }) => outcome));
   console.log(["", `=== all, ${secondsSince(startedAt)}`, ...ended.map(({ line }) => line)].join("\n"));
@@ -117,28 +108,28 @@ async function main(): Promise<void> {
 }
 
 /** The steps that the command line names, or all. The end-to-end tests bring the build with them. */
-function chosenOf(phases: readonly Phase[]): readonly Phase[] {
+function chosenOf(steps: readonly Step[]): readonly Step[] {
   const asked = process.argv.slice(2).filter((word) => word !== "--long");
-  if (asked.length === 0) return phases;
-  const known = phases.flat().map(({ name }) => name);
+  if (asked.length === 0) return steps;
+  const known = steps.map(({ name }) => name);
   const unknown = asked.find((name) => !known.includes(name));
   if (unknown !== undefined) {
     console.error(`There is no step "${unknown}". The steps are: ${known.join(", ")}.`);
     process.exit(2);
   }
   const names = asked.includes("e2e") ? [...asked, build.name] : asked;
-  return phases.map((phase) => phase.filter(({ name }) => names.includes(name)));
+  return steps.filter(({ name }) => names.includes(name));
 }
 
-/** The output of steps that run beside each other is kept until each ends, so that their lines do not mix. */
-async function runPhase(phase: Phase): Promise<readonly Ended[]> {
-  const waiting = [...phase];
+/** Runs two steps at a time, begun in this order. The output of each is kept until it ends, so that their lines do not mix. */
+async function runSteps(steps: readonly Step[]): Promise<readonly Ended[]> {
+  const waiting = [...steps];
   const ended: Ended[] = [];
   const takeSteps = async () => {
     for (let step = waiting.shift(); step !== undefined; step = waiting.shift()) {
       const kept: string[] = [];
-      const print: Print = phase.length === 1 ? (text) => process.stdout.write(text) : (text) => kept.push(text);
-      if (phase.length > 1) console.log(`--- ${step.name} has begun`);
+      const print: Print = steps.length === 1 ? (text) => process.stdout.write(text) : (text) => kept.push(text);
+      if (steps.length > 1) console.log(`--- ${step.name} has begun`);
       print(`\n=== ${step.name}\n`);
       const startedAt = Date.now();
       const outcome = await step.run(print);
