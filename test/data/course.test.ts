@@ -21,16 +21,29 @@ function chapter(name: string, seed?: number, change: (file: object) => object =
   return made.value;
 }
 
+/** The lesson without its trials, drags and turns, each of which takes runs of its own. */
+function ownRunOf(lesson: Scenario): Scenario {
+  const scenes = lesson.scenes.map(({ turn: _turn, ask, ...scene }) => {
+    if (ask === undefined) return scene;
+    const { wrong: _wrong, drag: _drag, ...question } = ask;
+    return { ...scene, ask: question };
+  });
+  return { ...lesson, scenes };
+}
+
 const trials = new Map<string, ReturnType<typeof tryLesson>>();
 
 /** The lesson tried with its own seed and with some others: once, as its runs take nearly all the time here. */
 function tried(name: string): ReturnType<typeof tryLesson> {
   const before = trials.get(name);
   if (before !== undefined) return before;
-  // Every commit tries the runs that people see.
-  const all = name.startsWith("again/") ? 5 : TRIED_SEEDS.length;
+  const isAgain = name.startsWith("again/");
+  const all = isAgain ? 5 : TRIED_SEEDS.length;
   const others = TRIED_SEEDS.slice(0, cases(all, 0)).map((seed) => chapter(name, seed));
-  const trial = tryLesson(chapter(name), others);
+  const own = chapter(name);
+  // Every commit tries a lesson with its own seed. Of a store of shards, and after a missed guess, it tries only the lesson's own run.
+  const isWhole = everyCase || (own.config.shards === undefined && !isAgain);
+  const trial = tryLesson(isWhole ? own : ownRunOf(own), others);
   trials.set(name, trial);
   return trial;
 }

@@ -5,6 +5,7 @@ import { indexNeed, indexSentence, memoryNeed, memorySentence } from "../../src/
 import type { LoadedData } from "../../src/model/protocol/dataset.ts";
 import { advanceGraph } from "../../src/model/vector/graphs.ts";
 import { newJournal } from "../../src/model/vector/journal.ts";
+import { cases } from "../support/cases.ts";
 import { clusteredItems } from "../support/clusters.ts";
 
 function loaded(rows: number, dimension: number): LoadedData {
@@ -18,7 +19,7 @@ describe("what vectors take", () => {
       [3_000, 16, 4],
       [1_500, 40, 16],
     ];
-    for (const [rows, dimension, m] of weighed) {
+    for (const [rows, dimension, m] of weighed.slice(0, cases(3, 1))) {
       const journal = newJournal(clusteredItems(rows, dimension, rows), rngStream(1, 1));
       const graph = advanceGraph(journal, { m, efConstruction: 2 * m }, Number.POSITIVE_INFINITY);
       const share = (graph?.bytes ?? 0) / (indexNeed(rows, dimension, 1, { m, replicas: "all" }) / 2);

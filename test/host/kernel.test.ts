@@ -105,7 +105,7 @@ describe("the kernel with SIMD", () => {
 });
 
 describe("a run", () => {
-  it.each(histories.slice(0, cases(histories.length, 2)))(
+  it.each(histories.slice(0, cases(histories.length, 1)))(
     "has the same history with either kernel: $name",
     (history) => {
       const plain = hashesInOneThread(history, "event");

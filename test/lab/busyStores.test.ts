@@ -86,11 +86,14 @@ describe("a store with an index on every copy", () => {
     return runScenario(scenarioOf(file)).report.latencyMs.client.search.p50 ?? Number.NaN;
   }
 
-  it("takes longer for a search the more candidates it visits, also where the file says only how long a scan takes", () => {
-    const [narrow, wide] = [median(10), median(100)];
-    expect(narrow).toBeGreaterThan(1);
-    expect(wide).toBeGreaterThan(2 * narrow);
-    expect(median(100, { visitTime: "10us" })).toBeLessThan(wide);
-    expect(median(100, { visitTime: "0s" })).toBeLessThan(narrow);
-  });
+  it.runIf(everyCase)(
+    "takes longer for a search the more candidates it visits, also where the file says only how long a scan takes",
+    () => {
+      const [narrow, wide] = [median(10), median(100)];
+      expect(narrow).toBeGreaterThan(1);
+      expect(wide).toBeGreaterThan(2 * narrow);
+      expect(median(100, { visitTime: "10us" })).toBeLessThan(wide);
+      expect(median(100, { visitTime: "0s" })).toBeLessThan(narrow);
+    },
+  );
 });

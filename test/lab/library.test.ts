@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { parseScenario, run, type Scenario, ScenarioError } from "../../src/lab/library.ts";
+import { everyCase } from "../support/cases.ts";
 
 const short: Scenario = { format: "replicascope-scenario", version: 1, seed: 5, until: "1s" };
 
@@ -47,15 +48,19 @@ describe("docs/library.md", () => {
     expect(examples).toHaveLength(3);
   });
 
-  it.each(examples)("prints what it says: %s", (code = "", printed) => {
-    const lines: string[] = [];
-    const given = {
-      run,
-      parseScenario,
-      readFileSync: () => blocks.find(({ kind }) => kind === "json")?.content,
-      console: { log: (...words: readonly unknown[]) => lines.push(`${words.join(" ")}\n`) },
-    };
-    new Function(...Object.keys(given), code.replace(/^import .*$/gm, ""))(...Object.values(given));
-    expect(lines.join("")).toBe(printed);
-  });
+  // One example tries a hundred seeds.
+  it.each(examples.filter(([code]) => everyCase || !code?.includes("seeds")))(
+    "prints what it says: %s",
+    (code = "", printed) => {
+      const lines: string[] = [];
+      const given = {
+        run,
+        parseScenario,
+        readFileSync: () => blocks.find(({ kind }) => kind === "json")?.content,
+        console: { log: (...words: readonly unknown[]) => lines.push(`${words.join(" ")}\n`) },
+      };
+      new Function(...Object.keys(given), code.replace(/^import .*$/gm, ""))(...Object.values(given));
+      expect(lines.join("")).toBe(printed);
+    },
+  );
 });

@@ -51,7 +51,7 @@ describe("the type of a scenario in the package", () => {
       };
       writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
       const compiler = join(root, "node_modules", "typescript", "bin", "tsc");
-      const { status, stdout } = spawnSync(process.execPath, [compiler, "--noEmit", "-p", folder], {
+      const { status, stdout } = spawnSync(process.execPath, [compiler, "--noEmit", "--checkers", "1", "-p", folder], {
         encoding: "utf8",
       });
       expect({ status, stdout }).toEqual({ status: 0, stdout: "" });

@@ -49,7 +49,7 @@ describe("a timeline of a store of shards", () => {
       expect(timeline.size.checkpoints).toBeGreaterThan(2);
       const half = Math.floor(replay(inputs, tinyDataset, END).event / 2);
       const places: readonly Destination[] = [micros(3_456_789), { event: half }, { event: half + 1 }, seconds(8), END];
-      for (const to of places.slice(0, cases(5, 2))) {
+      for (const to of places.slice(0, cases(5, 1))) {
         const way = timeline.replayTo(to);
         expect(way.run.event).toBeGreaterThan(0);
         way.advance();

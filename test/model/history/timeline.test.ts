@@ -174,37 +174,40 @@ function branchOf(inputs: RunInputs, at: Micros, seed: number): RunInputs {
 }
 
 describe("a timeline of branches", () => {
-  it("takes one to any moment of any of them as if one had gone straight, however often one goes from one to the other", () => {
-    const visit = fc.record({
-      branch: fc.nat(2),
-      at: fc.integer({ min: 0, max: END }).map(micros),
-      leaves: fc.boolean(),
-    });
-    const property = fc.property(
-      fc.integer({ min: 1, max: 1_000 }),
-      fc.tuple(fc.integer({ min: 0, max: END }), fc.integer({ min: 0, max: END })),
-      fc.array(visit, { minLength: 2, maxLength: 4 }),
-      (seed, [first, second], visits) => {
-        const trunk = inputsOf(seed);
-        const bough = branchOf(trunk, micros(first), seed + 1);
-        const branches = [trunk, bough, branchOf(bough, micros(second), seed + 2)] as const;
-        let timeline = travelled(trunk, END);
-        for (const { branch, at, leaves } of visits) {
-          const inputs = branches[branch] ?? trunk;
-          const other = timeline.toward(inputs);
-          const way = other.replayTo(at);
-          way.advance(() => {
-            other.look(way.run);
-            return false;
-          });
-          expect(seen(way.run)).toEqual(seen(replay(inputs, dataset, at)));
-          // A way that is given up leaves the branch that was open as it was.
-          if (leaves) timeline = other;
-        }
-      },
-    );
-    fc.assert(property, { numRuns: cases(12, 1) });
-  });
+  it.runIf(everyCase)(
+    "takes one to any moment of any of them as if one had gone straight, however often one goes from one to the other",
+    () => {
+      const visit = fc.record({
+        branch: fc.nat(2),
+        at: fc.integer({ min: 0, max: END }).map(micros),
+        leaves: fc.boolean(),
+      });
+      const property = fc.property(
+        fc.integer({ min: 1, max: 1_000 }),
+        fc.tuple(fc.integer({ min: 0, max: END }), fc.integer({ min: 0, max: END })),
+        fc.array(visit, { minLength: 2, maxLength: 4 }),
+        (seed, [first, second], visits) => {
+          const trunk = inputsOf(seed);
+          const bough = branchOf(trunk, micros(first), seed + 1);
+          const branches = [trunk, bough, branchOf(bough, micros(second), seed + 2)] as const;
+          let timeline = travelled(trunk, END);
+          for (const { branch, at, leaves } of visits) {
+            const inputs = branches[branch] ?? trunk;
+            const other = timeline.toward(inputs);
+            const way = other.replayTo(at);
+            way.advance(() => {
+              other.look(way.run);
+              return false;
+            });
+            expect(seen(way.run)).toEqual(seen(replay(inputs, dataset, at)));
+            // A way that is given up leaves the branch that was open as it was.
+            if (leaves) timeline = other;
+          }
+        },
+      );
+      fc.assert(property, { numRuns: 12 });
+    },
+  );
 
   it("goes on from where they part, and finds its way back to what lies behind that", () => {
     const trunk = inputsOf(4);

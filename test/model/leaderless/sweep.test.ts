@@ -55,7 +55,7 @@ describe("a cluster without a leader", () => {
       rightAnswers += right;
       return outdated + missing + ghost;
     };
-    const seeds = SEEDS.slice(0, cases(60, 5));
+    const seeds = SEEDS.slice(0, cases(60, 2));
     expect(seeds.filter((seed) => wrongIn(seed, true) > 0)).toEqual([]);
     expect(rightAnswers).toBeGreaterThan(cases(1_000, 100));
     expect(seeds.some((seed) => wrongIn(seed, false) > 0)).toBe(true);

@@ -316,10 +316,13 @@ describe("restarting all three", () => {
     };
   }
 
-  it("costs two elections in order, one with the leader last, and no pause to speak of after a handover", () => {
-    const [inOrder, last, handed] = [cost(false, false), cost(true, false), cost(true, true)];
-    expect([inOrder.elections >= 2, last.elections, handed.elections]).toEqual([true, 1, 1]);
-    expect(last.pause).toBeGreaterThan(millis(150));
-    expect([handed.unanswered, handed.pause < millis(150)]).toEqual([0, true]);
-  });
+  it.runIf(everyCase)(
+    "costs two elections in order, one with the leader last, and no pause to speak of after a handover",
+    () => {
+      const [inOrder, last, handed] = [cost(false, false), cost(true, false), cost(true, true)];
+      expect([inOrder.elections >= 2, last.elections, handed.elections]).toEqual([true, 1, 1]);
+      expect(last.pause).toBeGreaterThan(millis(150));
+      expect([handed.unanswered, handed.pause < millis(150)]).toEqual([0, true]);
+    },
+  );
 });

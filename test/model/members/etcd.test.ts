@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { millis, seconds, toMillis } from "../../../src/base/units.ts";
 import { type Command, killOf } from "../../../src/model/protocol/commands.ts";
-import { cases } from "../../support/cases.ts";
+import { everyCase } from "../../support/cases.ts";
 import { GroupRun, groupConfig, r1, r2, r3, r4 } from "../../support/memberStories.ts";
 
 function likeEtcd(seed: number, strictReconfigCheck = true): GroupRun {
@@ -22,7 +22,7 @@ function likeEtcd(seed: number, strictReconfigCheck = true): GroupRun {
 
 /** The median of the longest time without a write, in milliseconds, after a command in the fourth second. */
 function pauseAfter(command: Command, ...before: readonly Command[]): number {
-  const pauses = Array.from({ length: cases(21, 3) }, (_, at) =>
+  const pauses = Array.from({ length: 21 }, (_, at) =>
     likeEtcd(at + 1)
       .at(1, ...before)
       .at(4, command)
@@ -33,20 +33,26 @@ function pauseAfter(command: Command, ...before: readonly Command[]): number {
 }
 
 describe("as in etcd", () => {
-  it("no write waits for a learner, for the removal of a follower, or for the replacement of a dead one", () => {
-    expect(pauseAfter({ kind: "addReplica" })).toBeLessThan(100);
-    expect(pauseAfter({ kind: "removeReplica", replicaId: r2 })).toBeLessThan(100);
-    expect(pauseAfter({ kind: "replaceReplica", replicaId: r3 }, killOf(r3))).toBeLessThan(100);
-  });
+  it.runIf(everyCase)(
+    "no write waits for a learner, for the removal of a follower, or for the replacement of a dead one",
+    () => {
+      expect(pauseAfter({ kind: "addReplica" })).toBeLessThan(100);
+      expect(pauseAfter({ kind: "removeReplica", replicaId: r2 })).toBeLessThan(100);
+      expect(pauseAfter({ kind: "replaceReplica", replicaId: r3 }, killOf(r3))).toBeLessThan(100);
+    },
+  );
 
-  it("the removal of the leader costs an election, within a quarter of 1,181 to 1,486 ms; a handover of 245 to 260 ms", () => {
-    const removed = pauseAfter({ kind: "removeReplica", replicaId: r1 });
-    expect(removed).toBeGreaterThan(0.75 * 1_181);
-    expect(removed).toBeLessThan(1.25 * 1_486);
-    const handed = pauseAfter({ kind: "removeReplica", replicaId: r1, handOver: true });
-    expect(handed).toBeGreaterThan(0.75 * 245);
-    expect(handed).toBeLessThan(1.25 * 260);
-  });
+  it.runIf(everyCase)(
+    "the removal of the leader costs an election, within a quarter of 1,181 to 1,486 ms; a handover of 245 to 260 ms",
+    () => {
+      const removed = pauseAfter({ kind: "removeReplica", replicaId: r1 });
+      expect(removed).toBeGreaterThan(0.75 * 1_181);
+      expect(removed).toBeLessThan(1.25 * 1_486);
+      const handed = pauseAfter({ kind: "removeReplica", replicaId: r1, handOver: true });
+      expect(handed).toBeGreaterThan(0.75 * 245);
+      expect(handed).toBeLessThan(1.25 * 260);
+    },
+  );
 
   it("a healthy one is not removed while another of three is down", () => {
     const group = likeEtcd(1).at(1, killOf(r3)).at(4, { kind: "removeReplica", replicaId: r2 }).at(6);

@@ -90,7 +90,7 @@ describe("without a leader", () => {
   });
 
   it("random changes break no promise, come to an end, and give one hash in windows", () => {
-    const faults = Array.from({ length: cases(1_000, 4) }, (_, at) => at + 1).flatMap((seed) => {
+    const faults = Array.from({ length: cases(1_000, 2) }, (_, at) => at + 1).flatMap((seed) => {
       const rng = rngStream(seed, Stream.faults, 23);
       const replicas = pick(rng, [2, 3, 3, 4, 5]);
       const writeQuorum = pick(rng, [1 + nextBelow(rng, replicas), Math.floor(replicas / 2) + 1]);
@@ -111,7 +111,7 @@ describe("without a leader", () => {
       const found = [...group.brokenPromises];
       if ((state.group?.orders.length ?? 0) > 0) found.push("an order has not ended");
       if (new Set(remainingIn(state).map(({ status }) => status.digest.low)).size > 1) found.push("members differ");
-      if (seed % cases(10, 4) === 0) {
+      if (seed % cases(10, 2) === 0) {
         const again = new InlineRun(config, tinyDataset, "window");
         for (const { at, ...next } of state.commands) {
           again.runUntil(at);

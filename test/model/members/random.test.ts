@@ -19,7 +19,7 @@ function sweptConfig(seed: number): RunConfig {
 describe("random changes of members", () => {
   it("lose nothing that is promised, break no promise, and come to an end", () => {
     let configurations = 0;
-    const runs = seeds(cases(3_000, 30));
+    const runs = seeds(cases(3_000, 12));
     const faults = runs.flatMap((seed) => {
       const group = changingRun(seed, cases(30, 12), sweptConfig(seed));
       configurations += group.facts("membersWritten").length;

@@ -62,21 +62,25 @@ describe.each(SEEDS)("a client of a store of shards, seed %i", (seed) => {
   });
 
   // The copies of D are on m4, m5 and m6: clients 1 and 4 stand beside the one on the dead machine.
-  it.each<[Routing, number, number]>([
+  const shares: readonly (readonly [Routing, number, number])[] = [
     ["nearest", 0.4, 0.6],
-    ["random", 0.4, 0.6],
     ["next", 1, 1],
-  ])("spreads over the live copies where the nearest one is silent: %s", (routing, least, most) => {
-    const run = storeOf(routing);
-    run.command({ kind: "crash", replicaId: DEAD });
-    const asked = firstAsked(run, 20).filter(
-      ({ home, shard, machine }) => home === 1 && shard === 3 && machine !== DEAD,
-    );
-    expect(asked.length).toBeGreaterThan(200);
-    const share = shareOf(asked, ({ machine }) => machine === 5);
-    expect(share).toBeGreaterThanOrEqual(least);
-    expect(share).toBeLessThanOrEqual(most);
-  });
+    ["random", 0.4, 0.6],
+  ];
+  it.each(shares.slice(0, cases(3, 2)))(
+    "spreads over the live copies where the nearest one is silent: %s",
+    (routing, least, most) => {
+      const run = storeOf(routing);
+      run.command({ kind: "crash", replicaId: DEAD });
+      const asked = firstAsked(run, 20).filter(
+        ({ home, shard, machine }) => home === 1 && shard === 3 && machine !== DEAD,
+      );
+      expect(asked.length).toBeGreaterThan(200);
+      const share = shareOf(asked, ({ machine }) => machine === 5);
+      expect(share).toBeGreaterThanOrEqual(least);
+      expect(share).toBeLessThanOrEqual(most);
+    },
+  );
 
   it.runIf(everyCase)("tries a silent copy again with one question at a time", () => {
     const run = storeOf("nearest", { workload: { ...workload, askAgainAfter: ZERO } });

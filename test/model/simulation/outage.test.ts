@@ -8,10 +8,10 @@ import { InlineRun } from "../../../src/model/cluster/inline.ts";
 import { liveLeader } from "../../../src/model/cluster/world.ts";
 import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
 import { together } from "../../../src/model/watch/observers.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, everyCase } from "../../support/cases.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
-const SEEDS = Array.from({ length: cases(60, 12) }, (_, slot) => slot + 1);
+const SEEDS = Array.from({ length: cases(60, 5) }, (_, slot) => slot + 1);
 
 /** Virtual milliseconds from the leader's death. */
 interface Outage {
@@ -65,7 +65,7 @@ describe("after the death of a leader", () => {
   );
 
   // 345 kills of a leader of three members of etcd: docs/validation.md.
-  it("with the timings of etcd, the first write comes as late as there", () => {
+  it.runIf(everyCase)("with the timings of etcd, the first write comes as late as there", () => {
     const beside = ["c1", "c2", "c3"].flatMap((client) =>
       ["r1", "r2", "r3"].map((to) => ({ from: client, to, both: true, latency: { constant: "100us" } })),
     );

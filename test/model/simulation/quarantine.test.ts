@@ -7,6 +7,7 @@ import { millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inline.ts";
 import type { VerdictName } from "../../../src/model/protocol/verdict.ts";
 import { monitorOf } from "../../../src/model/watch/monitor.ts";
+import { cases } from "../../support/cases.ts";
 import { judgedConfig } from "../../support/judgedRuns.ts";
 import { monitored } from "../../support/monitored.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
@@ -16,9 +17,10 @@ const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 /** What W + R > N promises of reads. */
 const READS: readonly VerdictName[] = ["FreshReads", "ReadYourWrites", "MonotonicReads", "Linearizability"];
 
-it("quorum reads keep their promises where the rest of the cluster is behind, 30 seeds", () => {
+it("quorum reads keep their promises where the rest of the cluster is behind", () => {
+  const seeds = cases(30, 6);
   const met = { damaged: 0, answered: 0 };
-  for (let seed = 1; seed <= 30; seed += 1) {
+  for (let seed = 1; seed <= seeds; seed += 1) {
     const workload = { writesPerSecond: 20, readsPerSecond: 60 };
     const cluster = { readPolicy: "quorum", initialLeader: r1 } as const;
     const run = monitored(new InlineRun(judgedConfig({ seed, replicas: 3, cluster, workload }), tinyDataset));
@@ -48,6 +50,6 @@ it("quorum reads keep their promises where the rest of the cluster is behind, 30
     met.damaged += found.length;
     met.answered += run.state.counters.readsServed;
   }
-  expect(met.damaged).toBeGreaterThan(25);
-  expect(met.answered).toBeGreaterThan(1_000);
+  expect(met.damaged).toBeGreaterThan((seeds * 25) / 30);
+  expect(met.answered).toBeGreaterThan((seeds * 1_000) / 30);
 });

@@ -26,7 +26,7 @@ function sweepAndSum(first: number, count: number, options: SweepOptions) {
 
 describe("safe modes under crashes, partitions, cuts, loss, duplication and reordering", () => {
   it("quorum with W = majority keeps every promise", () => {
-    const seeds = cases(300, 8);
+    const seeds = cases(300, 5);
     const sum = sweepAndSum(1_000, seeds, { ...promised, cluster: { mode: "quorum" } });
     // The sweep is worth something only if there was trouble: elections, lost answers, logs that had to be repaired.
     expect(sum.acknowledged).toBeGreaterThan(seeds * 16);
@@ -36,7 +36,7 @@ describe("safe modes under crashes, partitions, cuts, loss, duplication and reor
   });
 
   it("quorum with W = N keeps every promise", () => {
-    const seeds = cases(60, 4);
+    const seeds = cases(60, 2);
     const sum = sweepAndSum(2_000, seeds, {
       ...promised,
       cluster: { mode: "quorum", writeQuorum: 3, replicaCount: 3 },
@@ -45,7 +45,7 @@ describe("safe modes under crashes, partitions, cuts, loss, duplication and reor
   });
 
   it("synchronous keeps every promise", () => {
-    const seeds = cases(80, 4);
+    const seeds = cases(80, 2);
     const sum = sweepAndSum(3_000, seeds, { ...promised, cluster: { mode: "synchronous" } });
     expect(sum.acknowledged).toBeGreaterThan(seeds * 12);
   });

@@ -143,7 +143,7 @@ describe("slow disks under trouble", () => {
   });
 
   it("nothing is promised that a crash at that instant would take back", () => {
-    const seeds = cases(24, 4);
+    const seeds = cases(24, 2);
     const parts = {
       cluster: { readPolicy: "linearizable" },
       workload: { writesPerSecond: 60, readsPerSecond: 20 },
@@ -155,7 +155,7 @@ describe("slow disks under trouble", () => {
   });
 
   it("nor in elections that follow one another within a sync", () => {
-    const seeds = cases(16, 4);
+    const seeds = cases(16, 2);
     const parts = {
       cluster: { electionTimeout: { min: millis(60), max: millis(70) }, heartbeatInterval: millis(20) },
       workload: { writesPerSecond: 40 },

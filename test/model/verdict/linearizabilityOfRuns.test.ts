@@ -23,7 +23,7 @@ function searched({ history, initialIds }: VerdictRun): HistoryVerdict {
   return checkHistory(operations, { initially: (id) => (initialIds.has(id) ? "initial" : null) });
 }
 
-const seeds = Array.from({ length: cases(8, 3) }, (_, ordinal) => ordinal + 1);
+const seeds = Array.from({ length: cases(8, 2) }, (_, ordinal) => ordinal + 1);
 
 /** The seeds in which each checker finds a break. */
 function broken(parts: Omit<RunParts, "seed" | "replicas">) {

@@ -1,7 +1,8 @@
 // What each safety rule is for, tested both ways over the one table: with the rule off a search over seeds finds the
-// break, and nothing breaks that was still promised; with it on no seed of the same search breaks anything promised.
+// break, and nothing breaks that was still promised; with it on the same seed breaks nothing promised.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
 import { DEFAULT_NETWORK, DEFAULT_RULES, defaultRun } from "../../../src/model/protocol/config.ts";
 import { JUDGED } from "../../../src/model/protocol/verdict.ts";
 import { noteRules, noWithdrawals, whyNotPromised } from "../../../src/model/verdict/promises.ts";
@@ -11,20 +12,16 @@ import { HUNTS, search } from "../../support/ruleHunts.ts";
 const table = RULE_BREAKS.map(({ rule, breaks }) => ({ rule, known: breaks[0] }));
 
 describe("every rule, both ways", () => {
-  it.each(table)(
-    "without $rule a search finds that $known breaks, with it none of those seeds does",
-    ({ rule, known }) => {
-      const without = search(HUNTS[rule], { [rule]: false }, known, true);
-      expect(without.broken).toHaveLength(1);
-      expect(without.outOfTurn).toEqual([]);
-      const { seeds } = HUNTS[rule];
-      // test/long/rules.test.ts tries all seeds, and many more.
-      const to = Math.min(seeds, (without.broken[0] ?? seeds) + 1);
-      const kept = search(HUNTS[rule], { [rule]: true }, known, false, { to });
-      expect(kept.broken).toEqual([]);
-      expect(kept.outOfTurn).toEqual([]);
-    },
-  );
+  it.each(table)("without $rule a search finds that $known breaks, with it that seed does not", ({ rule, known }) => {
+    const without = search(HUNTS[rule], { [rule]: false }, known, true);
+    expect(without.broken).toHaveLength(1);
+    expect(without.outOfTurn).toEqual([]);
+    // test/long/rules.test.ts tries all seeds, and many more.
+    const seed = present(without.broken[0], "a seed");
+    const kept = search(HUNTS[rule], { [rule]: true }, known, false, { from: seed, to: seed });
+    expect(kept.broken).toEqual([]);
+    expect(kept.outOfTurn).toEqual([]);
+  });
 });
 
 describe("the table", () => {

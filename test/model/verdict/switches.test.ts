@@ -162,7 +162,7 @@ describe("what was promised to stay", () => {
 });
 
 describe("random switches of mode, with crashes, pauses and walls", () => {
-  it.each(Array.from({ length: cases(30, 3) }, (_, ordinal) => ordinal + 1))("break no promise of seed %i", (seed) => {
+  it.each(Array.from({ length: cases(30, 2) }, (_, ordinal) => ordinal + 1))("break no promise of seed %i", (seed) => {
     const rng = rngStream(seed, Stream.faults, 47);
     const workload = { readsPerSecond: 60, writesPerSecond: 40 };
     const run = newRun(seed, { readPolicy: "linearizable" }, workload);

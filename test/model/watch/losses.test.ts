@@ -184,7 +184,7 @@ function lossesByTheDocs(seed: number) {
 
 describe("losses to wrong clocks", () => {
   it("are as many as the true time tells", () => {
-    const runs = Array.from({ length: cases(200, 3) }, (_, at) => ({ seed: at + 1, ...lossesByTheDocs(at + 1) }));
+    const runs = Array.from({ length: cases(200, 1) }, (_, at) => ({ seed: at + 1, ...lossesByTheDocs(at + 1) }));
     expect(runs.filter(({ counted, reported }) => counted !== reported)).toEqual([]);
     expect(runs.filter(({ counted }) => counted > 0).length).toBeGreaterThan(runs.length / 2);
   });

@@ -5,6 +5,7 @@ import { ZERO } from "../../../../src/base/units.ts";
 import type { SceneAnswer, SceneQuestion } from "../../../../src/model/protocol/scene.ts";
 import { allChapters } from "../../../../src/view/ui/course/chapters.ts";
 import { countableOf } from "../../../../src/view/ui/present/countable.ts";
+import { everyCase } from "../../../support/cases.ts";
 import { planHere } from "../../../support/planHere.ts";
 
 type NumberQuestion = Extract<SceneQuestion, { kind: "number" }>;
@@ -26,7 +27,10 @@ const rightOf = (question: SceneQuestion, truth: SceneAnswer) =>
     .filter(({ isRight }) => isRight(truth))
     .map(({ digit }) => digit);
 
-it.each(asked)("$name: the run makes another answer right than the tempting one", async ({ inputs, chapter }) => {
+/** A store of shards takes longest, and its answers are counted like those of a group. */
+const tried = asked.filter(({ inputs }) => everyCase || inputs.config.shards === undefined);
+
+it.each(tried)("$name: the run makes another answer right than the tempting one", async ({ inputs, chapter }) => {
   const plan = await planHere(inputs, chapter.scenes, chapter.until);
   for (const [at, { ask }] of chapter.scenes.entries()) {
     const truth = plan[at]?.answer;

@@ -63,7 +63,7 @@ it("the past of the lanes looks the same whether it is kept or painted anew", ()
         history = step(history);
       }
     }),
-    { numRuns: cases(40, 12), seed: 2 },
+    { numRuns: cases(40, 6), seed: 2 },
   );
 });
 
