@@ -1,4 +1,4 @@
-// What the page shows within two seconds of its load, and that the same address shows the same run.
+// The first visit: the page opens safely and for everybody, on a running cluster, and the same address shows the same run.
 
 import type { Page } from "@playwright/test";
 import {
@@ -20,7 +20,7 @@ import {
 import { axeFindsNothing } from "./axe.ts";
 import { expect, test } from "./page.ts";
 
-test("opens on a running cluster: a worker for each replica, a leader, products, clients at work; it goes on by itself", async ({
+test("opens without an error or a word to another site, on a running cluster with a worker for each replica; it goes on by itself", async ({
   page,
 }) => {
   await page.goto("./");

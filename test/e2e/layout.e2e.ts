@@ -142,7 +142,7 @@ test.describe("1024x768", () => {
 test.describe("390x844, a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("stage, sheet and transport fit", { tag: "@long" }, async ({ page }) => {
+  test("stage, sheet and transport fit", async ({ page }) => {
     await openApp(page);
     await pageStandsStill(page);
     await expect(leader(page)).toBeInViewport();

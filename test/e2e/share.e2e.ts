@@ -288,7 +288,7 @@ test("the space-time diagram is saved as a picture, and the run as a log for Shi
   await expect(page.getByText(/Give ShiViz this expression/)).toBeVisible();
 });
 
-test("a run is saved under a name, renamed, opened and deleted", { tag: "@long" }, async ({ still: page }) => {
+test("a run is saved under a name, renamed, opened and deleted", async ({ still: page }) => {
   const victim = await makeHistory(page);
   await page.keyboard.press("o");
   const dialog = page.getByRole("dialog", { name: "Runs" });

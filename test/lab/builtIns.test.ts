@@ -58,7 +58,7 @@ describe("slow-replica", () => {
 describe("write-ceiling", () => {
   const reportOf = (replicas: number) => tell("write-ceiling", { cluster: { replicas } }, 6).report;
 
-  it.runIf(everyCase)("serves more reads with more replicas, never more writes", () => {
+  it("serves more reads with more replicas, never more writes", () => {
     const [three, five] = [reportOf(3), reportOf(5)];
     expect(five.reads.served).toBeGreaterThan(1.1 * three.reads.served);
     expect(five.writes.acknowledged).toBeLessThanOrEqual(three.writes.acknowledged);

@@ -78,7 +78,7 @@ describe("a real etcd cluster", () => {
 });
 
 describe("split votes in the thesis", () => {
-  it.runIf(everyCase)("come in about 18 of 100 elections when the range is five times the latency", () => {
+  it("come in about 18 of 100 elections when the range is five times the latency", () => {
     const setting = {
       ...FIGURE_16,
       electionTimeout: [millis(50), millis(100)],
@@ -86,7 +86,7 @@ describe("split votes in the thesis", () => {
       logs: "equal",
       disk: ZERO,
     } as const;
-    const { splitVoteRate } = downtimeSummary(seeds(400).map((seed) => downtimeTrial(setting, seed)));
+    const { splitVoteRate } = downtimeSummary(seeds(cases(400, 200)).map((seed) => downtimeTrial(setting, seed)));
     expect(Math.abs(splitVoteRate - 0.181)).toBeLessThan(0.06);
   });
 });

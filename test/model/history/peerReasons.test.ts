@@ -202,7 +202,7 @@ describe("an old answer", () => {
   it("is blamed on the clock, and not on W and R, where no replica kept the later write", () => {
     const clock = { kind: "clock", replicaId: replicaId(2), offset: seconds(1), drift: 0 } as const;
     const narrow = { cluster: { writeQuorum: 2, readQuorum: 1 } };
-    const told = [12, 18, 30].slice(0, cases(3, 1)).flatMap((seed) => {
+    const told = [12, 18, 30].flatMap((seed) => {
       const chronicle = written(inputsOf({ seed, ...narrow }, [{ at: ZERO, command: clock }]));
       return factsOf(chronicle, "answered").map((fact) => whyOf(chronicle, fact).reason);
     });

@@ -221,7 +221,7 @@ describe("back and forward in the browser", () => {
     await vi.waitFor(() => expect(page.store.getState().notice).toBeUndefined());
     // From nothing between two moves to about as long as opening a run takes.
     const random = rngStream(11, 1);
-    for (let round = 0; round < cases(12, 1); round += 1) {
+    for (let round = 0; round < cases(12, 3); round += 1) {
       for (const move of [browser.forward, browser.back, browser.forward]) {
         move();
         const pause = Math.floor(nextFraction(random) * 40);

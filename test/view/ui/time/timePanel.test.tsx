@@ -207,7 +207,7 @@ describe("the axis", () => {
   });
 
   it("is read by keys too, while the run stays, and Escape returns to now", async () => {
-    const { user, session } = await showHistory();
+    const { user, session } = await renderApp({ frame: aFrame(aHistory) });
     axis().focus();
     await user.keyboard("{Shift>}{ArrowDown}{/Shift}");
     expect(axis()).toHaveAttribute("aria-valuenow", "12.5");
