@@ -1,5 +1,5 @@
 /** The faults of a link, by the settings of the network and the present cuts, and the style and text for them. */
-import type { Address } from "../../base/ids.ts";
+import { type Address, isClient } from "../../base/ids.ts";
 import { after, later, type Micros, micros, toMillis, ZERO } from "../../base/units.ts";
 import { type LinkQuality, type NetworkConfig, ownQuality } from "../../model/protocol/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
@@ -90,6 +90,24 @@ function worstSlowness(state: LinkState): number {
 
 function isSlow(state: LinkState): boolean {
   return worstSlowness(state) >= 1.05;
+}
+
+interface StatedLink {
+  readonly from: Address;
+  readonly state: LinkState;
+  /** Present if an end is far away. */
+  readonly tellsFar?: boolean;
+}
+
+/**
+ * A function that says whether the length of a link shows its latency, so that it needs no dots. That is so for the
+ * links of a far replica, and for links quicker than those, which would else look like the worst ones.
+ */
+export function lengthTells(links: readonly StatedLink[]): (link: StatedLink) => boolean {
+  const far = links.flatMap(({ from, state, tellsFar }) =>
+    tellsFar === undefined || isClient(from) ? [] : worstSlowness(state),
+  );
+  return ({ state, tellsFar }) => tellsFar !== undefined || (far.length > 0 && worstSlowness(state) < Math.min(...far));
 }
 
 /** The mean latency of the slower direction, such as "62 ms". */

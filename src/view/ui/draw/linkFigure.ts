@@ -16,6 +16,8 @@ import { append, appendNode, show, write, writeAll, writeBox, writeStyle, writeT
 /** The displayed state of a link. */
 interface LinkView {
   readonly state: LinkState;
+  /** True when the length of the link shows that it is slow. It is then drawn whole. */
+  readonly isToldByLength: boolean;
   readonly carries: boolean;
   /** Messages per virtual second; 0 when there are none, or while single messages are drawn. */
   readonly perSecond: number;
@@ -96,10 +98,11 @@ export function linkFigure(parent: Element, labels: Element, from: Address, to: 
 }
 
 /** A text that is the same for equal pictures of a link. */
-function keyOf({ state, carries, perSecond, tellsRate, isSelected, isFocusStop, isThreatened }: LinkView): string {
+function keyOf(view: LinkView): string {
+  const { state, isToldByLength, carries, perSecond, tellsRate, isSelected, isFocusStop, isThreatened } = view;
   const { forth, back, walled } = state;
   const rate = perSecond > 0 ? `${Math.round(perSecond)} ${trafficWidth(perSecond).toFixed(1)}` : "";
-  const flags = [walled, carries, tellsRate, isSelected, isFocusStop, isThreatened, forth.cut, back.cut]
+  const flags = [walled, isToldByLength, carries, tellsRate, isSelected, isFocusStop, isThreatened, forth.cut, back.cut]
     .map(Number)
     .join("");
   return `${flags} ${rate} ${forth.slowness} ${forth.loss} ${back.slowness} ${back.loss}`;
@@ -107,20 +110,14 @@ function keyOf({ state, carries, perSecond, tellsRate, isSelected, isFocusStop, 
 
 type LineParts = Readonly<Record<"line" | "cutLine" | "bars" | "arrow", SVGPathElement>>;
 
-function drawLines(
-  { path, tellsFar }: LinkPlace,
-  style: ReturnType<typeof linkStyle>,
-  view: LinkView,
-  parts: LineParts,
-): void {
+function drawLines({ path }: LinkPlace, style: ReturnType<typeof linkStyle>, view: LinkView, parts: LineParts): void {
   const { line, cutLine, bars, arrow } = parts;
   const oneWay = style === "cutForth" || style === "cutBack";
   const isClosed = style === "walled" || style === "cutBoth";
   // The direction that still works is on its own side of the link, like the messages.
   const flowing = shifted(style === "cutForth" ? reversed(path) : path, oneWay ? LANE : 0);
   write(line, "d", pathData(flowing));
-  // The link to a far replica is slow because it is long, and is drawn whole.
-  const dashes = style === "slow" && tellsFar !== undefined ? "" : linkDashes(view.state);
+  const dashes = style === "slow" && view.isToldByLength ? "" : linkDashes(view.state);
   write(line, "stroke-dasharray", isClosed ? DOTS : dashes || undefined);
   writeStyle(line, "stroke-width", view.perSecond > 0 ? `${trafficWidth(view.perSecond).toFixed(1)}px` : "");
   show(cutLine, oneWay);

@@ -2,7 +2,7 @@
 import { act, createEvent, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
-import { logIndex, term } from "../../../../src/base/ids.ts";
+import { logIndex, type ReplicaId, term } from "../../../../src/base/ids.ts";
 import { micros, millis, seconds } from "../../../../src/base/units.ts";
 import { HEALTHY } from "../../../../src/model/protocol/step.ts";
 import type { ReplicaParts } from "../../../support/frameBuilders.ts";
@@ -24,6 +24,7 @@ import {
   r1,
   r2,
   r3,
+  r4,
 } from "../../../support/frames.ts";
 import { renderApp, renderStage } from "../../../support/renderApp.tsx";
 
@@ -167,6 +168,28 @@ describe("links and clients", () => {
     expect(figure(/^link r1 to r2, slow, 63 ms one way$/)).toHaveAttribute("data-style", "slow");
     expect(figure(/^link r2 to r3, cut from r2$/)).toHaveAttribute("data-style", "cutForth");
     expect(figure(/^link r1 to r3, healthy$/)).toHaveAttribute("data-style", "healthy");
+  });
+
+  it.each([
+    ["no dots if it is quicker than the links of a far server", 25, 80, false],
+    ["dots if it is slower than they are", 200, 80, true],
+    ["dots if no server is far", 25, 25, true],
+  ])("gives a slow link %s", async (_, between, toThird, hasDots) => {
+    const { network } = aConfig(4);
+    const link = (one: ReplicaId, other: ReplicaId, time: number) => {
+      const quality = { ...network.quality, latency: { kind: "constant", value: millis(time) } } as const;
+      return [
+        { from: one, to: other, quality },
+        { from: other, to: one, quality },
+      ];
+    };
+    const toFourth = [r1, r2].flatMap((id) => link(id, r4, 25));
+    const overrides = [...link(r1, r2, between), ...toFourth, ...[r1, r2, r4].flatMap((id) => link(id, r3, toThird))];
+    const config = { ...aConfig(4), network: { ...network, overrides } };
+    await renderStage({ frame: aFrame({ config, replicas: [r1, r2, r3, r4].map((id) => aReplica(id)) }) });
+    const line = (name: RegExp) => figure(name).querySelector(".stage-link-line");
+    await waitFor(() => expect(line(/^link r1 to r3/)?.hasAttribute("stroke-dasharray")).toBe(toThird === 25));
+    expect(line(/^link r1 to r2/)?.hasAttribute("stroke-dasharray")).toBe(hasDots);
   });
 
   it("opens the menu of a link by its label", async () => {
