@@ -25,6 +25,8 @@ const END = 3;
 const LABEL_WIDTH = 130;
 const LABEL_HEIGHT = 12;
 const LABEL_AIR = 9;
+/** Distance in CSS pixels from a replica within which words seem to be about it. */
+const CAPTION = 36;
 /** The arrow's end moves sideways past other replicas in steps of this length, up to a limit, both in CSS pixels. */
 const STEP = 20;
 const FURTHEST = 360;
@@ -47,6 +49,7 @@ export function answerWay(layout: StageLayout, server: ReplicaId, isBeside: bool
   }
   const end = size.height - END;
   const foot = { x: freeFoot(layout, own, top, end), y: end };
+  const way = { a: { x: own.x, y: top }, b: foot };
   const [dx, dy] = [foot.x - own.x, foot.y - top];
   const length = Math.max(1, Math.hypot(dx, dy));
   const [ux, uy] = [dx / length, dy / length];
@@ -57,23 +60,30 @@ export function answerWay(layout: StageLayout, server: ReplicaId, isBeside: bool
   return {
     line: `M${own.x} ${round(top)}L${round(foot.x - 2 * ux)} ${round(foot.y - 2 * uy)}`,
     head: `M${side(1)}L${round(foot.x)} ${foot.y}L${side(-1)}`,
-    label: sizes.isTerse ? undefined : (labelAt(layout, foot, isRight) ?? labelAt(layout, foot, !isRight)),
+    label: sizes.isTerse ? undefined : (labelAt(layout, own, way, isRight) ?? labelAt(layout, own, way, !isRight)),
   };
 }
 
-/** The label beside the end of the arrow; undefined where it would lie on a card or a wall, or leave the stage. */
-function labelAt({ replicas, size, sizes, taken }: StageLayout, foot: Point, isRight: boolean): AnswerWay["label"] {
+/**
+ * The label beside the end of the arrow from `own`. It is undefined where it would lie on a card or a wall, leave the
+ * stage, or be read as the caption of another replica.
+ */
+function labelAt(layout: StageLayout, own: Point, { a: top, b: foot }: Segment, isRight: boolean): AnswerWay["label"] {
+  const { replicas, size, sizes, taken } = layout;
   const side = isRight ? 1 : -1;
   const y = foot.y - 16;
   // Below a short arrow the label moves aside, off the rings of its replica.
   const isClose = replicas.some((one) => distance(one, { x: foot.x + side * 16, y }) < sizes.reach + 2 * LABEL_HEIGHT);
-  const aside = isClose ? sizes.reach : 0;
+  // A slanted arrow leans over the label on one side.
+  const lean = (side * (top.x - foot.x) * (16 + LABEL_HEIGHT)) / Math.max(1, foot.y - top.y);
+  const aside = Math.max(isClose ? sizes.reach : 0, lean);
   const a = { x: foot.x + side * (16 + aside), y };
   const b = { ...a, x: foot.x + side * (LABEL_WIDTH + aside) };
   const letters = { x: Math.min(a.x, b.x), y: y - LABEL_HEIGHT, width: Math.abs(b.x - a.x), height: LABEL_HEIGHT };
   const words = inflated(letters, LABEL_AIR);
   const isTaken =
     replicas.some(({ card }) => sharedArea(card, words) > 0) ||
+    replicas.some((one) => one !== own && distanceToSegment(one, { a, b }) < sizes.reach + CAPTION) ||
     taken.walls.some((wall) => segmentMeetsBox(wall, words));
   return isTaken || b.x < 0 || b.x > size.width ? undefined : { ...a, anchor: isRight ? "start" : "end" };
 }

@@ -1,8 +1,10 @@
 // The plain picture over the window of a shop: every server has room, in every cluster and every form of the window.
-import { expect, it } from "vitest";
-import { clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { clientId, clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { answerWay } from "../../../src/view/layout/answerWay.ts";
-import { distance, segmentMeetsBox } from "../../../src/view/layout/geometry.ts";
+import { distance, distanceToBox, inflated, segmentMeetsBox } from "../../../src/view/layout/geometry.ts";
+import { labelBox } from "../../../src/view/layout/linkLabels.ts";
 import { wholeLayout } from "../../../src/view/layout/wholeLayout.ts";
 
 const SIZES = [
@@ -15,7 +17,7 @@ const SIZES = [
 
 it.each(SIZES)("keeps servers apart on %s stage, with an arrow from each", (_, width, height) => {
   for (const count of [1, 2, 3, 5, 9]) {
-    const clients = clientIds(Math.min(3, count)).map((clientId, at) => ({ clientId, home: replicaId(at + 1) }));
+    const clients = clientIds(Math.min(3, count)).map((id, at) => ({ clientId: id, home: replicaId(at + 1) }));
     const layout = wholeLayout({ width, height }, { ring: replicaIds(count), clients, groups: [], scope: "window" });
     const { replicas, sizes } = layout;
     expect(replicas).toHaveLength(count);
@@ -30,7 +32,7 @@ it.each(SIZES)("keeps servers apart on %s stage, with an arrow from each", (_, w
 });
 
 it("has no wall through the words beside the arrow", () => {
-  const clients = clientIds(2).map((clientId, at) => ({ clientId, home: replicaId(at + 1) }));
+  const clients = clientIds(2).map((id, at) => ({ clientId: id, home: replicaId(at + 1) }));
   let labels = 0;
   for (const width of [640, 853, 960, 1280]) {
     const cast = { ring: replicaIds(3), clients, groups: [[replicaId(3)]], scope: "window" } as const;
@@ -44,6 +46,50 @@ it("has no wall through the words beside the arrow", () => {
     }
   }
   expect(labels).toBeGreaterThan(0);
+});
+
+describe("the arrow of an answer", () => {
+  const ring = replicaIds(3);
+  const clients = clientIds(3).map((id, at) => ({ clientId: id, home: replicaId(at + 1) }));
+  const sizes = [
+    { width: 684, height: 251 },
+    { width: 770, height: 431 },
+    { width: 1_030, height: 440 },
+  ];
+  const layouts = sizes.flatMap((size) =>
+    [[], [[replicaId(1), clientId(1)]]].map((groups) => wholeLayout(size, { ring, clients, groups, scope: "window" })),
+  );
+  const arrows = layouts.flatMap((layout) =>
+    ring.map((id) => {
+      const { line, label } = present(answerWay(layout, id, false), "an arrow");
+      const [ax = 0, ay = 0, bx = 0, by = 0] = line.slice(1).split(/[ L]/).map(Number);
+      const words = label && {
+        x: label.x - (label.anchor === "end" ? 100 : 0),
+        y: label.y - 14,
+        width: 100,
+        height: 16,
+      };
+      return { layout, id, words, shaft: { a: { x: ax, y: ay }, b: { x: bx, y: by } } };
+    }),
+  );
+
+  it("has its words beside it, and not right below a server that did not answer", () => {
+    const named = arrows.flatMap(({ words, ...arrow }) => (words === undefined ? [] : { words, ...arrow }));
+    expect(named.length).toBeGreaterThan(arrows.length / 2);
+    for (const { layout, id, words, shaft } of named) {
+      const others = layout.replicas.filter((one) => one.replicaId !== id);
+      expect(others.filter((one) => distanceToBox(one, words) < layout.sizes.reach + 20)).toEqual([]);
+      expect(segmentMeetsBox(shaft, inflated(words, 3))).toBe(false);
+    }
+  });
+
+  it("runs straight down through no number of messages", () => {
+    for (const { layout, shaft } of arrows.filter(({ shaft: { a, b } }) => Math.abs(a.x - b.x) < 1)) {
+      const rates = layout.links.filter(({ hasRateRoom }) => hasRateRoom);
+      expect(rates.length).toBeGreaterThan(0);
+      expect(rates.filter(({ labelAt }) => segmentMeetsBox(shaft, labelBox(labelAt)))).toEqual([]);
+    }
+  });
 });
 
 it("has a wall without a tag, because the panel below heals", () => {
