@@ -15,6 +15,7 @@ import { singleFile } from "./src/build/singleFile.ts";
 import { datedBack } from "./src/build/unlessBuilt.ts";
 import { WINDOWS } from "./src/view/ui/windows.ts";
 import { bundledWorker } from "./test/support/bundledWorker.ts";
+import { DearFirst } from "./test/support/dearFirst.ts";
 import { browserFlags, findQuickestBrowser } from "./test/support/findBrowser.ts";
 import { PATIENCE, WAIT } from "./test/support/patience.ts";
 
@@ -274,6 +275,7 @@ const forBrowsers = (mode: string): ViteUserConfig => ({
     testTimeout: PATIENCE,
     hookTimeout: PATIENCE,
     expect: { poll: { timeout: WAIT } },
+    sequence: mode === "long" ? { sequencer: DearFirst } : {},
     projects:
       mode === "long"
         ? [sweeps, packageTests, withAllCases(unitTests), withAllCases(viewTests), withAllCases(browserTests)]
