@@ -46,12 +46,10 @@ async function guess(page: Page): Promise<void> {
 const WITH_EVERY_COMMIT: readonly string[] = ["far-copy"];
 
 for (const name of chapterNames) {
-  // The chapter of every commit is also looked at as a screen reader has it.
-  const isHeard = WITH_EVERY_COMMIT.includes(name);
-  const tag = isHeard ? [] : ["@long"];
+  const tag = WITH_EVERY_COMMIT.includes(name) ? [] : ["@long"];
   test(`the chapter “${name}” is played to its end by keyboard`, { tag }, async ({ page }) => {
     await page.goto(`./?lesson=${name}`);
-    if (isHeard) await expect(band(page).getByRole("heading")).toBeFocused();
+    await expect(band(page).getByRole("heading")).toBeFocused();
     let questions = 0;
     for (let state = await stop(page); state !== "end"; state = await stop(page)) {
       const before = await words(page).innerText();
@@ -60,10 +58,9 @@ for (const name of chapterNames) {
         if (questions === 1) await axeFindsNothing(page, `${name}: ${before}`);
         await guess(page);
         await expect(band(page).getByRole("button", { name: "Just watch" })).toHaveCount(0);
-        if (isHeard) await expect(band(page).getByRole("heading")).toBeFocused();
+        await expect(band(page).getByRole("heading")).toBeFocused();
         expect(await stop(page)).toBe("say");
-        if (isHeard)
-          await expect(band(page).getByRole("status").first()).toContainText(/^Your guess was (right|wrong)\./);
+        await expect(band(page).getByRole("status").first()).toContainText(/^Your guess was (right|wrong)\./);
         await expect(
           band(page)
             .getByText(/, your guess|than you drew/)

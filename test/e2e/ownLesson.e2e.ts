@@ -94,9 +94,9 @@ test("a lesson is made by keyboard, tried, taken along, and opened again", { tag
   expect(await answerIt(other)).toBe(told);
 });
 
-test("a lesson that lies beside the page is opened by its address, and asks, however long its words are", {
-  tag: "@long",
-}, async ({ page }) => {
+test("a lesson that lies beside the page is opened by its address, and asks, however long its words are", async ({
+  page,
+}) => {
   const file = JSON.parse(await readFile("src/data/course/who-leads.json", "utf8"));
   const word = "Donaudampfschifffahrtsgesellschaft".repeat(5);
   file.lesson.question = word;

@@ -47,38 +47,35 @@ const worlds = [
   { about: "replicas with a leader", hasShards: false, hasLeader: true },
   { about: "replicas without a leader", hasShards: false, hasLeader: false },
   { about: "shards with leaders", hasShards: true, hasLeader: true },
-  { about: "shards without leaders", hasShards: true, hasLeader: false },
+  ...(everyCase ? [{ about: "shards without leaders", hasShards: true, hasLeader: false }] : []),
 ];
 
-describe.each(worlds.filter(({ hasShards, hasLeader }) => everyCase || hasShards === hasLeader))(
-  "any scenario of $about",
-  (world) => {
-    it("has one hash on the command line, in the page, over channels, in its file and in its link", async () => {
-      const run = fc.asyncProperty(anyScenario(world), fc.constantFrom(...deeds), async (file, deed) => {
-        const text = JSON.stringify(file);
-        const hash = hashOnCommandLine(text);
-        expect((await runScenarioOverChannels(scenarioIn(text))).report.runHash).toBe(hash);
+describe.each(worlds)("any scenario of $about", (world) => {
+  it("has one hash on the command line, in the page, over channels, in its file and in its link", async () => {
+    const run = fc.asyncProperty(anyScenario(world), fc.constantFrom(...deeds), async (file, deed) => {
+      const text = JSON.stringify(file);
+      const hash = hashOnCommandLine(text);
+      expect((await runScenarioOverChannels(scenarioIn(text))).report.runHash).toBe(hash);
 
-        const { inputs, at } = inPage(text);
-        const session = await opened(inputs, at);
+      const { inputs, at } = inPage(text);
+      const session = await opened(inputs, at);
+      await session.runTo(END);
+      const whole = await contentOf(session);
+      expect(whole.place.hash).toBe(hash);
+
+      if (deed !== undefined) {
+        await session.seek(millis(1_000));
+        await session.command(deed, shardOf(inputs));
         await session.runTo(END);
-        const whole = await contentOf(session);
-        expect(whole.place.hash).toBe(hash);
-
-        if (deed !== undefined) {
-          await session.seek(millis(1_000));
-          await session.command(deed, shardOf(inputs));
-          await session.runTo(END);
-        }
-        const content = await contentOf(session);
-        session.close();
-        expect(carriesExactly(content)).toBe(true);
-        expect(await hashOf(readBack(content))).toBe(content.place.hash);
-        const shared = contentToShare(content);
-        expect(await hashOf(contentFromLink(readBack(shared)))).toBe(content.place.hash);
-        expect(hashOnCommandLine(fileText(shared, "A run"))).toBe(content.place.hash);
-      });
-      await fc.assert(run, { numRuns: cases(8, 1), endOnFailure: true });
+      }
+      const content = await contentOf(session);
+      session.close();
+      expect(carriesExactly(content)).toBe(true);
+      expect(await hashOf(readBack(content))).toBe(content.place.hash);
+      const shared = contentToShare(content);
+      expect(await hashOf(contentFromLink(readBack(shared)))).toBe(content.place.hash);
+      expect(hashOnCommandLine(fileText(shared, "A run"))).toBe(content.place.hash);
     });
-  },
-);
+    await fc.assert(run, { numRuns: cases(8, 1), endOnFailure: true });
+  });
+});

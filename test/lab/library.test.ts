@@ -48,8 +48,9 @@ describe("docs/library.md", () => {
     expect(examples).toHaveLength(3);
   });
 
-  // One example tries a hundred seeds.
-  it.each(examples.filter(([code]) => everyCase || !code?.includes("seeds")))(
+  const [oneRun = [], hundredSeeds = [], whatHappened = []] = examples;
+
+  it.each([oneRun, whatHappened, ...(everyCase ? [hundredSeeds] : [])])(
     "prints what it says: %s",
     (code = "", printed) => {
       const lines: string[] = [];

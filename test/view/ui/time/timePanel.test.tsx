@@ -73,6 +73,8 @@ const showHistory = () =>
       </section>
     ),
   });
+/** Shows the whole page, for keys and parts outside the time panel. */
+const showWholePage = () => renderApp({ frame: aFrame(aHistory) });
 const axis = () => screen.getByRole("slider", { name: "Playhead" });
 const row = (name: RegExp) => {
   const label = screen.getByText(name, { selector: "dt" });
@@ -207,7 +209,7 @@ describe("the axis", () => {
   });
 
   it("is read by keys too, while the run stays, and Escape returns to now", async () => {
-    const { user, session } = await renderApp({ frame: aFrame(aHistory) });
+    const { user, session } = await showWholePage();
     axis().focus();
     await user.keyboard("{Shift>}{ArrowDown}{/Shift}");
     expect(axis()).toHaveAttribute("aria-valuenow", "12.5");
@@ -304,7 +306,7 @@ describe("the axis", () => {
   });
 
   it("runs to the next of something, and says when there is none", async () => {
-    const { user, session } = await renderApp({ frame: aFrame(aHistory) });
+    const { user, session } = await showWholePage();
     session.finding = "nothing";
     await user.click(screen.getByRole("button", { name: "Run to…" }));
     await user.click(await screen.findByRole("menuitem", { name: "Next lost write" }));
@@ -316,7 +318,7 @@ describe("the axis", () => {
   });
 
   it("keeps the old future when something is done in the past; branches are switched, renamed and deleted", async () => {
-    const { user, session, store, emit } = await renderApp({ frame: aFrame(aHistory) });
+    const { user, session, store, emit } = await showWholePage();
     await emit({ virtualNow: millis(3_100), travelled: { end: millis(12_742), fact: 1, branch: 0 } });
     await user.keyboard("k");
     expect(await screen.findByText(/^Another branch begins at 3\.100 s/)).toBeVisible();
@@ -381,7 +383,7 @@ describe("the axis", () => {
   });
 
   it("shows the lanes that were chosen, and all values as a table", async () => {
-    const { user } = await renderApp({ frame: aFrame(aHistory) });
+    const { user } = await showWholePage();
     expect(screen.queryByText("Available", { selector: "dt" })).toBeNull();
     await user.click(screen.getByRole("button", { name: "Lanes and values" }));
     await user.click(await screen.findByRole("menuitemcheckbox", { name: "Availability" }));
