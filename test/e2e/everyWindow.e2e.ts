@@ -306,6 +306,30 @@ test("the end of a lesson is whole in every window, with all that it lost and sa
   }
 });
 
+test("nine machines can each be pressed in every window, and their tags keep off each other", {
+  tag: "@long",
+}, async ({ page }) => {
+  const actions = [
+    ...["m2", "m3"].map((machine) => ({ at: "10ms", do: "crash", machine })),
+    ...["m4", "m5"].map((machine) => ({ at: "10ms", do: "pause", machine, for: "1h" })),
+  ];
+  const file = {
+    format: "replicascope-scenario",
+    version: 1,
+    until: "1h",
+    shards: { count: 12, machines: 9 },
+    actions,
+  };
+  await page.route("**/files/store.json", (route) => route.fulfill({ json: file }));
+  await page.goto("./?scenario=files/store.json");
+  await expect(page.locator(".shards-trouble > svg")).toHaveCount(4);
+  await page.keyboard.press("Space");
+  for (const [width, height] of WINDOWS) {
+    await page.setViewportSize({ width, height });
+    await expect.poll(() => pageFaults(page, ".shards-trouble > .flagged"), `${width}x${height}`).toEqual([]);
+  }
+});
+
 test("on a large screen the smallest type of the stage has 18 px, and a lane is 40 px high", async ({
   still: page,
 }) => {

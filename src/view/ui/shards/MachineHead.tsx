@@ -1,4 +1,5 @@
 /** The head of a column in the picture of all shards: a machine with its state, and a menu of actions. */
+import { Hourglass, Pause, Snail, Unplug, X } from "lucide-react";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
 import type { MachineSummary } from "../../store/wholeStore.ts";
@@ -9,8 +10,13 @@ import { HeadButton } from "./HeadButton.tsx";
 import { entriesOfMachine, restartWarning } from "./machineEntries.ts";
 import { Pile } from "./Work.tsx";
 
+/** The words for the troubles of a machine, each with the sign that stands for it in a narrow column. */
+const SIGNS = { down: X, dies: X, paused: Pause, "cut off": Unplug, slow: Snail, silent: Hourglass } as const;
+
+type Trouble = keyof typeof SIGNS;
+
 /** The reason why a machine cannot do its work; undefined if it can. */
-function troubleWords({ isUp, isPaused, slowFactor }: MachineSummary, isCutOff: boolean): string | undefined {
+function troubleWords({ isUp, isPaused, slowFactor }: MachineSummary, isCutOff: boolean): Trouble | undefined {
   if (!isUp) return "down";
   if (isPaused) return "paused";
   if (isCutOff) return "cut off";
@@ -22,6 +28,24 @@ function stateWords({ isLeaving, leads, shards }: MachineSummary): string {
   if (shards.length === 0) return "empty";
   if (leads.length === 0) return "";
   return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
+}
+
+/** The word for a trouble, or the seconds `left` until the machine is given up. It covers its sign where it has room. */
+function TroubleTag({ trouble, left }: { readonly trouble: Trouble; readonly left: number | undefined }) {
+  const Sign = SIGNS[trouble];
+  return (
+    <span className="shards-line shards-trouble if-room">
+      <Sign aria-hidden="true" />
+      {left === undefined ? (
+        <span className="flagged">{trouble}</span>
+      ) : (
+        <span className="flagged">
+          <span className="only-read">{trouble}, given up in </span>
+          {left} s
+        </span>
+      )}
+    </span>
+  );
 }
 
 interface MachineHeadProps {
@@ -69,16 +93,7 @@ export function MachineHead({ machine, isCutOff, isDying, isHidden, square, supp
           {state}
         </span>
       ) : (
-        <span className="shards-line block">
-          {left === undefined || isHidden ? (
-            <span className="flagged">{trouble}</span>
-          ) : (
-            <span className="flagged">
-              <span className="only-read">{trouble}, given up in </span>
-              {left} s
-            </span>
-          )}
-        </span>
+        <TroubleTag trouble={trouble} left={isHidden ? undefined : left} />
       )}
       {square === undefined ? null : <Pile machine={machine} size={square} />}
     </HeadButton>
