@@ -322,12 +322,18 @@ test("nine machines can each be pressed in every window, and their tags keep off
   };
   await page.route("**/files/store.json", (route) => route.fulfill({ json: file }));
   await page.goto("./?scenario=files/store.json");
-  await expect(page.locator(".shards-trouble > svg")).toHaveCount(4);
+  await expect(page.locator(".shards-trouble")).toHaveCount(4);
   await page.keyboard.press("Space");
   for (const [width, height] of WINDOWS) {
     await page.setViewportSize({ width, height });
     await expect.poll(() => pageFaults(page, ".shards-trouble > .flagged"), `${width}x${height}`).toEqual([]);
   }
+  const tag = page.getByTitle("down", { exact: true }).first();
+  await page.setViewportSize({ width: 1_920, height: 1_080 });
+  await expect(tag.getByText("down")).toBeInViewport({ ratio: 0.9 });
+  await page.setViewportSize({ width: 360, height: 640 });
+  await expect(tag.getByText("down")).not.toBeInViewport({ ratio: 0.1 });
+  await expect(tag.locator("svg")).toBeInViewport({ ratio: 0.9 });
 });
 
 test("on a large screen the smallest type of the stage has 18 px, and a lane is 40 px high", async ({

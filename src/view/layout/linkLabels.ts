@@ -80,12 +80,16 @@ export function distancesOf(links: readonly DrawnLink[], members: StageMembers, 
   return { distant, taken };
 }
 
-/** The links with their labels, which keep off all that is `taken`. */
-export function withLabels(links: readonly DrawnLink[], { distant, taken }: Distances): readonly LinkPlace[] {
+/** The links with their labels, which keep off all that is `taken`, and prefer places off the `avoided` boxes. */
+export function withLabels(
+  links: readonly DrawnLink[],
+  { distant, taken }: Distances,
+  avoided: readonly Box[],
+): readonly LinkPlace[] {
   /** The labels so far of the links from each replica, which are often slow together. */
   const labels = new Map<Address, readonly Box[]>();
   return links.map((link) => {
-    const beside = labels.get(link.from) ?? [];
+    const beside = labels.get(link.from) ?? avoided;
     const box = labelRoom(link.path, taken, beside);
     if (box !== undefined) labels.set(link.from, [...beside, box]);
     const labelAt = box === undefined ? pointOn(link.path, 0.5) : centreOf(box);

@@ -100,19 +100,22 @@ interface StatedLink {
 }
 
 /**
- * A function that says whether the length of a link shows its latency, so that it needs no dots. That is so for the
- * links of a far replica, and for links quicker than those, which would else look like the worst ones.
+ * A function that says whether a link is drawn whole though it is slow. The links of a far replica are slow because
+ * they are long. Beside them, dots would make the quickest link between replicas look like the worst one.
  */
-export function lengthTells(links: readonly StatedLink[]): (link: StatedLink) => boolean {
-  const far = links.flatMap(({ from, state, tellsFar }) =>
-    tellsFar === undefined || isClient(from) ? [] : worstSlowness(state),
-  );
-  return ({ state, tellsFar }) => tellsFar !== undefined || (far.length > 0 && worstSlowness(state) < Math.min(...far));
+export function withoutDots(links: readonly StatedLink[]): (link: StatedLink) => boolean {
+  if (links.every(({ tellsFar }) => tellsFar === undefined)) return () => false;
+  const least = Math.min(...links.flatMap(({ from, state }) => (isClient(from) ? [] : longerWay(state))));
+  return ({ from, state, tellsFar }) => tellsFar !== undefined || (!isClient(from) && longerWay(state) === least);
+}
+
+function longerWay({ forth, back }: LinkState): Micros {
+  return later(forth.latency, back.latency);
 }
 
 /** The mean latency of the slower direction, such as "62 ms". */
 function worstLatency(state: LinkState): string {
-  const longer = toMillis(later(state.forth.latency, state.back.latency));
+  const longer = toMillis(longerWay(state));
   return `${longer >= 10 ? Math.round(longer) : round1(longer)} ms`;
 }
 

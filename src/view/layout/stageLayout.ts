@@ -148,9 +148,9 @@ export function stageLayout(size: StageSize, cast: StageCast, late?: LateParts):
     named,
     replicas.map(({ plate }) => plate),
   );
-  // The arrow of an answer runs down from any replica, so labels keep off these ways.
+  // The arrow of an answer runs down from any replica, so labels keep off these ways where they can.
   const arrows = isOverWindow ? replicas.map(({ x, y }) => ({ x, y, width: 1, height: size.height })) : [];
-  const links = withLabels(drawn, { ...distances, taken: withBoxes(taken, arrows) });
+  const links = withLabels(drawn, { ...distances, taken }, arrows);
   const clients = clientsOf(placed, replicas);
   return {
     size,

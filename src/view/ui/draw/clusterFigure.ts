@@ -10,7 +10,7 @@ import type { Pull } from "../../layout/distances.ts";
 import { flightPlace, isUnderWay } from "../../layout/flights.ts";
 import type { Point } from "../../layout/geometry.ts";
 import { type LinkPlace, readableRates } from "../../layout/linkLabels.ts";
-import { type LinkState, lengthTells, linkLabel, linkState } from "../../layout/linkQuality.ts";
+import { type LinkState, linkLabel, linkState, withoutDots } from "../../layout/linkQuality.ts";
 import { layoutKey, shownMembers } from "../../layout/stageCast.ts";
 import { type ClientPlace, linkName, type StageLayout, stageLayout } from "../../layout/stageLayout.ts";
 import type { StageScope, StageSize } from "../../layout/stageSizes.ts";
@@ -220,12 +220,12 @@ export class ClusterFigure {
       return { ...link, key, perSecond, state: linkState(frame, isCut, from, to, gap, extra) };
     });
     const readable = tooQuick ? ratesIn(links, leaderIn(frame)) : undefined;
-    const isToldByLength = lengthTells(links);
+    const isWhole = withoutDots(links);
     for (const link of links) {
       const { key, state, perSecond } = link;
       this.#links.of(key)?.draw({
         state,
-        isToldByLength: isToldByLength(link),
+        isWhole: isWhole(link),
         carries: tooQuick ? perSecond > 0 : busy.has(key),
         perSecond,
         tellsRate: readable?.has(link) === true,

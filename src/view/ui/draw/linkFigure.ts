@@ -16,8 +16,8 @@ import { append, appendNode, show, write, writeAll, writeBox, writeStyle, writeT
 /** The displayed state of a link. */
 interface LinkView {
   readonly state: LinkState;
-  /** True when the length of the link shows that it is slow. It is then drawn whole. */
-  readonly isToldByLength: boolean;
+  /** True when the link gets no dots for being slow. */
+  readonly isWhole: boolean;
   readonly carries: boolean;
   /** Messages per virtual second; 0 when there are none, or while single messages are drawn. */
   readonly perSecond: number;
@@ -99,10 +99,10 @@ export function linkFigure(parent: Element, labels: Element, from: Address, to: 
 
 /** A text that is the same for equal pictures of a link. */
 function keyOf(view: LinkView): string {
-  const { state, isToldByLength, carries, perSecond, tellsRate, isSelected, isFocusStop, isThreatened } = view;
+  const { state, isWhole, carries, perSecond, tellsRate, isSelected, isFocusStop, isThreatened } = view;
   const { forth, back, walled } = state;
   const rate = perSecond > 0 ? `${Math.round(perSecond)} ${trafficWidth(perSecond).toFixed(1)}` : "";
-  const flags = [walled, isToldByLength, carries, tellsRate, isSelected, isFocusStop, isThreatened, forth.cut, back.cut]
+  const flags = [walled, isWhole, carries, tellsRate, isSelected, isFocusStop, isThreatened, forth.cut, back.cut]
     .map(Number)
     .join("");
   return `${flags} ${rate} ${forth.slowness} ${forth.loss} ${back.slowness} ${back.loss}`;
@@ -117,7 +117,7 @@ function drawLines({ path }: LinkPlace, style: ReturnType<typeof linkStyle>, vie
   // The direction that still works is on its own side of the link, like the messages.
   const flowing = shifted(style === "cutForth" ? reversed(path) : path, oneWay ? LANE : 0);
   write(line, "d", pathData(flowing));
-  const dashes = style === "slow" && view.isToldByLength ? "" : linkDashes(view.state);
+  const dashes = style === "slow" && view.isWhole ? "" : linkDashes(view.state);
   write(line, "stroke-dasharray", isClosed ? DOTS : dashes || undefined);
   writeStyle(line, "stroke-width", view.perSecond > 0 ? `${trafficWidth(view.perSecond).toFixed(1)}px` : "");
   show(cutLine, oneWay);

@@ -1,5 +1,5 @@
 /** The head of a column in the picture of all shards: a machine with its state, and a menu of actions. */
-import { Hourglass, Pause, Snail, Unplug, X } from "lucide-react";
+import { Hourglass, Pause, Snail, TriangleAlert, Unplug, X } from "lucide-react";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import type { Supposed } from "../../store/interfaceState.ts";
 import type { MachineSummary } from "../../store/wholeStore.ts";
@@ -11,7 +11,14 @@ import { entriesOfMachine, restartWarning } from "./machineEntries.ts";
 import { Pile } from "./Work.tsx";
 
 /** The words for the troubles of a machine, each with the sign that stands for it in a narrow column. */
-const SIGNS = { down: X, dies: X, paused: Pause, "cut off": Unplug, slow: Snail, silent: Hourglass } as const;
+const SIGNS = {
+  down: X,
+  dies: TriangleAlert,
+  paused: Pause,
+  "cut off": Unplug,
+  slow: Snail,
+  silent: Hourglass,
+} as const;
 
 type Trouble = keyof typeof SIGNS;
 
@@ -30,12 +37,14 @@ function stateWords({ isLeaving, leads, shards }: MachineSummary): string {
   return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
 }
 
-/** The word for a trouble, or the seconds `left` until the machine is given up. It covers its sign where it has room. */
+/** The word for a trouble, or the seconds `left` until the machine is given up. Without room for that, only the sign or the bare number below it is seen. */
 function TroubleTag({ trouble, left }: { readonly trouble: Trouble; readonly left: number | undefined }) {
   const Sign = SIGNS[trouble];
   return (
-    <span className="shards-line shards-trouble if-room">
-      <Sign aria-hidden="true" />
+    <span className="shards-line shards-trouble if-room" title={trouble}>
+      <span className="shards-sign strong" aria-hidden="true" data-left={left}>
+        {left === undefined ? <Sign /> : null}
+      </span>
       {left === undefined ? (
         <span className="flagged">{trouble}</span>
       ) : (

@@ -171,8 +171,8 @@ describe("links and clients", () => {
   });
 
   it.each([
-    ["no dots if it is quicker than the links of a far server", 25, 80, false],
-    ["dots if it is slower than they are", 200, 80, true],
+    ["no dots if it is the quickest, and a server is far", 25, 80, false],
+    ["dots if another is quicker, though those of a far server are slower", 60, 80, true],
     ["dots if no server is far", 25, 25, true],
   ])("gives a slow link %s", async (_, between, toThird, hasDots) => {
     const { network } = aConfig(4);
