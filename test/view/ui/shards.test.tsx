@@ -103,7 +103,7 @@ describe("a store of shards", () => {
     const rows = table.getAllByRole("row");
     expect(rows).toHaveLength(8);
     expect(rows[1]).toHaveTextContent(/elects, then goes on$/);
-    expect(rows.at(-1)).toHaveTextContent("A and FAnoneEE and F12 of 15 pairs");
+    expect(rows.at(-1)).toHaveTextContent("A, FAnoneEE, F12 of 15 pairs");
     await user.click(table.getByRole("button", { name: /^m3/ }));
     expect(screen.getByRole("heading", { name: "If m3 dies, all shards go on." })).toBeVisible();
     expect(session.commands).toEqual([]);

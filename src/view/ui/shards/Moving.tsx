@@ -32,7 +32,7 @@ export function Arriving({ move, isPlanned }: { readonly move: CopyMove; readonl
       {isPlanned ? (
         <span className="only-read">a copy would move here</span>
       ) : (
-        <b className={words.includes(" for ") ? "late" : "unbroken late"}>{words}</b>
+        <b className={words.includes(" for ") ? "shards-awaited late" : "unbroken late"}>{words}</b>
       )}
     </span>
   );

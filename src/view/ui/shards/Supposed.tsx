@@ -3,7 +3,6 @@
  * death.
  */
 import type { MachineId } from "../../../model/protocol/shards.ts";
-import { list } from "../../store/format.ts";
 import { shardNames } from "../../store/wholeStore.ts";
 import type { Death, ShardFate } from "../../words/storeScene.ts";
 
@@ -47,7 +46,7 @@ export function SecondDeath({ death: { seconds, pairs }, machines }: SecondDeath
         const names = shardNames(second?.stopped ?? []);
         return (
           <td key={id} className="to-middle">
-            {names.length > 0 ? <b className="late">{list(names)}</b> : second === undefined ? "" : "none"}
+            {names.length > 0 ? <b className="late">{names.join(", ")}</b> : second === undefined ? "" : "none"}
           </td>
         );
       })}
