@@ -59,9 +59,9 @@ function outlookOf(situation: Situation, takers: readonly Taker[], { clientId, h
   };
 }
 
-/** True when some server can save a write, whether a shop reaches that server or not. */
-export function somebodySaves(situation: Situation): boolean {
-  return situation.alive.some(
+/** The servers that can save a write, whether a shop reaches them or not. */
+export function savingPeers(situation: Situation): readonly ReplicaSummary[] {
+  return situation.alive.filter(
     (replica) => isAwake(replica) && canSaveAt(situation.config, takerOf(situation, replica)),
   );
 }

@@ -6,13 +6,13 @@ import { machineToKill } from "../store/wholeStore.ts";
 import type { Story } from "./shape.ts";
 import { giving, killing } from "./steps.ts";
 import { mendingAfter } from "./storeHealing.ts";
-import { couldElect, deathOf, type StoreScene, stoppedIn } from "./storeScene.ts";
+import { deathOf, type StoreScene, servesShops, stoppedIn } from "./storeScene.ts";
 import { fittingSentence, numbered } from "./wording.ts";
 
 /** The story for a person who is considering the death of a machine. */
 export function supposedDeath(scene: StoreScene): Story | undefined {
   const { facts, store, cluster } = scene;
-  const death = deathOf(store, cluster, facts.supposed);
+  const death = deathOf(store, cluster, facts.clients, facts.supposed);
   if (death === undefined) return undefined;
   const { machines, zone, fates, seconds } = death;
   const [machine, ...others] = machines;
@@ -22,7 +22,9 @@ export function supposedDeath(scene: StoreScene): Story | undefined {
   const healing = facts.config && mendingAfter(store, facts.config, machines);
   const isMended = healing?.isComplete === true && healing.newCopies.length > 0;
   // A shard that is only electing would go on by itself, so this death can still stop it.
-  const already = scene.stuck.flatMap(({ shard, situation }) => (couldElect(situation) ? [] : [shard]));
+  const already = scene.stuck.flatMap(({ shard, situation }) =>
+    servesShops(facts.clients, situation, "next") ? [] : [shard],
+  );
   const stopped = stoppedIn(fates).filter((shard) => !already.includes(shard));
   const before =
     already.length === 0 ? "" : `${withCapital(numbered(already.length, "shard has", "shards have"))} stopped already.`;

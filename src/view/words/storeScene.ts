@@ -4,6 +4,7 @@ import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { clusterOfSize } from "../../model/protocol/inForce.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
+import { isConnected } from "../store/clusterShape.ts";
 import type { Supposed } from "../store/interfaceState.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -15,7 +16,7 @@ import {
   runningIn,
   storeSides,
 } from "../store/wholeStore.ts";
-import { somebodySaves } from "./peerSituation.ts";
+import { savingPeers } from "./peerSituation.ts";
 import { canSave, canVote, isAwake, reachOf, type Situation, situationOf } from "./situation.ts";
 
 /** The parts of the view's state from which the stories of a store of shards are made. */
@@ -45,27 +46,44 @@ export function situationIn(store: StoreFrame, shard: number, cluster: ClusterCo
   );
 }
 
-/** Tells for one kind of cluster whether people can save to a shard. */
+/** Tells for one kind of cluster which copies of a shard can save, whether a shop reaches them or not. */
 interface SavingOfKind {
-  /** True when a write to this shard can succeed now. */
-  readonly isSaving: (situation: Situation) => boolean;
-  /** True when no write succeeds now, but the copies can elect a leader that is able to save. */
-  readonly willSave: (situation: Situation) => boolean;
+  /** The copies at which a write can succeed now. */
+  readonly now: (situation: Situation) => readonly ReplicaSummary[];
+  /** The copies that can be elected, and are then able to save. */
+  readonly next: (situation: Situation) => readonly ReplicaSummary[];
 }
 
 const SAVING: Readonly<Record<ClusterKind, SavingOfKind>> = {
-  led: { isSaving: (situation) => situation.leaders.some((leader) => canSave(situation, leader)), willSave: canElect },
-  leaderless: { isSaving: somebodySaves, willSave: () => false },
+  led: { now: (situation) => situation.leaders.filter((leader) => canSave(situation, leader)), next: electable },
+  leaderless: { now: savingPeers, next: () => [] },
 };
 
-/** True when a write to a shard can succeed now. */
+function savers(situation: Situation, when: keyof SavingOfKind): readonly ReplicaSummary[] {
+  return SAVING[kindOfCluster(situation.config)][when](situation);
+}
+
+/** True when some copy of a shard can save a write now. */
 export function isSaving(situation: Situation): boolean {
-  return SAVING[kindOfCluster(situation.config)].isSaving(situation);
+  return savers(situation, "now").length > 0;
 }
 
 /** True when the copies of a shard without a leader can elect one that is able to save. */
 export function couldElect(situation: Situation): boolean {
-  return SAVING[kindOfCluster(situation.config)].willSave(situation);
+  return savers(situation, "next").length > 0;
+}
+
+/** The shops of a store. */
+export type Shops = StoreFacts["clients"];
+
+/** True when one of the shops reaches the copy. In a store without shops every copy counts as reached. */
+export function isReachedBy(shops: Shops, { facts }: Situation, { replicaId }: ReplicaSummary): boolean {
+  return shops.length === 0 || shops.some(({ clientId }) => isConnected(facts.cuts, clientId, replicaId));
+}
+
+/** True when one of the shops can save to a shard: now, or after its next election. */
+export function servesShops(shops: Shops, situation: Situation, when: keyof SavingOfKind = "now"): boolean {
+  return savers(situation, when).some((copy) => isReachedBy(shops, situation, copy));
 }
 
 /** `copy` as it would be after it had won the next election of its shard. */
@@ -73,9 +91,9 @@ export function asNextLeader({ facts }: Situation, copy: ReplicaSummary): Replic
   return { ...copy, role: "leader", term: term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1) };
 }
 
-function canElect(situation: Situation): boolean {
+function electable(situation: Situation): readonly ReplicaSummary[] {
   const { alive, majority } = situation;
-  return alive.filter(canVote).some((one) => {
+  return alive.filter(canVote).filter((one) => {
     const others = reachOf(situation, one).filter(canVote);
     const isLed = others.some(({ role }) => role === "leader");
     return !isLed && others.length >= majority && canSave(situation, asNextLeader(situation, one));
@@ -95,7 +113,7 @@ export function storeSceneOf(facts: StoreFacts, store: StoreFrame, cluster: Clus
     cutOff: storeSides(store).slice(1).flat(),
     stuck: store.shards
       .map((_, shard) => ({ shard, situation: situationIn(store, shard, cluster) }))
-      .filter(({ situation }) => !isSaving(situation)),
+      .filter(({ situation }) => !servesShops(facts.clients, situation)),
   };
 }
 
@@ -119,13 +137,18 @@ export function withCopiesOn(
 }
 
 /** The effect on each shard if these machines die, after the remaining copies have held elections. */
-function fatesWithout(store: StoreFrame, cluster: ClusterConfig, dead: readonly MachineId[]): readonly ShardFate[] {
+function fatesWithout(
+  store: StoreFrame,
+  cluster: ClusterConfig,
+  shops: Shops,
+  dead: readonly MachineId[],
+): readonly ShardFate[] {
   const after = withCopiesOn(store, dead, (copy) => ({ ...copy, alive: false }));
   return after.shards.map((_, shard) => {
     const situation = situationIn(after, shard, cluster);
     if (!situation.alive.some(isAwake)) return "silent";
-    if (isSaving(situation)) return "same";
-    return couldElect(situation) ? "elects" : "stuck";
+    if (servesShops(shops, situation)) return "same";
+    return servesShops(shops, situation, "next") ? "elects" : "stuck";
   });
 }
 
@@ -148,11 +171,16 @@ export function stoppedIn(fates: readonly ShardFate[]): readonly number[] {
 }
 
 /** The effects of the death that a person is considering; undefined for a machine that is down or has no copies. */
-export function deathOf(store: StoreFrame, cluster: ClusterConfig, supposed: Supposed | undefined): Death | undefined {
+export function deathOf(
+  store: StoreFrame,
+  cluster: ClusterConfig,
+  shops: Shops,
+  supposed: Supposed | undefined,
+): Death | undefined {
   if (supposed?.what === "dark") {
     const { zone } = supposed;
     const machines = runningIn(store, zone);
-    const fates = fatesWithout(store, cluster, machines);
+    const fates = fatesWithout(store, cluster, shops, machines);
     return machines.length === 0 ? undefined : { machines, zone, fates, seconds: [], pairs: { all: 0, bad: 0 } };
   }
   const machine = supposed?.what === "dies" ? supposed.machine : undefined;
@@ -160,16 +188,16 @@ export function deathOf(store: StoreFrame, cluster: ClusterConfig, supposed: Sup
     .filter(({ isUp, shards }) => isUp && shards.length > 0)
     .map(({ id }) => id);
   if (machine === undefined || !up.includes(machine)) return undefined;
-  const already = stoppedIn(fatesWithout(store, cluster, []));
+  const already = stoppedIn(fatesWithout(store, cluster, shops, []));
   const stoppedBy = (pair: readonly MachineId[]) =>
-    stoppedIn(fatesWithout(store, cluster, pair)).filter((shard) => !already.includes(shard));
+    stoppedIn(fatesWithout(store, cluster, shops, pair)).filter((shard) => !already.includes(shard));
   const pairs = up.flatMap((one, at) =>
     up.slice(at + 1).map((other) => ({ pair: [one, other], stopped: stoppedBy([one, other]) })),
   );
   return {
     machines: [machine],
     zone: undefined,
-    fates: fatesWithout(store, cluster, [machine]),
+    fates: fatesWithout(store, cluster, shops, [machine]),
     seconds: pairs.flatMap(({ pair, stopped }) => {
       const other = pair.find((id) => id !== machine);
       return pair.includes(machine) && other !== undefined ? [{ machine: other, stopped }] : [];

@@ -16,7 +16,7 @@ import { healingReason } from "./storeHealing.ts";
 import { onTheWay, planning } from "./storeMoving.ts";
 import { canJoin } from "./storePlan.ts";
 import { restarting, withRestarts } from "./storeRestarts.ts";
-import { couldElect, type ShardCopy, type StoreFacts, type StoreScene, storeSceneOf } from "./storeScene.ts";
+import { couldElect, isSaving, type ShardCopy, type StoreFacts, type StoreScene, storeSceneOf } from "./storeScene.ts";
 import { AT_REAL_SPEED, looking, mending } from "./storeSteps.ts";
 import { COMPUTING, isComputed } from "./story.ts";
 import { fittingSentence, numbered, numberWord } from "./wording.ts";
@@ -65,6 +65,7 @@ function killingOne(scene: StoreScene, more: "" | " too" = ""): Step | undefined
 
 /** The reason why some shards cannot save although no machine is away. */
 function whyStuck({ stuck, cluster }: StoreScene): string {
+  if (stuck.every(({ situation }) => isSaving(situation))) return "The shops are cut off from the copies that could.";
   return stuck.every(({ situation }) => situation.leaders.length === 0) ? KINDS[kindOfCluster(cluster)].unled : TOO_FEW;
 }
 
@@ -97,7 +98,7 @@ function cannotSave(scene: StoreScene): Story {
   return { ...told, question: "How does it look in there?", step: looking(stuck[0]?.shard ?? 0) };
 }
 
-/** The story when some machines are away and all shards can still save. */
+/** The story when some machines are away and shops can still save to all shards. */
 function withoutSome(scene: StoreScene, away: string): Story {
   const { dead, cutOff, paused, store, facts } = scene;
   const missing = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));

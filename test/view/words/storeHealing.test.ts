@@ -64,7 +64,7 @@ describe("the story of a store that heals", () => {
     const run = healing({ healAfter: seconds(60) });
     kill(run, [1, 2], 0.7);
     const { store, config } = seen(run);
-    const death = deathOf(store, config.cluster, { what: "dies", machine: m(4) });
+    const death = deathOf(store, config.cluster, [], { what: "dies", machine: m(4) });
     // A and F have stopped. C on m3 to m5 and D on m4 to m6 are whole; B needs m3 and m4, and E needs m5 and m6.
     expect(death?.seconds.map(({ stopped }) => stopped.map(shardName).join(""))).toEqual(["BC", "BCDE", "BDE"]);
   });

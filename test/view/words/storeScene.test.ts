@@ -22,7 +22,7 @@ describe("the death of a machine", () => {
     run.runUntil(seconds(1));
     const { store, config } = pictureOfStore(run);
     if (store === undefined) throw new Error("The frame is about no store.");
-    expect(deathOf(store, config.cluster, { what: "dies", machine: replicaId(1) })?.pairs).toEqual({
+    expect(deathOf(store, config.cluster, [], { what: "dies", machine: replicaId(1) })?.pairs).toEqual({
       all: 15,
       bad: 12,
     });
@@ -37,7 +37,7 @@ describe("the death of a machine", () => {
     ]) {
       const [first, second] = [replicaId(one ?? 0), replicaId(other ?? 0)];
       const { store, config } = pictureOfStore(run);
-      const death = store && deathOf(store, config.cluster, { what: "dies", machine: first });
+      const death = store && deathOf(store, config.cluster, [], { what: "dies", machine: first });
       run.command({ kind: "crash", replicaId: first });
       run.runUntil(after(run.at, seconds(2)));
       const stopped = death?.fates.flatMap((fate, shard) => (fate === "stuck" || fate === "silent" ? [shard] : []));

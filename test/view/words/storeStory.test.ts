@@ -30,7 +30,7 @@ class StoreTruth {
   }
 
   get stuck(): readonly number[] {
-    return this.shards.flatMap((truth, shard) => (truth.someoneSaves ? [] : [shard]));
+    return this.shards.flatMap((truth, shard) => (truth.clients.some((id) => truth.shopCanSave(id)) ? [] : [shard]));
   }
 
   /** Whether this holds of each copy on machine `m`. */
@@ -70,6 +70,7 @@ const CLAIMS: readonly Claim[] = [
     /^(?:One other shard goes|(\w+) other shards go) on$/,
     (t, [many = "one"]) => t.shards.length - t.stuck.length === numberIn(many),
   ],
+  [/^The shops are cut off from the copies that could$/, (t) => t.stuck.every((one) => t.shards[one]?.someoneSaves)],
   [/^They have no leader yet$/, (t) => t.stuck.every((shard) => t.shards[shard]?.leaders.length === 0)],
   [
     /^Its copies vote$|^That takes a moment$/,
@@ -120,6 +121,29 @@ function wrongIn({ sentence, reason, note = "" }: Story, truth: StoreTruth): rea
   return [...wrong, ...wrongClauses.map(([words]) => words)];
 }
 
+function storyOf(run: StoreRun): Story {
+  const facts = createViewStore().getState();
+  const frame = pictureOfStore(run);
+  const { store, config } = frame;
+  if (store === undefined) throw new Error("The frame is about no store.");
+  const whole = factsOfAll(frame, store, facts);
+  const clients = frame.clients.map(({ clientId, home }) => ({
+    clientId,
+    home,
+    strandedAt: undefined,
+    missed: undefined,
+  }));
+  const story = storeStory({
+    store: { ...store, cuts: whole.cuts },
+    config,
+    clients,
+    lanes: facts.lanes,
+    playing: true,
+  });
+  if (story === undefined) throw new Error("Nothing is told of the store.");
+  return story;
+}
+
 const RUNS: readonly (readonly [ReplicationMode, number])[] = [
   ["quorum", 1],
   ["asynchronous", 2],
@@ -145,9 +169,22 @@ describe("the story of a store of shards", () => {
     expect(storeStory({ ...createViewStore().getState(), store, config })?.reason).toBe("No shard has a copy there.");
   });
 
+  it.each([
+    ["half of the machines", [1, 2, 3], "Nobody can save to shards C, D and E now."],
+    ["no machine", [], "Nobody can save anything now."],
+  ])("does not let shards go on that no shop reaches, with all shops beside %s", (_, machines, sentence) => {
+    const run = watchedStore(storeConfig(1), tinyDataset);
+    run.runUntil(seconds(1));
+    const shops = pictureOfStore(run).clients.map(({ clientId }) => clientId);
+    run.command({ kind: "partition", groups: [[...machines.map(replicaId), ...shops]] });
+    run.runUntil(seconds(4));
+    const story = storyOf(run);
+    expect([story.sentence, story.step?.label]).toEqual([sentence, "Heal the network"]);
+    expect(wrongIn(story, new StoreTruth(run))).toEqual([]);
+  });
+
   it.each(RUNS)("is true whatever happens to its machines, %s, seed %i", (mode, seed) => {
     const run = watchedStore(storeConfig(seed, {}, { cluster: { ...DEFAULT_CLUSTER, mode } }), tinyDataset);
-    const facts = createViewStore().getState();
     const trouble = machineTrouble(seed, 6, seconds(10)).filter(({ command }) => KINDS.has(command.kind));
     const told = new Set<string>();
     for (let at = millis(500); at < seconds(11); at = after(at, millis(430))) {
@@ -160,24 +197,7 @@ describe("the story of a store of shards", () => {
           run.command(due.command);
       }
       run.runUntil(at);
-      const frame = pictureOfStore(run);
-      const { store, config } = frame;
-      if (store === undefined) throw new Error("The frame is about no store.");
-      const whole = factsOfAll(frame, store, facts);
-      const clients = frame.clients.map(({ clientId, home }) => ({
-        clientId,
-        home,
-        strandedAt: undefined,
-        missed: undefined,
-      }));
-      const story = storeStory({
-        store: { ...store, cuts: whole.cuts },
-        config,
-        clients,
-        lanes: facts.lanes,
-        playing: true,
-      });
-      if (story === undefined) throw new Error("Nothing is told of the store.");
+      const story = storyOf(run);
       expect([...styleFaults(story), ...wrongIn(story, new StoreTruth(run))], JSON.stringify(story)).toEqual([]);
       told.add(story.sentence);
     }

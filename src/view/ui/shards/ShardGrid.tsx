@@ -149,6 +149,7 @@ export default function ShardGrid() {
   const services = useServices();
   const store = useView((state) => state.store);
   const config = useView((state) => state.config);
+  const shops = useView((state) => state.clients);
   const supposed = useView((state) => state.supposed);
   const { isHidden, dying, lookedAt, hasTwoSearches, hidesMoved } = useLessonMarks();
   const isSearching = useView((state) => ownSearch(state) !== undefined);
@@ -165,8 +166,8 @@ export default function ShardGrid() {
   // biome-ignore lint/correctness/useExhaustiveDependencies(states): a considered change ends when machines really change
   useEffect(() => () => services.store.setState({ supposed: undefined }), [services, states]);
   const death = useMemo(
-    () => (store === undefined || config === undefined ? undefined : deathOf(store, config.cluster, supposed)),
-    [store, config, supposed],
+    () => (store === undefined || config === undefined ? undefined : deathOf(store, config.cluster, shops, supposed)),
+    [store, config, shops, supposed],
   );
   if (store === undefined || config === undefined) return null;
   const standing = machinesOf(store);
@@ -174,7 +175,7 @@ export default function ShardGrid() {
   const moves = plan?.moves ?? (isHidden ? [] : store.moves);
   const isSupposing = death !== undefined || plan !== undefined;
   const showsWork = standing.some(({ busy }) => busy > 0);
-  const troubles = isHidden ? undefined : troublesOf(store, config.cluster);
+  const troubles = isHidden ? undefined : troublesOf(store, config.cluster, shops);
   const moved = isHidden || hidesMoved || isSupposing ? [] : sinceLastCommand(store, store.arrived);
   const heals = healingTime({ ...config, shards: store.config }) !== undefined;
   const mending = death && mendingAfter(store, config, death.machines);
