@@ -1,4 +1,5 @@
 /** Stores of shards for tests, and trouble for their machines. */
+
 import { replicaId } from "../../src/base/ids.ts";
 import type { Micros } from "../../src/base/units.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
@@ -11,6 +12,7 @@ import type { StoreConfig } from "../../src/model/shards/maker.ts";
 import { storeRefusal } from "../../src/model/shards/orders.ts";
 import { StoreRun } from "../../src/model/shards/storeRun.ts";
 import { attachMonitor, PAGE } from "../../src/model/watch/monitor.ts";
+import type { ClientSummary } from "../../src/view/store/runFacts.ts";
 import { chaosCommands } from "./chaos.ts";
 import { pictureOf } from "./storyClaims.ts";
 
@@ -50,6 +52,16 @@ export function pictureOfStore(run: StoreRun, shown = 0): Frame {
   const picture = pictureOf(cluster);
   const parts = storeParts(run.store, shown, picture.playbackRate);
   return { ...picture, ...parts, travelled: { ...picture.travelled, end: parts.virtualNow } };
+}
+
+/** The shops of a store, as the view's state has them. */
+export function shopsOf(run: StoreRun): readonly ClientSummary[] {
+  return pictureOfStore(run).clients.map(({ clientId, home }) => ({
+    clientId,
+    home,
+    strandedAt: undefined,
+    missed: undefined,
+  }));
 }
 
 /** A store before its first event, with companions as the page has them. */

@@ -22,9 +22,7 @@ export function supposedDeath(scene: StoreScene): Story | undefined {
   const healing = facts.config && mendingAfter(store, facts.config, machines);
   const isMended = healing?.isComplete === true && healing.newCopies.length > 0;
   // A shard that is only electing would go on by itself, so this death can still stop it.
-  const already = scene.stuck.flatMap(({ shard, situation }) =>
-    servesShops(facts.clients, situation, "next") ? [] : [shard],
-  );
+  const already = scene.stuck.flatMap(({ shard, situation }) => (servesShops(situation, "next") ? [] : [shard]));
   const stopped = stoppedIn(fates).filter((shard) => !already.includes(shard));
   const before =
     already.length === 0 ? "" : `${withCapital(numbered(already.length, "shard has", "shards have"))} stopped already.`;
@@ -40,12 +38,13 @@ export function supposedDeath(scene: StoreScene): Story | undefined {
   const key = machineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
   const darkening = giving("Switch the zone off", crash(machine), ...others.map(crash));
-  const usual = stopped.length === 0 ? "Its other copies are elsewhere." : "Too few copies are elsewhere.";
+  const tooFew = `Too few copies are ${store.cuts.length === 0 ? "elsewhere" : "left within reach"}.`;
+  const usual = stopped.length === 0 ? "Its other copies are elsewhere." : tooFew;
   return {
     sentence:
       stopped.length === 0
         ? `If ${dies}, ${already.length === 0 ? "all shards go on" : "no more shards stop"}.`
-        : stopped.length + already.length === store.shards.length
+        : stoppedIn(fates).length === store.shards.length
           ? fittingSentence(`If ${dies}, nobody can save anything.`, "Then nobody can save anything.")
           : fittingSentence(
               `If ${dies}, nobody can save to ${list(stopped.map(shardName))}.`,

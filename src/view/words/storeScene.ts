@@ -4,7 +4,6 @@ import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { clusterOfSize } from "../../model/protocol/inForce.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
-import { isConnected } from "../store/clusterShape.ts";
 import type { Supposed } from "../store/interfaceState.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -17,11 +16,13 @@ import {
   storeSides,
 } from "../store/wholeStore.ts";
 import { savingPeers } from "./peerSituation.ts";
-import { canSave, canVote, isAwake, reachOf, type Situation, situationOf } from "./situation.ts";
+import { canSave, canVote, hasShop, isAwake, reachOf, type Situation, situationOf } from "./situation.ts";
 
 /** The parts of the view's state from which the stories of a store of shards are made. */
 export type StoreFacts = Pick<ViewState, "store" | "config" | "clients" | "lanes" | "playing"> &
   Partial<Pick<ViewState, "supposed" | "playbackRate">>;
+
+export type Shops = StoreFacts["clients"];
 
 export type ShardCopy = StoreFrame["shards"][number]["copies"][number];
 
@@ -38,10 +39,10 @@ export interface StoreScene {
 }
 
 /** The state of one shard, as if its copies were a cluster of their own. */
-export function situationIn(store: StoreFrame, shard: number, cluster: ClusterConfig): Situation {
+export function situationIn(store: StoreFrame, shard: number, cluster: ClusterConfig, shops: Shops): Situation {
   const replicas = copiesOfShard(store, shard);
   return situationOf(
-    { replicas, clients: [], cuts: cutsInShard(store, shard) },
+    { replicas, clients: shops, cuts: cutsInShard(store, shard) },
     clusterOfSize(cluster, replicas.length),
   );
 }
@@ -73,17 +74,15 @@ export function couldElect(situation: Situation): boolean {
   return savers(situation, "next").length > 0;
 }
 
-/** The shops of a store. */
-export type Shops = StoreFacts["clients"];
-
-/** True when one of the shops reaches the copy. In a store without shops every copy counts as reached. */
-export function isReachedBy(shops: Shops, { facts }: Situation, { replicaId }: ReplicaSummary): boolean {
-  return shops.length === 0 || shops.some(({ clientId }) => isConnected(facts.cuts, clientId, replicaId));
+/** True when some shop can save to a shard: now, or after its next election. */
+export function servesShops(situation: Situation, when: keyof SavingOfKind): boolean {
+  return savers(situation, when).some((copy) => hasShop(situation, copy));
 }
 
-/** True when one of the shops can save to a shard: now, or after its next election. */
-export function servesShops(shops: Shops, situation: Situation, when: keyof SavingOfKind = "now"): boolean {
-  return savers(situation, when).some((copy) => isReachedBy(shops, situation, copy));
+/** True when a shard has copies that can save, now or after an election, but no shop reaches any of them. */
+export function isBeyondShops(situation: Situation): boolean {
+  const couldSave = isSaving(situation) || couldElect(situation);
+  return couldSave && !servesShops(situation, "now") && !servesShops(situation, "next");
 }
 
 /** `copy` as it would be after it had won the next election of its shard. */
@@ -112,8 +111,8 @@ export function storeSceneOf(facts: StoreFacts, store: StoreFrame, cluster: Clus
     paused: machines.filter(({ isUp, isPaused }) => isUp && isPaused),
     cutOff: storeSides(store).slice(1).flat(),
     stuck: store.shards
-      .map((_, shard) => ({ shard, situation: situationIn(store, shard, cluster) }))
-      .filter(({ situation }) => !servesShops(facts.clients, situation)),
+      .map((_, shard) => ({ shard, situation: situationIn(store, shard, cluster, facts.clients) }))
+      .filter(({ situation }) => !servesShops(situation, "now")),
   };
 }
 
@@ -145,10 +144,10 @@ function fatesWithout(
 ): readonly ShardFate[] {
   const after = withCopiesOn(store, dead, (copy) => ({ ...copy, alive: false }));
   return after.shards.map((_, shard) => {
-    const situation = situationIn(after, shard, cluster);
+    const situation = situationIn(after, shard, cluster, shops);
     if (!situation.alive.some(isAwake)) return "silent";
-    if (servesShops(shops, situation)) return "same";
-    return servesShops(shops, situation, "next") ? "elects" : "stuck";
+    if (servesShops(situation, "now")) return "same";
+    return servesShops(situation, "next") ? "elects" : "stuck";
   });
 }
 

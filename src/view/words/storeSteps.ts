@@ -5,7 +5,7 @@ import { machineName, shardName } from "../../model/protocol/shards.ts";
 import type { Step } from "./shape.ts";
 import { isAwake, reachOf, type Situation } from "./situation.ts";
 import { giving, healing } from "./steps.ts";
-import { isReachedBy, type Shops, type StoreScene, situationIn, withCopiesOn } from "./storeScene.ts";
+import { isBeyondShops, type StoreScene, situationIn, withCopiesOn } from "./storeScene.ts";
 
 /** A button that may repair something, with the store as it would be afterwards. */
 interface Remedy {
@@ -13,8 +13,10 @@ interface Remedy {
   readonly after: StoreFrame;
 }
 
-function remediesFor({ store, dead, paused }: StoreScene): readonly Remedy[] {
-  const healed = store.cuts.length === 0 ? [] : [{ step: { ...healing(), key: "h" }, after: { ...store, cuts: [] } }];
+const HEALING: Step = { ...healing(), key: "h" };
+
+function remediesFor({ store, dead, paused, cutOff }: StoreScene): readonly Remedy[] {
+  const healed = cutOff.length === 0 ? [] : [{ step: HEALING, after: { ...store, cuts: [] } }];
   const started = dead.map(({ id }) => ({
     step: giving(`Start ${machineName(id)} again`, { kind: "restart", replicaId: id }),
     after: withCopiesOn(store, [id], (copy) => ({ ...copy, alive: true })),
@@ -29,18 +31,21 @@ function remediesFor({ store, dead, paused }: StoreScene): readonly Remedy[] {
   return [...healed, ...started, ...resumed];
 }
 
-/** The largest number of running copies that one of them reaches, itself included, where a shop reaches that one. */
-function largestGroup(shops: Shops, situation: Situation): number {
-  const asked = situation.alive.filter((one) => isAwake(one) && isReachedBy(shops, situation, one));
-  return Math.max(0, ...asked.map((one) => reachOf(situation, one).filter(isAwake).length));
+/** The largest number of running copies that one of them reaches, itself included. */
+function largestGroup(situation: Situation): number {
+  return Math.max(0, ...situation.alive.filter(isAwake).map((one) => reachOf(situation, one).filter(isAwake).length));
 }
 
-/** The button that connects the most copies with each other, in the shards that cannot save or else in all shards. */
+/**
+ * The button that connects the most copies with each other, in the shards to which no shop can save or else in all
+ * shards. Only healing helps a shard that no shop reaches.
+ */
 export function mending(scene: StoreScene): Step | undefined {
   const { stuck, store, cluster, facts } = scene;
+  if (stuck.some(({ situation }) => isBeyondShops(situation))) return HEALING;
   const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : store.shards.map((_, shard) => shard);
   const gain = ({ after }: Remedy) =>
-    shards.reduce((sum, shard) => sum + largestGroup(facts.clients, situationIn(after, shard, cluster)), 0);
+    shards.reduce((sum, shard) => sum + largestGroup(situationIn(after, shard, cluster, facts.clients)), 0);
   return remediesFor(scene).toSorted((a, b) => gain(b) - gain(a))[0]?.step;
 }
 

@@ -16,7 +16,14 @@ import { healingReason } from "./storeHealing.ts";
 import { onTheWay, planning } from "./storeMoving.ts";
 import { canJoin } from "./storePlan.ts";
 import { restarting, withRestarts } from "./storeRestarts.ts";
-import { couldElect, isSaving, type ShardCopy, type StoreFacts, type StoreScene, storeSceneOf } from "./storeScene.ts";
+import {
+  isBeyondShops,
+  type ShardCopy,
+  type StoreFacts,
+  type StoreScene,
+  servesShops,
+  storeSceneOf,
+} from "./storeScene.ts";
 import { AT_REAL_SPEED, looking, mending } from "./storeSteps.ts";
 import { COMPUTING, isComputed } from "./story.ts";
 import { fittingSentence, numbered, numberWord } from "./wording.ts";
@@ -65,18 +72,19 @@ function killingOne(scene: StoreScene, more: "" | " too" = ""): Step | undefined
 
 /** The reason why some shards cannot save although no machine is away. */
 function whyStuck({ stuck, cluster }: StoreScene): string {
-  if (stuck.every(({ situation }) => isSaving(situation))) return "The shops are cut off from the copies that could.";
   return stuck.every(({ situation }) => situation.leaders.length === 0) ? KINDS[kindOfCluster(cluster)].unled : TOO_FEW;
 }
 
-/** The story when some shards cannot save. If such a shard only lacks a leader, its copies elect one by themselves. */
+/** The story when no shop can save to some shards. If such a shard only lacks a leader, its copies elect one by themselves. */
 function cannotSave(scene: StoreScene): Story {
   const { stuck, store, facts } = scene;
   const names = list(stuck.map(({ shard }) => shardName(shard)));
   const others = store.shards.length - stuck.length;
   const away = awayWords(scene);
   const goesOn = others === 0 ? "" : `${withCapital(numbered(others, "other shard goes", "other shards go"))} on.`;
-  const electing = stuck.every(({ situation }) => couldElect(situation));
+  const electing = stuck.every(({ situation }) => servesShops(situation, "next"));
+  const isUnreached = stuck.some(({ situation }) => isBeyondShops(situation));
+  const unreached = `In ${stuck.length === 1 ? "that shard" : "those shards"} no shop reaches a copy that could save.`;
   const told = {
     sentence: fittingSentence(
       others === 0
@@ -84,7 +92,7 @@ function cannotSave(scene: StoreScene): Story {
         : `Nobody can save to ${stuck.length === 1 ? "shard" : "shards"} ${names} now.`,
       `Nobody can save to ${plural(stuck.length, "shard")} now.`,
     ),
-    reason: fittingReason(away === "" ? "" : `${away}.`, goesOn) || whyStuck(scene),
+    reason: fittingReason(away === "" ? "" : `${away}.`, isUnreached ? unreached : goesOn) || whyStuck(scene),
   };
   if (electing) {
     const question = "Who leads there next?";

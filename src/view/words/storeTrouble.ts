@@ -4,17 +4,28 @@ import type { ClusterConfig } from "../../model/protocol/config.ts";
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import { canSave, copiesOf, isAwake, reachOf, type Situation } from "./situation.ts";
-import { asNextLeader, couldElect, isSaving, type Shops, servesShops, situationIn } from "./storeScene.ts";
+import {
+  asNextLeader,
+  couldElect,
+  isBeyondShops,
+  isSaving,
+  type Shops,
+  servesShops,
+  situationIn,
+} from "./storeScene.ts";
 
 export interface ShardTrouble {
-  /** The reason why no shop can save to the shard, such as "no leader", "cut off" or "1 of 3"; undefined if shops can. */
+  /** The reason why no shop can save to the shard, such as "no leader", "no shop" or "1 of 3"; undefined if shops can. */
   readonly why: string | undefined;
+  /** True when the shard has a leader that works, or needs none, whether a shop reaches it or not. */
+  readonly works: boolean;
   /** A word for each running copy that cannot do its work, in the order of the copies; undefined for the others. */
   readonly copies: readonly (string | undefined)[];
 }
 
-function whyNoSaves(shops: Shops, situation: Situation): string | undefined {
-  if (isSaving(situation)) return servesShops(shops, situation) ? undefined : "cut off";
+function whyNoSaves(situation: Situation): string | undefined {
+  if (servesShops(situation, "now")) return undefined;
+  if (isBeyondShops(situation)) return "no shop";
   const { alive, total } = situation;
   const most = Math.max(0, ...alive.map((copy) => copiesOf(situation, asNextLeader(situation, copy))));
   return couldElect(situation) || most === total ? "no leader" : `${most} of ${total}`;
@@ -36,10 +47,14 @@ function copyTrouble(situation: Situation, copy: ReplicaSummary): string | undef
 /** The trouble of each shard of a store, by the number of the shard. */
 export function troublesOf(store: StoreFrame, cluster: ClusterConfig, shops: Shops): readonly ShardTrouble[] {
   return store.shards.map(({ copies }, shard) => {
-    const situation = situationIn(store, shard, cluster);
+    const situation = situationIn(store, shard, cluster, shops);
     const voters = copies.map((_, slot) =>
       situation.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot),
     );
-    return { why: whyNoSaves(shops, situation), copies: voters.map((copy) => copy && copyTrouble(situation, copy)) };
+    return {
+      why: whyNoSaves(situation),
+      works: isSaving(situation),
+      copies: voters.map((copy) => copy && copyTrouble(situation, copy)),
+    };
   });
 }

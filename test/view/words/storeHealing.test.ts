@@ -16,7 +16,7 @@ import { deathOf } from "../../../src/view/words/storeScene.ts";
 import { storeStory, storyInStore } from "../../../src/view/words/storeStory.ts";
 import { cases } from "../../support/cases.ts";
 import { troubledStore, zonesOf } from "../../support/healingStores.ts";
-import { pictureOfStore, storeConfig, watchedStore } from "../../support/stores.ts";
+import { pictureOfStore, shopsOf, storeConfig, watchedStore } from "../../support/stores.ts";
 import { styleFaults } from "../../support/storyClaims.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -32,7 +32,7 @@ function healing(shards: Partial<ShardsConfig> = {}): StoreRun {
 function seen(run: StoreRun, supposed?: Supposed) {
   const { store, config } = pictureOfStore(run);
   const story = present(
-    storeStory({ store, config, clients: [], lanes, playing: true, playbackRate: 0.05, supposed }),
+    storeStory({ store, config, clients: shopsOf(run), lanes, playing: true, playbackRate: 0.05, supposed }),
     "a story",
   );
   return { store: present(store, "a store"), config, story, said: `${story.sentence} ${story.reason}` };
@@ -64,7 +64,7 @@ describe("the story of a store that heals", () => {
     const run = healing({ healAfter: seconds(60) });
     kill(run, [1, 2], 0.7);
     const { store, config } = seen(run);
-    const death = deathOf(store, config.cluster, [], { what: "dies", machine: m(4) });
+    const death = deathOf(store, config.cluster, shopsOf(run), { what: "dies", machine: m(4) });
     // A and F have stopped. C on m3 to m5 and D on m4 to m6 are whole; B needs m3 and m4, and E needs m5 and m6.
     expect(death?.seconds.map(({ stopped }) => stopped.map(shardName).join(""))).toEqual(["BC", "BCDE", "BDE"]);
   });

@@ -5,8 +5,9 @@ import { after, seconds } from "../../../src/base/units.ts";
 import { DEFAULT_CLUSTER, kindOfCluster, type ReplicationMode } from "../../../src/model/protocol/config.ts";
 import type { StoreRun } from "../../../src/model/shards/storeRun.ts";
 import { deathOf } from "../../../src/view/words/storeScene.ts";
+import { troublesOf } from "../../../src/view/words/storeTrouble.ts";
 import { ClusterTruth } from "../../support/clusterTruth.ts";
-import { pictureOfStore, storeConfig, watchedStore } from "../../support/stores.ts";
+import { pictureOfStore, shopsOf, storeConfig, watchedStore } from "../../support/stores.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
 /** Shards to which nobody can save, asked of the clusters. */
@@ -22,10 +23,28 @@ describe("the death of a machine", () => {
     run.runUntil(seconds(1));
     const { store, config } = pictureOfStore(run);
     if (store === undefined) throw new Error("The frame is about no store.");
-    expect(deathOf(store, config.cluster, [], { what: "dies", machine: replicaId(1) })?.pairs).toEqual({
+    expect(deathOf(store, config.cluster, shopsOf(run), { what: "dies", machine: replicaId(1) })?.pairs).toEqual({
       all: 15,
       bad: 12,
     });
+  });
+
+  it("does not let a shard go on that no shop reaches, and its row says why", () => {
+    const run = watchedStore(storeConfig(1), tinyDataset);
+    run.runUntil(seconds(1));
+    const shops = shopsOf(run);
+    run.command({
+      kind: "partition",
+      groups: [[...[1, 2, 3].map(replicaId), ...shops.map(({ clientId }) => clientId)]],
+    });
+    run.runUntil(seconds(3));
+    const { store, config } = pictureOfStore(run);
+    if (store === undefined) throw new Error("The frame is about no store.");
+    const { fates } = deathOf(store, config.cluster, shops, { what: "dies", machine: replicaId(6) }) ?? {};
+    expect(fates).toEqual(["same", "same", "stuck", "stuck", "stuck", "same"]);
+    const troubles = troublesOf(store, config.cluster, shops);
+    expect(troubles.map(({ why = "" }) => why)).toEqual(["", "", "no shop", "no shop", "no shop", ""]);
+    expect(troubles.every(({ works }) => works)).toBe(true);
   });
 
   it.each(MODES)("is foretold truly, and that of a second one, %s", (mode) => {
@@ -37,7 +56,7 @@ describe("the death of a machine", () => {
     ]) {
       const [first, second] = [replicaId(one ?? 0), replicaId(other ?? 0)];
       const { store, config } = pictureOfStore(run);
-      const death = store && deathOf(store, config.cluster, [], { what: "dies", machine: first });
+      const death = store && deathOf(store, config.cluster, shopsOf(run), { what: "dies", machine: first });
       run.command({ kind: "crash", replicaId: first });
       run.runUntil(after(run.at, seconds(2)));
       const stopped = death?.fates.flatMap((fate, shard) => (fate === "stuck" || fate === "silent" ? [shard] : []));

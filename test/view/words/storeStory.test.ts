@@ -12,7 +12,7 @@ import { factsOfAll } from "../../../src/view/store/wholeStore.ts";
 import type { Story } from "../../../src/view/words/shape.ts";
 import { storeStory } from "../../../src/view/words/storeStory.ts";
 import { ClusterTruth, numberIn } from "../../support/clusterTruth.ts";
-import { machineTrouble, pictureOfStore, storeConfig, watchedStore } from "../../support/stores.ts";
+import { machineTrouble, pictureOfStore, shopsOf, storeConfig, watchedStore } from "../../support/stores.ts";
 import { styleFaults } from "../../support/storyClaims.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -31,6 +31,12 @@ class StoreTruth {
 
   get stuck(): readonly number[] {
     return this.shards.flatMap((truth, shard) => (truth.clients.some((id) => truth.shopCanSave(id)) ? [] : [shard]));
+  }
+
+  /** Whether a copy of the shard can win an election, and a shop reaches it. */
+  electsForShops(shard: number): boolean {
+    const truth = present(this.shards[shard], "a shard");
+    return truth.members.some(({ id }) => truth.canWin(id) && truth.clients.some((shop) => truth.linked(shop, id)));
   }
 
   /** Whether this holds of each copy on machine `m`. */
@@ -70,12 +76,15 @@ const CLAIMS: readonly Claim[] = [
     /^(?:One other shard goes|(\w+) other shards go) on$/,
     (t, [many = "one"]) => t.shards.length - t.stuck.length === numberIn(many),
   ],
-  [/^The shops are cut off from the copies that could$/, (t) => t.stuck.every((one) => t.shards[one]?.someoneSaves)],
-  [/^They have no leader yet$/, (t) => t.stuck.every((shard) => t.shards[shard]?.leaders.length === 0)],
   [
-    /^Its copies vote$|^That takes a moment$/,
-    (t) => t.stuck.every((one) => t.shards[one]?.members.some(({ id }) => t.shards[one]?.canWin(id))),
+    /^In (?:that shard|those shards) no shop reaches a copy that could save$/,
+    (t) =>
+      t.stuck.some(
+        (one) => t.shards[one]?.someoneSaves || t.shards[one]?.members.some(({ id }) => t.shards[one]?.canWin(id)),
+      ),
   ],
+  [/^They have no leader yet$/, (t) => t.stuck.every((shard) => t.shards[shard]?.leaders.length === 0)],
+  [/^Its copies vote$|^That takes a moment$/, (t) => t.stuck.every((one) => t.electsForShops(one))],
   [
     new RegExp(`^(?:(?:, | and )?${NAMES} (?:is|are) (?:down|cut off|paused))+$`),
     () => true, // Each clause is looked up by itself.
@@ -124,24 +133,16 @@ function wrongIn({ sentence, reason, note = "" }: Story, truth: StoreTruth): rea
 function storyOf(run: StoreRun): Story {
   const facts = createViewStore().getState();
   const frame = pictureOfStore(run);
-  const { store, config } = frame;
-  if (store === undefined) throw new Error("The frame is about no store.");
-  const whole = factsOfAll(frame, store, facts);
-  const clients = frame.clients.map(({ clientId, home }) => ({
-    clientId,
-    home,
-    strandedAt: undefined,
-    missed: undefined,
-  }));
-  const story = storeStory({
-    store: { ...store, cuts: whole.cuts },
-    config,
-    clients,
+  const store = present(frame.store, "a store");
+  const { cuts } = factsOfAll(frame, store, facts);
+  const told = {
+    store: { ...store, cuts },
+    config: frame.config,
+    clients: shopsOf(run),
     lanes: facts.lanes,
     playing: true,
-  });
-  if (story === undefined) throw new Error("Nothing is told of the store.");
-  return story;
+  };
+  return present(storeStory(told), "a story");
 }
 
 const RUNS: readonly (readonly [ReplicationMode, number])[] = [
@@ -165,22 +166,27 @@ describe("the story of a store of shards", () => {
     run.runUntil(seconds(1));
     const [empty] = replicaIds(6).filter((machine) => !run.store.state.table.flat().includes(machine));
     run.command({ kind: "crash", replicaId: present(empty, "a machine without a copy") });
-    const { store, config } = pictureOfStore(run);
-    expect(storeStory({ ...createViewStore().getState(), store, config })?.reason).toBe("No shard has a copy there.");
+    expect(storyOf(run).reason).toBe("No shard has a copy there.");
   });
 
   it.each([
-    ["half of the machines", [1, 2, 3], "Nobody can save to shards C, D and E now."],
-    ["no machine", [], "Nobody can save anything now."],
-  ])("does not let shards go on that no shop reaches, with all shops beside %s", (_, machines, sentence) => {
-    const run = watchedStore(storeConfig(1), tinyDataset);
+    ["half of the machines", "quorum", [1, 2, 3], "Nobody can save to shards C, D and E now."],
+    ["half of the machines", "leaderless", [1, 2, 3], "Nobody can save to shards C, D and E now."],
+    ["no machine", "quorum", [], "Nobody can save anything now."],
+  ] as const)("does not let shards go on that no shop reaches: shops beside %s, %s", (_, mode, machines, sentence) => {
+    const run = watchedStore(storeConfig(1, {}, { cluster: { ...DEFAULT_CLUSTER, mode } }), tinyDataset);
     run.runUntil(seconds(1));
     const shops = pictureOfStore(run).clients.map(({ clientId }) => clientId);
     run.command({ kind: "partition", groups: [[...machines.map(replicaId), ...shops]] });
-    run.runUntil(seconds(4));
-    const story = storyOf(run);
-    expect([story.sentence, story.step?.label]).toEqual([sentence, "Heal the network"]);
-    expect(wrongIn(story, new StoreTruth(run))).toEqual([]);
+    for (const second of [1.01, 1.2, 1.5, 4]) {
+      run.runUntil(seconds(second));
+      expect(wrongIn(storyOf(run), new StoreTruth(run)), `${second} s`).toEqual([]);
+    }
+    expect(storyOf(run)).toMatchObject({
+      sentence,
+      reason: expect.stringContaining("no shop reaches a copy"),
+      step: { label: "Heal the network" },
+    });
   });
 
   it.each(RUNS)("is true whatever happens to its machines, %s, seed %i", (mode, seed) => {

@@ -1,6 +1,7 @@
 /** The dialog that cuts some machines off, and names the shards that have most of their copies on each side. */
 
 import { useState } from "react";
+import { isClient } from "../../../base/ids.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../../model/protocol/shards.ts";
 import { list } from "../../store/format.ts";
@@ -32,7 +33,8 @@ export function CutDialog() {
   const said = (machines: readonly MachineId[]) => {
     const shards = mostlyOn(store.shards, machines);
     const what = shards.length === 0 ? "no shard has most of its copies" : `most copies of ${list(shards)}`;
-    return `On ${list(machines.map(machineName))}: ${what}.`;
+    const lacksShops = shards.length > 0 && !withClients(machines, shops, store).some(isClient);
+    return `On ${list(machines.map(machineName))}: ${what}${lacksShops ? ", but no shop" : ""}.`;
   };
   return (
     <CutFrame

@@ -37,7 +37,7 @@ function stateWords({ isLeaving, leads, shards }: MachineSummary): string {
   return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
 }
 
-/** The word for a trouble, or the seconds `left` until the machine is given up. Without room for that, only the sign or the bare number below it is seen. */
+/** The word for a trouble, or the seconds `left` until the machine is given up. A narrow column shows the sign or the bare number instead. */
 function TroubleTag({ trouble, left }: { readonly trouble: Trouble; readonly left: number | undefined }) {
   const Sign = SIGNS[trouble];
   return (

@@ -241,7 +241,7 @@ export default function ShardGrid() {
                   <MachineHead
                     machine={{
                       ...machine,
-                      leads: machine.leads.filter((shard) => troubles?.[shard]?.why === undefined),
+                      leads: machine.leads.filter((shard) => troubles?.[shard]?.works !== false),
                     }}
                     isCutOff={sideOf(id) > 0}
                     isDying={dying.includes(id)}

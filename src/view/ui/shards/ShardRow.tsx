@@ -135,7 +135,7 @@ function ShardState({ shard, frame, trouble, healing }: RowProps) {
 
 /** The colour of a row's line; undefined without a leader, unless that would answer a question. */
 function hueOfRow({ frame, trouble }: Pick<RowProps, "frame" | "trouble">): WayProps["hue"] {
-  if (trouble?.why !== undefined) return undefined;
+  if (trouble?.works === false) return undefined;
   if (frame.copies.some(({ status }) => status.role === "peer")) return "settled";
   return hueOf(termOfShard(frame) ?? Math.max(...frame.copies.map(({ status }) => status.currentTerm)));
 }
