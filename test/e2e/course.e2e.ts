@@ -72,7 +72,11 @@ for (const name of chapterNames) {
     }
     expect(questions).toBeGreaterThan(0);
     // The sentence to try is a button that begins it, and the lesson is there again behind it.
-    await band(page).getByText("To try:").getByRole("button").press("Enter");
+    const toTry = band(page).getByText("To try:").getByRole("button");
+    const opensRules = (await toTry.innerText()).startsWith("Compare the rules");
+    await toTry.press("Enter");
+    // The picture of the rules takes the focus when its script has come, and would get a key that is pressed just then.
+    if (opensRules) await expect(page.getByRole("region", { name: "Which text stays" })).toBeFocused();
     const free = page.getByRole("region", { name: "What if" });
     await free.getByRole("button", { name: "Back to the lesson" }).press("Enter");
     await expect(band(page).getByText("To try:")).toBeVisible();
