@@ -9,6 +9,14 @@ import { transformWithOxc } from "vite";
 /** @param {string} source */
 const asModule = (source) => ({ format: "module", source, shortCircuit: true });
 
+/**
+ * Node 20 gives each object that `{ ...other, more }` makes a hidden class of its own, which slows all code that reads it. An empty
+ * spread before the first one makes the same object with a shared class. Only the compiler indents with tabs, so no text matches, and
+ * no column of the source map moves.
+ * @param {string} code
+ */
+const withSharedClasses = (code) => code.replaceAll(/\{(?=\n\t+\.\.\.)/g, "{ ...undefined,");
+
 /** @type {import("node:module").LoadHook} */
 export async function load(address, context, next) {
   const url = new URL(address);
@@ -22,5 +30,6 @@ export async function load(address, context, next) {
   const define = { "import.meta.env": "process.env" };
   const { code, map } = await transformWithOxc(readFileSync(file, "utf8"), file, { define, sourcemap: true });
   const encoded = Buffer.from(JSON.stringify({ ...map, sourcesContent: undefined })).toString("base64");
-  return asModule(`${code}\n//# sourceMappingURL=data:application/json;base64,${encoded}`);
+  const quickest = process.versions.node.startsWith("20.") ? withSharedClasses(code) : code;
+  return asModule(`${quickest}\n//# sourceMappingURL=data:application/json;base64,${encoded}`);
 }

@@ -45,9 +45,10 @@ function digestOnce(value: object): HashState {
 
 function feedFields(hash: HashState, value: object): void {
   feedUint32(hash, Tag.object);
-  for (const [name, field] of Object.entries(value)) {
+  // `Object.entries` would make an array for each field, at up to a tenth of a run's time.
+  for (const name of Object.keys(value)) {
     feedText(hash, name);
-    feedPlain(hash, field);
+    feedPlain(hash, Reflect.get(value, name));
   }
 }
 
