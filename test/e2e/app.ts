@@ -302,14 +302,13 @@ export function wall(page: Page): Locator {
   return page.getByRole("button", { name: /^Heal\b.*network cut/ });
 }
 
-/** Proposes another run by a list of the settings, confirms it, and waits for it: the dialog closes while the old run is still shown. */
+/** Proposes another run by a list of the settings, and confirms it. */
 export async function startOtherRun(page: Page, list: "Replicas" | "Data set", choice: string): Promise<void> {
   const settings = await openPanel(page, "Settings");
   await settings.getByRole("combobox", { name: list }).selectOption(choice);
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("button", { name: list === "Replicas" ? "From the beginning" : "Start it" }).click();
   await expect(dialog).toHaveCount(0);
-  await expect(page.getByText("Another run started.")).toBeVisible();
 }
 
 /** What a person types for a product. */

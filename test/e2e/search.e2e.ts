@@ -120,6 +120,9 @@ test("colours: another run after one sentence, and tomato's neighbours look like
 }) => {
   await openStill(page);
   await startOtherRun(page, "Data set", "Colours");
+  // The old run may still be shown, and its field would lose the word.
+  const field = (await openPanel(page, "Search")).getByRole("textbox", { name: "Search for a colour" });
+  await expect(field).toBeVisible();
   const table = await search(page, "tomato");
   const rows = table.getByRole("rowgroup").nth(1).getByRole("row");
   await expect(rows.first()).toHaveAccessibleName(/^1 tomato.* 1 1 1$/);
@@ -127,7 +130,6 @@ test("colours: another run after one sentence, and tomato's neighbours look like
   expect(names.join(" ")).toMatch(/coral|salmon|orangered|indianred/);
   await expect(page.getByText("distance in OKLab")).toBeVisible();
 
-  const field = page.getByRole("textbox", { name: "Search for a colour" });
   await field.fill("not a colour");
   await field.press("Enter");
   await expect(field).toHaveAttribute("aria-invalid", "true");

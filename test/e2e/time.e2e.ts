@@ -65,6 +65,7 @@ test("five replicas are another run; undo brings the old one back to the bit", {
   const { hash, instant: now } = await standing(page);
   await startOtherRun(page, "Replicas", "5");
   await expect(replicas(page)).toHaveCount(5);
+  await expect(page.getByText("Another run started.")).toBeVisible();
   await expect.poll(() => runHash(page)).not.toBe(hash);
   await page.getByRole("heading", { name: "Replicascope" }).click();
   await page.keyboard.press("Control+z");
