@@ -7,7 +7,7 @@ import type { MachineSummary } from "../store/wholeStore.ts";
 import type { Story } from "./shape.ts";
 import { giving } from "./steps.ts";
 import { awayWords, fittingReason } from "./storeAway.ts";
-import type { StoreScene } from "./storeScene.ts";
+import { isCutFromSavers, type StoreScene } from "./storeScene.ts";
 import { AT_REAL_SPEED, looking, mending } from "./storeSteps.ts";
 import { hasOrHave, numberWord } from "./wording.ts";
 
@@ -40,12 +40,12 @@ function turnWords(restarts: Restarts): string {
 
 /** The story while all machines restart and all shards can save. */
 export function restarting(scene: StoreScene, restarts: Restarts): Story {
-  const { dead, paused, cutOff, machines, facts } = scene;
+  const { store, dead, paused, machines, facts } = scene;
   const hasTurn = ({ id }: Pick<MachineSummary, "id">) => restarts.turn.includes(id);
   const awaited = {
     dead: dead.filter(hasTurn),
     paused: paused.filter(hasTurn),
-    cutOff: cutOff.filter((id) => hasTurn({ id })),
+    store: isCutFromSavers(scene, restarts.turn) ? store : { ...store, cuts: [] },
   };
   const catchingUp = isCatchingUp(restarts) ? mending({ ...scene, ...awaited }) : undefined;
   const remedy = isSparing(restarts) ? mending(scene) : catchingUp;

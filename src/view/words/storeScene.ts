@@ -1,9 +1,10 @@
 /** The facts from which stories about a store of shards are made: its machines, and the shards that can save. */
-import { term } from "../../base/ids.ts";
+import { slotOf, term } from "../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { clusterOfSize } from "../../model/protocol/inForce.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
+import { isConnected } from "../store/clusterShape.ts";
 import type { Supposed } from "../store/interfaceState.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -83,6 +84,19 @@ export function servesShops(situation: Situation, when: keyof SavingOfKind): boo
 export function isBeyondShops(situation: Situation): boolean {
   const couldSave = isSaving(situation) || couldElect(situation);
   return couldSave && !servesShops(situation, "now") && !servesShops(situation, "next");
+}
+
+/** True when a cut lies between a copy on one of `machines` and a copy from which it would catch up. */
+export function isCutFromSavers({ store, cluster, facts }: StoreScene, machines: readonly MachineId[]): boolean {
+  return store.shards.some(({ copies }, shard) => {
+    const situation = situationIn(store, shard, cluster, facts.clients);
+    const saving = savers(situation, "now");
+    const sources = saving.filter((one) => saving.every((other) => other.term <= one.term));
+    const there = situation.alive.filter((one) => machines.some((id) => id === copies[slotOf(one.replicaId)]?.machine));
+    return there.some((one) =>
+      sources.some((source) => !isConnected(situation.facts.cuts, one.replicaId, source.replicaId)),
+    );
+  });
 }
 
 /** `copy` as it would be after it had won the next election of its shard. */

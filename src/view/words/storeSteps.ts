@@ -15,8 +15,8 @@ interface Remedy {
 
 const HEALING: Step = { ...healing(), key: "h" };
 
-function remediesFor({ store, dead, paused, cutOff }: StoreScene): readonly Remedy[] {
-  const healed = cutOff.length === 0 ? [] : [{ step: HEALING, after: { ...store, cuts: [] } }];
+function remediesFor({ store, dead, paused }: StoreScene): readonly Remedy[] {
+  const healed = store.cuts.length === 0 ? [] : [{ step: HEALING, after: { ...store, cuts: [] } }];
   const started = dead.map(({ id }) => ({
     step: giving(`Start ${machineName(id)} again`, { kind: "restart", replicaId: id }),
     after: withCopiesOn(store, [id], (copy) => ({ ...copy, alive: true })),
@@ -38,7 +38,7 @@ function largestGroup(situation: Situation): number {
 
 /**
  * The button that connects the most copies with each other, in the shards to which no shop can save or else in all
- * shards. Only healing helps a shard that no shop reaches.
+ * shards. A shard that no shop reaches makes it the button that heals.
  */
 export function mending(scene: StoreScene): Step | undefined {
   const { stuck, store, cluster, facts } = scene;

@@ -75,6 +75,13 @@ function whyStuck({ stuck, cluster }: StoreScene): string {
   return stuck.every(({ situation }) => situation.leaders.length === 0) ? KINDS[kindOfCluster(cluster)].unled : TOO_FEW;
 }
 
+/** The sentence on shards that could save if a shop reached them; undefined when there are none. */
+function unreachedWords({ stuck, store }: StoreScene): string | undefined {
+  const names = stuck.flatMap(({ shard, situation }) => (isBeyondShops(situation) ? [shardName(shard)] : []));
+  if (names.length === 0) return undefined;
+  return `${names.length === store.shards.length ? "No" : `In ${list(names)} no`} shop reaches a copy that could save.`;
+}
+
 /** The story when no shop can save to some shards. If such a shard only lacks a leader, its copies elect one by themselves. */
 function cannotSave(scene: StoreScene): Story {
   const { stuck, store, facts } = scene;
@@ -83,8 +90,6 @@ function cannotSave(scene: StoreScene): Story {
   const away = awayWords(scene);
   const goesOn = others === 0 ? "" : `${withCapital(numbered(others, "other shard goes", "other shards go"))} on.`;
   const electing = stuck.every(({ situation }) => servesShops(situation, "next"));
-  const isUnreached = stuck.some(({ situation }) => isBeyondShops(situation));
-  const unreached = `In ${stuck.length === 1 ? "that shard" : "those shards"} no shop reaches a copy that could save.`;
   const told = {
     sentence: fittingSentence(
       others === 0
@@ -92,7 +97,7 @@ function cannotSave(scene: StoreScene): Story {
         : `Nobody can save to ${stuck.length === 1 ? "shard" : "shards"} ${names} now.`,
       `Nobody can save to ${plural(stuck.length, "shard")} now.`,
     ),
-    reason: fittingReason(away === "" ? "" : `${away}.`, isUnreached ? unreached : goesOn) || whyStuck(scene),
+    reason: fittingReason(away === "" ? "" : `${away}.`, unreachedWords(scene) ?? goesOn) || whyStuck(scene),
   };
   if (electing) {
     const question = "Who leads there next?";

@@ -17,7 +17,7 @@ import {
 export interface ShardTrouble {
   /** The reason why no shop can save to the shard, such as "no leader", "no shop" or "1 of 3"; undefined if shops can. */
   readonly why: string | undefined;
-  /** True when the shard has a leader that works, or needs none, whether a shop reaches it or not. */
+  /** True when some copy of the shard can save, whether a shop reaches it or not. */
   readonly works: boolean;
   /** A word for each running copy that cannot do its work, in the order of the copies; undefined for the others. */
   readonly copies: readonly (string | undefined)[];
@@ -25,7 +25,7 @@ export interface ShardTrouble {
 
 function whyNoSaves(situation: Situation): string | undefined {
   if (servesShops(situation, "now")) return undefined;
-  if (isBeyondShops(situation)) return "no shop";
+  if (isSaving(situation) || isBeyondShops(situation)) return "no shop";
   const { alive, total } = situation;
   const most = Math.max(0, ...alive.map((copy) => copiesOf(situation, asNextLeader(situation, copy))));
   return couldElect(situation) || most === total ? "no leader" : `${most} of ${total}`;

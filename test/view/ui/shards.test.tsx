@@ -222,6 +222,9 @@ describe("a store of shards", () => {
     await user.click(dialog.getByRole("checkbox", { name: "m2" }));
     expect(dialog.getByText("On m1 and m2: most copies of A and F.")).toBeVisible();
     expect(dialog.getByText("A machine that joins later is on the side of m3, m4, m5 and m6.")).toBeVisible();
+    await user.click(dialog.getByRole("checkbox", { name: "m3" }));
+    expect(dialog.getByText("On m4, m5 and m6: most copies of C, D and E, but no shop.")).toBeVisible();
+    await user.click(dialog.getByRole("checkbox", { name: "m3" }));
     await user.click(dialog.getByRole("button", { name: "Cut the network" }));
     await waitFor(() =>
       expect(session.commands).toEqual([

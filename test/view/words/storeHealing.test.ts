@@ -187,6 +187,35 @@ describe("the story of a restart of all machines", () => {
     });
   });
 
+  /** A run in which links are cut both ways during the turn of m1, at the moment at which m1 has started again. */
+  function cutInFirstTurn(from: number, others: readonly number[]): StoreRun {
+    const run = healing({ healAfter: seconds(60) });
+    run.command({ ...RESTART, leaderLast: false });
+    kill(run, [], 0.8);
+    for (const other of others) {
+      run.command({ kind: "cut", from: m(from), to: m(other) });
+      run.command({ kind: "cut", from: m(other), to: m(from) });
+    }
+    while (run.store.state.restarts?.phase !== "catchesUp") kill(run, [], 0.001);
+    return run;
+  }
+
+  it("is not held up by a cut elsewhere", () => {
+    expect(seen(cutInFirstTurn(3, [6])).said).toBe(
+      "The machines restart in turns. The restart waits until m1 has caught up.",
+    );
+  });
+
+  it("is held up by cut links that keep a machine from a leader", () => {
+    const run = cutInFirstTurn(1, [2, 3]);
+    kill(run, [], 4);
+    expect(seen(run).story).toMatchObject({
+      sentence: "The restart of all machines is held up.",
+      reason: "The restart waits until m1 has caught up.",
+      step: { label: "Heal the network" },
+    });
+  });
+
   it("says that it waits while shards have no majority, and can be called off then", () => {
     const run = healing();
     kill(run, [1, 2], 0.7);

@@ -1,6 +1,6 @@
 // What the page foretells of dead machines, checked by killing them.
 import { describe, expect, it } from "vitest";
-import { replicaId } from "../../../src/base/ids.ts";
+import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { after, seconds } from "../../../src/base/units.ts";
 import { DEFAULT_CLUSTER, kindOfCluster, type ReplicationMode } from "../../../src/model/protocol/config.ts";
 import type { StoreRun } from "../../../src/model/shards/storeRun.ts";
@@ -45,6 +45,19 @@ describe("the death of a machine", () => {
     const troubles = troublesOf(store, config.cluster, shops);
     expect(troubles.map(({ why = "" }) => why)).toEqual(["", "", "no shop", "no shop", "no shop", ""]);
     expect(troubles.every(({ works }) => works)).toBe(true);
+  });
+
+  it("does not say that a shard has no leader while one saves beyond the shops", () => {
+    const run = watchedStore(
+      storeConfig(1, {}, { cluster: { ...DEFAULT_CLUSTER, mode: "asynchronous" } }),
+      tinyDataset,
+    );
+    run.runUntil(seconds(1));
+    const shops = shopsOf(run);
+    run.command({ kind: "partition", groups: [[...replicaIds(3), ...shops.map(({ clientId }) => clientId)]] });
+    const { store, config } = pictureOfStore(run);
+    const troubles = store && troublesOf(store, config.cluster, shops);
+    expect(troubles?.at(-1)).toMatchObject({ why: "no shop", works: true });
   });
 
   it.each(MODES)("is foretold truly, and that of a second one, %s", (mode) => {

@@ -39,6 +39,13 @@ class StoreTruth {
     return truth.members.some(({ id }) => truth.canWin(id) && truth.clients.some((shop) => truth.linked(shop, id)));
   }
 
+  /** Whether a copy of the shard saves or can win an election, and no shop reaches such a copy. */
+  isBeyondShops(shard: number): boolean {
+    const truth = present(this.shards[shard], "a shard");
+    const couldSave = truth.someoneSaves || truth.members.some(({ id }) => truth.canWin(id));
+    return couldSave && this.stuck.includes(shard) && (truth.unled || !this.electsForShops(shard));
+  }
+
   /** Whether this holds of each copy on machine `m`. */
   each(m: number, holds: (truth: ClusterTruth, copy: number) => boolean): boolean {
     return this.run.store.state.table.every((machines, shard) => {
@@ -62,14 +69,15 @@ function machinesIn(words: string): readonly number[] {
   return [...words.matchAll(/m(\d)/g)].map(([, digit]) => Number(digit));
 }
 
+function shardsIn(words: string): readonly number[] {
+  return (words.match(/[A-F]/g) ?? []).map(shardNamed);
+}
+
 type Claim = readonly [RegExp, (truth: StoreTruth, words: readonly (string | undefined)[]) => boolean];
 
 const CLAIMS: readonly Claim[] = [
   [/^Nobody can save anything now$/, (t) => t.stuck.length === t.shards.length],
-  [
-    /^Nobody can save to shards? ([A-F, and]+) now$/,
-    (t, [names = ""]) => String((names.match(/[A-F]/g) ?? []).map(shardNamed)) === String(t.stuck),
-  ],
+  [/^Nobody can save to shards? ([A-F, and]+) now$/, (t, [names = ""]) => String(shardsIn(names)) === String(t.stuck)],
   [/^Nobody can save to (\d) shards now$/, (t, [many]) => t.stuck.length === Number(many)],
   [/^All shards go on(?: without (\d) machines?)?$/, (t) => t.stuck.length === 0],
   [
@@ -77,11 +85,8 @@ const CLAIMS: readonly Claim[] = [
     (t, [many = "one"]) => t.shards.length - t.stuck.length === numberIn(many),
   ],
   [
-    /^In (?:that shard|those shards) no shop reaches a copy that could save$/,
-    (t) =>
-      t.stuck.some(
-        (one) => t.shards[one]?.someoneSaves || t.shards[one]?.members.some(({ id }) => t.shards[one]?.canWin(id)),
-      ),
+    /^(?:In ([A-F, and]+) no|No) shop reaches a copy that could save$/,
+    (t, [names = "ABCDEF"]) => shardsIn(names).every((shard) => t.isBeyondShops(shard)),
   ],
   [/^They have no leader yet$/, (t) => t.stuck.every((shard) => t.shards[shard]?.leaders.length === 0)],
   [/^Its copies vote$|^That takes a moment$/, (t) => t.stuck.every((one) => t.electsForShops(one))],
@@ -184,7 +189,28 @@ describe("the story of a store of shards", () => {
     }
     expect(storyOf(run)).toMatchObject({
       sentence,
-      reason: expect.stringContaining("no shop reaches a copy"),
+      reason: expect.stringContaining("shop reaches a copy"),
+      step: { label: "Heal the network" },
+    });
+  });
+
+  it("blames the cut only for the shards that have copies enough", () => {
+    const run = watchedStore(storeConfig(1), tinyDataset);
+    run.runUntil(seconds(1));
+    const shops = shopsOf(run).map(({ clientId }) => clientId);
+    run.command({ kind: "partition", groups: [[...replicaIds(3), ...shops]] });
+    for (const machine of replicaIds(2)) run.command({ kind: "crash", replicaId: machine });
+    run.runUntil(seconds(3));
+    expect(storyOf(run).reason).toContain("In C, D and E no shop reaches a copy that could save.");
+  });
+
+  it("offers to heal cut links that stop a shard although no machine is cut off", () => {
+    const run = watchedStore(storeConfig(1, {}, { cluster: { ...DEFAULT_CLUSTER, mode: "synchronous" } }), tinyDataset);
+    run.runUntil(seconds(1));
+    for (const to of [replicaId(2), replicaId(3)]) run.command({ kind: "cut", from: replicaId(1), to });
+    run.runUntil(seconds(3));
+    expect(storyOf(run)).toMatchObject({
+      sentence: "Nobody can save to shard A now.",
       step: { label: "Heal the network" },
     });
   });
