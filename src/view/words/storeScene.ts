@@ -4,7 +4,6 @@ import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { clusterOfSize } from "../../model/protocol/inForce.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
-import { isConnected } from "../store/clusterShape.ts";
 import type { Supposed } from "../store/interfaceState.ts";
 import type { ReplicaSummary } from "../store/runFacts.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -93,9 +92,7 @@ export function isCutFromSavers({ store, cluster, facts }: StoreScene, machines:
     const saving = savers(situation, "now");
     const sources = saving.filter((one) => saving.every((other) => other.term <= one.term));
     const there = situation.alive.filter((one) => machines.some((id) => id === copies[slotOf(one.replicaId)]?.machine));
-    return there.some((one) =>
-      sources.some((source) => !isConnected(situation.facts.cuts, one.replicaId, source.replicaId)),
-    );
+    return sources.some((source) => there.some((one) => !reachOf(situation, source).includes(one)));
   });
 }
 

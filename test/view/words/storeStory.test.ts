@@ -189,7 +189,7 @@ describe("the story of a store of shards", () => {
     }
     expect(storyOf(run)).toMatchObject({
       sentence,
-      reason: expect.stringContaining("shop reaches a copy"),
+      reason: expect.stringMatching(/no shop reaches a copy/i),
       step: { label: "Heal the network" },
     });
   });
