@@ -15,7 +15,7 @@ import { dropOldestVectors } from "../load/storedVectors.ts";
 import { contentNow } from "./runContent.ts";
 
 /** Real milliseconds between two autosaves. */
-const INTERVAL = 900;
+export const INTERVAL = 900;
 
 function nameOf({ store }: AppServices): string {
   const { lesson, config } = store.getState();
@@ -78,7 +78,9 @@ export class Keeper {
   #openings = 0;
   /** True after the browser was asked not to delete saved runs. */
   #isAsked = false;
-  #isStopped = false;
+  readonly #stopping = new AbortController();
+  /** The wait for the next autosave. */
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   private constructor(services: AppServices, platform: KeeperPlatform, runs: RunStorage, tab: string) {
     this.#services = services;
@@ -116,21 +118,20 @@ export class Keeper {
     this.#last = undefined;
   }
 
-  /** Starts autosaves. Returns a function that stops them. */
-  start(): () => void {
-    let timer: ReturnType<typeof setTimeout> | undefined;
+  /** Starts autosaves, which go on until {@link stop}. */
+  start(): void {
+    const { signal } = this.#stopping;
     const again = async () => {
       await this.autosave();
-      if (!this.#isStopped) timer = setTimeout(() => void again(), INTERVAL);
+      if (!signal.aborted) this.#timer = setTimeout(() => void again(), INTERVAL);
     };
-    const now = () => void this.autosave();
-    document.addEventListener("visibilitychange", now);
+    document.addEventListener("visibilitychange", () => void this.autosave(), { signal });
     void again();
-    return () => {
-      this.#isStopped = true;
-      clearTimeout(timer);
-      document.removeEventListener("visibilitychange", now);
-    };
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+    clearTimeout(this.#timer);
   }
 
   /** Writes the open run if it has changed, but not while a run is being computed or replaced. */

@@ -1,13 +1,13 @@
 // The run in progress is kept: written when it changes, found again as it stood, and never over another one.
 import "fake-indexeddb/auto";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { builtIn } from "../../../../src/data/scenarios/lessons.ts";
 import { defaultRun, MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
 import { leaveLessons, startLesson } from "../../../../src/view/page/runChanges.ts";
 import { lessonOf } from "../../../../src/view/ui/lessons.ts";
-import { Keeper, type KeeperPlatform } from "../../../../src/view/ui/share/keeper.ts";
+import { INTERVAL, Keeper, type KeeperPlatform } from "../../../../src/view/ui/share/keeper.ts";
 import { contentAtRest, openContent } from "../../../../src/view/ui/share/runContent.ts";
 import { type PictureLessPage, pictureLessPage } from "../../../support/pictureLessPage.ts";
 
@@ -128,6 +128,23 @@ describe("the keeper", () => {
     expect(page.store.getState().notice?.text).toContain("This browser may delete it when it needs room");
     await keeper.saveAs("For Tuesday");
     expect(asked).toBe(1);
+  });
+
+  it("saves by itself again and again, and when the tab is left, until it is stopped", async () => {
+    const keeper = await Keeper.open(await pictureLessPage(), true, aTab());
+    const autosave = vi.spyOn(keeper, "autosave").mockResolvedValue();
+    const leaveTab = () => document.dispatchEvent(new Event("visibilitychange"));
+    vi.stubGlobal("document", new EventTarget());
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
+    keeper.start();
+    await vi.advanceTimersByTimeAsync(2 * INTERVAL);
+    leaveTab();
+    expect(autosave).toHaveBeenCalledTimes(4);
+    keeper.stop();
+    await vi.advanceTimersByTimeAsync(2 * INTERVAL);
+    leaveTab();
+    expect(autosave).toHaveBeenCalledTimes(4);
   });
 
   it("says once that a run is not kept, and leaves it alone", async () => {

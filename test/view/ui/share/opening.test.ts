@@ -1,6 +1,6 @@
 // What a page opens with: what is asked for, if it is whole, and from its beginning; nothing that was kept is lost.
 import "fake-indexeddb/auto";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { replicaId } from "../../../../src/base/ids.ts";
 import { nextFraction, rngStream } from "../../../../src/base/rng.ts";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
@@ -207,12 +207,12 @@ describe("back and forward in the browser", () => {
     const { content: linked } = await contentAtRest(elsewhere);
     const { page, content: story } = await aPageWithHistory();
     await startKeeping(page);
+    const keeper = await keeperOf(page);
+    // Autosaves would go on in the next files of this worker, and on their fake timers without end.
+    onTestFinished(() => keeper.stop());
     const shows = (content: typeof story) =>
       vi.waitFor(async () => expect((await page.session.ask("hashNow")).runHash).toBe(content.place.hash));
-    await vi.waitFor(async () => {
-      const keeper = await keeperOf(page);
-      expect(await keeper.runs.get(keeper.tab)).toMatchObject({ actions: 1 });
-    });
+    await vi.waitFor(async () => expect(await keeper.runs.get(keeper.tab)).toMatchObject({ actions: 1 }));
     browser.follow(`#${linkFragment(linked)}`);
     await shows(linked);
     await vi.waitFor(() => expect(page.store.getState().notice?.text).toMatch(/^The shared run/));
