@@ -213,6 +213,17 @@ describe("a store of shards", () => {
     expect(await grid()).toBeVisible();
   });
 
+  it("does not count the copies of a dead machine for a side of a cut", async () => {
+    const { user } = await renderApp({ frame: pictureOfStore(storeWith(1)), shows: "plain" });
+    await grid();
+    await user.keyboard("p");
+    const dialog = within(await screen.findByRole("dialog", { name: "Cut the network" }));
+    await user.click(await dialog.findByRole("checkbox", { name: "m1" }));
+    expect(dialog.getByText("m1 is down.")).toBeVisible();
+    await user.click(dialog.getByRole("checkbox", { name: "m2" }));
+    expect(dialog.getByText("On m2: no shard has most of its copies. m1 is down.")).toBeVisible();
+  });
+
   it("cuts machines off from the others, with the shops beside them", async () => {
     const { user, session } = await renderApp({ frame: pictureOfStore(storeWith()), shows: "plain" });
     await grid();

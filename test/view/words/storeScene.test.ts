@@ -3,8 +3,12 @@ import { describe, expect, it } from "vitest";
 import { replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { after, seconds } from "../../../src/base/units.ts";
 import { DEFAULT_CLUSTER, kindOfCluster, type ReplicationMode } from "../../../src/model/protocol/config.ts";
+import { shardName } from "../../../src/model/protocol/shards.ts";
 import type { StoreRun } from "../../../src/model/shards/storeRun.ts";
+import { list } from "../../../src/view/store/format.ts";
+import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { deathOf } from "../../../src/view/words/storeScene.ts";
+import { storeStory } from "../../../src/view/words/storeStory.ts";
 import { troublesOf } from "../../../src/view/words/storeTrouble.ts";
 import { ClusterTruth } from "../../support/clusterTruth.ts";
 import { pictureOfStore, shopsOf, storeConfig, watchedStore } from "../../support/stores.ts";
@@ -45,6 +49,24 @@ describe("the death of a machine", () => {
     const troubles = troublesOf(store, config.cluster, shops);
     expect(troubles.map(({ why = "" }) => why)).toEqual(["", "", "no shop", "no shop", "no shop", ""]);
     expect(troubles.every(({ works }) => works)).toBe(true);
+  });
+
+  it("stops a shard whose third copy is behind a cut, and the story blames the reach", () => {
+    const run = watchedStore(storeConfig(1), tinyDataset);
+    run.runUntil(seconds(1));
+    const clients = shopsOf(run);
+    run.command({ kind: "partition", groups: [[replicaId(6)]] });
+    run.runUntil(seconds(3));
+    expect(stuckIn(run)).toEqual([]);
+    const { store, config } = pictureOfStore(run);
+    const { lanes } = createViewStore().getState();
+    const supposed = { what: "dies", machine: replicaId(5) } as const;
+    const story = storeStory({ store, config, clients, lanes, playing: true, supposed });
+    run.command({ kind: "crash", replicaId: supposed.machine });
+    run.runUntil(seconds(5));
+    const stopped = list(stuckIn(run).map(shardName));
+    expect(story?.sentence).toBe(`If m5 dies, nobody can save to ${stopped}.`);
+    expect(story?.reason).toBe("Too few copies are left within reach.");
   });
 
   it("does not say that a shard has no leader while one saves beyond the shops", () => {

@@ -1,4 +1,4 @@
-/** The dialog that cuts some machines off, and names the shards that have most of their copies on each side. */
+/** The dialog that cuts some machines off, and names the shards that have most of their copies on the running machines of each side. */
 
 import { useState } from "react";
 import { isClient } from "../../../base/ids.ts";
@@ -6,6 +6,7 @@ import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../../model/protocol/shards.ts";
 import { list } from "../../store/format.ts";
 import { storeSides, withClients } from "../../store/wholeStore.ts";
+import { isOrAre } from "../../words/wording.ts";
 import { useView } from "../appContext.ts";
 import { CutFrame } from "./CutFrame.tsx";
 
@@ -31,10 +32,17 @@ export function CutDialog() {
   const shops = clients.map(({ clientId }) => clientId);
   const joined = list(sideToJoin(sides, ids).map(machineName));
   const said = (machines: readonly MachineId[]) => {
-    const shards = mostlyOn(store.shards, machines);
+    const down = machines.filter((id) => store.machines.some((one) => one.id === id && !one.isUp));
+    const running = machines.filter((id) => !down.includes(id));
+    const shards = mostlyOn(store.shards, running);
     const what = shards.length === 0 ? "no shard has most of its copies" : `most copies of ${list(shards)}`;
     const lacksShops = shards.length > 0 && !withClients(machines, shops, store).some(isClient);
-    return `On ${list(machines.map(machineName))}: ${what}${lacksShops ? ", but no shop" : ""}.`;
+    return [
+      ...(running.length > 0
+        ? [`On ${list(running.map(machineName))}: ${what}${lacksShops ? ", but no shop" : ""}.`]
+        : []),
+      ...(down.length > 0 ? [`${list(down.map(machineName))} ${isOrAre(down)} down.`] : []),
+    ].join(" ");
   };
   return (
     <CutFrame
