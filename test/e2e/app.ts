@@ -180,21 +180,17 @@ export async function isLoadedAhead(page: Page): Promise<void> {
 /** Gives the page another window, for which the stage has been laid out once a picture of it has been painted. */
 export async function resize(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height });
-  await expect
-    .poll(() =>
-      page
-        .locator(".stage-drawing")
-        .first()
-        .evaluate((figure) => {
-          if (!(figure instanceof SVGSVGElement)) return false;
-          const { width: across, height: down } = figure.viewBox.baseVal;
-          const growth = Number.parseFloat(getComputedStyle(figure).getPropertyValue("--grow"));
-          const fits = [across * growth - figure.clientWidth, down * growth - figure.clientHeight];
-          const moves = document.getAnimations().some(({ playState }) => playState === "running");
-          return !moves && fits.every((rest) => Math.abs(rest) < 1);
-        }),
-    )
-    .toBe(true);
+  const hasSettled = () => {
+    const figure = document.querySelector(".stage-drawing");
+    if (!(figure instanceof SVGSVGElement)) return false;
+    const { width: across, height: down } = figure.viewBox.baseVal;
+    const growth = Number.parseFloat(getComputedStyle(figure).getPropertyValue("--grow"));
+    const fits = [across * growth - figure.clientWidth, down * growth - figure.clientHeight];
+    const moves = document.getAnimations().some(({ playState }) => playState === "running");
+    return !moves && fits.every((rest) => Math.abs(rest) < 1);
+  };
+  // The page looks by itself: each look that fails in `expect.poll` costs the runner an error with its stack and its source.
+  await page.waitForFunction(hasSettled, undefined, { polling: 100 });
 }
 
 /** Keeps a presentation in its window: one that fills the screen cannot be given another size. Call it before `goto`. */

@@ -18,9 +18,10 @@ async function stop(page: Page): Promise<"say" | "ask" | "end"> {
   const skip = band(page).getByRole("button", { name: "Just watch" });
   const end = band(page).getByText("The end", { exact: true });
   const way = band(page).getByRole("button", { name: /^Skip to the / });
-  await expect(next.or(skip).or(end).or(way)).toBeVisible();
+  // An expectation would describe the whole page anew after each look in vain, and take the processor from the run.
+  await next.or(skip).or(end).or(way).waitFor();
   await skipAhead(page, "Enter");
-  await expect(next.or(skip).or(end)).toBeVisible();
+  await next.or(skip).or(end).waitFor();
   if (await skip.isVisible()) return "ask";
   return (await end.isVisible()) ? "end" : "say";
 }

@@ -22,24 +22,33 @@ beforeAll(() => build({ mode: "phone", logLevel: "warn", build: { outDir: folder
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** The marks of all stops that phones follow, each with its name. */
-async function* stops(): AsyncGenerator<readonly [string, FollowedRun]> {
+type Stop = readonly [name: string, run: FollowedRun];
+
+/** The marks of all stops that phones follow. */
+async function allStops(): Promise<readonly Stop[]> {
+  const found: Stop[] = [];
   for (const lesson of allChapters().filter(({ inputs }) => inputs.config.shards === undefined)) {
     const { session, stopAt } = await lessonStops(lesson);
     for (const [at, { ask }] of lesson.chapter.scenes.entries()) {
       for (const step of ask === undefined ? (["said"] as const) : (["asking", "answered"] as const)) {
         const { frame } = await stopAt(at, step);
         if (whyNotFollowed(frame.config, frame.counters.eventsProcessed) !== undefined) continue;
-        yield [`${lesson.name}, scene ${at + 1}, ${step}`, await followedRunOf(session)];
+        found.push([`${lesson.name}, scene ${at + 1}, ${step}`, await followedRunOf(session)]);
       }
     }
   }
+  return found;
 }
+
+/** The first test computes them for all browsers. */
+let stops: readonly Stop[] | undefined;
 
 for (const engine of ENGINES) {
   it(`follows every chapter in ${engine}`, async (test) => {
     const start = startOf(engine);
     if (start === undefined) return test.skip(`${engine} is not installed here: nothing is known of it.`);
+    stops ??= await allStops();
+    expect(stops).not.toEqual([]);
     const key = newSecret();
     const server = pageServer(pageFiles(folder), new ClassServer({ key, addresses: () => [], now: Date.now }));
     await once(server.listen(0, "127.0.0.1"), "listening");
@@ -61,6 +70,6 @@ for (const engine of ENGINES) {
       return check();
     };
     await lead.post("lead", { kind: "shop", shop: { search: "headlamp", takesOrders: true, isTold: true } });
-    for await (const [name, run] of stops()) expect(await checkAfter(run), name).toBe("same");
+    for (const [name, run] of stops) expect(await checkAfter(run), name).toBe("same");
   });
 }
