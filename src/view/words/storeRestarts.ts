@@ -7,7 +7,7 @@ import type { MachineSummary } from "../store/wholeStore.ts";
 import type { Story } from "./shape.ts";
 import { giving } from "./steps.ts";
 import { awayWords, fittingReason } from "./storeAway.ts";
-import { isCutFromSavers, type StoreScene } from "./storeScene.ts";
+import { isCutFromSources, type StoreScene } from "./storeScene.ts";
 import { AT_REAL_SPEED, looking, mending } from "./storeSteps.ts";
 import { hasOrHave, numberWord } from "./wording.ts";
 
@@ -45,7 +45,7 @@ export function restarting(scene: StoreScene, restarts: Restarts): Story {
   const awaited = {
     dead: dead.filter(hasTurn),
     paused: paused.filter(hasTurn),
-    store: isCutFromSavers(scene, restarts.turn) ? store : { ...store, cuts: [] },
+    store: isCutFromSources(scene, restarts.turn) ? store : { ...store, cuts: [] },
   };
   const catchingUp = isCatchingUp(restarts) ? mending({ ...scene, ...awaited }) : undefined;
   const remedy = isSparing(restarts) ? mending(scene) : catchingUp;

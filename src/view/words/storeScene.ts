@@ -53,14 +53,27 @@ interface SavingOfKind {
   readonly now: (situation: Situation) => readonly ReplicaSummary[];
   /** The copies that can be elected, and are then able to save. */
   readonly next: (situation: Situation) => readonly ReplicaSummary[];
+  /** The copies from which a restarted copy catches up. */
+  readonly sources: (situation: Situation) => readonly ReplicaSummary[];
 }
 
 const SAVING: Readonly<Record<ClusterKind, SavingOfKind>> = {
-  led: { now: (situation) => situation.leaders.filter((leader) => canSave(situation, leader)), next: electable },
-  leaderless: { now: savingPeers, next: () => [] },
+  led: { now: savingLeaders, next: electable, sources: (situation) => newestOf(savingLeaders(situation)) },
+  // Any running copy may keep writes for another, and the frame of a store does not say which one does.
+  leaderless: { now: savingPeers, next: () => [], sources: ({ alive }) => alive },
 };
 
-function savers(situation: Situation, when: keyof SavingOfKind): readonly ReplicaSummary[] {
+function savingLeaders(situation: Situation): readonly ReplicaSummary[] {
+  return situation.leaders.filter((leader) => canSave(situation, leader));
+}
+
+function newestOf(leaders: readonly ReplicaSummary[]): readonly ReplicaSummary[] {
+  return leaders.filter((one) => leaders.every((other) => other.term <= one.term));
+}
+
+type When = "now" | "next";
+
+function savers(situation: Situation, when: When): readonly ReplicaSummary[] {
   return SAVING[kindOfCluster(situation.config)][when](situation);
 }
 
@@ -75,7 +88,7 @@ export function couldElect(situation: Situation): boolean {
 }
 
 /** True when some shop can save to a shard: now, or after its next election. */
-export function servesShops(situation: Situation, when: keyof SavingOfKind): boolean {
+export function servesShops(situation: Situation, when: When): boolean {
   return savers(situation, when).some((copy) => hasShop(situation, copy));
 }
 
@@ -85,12 +98,11 @@ export function isBeyondShops(situation: Situation): boolean {
   return couldSave && !servesShops(situation, "now") && !servesShops(situation, "next");
 }
 
-/** True when a cut lies between a copy on one of `machines` and a copy from which it would catch up. */
-export function isCutFromSavers({ store, cluster, facts }: StoreScene, machines: readonly MachineId[]): boolean {
+/** True when a cut lies between a copy on one of `machines` and a copy from which it may have to catch up. */
+export function isCutFromSources({ store, cluster, facts }: StoreScene, machines: readonly MachineId[]): boolean {
   return store.shards.some(({ copies }, shard) => {
     const situation = situationIn(store, shard, cluster, facts.clients);
-    const saving = savers(situation, "now");
-    const sources = saving.filter((one) => saving.every((other) => other.term <= one.term));
+    const sources = SAVING[kindOfCluster(cluster)].sources(situation);
     const there = situation.alive.filter((one) => machines.some((id) => id === copies[slotOf(one.replicaId)]?.machine));
     return sources.some((source) => there.some((one) => !reachOf(situation, source).includes(one)));
   });

@@ -1,7 +1,9 @@
 /** Buttons that several stories of a store offer, among them the one that repairs the most. */
 
+import { isClient } from "../../base/ids.ts";
 import type { StoreFrame } from "../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../model/protocol/shards.ts";
+import { cutsInShard } from "../store/wholeStore.ts";
 import type { Step } from "./shape.ts";
 import { isAwake, reachOf, type Situation } from "./situation.ts";
 import { giving, healing } from "./steps.ts";
@@ -46,7 +48,11 @@ export function mending(scene: StoreScene): Step | undefined {
   const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : store.shards.map((_, shard) => shard);
   const gain = ({ after }: Remedy) =>
     shards.reduce((sum, shard) => sum + largestGroup(situationIn(after, shard, cluster, facts.clients)), 0);
-  return remediesFor(scene).toSorted((a, b) => gain(b) - gain(a))[0]?.step;
+  const partsCopies = (shard: number) => cutsInShard(store, shard).some(({ from, to }) => ![from, to].some(isClient));
+  const canHelp = ({ step }: Remedy) => step !== HEALING || stuck.length === 0 || shards.some(partsCopies);
+  return remediesFor(scene)
+    .filter(canHelp)
+    .toSorted((a, b) => gain(b) - gain(a))[0]?.step;
 }
 
 export function looking(shard: number): Step {

@@ -4,6 +4,7 @@ import { present } from "../../../src/base/assert.ts";
 import { replicaId as m, slotOf } from "../../../src/base/ids.ts";
 import { after, seconds } from "../../../src/base/units.ts";
 import { membersNow } from "../../../src/model/cluster/group.ts";
+import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
 import { type ShardsConfig, shardName } from "../../../src/model/protocol/shards.ts";
 import type { StoreRun } from "../../../src/model/shards/storeRun.ts";
 import { metricsOf } from "../../../src/view/store/exportSeries.ts";
@@ -111,6 +112,18 @@ describe("the story of a store that heals", () => {
     expect(ways(mending?.newCopies ?? [])).toEqual(ways(run.store.state.healing.rebuilt));
   });
 
+  it("does not offer to heal a cut that has nothing to do with the shards that cannot save", () => {
+    const cluster = { ...DEFAULT_CLUSTER, mode: "synchronous" } as const;
+    const run = watchedStore(storeConfig(1, {}, { cluster }), tinyDataset);
+    run.runUntil(seconds(1));
+    run.command({ kind: "cut", from: m(3), to: m(6) });
+    run.command({ kind: "refuseWrites", replicaId: m(2) });
+    kill(run, [], 2);
+    const { story } = seen(run);
+    expect(story.sentence).toMatch(/^Nobody can save to shard/);
+    expect(story.step?.label).toMatch(/^Look into shard/);
+  });
+
   it("calls no shard whole that has fewer voters than it should", () => {
     const { store, config } = seen(healing());
     const strength = { voters: 2, together: 2, needed: 2 };
@@ -196,7 +209,11 @@ describe("the story of a restart of all machines", () => {
       run.command({ kind: "cut", from: m(from), to: m(other) });
       run.command({ kind: "cut", from: m(other), to: m(from) });
     }
-    while (run.store.state.restarts?.phase !== "catchesUp") kill(run, [], 0.001);
+    return untilCatchingUp(run);
+  }
+
+  function untilCatchingUp(run: StoreRun): StoreRun {
+    while (present(run.store.state.restarts, "a restart").phase !== "catchesUp") kill(run, [], 0.001);
     return run;
   }
 
@@ -204,6 +221,44 @@ describe("the story of a restart of all machines", () => {
     expect(seen(cutInFirstTurn(3, [6])).said).toBe(
       "The machines restart in turns. The restart waits until m1 has caught up.",
     );
+  });
+
+  it("is held up only by a cut between the restarted machine and a leader", () => {
+    const run = cutInFirstTurn(1, []);
+    const { store, config } = seen(run);
+    const links = store.shards.flatMap(({ copies, leader }) => {
+      const machines = copies.flatMap(({ machine }) => machine ?? []);
+      const leads = leader && copies[slotOf(leader)]?.machine;
+      return machines.flatMap((from) => machines.map((to) => ({ from, to, isNeeded: from === leads && to === m(1) })));
+    });
+    const told = links
+      .filter(({ from, to }) => from !== to && from !== m(1))
+      .map(({ from, to }) => {
+        const cuts = [
+          { from, to },
+          { from: to, to: from },
+        ];
+        const story = storeStory({ store: { ...store, cuts }, config, clients: shopsOf(run), lanes, playing: true });
+        const isNeeded = links.some((link) => link.from === from && link.to === to && link.isNeeded);
+        expect(story?.sentence === "The restart of all machines is held up.", `m${from} and m${to}`).toBe(isNeeded);
+        return isNeeded;
+      });
+    expect(new Set(told)).toEqual(new Set([true, false]));
+  });
+
+  it("is held up without a leader by a machine that is cut off with writes for the restarted one", () => {
+    const cluster = { ...DEFAULT_CLUSTER, mode: "leaderless" } as const;
+    const workload = { writesPerSecond: 60, searchesPerSecond: 0 };
+    const run = watchedStore(storeConfig(1, {}, { cluster, workload }), tinyDataset);
+    run.command({ ...RESTART, leaderLast: false });
+    kill(run, [], 0.5);
+    untilCatchingUp(run).command({ kind: "isolate", replicaId: m(2) });
+    kill(run, [], 3);
+    expect(seen(run).story).toMatchObject({
+      sentence: "The restart of all machines is held up.",
+      reason: "m2 is cut off. The restart waits until m1 has caught up.",
+      step: { label: "Heal the network" },
+    });
   });
 
   it("is held up by cut links that keep a machine from a leader", () => {
