@@ -130,7 +130,7 @@ describe("the keeper", () => {
     expect(asked).toBe(1);
   });
 
-  it("saves by itself again and again, and when the tab is left, until it is stopped", async () => {
+  it.each(["between two saves", "during a save"])("saves by itself until it is stopped %s", async (when) => {
     const keeper = await Keeper.open(await pictureLessPage(), true, aTab());
     const autosave = vi.spyOn(keeper, "autosave").mockResolvedValue();
     const leaveTab = () => document.dispatchEvent(new Event("visibilitychange"));
@@ -141,10 +141,13 @@ describe("the keeper", () => {
     await vi.advanceTimersByTimeAsync(2 * INTERVAL);
     leaveTab();
     expect(autosave).toHaveBeenCalledTimes(4);
+    // The save that this begins ends only after the stop.
+    if (when === "during a save") vi.advanceTimersByTime(INTERVAL);
     keeper.stop();
+    autosave.mockClear();
     await vi.advanceTimersByTimeAsync(2 * INTERVAL);
     leaveTab();
-    expect(autosave).toHaveBeenCalledTimes(4);
+    expect(autosave).not.toHaveBeenCalled();
   });
 
   it("says once that a run is not kept, and leaves it alone", async () => {
