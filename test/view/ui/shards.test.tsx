@@ -222,6 +222,7 @@ describe("a store of shards", () => {
     expect(dialog.getByText("m1 is down.")).toBeVisible();
     await user.click(dialog.getByRole("checkbox", { name: "m2" }));
     expect(dialog.getByText("On m2: no shard has most of its copies. m1 is down.")).toBeVisible();
+    expect(dialog.getByText("On neither side: most copies of A and F.")).toBeVisible();
   });
 
   it("cuts machines off from the others, with the shops beside them", async () => {
@@ -232,9 +233,11 @@ describe("a store of shards", () => {
     await user.click(await dialog.findByRole("checkbox", { name: "m1" }));
     await user.click(dialog.getByRole("checkbox", { name: "m2" }));
     expect(dialog.getByText("On m1 and m2: most copies of A and F.")).toBeVisible();
+    expect(dialog.queryByText(/^On neither side|^The picture then/)).toBeNull();
     expect(dialog.getByText("A machine that joins later is on the side of m3, m4, m5 and m6.")).toBeVisible();
     await user.click(dialog.getByRole("checkbox", { name: "m3" }));
     expect(dialog.getByText("On m4, m5 and m6: most copies of C, D and E, but no shop.")).toBeVisible();
+    expect(dialog.getByText("The picture then marks m4, m5 and m6 as cut off.")).toBeVisible();
     await user.click(dialog.getByRole("checkbox", { name: "m3" }));
     await user.click(dialog.getByRole("button", { name: "Cut the network" }));
     await waitFor(() =>

@@ -31,9 +31,9 @@ export function CutDialog() {
   const sides = [off, rest].filter((side) => side.length > 0);
   const shops = clients.map(({ clientId }) => clientId);
   const joined = list(sideToJoin(sides, ids).map(machineName));
+  const isUp = (id: MachineId) => store.machines.some((one) => one.id === id && one.isUp);
   const said = (machines: readonly MachineId[]) => {
-    const down = machines.filter((id) => store.machines.some((one) => one.id === id && !one.isUp));
-    const running = machines.filter((id) => !down.includes(id));
+    const [running, down] = [machines.filter(isUp), machines.filter((id) => !isUp(id))];
     const shards = mostlyOn(store.shards, running);
     const what = shards.length === 0 ? "no shard has most of its copies" : `most copies of ${list(shards)}`;
     const lacksShops = shards.length > 0 && !withClients(machines, shops, store).some(isClient);
@@ -44,12 +44,24 @@ export function CutDialog() {
       ...(down.length > 0 ? [`${list(down.map(machineName))} ${isOrAre(down)} down.`] : []),
     ].join(" ");
   };
+  const kept = sides.flatMap((side) => mostlyOn(store.shards, side.filter(isUp)));
+  const split = store.shards.map((_, shard) => shardName(shard)).filter((name) => !kept.includes(name));
+  const cuts = off.flatMap((from) => rest.map((to) => ({ from, to })));
+  // The picture marks the smaller side, which need not be the chosen one. Earlier cuts may leave other sides.
+  const [largest = []] = storeSides({ machines: store.machines, cuts });
+  const marked = store.cuts.length > 0 ? [] : rest.filter((id) => isUp(id) && !largest.includes(id));
+  const outlook = [
+    ...sides.map(said),
+    ...(split.length > 0 ? [`On neither side: most copies of ${list(split)}.`] : []),
+    ...(marked.length > 0 ? [`The picture then marks ${list(marked.map(machineName))} as cut off.`] : []),
+    `A machine that joins later is on the side of ${joined}.`,
+  ];
   return (
     <CutFrame
       description="Choose machines that hear no others from now on. The shops beside them are cut off too."
       wide={false}
       groups={sides.map((side) => withClients(side, shops, store))}
-      outlook={[...sides.map(said), `A machine that joins later is on the side of ${joined}.`]}
+      outlook={outlook}
     >
       <fieldset className="line gap-4 wrap">
         <legend className="only-read">Machines to cut off</legend>
