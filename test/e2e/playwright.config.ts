@@ -35,6 +35,7 @@ export default defineConfig({
     ...devices["Desktop Chrome"],
     viewport: { width: 1440, height: 900 },
     baseURL: address,
+    actionTimeout: WAIT,
     // The server would compress each script anew for each page, which takes a tenth of what opening it costs.
     extraHTTPHeaders: { "Accept-Encoding": "identity" },
     // It would answer for the server. Tests of the page without a network allow it.
