@@ -48,6 +48,7 @@ export function mending(scene: StoreScene): Step | undefined {
   const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : store.shards.map((_, shard) => shard);
   const gain = ({ after }: Remedy) =>
     shards.reduce((sum, shard) => sum + largestGroup(situationIn(after, shard, cluster, facts.clients)), 0);
+  // A cut that parts no copies of the stopped shards is not what stops them.
   const partsCopies = (shard: number) => cutsInShard(store, shard).some(({ from, to }) => ![from, to].some(isClient));
   const canHelp = ({ step }: Remedy) => step !== HEALING || stuck.length === 0 || shards.some(partsCopies);
   return remediesFor(scene)

@@ -1,4 +1,4 @@
-/** The dialog that cuts some machines off, and names the shards that have most of their copies on the running machines of each side. */
+/** The dialog that cuts some machines off, and says where most copies of each shard would then run. */
 
 import { useState } from "react";
 import { isClient } from "../../../base/ids.ts";

@@ -129,6 +129,7 @@ export class Keeper {
     void again();
   }
 
+  /** Ends autosaves for good. A page never does that, but a test must: its worker goes on with other files. */
   stop(): void {
     this.#stopping.abort();
     clearTimeout(this.#timer);
