@@ -1,0 +1,227 @@
+/**
+ * Decides which sets of replicas can acknowledge a write, answer a read or replace a leader. Views, reports and the
+ * simulated operator ask this module instead of counting replicas themselves.
+ *
+ * The rules know nothing about faults. The caller passes `reachable`: the running replicas that exchange messages with
+ * the replica in question, including that replica. `storing` is the subset whose disks accept writes.
+ */
+import { majorityOf, type ReplicaId } from "../../base/ids.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster } from "./config.ts";
+import { asksBeforeWriting, replicasToAcknowledge, scaleQuorum, usesRegionalQuorums } from "./effectiveConfig.ts";
+import { initialMembers, type Members, voterSetsOf } from "./membership.ts";
+
+type Replicas = readonly ReplicaId[];
+
+/** At least `needed` of the replicas in `among`. */
+export interface Threshold {
+  readonly among: Replicas;
+  readonly needed: number;
+}
+
+/** Thresholds that must all be met, such as a majority of the old voters and a majority of the new voters. */
+export type Quorum = readonly Threshold[];
+
+export interface QuorumTally extends Threshold {
+  readonly reached: number;
+}
+
+function countAmong(among: Replicas, replicas: Replicas): number {
+  let count = 0;
+  for (const id of among) if (replicas.includes(id)) count += 1;
+  return count;
+}
+
+export function meetsQuorum(quorum: Quorum, replicas: Replicas): boolean {
+  return quorum.every(({ among, needed }) => countAmong(among, replicas) >= needed);
+}
+
+/** The threshold for which `replicas` have the least to spare. It gives the numbers for a sentence such as "2 of 3". */
+export function tallyQuorum(quorum: Quorum, replicas: Replicas): QuorumTally {
+  const tallies = quorum.map((threshold) => ({ ...threshold, reached: countAmong(threshold.among, replicas) }));
+  const [weakest] = tallies.sort((a, b) => a.reached - a.needed - (b.reached - b.needed));
+  return weakest ?? { among: [], needed: 0, reached: 0 };
+}
+
+/** The parts of a leader's state that change what a write waits for. */
+export interface LeaderState {
+  /** If omitted, the rules predict it: a leader that may degrade does so once a voter stops storing its writes. */
+  readonly isDegraded?: boolean;
+  /** True while a configuration is uncommitted. Writes queue behind it, so they need a majority in every mode. */
+  readonly isChanging?: boolean;
+}
+
+/** The `coordinator` of a request is the leader or, in a leaderless cluster, the replica that the client asks. */
+export interface QuorumRules {
+  /** The replicas that must store a write. */
+  writeQuorum(coordinator: ReplicaId, storing: Replicas): Quorum;
+  /** The replicas that must respond before `coordinator` answers a read or a search. */
+  readQuorum(coordinator: ReplicaId): Quorum;
+  /** The votes that a candidate needs. Empty in a leaderless cluster. */
+  electionQuorum(): Quorum;
+  /** The replicas that must respond for a membership change to proceed. */
+  membershipQuorum(): Quorum;
+  /** True if `coordinator` can acknowledge a write for as long as it keeps its role. */
+  canAcknowledge(coordinator: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
+  /** False if check quorum will make a leader step down. */
+  canKeepLeading(reachable: Replicas): boolean;
+  /** True if `successor` can take over, by an election if the cluster has a leader, and then acknowledge writes. */
+  canFailOver(successor: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
+  /** True if `replica` can keep answering reads. `leader` is the leader that it follows, which may be itself. */
+  canRead(replica: ReplicaId, reachable: Replicas, leader?: ReplicaId): boolean;
+}
+
+/** True if a leader stops waiting for its followers when one of them is unresponsive. */
+export function mayDegrade({ mode, synchronousDegrades }: ClusterConfig): boolean {
+  return mode === "synchronous" && synchronousDegrades;
+}
+
+/** A majority of the voters and, during joint consensus, also of the previous voters. */
+export function majorityQuorumOf(members: Members): Quorum {
+  return voterSetsOf(members).map((among) => ({ among, needed: majorityOf(among.length) }));
+}
+
+function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChanging }: LeaderState): QuorumRules {
+  const voterSets = voterSetsOf(members);
+  const majority = majorityQuorumOf(members);
+  const writeQuorum = (_: ReplicaId, storing: Replicas): Quorum => {
+    const isAlone =
+      isDegraded ?? (mayDegrade(config) && voterSets.some((voters) => countAmong(voters, storing) < voters.length));
+    const quorum = voterSets.map((among) => ({
+      among,
+      needed: isAlone ? 1 : replicasToAcknowledge(config, among.length),
+    }));
+    return isChanging ? [...quorum, ...majority] : quorum;
+  };
+  const readQuorum = (): Quorum => {
+    switch (config.readPolicy) {
+      case "any":
+      case "session":
+      case "leader":
+        return [];
+      case "bounded":
+        return majority;
+      case "linearizable":
+        return config.rules.readConfirmation ? majority : [];
+      case "quorum":
+        return voterSets.map((among) => ({ among, needed: scaleQuorum(config, config.readQuorum, among.length) }));
+    }
+  };
+  const canAcknowledge = (leader: ReplicaId, reachable: Replicas, storing = reachable): boolean =>
+    meetsQuorum(writeQuorum(leader, storing), storing);
+  return {
+    writeQuorum,
+    readQuorum,
+    electionQuorum: () => majority,
+    membershipQuorum: () => majority,
+    canAcknowledge,
+    canKeepLeading: (reachable) => !config.rules.checkQuorum || meetsQuorum(majority, reachable),
+    canFailOver: (successor, reachable, storing) =>
+      meetsQuorum(majority, reachable) && canAcknowledge(successor, reachable, storing),
+    canRead: (replica, reachable, leader) => {
+      const { readPolicy } = config;
+      if ((readPolicy === "leader" || readPolicy === "linearizable") && replica !== leader) return false;
+      if (readPolicy === "bounded" && (leader === undefined || !reachable.includes(leader))) return false;
+      return meetsQuorum(readQuorum(), reachable);
+    },
+  };
+}
+
+/** W or R of `voters` in a leaderless cluster. A regional quorum counts only the voters in the coordinator's region. */
+export function leaderlessThreshold(
+  config: ClusterConfig,
+  coordinator: ReplicaId,
+  voters: Replicas,
+  size: "writeQuorum" | "readQuorum",
+): Threshold {
+  const region = usesRegionalQuorums(config)
+    ? config.regions.find(({ replicas }) => replicas.includes(coordinator))
+    : undefined;
+  return {
+    among: region === undefined ? voters : voters.filter((id) => region.replicas.includes(id)),
+    needed: scaleQuorum(config, config[size], voters.length),
+  };
+}
+
+/**
+ * A joining replica must confirm in addition to W, or the next joining replica could miss the write. During a removal,
+ * both the old and the new voters need a quorum.
+ */
+export function leaderlessWriteQuorum(config: ClusterConfig, members: Members, coordinator: ReplicaId): Quorum {
+  const { learners } = members;
+  const quorum = voterSetsOf(members).map((voters) => leaderlessThreshold(config, coordinator, voters, "writeQuorum"));
+  return learners.length === 0 ? quorum : [...quorum, { among: learners, needed: learners.length }];
+}
+
+function leaderlessRules(config: ClusterConfig, members: Members): QuorumRules {
+  const writeQuorum = (coordinator: ReplicaId): Quorum => leaderlessWriteQuorum(config, members, coordinator);
+  const readQuorum = (coordinator: ReplicaId): Quorum => [
+    leaderlessThreshold(config, coordinator, members.outgoing ?? members.voters, "readQuorum"),
+  ];
+  const canRead = (coordinator: ReplicaId, reachable: Replicas): boolean =>
+    meetsQuorum(readQuorum(coordinator), reachable);
+  const canAcknowledge = (coordinator: ReplicaId, reachable: Replicas, storing = reachable): boolean =>
+    meetsQuorum(writeQuorum(coordinator), storing) && (!asksBeforeWriting(config) || canRead(coordinator, reachable));
+  return {
+    writeQuorum,
+    readQuorum,
+    electionQuorum: () => [],
+    membershipQuorum: () =>
+      voterSetsOf(members).map((among) => ({ among, needed: replicasToAcknowledge(config, among.length) })),
+    canAcknowledge,
+    canKeepLeading: () => true,
+    canFailOver: canAcknowledge,
+    canRead,
+  };
+}
+
+const RULES: Readonly<Record<ClusterKind, typeof raftRules>> = { led: raftRules, leaderless: leaderlessRules };
+
+export function quorumRulesOf(
+  config: ClusterConfig,
+  members: Members = initialMembers(config.replicaCount),
+  leader: LeaderState = {},
+): QuorumRules {
+  return RULES[kindOfCluster(config)](config, members, leader);
+}
+
+/** The rules for these voters while no membership change is in progress. */
+export function quorumRulesAmong(config: ClusterConfig, voters: Replicas): QuorumRules {
+  return quorumRulesOf(config, { voters, learners: [] });
+}
+
+/** True if writes continue indefinitely among the connected replicas `group`, under `leader` or under a successor. */
+export function canSustainWrites(rules: QuorumRules, group: Replicas, leader?: ReplicaId, storing = group): boolean {
+  return leader !== undefined && group.includes(leader)
+    ? rules.canKeepLeading(group) && rules.canAcknowledge(leader, group, storing)
+    : group.some((successor) => rules.canFailOver(successor, group, storing));
+}
+
+/** The default for W and R: the smallest size at which any two quorums overlap. */
+export function defaultQuorumSize(voters: number): number {
+  return majorityOf(voters);
+}
+
+/** How many of `voters` elect a leader or commit a membership change. To test a set of replicas, use the rules. */
+export function countVotesToElect(voters: number): number {
+  return majorityOf(voters);
+}
+
+/** The fewest replicas that an acknowledged write may be stored on. */
+export function countGuaranteedCopies(config: ClusterConfig, voters = config.replicaCount): number {
+  return mayDegrade(config) ? 1 : replicasToAcknowledge(config, voters);
+}
+
+/** True if every acknowledged write is on a majority, so that every possible new leader has it. */
+export function acknowledgesOnMajority(config: ClusterConfig): boolean {
+  return countGuaranteedCopies(config) >= majorityOf(config.replicaCount);
+}
+
+/**
+ * How many connected voters keep writes going, even if the leader is not among them. With regional quorums, they must
+ * be in one region.
+ */
+export function countRequiredReplicas(config: ClusterConfig, voters = config.replicaCount): number {
+  const copies = countGuaranteedCopies(config, voters);
+  if (kindOfCluster(config) === "led") return Math.max(copies, majorityOf(voters));
+  return asksBeforeWriting(config) ? Math.max(copies, scaleQuorum(config, config.readQuorum, voters)) : copies;
+}
