@@ -7,6 +7,7 @@ import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts"
 import { replay } from "../../src/model/history/replay.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import type { TimedCommand } from "../../src/model/protocol/commands.ts";
+import { clientFiguresOf } from "../support/requestCounts.ts";
 
 const products = datasetByName("products");
 
@@ -16,7 +17,11 @@ describe("the first run", () => {
     expect(monitorOf(state).leaderships).toMatchObject([{ replicaId: 1, term: 1, to: undefined }]);
     expect(monitorOf(state).leaderships[0]?.from).toBeLessThan(FIRST_RUN_START_TIME);
     expect(state.members.map(({ status }) => status.currentTerm)).toEqual([1, 1, 1]);
-    expect(state.counters).toMatchObject({ writesUnknown: 0, writesFailed: 0, skipped: 0 });
+    expect(clientFiguresOf(state)).toMatchObject({
+      writes: { failed: 0, succeededLate: 0, skipped: 0 },
+      searches: { skipped: 0 },
+    });
+    expect(monitorOf(state).requests.writeOutages.spans).toEqual([]);
     expect(monitorOf(state).lostWrites).toBe(0);
   });
 

@@ -25,6 +25,7 @@ import type {
   OperationFrame,
   ReplicaFrame,
 } from "../../src/model/protocol/frame.ts";
+import type { RequestStatus, RequestsFrame } from "../../src/model/protocol/requests.ts";
 import { type FollowerStatus, HEALTHY, type ReplicaStatus } from "../../src/model/protocol/step.ts";
 
 /** The number of log entries shown for each replica. */
@@ -195,22 +196,35 @@ export function aLostFlight(from: Address, to: Address, now: Micros, parts: Part
 
 /** Counters of a run in which nothing went wrong. */
 export const calmCounters: Counters = {
-  writesAttempted: 26,
   writesAcknowledged: 25,
-  writesUnknown: 0,
-  writesFailed: 0,
   acknowledgedWritesLost: 0,
-  readsServed: 0,
-  searchesServed: 10,
   searchesEmpty: 0,
   redirects: 0,
-  skipped: 0,
   leaderChanges: 1,
   entriesRolledBack: 0,
   messagesSent: 620,
   messagesDelivered: 617,
   messagesDropped: 0,
   eventsProcessed: 2_140,
+};
+
+/** The status of one kind of request. The totals follow from the given outcomes. */
+export function aRequestStatus(parts: Partial<RequestStatus> = {}): RequestStatus {
+  const { succeeded = 0, succeededLate = 0, failed = 0, skipped = 0, open = 0 } = parts;
+  const attempts = succeeded + succeededLate + failed + open;
+  const counts = { requests: attempts + skipped, attempts, succeeded, succeededLate, failed, skipped, open };
+  const times = { failingSince: undefined, lastSucceededAt: undefined, lastFailedAt: undefined };
+  return { ...counts, ...times, failingClients: [], ...parts };
+}
+
+/** The requests that belong to {@link calmCounters}. */
+export const calmRequests: RequestsFrame = {
+  writes: aRequestStatus({ succeeded: 25, open: 1 }),
+  reads: aRequestStatus(),
+  searches: aRequestStatus({ succeeded: 10 }),
+  writeOutages: [],
+  omittedOutages: 0,
+  lostAfterTimeout: 0,
 };
 
 /** A configuration of `replicaCount` replicas; the rest is the default. */
@@ -240,6 +254,7 @@ export function aFrame(parts: Partial<Frame> = {}): Frame {
     cuts: [],
     gameDay: undefined,
     counters: calmCounters,
+    requests: calmRequests,
     doomedWrites: Math.max(...replicas.map(({ doomedCount }) => doomedCount)),
     receipts: [],
     searches: [],

@@ -6,6 +6,7 @@ import { present } from "../../src/base/assert.ts";
 import { type Address, clientId, nameOf, type ReplicaId } from "../../src/base/ids.ts";
 import { after, type Micros, millis, seconds, toSeconds } from "../../src/base/units.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
+import { countWriteOutcomes } from "../../src/model/observers/requestFigures.ts";
 import { receiptFrame } from "../../src/model/observers/writeReceipts.ts";
 import {
   type ClusterConfig,
@@ -22,6 +23,7 @@ import type { LatencyModel } from "../../src/model/protocol/latency.ts";
 import type { Receipt } from "../../src/model/protocol/receipt.ts";
 import type { ReplicaState } from "../../src/model/replica/state.ts";
 import { replicasWithLog, requireRaftReplica } from "./raftReplicas.ts";
+import { countTimedOutWrites } from "./requestCounts.ts";
 import { SafetyCheckedRun } from "./safetyCheckedRun.ts";
 import { haveConverged, RAFT_SAFETY_PROPERTIES } from "./sweep.ts";
 
@@ -92,7 +94,9 @@ export class TestCluster {
   }
 
   get counters() {
-    return this.watched.run.state.counters;
+    const { state } = this.watched.run;
+    const writesFailed = countWriteOutcomes(monitorOf(state).requests).failed;
+    return { ...state.counters, writesUnknown: countTimedOutWrites(state), writesFailed };
   }
 
   get lostWrites(): number {

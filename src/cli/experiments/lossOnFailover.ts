@@ -9,6 +9,7 @@ import { after, micros, millis, seconds } from "../../base/units.ts";
 import { datasetByName } from "../../data/dataset.ts";
 import { createRun } from "../../model/history/replay.ts";
 import { MINIMAL_MONITORING, monitorOf } from "../../model/observers/monitor.ts";
+import { countWriteOutcomes } from "../../model/observers/requestFigures.ts";
 import {
   DEFAULT_CLUSTER,
   DEFAULT_NETWORK,
@@ -60,7 +61,7 @@ function runLossTrial(setting: LossSetting, seed: number): Trial {
   run.take({ command: { kind: "heal" } });
   run.take({ command: { kind: "restart", replicaId: leader } });
   run.runUntil(after(run.at, seconds(4)));
-  const { writesAcknowledged: acknowledged, writesUnknown: unknown } = run.state.counters;
+  const { acknowledged, unknown } = countWriteOutcomes(monitorOf(run.state).requests);
   return { acknowledged, lost: monitorOf(run.state).lostWrites, unknown };
 }
 

@@ -422,7 +422,7 @@ export function crossValidateScenario(file: ScenarioFile): Problem {
     shards: buildShardsConfig(file.shards).count,
     machines: machinesIn(file, file.shards),
   };
-  const named = { replicas: ever.replicas, store };
+  const named = { replicas: ever.replicas, clients: topology.clients, store };
   return (
     clusterProblem(file, topology) ??
     validateOverloadOptions(file) ??

@@ -11,8 +11,25 @@ interface Units {
 const latency = { count: "count", mean: "ms", p50: "ms", p90: "ms", p99: "ms", p999: "ms", max: "ms" } as const;
 const latencies = { write: latency, read: latency, search: latency } as const;
 const recall = { mean: "share", least: "share" } as const;
+const requestCounts = {
+  requests: "count",
+  attempts: "count",
+  succeeded: "count",
+  succeededLate: "count",
+  failed: "count",
+  skipped: "count",
+  open: "count",
+} as const;
+const clientFigures = {
+  writes: requestCounts,
+  reads: requestCounts,
+  searches: requestCounts,
+  longestWriteOutageSeconds: "s",
+  longestReadOutageSeconds: "s",
+  longestSearchOutageSeconds: "s",
+} as const;
 
-/** Metrics of an unsharded cluster or of one shard. `r1` stands for any replica. */
+/** Metrics of an unsharded cluster or of one shard. `r1` stands for any replica, and `c1` for any client. */
 const clusterMetrics = {
   virtualSeconds: "s",
   events: "count",
@@ -20,6 +37,7 @@ const clusterMetrics = {
   leaderChanges: "count",
   unavailableSeconds: "s",
   twoLeadersSeconds: "s",
+  clients: { ...clientFigures, byClient: { c1: clientFigures } },
   writes: {
     attempted: "count",
     acknowledged: "count",
@@ -29,6 +47,7 @@ const clusterMetrics = {
     open: "count",
     missing: "count",
     lost: "count",
+    lostAfterTimeout: "count",
     rolledBack: "count",
   },
   reads: {
@@ -118,15 +137,17 @@ const shardedPaths: ReadonlyMap<string, MetricUnit> = new Map(
   ]),
 );
 
-/** The replicas, shards and machines that a run has. `store` is undefined for a single cluster. */
+/** The replicas, clients, shards and machines that a run has. `store` is undefined for a single cluster. */
 export interface TopologySize {
   readonly replicas: number;
+  readonly clients: number;
   readonly store?: { readonly shards: number; readonly machines: number } | undefined;
 }
 
-/** Replaces replica, machine and shard names with `r1`, `m1` and `A`, as in the tables above. */
+/** Replaces replica, client, machine and shard names with `r1`, `c1`, `m1` and `A`, as in the tables above. */
 function canonicalPath(path: string): string {
   return path
+    .replace(/(?<=\.byClient\.)c[1-9]\d*(?=\.)/, "c1")
     .replace(/^machines\.m[1-9]\d?(?=\.)/, "machines.m1")
     .replace(/(?<=^shards\.|\breplicas\.)[A-Z]{1,2}(?=\.)/, "A")
     .replace(/(?<=\.)r[1-9]\d?(?=\.)/, "r1");
@@ -141,7 +162,7 @@ export function reportMetricUnit(path: string): MetricUnit | undefined {
 /** Returns the metric's unit or, if this topology has no such metric, an error message and the offending name. */
 export function resolveMetric(
   path: string,
-  { replicas, store }: TopologySize,
+  { replicas, clients, store }: TopologySize,
 ): MetricUnit | readonly [string, string?] {
   const paths = store === undefined ? clusterPaths : shardedPaths;
   const common = canonicalPath(path);
@@ -154,6 +175,8 @@ export function resolveMetric(
   const [, replica] = /\.r(\d+)\./.exec(path) ?? [];
   const [, machine] = /^machines\.m(\d+)\./.exec(path) ?? [];
   const [, shard] = /\.([A-Z]{1,2})\./.exec(path) ?? [];
+  const [, client] = /\.c(\d+)\./.exec(path) ?? [];
+  if (Number(client) > clients) return [`must name one of the clients c1 to c${clients}`, `c${client}`];
   if (Number(replica) > replicas) return [`must name one of the replicas r1 to r${replicas}`, `r${replica}`];
   if (store === undefined) return unit;
   if (Number(machine) > store.machines)

@@ -3,7 +3,7 @@
  * throttling: a client has ten tokens, a timeout costs one, an answer earns a fraction, and retries stop at five.
  */
 import { after, micros, ZERO } from "../../base/units.ts";
-import type { ClientRequest } from "./state.ts";
+import type { ClientOperation, ClientRequest } from "./state.ts";
 import type { ClientStepContext } from "./stepContext.ts";
 
 const MILLITOKENS_PER_TOKEN = 1_000;
@@ -17,17 +17,22 @@ export function earnRetryTokens({ state, config }: ClientStepContext): void {
   state.spentMillitokens = Math.max(0, state.spentMillitokens - earned);
 }
 
-/** Schedules another attempt at a read that has timed out, if the retry limit and the budget allow one. */
+/** Schedules another attempt at a read that has timed out. Returns false if the limit or the budget forbids one. */
 export function scheduleRetry(
   { state, at, config }: ClientStepContext,
+  { requestId, askedAt }: ClientOperation,
   ask: Extract<ClientRequest, { kind: "read" }>,
-): void {
+): boolean {
   const { retries = 0, retryBackoff = ZERO, retryBudget } = config.workload;
-  const { question, timeouts = 0 } = ask;
+  const { question, timeouts = 0, firstAttempt = { requestId, at: askedAt } } = ask;
   state.spentMillitokens = Math.min(BUDGET_MILLITOKENS, state.spentMillitokens + MILLITOKENS_PER_TOKEN);
   const isThrottled = retryBudget !== undefined && state.spentMillitokens >= BUDGET_MILLITOKENS / 2;
-  if (timeouts >= retries || isThrottled || state.pendingRetries.length >= MAX_PENDING_RETRIES) return;
+  if (timeouts >= retries || isThrottled || state.pendingRetries.length >= MAX_PENDING_RETRIES) return false;
   const due = after(at, micros(retryBackoff * (1 << timeouts)));
   const position = state.pendingRetries.findLastIndex((other) => other.at <= due) + 1;
-  state.pendingRetries.splice(position, 0, { at: due, ask: { kind: "read", question, timeouts: timeouts + 1 } });
+  state.pendingRetries.splice(position, 0, {
+    at: due,
+    ask: { kind: "read", question, timeouts: timeouts + 1, firstAttempt },
+  });
+  return true;
 }

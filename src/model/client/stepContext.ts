@@ -11,7 +11,8 @@ import { type ClientOperation, type ClientState, operationFrame } from "./state.
 
 export type ClientEffect =
   | { readonly kind: "send"; readonly to: ReplicaId; readonly message: Message }
-  | { readonly kind: "report"; readonly event: ClientEvent };
+  /** `willRetry` marks a timeout after which the client tries again. Unlike `event`, it does not feed the run hash. */
+  | { readonly kind: "report"; readonly event: ClientEvent; readonly willRetry?: boolean };
 
 /** The way in which clients write to one cluster type. */
 interface WriteRouting {

@@ -333,7 +333,6 @@ export function applyClientStep(
   state.now = at;
   counters.eventsProcessed += 1;
   if (flight !== undefined) counters.messagesDelivered += 1;
-  if (input.kind === "ask" && input.ask.kind === "write") counters.writesAttempted += 1;
   feedUint32(hash, HashTag.client);
   feedInteger(hash, at);
   feedUint32(hash, id);

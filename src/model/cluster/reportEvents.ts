@@ -77,26 +77,18 @@ function recordClient(state: ClusterState, fact: ClientEvent): void {
       setOutcome(state, fact.requestId, "acknowledged");
       break;
     case "writeUnknown":
-      counters.writesUnknown += 1;
       setOutcome(state, fact.requestId, "unknown");
       break;
     case "writeFailed":
-      counters.writesFailed += 1;
       setOutcome(state, fact.requestId, "failed");
       break;
     case "redirected":
       counters.redirects += 1;
       break;
     case "answered":
-      if (fact.question === "get") counters.readsServed += 1;
-      else counters.searchesServed += 1;
-      if (fact.question === "search" && fact.found === 0) counters.searchesEmpty += 1;
-      break;
-    case "unanswered":
-      if (fact.question === "search") counters.searchesEmpty += 1;
+      if (fact.question === "search" && fact.found === 0) counters.emptyAnswers += 1;
       break;
     case "skipped":
-      counters.skipped += 1;
       setOutcome(state, fact.requestId, "failed");
   }
 }

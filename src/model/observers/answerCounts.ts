@@ -59,7 +59,7 @@ export interface AnswerCountState {
 
 export function createAnswerCounts(): AnswerCountState {
   const faults = { outdated: 0, missing: 0, ghost: 0, skipped: 0 };
-  const nobody = { right: 0, wrong: 0, ...faults, empty: 0, unanswered: 0, stale: 0 };
+  const nobody = { right: 0, wrong: 0, ...faults, empty: 0, stale: 0 };
   return {
     open: new Map(),
     reads: new Map(),
@@ -117,22 +117,20 @@ export function keepReplacedTruth(truth: GroundTruth, customers: AnswerCountStat
   else customers.replaced.push({ id, stood: truthNow(truth, id) });
 }
 
-/** Removes an open search and returns it; undefined if there is none. */
-function close(customers: AnswerCountState, requestId: RequestId): OpenSearch | undefined {
-  const search = customers.open.get(requestId);
-  if (!customers.open.delete(requestId)) return undefined;
+/** Removes an open search, and the item states that only it needed. */
+function close(customers: AnswerCountState, requestId: RequestId): void {
+  if (!customers.open.delete(requestId)) return;
   // Searches are in the order in which they were asked.
   const oldest = customers.open.values().next().value?.changes ?? customers.settled + customers.replaced.length;
   if (oldest > customers.settled) {
     customers.replaced = customers.replaced.slice(oldest - customers.settled);
     customers.settled = oldest;
   }
-  return search;
 }
 
 function recordTimeout(customers: AnswerCountState, requestId: RequestId): void {
   customers.reads.delete(requestId);
-  if (close(customers, requestId) !== undefined) customers.counts.unanswered += 1;
+  close(customers, requestId);
 }
 
 /** An item's newest acknowledged version when a search began. `later` lists the changes since then. */

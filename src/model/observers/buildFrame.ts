@@ -29,9 +29,10 @@ import { entryAt, lastLogIndex, lastLogTerm, termAt } from "../replica/log.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { AnswerCountState } from "./answerCounts.ts";
 import { leaderlessFrame, writtenItems } from "./leaderlessDivergence.ts";
-import { computeLosses, doomedByReplica } from "./lostWrites.ts";
+import { computeLosses, doomedByReplica, type Losses } from "./lostWrites.ts";
 import { monitorOf, type RunMonitor } from "./monitor.ts";
 import { leadingMember, measureLagAndQueue } from "./replicationLag.ts";
+import { buildRequestsFrame } from "./requestFigures.ts";
 import { listTermRanges } from "./termRanges.ts";
 import { listUserSearches } from "./userSearches.ts";
 import { stripIndices } from "./visibleLogIndexes.ts";
@@ -180,10 +181,24 @@ function indicesOf(seen: ClusterView, leader: Member | undefined): readonly LogI
   return stripIndices(logs, leader?.disk ?? present(newest, "a replica"));
 }
 
+/** The counters and the client requests of a cluster or shard. */
+export function buildCounts(state: ClusterState, losses: Losses): Pick<Frame, "counters" | "requests"> {
+  const { requests: account, lostWrites, discarded } = monitorOf(state);
+  const requests = buildRequestsFrame(account, [account.writeOutages], state.now, losses.late);
+  const { emptyAnswers, ...own } = state.counters;
+  const counters = {
+    searchesEmpty: emptyAnswers + requests.searches.failed,
+    acknowledgedWritesLost: lostWrites,
+    ...own,
+    ...(discarded.count > 0 && { writesDiscarded: discarded.count }),
+  };
+  return { counters, requests };
+}
+
 /** Builds the current frame, and drains the monitor's buffered events and samples into it. */
 export function buildFrame(state: ClusterState, playback: Playback): Frame {
   const monitor = monitorOf(state);
-  const { truth, peers, customers, outbox, lostWrites, discarded, conflict } = monitor;
+  const { truth, peers, customers, outbox, conflict } = monitor;
   const leader = leadingMember(state, monitor.lastLeader);
   const indices = indicesOf(state, leader);
   const doomed = doomedByReplica(state, monitor);
@@ -209,11 +224,7 @@ export function buildFrame(state: ClusterState, playback: Playback): Frame {
     gameDay: randomFaultsFrame(state),
     ...embeddingPart(state),
     ...(conflict === undefined ? {} : { conflict }),
-    counters: {
-      ...state.counters,
-      acknowledgedWritesLost: lostWrites,
-      ...(discarded.count > 0 && { writesDiscarded: discarded.count }),
-    },
+    ...buildCounts(state, losses),
     doomedWrites: losses.doomed.size,
     customers: customers === undefined ? undefined : { ...customers.counts },
     receipts: monitor.receipts

@@ -25,7 +25,11 @@ export function combineObservers(observers: readonly Observer[]): RunObserver {
   const lost = observers.flatMap((observer) => observer.lost?.bind(observer) ?? []);
   const second = observers.flatMap((observer) => observer.second?.bind(observer) ?? []);
   const fact = observers.flatMap((observer) => observer.fact?.bind(observer) ?? []);
+  const request = observers.flatMap((observer) => observer.request?.bind(observer) ?? []);
   return {
+    request: (event) => {
+      for (const tell of request) tell(event);
+    },
     replica: (id, record, flight) => {
       for (const tell of replica) tell(id, record, flight);
     },

@@ -11,10 +11,11 @@ import { combineObservers, type Observer } from "./combineObservers.ts";
 import { RunLatencies } from "./latencies.ts";
 import { computeLosses, missingWrites } from "./lostWrites.ts";
 import { monitorOf } from "./monitor.ts";
-import { OutcomeCounter } from "./operationOutcomes.ts";
 import { quantilesOf, toHistogram } from "./quantiles.ts";
 import { ReadQuality } from "./readQuality.ts";
 import { RecallProbe } from "./recallStatistics.ts";
+import { countWriteOutcomes, summarizeRequests } from "./requestFigures.ts";
+import { observeSpanRequests, type SpanRequests } from "./spanRequests.ts";
 import { SAMPLE_INTERVAL } from "./viewOutbox.ts";
 
 /** Maximum number of points in one series: more than there are pixels between two labels. */
@@ -39,18 +40,24 @@ function doomedIn({ state }: Run): readonly RequestId[] {
   return [...computeLosses(state, monitorOf(state)).doomed].map(({ requestId }) => requestId);
 }
 
+function countLateLosses({ state }: Run): number {
+  return computeLosses(state, monitorOf(state)).late;
+}
+
 export class RunMeter {
   readonly #run: Run;
   readonly #latencies: RunLatencies;
   readonly #readQuality: ReadQuality;
   readonly #availability: AvailabilityMeter;
   readonly #recall: RecallProbe;
-  readonly #outcomes = new OutcomeCounter();
+  readonly #requests: SpanRequests;
   readonly #before: WorldCounters;
   /** Writes that were doomed before the span, and do not count as its losses. */
   readonly #doomedBefore: ReadonlySet<RequestId>;
   /** Writes that were found lost within the span. */
   readonly #lost = new Set<RequestId>();
+  readonly #discardedBefore: number;
+  readonly #lateLostBefore: number;
   readonly #spacing: Micros;
   readonly points: SeriesPoint[] = [];
   #gathering: WorstValues = { ...INITIAL_WORST_VALUES };
@@ -66,10 +73,13 @@ export class RunMeter {
     this.#readQuality = earlier === undefined ? new ReadQuality(run.state) : earlier.#readQuality.carriedOn(run.state);
     this.#availability = new AvailabilityMeter(run);
     this.#recall = new RecallProbe(run.state);
+    this.#requests = observeSpanRequests(run.state);
+    this.#discardedBefore = monitorOf(run.state).discarded.count;
+    this.#lateLostBefore = countLateLosses(run);
     this.#before = { ...run.state.counters };
     this.#doomedBefore = new Set(doomedIn(run));
     this.#nextPointAt = run.state.now;
-    const observers = [this.#latencies, this.#readQuality, this.#availability, this.#recall, this.#outcomes];
+    const observers = [this.#latencies, this.#readQuality, this.#availability, this.#recall, this.#requests];
     run.state.observer = combineObservers([...observers.map(({ observer }) => observer), this.#lossObserver]);
   }
 
@@ -110,7 +120,7 @@ export class RunMeter {
       at: this.#run.state.now,
       ...this.#gathering,
       writeMs: writes.length === 0 ? null : writes.reduce((most, value) => Math.max(most, value), 0),
-      acknowledged: this.#since("writesAcknowledged"),
+      acknowledged: countWriteOutcomes(this.#requests.account).acknowledged,
       lost: this.#losses(),
       stale: this.#readQuality.report().stale,
     };
@@ -134,12 +144,17 @@ export class RunMeter {
     const { write, client } = this.#latencies.report();
     const waits = this.#latencies.answersAtClient();
     const answers = quantilesOf(waits);
+    const { account } = this.#requests;
+    const { acknowledged, unknown, failed, skipped } = countWriteOutcomes(account);
     return {
-      acknowledged: this.#since("writesAcknowledged"),
-      unknown: this.#outcomes.unknown,
-      failed: this.#since("writesFailed"),
-      skipped: this.#outcomes.skippedWrites,
+      acknowledged,
+      unknown,
+      failed,
+      skipped,
       lost: this.#losses(),
+      lostAfterTimeout: Math.max(0, countLateLosses(this.#run) - this.#lateLostBefore),
+      discarded: Math.max(0, monitorOf(state).discarded.count - this.#discardedBefore),
+      clients: summarizeRequests(account, state.now),
       missing: missingWrites(state, monitorOf(state), state.counters.writesAcknowledged),
       answers: served,
       stale,

@@ -37,6 +37,8 @@ export interface GroundTruth {
   /** Writes that only some disks hold, by log index. After a rollback, several writes can have the same index. */
   readonly unsettled: Map<LogIndex, AcknowledgedWrite[]>;
   readonly settled: SettledWrites;
+  /** The settled writes that were acknowledged only after their timeout. */
+  readonly settledLate: SettledWrites;
   /** False until a disk loses data or the members change. Until then, no settled write can be lost. */
   areSettledAtRisk: boolean;
   readonly truth: Map<string, ItemTruth>;

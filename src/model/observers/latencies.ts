@@ -1,6 +1,6 @@
 /**
- * Measures how long operations take: at the replica, from the arrival of a request to its answer, and at the client.
- * Writes count only if they were acknowledged.
+ * Measures how long operations take: at the replica, from the arrival of a request to its answer, and at the client,
+ * from the first attempt. Writes count only if they were acknowledged.
  */
 import { isClient, type ReplicaId } from "../../base/ids.ts";
 import { between, type Micros, toMillis } from "../../base/units.ts";
@@ -10,6 +10,8 @@ import type { Observer } from "./combineObservers.ts";
 import { quantilesOf } from "./quantiles.ts";
 
 type OperationKind = "write" | "read" | "search";
+
+const OPERATION_KINDS = { writes: "write", reads: "read", searches: "search" } as const;
 
 type LatencyReport = Readonly<Record<OperationKind, Latency>>;
 
@@ -46,14 +48,9 @@ export class RunLatencies {
         this.#answer(id, effect.message.requestId, at, effect.message.answer);
       }
     },
-    client: (_, { effects }) => {
-      for (const effect of effects) {
-        if (effect.kind !== "report") continue;
-        const { event } = effect;
-        if (event.kind === "writeAcknowledged") this.#atClient.write.push(toMillis(event.latency));
-        else if (event.kind === "answered")
-          this.#atClient[operationKindOf(event.question)].push(toMillis(event.latency));
-      }
+    request: ({ at, step, kind, startedAt }) => {
+      if (step !== "succeeded" && step !== "succeededLate") return;
+      this.#atClient[OPERATION_KINDS[kind]].push(toMillis(between(startedAt, at)));
     },
   };
 

@@ -11,7 +11,7 @@ import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
 import { compareVersions, type Item, type Version, type WriteOperation } from "../protocol/item.ts";
 import type { StoredVersion } from "../protocol/leaderless.ts";
 import type { LeaderlessDiskChange, RequestId, Snapshot } from "../protocol/log.ts";
-import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import { type AcknowledgedWrite, tallyWrites, type WriteTally } from "./acknowledgedWrite.ts";
 
 /** A write, as its client and the disks report it. */
 interface TrackedWrite {
@@ -26,7 +26,10 @@ interface TrackedWrite {
 }
 
 /** A write that a later write has superseded. */
-type SupersededWrite = Pick<TrackedWrite, "version" | "beganAt" | "endedAt"> & { isLost: boolean };
+type SupersededWrite = Pick<TrackedWrite, "version" | "beganAt" | "endedAt"> & {
+  isLost: boolean;
+  readonly isLate: boolean;
+};
 
 /** Maximum number of writes that are remembered for each item, followed or not. Older ones count as ended long ago. */
 const MAX_WRITES_PER_ITEM = 64;
@@ -43,7 +46,7 @@ export interface LeaderlessTruth {
   readonly writes: Map<string, TrackedWrite[]>;
   readonly ended: Map<string, readonly SupersededWrite[]>;
   /** For each item, the number of writes that have dropped out of `ended` without being lost. */
-  readonly endedLongAgo: Map<string, number>;
+  readonly endedLongAgo: Map<string, WriteTally>;
   /** Item id of each hint, by the id of the replica that keeps the hint and the hint's number there. */
   readonly kept: Map<string, string>;
 }
@@ -162,10 +165,11 @@ function rememberEnded({ ended, endedLongAgo }: LeaderlessTruth, id: string, fol
     beganAt,
     endedAt,
     isLost: acknowledged?.lost === true,
+    isLate: acknowledged?.isLate === true,
   }));
   const all = [...(ended.get(id) ?? []), ...added];
-  const dropped = all.slice(0, -MAX_WRITES_PER_ITEM).filter(({ isLost }) => !isLost).length;
-  if (dropped > 0) endedLongAgo.set(id, (endedLongAgo.get(id) ?? 0) + dropped);
+  const dropped = all.slice(0, -MAX_WRITES_PER_ITEM).filter(({ isLost }) => !isLost);
+  if (dropped.length > 0) endedLongAgo.set(id, tallyWrites(dropped, endedLongAgo.get(id)));
   ended.set(id, all.slice(-MAX_WRITES_PER_ITEM));
 }
 
@@ -258,15 +262,19 @@ export function markLostWrites(
  * Marks and counts the earlier writes of an item that went with its latest write: all that began after the newest
  * version that is left on any disk.
  */
-export function markLostPredecessors(truth: LeaderlessTruth, seen: Pick<ClusterView, "members">, id: string): number {
+export function markLostPredecessors(
+  truth: LeaderlessTruth,
+  seen: Pick<ClusterView, "members">,
+  id: string,
+): WriteTally {
   const held = versionsOnAnyDisk(seen, id);
   const standsUntil = Math.max(...held.map((version) => endOfWrite(truth, id, version)));
   const lost = (truth.ended.get(id) ?? []).filter(({ isLost, beganAt }) => !isLost && beganAt > standsUntil);
   for (const write of lost) write.isLost = true;
-  if (held.length > 0) return lost.length;
-  const older = truth.endedLongAgo.get(id) ?? 0;
+  if (held.length > 0) return tallyWrites(lost);
+  const older = truth.endedLongAgo.get(id);
   truth.endedLongAgo.delete(id);
-  return lost.length + older;
+  return tallyWrites(lost, older);
 }
 
 /** True if a disk that has an acknowledged delete still shows an older version, which the delete had not read. */

@@ -1,11 +1,17 @@
 /** Counts requests, attempts and timely answers, for the report and for the questions of lessons. */
-import { earlier, type Micros, seconds, toSeconds } from "../../base/units.ts";
-import type { LoadCounts } from "../protocol/overload.ts";
+import { earlier, type Micros, toSeconds } from "../../base/units.ts";
+import { GOODPUT_WINDOW, type LoadCounts } from "../protocol/overload.ts";
 import type { Report } from "../protocol/report.ts";
+import type { RequestStep } from "../protocol/requests.ts";
 import type { Observer } from "./combineObservers.ts";
 import type { GaugeSpan, ObservingGauge } from "./gauge.ts";
 
-const GOODPUT_WINDOW = seconds(10);
+const COUNT_BY_STEP: Partial<Record<RequestStep, keyof LoadCounts>> = {
+  started: "requests",
+  attempted: "attempts",
+  skipped: "skipped",
+  succeeded: "answered",
+};
 
 export function createLoadCounts(): Record<keyof LoadCounts, number> {
   return { requests: 0, attempts: 0, skipped: 0, dropped: 0, answered: 0 };
@@ -14,15 +20,12 @@ export function createLoadCounts(): Record<keyof LoadCounts, number> {
 /** Calls `count` for everything that {@link LoadCounts} counts. A client ignores an answer after its timeout. */
 export function observeLoad(count: (name: keyof LoadCounts, at: Micros, amount: number) => void): Observer {
   return {
-    client: (_, { at, input, effects }) => {
-      if (input.kind !== "ask" || input.ask.kind !== "read") return;
-      if (input.ask.timeouts === undefined) count("requests", at, 1);
-      const isSkipped = effects.some((effect) => effect.kind === "report" && effect.event.kind === "skipped");
-      count(isSkipped ? "skipped" : "attempts", at, 1);
+    request: ({ at, kind, step }) => {
+      const name = COUNT_BY_STEP[step];
+      if (kind !== "writes" && name !== undefined) count(name, at, 1);
     },
     fact: ({ at, fact }) => {
-      if (fact.kind === "answered") count("answered", at, 1);
-      else if (fact.kind === "readsExpired") count("dropped", at, fact.count);
+      if (fact.kind === "readsExpired") count("dropped", at, fact.count);
     },
   };
 }

@@ -8,7 +8,7 @@ import type { ClusterView } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import type { Receipt } from "../protocol/receipt.ts";
 import { versionOf } from "../replica/log.ts";
-import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import { type AcknowledgedWrite, NO_WRITES, tallyWrites, type WriteTally } from "./acknowledgedWrite.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import { itemsWritten, writesAbsentFrom } from "./leaderlessTruth.ts";
 import { createSurvivalTest, hasEntry } from "./logSurvival.ts";
@@ -21,6 +21,8 @@ export interface LossTracking {
   readonly truth: GroundTruth;
   /** Number of writes that are gone permanently. */
   readonly lostWrites: number;
+  /** Those of them that were acknowledged only after their timeout. */
+  readonly lostLateWrites: number;
 }
 
 /** The doomed writes of `member`, from the end of its log back to the last entry that can survive. */
@@ -57,27 +59,33 @@ export function doomedByReplica(seen: ClusterView, { truth }: LossTracking): rea
 export function dropLostSettledWrites(
   { members }: ClusterView,
   truth: GroundTruth,
-): { readonly newest: readonly AcknowledgedWrite[]; readonly older: number } {
+): { readonly newest: readonly AcknowledgedWrite[]; readonly older: WriteTally } {
   const current = members.filter(({ id }) => truth.slots.includes(slotOf(id)));
   const isKept: VersionTest = (version) => current.some((member) => hasEntry(truth, member, version));
-  if (!truth.areSettledAtRisk || countSettledUnless(truth.settled, isKept) === 0) return { newest: [], older: 0 };
+  if (!truth.areSettledAtRisk || countSettledUnless(truth.settled, isKept) === 0)
+    return { newest: [], older: NO_WRITES };
   const newest: AcknowledgedWrite[] = [];
   for (const { write } of truth.truth.values()) {
     if (write?.lost !== false || isKept(write.version) || !removeSettledWrite(truth.settled, write.version)) continue;
+    removeSettledWrite(truth.settledLate, write.version);
     write.lost = true;
     newest.push(write);
   }
-  return { newest, older: dropSettledUnless(truth.settled, isKept) };
+  const older = { count: dropSettledUnless(truth.settled, isKept), late: dropSettledUnless(truth.settledLate, isKept) };
+  return { newest, older };
 }
 
-function countDoomedSettled(seen: ClusterView, truth: GroundTruth): number {
-  return truth.areSettledAtRisk ? countSettledUnless(truth.settled, createSurvivalTest(seen, truth)) : 0;
+function tallyDoomedSettled(seen: ClusterView, truth: GroundTruth): WriteTally {
+  if (!truth.areSettledAtRisk) return NO_WRITES;
+  const canSurvive = createSurvivalTest(seen, truth);
+  return {
+    count: countSettledUnless(truth.settled, canSurvive),
+    late: countSettledUnless(truth.settledLate, canSurvive),
+  };
 }
 
 /** The acknowledged writes that are lost or doomed. */
-export interface Losses {
-  /** Number of lost and doomed writes. */
-  readonly count: number;
+export interface Losses extends WriteTally {
   /** The doomed writes, each once. */
   readonly doomed: ReadonlySet<AcknowledgedWrite>;
 }
@@ -89,7 +97,8 @@ export function computeLosses(
   byReplica = doomedByReplica(seen, followed),
 ): Losses {
   const doomed = new Set(byReplica.flat().filter(({ lost }) => !lost));
-  return { count: followed.lostWrites + doomed.size + countDoomedSettled(seen, followed.truth), doomed };
+  const { count, late } = tallyWrites([...doomed], tallyDoomedSettled(seen, followed.truth));
+  return { count: followed.lostWrites + count, late: followed.lostLateWrites + late, doomed };
 }
 
 /** The outcome of the newest user-issued write of each item, by the id of the item. A doomed write counts as lost. */
@@ -128,7 +137,7 @@ export function missingWrites(seen: ClusterView, followed: LossTracking, acknowl
   const isOnline: VersionTest = (version) =>
     canSurvive(version) && live.some((member) => hasEntry(truth, member, version));
   const settled = truth.areSettledAtRisk
-    ? countSettledUnless(truth.settled, isOnline) - countDoomedSettled(seen, truth)
+    ? countSettledUnless(truth.settled, isOnline) - tallyDoomedSettled(seen, truth).count
     : 0;
   return (
     settled +

@@ -1,5 +1,5 @@
 /**
- * The monitor observes a run from its first event. It tracks acknowledged and lost writes, receipts, leaders, and
+ * The monitor observes a run from its first event. It tracks requests, lost writes, receipts, leaders, and
  * whatever {@link MonitorOptions} enables. It is copied with the run, so it holds only plain data and checkers.
  */
 
@@ -26,7 +26,7 @@ import type { ObservedState } from "../protocol/replicaWork.ts";
 import type { Effect } from "../protocol/step.ts";
 import type { Verdict } from "../protocol/verdict.ts";
 import { logEnd } from "../replica/log.ts";
-import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
+import { type AcknowledgedWrite, tallyWrites, type WriteTally } from "./acknowledgedWrite.ts";
 import {
   createVerdicts,
   updateAfterCommand,
@@ -62,6 +62,8 @@ import {
 } from "./membershipTracking.ts";
 import { takeRecall } from "./recallProbe.ts";
 import { leadingMember, sampleLag, sampleLeaderlessLag } from "./replicationLag.ts";
+import { createRequestAccount, type RequestAccount, recordRequestEvent, recordWorkload } from "./requestAccount.ts";
+import { type OpenRequests, trackRequests } from "./requestTracker.ts";
 import { restartMonitor } from "./restartMonitor.ts";
 import { addSettledWrite } from "./settledWrites.ts";
 import {
@@ -137,6 +139,9 @@ export class RunMonitor implements Monitor {
   conflict: PartitionConflict | undefined;
   private readonly isViewed: boolean;
   lostWrites = 0;
+  lostLateWrites = 0;
+  readonly openRequests: OpenRequests = new Map();
+  readonly requests: RequestAccount;
   readonly discarded: DiscardedWrites = createDiscardedWrites();
   readonly receipts: ReceiptRecord[] = [];
   readonly searches: UserSearchState[] = [];
@@ -157,6 +162,7 @@ export class RunMonitor implements Monitor {
     this.peers = kind.lacks(members.length, snapshot);
     this.verdicts = verdicts ? createVerdicts(config, snapshot) : undefined;
     this.customers = customers ? createAnswerCounts() : undefined;
+    this.requests = createRequestAccount(config.workload);
     this.isViewed = view;
     this.followsReplicas = verdicts;
     this.outbox = createOutbox(view);
@@ -235,6 +241,10 @@ export class RunMonitor implements Monitor {
         recordWriteStart(peers, effect.message.requestId, record.at);
       }
     }
+    for (const event of trackRequests(this.openRequests, id, record, seen)) {
+      recordRequestEvent(this.requests, event, seen.config.workload);
+      seen.observer?.request?.(event);
+    }
     if (customers !== undefined) countClientAnswers(this, customers, seen.config, id, record);
     if (this.searches.length > 0) trackSearchAtClient(this, seen, id, record);
     if (hasCheckers(this)) checkClient(this, seen, id, record);
@@ -299,9 +309,10 @@ export class RunMonitor implements Monitor {
 
   restored(snapshot: Snapshot, dataEnd: Version, seen: ClusterView): void {
     // Writes that the old cluster was bound to lose are lost, not discarded.
-    const { count, doomed } = computeLosses(seen, this);
+    const { count, late, doomed } = computeLosses(seen, this);
     this.losses(seen, seen.now, [...doomed]);
     this.lostWrites = count;
+    this.lostLateWrites = late;
     restartMonitor(this, snapshot, dataEnd, seen);
   }
 
@@ -314,6 +325,7 @@ export class RunMonitor implements Monitor {
   }
 
   carriedOut(done: Command, requestId: RequestId | undefined, seen: ClusterView): void {
+    recordWorkload(this.requests, seen.config.workload);
     if (done.kind === "crash" || done.kind === "wipe") this.endLeadership(seen, seen.now, done.replicaId);
     if (done.kind === "restoreBackup")
       for (const { id, alive } of seen.members) if (!alive) this.endLeadership(seen, seen.now, id);
@@ -392,7 +404,14 @@ export class RunMonitor implements Monitor {
     if (seen.backups !== undefined && !isBulkDelete(seen, requestId))
       addSettledWrite(this.discarded.candidates, version);
     const needed = replicasToAcknowledge(currentClusterConfig(seen));
-    const write = { requestId, version, operation, acknowledgedAt: at, needed };
+    const write = {
+      requestId,
+      version,
+      operation,
+      acknowledgedAt: at,
+      isLate: !this.openRequests.has(requestId),
+      needed,
+    };
     const { peers } = this.truth;
     if (peers !== undefined) {
       acknowledgeWithoutLeader(this.truth, peers, write);
@@ -405,8 +424,13 @@ export class RunMonitor implements Monitor {
 
   private countSettledLosses(seen: ClusterView): void {
     const { newest, older } = dropLostSettledWrites(seen, this.truth);
-    this.lostWrites += older;
+    this.countLosses(older);
     this.losses(seen, seen.now, newest);
+  }
+
+  private countLosses({ count, late }: WriteTally): void {
+    this.lostWrites += count;
+    this.lostLateWrites += late;
   }
 
   /** Counts and reports the acknowledged writes that are now lost. */
@@ -419,8 +443,8 @@ export class RunMonitor implements Monitor {
       }
       const { requestId, version, operation } = write;
       const { peers } = this.truth;
-      this.lostWrites +=
-        1 + (peers === undefined ? 0 : markLostPredecessors(peers, withoutDepartedReplicas(seen), operation.id));
+      const predecessors = peers && markLostPredecessors(peers, withoutDepartedReplicas(seen), operation.id);
+      this.countLosses(tallyWrites([write], predecessors));
       recordLoss(this.receipts, requestId);
       const to = this.peers && winnerOver(withoutDepartedReplicas(seen), operation.id, version);
       const loss = { kind: "writeLost", id: operation.id, version, requestId } as const;

@@ -46,6 +46,7 @@ export function createGroundTruth(replicaCount: number, snapshot: Snapshot, peer
     isMixed: false,
     unsettled: new Map(),
     settled: new Map(),
+    settledLate: new Map(),
     areSettledAtRisk: false,
     truth,
     logged: new Map(),
@@ -185,8 +186,9 @@ function checkForLoss(state: GroundTruth, write: AcknowledgedWrite): boolean {
   if (write.lost) return false;
   const held = countHeld(write, state.slots);
   write.lost = held === 0 || isOverwritten(state, write);
-  if (held < state.slots.length) removeSettledWrite(state.settled, write.version);
-  else addSettledWrite(state.settled, write.version);
+  const update = held < state.slots.length ? removeSettledWrite : addSettledWrite;
+  update(state.settled, write.version);
+  if (write.isLate) update(state.settledLate, write.version);
   return write.lost;
 }
 

@@ -8,6 +8,7 @@ import type { Micros } from "../../base/units.ts";
 import type { UntargetedCommand } from "./commands.ts";
 import type { ClusterConfig, ReplicationMode } from "./config.ts";
 import type { Frame } from "./frame.ts";
+import type { ClientFigures } from "./report.ts";
 import type { RunInputs } from "./session.ts";
 
 export interface ComparedSpan {
@@ -63,6 +64,12 @@ export interface RunMeasures {
   readonly skipped: number;
   /** Number of acknowledged writes lost in the span, or that replicas will undo because the leader lacks them. */
   readonly lost: number;
+  /** The lost writes that were acknowledged only after their timeout. */
+  readonly lostAfterTimeout: number;
+  /** Number of acknowledged writes that restores discarded in the span. */
+  readonly discarded: number;
+  /** What clients experienced. A request that is open at the start of the span counts from there. */
+  readonly clients: ClientFigures;
   /** Number of acknowledged writes that only stopped replicas had at the end; they come back with a restart. */
   readonly missing: number;
   /** Number of answers to reads and searches, and of those that lack or contradict an acknowledged write. */
@@ -83,7 +90,7 @@ export interface RunMeasures {
   /** Latencies in milliseconds as clients see them, for quantiles over runs: pairs of a rounded value and its count. */
   readonly clientWrites: readonly number[];
   readonly clientReads: readonly number[];
-  /** Virtual time during which no write could have been acknowledged. */
+  /** Virtual time without a write quorum. */
   readonly unavailable: Micros;
   /** Number of leader changes; null in a leaderless cluster. */
   readonly leaderChanges: number | null;

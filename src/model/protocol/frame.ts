@@ -14,6 +14,7 @@ import type { RequestId } from "./log.ts";
 import type { Members, Membership, OperatorRequest } from "./membership.ts";
 import type { MessageShape } from "./messages.ts";
 import type { Receipt, UserSearch } from "./receipt.ts";
+import type { RequestsFrame } from "./requests.ts";
 import type {
   MachineId,
   MergedAnswer,
@@ -209,18 +210,13 @@ export interface DisconnectedLink {
 
 /** Counts since the run began, with names as in a metrics exporter. */
 export interface Counters {
-  readonly writesAttempted: number;
   readonly writesAcknowledged: number;
-  readonly writesUnknown: number;
-  readonly writesFailed: number;
   readonly acknowledgedWritesLost: number;
   /** Acknowledged writes that restores have discarded; absent if there are none. */
   readonly writesDiscarded?: number;
-  readonly readsServed: number;
-  readonly searchesServed: number;
+  /** Searches that found nothing or failed. */
   readonly searchesEmpty: number;
   readonly redirects: number;
-  readonly skipped: number;
   readonly leaderChanges: number;
   readonly entriesRolledBack: number;
   readonly messagesSent: number;
@@ -240,8 +236,6 @@ export interface SearchQualityCounts {
   readonly skipped: number;
   /** Number of answers that were empty although there was something to find. */
   readonly empty: number;
-  /** Number of searches that the client gave up before an answer came. */
-  readonly unanswered: number;
   readonly lastRightAt: Micros | undefined;
   /**
    * Answers that missed or contradicted a write acknowledged before the read or search began. Empty answers count, but
@@ -347,6 +341,7 @@ export interface Frame {
   /** An item that was written differently on the two sides of the last partition; leaderless clusters only. */
   readonly conflict?: PartitionConflict | undefined;
   readonly counters: Counters;
+  readonly requests: RequestsFrame;
   /** Number of acknowledged writes that will be lost, because the leader with the highest term lacks them. */
   readonly doomedWrites: number;
   /** Number of answers to clients by their quality; undefined if no observer measures it. */
@@ -412,6 +407,7 @@ export interface ShardFrame {
   readonly leader: ReplicaId | undefined;
   readonly leaderships: readonly Leadership[];
   readonly counters: Counters;
+  readonly requests: RequestsFrame;
   /** Number of writes to this shard that were acknowledged in the last second. */
   readonly savedLately: number;
   /** Number of acknowledged writes of this shard that will be lost, as in {@link Frame}. */
@@ -468,4 +464,6 @@ export interface ShardedClusterFrame {
   /** The last search that lacked a shard, however long ago; undefined if none has. */
   readonly lastLacking: MergedAnswer | undefined;
   readonly served: ShardedSearchCounts;
+  /** The requests to all shards. A search of several shards counts once. */
+  readonly requests: RequestsFrame;
 }

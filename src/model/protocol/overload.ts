@@ -1,6 +1,6 @@
 /** The options that decide how a cluster behaves under overload, and the measurements of its load. */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { Micros } from "../../base/units.ts";
+import { type Micros, seconds } from "../../base/units.ts";
 
 export const LOAD_BALANCING_POLICIES = ["nearest", "roundRobin"] as const;
 export type LoadBalancing = (typeof LOAD_BALANCING_POLICIES)[number];
@@ -71,13 +71,16 @@ export function listRemedies(config: { readonly cluster: QueueOptions; readonly 
   return remedies;
 }
 
+/** A report's goodput is the average over this last part of the run. */
+export const GOODPUT_WINDOW: Micros = seconds(10);
+
 /** Counts of reads and searches. */
 export interface LoadCounts {
   /** What customers asked for, without retries. */
   readonly requests: number;
-  /** What clients sent, including retries. */
+  /** What clients sent, including retries and hedges. */
   readonly attempts: number;
-  /** What clients did not send, because they had reached `maxOpen`. */
+  /** Requests that clients did not send, because they had reached `maxOpen`. */
   readonly skipped: number;
   /** Attempts that replicas dropped because of the queue timeout. */
   readonly dropped: number;

@@ -64,6 +64,35 @@ export interface Recall {
   readonly least: number | null;
 }
 
+/** Client requests by outcome. The last five counts add up to `requests`. */
+export interface RequestCounts {
+  readonly requests: number;
+  /** First attempts, retries and hedges. */
+  readonly attempts: number;
+  readonly succeeded: number;
+  /** Writes that were acknowledged after their client had given up. */
+  readonly succeededLate: number;
+  /** Requests whose last attempt timed out or was refused. Such a write may have taken effect nevertheless. */
+  readonly failed: number;
+  /** Requests that were never sent, because their client had too many open. */
+  readonly skipped: number;
+  readonly open: number;
+}
+
+/** What clients experienced. */
+export interface ClientFigures {
+  readonly writes: RequestCounts;
+  readonly reads: RequestCounts;
+  readonly searches: RequestCounts;
+  /**
+   * The longest time from sending a write until that client's next timely acknowledgement from that shard, without the
+   * time in which the client had stopped trying. In a healthy cluster this is about the latency of one write.
+   */
+  readonly longestWriteOutageSeconds: number;
+  readonly longestReadOutageSeconds: number;
+  readonly longestSearchOutageSeconds: number;
+}
+
 export interface Report {
   readonly title: string;
   readonly seed: number;
@@ -74,12 +103,14 @@ export interface Report {
   readonly events: number;
   readonly term: number;
   readonly leaderChanges: number;
-  /** Virtual seconds in which no write could be acknowledged. A sharded cluster reports the mean of its shards. */
+  /** Virtual seconds without a write quorum. A sharded cluster reports the mean of its shards. */
   readonly unavailableSeconds: number;
-  /** Virtual seconds in which the worst shard could acknowledge no write; sharded clusters only. */
+  /** Virtual seconds in which the worst shard had no write quorum; sharded clusters only. */
   readonly unavailableSecondsWorstShard?: number;
   /** Virtual seconds in which at least two live replicas acted as leader. A sharded cluster reports its worst shard. */
   readonly twoLeadersSeconds: number;
+  /** All clients together, and each client by name, such as `c1`. */
+  readonly clients: ClientFigures & { readonly byClient: Readonly<Record<string, ClientFigures>> };
   readonly writes: {
     readonly attempted: number;
     readonly acknowledged: number;
@@ -89,6 +120,8 @@ export interface Report {
     readonly open: number;
     readonly missing: number;
     readonly lost: number;
+    /** The lost writes that were acknowledged only after their timeout. */
+    readonly lostAfterTimeout: number;
     readonly rolledBack: number;
   };
   readonly reads: {
@@ -129,7 +162,7 @@ export interface Report {
   };
   /** Present if the run sets an option for retries, load balancing or queues. */
   readonly load?: {
-    /** Reads and searches without retries, with retries, and dropped by the queue timeout. */
+    /** Reads and searches as requests, as attempts (with retries and hedges), and attempts that expired in a queue. */
     readonly requests: number;
     readonly attempts: number;
     readonly dropped: number;

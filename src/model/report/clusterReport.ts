@@ -11,10 +11,10 @@ import type { RunLatencies } from "../observers/latencies.ts";
 import type { LoadMeter } from "../observers/loadCounts.ts";
 import { computeLosses, missingWrites } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
-import type { OutcomeCounter } from "../observers/operationOutcomes.ts";
 import type { ReadQuality } from "../observers/readQuality.ts";
 import type { RecallProbe } from "../observers/recallStatistics.ts";
 import { lagOf, leadingMember, queueDepthOf } from "../observers/replicationLag.ts";
+import { buildClientsReport, countWriteOutcomes } from "../observers/requestFigures.ts";
 import { votersOf } from "../protocol/membership.ts";
 import { findOverloadOption } from "../protocol/overload.ts";
 import type { ReplicaReport, Report, VerdictReport } from "../protocol/report.ts";
@@ -30,14 +30,9 @@ export interface RunMeasurements {
   readonly readQuality: ReadQuality;
   readonly recall: RecallProbe;
   readonly load: LoadMeter;
-  readonly outcomes: OutcomeCounter;
   readonly availability: AvailabilityMeter;
   readonly rivalry: SplitBrainTimer;
   readonly ownWrites: OwnWriteCounter;
-}
-
-function openWrites({ clients }: ClusterState): number {
-  return clients.flatMap(({ open }) => open).filter(({ ask }) => ask.kind === "write").length;
 }
 
 /** Guarantees that are checked on single-item reads, and so hold trivially without reads. */
@@ -93,6 +88,7 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
   const losses = computeLosses(state, monitor);
   const leader = leadingMember(state, lastLeader);
   const latencyMs = measured.latencies.report();
+  const clients = buildClientsReport(monitor.requests, state.now);
   return {
     title: measured.title,
     seed: state.config.seed,
@@ -105,22 +101,19 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
     // In whole milliseconds: a run over channels notices the end of an outage a microsecond later.
     unavailableSeconds: Math.round(toMillis(measured.availability.unavailable())) / 1_000,
     twoLeadersSeconds: Math.round(toMillis(measured.rivalry.time())) / 1_000,
+    clients,
     writes: {
-      attempted: counters.writesAttempted,
-      acknowledged: counters.writesAcknowledged,
-      failed: counters.writesFailed,
-      unknown: measured.outcomes.unknown,
-      skipped: measured.outcomes.skippedWrites,
-      open: openWrites(state),
+      ...countWriteOutcomes(monitor.requests),
       missing: missingWrites(state, monitor, counters.writesAcknowledged),
       lost: losses.count,
+      lostAfterTimeout: losses.late,
       rolledBack: counters.entriesRolledBack,
     },
     reads: {
       ...measured.readQuality.report(),
-      empty: counters.searchesEmpty,
-      unanswered: measured.outcomes.unanswered,
-      skipped: measured.outcomes.skippedReads,
+      empty: counters.emptyAnswers + clients.searches.failed,
+      unanswered: clients.reads.failed + clients.searches.failed,
+      skipped: clients.reads.skipped + clients.searches.skipped,
       askAgainAfterMs: toMillis(state.config.workload.askAgainAfter),
       visitTimeMs: toMillis(state.config.cluster.visitTime ?? ZERO),
     },

@@ -6,7 +6,6 @@ import { combineObservers, type Observer } from "../observers/combineObservers.t
 import { RunLatencies } from "../observers/latencies.ts";
 import { LoadMeter } from "../observers/loadCounts.ts";
 import { type MonitorOptions, monitorOf } from "../observers/monitor.ts";
-import { OutcomeCounter } from "../observers/operationOutcomes.ts";
 import { ReadQuality } from "../observers/readQuality.ts";
 import { RecallProbe } from "../observers/recallStatistics.ts";
 import type { Report } from "../protocol/report.ts";
@@ -44,7 +43,6 @@ function measureCluster(
     readQuality: new ReadQuality(state),
     recall: new RecallProbe(state),
     load: new LoadMeter(),
-    outcomes: new OutcomeCounter(),
     availability: new AvailabilityMeter(run),
     rivalry: new SplitBrainTimer(state),
     ownWrites: new OwnWriteCounter(),

@@ -5,8 +5,8 @@ import { between, type Micros, toMillis, toSeconds, ZERO } from "../../base/unit
 import { memberOf } from "../cluster/applyEffects.ts";
 import type { Observer } from "../observers/combineObservers.ts";
 import { RunLatencies } from "../observers/latencies.ts";
-import type { OutcomeCounter } from "../observers/operationOutcomes.ts";
 import type { ReadQuality } from "../observers/readQuality.ts";
+import { buildClientsReport } from "../observers/requestFigures.ts";
 import { bytesOfDisk } from "../protocol/byteSizes.ts";
 import type { RebuildEvent } from "../protocol/healing.ts";
 import type { Recall, Report } from "../protocol/report.ts";
@@ -14,13 +14,13 @@ import { type MergedAnswer, type MoveEvent, machineName, shardName, shareOfItems
 import { worstVerdict } from "../shards/combinedVerdicts.ts";
 import { loadTotalsAt, summarizeLoad } from "../shards/machineLoad.ts";
 import type { ShardedCluster } from "../shards/shardedCluster.ts";
+import { collectRequestStreams } from "../shards/shardedRequests.ts";
 import { countStalledRebuilds, type ShardRiskRecorder, summarizeExposure } from "./shardRiskOverTime.ts";
 
 export interface MeasuredShard {
   readonly report: Report;
   readonly latencies: RunLatencies;
   readonly readQuality: ReadQuality;
-  readonly outcomes: OutcomeCounter;
   readonly exposure: ShardRiskRecorder;
 }
 
@@ -142,8 +142,8 @@ export function buildShardedReport(
   const { config, now } = store.state;
   const reports = shards.map(({ report }) => report);
   const total = (of: (report: Report) => number) => sum(shards, ({ report }) => of(report));
-  const { whole, partial, none, skipped } = counts.answers;
-  const searches = whole + partial;
+  const clients = buildClientsReport(collectRequestStreams(store), now);
+  const searches = clients.searches.succeeded;
   const { mean: recall, least: leastRecall } = counts.recall;
   return {
     title,
@@ -157,6 +157,7 @@ export function buildShardedReport(
     unavailableSeconds: total(({ unavailableSeconds }) => unavailableSeconds) / reports.length,
     unavailableSecondsWorstShard: Math.max(...reports.map(({ unavailableSeconds }) => unavailableSeconds)),
     twoLeadersSeconds: Math.max(...reports.map(({ twoLeadersSeconds }) => twoLeadersSeconds)),
+    clients,
     writes: {
       attempted: total(({ writes }) => writes.attempted),
       acknowledged: total(({ writes }) => writes.acknowledged),
@@ -166,18 +167,19 @@ export function buildShardedReport(
       open: total(({ writes }) => writes.open),
       missing: total(({ writes }) => writes.missing),
       lost: total(({ writes }) => writes.lost),
+      lostAfterTimeout: total(({ writes }) => writes.lostAfterTimeout),
       rolledBack: total(({ writes }) => writes.rolledBack),
     },
     reads: {
-      served: searches + total(({ reads }) => reads.served - reads.searches),
+      served: searches + clients.reads.succeeded,
       stale: counts.stale + sum(shards, ({ readQuality }) => readQuality.staleReads),
       searches,
       recall,
       leastRecall,
       oldestSeconds: Math.max(...reports.map(({ reads }) => reads.oldestSeconds)),
       empty: counts.empty,
-      unanswered: none + sum(shards, ({ outcomes }) => outcomes.ofReads.unanswered),
-      skipped: skipped + sum(shards, ({ outcomes }) => outcomes.ofReads.skipped),
+      unanswered: clients.reads.failed + clients.searches.failed,
+      skipped: clients.reads.skipped + clients.searches.skipped,
       askAgainAfterMs: toMillis(config.workload.askAgainAfter),
       visitTimeMs: toMillis(config.cluster.visitTime ?? ZERO),
     },

@@ -20,6 +20,7 @@ import { explainUnsupportedCommand } from "../cluster/unsupportedCommands.ts";
 import { validateCommand } from "../cluster/validateCommand.ts";
 import { findRetryableWrite, type InFlightMessage } from "../cluster/world.ts";
 import { hasDisconnection } from "../network/network.ts";
+import { recordWorkload } from "../observers/requestAccount.ts";
 import type { Command, CommandProblem, NextCommand, SelectorCommand, UserCommand } from "../protocol/commands.ts";
 import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
 import type { RebuildEvent } from "../protocol/healing.ts";
@@ -48,8 +49,10 @@ import {
   hashRequest,
   mergeAnswers,
   openScatterRequest,
+  type ScatterRequest,
   takeCompletedRequests,
 } from "./scatterGather.ts";
+import { recordSearchEnd, recordSearchStart } from "./shardedRequests.ts";
 import { pinItemToShard, searchedShards, shardsForRequest, surveyShards } from "./shardSelection.ts";
 import { createSharedResources } from "./sharedResources.ts";
 import type { ShardedState, ShardedWorld, ShardLifecycle } from "./state.ts";
@@ -155,7 +158,7 @@ export class ShardedCluster implements ShardedWorld {
    */
   deal(): readonly number[] {
     this.settle();
-    const { workload, config, router, hash } = this.state;
+    const { workload, config, router } = this.state;
     const { at, client, ask } = takeNextOperation(workload, config.workload);
     const shards = shardsForRequest(this, ask);
     if (ask.kind === "write" && ask.operation.kind === "put") {
@@ -165,7 +168,7 @@ export class ShardedCluster implements ShardedWorld {
     const openInOtherShards = shards.map((shard) => countOpenInOtherShards(router, client, shard));
     const search = ask.kind === "read" && ask.question.kind === "search" ? ask.question : undefined;
     const near = search && surveyShards(this, shards, search.query, search.k);
-    hashRequest(hash, openScatterRequest(router, { client, askedAt: at, k: search?.k, near }, shards));
+    this.#recordStart(openScatterRequest(router, { client, askedAt: at, k: search?.k, near }, shards));
     for (const [place, shard] of shards.entries()) {
       enqueueClientInput(
         this.#cluster(shard),
@@ -221,6 +224,7 @@ export class ShardedCluster implements ShardedWorld {
       const answer = mergeAnswers(question, config.shards.partialAnswers);
       hashAnswer(hash, question, answer.neighbours);
       if (question.k === undefined) continue;
+      recordSearchEnd(this.state, answer);
       answers.push(answer);
       if (answer.outcome === "partial" || answer.outcome === "none") this.state.lastLacking = answer;
       this.state.served = countAnswer(this.state.served, answer);
@@ -375,23 +379,29 @@ export class ShardedCluster implements ShardedWorld {
       return;
     const changed = configAfterCommand(state.config, step);
     if (changed.workload !== state.config.workload) setRates(state.workload, changed.workload, state.now);
+    recordWorkload(state.mergedRequests, changed.workload);
     state.config = { ...changed, shards: changed.shards ?? state.config.shards };
   }
 
   #recordRequest(command: Command | SelectorCommand, shards: readonly number[]): void {
-    const { router, hash, now: askedAt } = this.state;
+    const { router, now: askedAt } = this.state;
     if (command.kind === "write") pinItemToShard(this, command.draft);
     if (command.kind === "write" || command.kind === "search") {
       const search = command.kind === "search" ? command : undefined;
       const query = search && embedUserVector(this.state, search.values);
       const near = search && query && surveyShards(this, shards, query, search.k);
-      hashRequest(hash, openScatterRequest(router, { client: command.client, askedAt, k: search?.k, near }, shards));
+      this.#recordStart(openScatterRequest(router, { client: command.client, askedAt, k: search?.k, near }, shards));
     } else if (command.kind === "retry") {
       const write = findRetryableWrite(this.#cluster(shards[0] ?? 0), command.requestId);
       if (write === undefined) return;
       const question = { client: write.clientId, askedAt, k: undefined };
-      hashRequest(hash, openScatterRequest(router, question, shards, command.requestId));
+      this.#recordStart(openScatterRequest(router, question, shards, command.requestId));
     }
+  }
+
+  #recordStart(request: ScatterRequest): void {
+    hashRequest(this.state.hash, request);
+    if (request.k !== undefined) recordSearchStart(this.state, request);
   }
 
   #cluster(shard: number): ClusterState {

@@ -10,9 +10,10 @@ import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { isDisconnected } from "../network/network.ts";
-import { listVisibleMessages } from "../observers/buildFrame.ts";
+import { buildCounts, listVisibleMessages } from "../observers/buildFrame.ts";
 import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
+import { buildRequestsFrame } from "../observers/requestFigures.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
 import type { DisconnectedLink, Frame, MessageFrame, ShardFrame } from "../protocol/frame.ts";
 import type { Verdict } from "../protocol/verdict.ts";
@@ -22,6 +23,7 @@ import { loadTotalsAt, queueLengthAt } from "./machineLoad.ts";
 import { isPaused } from "./machines.ts";
 import { listPendingMoves } from "./rebalancing.ts";
 import type { ShardedCluster } from "./shardedCluster.ts";
+import { collectRequestStreams } from "./shardedRequests.ts";
 
 /** Number of answers to searches in a frame: the newest ones. */
 const MAX_ANSWERS_PER_FRAME = 8;
@@ -55,7 +57,7 @@ function shardFrame(
     strength: measureQuorumHealth(cluster),
     leader: liveLeader(cluster)?.id,
     leaderships: monitor.leaderships.slice(),
-    counters: { ...cluster.counters, acknowledgedWritesLost: monitor.lostWrites },
+    ...buildCounts(cluster, losses),
     savedLately: (state.savedAt[shard] ?? []).filter((at) => between(at, state.now) <= seconds(1)).length,
     doomedWrites: losses.doomed.size,
     broken: verdicts.filter(({ count }) => count > 0),
@@ -151,6 +153,12 @@ export function buildShardedFrame(
       answers: answers.slice(-MAX_ANSWERS_PER_FRAME),
       lastLacking: store.state.lastLacking,
       served,
+      requests: buildRequestsFrame(
+        collectRequestStreams(store),
+        store.clusters.map((cluster) => monitorOf(cluster).requests.writeOutages),
+        now,
+        shards.reduce((sum, { frame }) => sum + frame.requests.lostAfterTimeout, 0),
+      ),
     },
   };
 }

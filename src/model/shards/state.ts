@@ -8,6 +8,7 @@ import { type ClusterState, catalogueOf } from "../cluster/state.ts";
 import type { LifecycleRequest } from "../cluster/world.ts";
 import type { Link } from "../network/link.ts";
 import { networkWithoutLinks } from "../network/network.ts";
+import { createRequestAccount, type RequestAccount } from "../observers/requestAccount.ts";
 import type { Command, CommandProblem, TimedCommand } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
@@ -136,6 +137,8 @@ export interface ShardedState extends MachinesState {
   /** The last search that lacked a shard. */
   lastLacking: MergedAnswer | undefined;
   served: ShardedSearchCounts;
+  /** The account of whole searches. Each shard's monitor sees only its own part of a search. */
+  readonly mergedRequests: RequestAccount;
   /** For each shard, when its writes were acknowledged, covering at least the last second. */
   readonly savedAt: readonly Micros[][];
 }
@@ -200,6 +203,7 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
     answers: [],
     lastLacking: undefined,
     served: { right: 0, wrong: 0, partial: 0, none: 0 },
+    mergedRequests: createRequestAccount(workload),
     savedAt: table.map(() => []),
   };
 }

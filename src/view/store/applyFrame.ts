@@ -116,6 +116,7 @@ function shardFacts(before: RunState & ShardSelection, frame: Frame) {
     store: keepIfEqual(before.store, store),
     allShards: keepIfEqual(before.allShards, all?.allShards),
     counters: keepIfEqual(before.counters, all?.counters ?? counters),
+    requests: keepIfEqual(before.requests, (all && store?.requests) ?? frame.requests),
     doomedWrites: all?.doomedWrites ?? doomedWrites,
     verdicts: keepIfEqual(before.verdicts, all?.verdicts ?? verdicts),
     cuts: keepIfEqual(before.cuts, all?.cuts ?? cuts),

@@ -5,7 +5,10 @@ import { selectClusterKindText } from "./clusterKindText.ts";
 import { countLostWrites } from "./lostWrites.ts";
 import type { RunState } from "./runState.ts";
 
-type ExportedFacts = Pick<RunState, "lanes" | "counters" | "doomedWrites" | "customers" | "replicas" | "virtualNow"> &
+type ExportedFacts = Pick<
+  RunState,
+  "lanes" | "counters" | "requests" | "doomedWrites" | "customers" | "replicas" | "virtualNow"
+> &
   Partial<Pick<RunState, "config" | "store">>;
 
 /** Latency and availability of writes in one interval of time, which the caller chooses. */
@@ -103,8 +106,9 @@ function single(at: Micros, kind: Metric["kind"], name: string, help: string, va
   return { name, kind, help, values: [{ at, labels: {}, value }] };
 }
 
-function totals({ counters, doomedWrites, customers, replicas, virtualNow, config }: ExportedFacts): readonly Metric[] {
-  if (counters === undefined) return [];
+function totals(facts: ExportedFacts): readonly Metric[] {
+  const { counters, requests, doomedWrites, customers, replicas, virtualNow, config } = facts;
+  if (counters === undefined || requests === undefined) return [];
   const total = (name: string, help: string, value: number) => single(virtualNow, "counter", name, help, value);
   const stale = "Reads and searches that missed an earlier acknowledged write.";
   return [
@@ -122,7 +126,7 @@ function totals({ counters, doomedWrites, customers, replicas, virtualNow, confi
       countLostWrites({ counters, doomedWrites }).total,
     ),
     ...(customers === undefined ? [] : [total("stale_reads_total", stale, customers.stale)]),
-    total("reads_served_total", "Reads answered.", counters.readsServed),
+    total("reads_served_total", "Reads answered.", requests.reads.succeeded),
     total("searches_empty_total", "Searches that found nothing or got no answer.", counters.searchesEmpty),
     total("messages_dropped_total", "Messages that did not arrive.", counters.messagesDropped),
   ];

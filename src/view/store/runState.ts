@@ -30,6 +30,7 @@ import type {
 } from "../../model/protocol/frame.ts";
 import type { Members, Membership } from "../../model/protocol/membership.ts";
 import type { Receipt, UserSearch } from "../../model/protocol/receipt.ts";
+import type { RequestsFrame } from "../../model/protocol/requests.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import type { FaultConditions, Role } from "../../model/protocol/step.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
@@ -163,6 +164,8 @@ export interface RunState {
    */
   readonly group: (MembershipFrame & { readonly atFirst: RunConfig; readonly asSet: ClusterConfig }) | undefined;
   readonly counters: Counters | undefined;
+  /** The requests that belong to `counters`: those of the whole cluster, or of the shard that is open. */
+  readonly requests: RequestsFrame | undefined;
   /** Acknowledged writes that the live leader with the highest term does not have, but that are still on some disk. */
   readonly doomedWrites: number;
   /** Counts of good, outdated and missing answers to clients' searches; undefined when they are not counted. */
@@ -226,6 +229,7 @@ export function createEmptyRunState(): RunState {
     config: undefined,
     group: undefined,
     counters: undefined,
+    requests: undefined,
     doomedWrites: 0,
     customers: undefined,
     furthest: { stale: 0, empty: 0, lag: 0 },

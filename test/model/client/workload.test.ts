@@ -16,7 +16,9 @@ import {
   type WorkloadConfig,
 } from "../../../src/model/protocol/config.ts";
 import { createEmbedding } from "../../../src/model/vector/embedding.ts";
+import { clientFiguresOf } from "../../support/requestCounts.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
+import { withMonitor } from "../../support/withMonitor.ts";
 
 const catalogue = tinyDataset.items.map(({ id, drafts }) => ({
   id,
@@ -95,9 +97,9 @@ describe("the workload", () => {
   it("is the same in every replication mode", () => {
     const asked = (mode: ReplicationMode) => {
       const base = defaultRun(4);
-      const run = new InlineRun({ ...base, cluster: { ...base.cluster, mode } }, tinyDataset);
+      const run = withMonitor(new InlineRun({ ...base, cluster: { ...base.cluster, mode } }, tinyDataset));
       run.runUntil(seconds(5));
-      return { attempted: run.state.counters.writesAttempted, rng: run.state.workload.rng };
+      return { attempted: clientFiguresOf(run.state).writes.requests, rng: run.state.workload.rng };
     };
     expect(asked("asynchronous")).toEqual(asked("synchronous"));
     expect(asked("quorum").attempted).toBe(24);

@@ -21,6 +21,7 @@ import { createEmbedding } from "../../../src/model/vector/embedding.ts";
 import { findNearest } from "../../../src/model/vector/exactSearch.ts";
 import { caseCount, isLongSuite } from "../../support/cases.ts";
 import { dataChurnCommands, dataChurnConfig } from "../../support/dataChurnRun.ts";
+import { clientFiguresOf, countTimedOutWrites } from "../../support/requestCounts.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
@@ -172,8 +173,8 @@ class ReferenceChecker {
   }
 
   counts(): SearchQualityCounts {
-    const { right, wrong, outdated, missing, ghost, empty, unanswered, lastRightAt, stale } = this;
-    return { right, wrong, outdated, missing, ghost, skipped: 0, empty, unanswered, lastRightAt, stale };
+    const { right, wrong, outdated, missing, ghost, empty, lastRightAt, stale } = this;
+    return { right, wrong, outdated, missing, ghost, skipped: 0, empty, lastRightAt, stale };
   }
 }
 
@@ -256,7 +257,7 @@ describe("answer counts", () => {
     run.runUntil(seconds(6));
     run.command(put);
     run.runUntil(seconds(8));
-    expect(run.state.counters).toMatchObject({ writesAcknowledged: 2, writesUnknown: 1 });
+    expect([run.state.counters.writesAcknowledged, countTimedOutWrites(run.state)]).toEqual([2, 1]);
     run.command({ kind: "search", client: third, values, k: 5 });
     run.runUntil(seconds(10));
     expect(monitorOf(run.state).customers?.counts).toMatchObject({ wrong: 1, missing: 1 });
@@ -289,7 +290,8 @@ describe("answer counts", () => {
     const run = withMonitor(new InlineRun({ ...config, cluster, workload }, datasetByName("products")));
     run.runUntil(seconds(2));
     const before = present(monitorOf(run.state).customers, "customers").counts;
-    expect(before).toMatchObject({ wrong: 0, empty: 0, unanswered: 0 });
+    expect(before).toMatchObject({ wrong: 0, empty: 0 });
+    expect(clientFiguresOf(run.state).searches.failed).toBe(0);
     expect(before.right).toBeGreaterThan(15);
     expect(before.lastRightAt).toBeGreaterThan(seconds(1.8));
     run.command({ kind: "wipe", replicaId: replicaId(1) });
@@ -300,7 +302,7 @@ describe("answer counts", () => {
     expect(after.lastRightAt).toBe(since);
     run.command({ kind: "crash", replicaId: replicaId(1) });
     run.runUntil(seconds(12));
-    expect(monitorOf(run.state).customers?.counts.unanswered).toBeGreaterThan(15);
+    expect(clientFiguresOf(run.state).searches.failed).toBeGreaterThan(15);
   });
 
   it("cannot start in the middle of a run", () => {

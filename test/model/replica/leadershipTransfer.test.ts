@@ -11,6 +11,7 @@ import type { ClusterEvent } from "../../../src/model/protocol/events.ts";
 import { caseCount } from "../../support/cases.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
 import { recordClusterEvents } from "../../support/recordEvents.ts";
+import { countTimedOutWrites } from "../../support/requestCounts.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
@@ -81,7 +82,7 @@ describe("handing leadership over", () => {
     run.command({ kind: "transfer", replicaId: r2 });
     run.runUntil(seconds(8));
     expect(kindsOf(events)).toContain("transferFailed");
-    expect(run.state.counters.writesUnknown).toBe(0);
+    expect(countTimedOutWrites(run.state)).toBe(0);
   });
 
   it("is refused where it makes no sense, and says why", () => {

@@ -13,6 +13,7 @@ import { listPendingMoves } from "../../../src/model/shards/rebalancing.ts";
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { caseCount } from "../../support/cases.ts";
 import { assertValidLifecycles, changeMachinesAtRandom, healAndAwaitMoves } from "../../support/machineChanges.ts";
+import { countTimedOutWrites } from "../../support/requestCounts.ts";
 import { shardedTestConfig } from "../../support/shardedClusters.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 
@@ -45,7 +46,7 @@ describe("a machine that joins", () => {
     expect(run.store.state.table.flat().filter((machine) => machine === 7)).toHaveLength(2);
     for (const { state } of run.clusters) {
       expect(state.members.every(({ alive }) => alive)).toBe(true);
-      expect(state.counters.writesUnknown).toBe(0);
+      expect(countTimedOutWrites(state)).toBe(0);
     }
   });
 });
@@ -90,7 +91,7 @@ describe("a machine that leaves", () => {
     expect(machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6]);
     expect(table.flat()).not.toContain(1);
     // Nobody had to wait for an election.
-    for (const { state } of run.clusters) expect(state.counters.writesUnknown).toBe(0);
+    for (const { state } of run.clusters) expect(countTimedOutWrites(state)).toBe(0);
   });
 });
 

@@ -8,6 +8,7 @@ import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { ClusterConfig } from "../../../src/model/protocol/config.ts";
 import type { Verdict, VerdictName } from "../../../src/model/protocol/verdict.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
+import { clientFiguresOf } from "../../support/requestCounts.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
@@ -68,8 +69,8 @@ describe("replicas that cannot keep up", () => {
       new InlineRun(checkedRunConfig({ seed: 3, replicas: 3, rules, cluster, workload }), tinyDataset),
     );
     run.runFor(seconds(20));
-    const { writesAttempted, writesAcknowledged } = run.state.counters;
-    expect(writesAcknowledged).toBeLessThan(writesAttempted / 2);
+    const { writesAcknowledged } = run.state.counters;
+    expect(writesAcknowledged).toBeLessThan(clientFiguresOf(run.state).writes.requests / 2);
     for (const name of ["LeaderStability", "Liveness"] as const) expect(verdict(run, name)).toMatchObject(tooBusy);
   });
 

@@ -9,6 +9,7 @@ import { monitorOf } from "../../../src/model/observers/monitor.ts";
 import type { VerdictName } from "../../../src/model/protocol/verdict.ts";
 import { caseCount } from "../../support/cases.ts";
 import { checkedRunConfig } from "../../support/checkedRuns.ts";
+import { clientFiguresOf } from "../../support/requestCounts.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 import { withMonitor } from "../../support/withMonitor.ts";
 
@@ -48,7 +49,7 @@ it("quorum reads keep their guarantees when the other reachable replica is stale
       (event) => event.source === "replica" && event.fact.kind === "damageFound",
     );
     met.damaged += found.length;
-    met.answered += run.state.counters.readsServed;
+    met.answered += clientFiguresOf(run.state).reads.succeeded;
   }
   expect(met.damaged).toBeGreaterThan((seeds * 25) / 30);
   expect(met.answered).toBeGreaterThan((seeds * 1_000) / 30);

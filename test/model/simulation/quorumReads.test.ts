@@ -2,13 +2,14 @@
 // and the read waits for logged entries to be applied. Without that wait, some seed misses a write.
 import { describe, expect, it } from "vitest";
 import { caseCount } from "../../support/cases.ts";
+import { clientFiguresOf } from "../../support/requestCounts.ts";
 import { RAFT_SAFETY_PROPERTIES, type SeedOutcome, type SweepOptions, sweep } from "../../support/sweep.ts";
 
 const workload = { writesPerSecond: 40, readsPerSecond: 40, searchesPerSecond: 10 };
 
 function readsOf({ seed, watched }: SeedOutcome) {
-  const { readsServed, searchesServed } = watched.run.state.counters;
-  return { seed, served: readsServed + searchesServed, missed: watched.missedRead };
+  const { reads, searches } = clientFiguresOf(watched.run.state);
+  return { seed, served: reads.succeeded + searches.succeeded, missed: watched.missedRead };
 }
 
 function sweepReads(first: number, count: number, options: Pick<SweepOptions, "cluster" | "rules" | "promised">) {

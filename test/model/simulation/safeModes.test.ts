@@ -3,14 +3,20 @@
 // test/long.
 import { describe, expect, it } from "vitest";
 import { caseCount } from "../../support/cases.ts";
+import { countTimedOutWrites } from "../../support/requestCounts.ts";
 import { RAFT_SAFETY_PROPERTIES, type SeedOutcome, type SweepOptions, sweep } from "../../support/sweep.ts";
 
 const promised = { promised: RAFT_SAFETY_PROPERTIES, keepsWrites: true } as const;
 
 /** Counters that show whether the faults had any effect. */
 function countFaultEffects({ watched }: SeedOutcome) {
-  const { writesAcknowledged, writesUnknown, leaderChanges } = watched.run.state.counters;
-  return { acknowledged: writesAcknowledged, unknown: writesUnknown, leaders: leaderChanges, undone: watched.undone };
+  const { writesAcknowledged, leaderChanges } = watched.run.state.counters;
+  return {
+    acknowledged: writesAcknowledged,
+    unknown: countTimedOutWrites(watched.run.state),
+    leaders: leaderChanges,
+    undone: watched.undone,
+  };
 }
 
 function sweepAndSum(first: number, count: number, options: SweepOptions) {

@@ -285,7 +285,7 @@ describe("a failure", () => {
 
 describe("the counters", () => {
   it("count stale reads and searches, but not approximate index misses", async () => {
-    const searches = { right: 9, wrong: 4, outdated: 1, missing: 1, ghost: 0, skipped: 2, empty: 0, unanswered: 0 };
+    const searches = { right: 9, wrong: 4, outdated: 1, missing: 1, ghost: 0, skipped: 2, empty: 0 };
     const { emit } = await renderApp();
     await emit({ customers: { ...searches, lastRightAt: seconds(1), stale: 37 } });
     const name = screen.getByRole("button", { name: "37 stale" });

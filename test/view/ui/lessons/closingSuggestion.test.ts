@@ -40,7 +40,7 @@ it.each(lessons)("accepts the commands suggested at the end of %s", async (name)
 it("a fifth replica keeps every write succeeding after the second crash", async () => {
   const { session } = (await trySuggestion("one-more-replica")).page;
   await session.seek(seconds(12));
-  expect((await session.pull()).counters).toMatchObject({ writesAttempted: 44, writesAcknowledged: 44 });
+  expect((await session.pull()).requests.writes).toMatchObject({ requests: 44, succeeded: 44 });
 });
 
 it.each(["with", "without"])("D isolates exactly one machine of a sharded cluster %s a lesson", async (lesson) => {

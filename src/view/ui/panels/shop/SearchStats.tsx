@@ -3,6 +3,7 @@
  * ran.
  */
 import { between } from "../../../../base/units.ts";
+import { countUnsuccessful } from "../../../../model/protocol/requests.ts";
 import { describeDuration, formatCount } from "../../../store/format.ts";
 import { useView } from "../../hooks/appContext.ts";
 
@@ -23,10 +24,11 @@ export function SearchCounters({ figures }: { readonly figures: readonly (readon
 /** The numbers of right, wrong and empty answers so far, with the kinds of faults. */
 export function SearchStats() {
   const customers = useView((state) => state.customers);
+  const unanswered = useView(({ requests }) => (requests === undefined ? 0 : countUnsuccessful(requests.searches)));
   const now = useView((state) => state.virtualNow);
   const isPart = useView(({ store }) => store !== undefined);
   if (customers === undefined) return null;
-  const { right, wrong, empty, unanswered, lastRightAt, missing, outdated, ghost, skipped } = customers;
+  const { right, wrong, empty, lastRightAt, missing, outdated, ghost, skipped } = customers;
   const kinds = [
     missing > 0 ? `${formatCount(missing)} with a missing item` : "",
     outdated > 0 ? `${formatCount(outdated)} stale` : "",

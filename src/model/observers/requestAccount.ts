@@ -1,0 +1,180 @@
+/**
+ * The account of client requests: outcomes and outages, for each client and kind of request, as plain data of a fixed
+ * size. Reports, comparisons and frames all read it, through `requestFigures.ts`.
+ *
+ * An outage lasts from a client's first request after a success until its next timely success. A pause, in which the
+ * client has no request open, counts only if the workload kept running and a later request of the outage failed too.
+ * Otherwise the client had stopped trying, or nobody knows whether a request would have succeeded.
+ */
+import { assertNever, present } from "../../base/assert.ts";
+import { type ClientId, clientIds, clientSlotOf } from "../../base/ids.ts";
+import { between, type Micros, millis } from "../../base/units.ts";
+import type { WorkloadConfig } from "../protocol/config.ts";
+import type { RequestCounts } from "../protocol/report.ts";
+import { REQUEST_KINDS, type RequestEvent, type RequestKind } from "../protocol/requests.ts";
+import { addOutageSpan, createOutageSpan, type OutageHistory } from "./outageHistory.ts";
+
+/** Without a failure, the timeline shows a wait only if it is this long, and this many times the previous latency. */
+const MIN_NOTABLE_WAIT = millis(200);
+const NOTABLE_WAIT_FACTOR = 3;
+
+const RATE_OPTIONS = { writes: "writesPerSecond", reads: "readsPerSecond", searches: "searchesPerSecond" } as const;
+
+/** A client's wait for its next success. */
+export interface Wait {
+  readonly from: Micros;
+  /** The start of the current stretch, in which the client always had a request open; undefined during a pause. */
+  activeSince: Micros | undefined;
+  /** Microseconds that count from before the current stretch. */
+  counted: number;
+  /** The start of the latest pause, for as long as that pause may still turn out to count. */
+  pausedAt: Micros | undefined;
+  /** The latest failure of a request that was part of this wait. */
+  failedAt: Micros | undefined;
+}
+
+/** One client's requests of one kind, in one cluster or shard. */
+export interface RequestStream {
+  readonly client: ClientId;
+  readonly counts: { -readonly [Name in keyof RequestCounts]: number };
+  wait: Wait | undefined;
+  /** The longest completed wait, in microseconds. */
+  longestWait: number;
+  lastLatency: Micros | undefined;
+  lastSucceededAt: Micros | undefined;
+  lastFailedAt: Micros | undefined;
+}
+
+/** The streams of each kind are indexed by the client's slot. */
+export interface RequestAccount extends Readonly<Record<RequestKind, readonly RequestStream[]>> {
+  /** The failed writes that may have taken effect nevertheless. */
+  unknownWrites: number;
+  readonly writeOutages: OutageHistory;
+}
+
+export function createRequestCounts(): RequestStream["counts"] {
+  return { requests: 0, attempts: 0, succeeded: 0, succeededLate: 0, failed: 0, skipped: 0, open: 0 };
+}
+
+export function createRequestAccount({ clients }: WorkloadConfig): RequestAccount {
+  const createStreams = (): readonly RequestStream[] =>
+    clientIds(clients).map((client) => ({
+      client,
+      counts: createRequestCounts(),
+      wait: undefined,
+      longestWait: 0,
+      lastLatency: undefined,
+      lastSucceededAt: undefined,
+      lastFailedAt: undefined,
+    }));
+  return {
+    writes: createStreams(),
+    reads: createStreams(),
+    searches: createStreams(),
+    unknownWrites: 0,
+    writeOutages: { spans: [], omitted: 0 },
+  };
+}
+
+/** The microseconds of a wait that count so far. */
+export function measureWait({ counted, activeSince }: Wait, now: Micros): number {
+  return counted + (activeSince === undefined ? 0 : between(activeSince, now));
+}
+
+/** The start of the current stretch of waiting, if that stretch is more than ordinary latency. */
+export function findNotableStretch({ wait, lastLatency }: RequestStream, now: Micros): Micros | undefined {
+  if (wait?.activeSince === undefined) return undefined;
+  const { activeSince, failedAt } = wait;
+  if (failedAt !== undefined && failedAt >= activeSince) return activeSince;
+  if (lastLatency === undefined) return undefined;
+  return now - activeSince >= Math.max(MIN_NOTABLE_WAIT, NOTABLE_WAIT_FACTOR * lastLatency) ? activeSince : undefined;
+}
+
+export function recordRequestEvent(account: RequestAccount, event: RequestEvent, workload: WorkloadConfig): void {
+  const { at, step } = event;
+  const stream = present(account[event.kind][clientSlotOf(event.client)], "the client of a request");
+  const { counts } = stream;
+  switch (step) {
+    case "started":
+      counts.requests += 1;
+      recordOpening(stream, at);
+      break;
+    case "attempted":
+      counts.attempts += 1;
+      break;
+    case "succeeded":
+      counts.succeeded += 1;
+      recordSuccess(account, stream, event);
+      break;
+    case "skipped":
+    case "failed":
+    case "unknown":
+      counts[step === "skipped" ? step : "failed"] += 1;
+      if (step === "unknown") account.unknownWrites += 1;
+      recordFailure(account, stream, event, workload);
+      break;
+    case "succeededLate":
+    case "reopened":
+      counts.failed -= 1;
+      account.unknownWrites -= 1;
+      // A real client would not see a late acknowledgement, so it ends no outage.
+      if (step === "succeededLate") counts.succeededLate += 1;
+      else recordOpening(stream, at);
+      break;
+    default:
+      assertNever(step);
+  }
+}
+
+/** Call this when the workload may have changed: a client whose workload stops has stopped trying. */
+export function recordWorkload(account: RequestAccount, workload: WorkloadConfig): void {
+  for (const kind of REQUEST_KINDS) {
+    if (workload[RATE_OPTIONS[kind]] > 0) continue;
+    for (const { wait } of account[kind])
+      if (wait !== undefined && wait.activeSince === undefined) wait.pausedAt = undefined;
+  }
+}
+
+function recordOpening(stream: RequestStream, at: Micros): void {
+  stream.counts.open += 1;
+  stream.wait ??= { from: at, activeSince: at, counted: 0, pausedAt: undefined, failedAt: undefined };
+  stream.wait.activeSince ??= at;
+}
+
+function recordSpan(account: RequestAccount, { kind, client }: RequestEvent, from: Micros, to: Micros): void {
+  if (kind === "writes") addOutageSpan(account.writeOutages, createOutageSpan(client, from, to, false));
+}
+
+function recordSuccess(account: RequestAccount, stream: RequestStream, event: RequestEvent): void {
+  const { at } = event;
+  const notableSince = findNotableStretch(stream, at);
+  if (notableSince !== undefined) recordSpan(account, event, notableSince, at);
+  if (stream.wait !== undefined) stream.longestWait = Math.max(stream.longestWait, measureWait(stream.wait, at));
+  stream.counts.open -= 1;
+  stream.wait = undefined;
+  stream.lastLatency = between(event.startedAt, at);
+  stream.lastSucceededAt = at;
+}
+
+function recordFailure(
+  account: RequestAccount,
+  stream: RequestStream,
+  event: RequestEvent,
+  workload: WorkloadConfig,
+): void {
+  const { at } = event;
+  const { wait, counts } = stream;
+  counts.open -= 1;
+  stream.lastFailedAt = at;
+  if (wait?.activeSince === undefined) return;
+  // A request from before the last success says nothing about this wait, unless the client has nothing else open.
+  if (event.startedAt < wait.from && counts.open > 0 && wait.failedAt === undefined) return;
+  wait.failedAt = at;
+  wait.activeSince = wait.pausedAt ?? wait.activeSince;
+  wait.pausedAt = undefined;
+  if (counts.open > 0) return;
+  recordSpan(account, event, wait.activeSince, at);
+  wait.counted = measureWait(wait, at);
+  wait.activeSince = undefined;
+  if (workload[RATE_OPTIONS[event.kind]] > 0) wait.pausedAt = at;
+}

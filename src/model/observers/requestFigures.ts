@@ -1,0 +1,125 @@
+/** Reads the account of client requests, for reports and frames. */
+import { type ClientId, nameOf } from "../../base/ids.ts";
+import { later, type Micros, micros, seconds, toMillis } from "../../base/units.ts";
+import type { ClientFigures, Report, RequestCounts } from "../protocol/report.ts";
+import type { RequestKind, RequestStatus, RequestsFrame } from "../protocol/requests.ts";
+import { addOutageSpan, createOutageSpan, type OutageHistory, toWriteOutage } from "./outageHistory.ts";
+import {
+  createRequestCounts,
+  findNotableStretch,
+  measureWait,
+  type RequestAccount,
+  type RequestStream,
+} from "./requestAccount.ts";
+
+/** Between two requests of a running workload, a client counts as failing for this long after its last failure. */
+const FAILING_GRACE = seconds(2);
+
+/** The streams of one account, or of all the shards of a cluster. */
+export type RequestStreams = Pick<RequestAccount, RequestKind>;
+
+export function sumRequestCounts(streams: readonly RequestStream[]): RequestCounts {
+  const sum = createRequestCounts();
+  for (const { counts } of streams) {
+    sum.requests += counts.requests;
+    sum.attempts += counts.attempts;
+    sum.succeeded += counts.succeeded;
+    sum.succeededLate += counts.succeededLate;
+    sum.failed += counts.failed;
+    sum.skipped += counts.skipped;
+    sum.open += counts.open;
+  }
+  return sum;
+}
+
+/** In whole milliseconds, because a run over channels ends a microsecond later. */
+function measureLongestOutageSeconds(streams: readonly RequestStream[], now: Micros): number {
+  const longest = streams.reduce(
+    (most, { longestWait, wait }) => Math.max(most, longestWait, wait === undefined ? 0 : measureWait(wait, now)),
+    0,
+  );
+  return Math.round(toMillis(micros(longest))) / 1_000;
+}
+
+export function summarizeRequests({ writes, reads, searches }: RequestStreams, now: Micros): ClientFigures {
+  return {
+    writes: sumRequestCounts(writes),
+    reads: sumRequestCounts(reads),
+    searches: sumRequestCounts(searches),
+    longestWriteOutageSeconds: measureLongestOutageSeconds(writes, now),
+    longestReadOutageSeconds: measureLongestOutageSeconds(reads, now),
+    longestSearchOutageSeconds: measureLongestOutageSeconds(searches, now),
+  };
+}
+
+function listClients(streams: readonly RequestStream[]): readonly ClientId[] {
+  return [...new Set(streams.map(({ client }) => client))].sort((a, b) => a - b);
+}
+
+export function buildClientsReport(streams: RequestStreams, now: Micros): Report["clients"] {
+  const byClient = listClients(streams.writes).map((id): [string, ClientFigures] => {
+    const pick = (kind: RequestKind): readonly RequestStream[] => streams[kind].filter(({ client }) => client === id);
+    const own = { writes: pick("writes"), reads: pick("reads"), searches: pick("searches") };
+    return [nameOf(id), summarizeRequests(own, now)];
+  });
+  return { ...summarizeRequests(streams, now), byClient: Object.fromEntries(byClient) };
+}
+
+/** The outcomes of writes by what the cluster did: a late acknowledgement counts, and "failed" had no effect. */
+export function countWriteOutcomes({
+  writes,
+  unknownWrites: unknown,
+}: RequestAccount): Pick<Report["writes"], "attempted" | "acknowledged" | "failed" | "unknown" | "skipped" | "open"> {
+  const { requests, succeeded, succeededLate, failed, skipped, open } = sumRequestCounts(writes);
+  const acknowledged = succeeded + succeededLate;
+  return { attempted: requests, acknowledged, failed: failed - unknown, unknown, skipped, open };
+}
+
+function isFailing(stream: RequestStream, now: Micros): boolean {
+  const { wait } = stream;
+  if (wait?.failedAt === undefined) return false;
+  if (findNotableStretch(stream, now) !== undefined) return true;
+  return wait.pausedAt !== undefined && now - wait.failedAt <= FAILING_GRACE;
+}
+
+function pickLatest(a: Micros | undefined, b: Micros | undefined): Micros | undefined {
+  return a === undefined || b === undefined ? (a ?? b) : later(a, b);
+}
+
+function describeStatus(streams: readonly RequestStream[], now: Micros): RequestStatus {
+  const failing = streams.filter((stream) => isFailing(stream, now));
+  const starts = failing.flatMap(({ wait }) =>
+    wait === undefined ? [] : (wait.pausedAt ?? wait.activeSince ?? now) - wait.counted,
+  );
+  return {
+    failingClients: listClients(failing),
+    failingSince: starts.length === 0 ? undefined : micros(Math.min(...starts)),
+    lastSucceededAt: streams.map((stream) => stream.lastSucceededAt).reduce(pickLatest, undefined),
+    lastFailedAt: streams.map((stream) => stream.lastFailedAt).reduce(pickLatest, undefined),
+    ...sumRequestCounts(streams),
+  };
+}
+
+/** `histories` has the past write outages of the accounts that `streams` come from. */
+export function buildRequestsFrame(
+  streams: RequestStreams,
+  histories: readonly OutageHistory[],
+  now: Micros,
+  lostAfterTimeout: number,
+): RequestsFrame {
+  const all: OutageHistory = { spans: [], omitted: histories.reduce((sum, { omitted }) => sum + omitted, 0) };
+  const spans = histories.flatMap((history) => history.spans);
+  for (const stream of streams.writes) {
+    const since = findNotableStretch(stream, now);
+    if (since !== undefined) spans.push(createOutageSpan(stream.client, since, now, true));
+  }
+  for (const span of spans.sort((a, b) => a.from - b.from)) addOutageSpan(all, span);
+  return {
+    writes: describeStatus(streams.writes, now),
+    reads: describeStatus(streams.reads, now),
+    searches: describeStatus(streams.searches, now),
+    writeOutages: all.spans.map(toWriteOutage),
+    omittedOutages: all.omitted,
+    lostAfterTimeout,
+  };
+}
