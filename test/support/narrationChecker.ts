@@ -200,6 +200,7 @@ export function findButtonProblem(
     case "writeTwice":
     case "compareRules":
       return truth.unled ? undefined : `“${label}”, and somebody leads`;
+    case "showDiagram":
     case "choose":
       return truth.unled ? `“${label}”, and nobody leads` : undefined;
     case "again": {

@@ -55,6 +55,8 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
       return store.getState().openDialog({ kind: action.dialog });
     case "compareRules":
       return store.getState().showPicture("rules");
+    case "showDiagram":
+      return store.getState().showPicture(action.diagram);
     case "writeTwice":
       return await (await import("./conflictDemo.ts")).writeTwice(services);
     case "showShard":

@@ -1,9 +1,12 @@
 /** Describes backups, restores and bulk deletes in the event feed and the story. */
+
 import { formatClock } from "../../base/formatTime.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { BackupCommand } from "../../model/protocol/backups.ts";
 import { plural } from "../store/format.ts";
+import { nameItem } from "./restoreText.ts";
 import type { StoryContext } from "./storyContext.ts";
+import { pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
 
 /** Returns undefined unless the last command was a restore. */
@@ -25,6 +28,22 @@ export function narrateRestore({ past, facts }: StoryContext): Story | undefined
         reason: "It ends up with the leader's data, including any deletes.",
         ...next,
       };
+}
+
+/** Returns undefined unless the last command was a bulk delete. Its deletes may still be on their way. */
+export function narrateBulkDelete({ past }: StoryContext): Story | undefined {
+  const last = past.done.at(-1)?.command;
+  if (last?.kind !== "deleteCategory") return undefined;
+  const who = nameOf(last.client);
+  return {
+    sentence: pickFittingHeadline(
+      `${who} sent a delete for every ${nameItem(last.category)}.`,
+      `${who} sent a bulk delete.`,
+    ),
+    reason: "A bulk delete is replicated like any other write.",
+    question: "Can a backup undo it?",
+    step: { label: "Show the backups", action: { kind: "showDiagram", diagram: "backups" } },
+  };
 }
 
 export function describeBackupCommand(command: BackupCommand): string {

@@ -6,6 +6,7 @@ import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { roundTrip, votersByDistance } from "../../model/protocol/roundTrips.ts";
 import { formatLatency } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
+import { describeLaggingFollowers, describeRestartedFollower } from "./catchUpText.ts";
 import {
   createCommandButton,
   createIsolateButton,
@@ -182,21 +183,21 @@ function suggestExperiment(scene: StoryContext, leader: ReplicaSummary): StorySu
 }
 
 /** A sentence about the last command, if it repaired or changed something; otherwise undefined. */
-function describeLastChange(
-  { past, losses, config, facts }: StoryContext,
-  { replicaId, term }: ReplicaSummary,
-): string | undefined {
-  const last = past.done.at(-1)?.command;
-  if (last?.kind === "setMode" || last?.kind === "setQuorum") {
+function describeLastChange(scene: StoryContext, leader: ReplicaSummary): string | undefined {
+  const { past, losses, config, facts, situation } = scene;
+  const done = past.done.at(-1);
+  if (done === undefined) return undefined;
+  const last = done.command;
+  if (last.kind === "setMode" || last.kind === "setQuorum") {
     return `A write now needs ${formatReplicaCount(replicasToAcknowledge(config))}.`;
   }
-  if (last?.kind === "deleteCategory") return "A bulk delete is replicated like any other write.";
-  if (last?.kind === "restart") {
-    const hasLed = facts.lanes.leaderships.some((one) => one.replicaId === replicaId && one.term < term);
-    const leads = hasLed ? "is the leader again" : "is the leader now";
-    return `${nameOf(last.replicaId)} is back and ${last.replicaId === replicaId ? leads : "catching up"}.`;
+  if (last.kind === "restart") {
+    const restarted = situation.alive.find(({ replicaId }) => replicaId === last.replicaId);
+    if (restarted !== leader) return restarted && describeRestartedFollower(scene, leader, restarted, done.event.at);
+    const hasLed = facts.lanes.leaderships.some((one) => one.replicaId === leader.replicaId && one.term < leader.term);
+    return `${nameOf(leader.replicaId)} is back and is the leader ${hasLed ? "again" : "now"}.`;
   }
-  return last?.kind === "heal" && losses.total === 0 ? "The partition has healed. Nothing was lost." : undefined;
+  return last.kind === "heal" && losses.total === 0 ? "The partition has healed. Nothing was lost." : undefined;
 }
 
 /** The story when there is a leader and every replica is participating. */
@@ -204,13 +205,16 @@ export function narrateHealthyCluster(scene: StoryContext, leader: ReplicaSummar
   const { situation, config, losses } = scene;
   const { total } = situation;
   if (total === 1) return narrateSingleReplica(leader);
-  const keeping = capitalize(`${formatReplicaCount(total)} hold the same data.`);
+  const sentence =
+    describeLastChange(scene, leader) ??
+    describeLaggingFollowers(scene, leader) ??
+    capitalize(`${formatReplicaCount(total)} hold the same data.`);
   const special =
-    narrateAutomaticFaults(scene, keeping) ??
+    narrateAutomaticFaults(scene, sentence) ??
     narrateMixedEmbeddings(scene) ??
     (losses.total === 0 ? narrateRegions(scene, leader) : undefined);
   if (special !== undefined) return special;
   if (acknowledgesAtOnce(config)) return narrateAsynchronous(scene, leader);
   if (replicasToAcknowledge(config) === total && total > 2) return narrateSynchronous(scene, leader);
-  return { sentence: describeLastChange(scene, leader) ?? keeping, ...suggestExperiment(scene, leader) };
+  return { sentence, ...suggestExperiment(scene, leader) };
 }

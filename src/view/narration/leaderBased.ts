@@ -2,7 +2,7 @@
 
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { narrateRestore } from "./backupText.ts";
+import { narrateBulkDelete, narrateRestore } from "./backupText.ts";
 import { canAcknowledgeWrites, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import { narrateDistantReplicas, wasReplicaJustMoved } from "./distantReplicaStories.ts";
 import { canWinElection, narrateMissingLeader } from "./electionStories.ts";
@@ -12,11 +12,11 @@ import {
   narrateIsolatedLeader,
   narrateMultipleLeaders,
   narratePausedLeader,
-  narrateStaleAnswer,
 } from "./leaderFaultStories.ts";
 import { narrateLostWrites } from "./lostWriteStories.ts";
 import { narrateLossInSearch, narrateMissedOwnWrite, narrateRejectedWrite } from "./requestStories.ts";
 import { narrateSlowdown } from "./slowdownStories.ts";
+import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import { type StoryContext, suggestWaiting } from "./storyContext.ts";
 import type { Story } from "./storyTypes.ts";
 import { narrateUnavailableReplicas } from "./unavailableReplicaStories.ts";
@@ -48,6 +48,7 @@ function narrateSingleLeader(scene: StoryContext, leader: ReplicaSummary): Story
     lost ??
     narrateUnavailableReplicas(scene, leader) ??
     narrateRestore(scene) ??
+    narrateBulkDelete(scene) ??
     narrateMissedOwnWrite(scene) ??
     narrateSlowdown(scene, leader) ??
     far ??

@@ -1,7 +1,6 @@
 /** Stories about an isolated or paused leader, and about split brain. */
+
 import { nameOf } from "../../base/ids.ts";
-import { compareVersions } from "../../model/protocol/item.ts";
-import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 import {
@@ -17,6 +16,7 @@ import {
 import { canWinElection, describeCandidates } from "./electionStories.ts";
 import { narrateHealthyCluster } from "./healthyClusterStories.ts";
 import { narrateLostWrites } from "./lostWriteStories.ts";
+import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import {
   createGuaranteesButton,
   createHealButton,
@@ -35,19 +35,6 @@ import {
 } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
 import { suggestFix } from "./suggestFix.ts";
-
-function isWrong({ truth, standing }: SearchComparison, answer: ReplicaAnswer): boolean {
-  const { alive, neighbours, unconfirmed = [], replaced = [] } = answer;
-  if (!alive) return false;
-  const isOld = neighbours.some(({ id, version }) => {
-    const known = standing.find((one) => one.id === id);
-    if (known === undefined) return false;
-    const order = replaced.includes(id) ? -1 : compareVersions(version, known.version);
-    return order < 0 || (order === 0 && known.deleted);
-  });
-  const isAbsent = ({ id }: JudgedNeighbour) => neighbours.every((neighbour) => neighbour.id !== id);
-  return isOld || truth.some((item) => isAbsent(item) && !unconfirmed.includes(item.id));
-}
 
 /** Says how many replicas a write needs and how many `leader` can reach. */
 export function explainMissingQuorum(situation: ClusterHealth, leader: ReplicaSummary): string {
@@ -82,7 +69,12 @@ function suggestForIsolated(scene: StoryContext, replica: ReplicaSummary): Story
   const who = nameOf(replicaId);
   const unheard = findWriteMissedBy(scene, replica);
   const question = replica.role === "leader" ? "What does a search there find?" : `What does a search on ${who} find?`;
-  if (unheard === undefined && scene.run.workload.writesPerSecond > 0) {
+  // After a long rewind, the feed no longer has the clients' events, so waiting would not reveal a write.
+  const isForgotten = scene.facts.feedOmitted > 0 && scene.past.events.every(({ source }) => source !== "client");
+  const canMissWrite = findUnreachableReplicas(scene.situation, replica).some((one) =>
+    isReachableByClient(scene.situation, one),
+  );
+  if (unheard === undefined && canMissWrite && !isForgotten && scene.run.workload.writesPerSecond > 0) {
     return suggestWaitingForWrite(scene, question, WAIT_FOR_WRITE_NOTE);
   }
   const isAsked = unheard === undefined || scene.facts.question.itemId === unheard.id;
@@ -99,22 +91,6 @@ export function suggestRecovery(scene: StoryContext, replica: ReplicaSummary, is
   return isCutOff
     ? { about, ...suggestForIsolated(scene, replica) }
     : { about, question: `What will ${who} know when it resumes?`, step: createResumeButton(about) };
-}
-
-/** The story when an isolated replica has answered the user's search with stale data. */
-export function narrateStaleAnswer({ facts }: StoryContext, { replicaId }: ReplicaSummary): Story | undefined {
-  const { comparison, question } = facts;
-  if (question.vector === undefined || comparison === undefined) return undefined;
-  const answer = comparison.answers.find((one) => one.replicaId === replicaId);
-  if (answer === undefined || !isWrong(comparison, answer)) return undefined;
-  const who = nameOf(replicaId);
-  return {
-    about: replicaId,
-    sentence: `${who} is serving stale data without knowing it.`,
-    reason: "A stale (out-of-date) result looks exactly like a fresh one.",
-    question: `What brings ${who} up to date?`,
-    step: createHealButton(),
-  };
 }
 
 /** Finds the clients that can reach `leader` but no replica on the other side of the partition. */
@@ -298,11 +274,10 @@ function narrateStaleLeader(scene: StoryContext, leader: ReplicaSummary, stale: 
       step: createHealButton(),
     };
   }
-  return (
-    narrateStaleAnswer(scene, stale) ?? {
-      sentence,
-      reason: explainMissingQuorum(situation, stale),
-      ...suggestForIsolated(scene, stale),
-    }
-  );
+  const reason = explainMissingQuorum(situation, stale);
+  const { clients, cuts } = scene.facts;
+  const told = clients.every(({ clientId }) => isConnected(cuts, clientId, leader.replicaId))
+    ? { sentence: `${now} is now the leader. Writes continue.`, reason: `${sentence} ${reason}` }
+    : { sentence, reason };
+  return narrateStaleAnswer(scene, stale) ?? { ...told, ...suggestForIsolated(scene, stale) };
 }

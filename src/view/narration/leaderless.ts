@@ -21,11 +21,12 @@ import { explainConflict, findRecentConflict, formatConflictHeadline, isConflict
 import { narrateDistantReplicas, wasReplicaJustMoved } from "./distantReplicaStories.ts";
 import { narrateAllDown } from "./electionStories.ts";
 import { narrateAutomaticFaults, narrateMixedEmbeddings } from "./healthyClusterStories.ts";
-import { narrateStaleAnswer, suggestRecovery } from "./leaderFaultStories.ts";
+import { suggestRecovery } from "./leaderFaultStories.ts";
 import { assessClientAvailability, type ClientAvailability } from "./leaderlessAvailability.ts";
 import { offerShowLoss } from "./lostWriteStories.ts";
 import { narrateLossInSearch, narrateMissedOwnWrite } from "./requestStories.ts";
 import { narrateSlowdown } from "./slowdownStories.ts";
+import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import {
   createCommandButton,
   createCompareRulesButton,

@@ -69,13 +69,16 @@ export function narrateLossInSearch({ facts, past }: StoryContext, why?: string)
 }
 
 /** The story for a read-your-writes anomaly: a client's search missed its own acknowledged write. */
-export function narrateMissedOwnWrite({ facts, config, past }: StoryContext): Story | undefined {
+export function narrateMissedOwnWrite({ facts, config, past, run }: StoryContext): Story | undefined {
   const client = facts.clients.find(({ missed }) => missed !== undefined);
   if (client?.missed === undefined) return undefined;
   const { deleted, id } = client.missed;
   const loss = past.events.findLast(({ fact }) => fact.kind === "writeLost" && fact.id === id);
   const shop = formatClientsByReplica([client], facts.clients);
-  const sentence = deleted ? `${shop} still finds what it deleted.` : `${shop} cannot find its own write.`;
+  // Only the client's next answer ends this story, and an idle client gets none.
+  const isIdle = run.workload.readsPerSecond + run.workload.searchesPerSecond === 0;
+  const [finds, cannot] = isIdle ? ["found", "could not"] : ["finds", "cannot"];
+  const sentence = deleted ? `${shop} still ${finds} what it deleted.` : `${shop} ${cannot} find its own write.`;
   const why = WHY_MISSED[kindOfCluster(config)](client.missed, config);
   // If the write is lost, do not suggest that a later search may find it.
   return loss === undefined

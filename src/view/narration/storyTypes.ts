@@ -31,6 +31,7 @@ export type StoryAction =
   | { readonly kind: "showBreak"; readonly verdict: VerdictName }
   | { readonly kind: "open"; readonly dialog: "verdicts" | "lessons" | "answers" }
   | { readonly kind: "compareRules" }
+  | { readonly kind: "showDiagram"; readonly diagram: "load" | "backups" }
   /** Partitions the network for three seconds while both sides update the same product. */
   | { readonly kind: "writeTwice" }
   /** Shows one shard on the stage, or the overview if `shard` is undefined. */
@@ -85,6 +86,8 @@ export type StoryState = Pick<
   | "cuts"
   | "config"
   | "feed"
+  | "feedOmitted"
+  | "virtualNow"
   | "failure"
   | "opening"
   | "travelled"

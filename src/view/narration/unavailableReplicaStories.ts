@@ -14,9 +14,11 @@ import {
   countRequiredAcks,
   findReachableReplicas,
   findUnreachableReplicas,
+  isReachableByClient,
   isResponsive,
 } from "./clusterHealth.ts";
-import { explainMissingQuorum, narrateStaleAnswer, suggestRecovery } from "./leaderFaultStories.ts";
+import { explainMissingQuorum, suggestRecovery } from "./leaderFaultStories.ts";
+import { narrateStaleAnswer } from "./staleAnswerStory.ts";
 import {
   createAcceptWritesButton,
   createExplainButton,
@@ -154,7 +156,9 @@ export function narrateUnavailableReplicas(scene: StoryContext, leader: ReplicaS
   const old = first === undefined ? undefined : narrateStaleAnswer(scene, first);
   if (old !== undefined) return old;
   const chosen = narrateFailover(scene, leader);
-  const goesOn = pickFittingHeadline(`${words}. Writes continue.`, `${many}. Writes continue.`);
+  const isReached = isReachableByClient(situation, leader);
+  const effect = isReached ? "Writes continue." : "No client can write.";
+  const goesOn = pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect);
   const told = chosen ?? { sentence: goesOn, reason: explainWriteAvailability(scene, leader) };
   const [dead] = away.dead;
   // The guided tour suggests restarting the crashed leader until the user has tried that.
@@ -171,7 +175,7 @@ export function narrateUnavailableReplicas(scene: StoryContext, leader: ReplicaS
   const lastWords = `${formatReplicaNames(situation.alive)} remain. One more failure would stop writes.`;
   return {
     ...told,
-    ...(isLast && chosen === undefined ? { sentence: pickFittingHeadline(lastWords, goesOn) } : {}),
+    ...(isLast && isReached && chosen === undefined ? { sentence: pickFittingHeadline(lastWords, goesOn) } : {}),
     more: createRestartButton(about),
     about,
     question: `What if ${nameOf(about)} never comes back?`,

@@ -253,7 +253,9 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
     const news = appendToFeed(kept, batch);
     const { conflict } = batch.frame;
     const lanes = conflict === undefined ? appended : addConflictMarks(appended, conflict, news.feed);
+    const isSearchUndone = batch.cut !== undefined && batch.cut.at < (before.comparison?.at ?? 0);
     store.setState({
+      ...(isSearchUndone ? { comparison: undefined } : {}),
       ...(isNewRun ? resetUiForNewRun(before, batch.frame) : {}),
       ...extractFrameState(before, batch.frame),
       ...news,
