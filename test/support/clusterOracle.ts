@@ -2,9 +2,10 @@
  * An oracle for narration tests. It reads the simulation's real state, independently of the view code that writes the
  * narration.
  */
+
 import { present } from "../../src/base/assert.ts";
 import { type Address, type ClientId, majorityOf, type ReplicaId, replicaId } from "../../src/base/ids.ts";
-import { type Micros, micros } from "../../src/base/units.ts";
+import { type Micros, micros, seconds } from "../../src/base/units.ts";
 import { writeTargets } from "../../src/model/client/state.ts";
 import type { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { currentClusterConfig, currentHomeReplica, membershipOf } from "../../src/model/cluster/membership.ts";
@@ -12,10 +13,12 @@ import { causallyFollows } from "../../src/model/leaderless/conflictResolution.t
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { type ClusterConfig, kindOfCluster } from "../../src/model/protocol/config.ts";
 import { leaderlessConfigOf, replicasToAcknowledge } from "../../src/model/protocol/effectiveConfig.ts";
+import type { ClusterEvent } from "../../src/model/protocol/events.ts";
 import { compareVersions, type Version } from "../../src/model/protocol/item.ts";
 import { meanLatency } from "../../src/model/protocol/latency.ts";
 import type { StoredVersion } from "../../src/model/protocol/leaderless.ts";
 import type { Entry } from "../../src/model/protocol/log.ts";
+import { termAt } from "../../src/model/replica/log.ts";
 
 const NUMBERS = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
@@ -123,9 +126,17 @@ export interface OracleHistory {
   /** Writes that the event feed has reported as lost. */
   readonly told: readonly Version[];
   readonly saved: readonly RecordedAck[];
+  /** The complete trace, unlike the bounded event feed. */
+  readonly events: readonly ClusterEvent[];
 }
 
-const EMPTY_HISTORY: OracleHistory = { holders: new DiskHistory(), needs: new QuorumHistory(), told: [], saved: [] };
+const EMPTY_HISTORY: OracleHistory = {
+  holders: new DiskHistory(),
+  needs: new QuorumHistory(),
+  told: [],
+  saved: [],
+  events: [],
+};
 
 export class ClusterOracle {
   readonly run: InlineRun;
@@ -134,6 +145,10 @@ export class ClusterOracle {
   constructor(run: InlineRun, past = EMPTY_HISTORY) {
     this.run = run;
     this.#past = past;
+  }
+
+  get events(): readonly ClusterEvent[] {
+    return this.#past.events;
   }
 
   get saved(): readonly RecordedAck[] {
@@ -305,6 +320,37 @@ export class ClusterOracle {
   /** Whether `leader` can acknowledge writes. */
   saves(leader: ReplicaId): boolean {
     return this.isAwake(leader) && this.copies(leader) >= this.needed(leader);
+  }
+
+  #restartedAt(id: ReplicaId): number {
+    return (
+      this.#past.events.findLast(
+        ({ fact }) => fact.kind === "commandDone" && fact.command.kind === "restart" && fact.command.replicaId === id,
+      )?.at ?? 0
+    );
+  }
+
+  /** Whether the disk of `id` has every entry that the leader's log had when `id` restarted. */
+  hasEntriesFromBeforeRestart(id: ReplicaId): boolean {
+    const { disk } = this.member(id);
+    return this.member(present(this.leaders[0], "a leader")).disk.entries.every(
+      ({ index, term, appendedAt }) =>
+        appendedAt >= this.#restartedAt(id) || index <= disk.snapshot.lastIncludedIndex || termAt(disk, index) === term,
+    );
+  }
+
+  /** Whether `id` has yet to apply an entry that is a second old or precedes its restart. */
+  isBehind(id: ReplicaId): boolean {
+    const { status, disk } = this.member(id);
+    const { entries, snapshot } = this.member(present(this.leaders[0], "a leader")).disk;
+    const due = Math.max(this.#restartedAt(id), this.run.state.now - seconds(1));
+    return (
+      status.lastApplied < snapshot.lastIncludedIndex ||
+      entries.some(
+        ({ index, term, appendedAt }) =>
+          appendedAt <= due && (index > status.lastApplied || (termAt(disk, index) ?? term) !== term),
+      )
+    );
   }
 
   /** Counts acknowledged writes that are lost or missing from the leader. */

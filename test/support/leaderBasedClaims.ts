@@ -35,7 +35,6 @@ const isCutOff = (t: ClusterOracle, who: string) =>
 const noLeader = (t: ClusterOracle) => t.leaders.length === 0;
 const electable = (t: ClusterOracle) => t.members.some(({ id }) => t.canWin(id));
 const newest = (t: ClusterOracle, who: string) => t.leaders[0] === parseFirstReplicaId(who);
-const saving = (t: ClusterOracle) => t.leaders.some((id) => t.saves(id));
 /** There is a leader, it reaches every replica, and all of them can vote. */
 const isHealthy = (t: ClusterOracle) =>
   t.members.every(({ id }) => t.canVote(id)) && t.leaders[0] !== undefined && t.reach(t.leaders[0]).length === t.total;
@@ -263,7 +262,7 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [/^What happens when (r\d) resumes$/, (t, [, who = ""]) => t.isPaused(parseFirstReplicaId(who))],
   [/^What does (r\d) do when it resumes$/, (t, [, who = ""]) => t.isPaused(parseFirstReplicaId(who))],
   [/^The rule that makes replicas reject a deposed leader is off$/, (t) => !t.config.rules.rejectStaleTerms],
-  [/^(r\d) is the leader$/, (t, [, who = ""]) => newest(t, who)],
+  [/^(r\d) is (?:now )?the leader$/, (t, [, who = ""]) => newest(t, who)],
   [
     /^(r\d) was elected, but (r\d) still acts as leader$/,
     (t, [, elected = "", who = ""]) => newest(t, elected) && t.isLeading(parseFirstReplicaId(who)) && !newest(t, who),
@@ -316,7 +315,8 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
     new RegExp(`^${NAMES} (?:is|are|rejects?) (?:down|paused|isolated|corrupted|writes)`),
     (t, { input }) => matchesReportedFaults(t, input, withLeader(t)),
   ],
-  [/^Writes continue$/, saving],
+  [/^Writes continue$/, (t) => t.clients.some((id) => t.shopCanSave(id))],
+  [/^No client can write$/, (t) => t.clients.every((id) => !t.shopCanSave(id))],
   [/^(r\d) is the new leader$/, (t, [, who = ""]) => newest(t, who) && t.hasReplacedTheDead(parseFirstReplicaId(who))],
   [
     /^Writes (are|were) acknowledged \(confirmed to the client\) only once (\w+) replicas ha(?:ve|d) them$/,
@@ -418,11 +418,13 @@ export const LEADER_BASED_CLAIMS: readonly NarrationClaim[] = [
   [/^The slowest replica determines how long a client waits$/, (t) => t.required === t.total],
   [/^What if (?:a majority were enough|one of them dies)$/, (t) => t.required === t.total],
   [
-    /^(r\d) is back and (?:is the leader (again|now)|catching up)$/,
-    (t, [, who = "", when]) =>
-      t.isAlive(parseFirstReplicaId(who)) &&
-      newest(t, who) === (when !== undefined) &&
-      (when === undefined || t.timesLed(parseFirstReplicaId(who)) > 1 === (when === "again")),
+    /^(r\d) is back and is the leader (again|now)$/,
+    (t, [, who = "", when]) => newest(t, who) && t.timesLed(parseFirstReplicaId(who)) > 1 === (when === "again"),
+  ],
+  [/^(r\d) is back and has caught up$/, (t, [, who = ""]) => t.hasEntriesFromBeforeRestart(parseFirstReplicaId(who))],
+  [
+    new RegExp(`^(${NAMES}) (?:is back and catching up|(?:is|are|is back but) behind the leader)$`),
+    (t, [, who = ""]) => parseReplicaIds(who).every((id) => t.isBehind(id)),
   ],
   [/^The partition has healed$/, (t) => !t.hasCut && t.gone === 0],
   [/^Only (r\d) accepts writes$|^The followers copy its log$/, isHealthy],

@@ -2,6 +2,7 @@
  * Fact-checks the narration of a run under random faults. Every sentence must be true of the cluster, and every button
  * must be valid and do what its label says.
  */
+
 import { assertNever, present } from "../../src/base/assert.ts";
 import { clientId, clientIds, type ReplicaId, replicaIds } from "../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
@@ -32,6 +33,7 @@ import {
   QuorumHistory,
   type RecordedAck,
 } from "./clusterOracle.ts";
+import { recordClusterEvents } from "./recordEvents.ts";
 import { tinyDataset } from "./tinyDataset.ts";
 import { withMonitor } from "./withMonitor.ts";
 
@@ -384,6 +386,7 @@ export function checkNarration(
   const rng = rngStream(seed, Stream.faults, 21);
   const workload = { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond: 30, searchesPerSecond: 10 } as const;
   const run = withMonitor(new InlineRun({ seed, network: DEFAULT_NETWORK, workload, ...config }, tinyDataset));
+  const events = recordClusterEvents(run);
   if (opening !== undefined) run.command(opening);
   const store = createViewStore();
   const apply = createFrameApplier(store);
@@ -421,7 +424,7 @@ export function checkNarration(
       const { version, latency, requestId } = fact;
       saved.push({ at: savedAt, version, latency, client: partsOfRequest(requestId).client });
     }
-    const truth = new ClusterOracle(run, { holders, needs, told, saved });
+    const truth = new ClusterOracle(run, { holders, needs, told, saved, events });
     const steps = [story.more, story.step, story.otherStep].flatMap((step) =>
       step === undefined ? [] : [findButtonProblem(step, truth, state)],
     );

@@ -4,7 +4,6 @@ import { formatClock } from "../../base/formatTime.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { BackupCommand } from "../../model/protocol/backups.ts";
 import { plural } from "../store/format.ts";
-import { nameItem } from "./restoreText.ts";
 import type { StoryContext } from "./storyContext.ts";
 import { pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
@@ -36,10 +35,7 @@ export function narrateBulkDelete({ past }: StoryContext): Story | undefined {
   if (last?.kind !== "deleteCategory") return undefined;
   const who = nameOf(last.client);
   return {
-    sentence: pickFittingHeadline(
-      `${who} sent a delete for every ${nameItem(last.category)}.`,
-      `${who} sent a bulk delete.`,
-    ),
+    sentence: pickFittingHeadline(`${who} sent a bulk delete for “${last.category}”.`, `${who} sent a bulk delete.`),
     reason: "A bulk delete is replicated like any other write.",
     question: "Can a backup undo it?",
     step: { label: "Show the backups", action: { kind: "showDiagram", diagram: "backups" } },

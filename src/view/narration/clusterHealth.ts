@@ -1,9 +1,16 @@
 /**
  * Assesses a cluster for narration: which replicas lead, which are available, and whether a write can reach its quorum.
  */
-import { majorityOf } from "../../base/ids.ts";
+
+import type { ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import {
+  countVotesToElect,
+  meetsQuorum,
+  type QuorumRules,
+  quorumRulesAmong,
+  tallyQuorum,
+} from "../../model/protocol/quorumRules.ts";
 import { findCandidates, findLeaders, isConnected } from "../store/clusterSelectors.ts";
 import { filterVoters } from "../store/membershipView.ts";
 import type { ReplicaSummary, RunState } from "../store/runState.ts";
@@ -15,11 +22,17 @@ export interface ClusterHealth {
   readonly facts: ClusterHealthInputs;
   readonly config: ClusterConfig;
   readonly total: number;
+  readonly rules: QuorumRules;
+  /** For wording only. `rules` decides whether a set of replicas is enough. */
   readonly majority: number;
   readonly dead: readonly ReplicaSummary[];
   readonly alive: readonly ReplicaSummary[];
   readonly leaders: readonly ReplicaSummary[];
   readonly candidates: readonly ReplicaSummary[];
+}
+
+export function idsOf(replicas: readonly ReplicaSummary[]): readonly ReplicaId[] {
+  return replicas.map(({ replicaId }) => replicaId);
 }
 
 /** Groups the voters of a cluster by their state: dead, alive, leading, asking for votes. */
@@ -32,7 +45,8 @@ export function assessClusterHealth(
     facts: { replicas, clients, cuts },
     config,
     total: replicas.length,
-    majority: majorityOf(replicas.length),
+    rules: quorumRulesAmong(config, idsOf(replicas)),
+    majority: countVotesToElect(replicas.length),
     dead: replicas.filter(({ alive }) => !alive),
     alive: replicas.filter(({ alive }) => alive),
     leaders: findLeaders(replicas),
@@ -79,23 +93,32 @@ function canReplicate({ config }: ClusterHealth, leader: ReplicaSummary, followe
   return config.rules.rejectStaleTerms ? follower.term <= leader.term : follower.role !== "leader";
 }
 
-/** How many replicas can store a write from `leader`, including the leader itself. */
-export function countAvailableAcks(situation: ClusterHealth, leader: ReplicaSummary): number {
-  if (!isResponsive(leader)) return 0;
-  return findReachableReplicas(situation, leader).filter((replica) => canReplicate(situation, leader, replica)).length;
+/** The replicas that can store a write from `leader`, including the leader itself. */
+export function findStoringReplicas(situation: ClusterHealth, leader: ReplicaSummary): readonly ReplicaId[] {
+  if (!isResponsive(leader)) return [];
+  return idsOf(findReachableReplicas(situation, leader).filter((replica) => canReplicate(situation, leader, replica)));
 }
 
-/**
- * How many replicas must store a write. Drops to one if synchronous replication may degrade and a replica is
- * unavailable.
- */
+export function countAvailableAcks(situation: ClusterHealth, leader: ReplicaSummary): number {
+  return findStoringReplicas(situation, leader).length;
+}
+
+/** How many replicas must store a write from `leader` at the moment. */
 export function countRequiredAcks(situation: ClusterHealth, leader: ReplicaSummary): number {
-  const { config, total } = situation;
-  const degrades = config.mode === "synchronous" && config.synchronousDegrades;
-  return degrades && countAvailableAcks(situation, leader) < total ? 1 : replicasToAcknowledge(config);
+  const storing = findStoringReplicas(situation, leader);
+  return tallyQuorum(situation.rules.writeQuorum(leader.replicaId, storing), storing).needed;
 }
 
 /** True if a write on `leader` can reach its quorum. */
 export function canAcknowledgeWrites(situation: ClusterHealth, leader: ReplicaSummary): boolean {
-  return isResponsive(leader) && countAvailableAcks(situation, leader) >= countRequiredAcks(situation, leader);
+  return situation.rules.canAcknowledge(leader.replicaId, findStoringReplicas(situation, leader));
+}
+
+/** True if the votes of `replicas` would elect a leader. */
+export function hasElectionQuorum({ rules }: ClusterHealth, replicas: readonly ReplicaSummary[]): boolean {
+  return meetsQuorum(rules.electionQuorum(), idsOf(replicas));
+}
+
+export function canWinElection(situation: ClusterHealth, replica: ReplicaSummary): boolean {
+  return canVote(replica) && hasElectionQuorum(situation, findReachableReplicas(situation, replica).filter(canVote));
 }

@@ -7,7 +7,7 @@ import { nameOf } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
 import { describeDuration } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
-import { canAcknowledgeWrites } from "./clusterHealth.ts";
+import { assessClusterHealth, canAcknowledgeWrites } from "./clusterHealth.ts";
 import { canAllCoordinateWrites } from "./leaderlessAvailability.ts";
 import { canWriteWithout } from "./slowdownStories.ts";
 import { createCommandButton } from "./storyButtons.ts";
@@ -92,7 +92,7 @@ export function narrateDistantReplicas(scene: StoryContext, leader?: ReplicaSumm
   }
   const sentence = `${who}. Writes don't wait for ${them}.`;
   const ofAll = { ...config, mode: "synchronous", synchronousDegrades: false } as const;
-  if (leader === undefined || !canAcknowledgeWrites({ ...situation, config: ofAll }, leader))
+  if (leader === undefined || !canAcknowledgeWrites(assessClusterHealth(situation.facts, ofAll), leader))
     return { sentence, ...back };
   const step = createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" });
   return { sentence, reason, question: "What if writes waited for every replica?", step };

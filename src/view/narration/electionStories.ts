@@ -4,19 +4,13 @@
  */
 
 import { nameOf } from "../../base/ids.ts";
-import type { ReplicaSummary } from "../store/runState.ts";
-import { type ClusterHealth, canVote, findReachableReplicas } from "./clusterHealth.ts";
+import { type ClusterHealth, canVote, canWinElection, hasElectionQuorum } from "./clusterHealth.ts";
 import { explainSlowVotes } from "./distantReplicaStories.ts";
 import { createCommandButton, createRestartButton } from "./storyButtons.ts";
 import { type StoryContext, suggestWaiting } from "./storyContext.ts";
 import { formatReplicaCount, formatReplicaNames, isOrAre, pickFittingHeadline, spellNumber } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
 import { suggestFix } from "./suggestFix.ts";
-
-/** True when `replica` can get the votes of a majority. */
-export function canWinElection(situation: ClusterHealth, replica: ReplicaSummary): boolean {
-  return canVote(replica) && findReachableReplicas(situation, replica).filter(canVote).length >= situation.majority;
-}
 
 function canElect(situation: ClusterHealth): boolean {
   return situation.alive.some((replica) => canWinElection(situation, replica));
@@ -43,7 +37,7 @@ function describeVotesNeeded({ majority, total }: ClusterHealth): string {
 
 function explainBlockedElection(scene: StoryContext): Pick<Story, "sentence" | "reason"> {
   const { situation } = scene;
-  const { alive, dead, total, majority } = situation;
+  const { alive, dead, total } = situation;
   if (total === 1) {
     return {
       sentence: "Writes have stopped: the only replica cannot lead.",
@@ -51,14 +45,14 @@ function explainBlockedElection(scene: StoryContext): Pick<Story, "sentence" | "
     };
   }
   const needs = describeVotesNeeded(situation);
-  if (alive.length < majority) {
+  if (!hasElectionQuorum(situation, alive)) {
     return {
       sentence: `Writes have stopped: ${spellNumber(dead.length)} of ${spellNumber(total)} replicas ${isOrAre(dead)} down.`,
       reason: `${needs}, but only ${formatReplicaCount(alive.length)} ${isOrAre(alive)} left.`,
     };
   }
   const voters = alive.filter(canVote);
-  if (voters.length < majority) {
+  if (!hasElectionQuorum(situation, voters)) {
     const silent = situation.facts.replicas.filter((replica) => !voters.includes(replica));
     return {
       sentence: pickFittingHeadline(

@@ -3,9 +3,15 @@
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { narrateBulkDelete, narrateRestore } from "./backupText.ts";
-import { canAcknowledgeWrites, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
+import {
+  canAcknowledgeWrites,
+  canWinElection,
+  findReachableReplicas,
+  hasElectionQuorum,
+  isResponsive,
+} from "./clusterHealth.ts";
 import { narrateDistantReplicas, wasReplicaJustMoved } from "./distantReplicaStories.ts";
-import { canWinElection, narrateMissingLeader } from "./electionStories.ts";
+import { narrateMissingLeader } from "./electionStories.ts";
 import { narrateHealthyCluster } from "./healthyClusterStories.ts";
 import {
   narrateChallengedLeader,
@@ -35,7 +41,7 @@ function narrateSingleLeader(scene: StoryContext, leader: ReplicaSummary): Story
   const about = leader.replicaId;
   if (!isResponsive(leader)) return { about, ...narratePausedLeader(scene, leader) };
   const reached = findReachableReplicas(situation, leader);
-  const isCutOff = reached.length < situation.majority && reached.length < situation.alive.length;
+  const isCutOff = !hasElectionQuorum(situation, reached) && reached.length < situation.alive.length;
   if (isCutOff) return { about, ...(narrateStaleAnswer(scene, leader) ?? narrateIsolatedLeader(scene, leader)) };
   const isChallenger = (one: ReplicaSummary) => one.term > leader.term && canWinElection(situation, one);
   if (situation.candidates.some(isChallenger)) return narrateChallengedLeader(scene, leader);

@@ -6,6 +6,7 @@ import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 import {
   type ClusterHealth,
   canAcknowledgeWrites,
+  canWinElection,
   countAvailableAcks,
   countRequiredAcks,
   findReachableReplicas,
@@ -13,7 +14,7 @@ import {
   isReachableByClient,
   isResponsive,
 } from "./clusterHealth.ts";
-import { canWinElection, describeCandidates } from "./electionStories.ts";
+import { describeCandidates } from "./electionStories.ts";
 import { narrateHealthyCluster } from "./healthyClusterStories.ts";
 import { narrateLostWrites } from "./lostWriteStories.ts";
 import { narrateStaleAnswer } from "./staleAnswerStory.ts";

@@ -1,18 +1,19 @@
 /** Determines which clients can write in a leaderless cluster. */
+
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
-import type { ClusterConfig } from "../../model/protocol/config.ts";
-import { asksBeforeWriting, leaderlessConfigOf } from "../../model/protocol/effectiveConfig.ts";
+import { tallyQuorum } from "../../model/protocol/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
-import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
+import { type ClusterHealth, findReachableReplicas, idsOf, isResponsive } from "./clusterHealth.ts";
 
 /** A replica that could coordinate a write, and how many replicas would take part. */
 interface Coordinator {
   readonly replicaId: ReplicaId;
-  /** How many of the replicas from {@link findQuorumParticipants} can store the write, including the coordinator. */
+  /** How many of the replicas that count towards its quorum can store the write, including the coordinator. */
   readonly copies: number;
   /** How many of those replicas respond, including the coordinator. */
   readonly answers: number;
+  readonly canWrite: boolean;
 }
 
 /** Whether one client can currently write. */
@@ -25,26 +26,17 @@ export interface ClientAvailability {
   readonly asksElsewhere: boolean;
 }
 
-function canCoordinateWrite(config: ClusterConfig, { copies, answers }: Coordinator): boolean {
-  return copies >= config.writeQuorum && (!asksBeforeWriting(config) || answers >= config.readQuorum);
-}
-
-/** The reachable replicas that count towards the coordinator's quorum: those in all regions, or only in its own. */
-function findQuorumParticipants(situation: ClusterHealth, coordinator: ReplicaSummary): readonly ReplicaSummary[] {
-  const { config } = situation;
-  const own =
-    leaderlessConfigOf(config).quorumOf === "all"
-      ? undefined
-      : config.regions.find(({ replicas }) => replicas.includes(coordinator.replicaId));
-  return findReachableReplicas(situation, coordinator).filter(
-    (one) => isResponsive(one) && (own === undefined || own.replicas.includes(one.replicaId)),
-  );
-}
-
 function assessCoordinator(situation: ClusterHealth, replica: ReplicaSummary): Coordinator {
-  const counting = findQuorumParticipants(situation, replica);
-  const copies = counting.filter(({ conditions }) => !conditions.refusesWrites).length;
-  return { replicaId: replica.replicaId, copies, answers: counting.length };
+  const { rules } = situation;
+  const { replicaId } = replica;
+  const responding = findReachableReplicas(situation, replica).filter(isResponsive);
+  const storing = idsOf(responding.filter(({ conditions }) => !conditions.refusesWrites));
+  return {
+    replicaId,
+    copies: tallyQuorum(rules.writeQuorum(replicaId, storing), storing).reached,
+    answers: tallyQuorum(rules.readQuorum(replicaId), idsOf(responding)).reached,
+    canWrite: rules.canAcknowledge(replicaId, idsOf(responding), storing),
+  };
 }
 
 function assessClient(
@@ -52,9 +44,9 @@ function assessClient(
   coordinators: readonly Coordinator[],
   { clientId, home }: ClientSummary,
 ): ClientAvailability {
-  const { config, facts } = situation;
+  const { facts } = situation;
   const reached = coordinators.filter(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId));
-  const able = reached.find((coordinator) => canCoordinateWrite(config, coordinator));
+  const able = reached.find(({ canWrite }) => canWrite);
   return {
     clientId,
     best: able ?? reached.toSorted((one, other) => other.copies - one.copies || other.answers - one.answers)[0],
@@ -65,18 +57,13 @@ function assessClient(
 
 /** The replicas that can complete a write, whether or not a client can reach them. */
 export function findWritableCoordinators(situation: ClusterHealth): readonly ReplicaSummary[] {
-  return situation.alive.filter(
-    (replica) => isResponsive(replica) && canCoordinateWrite(situation.config, assessCoordinator(situation, replica)),
-  );
+  return situation.alive.filter((replica) => isResponsive(replica) && assessCoordinator(situation, replica).canWrite);
 }
 
 /** True if at least one replica is running and every running replica can complete a write. */
 export function canAllCoordinateWrites(situation: ClusterHealth): boolean {
   const awake = situation.alive.filter(isResponsive);
-  return (
-    awake.length > 0 &&
-    awake.every((replica) => canCoordinateWrite(situation.config, assessCoordinator(situation, replica)))
-  );
+  return awake.length > 0 && awake.every((replica) => assessCoordinator(situation, replica).canWrite);
 }
 
 /** Determines for each client whether it can write through any replica that it reaches. */

@@ -1,7 +1,9 @@
 /** Stories about acknowledged writes that are lost, or that the leader does not have. */
+
 import { present } from "../../base/assert.ts";
-import { majorityOf, nameOf, type ReplicaId } from "../../base/ids.ts";
+import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { acknowledgesOnMajority, defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { findReachableReplicas, isResponsive } from "./clusterHealth.ts";
@@ -13,13 +15,7 @@ import {
 } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
 import { findRecentLoss, getHealedPartition, isPartitionCommand } from "./storyHistory.ts";
-import {
-  formatReplicaNames,
-  formatWriteCount,
-  hasMajorityWriteQuorum,
-  hasOrHave,
-  spellNumber,
-} from "./storyPhrases.ts";
+import { formatReplicaNames, formatWriteCount, hasOrHave, spellNumber } from "./storyPhrases.ts";
 import type { Story, StoryButton, StorySuggestion } from "./storyTypes.ts";
 
 /** Offers to replay the last partition or crash with a majority quorum, provided that the user caused it. */
@@ -27,7 +23,7 @@ function createQuorumReplayButton({ past, config }: StoryContext): StoryButton |
   const cause = past.done.findLast(({ command }) => isPartitionCommand(command) || command.kind === "crash");
   if (cause === undefined || !cause.isOwn) return undefined;
   const { at } = cause.event;
-  const copies = majorityOf(config.replicaCount);
+  const copies = defaultQuorumSize(config.replicaCount);
   const label = `Replay with a quorum of ${copies}`;
   return { label, action: { kind: "again", at, copies } };
 }
@@ -42,10 +38,10 @@ function suggestNextStep(scene: StoryContext, holder: ReplicaId | undefined): St
   const { config, past } = scene;
   // The settings may have changed since the writes were acknowledged.
   const needed = findDurabilityVerdict(scene)?.needed ?? replicasToAcknowledge(config);
-  const more = majorityOf(config.replicaCount) - needed;
+  const more = defaultQuorumSize(config.replicaCount) - needed;
   const step =
     createQuorumReplayButton(scene) ??
-    (hasMajorityWriteQuorum(config) ? undefined : createMajorityQuorumButton(config));
+    (acknowledgesOnMajority(config) ? undefined : createMajorityQuorumButton(config));
   if (more > 0 && step !== undefined) {
     if (needed === 1 && holder !== undefined)
       return { about: holder, question: `What if ${nameOf(holder)} had waited?`, step };

@@ -1,6 +1,6 @@
 /** Stories for a membership change in progress, and for replicas that disagree about the membership. */
 
-import { majorityOf, nameOf, type ReplicaId } from "../../base/ids.ts";
+import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
 import { kindOfCluster } from "../../model/protocol/config.ts";
 import type { MembershipFrame } from "../../model/protocol/frame.ts";
@@ -8,14 +8,26 @@ import {
   allMembersOf,
   type MembershipRequest,
   type RollingRestartRequest,
-  voterSetsOf,
   votersOf,
 } from "../../model/protocol/membership.ts";
+import {
+  countRequiredReplicas,
+  countVotesToElect,
+  majorityQuorumOf,
+  tallyQuorum,
+} from "../../model/protocol/quorumRules.ts";
 import { findLeaders, isConnected } from "../store/clusterSelectors.ts";
 import { formatNames } from "../store/format.ts";
 import { isVotingMember } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { canAcknowledgeWrites, canVote, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
+import {
+  canAcknowledgeWrites,
+  canVote,
+  findReachableReplicas,
+  hasElectionQuorum,
+  idsOf,
+  isResponsive,
+} from "./clusterHealth.ts";
 import { findRemovalBlocker } from "./membershipImpact.ts";
 import {
   createCancelButton,
@@ -27,7 +39,6 @@ import {
 } from "./storyButtons.ts";
 import { offerSpeedUp, type StoryContext, suggestWaiting } from "./storyContext.ts";
 import {
-  countRequiredReplicas,
   describeRequiredReplicas,
   formatReplicaCount,
   formatReplicaNames,
@@ -53,9 +64,8 @@ function findMissingMajority({ facts }: StoryContext, group: MembershipFrame, le
   const heard = facts.replicas.filter(
     (one) => isResponsive(one) && isConnected(facts.cuts, leader.replicaId, one.replicaId),
   );
-  return voterSetsOf(leader.goesBy ?? group.members)
-    .map((voters) => ({ voters, answering: heard.filter(({ replicaId }) => voters.includes(replicaId)).length }))
-    .find(({ voters, answering }) => answering < majorityOf(voters.length));
+  const tally = tallyQuorum(majorityQuorumOf(leader.goesBy ?? group.members), idsOf(heard));
+  return tally.reached < tally.needed ? tally : undefined;
 }
 
 /** Offers to heal the network or recover one of these replicas. Undefined if nothing is broken. */
@@ -206,7 +216,8 @@ function narrateChangeProgress(
   const { voters, outgoing } = leader?.goesBy ?? group.members;
   const next = suggestBriefWait(scene, "Who will the members be?", "Watch the replicas.");
   if (leader !== undefined && outgoing !== undefined) {
-    const most = ({ length }: readonly ReplicaId[]) => `${spellNumber(majorityOf(length))} of ${spellNumber(length)}`;
+    const most = ({ length }: readonly ReplicaId[]) =>
+      `${spellNumber(countVotesToElect(length))} of ${spellNumber(length)}`;
     const reason = `Joint consensus needs ${most(outgoing)} old members and ${most(voters)} new members.`;
     return { sentence: "Old and new majorities must agree.", reason, ...next };
   }
@@ -247,14 +258,14 @@ function narrateLostMajority(scene: StoryContext, group: MembershipFrame, leader
   const { alive, dead, total, majority } = scene.situation;
   const able = alive.filter(canVote).toSorted((a, b) => a.lagEntries - b.lagEntries);
   const [survivor, gone] = [able.find((one) => one === leader) ?? able[0], dead.at(-1)];
-  if (alive.length >= majority || survivor === undefined || gone === undefined) return undefined;
+  if (hasElectionQuorum(scene.situation, alive) || survivor === undefined || gone === undefined) return undefined;
   const left = (who: string) => `Of ${spellNumber(total)} replicas, only ${who} ${isOrAre(alive)} left.`;
   const told = {
     sentence: pickFittingHeadline(left(formatReplicaNames(alive)), left(spellNumber(alive.length))),
     more: createRestartButton(gone.replicaId),
   };
   // A removal is committed under the new configuration, whose majority may be one smaller.
-  const mayShrink = scene.config.changeCounts !== "committed" && alive.length === majorityOf(total - 1);
+  const mayShrink = scene.config.changeCounts !== "committed" && alive.length === countVotesToElect(total - 1);
   if (leader !== undefined && mayShrink && group.orders.length === 0) {
     const question = `What if ${nameOf(gone.replicaId)} were removed?`;
     return {
@@ -325,12 +336,12 @@ function narrateLeaderBasedChange(scene: StoryContext, group: MembershipFrame): 
       ...suggestRestoring(scene, everyone),
     };
   }
-  const { voters, answering } = lacking;
+  const { among: voters, needed, reached: answering } = lacking;
   const heard =
     answering === 0 ? "none responds" : `only ${spellNumber(answering)} ${answering === 1 ? "responds" : "respond"}`;
   return {
     sentence: `The leader ${nameOf(leader.replicaId)} cannot reach a majority.`,
-    reason: `It needs ${spellNumber(majorityOf(voters.length))} of ${spellNumber(voters.length)} members, but ${heard}.`,
+    reason: `It needs ${spellNumber(needed)} of ${spellNumber(voters.length)} members, but ${heard}.`,
     ...suggestRestoring(scene, voters),
     ...offerCancel(group),
   };

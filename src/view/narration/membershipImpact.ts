@@ -1,20 +1,16 @@
 /** Predicts how a membership change or rolling restart would affect availability, and what could block it. */
 
 import { capitalize } from "../../base/formatText.ts";
-import { majorityOf, type ReplicaId } from "../../base/ids.ts";
+import type { ReplicaId } from "../../base/ids.ts";
 import { type ClusterConfig, kindOfCluster } from "../../model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { mayHideWrite } from "../../model/protocol/membership.ts";
+import { countRequiredReplicas, countVotesToElect } from "../../model/protocol/quorumRules.ts";
 import { currentLeader, isConnected } from "../store/clusterSelectors.ts";
 import { filterVoters } from "../store/membershipView.ts";
 import type { ReplicaSummary, RunState } from "../store/runState.ts";
 import { isResponsive } from "./clusterHealth.ts";
-import {
-  countRequiredReplicas,
-  describeRequiredReplicas,
-  describeTolerableFailures,
-  spellNumber,
-} from "./storyPhrases.ts";
+import { describeRequiredReplicas, describeTolerableFailures, spellNumber } from "./storyPhrases.ts";
 
 /** `joining` is the number of new voters, which are assumed to be healthy. `leaving` lists the voters to remove. */
 export interface VoterChange {
@@ -81,10 +77,12 @@ function canCommitUnderNewConfig(config: ClusterConfig, { replicas, cuts }: Cost
   if (config.changeCounts === "committed" || config.membershipChange === "joint") return false;
   const voters = filterVoters(replicas);
   if (change.joining > 0) {
-    return !config.rules.learnersFirst && countReachable(leader, voters, cuts) + 1 >= majorityOf(voters.length + 1);
+    return (
+      !config.rules.learnersFirst && countReachable(leader, voters, cuts) + 1 >= countVotesToElect(voters.length + 1)
+    );
   }
   const staying = without(voters, change.leaving.slice(0, 1));
-  return countReachable(leader, staying, cuts) >= majorityOf(staying.length);
+  return countReachable(leader, staying, cuts) >= countVotesToElect(staying.length);
 }
 
 /** Says what the change must wait for, or returns undefined if enough replicas are available. */
@@ -93,7 +91,8 @@ function describeBlocker(config: ClusterConfig, facts: CostFacts, change: VoterC
   const voters = filterVoters(facts.replicas);
   if (kindOfCluster(config) === "led") {
     const goesOn =
-      countLargestGroup(voters, cuts) >= majorityOf(voters.length) || canCommitUnderNewConfig(config, facts, change);
+      countLargestGroup(voters, cuts) >= countVotesToElect(voters.length) ||
+      canCommitUnderNewConfig(config, facts, change);
     return goesOn ? undefined : "Needs a majority first.";
   }
   const silent = voters.filter(
@@ -139,8 +138,7 @@ export function describeRestartImpact(config: ClusterConfig, { replicas, cuts, g
   const hasSpare = voters.every(({ replicaId }) => countLargestGroup(without(voters, [replicaId]), cuts) >= needed);
   const hasToWait = voters.some(({ replicaId }) => {
     const others = without(voters, [replicaId]);
-    const forElection = kindOfCluster(config) === "led" ? majorityOf(voters.length) : 1;
-    return countLargestGroup(others, cuts) < Math.min(others.length, Math.max(needed, forElection));
+    return countLargestGroup(others, cuts) < Math.min(others.length, needed);
   });
   if (config.rollingRestart === "safe" && hasToWait) return "The restart will wait until more replicas are reachable.";
   return `Each replica is down for a second. ${hasSpare ? "Writes can continue" : "Writes may stall"}.`;

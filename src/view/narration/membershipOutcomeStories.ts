@@ -5,13 +5,13 @@ import { type Micros, micros } from "../../base/units.ts";
 import { kindOfCluster, type Rules } from "../../model/protocol/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { MembershipRequest } from "../../model/protocol/membership.ts";
+import { countRequiredReplicas } from "../../model/protocol/quorumRules.ts";
 import { formatLatency, formatNames } from "../store/format.ts";
 import { canVote, isResponsive } from "./clusterHealth.ts";
 import { createCommandButton, createKillButton, createMembershipButton, createRestartButton } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
 import { findRecentLoss } from "./storyHistory.ts";
 import {
-  countRequiredReplicas,
   describeRequiredReplicas,
   describeTolerableFailures,
   formatReplicaCount,

@@ -1,8 +1,8 @@
 /** One-line descriptions and dot diagrams for the four replication modes. */
 
-import { majorityOf } from "../../base/ids.ts";
 import type { ClusterConfig, ReplicationMode } from "../../model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
 import { spellQuantity } from "./storyPhrases.ts";
 
 export const MODE_DISPLAY_ORDER: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];
@@ -26,7 +26,7 @@ export function describeReplicationMode(
 
 function describeQuorum(total: number, copies: number): string {
   const where = `Waits for ${copies} of ${total}.`;
-  if (copies < majorityOf(total)) return `${where} Without a majority, it can lose acknowledged writes.`;
+  if (copies < countVotesToElect(total)) return `${where} Without a majority, it can lose acknowledged writes.`;
   const spare = total - copies;
   if (spare === 0) return `${where} One failure stops all writes.`;
   return `${where} Tolerates ${spellQuantity(spare, "failure")}.`;

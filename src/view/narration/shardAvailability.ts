@@ -1,10 +1,10 @@
 /** Determines which shards accept writes, both now and if certain machines were to fail. */
-import { slotOf, term } from "../../base/ids.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
+
+import { slotOf } from "../../base/ids.ts";
+import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { clusterOfSize } from "../../model/protocol/effectiveConfig.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
-import type { ReplicaSummary } from "../store/runState.ts";
 import {
   findPartitionSides,
   getRunningMachinesInZone,
@@ -18,13 +18,11 @@ import type { ViewState } from "../store/viewStore.ts";
 import {
   assessClusterHealth,
   type ClusterHealth,
-  canAcknowledgeWrites,
-  canVote,
   findReachableReplicas,
   isReachableByClient,
   isResponsive,
 } from "./clusterHealth.ts";
-import { findWritableCoordinators } from "./leaderlessAvailability.ts";
+import { findCatchUpSources, findWritableReplicas, type When } from "./writeAvailability.ts";
 
 /** The view state that stories about a sharded cluster depend on. */
 export type ShardedStoryState = Pick<ViewState, "store" | "config" | "clients" | "lanes" | "playing"> &
@@ -60,36 +58,6 @@ export function assessShardHealth(
   );
 }
 
-/** Finds the replicas of a shard that can complete writes, whether or not a client can reach them. */
-interface WriteAvailability {
-  /** The replicas that can complete a write now. */
-  readonly now: (situation: ClusterHealth) => readonly ReplicaSummary[];
-  /** The replicas that could win an election and then complete writes. */
-  readonly next: (situation: ClusterHealth) => readonly ReplicaSummary[];
-  /** The replicas from which a restarted replica catches up. */
-  readonly sources: (situation: ClusterHealth) => readonly ReplicaSummary[];
-}
-
-const WRITE_AVAILABILITY: Readonly<Record<ClusterKind, WriteAvailability>> = {
-  led: { now: findWritableLeaders, next: electable, sources: (situation) => newestOf(findWritableLeaders(situation)) },
-  // Any running replica may hold hints for another, and a sharded frame does not say which does.
-  leaderless: { now: findWritableCoordinators, next: () => [], sources: ({ alive }) => alive },
-};
-
-function findWritableLeaders(situation: ClusterHealth): readonly ReplicaSummary[] {
-  return situation.leaders.filter((leader) => canAcknowledgeWrites(situation, leader));
-}
-
-function newestOf(leaders: readonly ReplicaSummary[]): readonly ReplicaSummary[] {
-  return leaders.filter((one) => leaders.every((other) => other.term <= one.term));
-}
-
-type When = "now" | "next";
-
-function findWritableReplicas(situation: ClusterHealth, when: When): readonly ReplicaSummary[] {
-  return WRITE_AVAILABILITY[kindOfCluster(situation.config)][when](situation);
-}
-
 /** True if some replica of the shard can complete a write now. */
 export function isShardWritable(situation: ClusterHealth): boolean {
   return findWritableReplicas(situation, "now").length > 0;
@@ -120,23 +88,9 @@ export function isCatchUpPartitioned(
 ): boolean {
   return store.shards.some(({ copies }, shard) => {
     const situation = assessShardHealth(store, shard, cluster, facts.clients);
-    const sources = WRITE_AVAILABILITY[kindOfCluster(cluster)].sources(situation);
+    const sources = findCatchUpSources(situation);
     const there = situation.alive.filter((one) => machines.some((id) => id === copies[slotOf(one.replicaId)]?.machine));
     return sources.some((source) => there.some((one) => !findReachableReplicas(situation, source).includes(one)));
-  });
-}
-
-/** `copy` as it would be after it had won the next election of its shard. */
-export function asNextLeader({ facts }: ClusterHealth, copy: ReplicaSummary): ReplicaSummary {
-  return { ...copy, role: "leader", term: term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1) };
-}
-
-function electable(situation: ClusterHealth): readonly ReplicaSummary[] {
-  const { alive, majority } = situation;
-  return alive.filter(canVote).filter((one) => {
-    const others = findReachableReplicas(situation, one).filter(canVote);
-    const isLed = others.some(({ role }) => role === "leader");
-    return !isLed && others.length >= majority && canAcknowledgeWrites(situation, asNextLeader(situation, one));
   });
 }
 

@@ -1,4 +1,5 @@
 /** Short status labels for shards and replicas that cannot currently do their work. */
+
 import { slotOf } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
@@ -12,13 +13,13 @@ import {
 } from "./clusterHealth.ts";
 import {
   acceptsClientWrites,
-  asNextLeader,
   assessShardHealth,
   type ClientSummaries,
   canElectWritableLeader,
   isShardWritable,
   isUnreachableByClients,
 } from "./shardAvailability.ts";
+import { asNextLeader } from "./writeAvailability.ts";
 
 export interface ShardProblems {
   /** Why clients cannot write to the shard, such as "no leader" or "1 of 3". Undefined if they can. */

@@ -4,12 +4,13 @@
  */
 
 import { capitalize } from "../../base/formatText.ts";
-import { majorityOf, replicaId, slotOf } from "../../base/ids.ts";
+import { replicaId, slotOf } from "../../base/ids.ts";
 import { type Micros, toSeconds } from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
 import type { MissingReplica, Rebuild } from "../../model/protocol/healing.ts";
 import { placeMissingReplicas } from "../../model/protocol/placement.ts";
+import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
 import { healingTime, type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
 import { diffPlacements, getPlacementState, type ReplacementReplica } from "./rebalancePlan.ts";
@@ -106,7 +107,7 @@ export function predictRepairs(
     });
     const { voters = 0 } = store.shards[shard]?.strength ?? {};
     const isLearning = (one: Rebuild) => one.shard === shard && one.phase === "learns" && !dying.includes(one.to);
-    const hasMajority = voters - lost.length - store.rebuilds.filter(isLearning).length >= majorityOf(voters);
+    const hasMajority = voters - lost.length - store.rebuilds.filter(isLearning).length >= countVotesToElect(voters);
     return lost.map((one) => ({ ...one, obstacle: hasMajority ? undefined : ("majority" as const) }));
   });
   const reaches = (from: MachineId, to: MachineId) => !dying.includes(to) && now.reaches(from, to);

@@ -3,9 +3,10 @@
 import { capitalize } from "../../base/formatText.ts";
 import { type Address, nameOf } from "../../base/ids.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
+import { meetsQuorum } from "../../model/protocol/quorumRules.ts";
 import { roundTrip } from "../../model/protocol/roundTrips.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { assessClusterHealth, type ClusterHealth, countAvailableAcks, countRequiredAcks } from "./clusterHealth.ts";
+import { assessClusterHealth, type ClusterHealth, findStoringReplicas } from "./clusterHealth.ts";
 import { canAllCoordinateWrites } from "./leaderlessAvailability.ts";
 import { createCommandButton } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
@@ -61,9 +62,9 @@ export function canWriteWithout(
     isLate(replica) ? { ...replica, conditions: { ...replica.conditions, paused: true } } : replica,
   );
   const quick = assessClusterHealth({ ...facts, replicas }, config);
-  return leader === undefined
-    ? canAllCoordinateWrites(quick)
-    : countAvailableAcks(quick, leader) >= countRequiredAcks(situation, leader);
+  if (leader === undefined) return canAllCoordinateWrites(quick);
+  const quorum = situation.rules.writeQuorum(leader.replicaId, findStoringReplicas(situation, leader));
+  return meetsQuorum(quorum, findStoringReplicas(quick, leader));
 }
 
 const MAX_NAMED_REPLICAS = 3;

@@ -9,11 +9,11 @@ import type { StorefrontResults } from "../store/storefrontResults.ts";
 import {
   type ClusterHealth,
   canAcknowledgeWrites,
+  canWinElection,
   findReachableReplicas,
   findUnreachableReplicas,
   isResponsive,
 } from "./clusterHealth.ts";
-import { canWinElection } from "./electionStories.ts";
 import { findWriteMissedBy } from "./leaderFaultStories.ts";
 import { assessClientAvailability } from "./leaderlessAvailability.ts";
 import {

@@ -1,8 +1,10 @@
 /** Factories for the buttons that stories share. A button is plain data: a label and an action. */
-import { type Address, majorityOf, nameOf, type ReplicaId } from "../../base/ids.ts";
+
+import { type Address, nameOf, type ReplicaId } from "../../base/ids.ts";
 import { createKillCommand, type UserCommand } from "../../model/protocol/commands.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
+import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 import { getClientsToIsolate } from "./storyPhrases.ts";
 import type { StoryButton, StorySuggestion } from "./storyTypes.ts";
@@ -92,7 +94,7 @@ export function createMajorityQuorumButton({
   readQuorum,
   mode,
 }: ClusterConfig): StoryButton {
-  const majority = majorityOf(replicaCount);
+  const majority = defaultQuorumSize(replicaCount);
   const label = `Use a quorum of ${majority}`;
   const quorum: UserCommand = { kind: "setQuorum", writeQuorum: majority, readQuorum };
   if (mode === "quorum") return createCommandButton(label, quorum);

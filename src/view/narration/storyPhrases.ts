@@ -1,7 +1,7 @@
-/** Phrases and quorum helpers shared by all stories. */
-import { type Address, type ClientId, isClient, majorityOf, nameOf, type ReplicaId } from "../../base/ids.ts";
-import { type ClusterConfig, kindOfCluster } from "../../model/protocol/config.ts";
-import { asksBeforeWriting, replicasToAcknowledge, scaleQuorum } from "../../model/protocol/effectiveConfig.ts";
+/** Phrases shared by all stories. */
+import { type Address, type ClientId, isClient, nameOf, type ReplicaId } from "../../base/ids.ts";
+import type { ClusterConfig } from "../../model/protocol/config.ts";
+import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { formatCount, formatList, formatNames, spellCount, truncateName } from "../store/format.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
 
@@ -90,23 +90,10 @@ export function acknowledgesAtOnce(config: ClusterConfig): boolean {
   return config.replicaCount > 1 && replicasToAcknowledge(config) === 1;
 }
 
-/** True if acknowledged writes are on enough replicas to survive the failure of a minority. */
-export function hasMajorityWriteQuorum(config: ClusterConfig): boolean {
-  return replicasToAcknowledge(config) >= majorityOf(config.replicaCount);
-}
-
 /** Returns a replica's clients, or else the first client, so that isolating the replica always affects some client. */
 export function getClientsToIsolate(replicaId: ReplicaId, clients: readonly ClientSummary[]): readonly ClientSummary[] {
   const own = clients.filter(({ home }) => home === replicaId);
   return own.length > 0 ? own : clients.slice(0, 1);
-}
-
-/** How many of `voters` must stay available for writes to continue, whichever replicas fail. */
-export function countRequiredReplicas(config: ClusterConfig, voters: number): number {
-  const needed =
-    config.mode === "synchronous" && config.synchronousDegrades ? 1 : replicasToAcknowledge(config, voters);
-  if (kindOfCluster(config) === "led") return Math.max(needed, majorityOf(voters));
-  return asksBeforeWriting(config) ? Math.max(needed, scaleQuorum(config, config.readQuorum, voters)) : needed;
 }
 
 /** A sentence such as "Quorum: 3 of 4." */

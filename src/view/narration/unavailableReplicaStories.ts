@@ -4,6 +4,7 @@ import { capitalize } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { meetsQuorum } from "../../model/protocol/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatList } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
@@ -14,6 +15,7 @@ import {
   countRequiredAcks,
   findReachableReplicas,
   findUnreachableReplicas,
+  idsOf,
   isReachableByClient,
   isResponsive,
 } from "./clusterHealth.ts";
@@ -130,8 +132,12 @@ function narrateFailover(
 
 /** True if the UI can show one more replica and a majority is available to approve it. */
 function canReplace({ facts, situation }: StoryContext): boolean {
-  const { alive, majority, total } = situation;
-  return alive.length >= majority && total < MAX_INTERFACE_REPLICAS && (facts.group?.orders.length ?? 0) === 0;
+  const { alive, rules, total } = situation;
+  return (
+    meetsQuorum(rules.membershipQuorum(), idsOf(alive)) &&
+    total < MAX_INTERFACE_REPLICAS &&
+    (facts.group?.orders.length ?? 0) === 0
+  );
 }
 
 /** Returns undefined if every replica is available to `leader`. */
@@ -156,7 +162,7 @@ export function narrateUnavailableReplicas(scene: StoryContext, leader: ReplicaS
   const old = first === undefined ? undefined : narrateStaleAnswer(scene, first);
   if (old !== undefined) return old;
   const chosen = narrateFailover(scene, leader);
-  const isReached = isReachableByClient(situation, leader);
+  const isReached = scene.facts.clients.length === 0 || isReachableByClient(situation, leader);
   const effect = isReached ? "Writes continue." : "No client can write.";
   const goesOn = pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect);
   const told = chosen ?? { sentence: goesOn, reason: explainWriteAvailability(scene, leader) };

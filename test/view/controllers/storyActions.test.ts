@@ -72,7 +72,7 @@ function maskReplicaNames(words: string): string {
 const GUIDED_TOUR: readonly (readonly [sentence: string, button: string])[] = [
   ["Three replicas hold the same data.", "Kill the leader"],
   ["r# is the new leader. Nothing was lost.", "Restart r#"],
-  ["r# is back and catching up.", "Switch to asynchronous"],
+  ["r# is back and has caught up.", "Switch to asynchronous"],
   ["r# now acknowledges writes immediately.", "Isolate r#"],
   ["r# is isolated but still acknowledges writes.", "Heal the network"],
   ["# acknowledged writes were lost.", "Replay with a quorum of 2"],

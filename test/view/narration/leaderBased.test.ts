@@ -152,6 +152,7 @@ const SITUATIONS: readonly RegExp[] = [
   /^# replicas hold the same data/,
   /^# replica holds all the data/,
   /^r# is back and catching up/,
+  /^r# is back and has caught up/,
   /^The partition has healed. Nothing was lost/,
   /^r# now acknowledges writes immediately/,
   /^Every write waits for all # replicas/,

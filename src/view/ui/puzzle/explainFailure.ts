@@ -1,7 +1,9 @@
 /** Explains why a puzzle attempt failed, in terms of the goal metric that it missed. */
+
 import { nameOf } from "../../../base/ids.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
 import type { Puzzle } from "../../../model/protocol/puzzle.ts";
+import { acknowledgesOnMajority } from "../../../model/protocol/quorumRules.ts";
 import { meetsRequirement, type Requirement } from "../../../model/protocol/requirement.ts";
 import {
   assessClusterHealth,
@@ -12,7 +14,7 @@ import {
 } from "../../narration/clusterHealth.ts";
 import { selectStory } from "../../narration/selectStory.ts";
 import { selectShardedStory } from "../../narration/shardedStories.ts";
-import { acknowledgesAtOnce, formatReplicaNames, hasMajorityWriteQuorum } from "../../narration/storyPhrases.ts";
+import { acknowledgesAtOnce, formatReplicaNames } from "../../narration/storyPhrases.ts";
 import { plural } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -49,7 +51,7 @@ function explainStillAvailable({ situation }: FinalState): string {
 /** Explains why no acknowledged write was lost. Empty if there is no clear reason. */
 function explainNoLoss({ situation, first }: FinalState): string {
   const { config } = situation;
-  if (hasMajorityWriteQuorum(config))
+  if (acknowledgesOnMajority(config))
     return `Each write waits for ${plural(replicasToAcknowledge(config), "replica")}, which is a majority.`;
   if (first === undefined) return "";
   const who = nameOf(first.replicaId);
