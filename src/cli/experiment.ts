@@ -2,7 +2,7 @@
 import { runCommand, warn } from "./exit.ts";
 import { formatExperimentHelp, type OutputFormat, readExperimentOptions } from "./experimentOptions.ts";
 import { getPartRange, mergeParts, serialisePart } from "./experimentParts.ts";
-import { formatExperimentResults } from "./experimentResults.ts";
+import { formatExperimentResults, splitByCase } from "./experimentResults.ts";
 import type { ExperimentReporter, Trial } from "./experiments/experiment.ts";
 import { getExperiment } from "./experiments/registry.ts";
 import { chooseBatchSize, runTrialBatches } from "./processPool.ts";
@@ -26,6 +26,7 @@ function print(
   format: OutputFormat,
 ): number {
   const { text, beside } = formatExperimentResults(order, reporter, trials, format);
+  warn(reporter.listRunWarnings?.(splitByCase(order, reporter.cases, trials)) ?? []);
   process.stdout.write(text);
   if (beside !== undefined) console.error(beside);
   return 0;

@@ -68,6 +68,15 @@ function formatCsvResults(results: readonly Result[]): string {
   return formatCsv([[...head, ...names.map(columnName)], ...rows]);
 }
 
+/** Trials are numbered consecutively across cases. */
+export function splitByCase(
+  order: ExperimentSpec,
+  cases: readonly ReportedCase[],
+  trials: readonly Trial[],
+): readonly (readonly Trial[])[] {
+  return cases.map((_, at) => trials.slice(at * order.trials, (at + 1) * order.trials));
+}
+
 /** CSV has no place for the conclusion, so it is returned separately in `beside`. */
 export function formatExperimentResults(
   order: ExperimentSpec,
@@ -75,7 +84,7 @@ export function formatExperimentResults(
   trials: readonly Trial[],
   format: OutputFormat,
 ): { readonly text: string; readonly beside?: string } {
-  const byCase = cases.map((_, at) => trials.slice(at * order.trials, (at + 1) * order.trials));
+  const byCase = splitByCase(order, cases, trials);
   const results = cases.map((one, at) => ({ one, found: one.summarise(byCase[at] ?? []) }));
   const conclusion = conclude?.(byCase);
   if (format === "json") return { text: formatJson(order, results, conclusion) };

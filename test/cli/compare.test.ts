@@ -14,6 +14,7 @@ import { compareExperiment } from "../../src/cli/experiments/compare.ts";
 import { summariseComparison } from "../../src/cli/experiments/comparisonMetrics.ts";
 import { summariseLosses } from "../../src/cli/experiments/lossOnFailover.ts";
 import { applySweptSettings, expandCombinations, formatSweptValue } from "../../src/cli/experiments/parameterSweep.ts";
+import { shortenOptions } from "../../src/cli/experiments/shortLabels.ts";
 import { splitIntoBatches } from "../../src/cli/trialMessages.ts";
 import { checkScenario } from "../../src/data/scenarios/scenario.ts";
 import { quantilesOf, toHistogram } from "../../src/model/observers/quantiles.ts";
@@ -61,6 +62,40 @@ describe("--set", () => {
     [`cluster.writeQuorum=${Array.from({ length: 11 }, () => 1)}`, "makes 11 combinations, but the limit is 10"],
   ])("refuses %s", (set, problem) => {
     expect(() => expandCombinations([set], 10)).toThrow(problem);
+  });
+});
+
+describe("--set with a list position", () => {
+  const actions = [
+    { at: "1s", do: "backup", every: "1s" },
+    { at: "2s", do: "partition", groups: [["r1"], ["r2"]] },
+  ];
+  const apply = (set: string) => {
+    const cluster = { electionTimeout: ["1s", "2s"] };
+    const file = checkScenario({ format: "replicascope-scenario", version: 1, cluster, actions, until: "3s" });
+    return file.ok ? applySweptSettings(file.value, expandCombinations([set], 1).flat()) : file;
+  };
+
+  it.each([
+    ["actions.0.every=2s", { actions: [{ ...actions[0], every: "2s" }, actions[1]] }],
+    ["actions[1].groups[1][0]=r3", { actions: [actions[0], { groups: [["r1"], ["r3"]] }] }],
+    ["cluster.electionTimeout.1=3s", { cluster: { electionTimeout: ["1s", "3s"] } }],
+  ])("changes only the entry that %s names", (set, value) => {
+    expect(apply(set)).toMatchObject({ ok: true, value });
+  });
+
+  it.each([
+    ["actions.2.at=1s", 'actions is a list, so it needs a position from 0 to 1, not "2"'],
+    ["actions.every=1s", 'a position from 0 to 1, not "every"'],
+    ["network.regions.0.roundTrip=1s", "the scenario has no list entries in network.regions"],
+  ])("refuses %s", (set, problem) => {
+    expect(() => apply(set)).toThrow(problem);
+  });
+
+  it("keeps the name of the list in the table's label", () => {
+    expect(shortenOptions(expandCombinations(["cluster.electionTimeout.1=3s,4s"], 2))[0]?.name).toBe(
+      "electionTimeout.1",
+    );
   });
 });
 

@@ -10,6 +10,7 @@ import { findScenarioFile } from "../findScenario.ts";
 import { concludeBriefly } from "./briefConclusion.ts";
 import { buildCaseOutcome, runComparisonTrial, summariseComparison } from "./comparisonMetrics.ts";
 import { buildComparisonTable } from "./comparisonTable.ts";
+import { type CaseWarning, collectCaseWarnings, formatCaseWarnings } from "./comparisonWarnings.ts";
 import type {
   Experiment,
   ExperimentFlags,
@@ -26,7 +27,7 @@ import { shortenOptions } from "./shortLabels.ts";
 const MAX_COMBINATIONS = 1_000;
 
 function compileForSeed(file: ScenarioFile, seed: number): Scenario {
-  // The actions were written for the scenario's own settings. Actions that do not fit the tried settings are omitted.
+  // The actions were written for the scenario's own settings. A run ignores those that do not fit, with a warning.
   const compiled = compileScenario(file, { seed, leavesOut: true });
   if (!compiled.ok) throw new InputError(compiled.problem);
   return compiled.value;
@@ -94,8 +95,16 @@ function tabulate(all: Combinations, trials: readonly (readonly Trial[])[]): Res
 }
 
 function createReporter(name: string, combinations: Combinations): ExperimentReporter {
+  const cases = combinations.map((settings) =>
+    reportedCase(labelCombination(settings, combinations) ?? name, settings),
+  );
   return {
-    cases: combinations.map((settings) => reportedCase(labelCombination(settings, combinations) ?? name, settings)),
+    cases,
+    listRunWarnings: (trials) =>
+      formatCaseWarnings(
+        cases.flatMap(({ label }, at) => collectCaseWarnings(label, trials[at] ?? [])),
+        cases.length,
+      ),
     conclude: (trials) => writeConclusion(combinations, trials),
     tabulate: (trials) => tabulate(combinations, trials),
   };
@@ -108,16 +117,6 @@ function serialiseInputs(file: ScenarioFile): string {
   return JSON.stringify({ ...file, workload: { ...workload, dataset: workload.dataset.digest } });
 }
 
-const MAX_WARNINGS = 20;
-
-/** Lists each warning once, and names the affected combinations unless it applies to all of them. */
-function formatWarnings(warned: ReadonlyMap<string, readonly string[]>, all: number): readonly string[] {
-  return [...warned].slice(0, MAX_WARNINGS).map(([warning, [first, ...others]]) => {
-    if (others.length + 1 === all) return warning;
-    return `with ${first}${others.length === 0 ? "" : ` and ${others.length} more`}: ${warning}`;
-  });
-}
-
 async function open(name: string | undefined, combinations: Combinations): Promise<PreparedExperiment> {
   if (name === undefined)
     throw new InputError("compare: no scenario is given. Name a file or a built-in scenario, as in compare two-am");
@@ -127,13 +126,13 @@ async function open(name: string | undefined, combinations: Combinations): Promi
   if (!whole.ok) throw new InputError(`${name}: ${whole.problem}`);
   const inputs = createHash();
   const { cases: told, ...telling } = createReporter(name, combinations);
-  const warned = new Map<string, readonly string[]>();
+  const warned: CaseWarning[] = [];
   const cases = combinations.map((settings, at) => {
     const changed = applySweptSettings(found.value, settings);
     if (!changed.ok) throw new InputError(`${name} with these settings: ${changed.problem}`);
     // Compiling here rejects incompatible settings before any trial runs.
     for (const warning of new Set(compileForSeed(changed.value, 0).warnings)) {
-      warned.set(warning, [...(warned.get(warning) ?? []), present(told[at], "a case").label]);
+      warned.push({ label: present(told[at], "a case").label, text: warning });
     }
     feedText(inputs, serialiseInputs(changed.value));
     return {
@@ -141,7 +140,7 @@ async function open(name: string | undefined, combinations: Combinations): Promi
       trial: (seed: number) => runComparisonTrial(compileForSeed(changed.value, seed)),
     };
   });
-  const warnings = [...found.warnings, ...formatWarnings(warned, cases.length)];
+  const warnings = [...found.warnings, ...formatCaseWarnings(warned, cases.length)];
   return { ...telling, cases, inputs: hashText(inputs), warnings };
 }
 

@@ -7,14 +7,15 @@ import { type Histogram, quantileOf, quantilesOf, toHistogram } from "../../mode
 import { comparedSettingsOf } from "../../model/protocol/comparison.ts";
 import type { Report } from "../../model/protocol/report.ts";
 import { runScenario } from "../headless.ts";
+import { packWarnings } from "./comparisonWarnings.ts";
 import { collectMetric, maxOrZero, meanOrZero, type Trial } from "./experiment.ts";
 
-/** Trials hold only numbers, so a risk is stored as its index in this list. */
+/** A trial stores a risk as its index in this list. */
 const RISKS: readonly DataLossRisk[] = [undefined, "leader", "disk"];
 
 /** Runs the scenario and returns the metrics that apply to it. */
 export function runComparisonTrial(scenario: ScenarioRun): Trial {
-  const { report, latencies, state } = runScenario(scenario);
+  const { report, latencies, state, leftOut } = runScenario(scenario);
   const { writes, reads, latencyMs, answers, machines } = report;
   const { acknowledged, lost, missing, unknown, failed, skipped } = writes;
   // A sharded cluster measures recall on client searches. An unsharded one uses fixed test queries.
@@ -52,6 +53,7 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
     ...measureShards(report),
     ...report.load,
     ...(report.backups && { discarded: report.backups.discardedWrites }),
+    ...packWarnings(leftOut),
   };
 }
 

@@ -4,8 +4,11 @@
  */
 import type { CliOptions } from "../help.ts";
 
-/** One run's metrics by name. An array holds a distribution, so that quantiles can be pooled across trials. */
-export type Trial = Readonly<Record<string, number | readonly number[]>>;
+/**
+ * One run's metrics by name. An array holds a distribution, so that quantiles can be pooled across trials. A string
+ * holds warnings, one on each line.
+ */
+export type Trial = Readonly<Record<string, number | readonly number[] | string>>;
 
 /** One combination of settings, with a function that summarises its trials. */
 export interface ReportedCase {
@@ -33,6 +36,8 @@ export interface ExperimentReporter<One extends ReportedCase = ReportedCase> {
   /** Returns one sentence that compares the trials of all cases. */
   readonly conclude?: (trials: readonly (readonly Trial[])[]) => string;
   readonly tabulate?: (trials: readonly (readonly Trial[])[]) => ResultTable;
+  /** Returns warnings about what happened in the trials, such as actions that were ignored. */
+  readonly listRunWarnings?: (trials: readonly (readonly Trial[])[]) => readonly string[];
 }
 
 export interface PreparedExperiment extends ExperimentReporter<ExperimentCase> {

@@ -59,7 +59,9 @@ function checkKey(key: string): void {
 }
 
 function readSetting(text: string): readonly SweptSetting[] {
-  const [, key = "", values = ""] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
+  const [, path = "", values = ""] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
+  // Error messages write a position as in actions[0].every, so that form is accepted too.
+  const key = path.replace(/\[(\d+)\]/g, ".$1");
   const why = FORBIDDEN_OPTIONS.get(key);
   if (why !== undefined) throw new InputError(`--set ${key}: cannot be set here: ${why}`);
   if (!/^\w+(\.\w+)*$/.test(key) || values === "") {
@@ -107,12 +109,29 @@ export function expandCombinations(sets: readonly string[], limit: number): read
   return dropRedundantProbes(combinations);
 }
 
-/** A copy of `value` with `leaf` at the given path; missing objects on the path are created. */
-function setAtPath(value: unknown, [key, ...rest]: readonly string[], leaf: unknown): unknown {
+/** Explains why the step `depth` of a path is not a position in a list with `length` entries. */
+function listPositionError(path: readonly string[], depth: number, length: number): InputError {
+  const list = path.slice(0, depth).join(".");
+  const problem =
+    length === 0
+      ? `the scenario has no list entries in ${list}. Add them to the file, or set all of ${list} as JSON`
+      : `${list} is a list, so it needs ${length === 1 ? "the position 0" : `a position from 0 to ${length - 1}`}, not "${path[depth]}"`;
+  return new InputError(`--set ${path.join(".")}: ${problem}`);
+}
+
+/** A copy of `value` with `leaf` at the given path. Missing objects are created, but a list entry must exist. */
+function setAtPath(value: unknown, path: readonly string[], leaf: unknown, depth = 0): unknown {
+  const key = path[depth];
   if (key === undefined) return leaf;
+  const isPosition = /^\d+$/.test(key);
+  if (Array.isArray(value)) {
+    if (!isPosition || Number(key) >= value.length) throw listPositionError(path, depth, value.length);
+    return value.with(Number(key), setAtPath(value[Number(key)], path, leaf, depth + 1));
+  }
   const entries = typeof value === "object" && value !== null ? Object.entries(value) : [];
+  if (isPosition && entries.length === 0) throw listPositionError(path, depth, 0);
   const inner = entries.find(([name]) => name === key)?.[1];
-  return Object.fromEntries([...entries, [key, setAtPath(inner, rest, leaf)]]);
+  return Object.fromEntries([...entries, [key, setAtPath(inner, path, leaf, depth + 1)]]);
 }
 
 /**
@@ -149,7 +168,7 @@ function coversMachines(zones: Readonly<Record<string, readonly string[]>>, coun
   );
 }
 
-/** Applies the settings and validates the resulting scenario. */
+/** Applies the settings and validates the resulting scenario. Throws for a list position that the file lacks. */
 export function applySweptSettings(
   file: ScenarioFile,
   settings: readonly SweptSetting[],

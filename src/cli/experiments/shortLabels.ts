@@ -13,8 +13,9 @@ export interface ShortOption {
   readonly notes: readonly string[];
 }
 
+/** A list position stays with the name of its list, as in `electionTimeout.1`. */
 function lastSegment(key: string): string {
-  return key.slice(key.lastIndexOf(".") + 1);
+  return /\w+(\.\d+)*$/.exec(key)?.[0] ?? key;
 }
 
 function shortenValue({ key, value }: SweptSetting): string {
