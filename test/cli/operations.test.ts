@@ -66,6 +66,29 @@ describe("an unsharded rolling restart", () => {
   });
 });
 
+describe("a leaderless rolling restart", () => {
+  const siblings = { writeQuorum: 1, readQuorum: 2, leaderless: { conflictRule: "siblings" } };
+  const regions = [
+    { name: "east", replicas: ["r1", "r2"] },
+    { name: "west", replicas: ["r3", "r4"] },
+  ];
+  const regional = { replicas: 4, writeQuorum: 2, readQuorum: 1, regions, leaderless: { quorumOf: "region" } };
+
+  it.each([
+    ["the read quorum of sibling writes", siblings, "r3", {}],
+    ["the read quorum of sibling writes in every shard", siblings, "m3", SHARDED],
+    ["the read quorum of askBeforeWriting", { ...siblings, leaderless: { askBeforeWriting: true } }, "r3", {}],
+    ["the last regional quorum", regional, "r3", {}],
+  ])("protects %s, except under the legacy rule", (_, settings, crashed, options) => {
+    const unavailableSeconds = (rule: object) => {
+      const cluster = { mode: "leaderless", ...settings, ...rule };
+      return simulate(8, [crash("1s", crashed), RESTART], { cluster, ...options }).report.unavailableSeconds;
+    };
+    expect(unavailableSeconds({})).toBe(0);
+    expect(unavailableSeconds({ restartQuorum: "countOnly" })).toBeGreaterThanOrEqual(1);
+  });
+});
+
 describe("a crash during a rolling restart", () => {
   describe.each([
     ["a replica that is down", crash("2.5s", "r2"), {}],

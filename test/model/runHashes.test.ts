@@ -136,13 +136,21 @@ const workloadByEra: Readonly<Record<DefaultsEra, Partial<WorkloadConfig>>> = {
     findLeaderAfter: undefined,
     leaderProbes: undefined,
     readFailover: undefined,
+    onLateReply: undefined,
   },
   now: {},
 };
 
 /** Cluster options for legacy and current runs. */
 const clusterByEra: Readonly<Record<DefaultsEra, Partial<ClusterConfig>>> = {
-  before: { quorumCheck: undefined, copying: undefined, recovery: undefined, rollingRestart: undefined },
+  before: {
+    quorumCheck: undefined,
+    copying: undefined,
+    recovery: undefined,
+    rollingRestart: undefined,
+    restartQuorum: undefined,
+    wipedLeader: undefined,
+  },
   now: {},
 };
 

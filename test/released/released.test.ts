@@ -12,7 +12,7 @@ import { readDataFile } from "../../src/data/dataFile.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { readLink } from "../../src/data/link/link.ts";
 import type { LinkResult, RunContent } from "../../src/data/link/runContent.ts";
-import { parseRunDocument } from "../../src/data/link/runDocument.ts";
+import { parseRunDocument, serializeRunDocument } from "../../src/data/link/runDocument.ts";
 import { registerLoadedTable } from "../../src/data/loadedDatasets.ts";
 import { scenarioToInputs } from "../../src/data/scenarios/exportScenario.ts";
 import { scenarioDataFile } from "../../src/data/scenarios/requiredDataFile.ts";
@@ -22,9 +22,11 @@ import { replay } from "../../src/model/history/replay.ts";
 import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import type { RunInputs, SeekDestination } from "../../src/model/protocol/session.ts";
 import { RunStorage } from "../../src/view/storage/runStorage.ts";
+import { compileTestScenario } from "../cli/scenarioHelpers.ts";
 import record from "./browser-record.json";
 import call from "./call.json";
 import links from "./links.json";
+import model7 from "./model-7.json";
 import ownVectors from "./own-vectors.json";
 
 function contentOf(result: LinkResult): RunContent {
@@ -69,6 +71,18 @@ describe("links", () => {
     }));
     expect(others).toEqual(expect.arrayContaining(branches));
     expect(others).toHaveLength(branches.length);
+  });
+});
+
+describe.each(model7)("a model 7 run with $has", ({ link, file, runHash }) => {
+  it("keeps its hash as a link, and after it is saved again", () => {
+    const content = contentOf(readLink(link));
+    expect(hashOf(content)).toBe(runHash);
+    expect(contentOf(parseRunDocument(serializeRunDocument(content))).inputs).toEqual(content.inputs);
+  });
+
+  it("keeps its hash as an exported file", () => {
+    expect(runScenario(compileTestScenario(JSON.parse(file))).report.runHash).toBe(runHash);
   });
 });
 

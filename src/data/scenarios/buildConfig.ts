@@ -29,6 +29,8 @@ function buildCluster(file: ScenarioFile): ClusterConfig {
     copying = "pipelined",
     recovery = "replay",
     rollingRestart = "safe",
+    restartQuorum = "complete",
+    wipedLeader = "rejoins",
     ...given
   } = clusterCodec.read(file.cluster ?? {});
   const { visitTime = defaultVisitTime(given.scanTime) } = given;
@@ -41,6 +43,8 @@ function buildCluster(file: ScenarioFile): ClusterConfig {
     copying: copying === "repeated" ? undefined : copying,
     recovery: recovery === "waitForLeader" ? undefined : recovery,
     rollingRestart: rollingRestart === "unchecked" ? undefined : rollingRestart,
+    restartQuorum: restartQuorum === "countOnly" ? undefined : restartQuorum,
+    wipedLeader: wipedLeader === "stalls" ? undefined : wipedLeader,
     visitTime: visitTime === ZERO ? undefined : visitTime,
   };
 }
@@ -128,6 +132,7 @@ function buildWorkload(file: ScenarioFile, beside: Omit<HedgeDelayInputs, "clien
     findLeaderAfter,
     leaderProbes = "whenSilent",
     readFailover = "allReplicas",
+    onLateReply = "keepAvoiding",
     ...given
   } = workloadCodec.read(file.workload ?? {});
   const { clientTimeout = DEFAULT_WORKLOAD.clientTimeout, k = DEFAULT_WORKLOAD.k } = given;
@@ -139,6 +144,7 @@ function buildWorkload(file: ScenarioFile, beside: Omit<HedgeDelayInputs, "clien
     findLeaderAfter: findLeaderAfter === ZERO ? undefined : (findLeaderAfter ?? hedgeDelay),
     leaderProbes: leaderProbes === "whenOverdue" ? undefined : leaderProbes,
     readFailover: readFailover === "once" ? undefined : readFailover,
+    onLateReply: onLateReply === "stopAvoiding" ? undefined : onLateReply,
     dataset: scenarioDataset(file) ?? DEFAULT_WORKLOAD.dataset,
     ...(embedding === "onlyLetters" ? {} : { embedding }),
     ...workloadRates(file),

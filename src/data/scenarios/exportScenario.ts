@@ -47,12 +47,15 @@ function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]
   const usual = clusterForm.write({ ...DEFAULT_CLUSTER, writeQuorum: majority, readQuorum: majority });
   const { quorumCheck = "silence", copying = "repeated", visitTime = ZERO } = config;
   const { recovery = "waitForLeader", rollingRestart = "unchecked" } = config;
+  const { restartQuorum = "countOnly", wipedLeader = "stalls" } = config;
   return {
     ...omitDefaults(clusterForm.write({ ...config, visitTime }), usual),
     quorumCheck,
     copying,
     recovery,
     rollingRestart,
+    restartQuorum,
+    wipedLeader,
   };
 }
 
@@ -75,8 +78,9 @@ function wholeWorkload(config: WorkloadConfig): WorkloadFile {
     findLeaderAfter = ZERO,
     leaderProbes = "whenOverdue",
     readFailover = "once",
+    onLateReply = "stopAvoiding",
   } = config;
-  return workloadForm.write({ ...config, embedding, findLeaderAfter, leaderProbes, readFailover });
+  return workloadForm.write({ ...config, embedding, findLeaderAfter, leaderProbes, readFailover, onLateReply });
 }
 
 /** Encodes `workload`. Options with a legacy default are always written. */

@@ -22,6 +22,7 @@ const LEGACY_WORKLOAD = {
   findLeaderAfter: "0s",
   leaderProbes: "whenOverdue",
   readFailover: "once",
+  onLateReply: "stopAvoiding",
 } as const satisfies WorkloadFile;
 
 const LEGACY_CLUSTER = {
@@ -30,6 +31,8 @@ const LEGACY_CLUSTER = {
   copying: "repeated",
   recovery: "waitForLeader",
   rollingRestart: "unchecked",
+  restartQuorum: "countOnly",
+  wipedLeader: "stalls",
 } as const satisfies ScenarioFile["cluster"];
 const LEGACY_SHARDS = { routing: "next", onJoin: "wait" } as const satisfies ShardsFile;
 
@@ -38,7 +41,7 @@ type HistoryKey = keyof typeof LEGACY_WORKLOAD;
 /** Workload options that the app writes even when they have their default value. */
 export const ALWAYS_WRITTEN_OPTIONS = Object.keys(LEGACY_WORKLOAD) as readonly HistoryKey[];
 
-/** Documents of the current model version already contain every option. */
+/** A document contains every option that its model had, so legacy defaults fill in only the later options. */
 export function eraOfModel(model: number): DefaultsEra {
   return model < MODEL_VERSION ? "before" : "now";
 }

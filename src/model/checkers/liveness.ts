@@ -152,7 +152,8 @@ export class Liveness {
     if (majority === undefined) return undefined;
     this.ledAt = at;
     const who = majority.map(nameOf).join(", ");
-    const message = `${who} have been healthy and connected for ${toSeconds(micros(at - since))} s without a leader.`;
+    const lacked = this.leaderships.some((one) => one?.commits === false) ? "a leader that could commit" : "a leader";
+    const message = `${who} have been healthy and connected for ${toSeconds(micros(at - since))} s without ${lacked}.`;
     return { name: "Liveness", since, message, excuse: this.excuseSince(since) };
   }
 

@@ -6,6 +6,7 @@ import { type ClusterKind, kindOfCluster, type RunConfig } from "../protocol/con
 import type { ClientEvent } from "../protocol/events.ts";
 import type { OperationFrame } from "../protocol/frame.ts";
 import type { Message } from "../protocol/messages.ts";
+import { rememberDeadline } from "./lateReplies.ts";
 import { ensureKnownReplica } from "./replicaBackoff.ts";
 import { type ClientOperation, type ClientState, operationFrame } from "./state.ts";
 
@@ -81,6 +82,7 @@ export function closeOperation(
   const { state } = context;
   state.open = state.open.filter((other) => other !== operation);
   state.unknown = state.unknown.filter((other) => other !== operation);
+  rememberDeadline(state, operation, context.at);
   recordLatestOperation(context, operation, outcome);
 }
 

@@ -22,14 +22,14 @@ export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaI
   const { cluster: config } = cluster.config;
   const { voters } = committedMembers(cluster);
   const unable = config.rollingRestart === "safe" ? cluster.members.filter((member) => !canStoreWrites(member)) : [];
-  const rules = quorumRulesAmong(withPlainWriteQuorum(config), voters);
+  const rules = quorumRulesAmong(config.restartQuorum === "complete" ? config : withPlainWriteQuorum(config), voters);
   const remaining = listVoterReach(cluster, [...stopped, ...unable.map(({ id }) => id)]);
   const others = voters.length - stopped.length;
   if (stopped.length === 0 || others <= 0) return false;
   return !remaining.some(({ id, reachable }) => reachable.length >= others || rules.canFailOver(id, reachable));
 }
 
-/** The settings as if a leaderless write needed any W replicas, in whichever region, and no read before it. */
+/** The legacy rule: as if a leaderless write needed any W replicas, in whichever region, and no read before it. */
 function withPlainWriteQuorum(config: ClusterConfig): ClusterConfig {
   const plain = { askBeforeWriting: false, conflictRule: "lastWrite", quorumOf: "all" } as const;
   return { ...config, leaderless: { ...leaderlessConfigOf(config), ...plain } };

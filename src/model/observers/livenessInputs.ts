@@ -3,7 +3,7 @@
  * partitions or commands.
  */
 
-import { type ReplicaId, term } from "../../base/ids.ts";
+import { type LogIndex, type ReplicaId, term } from "../../base/ids.ts";
 import { after, type Micros, micros } from "../../base/units.ts";
 import { HealthHistory, TOO_BUSY, timeBefore } from "../checkers/healthHistory.ts";
 import { LeaderStability, type LeaderStabilityViolation } from "../checkers/leaderStability.ts";
@@ -21,13 +21,26 @@ import type { ObservedState } from "../protocol/replicaWork.ts";
 import { effectiveMembers, membershipFromDisk, writtenMembers } from "../replica/configurations.ts";
 import { lastLogIndex } from "../replica/log.ts";
 
+/** The latest snapshot that a leader has offered to a replica. */
+interface SnapshotOffer {
+  readonly lastIncludedIndex: LogIndex;
+  /** The number of offers since the replica last made progress. */
+  readonly count: number;
+}
+
+/**
+ * A delayed refusal can make a leader repeat a snapshot. After more transfers than this without any effect, the replica
+ * is stuck instead of catching up, and no longer excuses a lack of progress.
+ */
+const MAX_EXCUSED_OFFERS = 3;
+
 /** The two checkers, and the circumstances that both depend on. */
 export interface LivenessCheckers {
   readonly circumstances: HealthHistory;
   readonly liveness: Liveness;
   readonly leaderStability: LeaderStability;
   /** Replicas that are receiving a snapshot, and cannot take entries yet. */
-  readonly catchingUp: Set<ReplicaId>;
+  readonly catchingUp: Map<ReplicaId, SnapshotOffer>;
 }
 
 /** The checkers Liveness and LeaderStability at the beginning of a run, when all replicas are fit and connected. */
@@ -37,7 +50,7 @@ export function createLivenessCheckers({ cluster }: RunConfig): LivenessCheckers
     circumstances,
     liveness: new Liveness(circumstances),
     leaderStability: new LeaderStability(circumstances),
-    catchingUp: new Set(),
+    catchingUp: new Map(),
   };
 }
 
@@ -46,7 +59,9 @@ function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lying,
   const { paused, slowFactor, refusesWrites, clockDrift, extraDiskSync } = conditions;
   const well = !paused && slowFactor === 1 && !refusesWrites && clockDrift === 0 && extraDiskSync === 0;
   const sound = lying === undefined && disk.quarantinedUntil === undefined;
-  return alive && well && sound && conditions.distance === undefined && !catchingUp.has(id);
+  const offer = catchingUp.get(id);
+  const isCatchingUp = offer !== undefined && offer.count <= MAX_EXCUSED_OFFERS;
+  return alive && well && sound && conditions.distance === undefined && !isCatchingUp;
 }
 
 /**
@@ -107,13 +122,20 @@ export function recordTerms({ members }: ClusterView, { leaderStability }: Liven
   for (const { disk } of members) leaderStability.excuse(disk.currentTerm);
 }
 
-/** Records if a replica is catching up, and so if it is fit. */
-function recordCatchingUp(health: LivenessCheckers, at: Micros, member: Member, isCatchingUp: boolean): void {
-  const { catchingUp } = health;
-  if (catchingUp.has(member.id) === isCatchingUp) return;
-  if (isCatchingUp) catchingUp.add(member.id);
-  else catchingUp.delete(member.id);
-  health.circumstances.setFit(at, member.id, isFit(health, member));
+function recordSnapshotOffer(health: LivenessCheckers, at: Micros, to: Member, lastIncludedIndex: LogIndex): void {
+  const { catchingUp, circumstances } = health;
+  catchingUp.set(to.id, { lastIncludedIndex, count: (catchingUp.get(to.id)?.count ?? 0) + 1 });
+  circumstances.setFit(at, to.id, isFit(health, to));
+}
+
+function endCatchUp(health: LivenessCheckers, at: Micros, member: Member): void {
+  if (health.catchingUp.delete(member.id)) health.circumstances.setFit(at, member.id, isFit(health, member));
+}
+
+/** A replica that appends entries beyond the offered snapshot has caught up, even if it had nothing to install. */
+export function recordAppend(health: LivenessCheckers, at: Micros, member: Member): void {
+  const offer = health.catchingUp.get(member.id);
+  if (offer !== undefined && lastLogIndex(member.disk) > offer.lastIncludedIndex) endCatchUp(health, at, member);
 }
 
 /** True if a replica is so late that a heartbeat, if its sender is equally late, may not arrive before an election. */
@@ -138,13 +160,13 @@ export function recordEvent(
       break;
     case "snapshotOffered": {
       const to = state.members.find((other) => other.id === event.to);
-      if (to !== undefined) recordCatchingUp(health, at, to, true);
+      if (to !== undefined) recordSnapshotOffer(health, at, to, event.lastIncludedIndex);
       break;
     }
     case "snapshotInstalled":
     case "leaderHeard":
       // A new leader begins again with the replica: the snapshot of the old leader no longer matters.
-      recordCatchingUp(health, at, member, false);
+      endCatchUp(health, at, member);
       break;
     case "quarantineEnded":
       health.circumstances.setFit(at, member.id, isFit(health, member));

@@ -33,7 +33,7 @@ import {
   recordStamps,
   replicasNotConverged,
 } from "./leaderlessVerdicts.ts";
-import { checkLeadership, checkUnchangedReplica, recordEvent, whyOverloaded } from "./livenessInputs.ts";
+import { checkLeadership, checkUnchangedReplica, recordAppend, recordEvent, whyOverloaded } from "./livenessInputs.ts";
 import { holdersOfAll, type Losses } from "./lostWrites.ts";
 import { type Outbox, reportToAll } from "./viewOutbox.ts";
 import { holdersOf, isHeldBy } from "./writeDurability.ts";
@@ -217,6 +217,7 @@ function checkEffects(
   for (const effect of effects) {
     if (effect.kind === "report") recordEvent(seen, health, at, member, effect.event);
     if (effect.kind !== "persist" || effect.change.kind !== "append") continue;
+    recordAppend(health, at, member);
     for (const { requestId, term, index } of effect.change.entries) {
       if (requestId === 0) continue;
       reportNonLinearizable(judging, seen, at, linearizability.placed(requestId, { term, logIndex: index }));

@@ -7,7 +7,13 @@
 import { present } from "../../base/assert.ts";
 import { logIndex, type ReplicaId, term } from "../../base/ids.ts";
 import type { Version } from "../protocol/item.ts";
-import { LOG_CAPACITY, REMEMBERED_REQUESTS, type RequestId, type Snapshot } from "../protocol/log.ts";
+import {
+  BLANK_SNAPSHOT_INDEX,
+  LOG_CAPACITY,
+  REMEMBERED_REQUESTS,
+  type RequestId,
+  type Snapshot,
+} from "../protocol/log.ts";
 import type { InstallSnapshot, SnapshotReply } from "../protocol/messages.ts";
 import { configurationsOf } from "./configurations.ts";
 import { recordLogReplaced } from "./diskSync.ts";
@@ -41,10 +47,14 @@ function snapshotAt(state: ReplicaState, index: number): Snapshot {
  * entries stay: if writes wait for fewer copies than a majority, these entries may have to be undone.
  */
 export function compactLog(context: StepContext): void {
+  const { lastApplied, log } = context.state;
+  compactUpTo(context, Math.min(lastApplied, log.snapshot.lastIncludedIndex + LOG_CAPACITY / 2));
+}
+
+function compactUpTo(context: StepContext, index: number): void {
   const { state, effects } = context;
   const { log } = state;
   const base = log.snapshot.lastIncludedIndex;
-  const index = Math.min(state.lastApplied, base + LOG_CAPACITY / 2);
   if (index <= base) return;
   const snapshot = snapshotAt(state, index);
   log.entries.splice(0, index - base);
@@ -137,6 +147,20 @@ function isInstalled(state: ReplicaState, { lastIncludedIndex, lastIncludedTerm,
   return termAt(state.log, lastIncludedIndex) === lastIncludedTerm && state.lastApplied >= lastIncludedIndex;
 }
 
+/**
+ * A replica that was elected with an empty disk has a log but no snapshot, so it refuses entries. If it has already
+ * applied all that the leader's snapshot contains, there is nothing to install, and it takes its own snapshot instead.
+ */
+function replaceBlankSnapshot(context: StepContext, index: number): void {
+  const { state, effects } = context;
+  if (state.config.wipedLeader !== "rejoins" || index === BLANK_SNAPSHOT_INDEX) return;
+  if (state.log.snapshot.lastIncludedIndex !== BLANK_SNAPSHOT_INDEX) return;
+  compactUpTo(context, index);
+  state.conflictsBelow = false;
+  // A disk treats its first snapshot as the start of a catch-up.
+  if (!state.needsCatchUp) effects.push({ kind: "persist", change: { kind: "caughtUp" } });
+}
+
 type Progress = Pick<SnapshotReply, "received" | "installed" | "behind">;
 
 /** Reports to the leader how much of a snapshot has arrived. */
@@ -168,5 +192,6 @@ export function handleInstallSnapshot(context: StepContext, leader: ReplicaId, c
     install(context, { lastIncludedIndex, lastIncludedTerm, items, requests, ...(configuration && { configuration }) });
     endQuarantine(context);
   }
+  if (installed || isHere) replaceBlankSnapshot(context, chunk.lastIncludedIndex);
   answerChunk(context, leader, chunk, { received, installed: installed || isHere, behind: false });
 }

@@ -22,6 +22,7 @@ const now = {
   findLeaderAfter: millis(60),
   leaderProbes: "whenSilent",
   readFailover: "allReplicas",
+  onLateReply: "keepAvoiding",
 } as const;
 const before = {
   dealing: "together",
@@ -30,6 +31,7 @@ const before = {
   findLeaderAfter: undefined,
   leaderProbes: undefined,
   readFailover: undefined,
+  onLateReply: undefined,
 } as const;
 
 /** Returns the JSON text without the properties in `left`. */

@@ -212,9 +212,33 @@ describe("a silent replica", () => {
     expect(askedAgainAt(client).slice(0, 3)).toEqual([8.9, 17.8, 26.7]);
   });
 
-  it("is used again as soon as it replies, even late", () => {
+  it.each([
+    ["read", read, nothing(r1)],
+    ["write", write, acknowledged(1)],
+  ])("is still avoided after a late reply to a %s", (_, request, reply) => {
     const client = new Client();
     client.workload({ askAgainAfter: ZERO });
+    client.ask(request);
+    client.timer();
+    client.hear(r1, reply, millis(2_200));
+    expect(targets(client.ask(read, millis(2_300)))).toEqual([r2]);
+  });
+
+  it.each([
+    [1_900, r1],
+    [2_100, r2],
+  ])("loses a hedged read and replies after %i ms, so the next read goes to r%i", (at, target) => {
+    const client = new Client();
+    client.ask(read);
+    client.timer();
+    client.hear(r2, nothing(r2), millis(80));
+    client.hear(r1, nothing(r1), millis(at));
+    expect(targets(client.ask(read, millis(2_300)))).toEqual([target]);
+  });
+
+  it("is used again after a late reply in a legacy run", () => {
+    const client = new Client();
+    client.workload({ askAgainAfter: ZERO, onLateReply: undefined });
     client.ask(read);
     client.timer();
     expect(targets(client.ask(read, millis(2_100)))).toEqual([r2]);

@@ -93,8 +93,8 @@ describe.each(SEEDS)("a client of a sharded cluster, seed %i", (seed) => {
 
   it("queries a slow machine less with least-busy routing", () => {
     const shareOfSlow = (routing: Routing) => {
-      // Disable hedged reads so that only routing matters.
-      const patient = { ...workload, askAgainAfter: ZERO };
+      // Disable hedged reads and timeouts so that only routing matters.
+      const patient = { ...workload, askAgainAfter: ZERO, clientTimeout: seconds(60) };
       const run = storeOf(routing, { cluster: busy, workload: patient });
       run.command({ kind: "slow", replicaId: replicaId(2), factor: 3 });
       return shareOf(firstAsked(run, 15), ({ machine }) => machine === 2);

@@ -59,8 +59,14 @@ export function isBuiltInPuzzle({ name, inputs }: LoadedPuzzle): boolean {
 
 /** Ignores the options that are newer than puzzles, so that a puzzle saved by an earlier release still counts. */
 function digestAcrossReleases({ config, commands }: LoadedPuzzle["inputs"]): string {
-  const cluster = { ...config.cluster, recovery: undefined, rollingRestart: undefined };
-  const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined };
+  const cluster = {
+    ...config.cluster,
+    recovery: undefined,
+    rollingRestart: undefined,
+    restartQuorum: undefined,
+    wipedLeader: undefined,
+  };
+  const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
   const shards = config.shards && { ...config.shards, onJoin: undefined };
   return inputsDigest({ config: { ...config, cluster, workload, shards }, commands });
 }

@@ -192,8 +192,14 @@ it("recognises a built-in puzzle that an earlier release saved, but not one with
   const { config } = own.inputs;
   const addressWith = (change: object) =>
     buildPuzzleLink({ ...own, inputs: { ...own.inputs, config: { ...config, ...change } } });
-  const cluster = { ...config.cluster, recovery: undefined, rollingRestart: undefined };
-  const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined };
+  const cluster = {
+    ...config.cluster,
+    recovery: undefined,
+    rollingRestart: undefined,
+    restartQuorum: undefined,
+    wipedLeader: undefined,
+  };
+  const workload = { ...config.workload, leaderProbes: undefined, readFailover: undefined, onLateReply: undefined };
   expect(addressWith({ cluster, workload })).toBe(buildPuzzleLink(own));
   expect(addressWith({ seed: config.seed + 1 })).not.toBe(buildPuzzleLink(own));
 });
