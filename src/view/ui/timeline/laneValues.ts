@@ -43,6 +43,8 @@ export interface LaneValues {
   readonly kept: ReplicaValue | undefined;
   /** Share of the true neighbours that the highlighted replica finds, or else the lowest such share. */
   readonly recall: ReplicaValue | undefined;
+  /** The replica whose values these are; undefined if each lane has its worst value. */
+  readonly highlighted: ReplicaId | undefined;
   readonly rows: ReplicaRows;
   /** The last write that had finished by then. */
   readonly write: WriteSample | undefined;
@@ -66,6 +68,7 @@ function recallsAt({ recalls, samples }: LaneSeries, at: number, lag: readonly n
 function valuesOf(rows: ReplicaRows, replica: ReplicaId | undefined) {
   return {
     rows,
+    highlighted: replica,
     lag: valueIn(rows.lag, replica),
     queue: valueIn(rows.queue, replica),
     kept: valueIn(rows.kept, replica),
@@ -142,7 +145,7 @@ export function readLanesAtPlayhead(
   };
 }
 
-/** The value of a lane as text, and the replica to which it belongs if that stands out. A dash is an unknown value. */
+/** The value of a lane as text, and its replica if that is highlighted or stands out. A dash is an unknown value. */
 export interface LaneText {
   readonly value: string;
   readonly owner?: string;
@@ -170,7 +173,7 @@ export function formatLaneValues(reading: LaneValues): Readonly<Record<LaneName,
   const { write, bucket } = reading;
   const { p50, p99 } = bucket ?? {};
   const ofReplica = (lane: keyof ReplicaRows): LaneText => {
-    const [read, owner] = [reading[lane], notableReplica(reading, lane)];
+    const [read, owner] = [reading[lane], reading.highlighted ?? notableReplica(reading, lane)];
     const value = read === undefined ? "–" : FORMATTERS[lane](read.value);
     return owner === undefined ? { value } : { value, owner: lane === "kept" ? `for ${nameOf(owner)}` : nameOf(owner) };
   };
@@ -232,7 +235,8 @@ export function describeLaneValues(
 }
 
 function spoken({ value, owner }: LaneText): string {
-  return owner === undefined ? value.replace("–", "unknown") : `${value} on ${owner}`;
+  const text = value.replace("–", "unknown");
+  return owner === undefined ? text : `${text} on ${owner}`;
 }
 
 function termsOf(leaderships: readonly Leader[]): string {

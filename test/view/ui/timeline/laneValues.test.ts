@@ -9,7 +9,7 @@ import { sampleLeaderlessLag } from "../../../../src/model/observers/replication
 import { DEFAULT_LANES, fullRows } from "../../../../src/view/layout/timelineRows.ts";
 import { EMPTY_LANES } from "../../../../src/view/store/timeSeries.ts";
 import { AXIS_KINDS } from "../../../../src/view/ui/timeline/axisKinds.ts";
-import { describeLaneValues, readLanesAt } from "../../../../src/view/ui/timeline/laneValues.ts";
+import { describeLaneValues, formatLaneValues, readLanesAt } from "../../../../src/view/ui/timeline/laneValues.ts";
 import { caseCount } from "../../../support/cases.ts";
 import { CONTENDED_DATASET, leaderlessTestConfig } from "../../../support/leaderlessRuns.ts";
 
@@ -27,6 +27,15 @@ it.each([1, 2, 3].slice(0, caseCount(3, 1)))("counts all hints held for an isola
   expect(sample.kept?.[slotOf(away)]).toBe(own.length);
   const reading = readLanesAt({ ...EMPTY_LANES, samples: [sample] }, [], run.state.now, away, seconds(1));
   expect(describeLaneValues(reading, AXIS_KINDS.leaderless)).toContain(`hints ${own.length} for r${away}`);
+});
+
+it("names the selected replica, so that its lag of zero is not read as the cluster's", () => {
+  const lanes = { ...EMPTY_LANES, samples: [{ at: seconds(9), lag: [0, 0, seconds(3.8)], queueDepth: [0, 0, 7] }] };
+  const worst = formatLaneValues(readLanesAt(lanes, [], seconds(9), undefined, seconds(1)));
+  expect(worst.lag).toEqual({ value: "3.8 s", owner: "r3" });
+  const selected = readLanesAt(lanes, [], seconds(9), replicaId(1), seconds(1));
+  expect(formatLaneValues(selected).lag).toEqual({ value: "0 ms", owner: "r1" });
+  expect(describeLaneValues(selected, AXIS_KINDS.led)).toContain("queue 0 on r1; search recall unknown on r1");
 });
 
 it("the timeline has the same default height with and without a leader", () => {
