@@ -81,7 +81,7 @@ const clusterMetrics = {
   },
   members: { voters: "count", learners: "count", left: "count", openOrders: "count" },
   load: { requests: "count", attempts: "count", dropped: "count", goodput: "count" },
-  backups: { taken: "count", restores: "count", discardedWrites: "count" },
+  backups: { taken: "count", restores: "count", discardedWrites: "count", recoveredWrites: "count" },
   messages: { sent: "count", delivered: "count", dropped: "count" },
 } as const satisfies Units;
 

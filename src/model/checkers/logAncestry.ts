@@ -22,6 +22,11 @@ export class LogAncestry {
     if (oldest !== undefined) this.endBefore.delete(oldest);
   }
 
+  /** Makes way for a second use of `term`, after every disk has lost the entries of the first. */
+  forget(term: Term): void {
+    this.endBefore.delete(term);
+  }
+
   /** True if `snapshot` was made from a log that contained `entry`. */
   isFolded({ lastIncludedTerm, lastIncludedIndex }: Snapshot, entry: Version): boolean {
     return this.contains({ term: lastIncludedTerm, logIndex: lastIncludedIndex }, entry);

@@ -7,7 +7,7 @@ import { type Entry, REMEMBERED_REQUESTS, type Snapshot } from "../protocol/log.
 import { applyEntry, createItemStore, itemsBefore } from "../replica/itemStore.ts";
 import { type Log, logEnd, termAt, versionOf } from "../replica/log.ts";
 import { checkAddress, type Problem, problem } from "./valueChecks.ts";
-import { type Backup, liveLeader, type Member, type World } from "./world.ts";
+import { type Backup, liveLeader, type Member, type RestoreSource, type World } from "./world.ts";
 
 function committedLogOf({ disk: { snapshot, entries }, status }: Member): Log {
   return { snapshot, entries: entries.filter(({ index }) => index <= status.commitIndex) };
@@ -87,10 +87,14 @@ export function validateRestore(state: World, { to, replayLog, only }: RestoreCo
   return problem("replayLog", "The log no longer reaches back to that backup. Restore it without log replay.");
 }
 
-/** The data that a valid restore brings back. */
-export function buildRestoredData(state: World, { to = NEVER, replayLog }: RestoreCommand): Snapshot {
+/** What a valid restore reads. */
+export function findRestoreSource(state: World, { to = NEVER, replayLog }: RestoreCommand): RestoreSource {
   const backup = present(findBackup(state, to), "a backup to restore");
-  if (!replayLog) return backup.snapshot;
+  if (!replayLog) return { backup, replayed: undefined };
   const entries = present(listEntriesAfter(backup, findCommittedLog(state)), "a log to replay");
-  return foldLog({ snapshot: backup.snapshot, entries: entries.filter(({ appendedAt }) => appendedAt <= to) });
+  return { backup, replayed: entries.filter(({ appendedAt }) => appendedAt <= to) };
+}
+
+export function buildRestoredData({ backup: { snapshot }, replayed }: RestoreSource): Snapshot {
+  return replayed === undefined ? snapshot : foldLog({ snapshot, entries: replayed });
 }

@@ -8,11 +8,11 @@ import { logEnd } from "../replica/log.ts";
 import { createDisk } from "../replica/state.ts";
 import { recordFault } from "./activeFaults.ts";
 import { dropMatchingMessages, enqueueClientInput, memberOf } from "./applyEffects.ts";
-import { buildRestoredData } from "./backups.ts";
+import { buildRestoredData, findRestoreSource } from "./backups.ts";
 import { beginLying } from "./disk.ts";
 import { stopProcess } from "./faults.ts";
 import type { ClusterState } from "./state.ts";
-import type { LifecycleRequest, Member } from "./world.ts";
+import type { LifecycleRequest, Member, RestoreSource } from "./world.ts";
 
 /** Stops the replica and replaces everything on its disk. Like a wipe, this ends a crash or a pause. */
 function replaceDisk(state: ClusterState, member: Member, disk: Disk): readonly LifecycleRequest[] {
@@ -58,10 +58,10 @@ function disconnectClients(state: ClusterState): void {
   for (const { id } of state.clients) enqueueClientInput(state, id, { kind: "disconnected" }, state.now);
 }
 
-function restoreCluster(state: ClusterState, data: Snapshot): readonly LifecycleRequest[] {
+function restoreCluster(state: ClusterState, source: RestoreSource): readonly LifecycleRequest[] {
   const start = findNewStart(state);
-  const snapshot = { ...data, lastIncludedTerm: start.term, lastIncludedIndex: start.logIndex };
-  state.monitor?.restored(snapshot, logEnd({ snapshot: data, entries: [] }), state);
+  const snapshot = { ...buildRestoredData(source), lastIncludedTerm: start.term, lastIncludedIndex: start.logIndex };
+  state.monitor?.restored(snapshot, source, state);
   state.observer?.restored?.(snapshot, state.now);
   const stopped = state.members.flatMap((member) =>
     replaceDisk(state, member, { ...createDisk(snapshot), currentTerm: start.term }),
@@ -76,9 +76,10 @@ function restoreCluster(state: ClusterState, data: Snapshot): readonly Lifecycle
 
 export function restoreBackup(state: ClusterState, command: RestoreCommand): readonly LifecycleRequest[] {
   const backups = present(state.backups, "backups");
-  const data = buildRestoredData(state, command);
+  const source = findRestoreSource(state, command);
   backups.restores += 1;
-  if (command.only !== undefined) return restoreReplica(state, memberOf(state, command.only), data);
+  if (command.only !== undefined)
+    return restoreReplica(state, memberOf(state, command.only), buildRestoredData(source));
   backups.restoredAt = state.now;
-  return restoreCluster(state, data);
+  return restoreCluster(state, source);
 }

@@ -14,10 +14,11 @@ import {
 } from "../protocol/backups.ts";
 import { isWrite } from "../protocol/item.ts";
 import type { Entry, Snapshot } from "../protocol/log.ts";
-import { type Log, logEnd, versionOf } from "../replica/log.ts";
+import type { Log } from "../replica/log.ts";
 import { countCategoryAt } from "./categoryCounts.ts";
 import type { Observer } from "./combineObservers.ts";
 import { createDiscardCounter } from "./discardedWrites.ts";
+import { listRestoredIds } from "./entryIds.ts";
 import { monitorOf } from "./monitor.ts";
 
 const RESTORE_NEWEST: RestoreCommand = { kind: "restoreBackup", replayLog: false };
@@ -25,7 +26,7 @@ const RESTORE_NEWEST: RestoreCommand = { kind: "restoreBackup", replayLog: false
 interface ReplayStep {
   readonly entry: Entry;
   readonly to: Micros;
-  readonly backupAt: Micros;
+  readonly backup: Backup;
   readonly replayed: number;
   readonly items: number;
 }
@@ -48,7 +49,7 @@ function listReplaySteps(backup: Backup, nextAt: Micros, log: Log, category: str
     if (operation.kind === "put" && isInCategory(operation.payload, category)) ids.add(operation.id);
     else ids.delete(operation.id);
     replayed += 1;
-    steps.set(to, { entry, to, backupAt: backup.at, replayed, items: ids.size });
+    steps.set(to, { entry, to, backup, replayed, items: ids.size });
   }
   return [...steps.values()];
 }
@@ -69,13 +70,14 @@ function listRestorePoints(state: ClusterState, category: string): Pick<BackupOv
       backupAt: backup.at,
       replayed: 0,
       items: listIds(backup, category).length,
-      discarded: countDiscarded(logEnd({ snapshot: backup.snapshot, entries: [] })),
+      discarded: countDiscarded(listRestoredIds(discarded.ids, backup, undefined)),
     })),
     writes: kept
       .flatMap((backup, index) => listReplaySteps(backup, kept[index + 1]?.at ?? NEVER, log, category))
       .slice(-MAX_REPLAY_POINTS)
-      .map(({ entry, ...step }) => ({
-        discarded: countDiscarded(versionOf(entry)),
+      .map(({ entry, backup, ...step }) => ({
+        backupAt: backup.at,
+        discarded: countDiscarded(listRestoredIds(discarded.ids, backup, entry)),
         isBulkDelete: bulkTimes.has(entry.appendedAt),
         ...step,
       })),

@@ -28,6 +28,7 @@ import { entryCountOf, shapeOf, termOf, writerOf } from "../protocol/messages.ts
 import { entryAt, lastLogIndex, lastLogTerm, termAt } from "../replica/log.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import type { AnswerCountState } from "./answerCounts.ts";
+import { countRecoveredWrites } from "./discardedWrites.ts";
 import { leaderlessFrame, writtenItems } from "./leaderlessDivergence.ts";
 import { computeLosses, doomedByReplica, type Losses } from "./lostWrites.ts";
 import { monitorOf, type RunMonitor } from "./monitor.ts";
@@ -191,6 +192,7 @@ export function buildCounts(state: ClusterState, losses: Losses): Pick<Frame, "c
     acknowledgedWritesLost: lostWrites,
     ...own,
     ...(discarded.count > 0 && { writesDiscarded: discarded.count }),
+    ...(discarded.recovered.length > 0 && { writesRecovered: countRecoveredWrites(discarded) }),
   };
   return { counters, requests };
 }

@@ -7,19 +7,17 @@ import { InvariantError, present } from "../../base/assert.ts";
 import { type ClientId, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
 import { toSearchQuery } from "../cluster/applyCommand.ts";
-import { isBulkDelete } from "../cluster/bulkDelete.ts";
 import { isLeaderlessDiskChange } from "../cluster/leaderlessDisk.ts";
 import { currentClusterConfig } from "../cluster/membership.ts";
 import type { ClusterView, DiskLossCause, Monitor } from "../cluster/observer.ts";
 import type { ClusterState } from "../cluster/state.ts";
-import type { ClientRecord, InFlightMessage, LostMessage, Member } from "../cluster/world.ts";
+import type { ClientRecord, InFlightMessage, LostMessage, Member, RestoreSource } from "../cluster/world.ts";
 import type { Command } from "../protocol/commands.ts";
 import { kindOfCluster } from "../protocol/config.ts";
 import type { PartitionConflict } from "../protocol/conflict.ts";
 import { replicasToAcknowledge } from "../protocol/effectiveConfig.ts";
 import type { ClientEvent, ClusterEvent, ReplicaEvent } from "../protocol/events.ts";
 import type { LagSample, Leadership } from "../protocol/frame.ts";
-import type { Version } from "../protocol/item.ts";
 import type { DiskChange, Entry, LeaderlessDiskChange, RequestId, Snapshot } from "../protocol/log.ts";
 import { partsOfRequest } from "../protocol/log.ts";
 import type { ObservedState } from "../protocol/replicaWork.ts";
@@ -39,7 +37,8 @@ import { type AnswerCountState, countClientAnswers, createAnswerCounts, keepRepl
 import { checkClient } from "./clientGuarantees.ts";
 import { MONITOR_PARTS_BY_TYPE } from "./clusterTypes.ts";
 import { conflictAfter } from "./concurrentVersions.ts";
-import { createDiscardedWrites, type DiscardedWrites } from "./discardedWrites.ts";
+import { createDiscardedWrites, type DiscardedWrites, recheckDisks, recordAcknowledgement } from "./discardedWrites.ts";
+import { beginElectedEpoch } from "./entryIds.ts";
 import { acknowledgeWithoutLeader, type GroundTruth } from "./groundTruth.ts";
 import { type DivergenceState, recordHeldVersions, recordReplacedDisk } from "./leaderlessDivergence.ts";
 import {
@@ -65,7 +64,6 @@ import { leadingMember, sampleLag, sampleLeaderlessLag } from "./replicationLag.
 import { createRequestAccount, type RequestAccount, recordRequestEvent, recordWorkload } from "./requestAccount.ts";
 import { type OpenRequests, trackRequests } from "./requestTracker.ts";
 import { restartMonitor } from "./restartMonitor.ts";
-import { addSettledWrite } from "./settledWrites.ts";
 import {
   preserveTruthForUserSearches,
   trackSearchAtClient,
@@ -102,7 +100,9 @@ import {
   type ReceiptRecord,
   recordClientFact,
   recordCopies,
+  recordEntryId,
   recordLoss,
+  recordRestoreOutcomes,
   recordStored,
 } from "./writeReceipts.ts";
 
@@ -307,13 +307,13 @@ export class RunMonitor implements Monitor {
     this.countSettledLosses(seen);
   }
 
-  restored(snapshot: Snapshot, dataEnd: Version, seen: ClusterView): void {
+  restored(snapshot: Snapshot, source: RestoreSource, seen: ClusterView): void {
     // Writes that the old cluster was bound to lose are lost, not discarded.
     const { count, late, doomed } = computeLosses(seen, this);
     this.losses(seen, seen.now, [...doomed]);
     this.lostWrites = count;
     this.lostLateWrites = late;
-    restartMonitor(this, snapshot, dataEnd, seen);
+    this.countLosses(restartMonitor(this, snapshot, source, seen));
   }
 
   started(seen: ClusterView): void {
@@ -366,7 +366,11 @@ export class RunMonitor implements Monitor {
       if (this.leaderships.length > LEADERSHIPS_LIMIT) this.leaderships.shift();
       this.lastLeader = replicaId;
       // This fact is reported before the first entry of the term is written.
-      this.truth.lineage.led(fact.term, logEnd(present(seen.members[slotOf(replicaId)], "the new leader").disk));
+      const { disk } = present(seen.members[slotOf(replicaId)], "the new leader");
+      const { lineage } = this.truth;
+      if (seen.members.every((member) => logEnd(member.disk).term < fact.term)) lineage.forget(fact.term);
+      lineage.led(fact.term, logEnd(disk));
+      beginElectedEpoch(this.discarded.ids, fact.term, at, disk);
     } else if (fact.kind === "steppedDown" && fact.was === "leader") this.endLeadership(seen, at, replicaId);
   }
 
@@ -394,15 +398,10 @@ export class RunMonitor implements Monitor {
     }
   }
 
-  private acknowledged(
-    at: Micros,
-    { requestId, version, operation }: Extract<ClientEvent, { kind: "writeAcknowledged" }>,
-    seen: ClusterView,
-  ): void {
+  private acknowledged(at: Micros, fact: Extract<ClientEvent, { kind: "writeAcknowledged" }>, seen: ClusterView): void {
+    const { requestId, version, operation } = fact;
     if (this.customers !== undefined) keepReplacedTruth(this.truth, this.customers, operation);
     preserveTruthForUserSearches(this, operation.id);
-    if (seen.backups !== undefined && !isBulkDelete(seen, requestId))
-      addSettledWrite(this.discarded.candidates, version);
     const needed = replicasToAcknowledge(currentClusterConfig(seen));
     const write = {
       requestId,
@@ -419,6 +418,7 @@ export class RunMonitor implements Monitor {
       if (hasCheckers(this)) checkDeleted(this, withoutDepartedReplicas(seen), at, operation.id);
       return;
     }
+    recordEntryId(this.receipts, requestId, recordAcknowledgement(this.discarded, fact, write.isLate, seen));
     this.losses(seen, at, recordAcknowledgedWrite(this.truth, write, seen.members));
   }
 
@@ -426,6 +426,8 @@ export class RunMonitor implements Monitor {
     const { newest, older } = dropLostSettledWrites(seen, this.truth);
     this.countLosses(older);
     this.losses(seen, seen.now, newest);
+    this.countLosses(recheckDisks(this.discarded, seen));
+    recordRestoreOutcomes(this.receipts, this.discarded);
   }
 
   private countLosses({ count, late }: WriteTally): void {

@@ -1,14 +1,17 @@
 /** Points a run's observers at a cluster that starts from a backup: the restored data is the truth from now on. */
 import type { ClusterView } from "../cluster/observer.ts";
-import type { Version } from "../protocol/item.ts";
+import type { RestoreSource } from "../cluster/world.ts";
 import type { Snapshot } from "../protocol/log.ts";
+import { logEnd } from "../replica/log.ts";
 import { modelOf } from "../vector/embeddingModels.ts";
+import type { WriteTally } from "./acknowledgedWrite.ts";
 import { restartVerdicts, type Verdicts } from "./activeGuarantees.ts";
 import type { AnswerCountState } from "./answerCounts.ts";
 import { type DiscardedWrites, recordRestore } from "./discardedWrites.ts";
+import { listRestoredIds } from "./entryIds.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import { createGroundTruth } from "./writeDurability.ts";
-import type { ReceiptRecord } from "./writeReceipts.ts";
+import { type ReceiptRecord, recordRestoreOutcomes } from "./writeReceipts.ts";
 
 interface RestartableMonitor {
   truth: GroundTruth;
@@ -18,24 +21,25 @@ interface RestartableMonitor {
   readonly receipts: readonly ReceiptRecord[];
 }
 
+/** Counts the writes from the previous restore that the old cluster was bound to lose. */
 export function restartMonitor(
   monitor: RestartableMonitor,
   snapshot: Snapshot,
-  dataEnd: Version,
+  { backup, replayed = [] }: RestoreSource,
   seen: ClusterView,
-): void {
+): WriteTally {
   const { lineage } = monitor.truth;
-  recordRestore(monitor.discarded, monitor.truth, seen, dataEnd, snapshot.lastIncludedTerm);
+  const { discarded } = monitor;
+  const data = listRestoredIds(discarded.ids, backup, replayed.at(-1));
+  const doomed = recordRestore(discarded, monitor.truth, seen, data, snapshot.lastIncludedTerm);
+  recordRestoreOutcomes(monitor.receipts, discarded);
   // The new log continues the restored part of the old log, just as a new leader's log would.
-  lineage.led(snapshot.lastIncludedTerm, dataEnd);
-  for (const receipt of monitor.receipts) {
-    const { write, version } = receipt;
-    receipt.isDiscarded =
-      write.outcome === "acknowledged" && version !== undefined && !lineage.contains(dataEnd, version);
-  }
+  lineage.forget(snapshot.lastIncludedTerm);
+  lineage.led(snapshot.lastIncludedTerm, logEnd({ snapshot: backup.snapshot, entries: replayed }));
   // Caches of search results are keyed by the truth object, so a new object also resets them.
   const isMixed = snapshot.items.some(({ embedding }) => modelOf(embedding) === 2);
   monitor.truth = { ...createGroundTruth(seen.members.length, snapshot), lineage, isMixed };
   monitor.verdicts &&= restartVerdicts(monitor.verdicts, seen, snapshot);
   monitor.customers?.own.clear();
+  return doomed;
 }

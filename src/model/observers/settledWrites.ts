@@ -3,16 +3,11 @@
  * ranges. They can still be lost later, if disks are wiped or members are removed.
  */
 import { logIndex, type Term } from "../../base/ids.ts";
+import { addToRanges, type IntegerRange } from "../../base/rangeSet.ts";
 import type { Version } from "../protocol/item.ts";
 
-/** Consecutive log indexes, both ends included. */
-interface IndexRange {
-  first: number;
-  last: number;
-}
-
 /** Disjoint ranges in ascending order, by term. */
-export type SettledWrites = Map<Term, IndexRange[]>;
+export type SettledWrites = Map<Term, IntegerRange[]>;
 
 /** Tests a log position. Within a term it must hold for a prefix of the indexes, as "some log has this entry" does. */
 export type VersionTest = (version: Version) => boolean;
@@ -25,14 +20,7 @@ export function addSettledWrite(settled: SettledWrites, { term, logIndex: index 
   const ranges = settled.get(term) ?? [];
   if (ranges.length === 0) settled.set(term, ranges);
   if (settled.size > MAX_TERMS) settled.delete(settled.keys().next().value ?? term);
-  const position = ranges.findLastIndex(({ first }) => first <= index);
-  const [before, next] = [ranges[position], ranges[position + 1]];
-  if (before !== undefined && index <= before.last) return;
-  const isJoinedToNext = next?.first === index + 1;
-  if (isJoinedToNext) ranges.splice(position + 1, 1);
-  const last = isJoinedToNext ? next.last : index;
-  if (before?.last === index - 1) before.last = last;
-  else ranges.splice(position + 1, 0, { first: index, last });
+  addToRanges(ranges, index);
   if (ranges.length > MAX_RANGES_PER_TERM) ranges.shift();
 }
 
@@ -51,7 +39,7 @@ export function removeSettledWrite(settled: SettledWrites, { term, logIndex: ind
 }
 
 /** Finds the highest index of a term that passes the test, by binary search. */
-function findLastKept(term: Term, ranges: readonly IndexRange[], isKept: VersionTest): number {
+function findLastKept(term: Term, ranges: readonly IntegerRange[], isKept: VersionTest): number {
   let [low, high] = [(ranges[0]?.first ?? 1) - 1, ranges.at(-1)?.last ?? 0];
   if (isKept({ term, logIndex: logIndex(high) })) return high;
   while (low < high) {

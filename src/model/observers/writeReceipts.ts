@@ -1,5 +1,6 @@
 /** Receipts of the user's writes: the replicas that hold the entry, those that have rolled it back, and the latency. */
 import type { ReplicaId } from "../../base/ids.ts";
+import { isInRanges } from "../../base/rangeSet.ts";
 import type { Micros } from "../../base/units.ts";
 import type { LogAncestry } from "../checkers/logAncestry.ts";
 import { MAX_USER_WRITES, type Member, type UserWrite } from "../cluster/world.ts";
@@ -9,6 +10,7 @@ import type { StoredVersion } from "../protocol/leaderless.ts";
 import type { Disk, DiskChange, Entry, LeaderlessDisk, RequestId } from "../protocol/log.ts";
 import type { Receipt } from "../protocol/receipt.ts";
 import { termAt } from "../replica/log.ts";
+import type { DiscardedWrites } from "./discardedWrites.ts";
 
 /** The part of a receipt that the run itself does not keep. A receipt tells the user what became of a write. */
 export interface ReceiptRecord {
@@ -16,6 +18,8 @@ export interface ReceiptRecord {
   isLost: boolean;
   /** True if the write was acknowledged, but is not part of the restored data. */
   isDiscarded?: boolean;
+  /** The id of the log entry that was acknowledged (see `entryIds.ts`). */
+  entryId?: number | undefined;
   redirects: number;
   version: Version | undefined;
   latency: Micros | undefined;
@@ -38,6 +42,28 @@ export function recordClientFact(receipts: readonly ReceiptRecord[], fact: Clien
   if (receipt === undefined) return;
   if (fact.kind === "redirected") receipt.redirects += 1;
   if (fact.kind === "writeAcknowledged") Object.assign(receipt, { version: fact.version, latency: fact.latency });
+}
+
+export function recordEntryId(
+  receipts: readonly ReceiptRecord[],
+  requestId: RequestId,
+  entryId: number | undefined,
+): void {
+  const receipt = receiptOf(receipts, requestId);
+  if (receipt !== undefined) receipt.entryId = entryId;
+}
+
+/** Marks the receipts of discarded writes. A write is not shown as lost while a restore has brought it back. */
+export function recordRestoreOutcomes(
+  receipts: readonly ReceiptRecord[],
+  { givenUp, lost, recovered }: DiscardedWrites,
+): void {
+  for (const receipt of receipts) {
+    const { entryId } = receipt;
+    if (entryId === undefined) continue;
+    receipt.isDiscarded = isInRanges(givenUp, entryId);
+    if (isInRanges(lost, entryId)) receipt.isLost = !isInRanges(recovered, entryId);
+  }
 }
 
 /** Marks the receipt of a lost write, if there is one. */

@@ -214,6 +214,8 @@ export interface Counters {
   readonly acknowledgedWritesLost: number;
   /** Acknowledged writes that restores have discarded; absent if there are none. */
   readonly writesDiscarded?: number;
+  /** The lost writes that a restore has brought back; absent if there are none. */
+  readonly writesRecovered?: number;
   /** Searches that found nothing or failed. */
   readonly searchesEmpty: number;
   readonly redirects: number;

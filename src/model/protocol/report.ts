@@ -175,6 +175,8 @@ export interface Report {
     readonly restores: number;
     /** Acknowledged writes that the cluster lacks because of restores, apart from bulk deletes. They are not "lost". */
     readonly discardedWrites: number;
+    /** The part of `writes.lost` that a restore has brought back, and that the cluster still has. */
+    readonly recoveredWrites: number;
   };
   readonly messages: { readonly sent: number; readonly delivered: number; readonly dropped: number };
   /** Numbers of searches that all, some or none of the asked shards answered. `skipped` searches were never sent. */

@@ -7,6 +7,7 @@ import { committedMembers, groupRequestsByAction, membershipOf } from "../cluste
 import type { ClusterState } from "../cluster/state.ts";
 import type { Member } from "../cluster/world.ts";
 import type { AvailabilityMeter } from "../observers/availability.ts";
+import { countRecoveredWrites } from "../observers/discardedWrites.ts";
 import type { RunLatencies } from "../observers/latencies.ts";
 import type { LoadMeter } from "../observers/loadCounts.ts";
 import { computeLosses, missingWrites } from "../observers/lostWrites.ts";
@@ -130,7 +131,12 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
     ...membersReport(state),
     ...(findOverloadOption(state.config) && { load: measured.load.report(state.now) }),
     ...(backups && {
-      backups: { taken: backups.taken, restores: backups.restores, discardedWrites: monitor.discarded.count },
+      backups: {
+        taken: backups.taken,
+        restores: backups.restores,
+        discardedWrites: monitor.discarded.count,
+        recoveredWrites: countRecoveredWrites(monitor.discarded),
+      },
     }),
     messages: {
       sent: counters.messagesSent,
