@@ -16,6 +16,7 @@ import {
   importViolations,
   type Layer,
   purityViolations,
+  quorumArithmeticViolations,
   sizeQueryViolations,
   type Violation,
 } from "./support/sourceRules.ts";
@@ -237,6 +238,9 @@ const pureFolders = ["base", "model"];
 /** Embeddings are made under data and enter the run hash: their bits must not depend on the engine either. */
 const exactFolders = [...pureFolders, "data"];
 
+/** The replicas implement the quorum rules, and the checkers must not trust them. All other code asks for the rules. */
+const majorityCounters = ["base/ids.ts", `${protocol}/`, "model/replica/", "model/checkers/"];
+
 interface SourceFile {
   readonly file: string;
   readonly text: string;
@@ -280,6 +284,11 @@ describe("the source", () => {
 
   it("waits for nothing in model", () => {
     expectNone(within(["model"]).flatMap(({ file, text }) => asyncViolations(file, text)));
+  });
+
+  it("computes majorities only in the protocol, the replicas and the checkers", () => {
+    const others = sources.filter(({ file }) => !majorityCounters.some((path) => file.startsWith(path)));
+    expectNone(others.flatMap(({ file, text }) => quorumArithmeticViolations(file, text)));
   });
 
   it("overrules the type checker nowhere", () => {
@@ -556,6 +565,12 @@ describe("the rules of the pure folders", () => {
 
   it("refuse a file that cannot be parsed, rather than pass it", () => {
     expect(() => purityViolations("base/rng.ts", "const = ;")).toThrow("base/rng.ts cannot be parsed");
+  });
+});
+
+describe("the rule against copies of the quorum rules", () => {
+  it.each(["up >= majorityOf(total)", "Math.floor(total / 2) + 1", "here * 2 > voters.length"])("sees %s", (text) => {
+    expect(quorumArithmeticViolations("view/ui/App.tsx", text)).toHaveLength(1);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Warnings about membership changes, rolling restarts and replica moves that were rejected or did not finish. */
 
 import { formatList } from "../base/formatText.ts";
-import { majorityOf, nameOf, type ReplicaId, slotOf } from "../base/ids.ts";
+import { nameOf, type ReplicaId, slotOf } from "../base/ids.ts";
 import { toSeconds } from "../base/units.ts";
 import {
   committedMembers,
@@ -9,14 +9,14 @@ import {
   joiningReplicas,
   leavingReplicas,
 } from "../model/cluster/membership.ts";
+import { filterReachable, listRunningReplicas } from "../model/cluster/quorumHealth.ts";
 import type { ClusterState } from "../model/cluster/state.ts";
 import { liveLeader } from "../model/cluster/world.ts";
-import { isDisconnected } from "../model/network/network.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
-import { kindOfCluster } from "../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../model/protocol/effectiveConfig.ts";
+import { usesRegionalQuorums } from "../model/protocol/effectiveConfig.ts";
 import type { Rebuild } from "../model/protocol/healing.ts";
-import { allMembersOf, type OperatorRequest, voterSetsOf } from "../model/protocol/membership.ts";
+import { allMembersOf, isMajorityOf, type OperatorRequest } from "../model/protocol/membership.ts";
+import { countRequiredReplicas, quorumRulesOf, tallyQuorum } from "../model/protocol/quorumRules.ts";
 import { machineName, shardName } from "../model/protocol/shards.ts";
 import { listPendingMoves } from "../model/shards/rebalancing.ts";
 import type { ShardedState, ShardedWorld } from "../model/shards/state.ts";
@@ -33,22 +33,13 @@ interface QuorumStatus {
 
 /** The quorum as the replica `id` sees it. During joint consensus, the weaker of its two sets of voters counts. */
 function measureQuorumFrom(state: ClusterState, id: ReplicaId | undefined): QuorumStatus {
-  const { members, network, config } = state;
-  const isConnected = (other: ReplicaId): boolean =>
-    id !== undefined && (id === other || !(isDisconnected(network, id, other) || isDisconnected(network, other, id)));
-  const reachable = members
-    .filter((one) => one.alive && !one.conditions.paused && isConnected(one.id))
-    .map((one) => one.id);
-  const configuration = (id && members[slotOf(id)]?.status.members) ?? committedMembers(state);
-  const hasLeader = kindOfCluster(config.cluster) === "led";
-  return voterSetsOf(configuration)
-    .map((voters) => ({
-      voters,
-      needed: hasLeader ? majorityOf(voters.length) : replicasToAcknowledge(config.cluster, voters.length),
-      availableVoters: voters.filter((voter) => reachable.includes(voter)).length,
-      reachable,
-    }))
-    .reduce((a, b) => (b.availableVoters - b.needed < a.availableVoters - a.needed ? b : a));
+  const reachable = id === undefined ? [] : filterReachable(state, id, listRunningReplicas(state));
+  const members = (id && state.members[slotOf(id)]?.status.members) ?? committedMembers(state);
+  const { among, needed, reached } = tallyQuorum(
+    quorumRulesOf(state.config.cluster, members).membershipQuorum(),
+    reachable,
+  );
+  return { voters: among, needed, availableVoters: reached, reachable };
 }
 
 function measureQuorum(state: ClusterState): QuorumStatus {
@@ -107,7 +98,8 @@ function suggestRemedy(
 function describeStalledHealing(quorum: QuorumStatus, { copy, from, to }: Rebuild): string | undefined {
   const { voters, needed, availableVoters, reachable } = quorum;
   const isNewVoterAway = voters.includes(copy) && !reachable.includes(copy);
-  if (!isNewVoterAway || availableVoters >= needed || availableVoters < majorityOf(voters.length - 1)) return undefined;
+  const hadMajority = isMajorityOf([voters.filter((id) => id !== copy)], reachable);
+  if (!isNewVoterAway || availableVoters >= needed || !hadMajority) return undefined;
   const [failed, replacement] = [machineName(from), machineName(to)];
   return (
     `Healing has stopped this shard. The new replica on ${replacement} became a voter and failed before the replica on ${failed} ` +
@@ -146,9 +138,17 @@ export function listPendingChanges(state: ClusterState, rebuild: Rebuild | undef
       return `${describeChange(orders)}${purpose} was still pending at the end of the run (${numbers}). ${remedy}`;
     }
     const remaining = allMembersOf(committedMembers(state)).filter((id) => !first.stopped.includes(id));
-    const blocked = first.isBlocked ? ` Stopping another replica would leave no quorum (${numbers}).` : "";
+    const blocked = first.isBlocked ? ` ${describeBlockedRestart(state, quorum)}` : "";
     return `${describePendingRestart(remaining.map(nameOf))}${blocked} ${remedy}`;
   });
+}
+
+function describeBlockedRestart(
+  { config: { cluster } }: ClusterState,
+  { voters, availableVoters }: QuorumStatus,
+): string {
+  const numbers = formatQuorum(voters.length, countRequiredReplicas(cluster, voters.length), availableVoters);
+  return `Stopping another replica would leave no quorum${usesRegionalQuorums(cluster) ? " in any region" : ""} (${numbers}).`;
 }
 
 function describePendingRestart(remaining: readonly string[]): string {

@@ -1,10 +1,9 @@
 /** Writes the one-sentence summary of a comparison: which configuration won, on which metrics, and at what cost. */
 
 import { capitalize, formatCount, formatList } from "../base/formatText.ts";
-import { majorityOf } from "../base/ids.ts";
 import type { ComparedSettings } from "../model/protocol/comparison.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../model/protocol/effectiveConfig.ts";
+import { acknowledgesOnMajority } from "../model/protocol/quorumRules.ts";
 import {
   compareWithBest,
   type DataLossRisk,
@@ -132,11 +131,7 @@ export function dataLossRisk(settings: ComparedSettings, cluster: ClusterConfig)
 }
 
 const RISKS: Readonly<Record<ClusterKind, typeof dataLossRisk>> = {
-  led: (settings, cluster) => {
-    const degrades = settings.mode === "synchronous" && cluster.synchronousDegrades;
-    const copies = degrades ? 1 : replicasToAcknowledge({ ...cluster, ...settings });
-    return copies < majorityOf(cluster.replicaCount) ? "leader" : undefined;
-  },
+  led: (settings, cluster) => (acknowledgesOnMajority({ ...cluster, ...settings }) ? undefined : "leader"),
   leaderless: ({ writeQuorum }, { replicaCount }) => (writeQuorum === 1 && replicaCount > 1 ? "disk" : undefined),
 };
 

@@ -67,6 +67,55 @@ describe("exposure", () => {
     expect(simulate({ ...parts, until: "16s" }).exposure).toEqual(exposure);
   });
 
+  it("counts a leaderless shard as stopped if its writes cannot first read R replicas", () => {
+    const cluster = { mode: "leaderless", writeQuorum: 1, readQuorum: 2, leaderless: { conflictRule: "siblings" } };
+    const report = simulate({ shards: oneShard, cluster, actions: actOn("1s", "crash", "m2", "m3"), until: "11s" });
+    expect(report).toMatchObject({ unavailableSeconds: 10, exposure: { stoppedSeconds: 10, stoppedShards: 1 } });
+  });
+
+  describe("when the leader's links fail", () => {
+    const runWith = (mode: string, checkQuorum: boolean, ...actions: readonly object[]) =>
+      simulate({
+        shards: oneShard,
+        cluster: { mode, leader: "r1", rules: { preVote: true, checkQuorum } },
+        actions,
+        until: "6s",
+      });
+    const cut = { at: "1s", do: "cut", from: "m1", to: "m3" };
+
+    it.each([
+      ["quorum", false, 5, 0],
+      ["sync", false, 6, 5],
+      ["async", false, 0, 0],
+      ["async", true, 5, 0],
+    ])(
+      "counts one cut link in %s mode (checkQuorum: %s)",
+      (mode, checkQuorum, oneDeathFromStopSeconds, stoppedSeconds) => {
+        const { exposure } = runWith(mode, checkQuorum, cut);
+        expect(exposure).toMatchObject({ underreplicatedSeconds: 5, oneDeathFromStopSeconds, stoppedSeconds });
+        const outages = actOn("2s", "crash", "m1", "m2", "m3").map(
+          (crash) => runWith(mode, checkQuorum, cut, crash).unavailableSeconds,
+        );
+        expect(Math.max(...outages) > 3, "one more crash stops the shard").toBe(oneDeathFromStopSeconds > 0);
+      },
+    );
+
+    it.each(["quorum", "async"])("counts an isolated leader as a risk but not as a stop, in %s mode", (mode) => {
+      const { exposure } = runWith(mode, false, cut, { ...cut, to: "m2" });
+      expect(exposure).toMatchObject({ underreplicatedSeconds: 5, oneDeathFromStopSeconds: 5, stoppedSeconds: 0 });
+    });
+
+    it.each([
+      [false, 5],
+      [true, 0],
+    ])("counts a leader that is heard but hears nobody (checkQuorum: %s)", (checkQuorum, stoppedSeconds) => {
+      const cuts = ["m2", "m3"].map((from) => ({ ...cut, from, to: "m1" }));
+      const { exposure, unavailableSeconds } = runWith("quorum", checkQuorum, ...cuts);
+      expect(exposure?.stoppedSeconds).toBe(stoppedSeconds);
+      expect(unavailableSeconds >= 5).toBe(stoppedSeconds > 0);
+    });
+  });
+
   it("counts a shard whose disks are all wiped", () => {
     const { exposure } = simulate({ shards: oneShard, actions: actOn("1s", "wipe", "m1", "m2", "m3"), until: "3s" });
     expect(exposure?.lastCopySeconds).toBeGreaterThan(0.1);

@@ -2,14 +2,17 @@
 import { describe, expect, it } from "vitest";
 import { type ReplicaId, replicaId, replicaIds } from "../../src/base/ids.ts";
 import { millis, toMillis } from "../../src/base/units.ts";
-import { DEFAULT_CLUSTER, defaultRun, type LinkOverride, type RunConfig } from "../../src/model/protocol/config.ts";
 import {
-  canWriteWithout,
-  regionRoundTrips,
-  replicationDelays,
-  roundTrip,
-} from "../../src/model/protocol/roundTrips.ts";
+  type ClusterConfig,
+  DEFAULT_CLUSTER,
+  defaultRun,
+  type LinkOverride,
+  type RunConfig,
+} from "../../src/model/protocol/config.ts";
+import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
+import { regionRoundTrips, replicationDelays, roundTrip } from "../../src/model/protocol/roundTrips.ts";
 import { suggestTimings, timingWarnings } from "../../src/model/protocol/timeouts.ts";
+import { survivesRegionOutage } from "../../src/view/ui/regions/regionTradeOffs.ts";
 
 const usual = defaultRun(1);
 const ids = replicaIds(5);
@@ -52,6 +55,10 @@ describe("distances", () => {
   });
 });
 
+function canWriteWithout(cluster: ClusterConfig, initialLeader: ReplicaId, replicas: readonly ReplicaId[]): boolean {
+  return survivesRegionOutage({ ...usual, cluster: { ...cluster, initialLeader } }, { name: "Lost", replicas });
+}
+
 describe("a region outage", () => {
   const five = { ...DEFAULT_CLUSTER, replicaCount: 5, writeQuorum: 3 };
 
@@ -75,6 +82,13 @@ describe("a region outage in a leaderless cluster", () => {
     const peers = { ...DEFAULT_CLUSTER, replicaCount: 5, writeQuorum: 2, mode: "leaderless" } as const;
     expect(canWriteWithout(peers, r1, [r1, r2, r3])).toBe(true);
     expect(canWriteWithout(peers, r1, [r1, r2, r3, r4])).toBe(false);
+  });
+
+  it("blocks writes that read first if fewer than R replicas remain", () => {
+    const leaderless = { ...DEFAULT_LEADERLESS, conflictRule: "siblings" } as const;
+    const peers = { ...DEFAULT_CLUSTER, writeQuorum: 1, readQuorum: 2, mode: "leaderless", leaderless } as const;
+    expect(canWriteWithout(peers, r1, [r1])).toBe(true);
+    expect(canWriteWithout(peers, r1, [r1, r2])).toBe(false);
   });
 });
 

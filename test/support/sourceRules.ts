@@ -195,6 +195,18 @@ export function escapeViolations(file: string, text: string): Violation[] {
   return analyzeSource(file, text).escapes.map((use) => violation(file, use, rule));
 }
 
+const MAJORITY_ARITHMETIC = /\bmajorityOf\b|\/ 2\) \+ 1\b|\* 2 > (?:voters|replica)\w*/g;
+
+/** Reports code that works out a majority itself. */
+export function quorumArithmeticViolations(file: string, text: string): Violation[] {
+  const rule = "the quorum rules have one home: ask model/protocol/quorumRules.ts";
+  return text
+    .split("\n")
+    .flatMap((code, index) =>
+      [...code.matchAll(MAJORITY_ARITHMETIC)].map(([name]) => violation(file, { name, line: index + 1 }, rule)),
+    );
+}
+
 /** Reports per-test timeouts. They fail on a busy machine, and catch nothing that the shared timeout misses. */
 export function customTimeoutViolations(file: string, text: string): Violation[] {
   const rule = "no test has a limit of its own: test/support/timeouts.ts has the limits of all";

@@ -1,6 +1,6 @@
 /** Measures how long a cluster has no leader after its leader's crash (Raft paper 9.3, figure 16; thesis chapter 9). */
 import { present } from "../../base/assert.ts";
-import { clientId, majorityOf, type ReplicaId, replicaId, replicaIds } from "../../base/ids.ts";
+import { clientId, type ReplicaId, replicaId, replicaIds } from "../../base/ids.ts";
 import { nextFraction, rngStream } from "../../base/rng.ts";
 import { after, between, type Micros, micros, millis, seconds, toMillis, ZERO } from "../../base/units.ts";
 import { datasetByName } from "../../data/dataset.ts";
@@ -12,6 +12,7 @@ import { createKillCommand } from "../../model/protocol/commands.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK, DEFAULT_WORKLOAD, type RunConfig } from "../../model/protocol/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { LatencyModel } from "../../model/protocol/latency.ts";
+import { countVotesToElect, defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import { parseChoiceFlag, parseDurationFlag, parseIntegerFlag, parseRangeFlag } from "../flags.ts";
 import { createClientLinks } from "./clientLinks.ts";
 import { collectMetric, type Experiment, meanOrZero, type Trial } from "./experiment.ts";
@@ -61,7 +62,7 @@ function half(duration: Micros): Micros {
 function buildConfig(setting: DowntimeSetting, seed: number): RunConfig {
   const { electionTimeout, oneWay, replicas, disk, preVote = false, writesPerSecond = 0 } = setting;
   const [min, max] = electionTimeout;
-  const quorum = majorityOf(replicas);
+  const quorum = defaultQuorumSize(replicas);
   const [low, high] = oneWay;
   const latency: LatencyModel = low === high ? { kind: "constant", value: low } : { kind: "uniform", low, high };
   return {
@@ -224,7 +225,7 @@ export const electionDowntime: Experiment = {
       electionTimeout,
       oneWay: parseRangeFlag(flags, "one-way") ?? RAFT_FIGURE_16.oneWay,
       replicas,
-      alive: parseIntegerFlag(flags, "alive", majorityOf(replicas), replicas - 1) ?? replicas - 1,
+      alive: parseIntegerFlag(flags, "alive", countVotesToElect(replicas), replicas - 1) ?? replicas - 1,
       logs: parseChoiceFlag(flags, "logs", ["equal", "differ"]) ?? "equal",
       disk: parseDurationFlag(flags, "disk") ?? ZERO,
       heartbeat: parseDurationFlag(flags, "heartbeat"),

@@ -1,11 +1,11 @@
 /** Translates a simulated cluster's settings into the equivalent settings of real databases. */
-import { majorityOf } from "../../base/ids.ts";
 import { type ClusterConfig, kindOfCluster, type Region } from "../../model/protocol/config.ts";
 import {
   effectiveReadPolicy,
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../model/protocol/effectiveConfig.ts";
+import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { Database, SettingTemplate, TemplatesByQuorum } from "./databaseEntry.ts";
 import { LEADER_BASED_DATABASES } from "./leaderBased.ts";
 import { LEADERLESS_DATABASES } from "./leaderless.ts";
@@ -38,7 +38,7 @@ function selectTemplate(words: TemplatesByQuorum, copies: number, groups: readon
   const named = [
     copies === 1 ? words.one : undefined,
     groups.every((size) => copies === size) ? words.all : undefined,
-    groups.every((size) => copies === majorityOf(size)) ? words.majority : undefined,
+    groups.every((size) => copies === defaultQuorumSize(size)) ? words.majority : undefined,
     copies === 2 ? words.two : undefined,
     copies === 3 ? words.three : undefined,
   ];

@@ -1,7 +1,7 @@
 /** Reads scenario options, applying their defaults. */
-import { majorityOf } from "../../base/ids.ts";
 import { type Micros, seconds } from "../../base/units.ts";
 import { DEFAULT_CLUSTER, DEFAULT_WORKLOAD } from "../../model/protocol/config.ts";
+import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import { parseDuration } from "./duration.ts";
 import type { ScenarioFile } from "./schema.ts";
 
@@ -21,7 +21,7 @@ export function scenarioEndTime(file: ScenarioFile): Micros {
 
 /** W and R default to a majority of the replicas. */
 export function defaultQuorum(file: ScenarioFile): number {
-  return majorityOf(replicaCountOf(file));
+  return defaultQuorumSize(replicaCountOf(file));
 }
 
 /** Rates of the workload in requests per second. If the file has a `workload`, missing rates are zero. */

@@ -1,6 +1,5 @@
 /** Exports any run as a scenario file that reproduces it exactly. */
 import { createHash, feedInteger, type HashText, hashText } from "../../base/hash.ts";
-import { majorityOf } from "../../base/ids.ts";
 import { later, type Micros, ZERO } from "../../base/units.ts";
 import { feedCanonical, feedTimed } from "../../model/cluster/hashInput.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
@@ -13,6 +12,7 @@ import {
   type RunConfig,
   type WorkloadConfig,
 } from "../../model/protocol/config.ts";
+import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { omitDefaults } from "./codecs.ts";
 import { commandsToActions } from "./commandsToActions.ts";
@@ -43,7 +43,7 @@ interface ExportMetadata {
 
 /** Encodes `cluster`, omitting defaults. */
 function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]> {
-  const majority = majorityOf(config.replicaCount);
+  const majority = defaultQuorumSize(config.replicaCount);
   const usual = clusterForm.write({ ...DEFAULT_CLUSTER, writeQuorum: majority, readQuorum: majority });
   const { quorumCheck = "silence", copying = "repeated", visitTime = ZERO } = config;
   const { recovery = "waitForLeader", rollingRestart = "unchecked" } = config;

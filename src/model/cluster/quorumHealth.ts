@@ -2,9 +2,10 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { isDisconnected } from "../network/network.ts";
 import type { QuorumHealth } from "../protocol/healing.ts";
-import { countRequiredReplicas } from "../protocol/quorumRules.ts";
+import { countRequiredReplicas, majorityQuorumOf, meetsQuorum } from "../protocol/quorumRules.ts";
 import { committedMembers } from "./membership.ts";
 import type { ClusterView } from "./observer.ts";
+import { liveLeader } from "./world.ts";
 
 /** The replicas that are up and not paused. */
 export function listRunningReplicas({ members }: ClusterView): readonly ReplicaId[] {
@@ -34,11 +35,20 @@ export function listVoterReach(cluster: ClusterView, stopped: readonly ReplicaId
   return running.map((id) => ({ id, reachable: filterReachable(cluster, id, running) }));
 }
 
+/** A leader that reaches a majority stays in office, so a better-connected follower does not help. */
+function countConnectedVoters(cluster: ClusterView): number {
+  const all = listVoterReach(cluster);
+  const leader = liveLeader(cluster);
+  const fromLeader = all.find(({ id }) => id === leader?.id)?.reachable ?? [];
+  if (meetsQuorum(majorityQuorumOf(committedMembers(cluster)), fromLeader)) return fromLeader.length;
+  return Math.max(0, ...all.map(({ reachable }) => reachable.length));
+}
+
 export function measureQuorumHealth(cluster: ClusterView): QuorumHealth {
   const voters = committedMembers(cluster).voters.length;
   return {
     voters,
-    together: Math.max(0, ...listVoterReach(cluster).map(({ reachable }) => reachable.length)),
+    together: countConnectedVoters(cluster),
     needed: countRequiredReplicas(cluster.config.cluster, voters),
   };
 }

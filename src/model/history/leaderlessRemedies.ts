@@ -7,14 +7,13 @@ import { type ReplicaId, replicaIds } from "../../base/ids.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
 import { asksBeforeWriting, leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
 import type { Remedy } from "../protocol/leaderlessChronicle.ts";
+import { findQuorumRegion } from "../protocol/quorumRules.ts";
 import type { ExplanationStep } from "./explainSilence.ts";
 
 /** The replicas that count towards the quorums of the coordinator `by`. */
 export function quorumReplicasFor(cluster: ClusterConfig, by: ReplicaId | undefined): readonly ReplicaId[] {
-  const own = by === undefined ? undefined : cluster.regions.find(({ replicas }) => replicas.includes(by));
-  return leaderlessConfigOf(cluster).quorumOf === "all" || own === undefined
-    ? replicaIds(cluster.replicaCount)
-    : own.replicas;
+  const all = replicaIds(cluster.replicaCount);
+  return (by === undefined ? undefined : findQuorumRegion(cluster, by))?.replicas ?? all;
 }
 
 /** The largest possible W and R of a cluster. */

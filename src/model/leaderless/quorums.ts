@@ -1,8 +1,8 @@
 /** Read and write quorums of a leaderless cluster, based on the membership that the operator has announced. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../protocol/config.ts";
-import { leaderlessConfigOf, scaleQuorum } from "../protocol/effectiveConfig.ts";
-import { allMembersOf, initialMembers, type Members, voterSetsOf } from "../protocol/membership.ts";
+import { allMembersOf, initialMembers, type Members } from "../protocol/membership.ts";
+import { leaderlessThreshold, leaderlessWriteQuorum, meetsQuorum } from "../protocol/quorumRules.ts";
 
 /** A replica as the coordinator of an operation. */
 interface Coordinator {
@@ -10,7 +10,7 @@ interface Coordinator {
   readonly config: ClusterConfig;
 }
 
-function announcedMembers({ peers, replicaCount }: ClusterConfig): Members {
+export function announcedMembers({ peers, replicaCount }: ClusterConfig): Members {
   return peers?.configuration.members ?? initialMembers(replicaCount);
 }
 
@@ -30,42 +30,25 @@ export function otherReplicas({ id, config }: Coordinator, ids = writeReplicas(c
   return ids.filter((other) => other !== id);
 }
 
-/**
- * True if the replica `other` counts towards this coordinator's W or R. Regional quorums count only the same region.
- */
-function countsTowardsQuorum({ id, config }: Coordinator, other: ReplicaId): boolean {
-  if (leaderlessConfigOf(config).quorumOf === "all") return true;
-  const own = config.regions.find(({ replicas }) => replicas.includes(id));
-  return own === undefined || own.replicas.includes(other);
-}
-
 /** The replicas among `ids` that count towards a quorum of `voters`. */
 export function countedAmong(
-  coordinator: Coordinator,
+  { id, config }: Coordinator,
   voters: readonly ReplicaId[],
   ids: readonly ReplicaId[],
 ): readonly ReplicaId[] {
-  return ids.filter((id) => voters.includes(id) && countsTowardsQuorum(coordinator, id));
+  const { among } = leaderlessThreshold(config, id, voters, "readQuorum");
+  return ids.filter((other) => among.includes(other));
 }
 
 /** True if `ids` includes at least R of the replicas in `asked`. */
 export function hasReadQuorum(
-  coordinator: Coordinator,
+  { id, config }: Coordinator,
   asked: readonly ReplicaId[],
   ids: readonly ReplicaId[],
 ): boolean {
-  const { config } = coordinator;
-  return countedAmong(coordinator, asked, ids).length >= scaleQuorum(config, config.readQuorum, asked.length);
+  return meetsQuorum([leaderlessThreshold(config, id, asked, "readQuorum")], ids);
 }
 
-/**
- * True if the replicas `ids` form a write quorum. A joining replica must confirm in addition to W, or the next joining
- * replica could miss the write. During a removal, both the old and the new voters need a quorum.
- */
-export function hasWriteQuorum(coordinator: Coordinator, ids: readonly ReplicaId[]): boolean {
-  const { config } = coordinator;
-  const members = announcedMembers(config);
-  const isEnough = (voters: readonly ReplicaId[]) =>
-    countedAmong(coordinator, voters, ids).length >= scaleQuorum(config, config.writeQuorum, voters.length);
-  return voterSetsOf(members).every(isEnough) && members.learners.every((id) => ids.includes(id));
+export function hasWriteQuorum({ id, config }: Coordinator, ids: readonly ReplicaId[]): boolean {
+  return meetsQuorum(leaderlessWriteQuorum(config, announcedMembers(config), id), ids);
 }

@@ -7,7 +7,7 @@
  * also R replicas if it reads before writing.
  */
 
-import { type Address, majorityOf, type ReplicaId } from "../../base/ids.ts";
+import type { Address, ReplicaId } from "../../base/ids.ts";
 import { after, between, type Micros, ZERO } from "../../base/units.ts";
 import { memberOf } from "../cluster/applyEffects.ts";
 import { canStoreWrites } from "../cluster/disk.ts";
@@ -15,12 +15,11 @@ import { hasLog } from "../cluster/replicaRuntime.ts";
 import type { LocalCluster } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Member } from "../cluster/world.ts";
-import { hasReadQuorum, hasWriteQuorum, readReplicas } from "../leaderless/quorums.ts";
+import { announcedMembers } from "../leaderless/quorums.ts";
 import { linkKey } from "../network/network.ts";
 import { kindOfCluster } from "../protocol/config.ts";
-import { asksBeforeWriting, replicasToAcknowledge } from "../protocol/effectiveConfig.ts";
 import type { ReplicaEvent } from "../protocol/events.ts";
-import { voterSetsOf } from "../protocol/membership.ts";
+import { type QuorumRules, quorumRulesOf } from "../protocol/quorumRules.ts";
 import { effectiveMembers, membershipFromDisk } from "../replica/configurations.ts";
 import type { Observer } from "./combineObservers.ts";
 
@@ -53,6 +52,10 @@ function leadershipAfter(
     default:
       return leading;
   }
+}
+
+function idsOf(members: readonly Member[]): readonly ReplicaId[] {
+  return members.map(({ id }) => id);
 }
 
 /** Measures the virtual time in which a cluster could acknowledge no write, from its current time on. */
@@ -152,32 +155,24 @@ export class AvailabilityMeter {
   readonly #canLead = (leader: Member): boolean => {
     const leading = this.#leading.get(leader.id);
     if (leading?.incarnation !== leader.incarnation || leading.handsOver) return false;
-    const copies = this.#reachableFrom(leader).filter((peer) => peer === leader || canStoreWrites(peer));
-    const { config, group } = this.#state;
-    if (group === undefined) return leading.degraded || copies.length >= replicasToAcknowledge(config.cluster);
-    const commitIndex = this.#commitIndexes[leader.id] ?? 0;
-    const known = membershipFromDisk(config.cluster, leader.disk, commitIndex);
-    // Whatever the mode, writes wait behind a membership change until a majority has it.
-    const isChanging = known.configurations.some(({ logIndex }) => logIndex > commitIndex);
-    return voterSetsOf(effectiveMembers(known)).every((voters) => {
-      const reached = copies.filter(({ id }) => voters.includes(id)).length;
-      const needed = leading.degraded ? 1 : replicasToAcknowledge(config.cluster, voters.length);
-      return reached >= needed && (!isChanging || reached >= majorityOf(voters.length));
-    });
+    const storing = this.#reachableFrom(leader).filter((peer) => peer === leader || canStoreWrites(peer));
+    return this.#rulesOf(leader, leading).canAcknowledge(leader.id, idsOf(storing));
   };
 
-  /** True if the coordinator reaches a write quorum, and also a read quorum if it reads before writing. */
+  #rulesOf(leader: Member, { degraded: isDegraded }: Leadership): QuorumRules {
+    const { cluster } = this.#state.config;
+    if (this.#state.group === undefined) return quorumRulesOf(cluster, undefined, { isDegraded });
+    const commitIndex = this.#commitIndexes[leader.id] ?? 0;
+    const known = membershipFromDisk(cluster, leader.disk, commitIndex);
+    const isChanging = known.configurations.some(({ logIndex }) => logIndex > commitIndex);
+    return quorumRulesOf(cluster, effectiveMembers(known), { isDegraded, isChanging });
+  }
+
   readonly #canCoordinate = (coordinator: Member): boolean => {
-    const { cluster: config } = this.#state.config;
-    const own = { id: coordinator.id, config };
-    const heard = this.#reachableFrom(coordinator);
-    const copies = heard.filter(({ conditions }) => !conditions.refusesWrites).map(({ id }) => id);
-    const canAsk = () =>
-      hasReadQuorum(
-        own,
-        readReplicas(config),
-        heard.map(({ id }) => id),
-      );
-    return hasWriteQuorum(own, copies) && (!asksBeforeWriting(config) || canAsk());
+    const { cluster } = this.#state.config;
+    const reachable = this.#reachableFrom(coordinator);
+    const storing = reachable.filter(({ conditions }) => !conditions.refusesWrites);
+    const rules = quorumRulesOf(cluster, announcedMembers(cluster));
+    return rules.canAcknowledge(coordinator.id, idsOf(reachable), idsOf(storing));
   };
 }

@@ -92,10 +92,14 @@ export function indexSettingsOf(
 }
 
 /** Scales W or R to a new number of voters. A majority stays a majority; any other value is kept, but capped at N. */
+export function resizeQuorum(quorum: number, before: number, now: number): number {
+  return quorum === majorityOf(before) ? majorityOf(now) : Math.min(quorum, now);
+}
+
+/** The configured W or R, as it applies among this many voters. */
 export function scaleQuorum({ replicaCount, quorumsAmong }: ClusterConfig, quorum: number, voters: number): number {
   const then = quorumsAmong ?? replicaCount;
-  if (voters === then) return quorum;
-  return quorum === majorityOf(then) ? majorityOf(voters) : Math.min(quorum, voters);
+  return voters === then ? quorum : resizeQuorum(quorum, then, voters);
 }
 
 /** The configuration for a cluster that starts with this many voters, with W and R scaled to match. */

@@ -3,10 +3,10 @@
  * simulated operator ask this module instead of counting replicas themselves.
  *
  * The rules know nothing about faults. The caller passes `reachable`: the running replicas that exchange messages with
- * the replica in question, including that replica. `storing` is the subset whose disks accept writes.
+ * the replica in question, including that replica. `storing` lists the replicas that would store its writes.
  */
 import { majorityOf, type ReplicaId } from "../../base/ids.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "./config.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster, type Region } from "./config.ts";
 import { asksBeforeWriting, replicasToAcknowledge, scaleQuorum, usesRegionalQuorums } from "./effectiveConfig.ts";
 import { initialMembers, type Members, voterSetsOf } from "./membership.ts";
 
@@ -62,11 +62,14 @@ export interface QuorumRules {
   membershipQuorum(): Quorum;
   /** True if `coordinator` can acknowledge a write for as long as it keeps its role. */
   canAcknowledge(coordinator: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
-  /** False if check quorum will make a leader step down. */
-  canKeepLeading(reachable: Replicas): boolean;
-  /** True if `successor` can take over, by an election if the cluster has a leader, and then acknowledge writes. */
+  /** False if check quorum will make a leader step down. A follower that cannot store entries stops responding. */
+  canKeepLeading(storing: Replicas): boolean;
+  /** True if `successor` gets the votes that it needs from `reachable`, and can then acknowledge writes. */
   canFailOver(successor: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
-  /** True if `replica` can keep answering reads. `leader` is the leader that it follows, which may be itself. */
+  /**
+   * True if `replica` can keep answering reads and searches. `leader` is the leader that it follows, which may be
+   * itself. With blocking read repair, a read by id may also have to wait for the write quorum.
+   */
   canRead(replica: ReplicaId, reachable: Replicas, leader?: ReplicaId): boolean;
 }
 
@@ -114,7 +117,7 @@ function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChan
     electionQuorum: () => majority,
     membershipQuorum: () => majority,
     canAcknowledge,
-    canKeepLeading: (reachable) => !config.rules.checkQuorum || meetsQuorum(majority, reachable),
+    canKeepLeading: (storing) => !config.rules.checkQuorum || meetsQuorum(majority, storing),
     canFailOver: (successor, reachable, storing) =>
       meetsQuorum(majority, reachable) && canAcknowledge(successor, reachable, storing),
     canRead: (replica, reachable, leader) => {
@@ -126,6 +129,13 @@ function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChan
   };
 }
 
+/** The region to which the quorums of `coordinator` are limited; undefined if all replicas count. */
+export function findQuorumRegion(config: ClusterConfig, coordinator: ReplicaId): Region | undefined {
+  return usesRegionalQuorums(config)
+    ? config.regions.find(({ replicas }) => replicas.includes(coordinator))
+    : undefined;
+}
+
 /** W or R of `voters` in a leaderless cluster. A regional quorum counts only the voters in the coordinator's region. */
 export function leaderlessThreshold(
   config: ClusterConfig,
@@ -133,9 +143,7 @@ export function leaderlessThreshold(
   voters: Replicas,
   size: "writeQuorum" | "readQuorum",
 ): Threshold {
-  const region = usesRegionalQuorums(config)
-    ? config.regions.find(({ replicas }) => replicas.includes(coordinator))
-    : undefined;
+  const region = findQuorumRegion(config, coordinator);
   return {
     among: region === undefined ? voters : voters.filter((id) => region.replicas.includes(id)),
     needed: scaleQuorum(config, config[size], voters.length),
@@ -192,7 +200,7 @@ export function quorumRulesAmong(config: ClusterConfig, voters: Replicas): Quoru
 /** True if writes continue indefinitely among the connected replicas `group`, under `leader` or under a successor. */
 export function canSustainWrites(rules: QuorumRules, group: Replicas, leader?: ReplicaId, storing = group): boolean {
   return leader !== undefined && group.includes(leader)
-    ? rules.canKeepLeading(group) && rules.canAcknowledge(leader, group, storing)
+    ? rules.canKeepLeading(storing) && rules.canAcknowledge(leader, group, storing)
     : group.some((successor) => rules.canFailOver(successor, group, storing));
 }
 

@@ -1,15 +1,7 @@
 /** Distances between replicas, clients and regions, as the time that a message and its answer take. */
-import { type Address, majorityOf, type ReplicaId, replicaIds } from "../../base/ids.ts";
+import { type Address, type ReplicaId, replicaIds } from "../../base/ids.ts";
 import { type Micros, micros, ZERO } from "../../base/units.ts";
-import {
-  type ClusterConfig,
-  type MessageClass,
-  type NetworkConfig,
-  qualityBetween,
-  type Region,
-  type RunConfig,
-} from "./config.ts";
-import { electionTimeoutOf, replicasToAcknowledge } from "./effectiveConfig.ts";
+import { type MessageClass, type NetworkConfig, qualityBetween, type Region, type RunConfig } from "./config.ts";
 import { type LatencyModel, longestLatency, meanLatency } from "./latency.ts";
 
 /** The distribution of the time that a request or a reply takes from `from` to `to`, one way. */
@@ -66,16 +58,4 @@ export function replicationDelays(
   return votersByDistance(config, leader, voters).map((id) =>
     id === leader ? ZERO : roundTrip(config.network, leader, id),
   );
-}
-
-/**
- * True if writes are still acknowledged while all of `lost` are down. If `leader` is among them, its successor needs
- * the votes of a majority; a leader that checks its quorum needs a majority too.
- */
-export function canWriteWithout(cluster: ClusterConfig, leader: ReplicaId, lost: readonly ReplicaId[]): boolean {
-  const { replicaCount, mode, synchronousDegrades, rules } = cluster;
-  const left = replicaCount - lost.length;
-  const copies = mode === "synchronous" && synchronousDegrades ? 1 : replicasToAcknowledge(cluster);
-  const needsMajority = electionTimeoutOf(cluster) !== undefined && (lost.includes(leader) || rules.checkQuorum);
-  return left >= (needsMajority ? Math.max(copies, majorityOf(replicaCount)) : copies);
 }

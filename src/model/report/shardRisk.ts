@@ -1,10 +1,13 @@
 /** Decides how close a shard is to stopping at one instant. */
-import { majorityOf, type ReplicaId } from "../../base/ids.ts";
+import { type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { ClusterView } from "../cluster/observer.ts";
+import { filterReachable, listRunningReplicas } from "../cluster/quorumHealth.ts";
 import { isDisconnected } from "../network/network.ts";
 import { kindOfCluster } from "../protocol/config.ts";
-import { replicasToAcknowledge } from "../protocol/effectiveConfig.ts";
-import { type Members, voterSetsOf, votersOf } from "../protocol/membership.ts";
+import { isMajorityOf, type Members, voterSetsOf, votersOf } from "../protocol/membership.ts";
+import { meetsQuorum, type QuorumRules, quorumRulesOf } from "../protocol/quorumRules.ts";
+
+type Replicas = readonly ReplicaId[];
 
 export interface ShardRisk {
   readonly isUnderreplicated: boolean;
@@ -25,49 +28,79 @@ interface RiskInputs {
   readonly hasData: (id: ReplicaId) => boolean;
 }
 
-export function assessShardRisk(state: ClusterView, { members, isChanging, leaders, hasData }: RiskInputs): ShardRisk {
-  const { network } = state;
-  const { cluster } = state.config;
-  const voters = votersOf(members);
-  const alive = state.members.filter((member) => member.alive && voters.includes(member.id));
-  const running = alive.filter(({ conditions }) => !conditions.paused).map(({ id }) => id);
-  const refusing = alive
-    .filter(({ id, conditions }) => conditions.refusesWrites && !leaders.includes(id))
-    .map(({ id }) => id);
-  const accepting = running.filter((id) => !refusing.includes(id));
+/** The replicas that are up and not paused, and what each of them can contribute. */
+interface Survivors {
+  readonly running: Replicas;
+  /** The replicas whose disks accept writes. */
+  readonly accepting: Replicas;
+  /** The accepting replicas that also have the shard's data. */
+  readonly complete: Replicas;
+  readonly leaders: Replicas;
+}
+
+function findSurvivors(state: ClusterView, { leaders, hasData }: RiskInputs): Survivors {
+  const running = listRunningReplicas(state);
+  const accepting = running.filter(
+    (id) => leaders.includes(id) || !state.members[slotOf(id)]?.conditions.refusesWrites,
+  );
   const complete = accepting.filter(hasData);
-  const isLed = kindOfCluster(cluster) === "led";
-  // Without a log, an empty replica accepts new writes at once.
-  const writable = isLed ? complete : accepting;
+  return { running, accepting, complete, leaders: leaders.filter((id) => complete.includes(id)) };
+}
 
-  const areConnected = (a: ReplicaId, b: ReplicaId) =>
-    a === b || !(isDisconnected(network, a, b) || isDisconnected(network, b, a));
-  /** True if `from` reaches, among `usable`, the `needed` number of each group of voters. */
-  const reaches = (
-    from: ReplicaId,
-    usable: readonly ReplicaId[],
-    needed: (size: number) => number,
-    without?: ReplicaId,
-  ) =>
-    voterSetsOf(members).every((electorate) => {
-      const counted = electorate.filter((id) => id !== without);
-      return counted.filter((id) => usable.includes(id) && areConnected(from, id)).length >= needed(counted.length);
-    });
-  const anyReaches = (usable: readonly ReplicaId[], needed: (size: number) => number, without?: ReplicaId) =>
-    usable.some((from) => reaches(from, usable, needed, without));
+function withoutReplica({ running, accepting, complete, leaders }: Survivors, failed: ReplicaId): Survivors {
+  const omit = (replicas: Replicas): Replicas => replicas.filter((id) => id !== failed);
+  return { running: omit(running), accepting: omit(accepting), complete: omit(complete), leaders: omit(leaders) };
+}
 
-  const degrades = cluster.mode === "synchronous" && cluster.synchronousDegrades;
-  const forWrite = (size: number) => (degrades ? 1 : replicasToAcknowledge(cluster, size));
-  const forFailover = (size: number) => Math.max(forWrite(size), isLed ? majorityOf(size) : 1);
-  const leaderContinues = !isChanging && leaders.some((id) => writable.includes(id) && reaches(id, writable, forWrite));
-  const isStopped = !leaderContinues && !anyReaches(writable, forFailover);
-  const added = voters.length > cluster.replicaCount ? voters.at(-1) : undefined;
-  const isStalled = isStopped && !anyReaches(running, majorityOf) && anyReaches(running, majorityOf, added);
+/** True if writes continue indefinitely, at worst after an election. */
+function canContinue(state: ClusterView, rules: QuorumRules, voters: Replicas, survivors: Survivors): boolean {
+  const { running, accepting, complete } = survivors;
+  const reach = (from: ReplicaId, replicas: Replicas): Replicas => filterReachable(state, from, replicas);
+  if (kindOfCluster(state.config.cluster) === "leaderless") {
+    // Without a log, an empty replica accepts new writes at once.
+    return running.some((id) => rules.canAcknowledge(id, reach(id, running), reach(id, accepting)));
+  }
+  const leaders = survivors.leaders.filter((id) => rules.canKeepLeading(reach(id, accepting)));
+  if (leaders.some((id) => rules.canAcknowledge(id, reach(id, complete)))) return true;
+  // A replica that still receives a leader's heartbeats does not help to replace that leader.
+  const electors = complete.filter(
+    (id) => voters.includes(id) && leaders.every((leader) => isDisconnected(state.network, leader, id)),
+  );
+  return electors.some((id) => rules.canFailOver(id, reach(id, electors), reach(id, complete)));
+}
+
+/** The newest voter, if it is surplus and the others would have a majority without it, but have none with it. */
+function findStallingVoter(state: ClusterView, members: Members, running: Replicas): ReplicaId | undefined {
+  const voters = votersOf(members);
+  if (voters.length <= state.config.cluster.replicaCount) return undefined;
+  const hasMajorityWithout = (ignored?: ReplicaId): boolean => {
+    const voterSets = voterSetsOf(members).map((set) => set.filter((id) => id !== ignored));
+    return running.some((id) => voters.includes(id) && isMajorityOf(voterSets, filterReachable(state, id, running)));
+  };
+  const added = voters.at(-1);
+  return !hasMajorityWithout() && hasMajorityWithout(added) ? added : undefined;
+}
+
+export function assessShardRisk(state: ClusterView, inputs: RiskInputs): ShardRisk {
+  const { members, isChanging, hasData } = inputs;
+  const rules = quorumRulesOf(state.config.cluster, members, { isChanging });
+  const voters = votersOf(members);
+  const survivors = findSurvivors(state, inputs);
+  const { running, leaders } = survivors;
+  const complete = survivors.complete.filter((id) => voters.includes(id));
+  // A leader that check quorum is about to depose still acknowledges writes until then.
+  const isAcknowledging = leaders.some((id) => rules.canAcknowledge(id, filterReachable(state, id, complete)));
+  const isStopped = !isAcknowledging && !canContinue(state, rules, voters, survivors);
+  // A leader without a majority is no safety margin, because its successor will discard the writes that it accepts.
+  const backed = leaders.filter((id) => meetsQuorum(rules.electionQuorum(), filterReachable(state, id, complete)));
+  const survives = (failed: ReplicaId): boolean =>
+    canContinue(state, rules, voters, withoutReplica({ ...survivors, leaders: backed }, failed));
+  const sources = leaders.length > 0 ? leaders : complete;
   return {
-    isUnderreplicated: !anyReaches(complete, (size) => size),
-    isOneDeathFromStop: !anyReaches(writable, (size) => forFailover(size) + 1),
+    isUnderreplicated: !sources.some((id) => filterReachable(state, id, complete).length === voters.length),
+    isOneDeathFromStop: isStopped || !voters.every(survives),
     isStopped,
-    isOnLastCopy: alive.filter(({ id }) => hasData(id)).length <= 1,
-    stalledBy: isStalled ? added : undefined,
+    isOnLastCopy: state.members.filter(({ id, alive }) => alive && voters.includes(id) && hasData(id)).length <= 1,
+    stalledBy: isStopped ? findStallingVoter(state, members, running) : undefined,
   };
 }

@@ -1,14 +1,15 @@
 /** Detects a sharded cluster's missing replicas, from when each shard's leader last heard from them. */
 import { present } from "../../base/assert.ts";
-import { MAX_REPLICAS, majorityOf, type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
+import { MAX_REPLICAS, type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
 import { after, between, earlier, later, type Micros, ZERO } from "../../base/units.ts";
 import { committedMembers, membershipOf } from "../cluster/membership.ts";
-import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
+import { listVoterReach } from "../cluster/quorumHealth.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { isStaying, type MissingReplica } from "../protocol/healing.ts";
 import { isMajorityOf, voterSetsOf } from "../protocol/membership.ts";
 import { type PlacementRules, type PlacementState, placeMissingReplicas } from "../protocol/placement.ts";
+import { meetsQuorum, quorumRulesAmong } from "../protocol/quorumRules.ts";
 import { healingTime, type MachineId } from "../protocol/shards.ts";
 import { isPaused, machineOf, reaches } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
@@ -56,8 +57,8 @@ export function pollLeader(hearing: LeaderContacts, cluster: ClusterState): void
 }
 
 function obstacleIn(cluster: ClusterState): MissingReplica["obstacle"] {
-  const { together, voters } = measureQuorumHealth(cluster);
-  if (together < majorityOf(voters)) return "majority";
+  const quorum = quorumRulesAmong(cluster.config.cluster, committedMembers(cluster).voters).membershipQuorum();
+  if (!listVoterReach(cluster).some(({ reachable }) => meetsQuorum(quorum, reachable))) return "majority";
   return cluster.members.length < MAX_REPLICAS ? undefined : "numbers";
 }
 

@@ -1,7 +1,7 @@
 /** Builds the menu items for membership changes. Each item explains the impact of its change. */
-import { majorityOf, type ReplicaId, replicaId } from "../../base/ids.ts";
+import { type ReplicaId, replicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
-import { kindOfCluster } from "../../model/protocol/config.ts";
+import { meetsQuorum, quorumRulesAmong } from "../../model/protocol/quorumRules.ts";
 import { describeMembershipImpact, describeRestartImpact, type VoterChange } from "../narration/membershipImpact.ts";
 import {
   createCancelButton,
@@ -14,7 +14,7 @@ import {
 import type { StoryButton } from "../narration/storyTypes.ts";
 import { formatNames } from "../store/format.ts";
 import { describeRequestGoal } from "../store/membershipText.ts";
-import { filterVoters, isVotingMember, replicaLimitError } from "../store/membershipView.ts";
+import { filterVoters, isVotingMember, listReplicaIds, replicaLimitError } from "../store/membershipView.ts";
 import type { ReplicaSummary, ViewState } from "../store/viewStore.ts";
 import { dispatchCommand } from "./dispatchCommand.ts";
 import { notifyOnError } from "./notifyOnError.ts";
@@ -73,10 +73,10 @@ export function buildReplicaMembershipItems(
   if (config === undefined || store !== undefined) return [];
   const { replicaId: id, alive, role } = replica;
   const voters = filterVoters(replicas);
-  const isAlone =
-    alive && isVotingMember(replica) && voters.filter((one) => one.alive).length < majorityOf(voters.length);
+  const rules = quorumRulesAmong(config.cluster, listReplicaIds(voters));
+  const canElect = meetsQuorum(rules.electionQuorum(), listReplicaIds(voters.filter((one) => one.alive)));
   const forcing =
-    isAlone && kindOfCluster(config.cluster) === "led"
+    alive && isVotingMember(replica) && !canElect
       ? [
           createItem(
             "alone",

@@ -1,13 +1,14 @@
 /**
  * Selectors for leadership, connectivity and risky quorum settings, shared by narration, controllers and components.
  */
-import { type Address, majorityOf, type ReplicaId } from "../../base/ids.ts";
+import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import {
   effectiveReadPolicy,
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../model/protocol/effectiveConfig.ts";
+import { acknowledgesOnMajority } from "../../model/protocol/quorumRules.ts";
 import type { ReplicaSummary, RunState } from "./runState.ts";
 
 /** Live replicas that believe they lead, the highest term first. */
@@ -90,8 +91,7 @@ function overlapWarning(config: ClusterConfig): string | undefined {
  * writes can be lost because W is below a majority.
  */
 export function getQuorumWarnings(config: ClusterConfig) {
-  const { mode, writeQuorum, replicaCount } = config;
-  const isRisky = mode === "quorum" && writeQuorum < majorityOf(replicaCount);
+  const isRisky = config.mode === "quorum" && !acknowledgesOnMajority(config);
   return {
     overlap: overlapWarning(config),
     majority: isRisky ? "W is below a majority: acknowledged writes can be lost" : undefined,

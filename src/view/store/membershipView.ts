@@ -23,6 +23,10 @@ export function filterVoters<Replica extends HasMembership>(replicas: readonly R
   return replicas.every(isVotingMember) ? replicas : replicas.filter(isVotingMember);
 }
 
+export function listReplicaIds(replicas: readonly { readonly replicaId: ReplicaId }[]): readonly ReplicaId[] {
+  return replicas.map(({ replicaId }) => replicaId);
+}
+
 /** Resizes the configuration to `voters`, keeping regions and links only for replicas that satisfy `isThere`. */
 function restrictConfig(config: RunConfig, voters: number, isThere: (id: ReplicaId) => boolean): RunConfig {
   const { cluster, network } = config;

@@ -1,11 +1,12 @@
 /** Predicts who would answer a client's search now, and why. Messages take time, so the real answer may differ. */
-import { type Address, type ClientId, majorityOf, nameOf, type ReplicaId } from "../../base/ids.ts";
+import { type Address, type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type ReadPolicy } from "../../model/protocol/config.ts";
 import type { ClientFrame, Frame, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
+import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../model/protocol/quorumRules.ts";
 import { isConnected } from "./clusterSelectors.ts";
 import { describeDuration, formatNames } from "./format.ts";
-import { filterVoters, withCurrentMembers } from "./membershipView.ts";
+import { filterVoters, listReplicaIds, withCurrentMembers } from "./membershipView.ts";
 
 const POLICY_TEXT: Readonly<Record<ReadPolicy, string>> = {
   any: "any replica may answer",
@@ -113,6 +114,18 @@ function findQueriedReplica(facts: PolicyFacts, client: ClientFrame): ReplicaFra
   );
 }
 
+/** The read quorum of `coordinator`, with the replicas that would respond and count towards it. */
+function tallyReadQuorum(
+  facts: PolicyFacts,
+  coordinator: ReplicaId,
+): QuorumTally & { readonly answering: readonly ReplicaFrame[] } {
+  const { config, replicas } = facts;
+  const reachable = replicas.filter((replica) => canServe(replica) && reaches(facts, coordinator, replica.replicaId));
+  const quorum = quorumRulesAmong(config.cluster, listReplicaIds(replicas)).readQuorum(coordinator);
+  const tally = tallyQuorum(quorum, listReplicaIds(reachable));
+  return { ...tally, answering: reachable.filter(({ replicaId }) => tally.among.includes(replicaId)) };
+}
+
 function predictLeaderRead(facts: PolicyFacts, client: ClientFrame, confirmed: boolean): ReadPrediction {
   const me = nameOf(client.clientId);
   const leaders = facts.replicas
@@ -121,14 +134,11 @@ function predictLeaderRead(facts: PolicyFacts, client: ClientFrame, confirmed: b
     .sort((one, other) => other.status.currentTerm - one.status.currentTerm);
   const leader = leaders[0];
   if (leader === undefined) return noAnswer(`${me} cannot reach a leader, so it gets no answer.`);
-  const followers = facts.replicas.filter(
-    (replica) => canServe(replica) && reaches(facts, leader.replicaId, replica.replicaId),
-  );
   const name = nameOf(leader.replicaId);
-  const needed = majorityOf(facts.replicas.length);
-  if (confirmed && followers.length < needed) {
+  const { reached, needed } = tallyReadQuorum(facts, leader.replicaId);
+  if (confirmed && reached < needed) {
     return noAnswer(
-      `${name} reaches only ${followers.length} of the ${needed} replicas needed to confirm its leadership, so it does not answer.`,
+      `${name} reaches only ${reached} of the ${needed} replicas needed to confirm its leadership, so it does not answer.`,
     );
   }
   return {
@@ -147,24 +157,22 @@ function predictQuorumRead(
   client: ClientFrame,
   together: (facts: PolicyFacts, took: Responders, answering: number) => ReadPrediction,
 ): ReadPrediction {
-  const { readQuorum } = facts.config.cluster;
   const coordinator = findQueriedReplica(facts, client);
   if ("reason" in coordinator) return coordinator;
   const { replicaId } = coordinator;
-  const answering = facts.replicas.filter(
-    (replica) => canServe(replica) && reaches(facts, replicaId, replica.replicaId),
-  );
-  if (answering.length < readQuorum) {
+  const { answering, reached, needed } = tallyReadQuorum(facts, replicaId);
+  if (reached < needed) {
     return noAnswer(
-      `${nameOf(replicaId)} reaches only ${answering.length} of the ${readQuorum} replicas in a read quorum, so it cannot answer.`,
+      `${nameOf(replicaId)} reaches only ${reached} of the ${needed} replicas in a read quorum, so it cannot answer.`,
     );
   }
   const others = answering.filter((replica) => replica !== coordinator);
-  return together(facts, [coordinator, ...others.slice(0, readQuorum - 1)], answering.length);
+  return together(facts, [coordinator, ...others.slice(0, needed - 1)], reached);
 }
 
 function pickMostUpToDate({ config }: PolicyFacts, took: Responders, answering: number): ReadPrediction {
-  const { readQuorum, rules } = config.cluster;
+  const { rules } = config.cluster;
+  const readQuorum = took.length;
   const best = took.reduce((one, other) =>
     compareVersions(other.status.appliedTo, one.status.appliedTo) > 0 ? other : one,
   );
@@ -183,8 +191,8 @@ function pickMostUpToDate({ config }: PolicyFacts, took: Responders, answering: 
 }
 
 /** The answer without a leader: the newest version of each item in the first R answers. */
-function predictLeaderlessMerge({ config }: PolicyFacts, took: Responders): ReadPrediction {
-  const { readQuorum } = config.cluster;
+function predictLeaderlessMerge(_: PolicyFacts, took: Responders): ReadPrediction {
+  const readQuorum = took.length;
   const [{ replicaId }] = took;
   const name = nameOf(replicaId);
   const reason =

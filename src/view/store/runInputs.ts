@@ -3,7 +3,7 @@
  * opens the result.
  */
 import { deepEqual } from "../../base/equality.ts";
-import { type Address, isClient, majorityOf, type ReplicaId, replicaIds } from "../../base/ids.ts";
+import { type Address, isClient, type ReplicaId, replicaIds } from "../../base/ids.ts";
 import { type Micros, seconds } from "../../base/units.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
 import {
@@ -15,6 +15,7 @@ import {
   type SearchIndexConfig,
 } from "../../model/protocol/config.ts";
 import { type DatasetName, isImportedDataset } from "../../model/protocol/dataset.ts";
+import { resizeQuorum } from "../../model/protocol/effectiveConfig.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 
 /** Copies of the links of `neighbour` for the replica `id`. */
@@ -52,13 +53,6 @@ export interface RunPatch {
   readonly replicaCount?: number;
   readonly seed?: number;
   readonly dataset?: DatasetName;
-}
-
-/**
- * Adapts W or R to a new replica count. A majority stays a majority, and any other value is capped at the new count.
- */
-function resizeQuorum(quorum: number, before: number, now: number): number {
-  return quorum === majorityOf(before) ? majorityOf(now) : Math.min(quorum, now);
 }
 
 /** The approximate index without replicas that no longer exist; undefined when none with an index is left. */

@@ -7,7 +7,7 @@ import { type AnyReplica, hasLog } from "../../../src/model/cluster/replicaRunti
 import type { LocalCluster } from "../../../src/model/cluster/run.ts";
 import { linkKey } from "../../../src/model/network/network.ts";
 import type { Observer } from "../../../src/model/observers/combineObservers.ts";
-import { replicasToAcknowledge } from "../../../src/model/protocol/effectiveConfig.ts";
+import { asksBeforeWriting, replicasToAcknowledge, scaleQuorum } from "../../../src/model/protocol/effectiveConfig.ts";
 import type { Disk } from "../../../src/model/protocol/log.ts";
 import type { Report } from "../../../src/model/protocol/report.ts";
 import { effectiveMembers, lastCommitted } from "../../../src/model/replica/configurations.ts";
@@ -88,26 +88,54 @@ export class ReferenceShard {
     const isChanging = newest !== undefined && lastCommitted(newest) !== newest.configurations.at(-1);
 
     const aliveVoters = alive.filter(({ id }) => voters.includes(id));
-    const running = aliveVoters.filter(
-      ({ conditions, role }) => !conditions.paused && (role === "leader" || !conditions.refusesWrites),
-    );
     const hasData = ({ id }: AnyReplica) => !this.#emptied.has(id);
+    const stores = ({ conditions, role }: AnyReplica) => role === "leader" || !conditions.refusesWrites;
+    const isFull = (one: AnyReplica) => stores(one) && hasData(one);
     const isCut = (from: AnyReplica, to: AnyReplica) => state.network.links.get(linkKey(from.id, to.id))?.cut === true;
-    const countReached = (from: AnyReplica, all: readonly AnyReplica[]) =>
-      all.filter((to) => !isCut(from, to) && !isCut(to, from)).length;
-    const largestGroup = (all: readonly AnyReplica[]) => Math.max(0, ...all.map((from) => countReached(from, all)));
+    const countVoters = (from: AnyReplica, all: readonly AnyReplica[]) =>
+      all.filter((to) => voters.includes(to.id) && !isCut(from, to) && !isCut(to, from)).length;
 
-    const isLeaderless = cluster.mode === "leaderless";
-    const usable = isLeaderless ? running : running.filter(hasData);
-    const writeQuorum =
+    const majority = Math.floor(voters.length / 2) + 1;
+    const copies =
       cluster.mode === "synchronous" && cluster.synchronousDegrades ? 1 : replicasToAcknowledge(cluster, voters.length);
-    const needed = isLeaderless ? writeQuorum : Math.max(writeQuorum, Math.floor(voters.length / 2) + 1);
-    const hasWorkingLeader = usable.some((one) => one.role === "leader" && countReached(one, usable) >= writeQuorum);
+    const answers = asksBeforeWriting(cluster) ? scaleQuorum(cluster, cluster.readQuorum, voters.length) : 0;
+    const commits = (leader: AnyReplica, up: readonly AnyReplica[]) =>
+      countVoters(leader, up.filter(isFull)) >= Math.max(copies, isChanging ? majority : 0);
+    /** Plays out what follows: leaders step down, the replicas that hear no leader vote, and any leader tries a write. */
+    const writesInTheEnd = (up: readonly AnyReplica[], deposed: readonly AnyReplica[] = []): boolean => {
+      if (cluster.mode === "leaderless") {
+        return up.some((one) => countVoters(one, up.filter(stores)) >= copies && countVoters(one, up) >= answers);
+      }
+      const timedOut = new Set(up.filter((one) => isFull(one) && voters.includes(one.id)));
+      const inOffice: AnyReplica[] = [];
+      for (const one of up) {
+        if (one.role !== "leader" || !hasData(one) || deposed.includes(one)) continue;
+        if (cluster.rules.checkQuorum && countVoters(one, up.filter(stores)) < majority) continue;
+        inOffice.push(one);
+        for (const other of up) if (!isCut(one, other)) timedOut.delete(other);
+      }
+      for (const one of timedOut) if (countVoters(one, [...timedOut]) >= majority) inOffice.push(one);
+      return inOffice.some((leader) => commits(leader, up));
+    };
+
+    const running = alive.filter(({ conditions }) => !conditions.paused);
+    const full = running.filter(isFull);
+    const leaders = full.filter(({ role }) => role === "leader");
+    const inMinority = leaders.filter((leader) => countVoters(leader, full) < majority);
+    const senders = leaders.length > 0 ? leaders : full.filter(({ id }) => voters.includes(id));
+    const stopped = !leaders.some((leader) => commits(leader, running)) && !writesInTheEnd(running);
     return {
-      underreplicated: largestGroup(running.filter(hasData)) < voters.length,
-      oneDeath: largestGroup(usable) <= needed,
+      underreplicated: senders.every((sender) => countVoters(sender, full) < voters.length),
+      oneDeath:
+        stopped ||
+        !voters.every((victim) =>
+          writesInTheEnd(
+            running.filter(({ id }) => id !== victim),
+            inMinority,
+          ),
+        ),
       lastCopy: aliveVoters.filter(hasData).length <= 1,
-      stopped: largestGroup(usable) < needed && (isChanging || !hasWorkingLeader),
+      stopped,
     };
   }
 }

@@ -14,6 +14,7 @@ import { buildFrame } from "../../../src/model/observers/buildFrame.ts";
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import { DEFAULT_WORKLOAD, defaultRun, type ReadPolicy } from "../../../src/model/protocol/config.ts";
 import type { ClientFrame, Frame } from "../../../src/model/protocol/frame.ts";
+import { DEFAULT_LEADERLESS } from "../../../src/model/protocol/leaderless.ts";
 import { step } from "../../../src/model/replica/step.ts";
 import { predictRead } from "../../../src/view/store/readPrediction.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -150,4 +151,16 @@ it("consistently predicts the fallback replica after a client's own replica is k
     return predictRead(pictureOf(run), clientId(3)).replicaId;
   });
   expect(new Set(said)).toEqual(new Set([replicaId(1)]));
+});
+
+it("does not count other regions towards a regional read quorum", () => {
+  const config = defaultRun(1);
+  const regions = [{ name: "East", replicas: [replicaId(1), replicaId(2)] }];
+  const leaderless = { ...DEFAULT_LEADERLESS, quorumOf: "region" } as const;
+  const cluster = { ...config.cluster, mode: "leaderless", leaderless, regions } as const;
+  const run = withMonitor(new InlineRun({ ...config, cluster }, tinyDataset));
+  run.command({ kind: "crash", replicaId: replicaId(2) });
+  expect(predictRead(pictureOf(run), clientId(1)).reason).toBe(
+    "r1 reaches only 1 of the 2 replicas in a read quorum, so it cannot answer.",
+  );
 });

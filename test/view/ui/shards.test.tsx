@@ -224,8 +224,8 @@ describe("a sharded cluster", () => {
     await user.click(await dialog.findByRole("checkbox", { name: "m1" }));
     expect(dialog.getByText("m1 is down.")).toBeVisible();
     await user.click(dialog.getByRole("checkbox", { name: "m2" }));
-    expect(dialog.getByText("On m2: no majority for any shard. m1 is down.")).toBeVisible();
-    expect(dialog.getByText("Neither side has a majority for A and F.")).toBeVisible();
+    expect(dialog.getByText("On m2: no write quorum for any shard. m1 is down.")).toBeVisible();
+    expect(dialog.getByText("Neither side has a write quorum for A and F.")).toBeVisible();
   });
 
   it("partitions machines together with their clients", async () => {
@@ -235,11 +235,11 @@ describe("a sharded cluster", () => {
     const dialog = within(await screen.findByRole("dialog", { name: "Partition the network" }));
     await user.click(await dialog.findByRole("checkbox", { name: "m1" }));
     await user.click(dialog.getByRole("checkbox", { name: "m2" }));
-    expect(dialog.getByText("On m1 and m2: a majority for A and F.")).toBeVisible();
+    expect(dialog.getByText("On m1 and m2: a write quorum for A and F.")).toBeVisible();
     expect(dialog.queryByText(/^Neither side|^The overview will/)).toBeNull();
     expect(dialog.getByText("New machines will join the same side as m3, m4, m5 and m6.")).toBeVisible();
     await user.click(dialog.getByRole("checkbox", { name: "m3" }));
-    expect(dialog.getByText("On m4, m5 and m6: a majority for C, D and E, but no client.")).toBeVisible();
+    expect(dialog.getByText("On m4, m5 and m6: a write quorum for C, D and E, but no client.")).toBeVisible();
     expect(dialog.getByText("The overview will show m4, m5 and m6 as isolated.")).toBeVisible();
     await user.click(dialog.getByRole("checkbox", { name: "m3" }));
     await user.click(dialog.getByRole("button", { name: "Partition the network" }));

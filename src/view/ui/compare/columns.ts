@@ -1,8 +1,8 @@
 /** The columns of a comparison: their titles, the possible settings, and the next column to add. */
-import { majorityOf } from "../../../base/ids.ts";
 import { type ComparedSettings, comparedSettingsOf } from "../../../model/protocol/comparison.ts";
 import { type ClusterConfig, kindOfCluster, type ReadPolicy } from "../../../model/protocol/config.ts";
 import { effectiveReadPolicy, waitsForW } from "../../../model/protocol/effectiveConfig.ts";
+import { defaultQuorumSize } from "../../../model/protocol/quorumRules.ts";
 import { MODE_TITLES } from "../../store/clusterKind.ts";
 import { type ColumnChoice, rangeFromOne } from "./optionsByClusterKind.ts";
 
@@ -65,7 +65,7 @@ export function columnTitles(columns: readonly ComparedSettings[]): readonly str
 /** The settings of a column to add: the first in a list of suggestions that no other column has. */
 export function suggestNextColumn(columns: readonly ComparedSettings[], cluster: ClusterConfig): ComparedSettings {
   const { replicaCount } = cluster;
-  const majority = majorityOf(replicaCount);
+  const majority = defaultQuorumSize(replicaCount);
   const quorum = { ...comparedSettingsOf(cluster), mode: "quorum" } as const;
   const policies: readonly ReadPolicy[] = ["linearizable", "leader", "session", "bounded", "any"];
   const offered: readonly ComparedSettings[] = [

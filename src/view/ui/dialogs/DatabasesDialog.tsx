@@ -13,6 +13,7 @@ import {
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../../model/protocol/effectiveConfig.ts";
+import { mayDegrade } from "../../../model/protocol/quorumRules.ts";
 import { READ_POLICY_LABELS } from "../../narration/commandText.ts";
 import { plural } from "../../store/format.ts";
 import { Button } from "../controls/Button.tsx";
@@ -158,7 +159,7 @@ export default function DatabasesDialog() {
   return (
     <DialogFrame title="Equivalent database settings" description={settings} wide>
       <CopyAll text={plainText(settings, all)} />
-      {cluster.mode === "synchronous" && cluster.synchronousDegrades ? (
+      {mayDegrade(cluster) ? (
         <p className="note">
           This cluster stops waiting for a replica that does not respond. Elasticsearch does that automatically. The
           settings shown for the other databases wait for every replica.

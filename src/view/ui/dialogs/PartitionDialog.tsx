@@ -6,10 +6,10 @@ import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { Button } from "../controls/Button.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { PartitionDialogFrame } from "./PartitionDialogFrame.tsx";
+import { describePartitionSide } from "./partitionOutlook.ts";
 import {
   buildPartitionPresets,
   buildRegionPresets,
-  describePartitionSide,
   getAvailableSides,
   groupsToSides,
   isSameSides,

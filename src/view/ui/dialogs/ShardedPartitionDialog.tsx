@@ -1,31 +1,23 @@
-/** The dialog that partitions a sharded cluster's machines, and previews which side has each shard's majority. */
+/** The dialog that partitions a sharded cluster's machines, and previews which side can still write to each shard. */
 
 import { useState } from "react";
 import { isClient } from "../../../base/ids.ts";
-import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../../model/protocol/shards.ts";
 import { isOrAre } from "../../narration/storyPhrases.ts";
 import { formatList } from "../../store/format.ts";
 import { findPartitionSides, withAttachedClients } from "../../store/shardedSelectors.ts";
 import { useView } from "../hooks/appContext.ts";
 import { PartitionDialogFrame } from "./PartitionDialogFrame.tsx";
-
-/** Returns the names of the shards that have a majority of their voters on these machines. */
-function findShardsWithMajority(shards: readonly ShardFrame[], machines: readonly MachineId[]): readonly string[] {
-  return shards.flatMap(({ copies }, shard) => {
-    const voters = copies.filter(({ membership }) => membership === "voter");
-    const here = voters.filter(({ machine }) => machines.some((id) => id === machine)).length;
-    return here * 2 > voters.length ? [shardName(shard)] : [];
-  });
-}
+import { findWritableShards } from "./partitionOutlook.ts";
 
 export function ShardedPartitionDialog() {
   const store = useView((state) => state.store);
+  const cluster = useView((state) => state.config?.cluster);
   const clients = useView((state) => state.clients);
   const [off, setOff] = useState<readonly MachineId[]>(() =>
     store === undefined ? [] : findPartitionSides(store).slice(1).flat(),
   );
-  if (store === undefined) return null;
+  if (store === undefined || cluster === undefined) return null;
   const ids = store.machines.map(({ id }) => id);
   const rest = ids.filter((id) => !off.includes(id));
   const sides = [off, rest].filter((side) => side.length > 0);
@@ -34,8 +26,8 @@ export function ShardedPartitionDialog() {
   const isUp = (id: MachineId) => store.machines.some((one) => one.id === id && one.isUp);
   const describeSide = (machines: readonly MachineId[]) => {
     const [running, down] = [machines.filter(isUp), machines.filter((id) => !isUp(id))];
-    const shards = findShardsWithMajority(store.shards, running);
-    const what = shards.length === 0 ? "no majority for any shard" : `a majority for ${formatList(shards)}`;
+    const shards = findWritableShards(cluster, store.shards, running);
+    const what = shards.length === 0 ? "no write quorum for any shard" : `a write quorum for ${formatList(shards)}`;
     const lacksShops = shards.length > 0 && !withAttachedClients(machines, shops, store).some(isClient);
     return [
       ...(running.length > 0
@@ -44,7 +36,7 @@ export function ShardedPartitionDialog() {
       ...(down.length > 0 ? [`${formatList(down.map(machineName))} ${isOrAre(down)} down.`] : []),
     ].join(" ");
   };
-  const kept = sides.flatMap((side) => findShardsWithMajority(store.shards, side.filter(isUp)));
+  const kept = sides.flatMap((side) => findWritableShards(cluster, store.shards, side.filter(isUp)));
   const split = store.shards.map((_, shard) => shardName(shard)).filter((name) => !kept.includes(name));
   const cuts = off.flatMap((from) => rest.map((to) => ({ from, to })));
   // The grid marks the smaller side as isolated, which may not be the selected side. Existing partitions can change the
@@ -53,7 +45,7 @@ export function ShardedPartitionDialog() {
   const marked = store.cuts.length > 0 ? [] : rest.filter((id) => isUp(id) && !largest.includes(id));
   const outlook = [
     ...sides.map(describeSide),
-    ...(split.length > 0 ? [`Neither side has a majority for ${formatList(split)}.`] : []),
+    ...(split.length > 0 ? [`Neither side has a write quorum for ${formatList(split)}.`] : []),
     ...(marked.length > 0 ? [`The overview will show ${formatList(marked.map(machineName))} as isolated.`] : []),
     `New machines will join the same side as ${joined}.`,
   ];

@@ -1,13 +1,10 @@
-/** The logic of the partition dialog: assignments to sides, presets, and what each side can still do. */
-import { type Address, isClient, majorityOf, nameOf } from "../../../base/ids.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster, type Region } from "../../../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
-import { formatReplicaNames, formatStageNames } from "../../narration/storyPhrases.ts";
-import { currentLeader, findLeaders } from "../../store/clusterSelectors.ts";
-import { plural } from "../../store/format.ts";
+/** The logic of the partition dialog: assignments to sides, and presets. */
+import { type Address, nameOf } from "../../../base/ids.ts";
+import type { Region } from "../../../model/protocol/config.ts";
+import { countVotesToElect } from "../../../model/protocol/quorumRules.ts";
+import { currentLeader } from "../../store/clusterSelectors.ts";
 import { filterVoters } from "../../store/membershipView.ts";
 import type { ClientSummary, ReplicaSummary } from "../../store/runState.ts";
-import { describeLeaderlessSide } from "./leaderlessSide.ts";
 
 const SIDES = ["A", "B", "C", "D", "E", "F", "G", "H", "I"] as const;
 export type Side = (typeof SIDES)[number];
@@ -135,49 +132,6 @@ export function buildRegionPresets(members: Participants, regions: readonly Regi
 function minorityWith(leader: Address | undefined, members: Participants): readonly Address[] {
   const replicas = filterVoters(members.replicas);
   const others = replicas.map(({ replicaId }) => replicaId).filter((replicaId) => replicaId !== leader);
-  const size = majorityOf(replicas.length) - 1;
+  const size = countVotesToElect(replicas.length) - 1;
   return leader === undefined ? [] : [leader, ...others].slice(0, size);
-}
-
-/**
- * Says what one side of a partition can still do, such as elect a leader or acknowledge writes. Only running voters
- * count.
- */
-export function describePartitionSide(
-  group: readonly Address[],
-  config: ClusterConfig,
-  summaries: readonly ReplicaSummary[],
-): string {
-  const who = formatStageNames(group);
-  const onSide = summaries.filter(({ replicaId }) => group.includes(replicaId));
-  const voters = filterVoters(onSide);
-  const running = voters.filter(({ alive }) => alive);
-  if (!onSide.some(({ alive }) => alive)) return `${who}: no replica is running, so requests go unanswered.`;
-  if (running.length === 0) return `${who}: no voting replica is running, so writes stop.`;
-  const down = voters.filter(({ alive }) => !alive);
-  const share = `${running.length} of ${config.replicaCount}${down.length === 0 ? "" : `, ${formatReplicaNames(down)} down`}`;
-  return `${who} ${ABILITIES[kindOfCluster(config)](config, running, group.some(isClient))}: ${share}.`;
-}
-
-const ABILITIES: Readonly<Record<ClusterKind, typeof describeLeaderBasedSide>> = {
-  led: describeLeaderBasedSide,
-  leaderless: describeLeaderlessSide,
-};
-
-/** Returns a phrase that follows the names of the side's members. */
-function describeLeaderBasedSide(
-  config: ClusterConfig,
-  running: readonly ReplicaSummary[],
-  hasClient: boolean,
-): string {
-  const canElect = running.length >= majorityOf(config.replicaCount);
-  const copies = replicasToAcknowledge(config);
-  const canAcknowledge = running.length >= copies;
-  if (canElect && canAcknowledge) return "can elect a leader and acknowledge writes";
-  if (canElect) return `can elect a leader, but a write needs ${plural(copies, "replica")}`;
-  if (!canAcknowledge) return "can neither elect a leader nor acknowledge writes";
-  const [leader] = findLeaders(running);
-  if (leader === undefined) return "cannot elect a leader, so writes stop";
-  const activity = hasClient ? "acknowledges writes" : "acts as leader, with no clients";
-  return `cannot elect a leader, but ${nameOf(leader.replicaId)} still ${activity}`;
 }

@@ -1,7 +1,7 @@
 /** Derives the stage's membership indicators: a learner's catch-up progress, and which voters respond to a leader. */
-import { majorityOf, nameOf } from "../../../base/ids.ts";
+import { nameOf } from "../../../base/ids.ts";
 import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
-import { voterSetsOf } from "../../../model/protocol/membership.ts";
+import { majorityQuorumOf } from "../../../model/protocol/quorumRules.ts";
 import type { FollowerStatus } from "../../../model/protocol/step.ts";
 import { formatCount } from "../../store/format.ts";
 import { isVotingMember, membersKnownTo } from "../../store/membershipView.ts";
@@ -63,10 +63,10 @@ export interface QuorumTally {
 
 /** Counts `ids` in each voter set of the membership that this replica knows. */
 export function tallyVoters(replica: ReplicaFrame, frame: Frame, ids: readonly number[]): readonly QuorumTally[] {
-  return voterSetsOf(membersKnownTo(replica, frame)).map((voters) => ({
-    voters: voters.length,
-    held: voters.filter((id) => ids.includes(id)).length,
-    needed: majorityOf(voters.length),
+  return majorityQuorumOf(membersKnownTo(replica, frame)).map(({ among, needed }) => ({
+    voters: among.length,
+    held: among.filter((id) => ids.includes(id)).length,
+    needed,
   }));
 }
 

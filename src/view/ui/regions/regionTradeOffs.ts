@@ -1,9 +1,10 @@
 /** Estimates a region layout's write latency, and which region outages it survives. */
-import { type ReplicaId, replicaId } from "../../../base/ids.ts";
+import { type ReplicaId, replicaId, replicaIds } from "../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../base/units.ts";
 import type { Region, RunConfig } from "../../../model/protocol/config.ts";
 import { electionTimeoutOf, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
-import { canWriteWithout, replicationDelays } from "../../../model/protocol/roundTrips.ts";
+import { canSustainWrites, quorumRulesOf } from "../../../model/protocol/quorumRules.ts";
+import { replicationDelays } from "../../../model/protocol/roundTrips.ts";
 import { describeDuration, formatList } from "../../store/format.ts";
 
 /** The write latency (`waits`) for W = `copies`. `isNow` marks the run's current W. */
@@ -34,7 +35,9 @@ export function estimateWriteLatency(config: RunConfig): Micros {
 
 /** True when writes continue after `region` has failed. */
 export function survivesRegionOutage(config: RunConfig, { replicas }: Region): boolean {
-  return canWriteWithout(config.cluster, leaderOf(config), replicas);
+  const remaining = replicaIds(config.cluster.replicaCount).filter((id) => !replicas.includes(id));
+  const leader = electionTimeoutOf(config.cluster) === undefined ? undefined : leaderOf(config);
+  return canSustainWrites(quorumRulesOf(config.cluster), remaining, leader);
 }
 
 /** Sentences about the regions that may fail, and about the election if the leader's region fails. */
