@@ -29,7 +29,7 @@ function formatPlain(results: readonly Result[]): string {
 function tabulatePlainly(results: readonly Result[]): ResultTable {
   const names = [...new Set(results.flatMap(({ found }) => Object.keys(found)))];
   const rows = names.map((name) => [name, ...results.map(({ found }) => formatValue(Reflect.get(found, name) ?? "-"))]);
-  return { header: [["Case", ...results.map(({ one }) => one.label)]], rows, notes: [], conclusion: "" };
+  return { header: [["Case", ...results.map(({ one }) => one.label)]], rows, notes: [], conclusion: "", findings: [] };
 }
 
 function formatJson(
@@ -56,8 +56,9 @@ function csvValue(value: unknown): CsvValue {
   return typeof value === "number" || typeof value === "string" || value === null ? value : JSON.stringify(value);
 }
 
-function formatCsvResults(results: readonly Result[]): string {
-  const names = [...new Set(results.flatMap(({ found }) => Object.keys(found)))];
+function formatCsvResults(results: readonly Result[], trailingFields: readonly string[]): string {
+  const fields = [...new Set(results.flatMap(({ found }) => Object.keys(found)))];
+  const names = [...fields.filter((name) => !trailingFields.includes(name)), ...trailingFields];
   const settingsOf = ({ settings = [], label }: ReportedCase) =>
     settings.length > 0 ? settings : ([["case", label]] as const);
   const head = results.slice(0, 1).flatMap(({ one }) => settingsOf(one).map(([key]) => key));
@@ -80,7 +81,7 @@ export function splitByCase(
 /** CSV has no place for the conclusion, so it is returned separately in `beside`. */
 export function formatExperimentResults(
   order: ExperimentSpec,
-  { cases, conclude, tabulate }: ExperimentReporter,
+  { cases, conclude, tabulate, trailingFields = [] }: ExperimentReporter,
   trials: readonly Trial[],
   format: OutputFormat,
 ): { readonly text: string; readonly beside?: string } {
@@ -89,7 +90,7 @@ export function formatExperimentResults(
   const conclusion = conclude?.(byCase);
   if (format === "json") return { text: formatJson(order, results, conclusion) };
   const beside = conclusion === undefined ? {} : { beside: conclusion };
-  if (format === "csv") return { text: formatCsvResults(results), ...beside };
+  if (format === "csv") return { text: formatCsvResults(results, trailingFields), ...beside };
   const table = tabulate?.(byCase);
   if (format === "markdown") return { text: formatMarkdownTable(table ?? tabulatePlainly(results)) };
   return { text: table === undefined ? formatPlain(results) : formatTextTable(table) };

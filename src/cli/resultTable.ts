@@ -3,7 +3,7 @@ import type { ResultTable } from "./experiments/experiment.ts";
 import { layOutTable, TEXT_COLUMNS, wrapAtSpaces } from "./textLayout.ts";
 
 /** A table that is too wide for the terminal continues in further blocks, which repeat the first column. */
-export function formatTextTable({ header, rows, notes, conclusion }: ResultTable): string {
+export function formatTextTable({ header, rows, notes, conclusion, findings }: ResultTable): string {
   const all = [...header, ...rows];
   const columns = all[0]?.length ?? 0;
   const layOut = (from: number, to: number): readonly string[] =>
@@ -16,7 +16,7 @@ export function formatTextTable({ header, rows, notes, conclusion }: ResultTable
     blocks.push(lines.toSpliced(header.length, 0, "-".repeat(lines[0]?.length ?? 0)).join("\n"));
     from = to;
   }
-  const paragraphs = [...notes, conclusion].map((text) => wrapAtSpaces(text).join("\n"));
+  const paragraphs = [...notes, conclusion, ...findings].map((text) => wrapAtSpaces(text).join("\n"));
   return `${[...blocks, ...paragraphs].join("\n\n")}\n`;
 }
 
@@ -25,9 +25,10 @@ function escapeMarkdown(text: string): string {
 }
 
 /** Markdown allows only one header row, so the options share it. */
-export function formatMarkdownTable({ header, rows, notes, conclusion }: ResultTable): string {
+export function formatMarkdownTable({ header, rows, notes, conclusion, findings }: ResultTable): string {
   const titles = (header[0] ?? []).map((_, column) => header.map((row) => row[column]).join(" / "));
   const alignments = titles.map((_, column) => (column === 0 ? "---" : "---:"));
   const lines = [titles, alignments, ...rows].map((row) => `| ${row.map(escapeMarkdown).join(" | ")} |`);
-  return `${[lines.join("\n"), ...[...notes, conclusion].filter(Boolean).map(escapeMarkdown)].join("\n\n")}\n`;
+  const list = findings.map((finding) => `- ${escapeMarkdown(finding)}`).join("\n");
+  return `${[lines.join("\n"), ...[...notes, conclusion].map(escapeMarkdown), list].filter(Boolean).join("\n\n")}\n`;
 }

@@ -1,194 +1,214 @@
-/** Writes the one-sentence summary of a comparison: which configuration won, on which metrics, and at what cost. */
-
-import { capitalize, formatCount, formatList } from "../base/formatText.ts";
-import type { ComparedSettings } from "../model/protocol/comparison.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../model/protocol/config.ts";
-import { acknowledgesOnMajority } from "../model/protocol/quorumRules.ts";
+/** Writes the conclusion of a comparison: the winner if there is one, and the best cases on each concern. */
+import { formatCount, formatList } from "../base/formatText.ts";
+import { type Group, groupBy } from "../base/groupBy.ts";
 import {
-  compareWithBest,
-  type DataLossRisk,
-  formatMetricShare,
-  LOST_WRITES_METRIC,
-  type MetricDifference,
+  acknowledgedNothing,
+  answeredNothing,
+  CONCERNS,
+  type ComparedCase,
+  type Concern,
+  type Figures,
+} from "./comparisonConcerns.ts";
+import { formatMetricShare } from "./metricText.ts";
+import {
+  type Difference,
+  findTradeOffs,
+  isClearlyBehind,
+  listUnbeaten,
   minSeedsForSignificance,
-  RANKING_METRICS,
-  type RankingMetric,
-  type RunOutcome,
-  type RunRanking,
-  rankRuns,
-  type ScoredRun,
-  scoreRuns,
-} from "./runRanking.ts";
+  type TradeOffs,
+} from "./tradeOffs.ts";
 
-/** The name of a run for the sentence, in quotes when it contains commas, semicolons or brackets. */
-function nameOf({ name }: RunOutcome): string {
-  return /[,;()]/.test(name) ? `“${name}”` : name;
+export interface Conclusion {
+  readonly verdict: string;
+  /** The concerns about which there is something to say, the most important first. */
+  readonly findings: readonly { readonly concern: Concern; readonly sentences: readonly string[] }[];
 }
 
-/** Number of runs up to which the sentence names each of them. */
-const MAX_NAMED_RUNS = 6;
-
-function namesOf(runs: readonly RunOutcome[]): string {
-  return runs.length > MAX_NAMED_RUNS ? `the ${formatCount(runs.length)} settings` : formatList(runs.map(nameOf));
+export interface ConclusionWording {
+  /** What a column is, as in "case". */
+  readonly noun: string;
+  /** What was measured, as in "over 20 seeds". */
+  readonly scope: string;
+  /** True if a table beside the sentences marks the best values, so that only secondary measures need figures. */
+  readonly isBesideTable?: boolean;
 }
 
-/** The range of the runs' values in words: "61.0 ms to 63.1 ms", or only "63.1 ms" when they are equal. */
-function formatRange(weighed: readonly ScoredRun[], { words }: RankingMetric): string {
-  const values = weighed.map(({ value }) => value);
-  const [low, high] = [words(Math.min(...values)), words(Math.max(...values))];
+type Cases = readonly ComparedCase[];
+
+interface Context extends ConclusionWording, TradeOffs {
+  readonly cases: Cases;
+  /** True if no difference can be significant. The verdict then says so once for all findings. */
+  readonly lacksSeeds: boolean;
+}
+
+const MAX_NAMED_CASES = 6;
+/** A case that fails this much more of its requests than another is flattered by figures that leave them out. */
+const FLATTERING_FAILURE_SHARE = 0.1;
+/** A single search that missed at least this share of the true neighbours is worth a warning. */
+const NOTABLE_MISSED_SHARE = 0.5;
+
+function listNames(some: Cases): string {
+  const names = some.slice(0, MAX_NAMED_CASES).map(({ name }) => name);
+  return formatList(some.length > names.length ? [...names, `${formatCount(some.length - names.length)} more`] : names);
+}
+
+/** Names cases at the start of a sentence whose verb is the same in the singular and the plural. */
+function nameSubject(some: Cases, { cases, noun }: Context): string {
+  return some.length === cases.length ? `Every ${noun}` : listNames(some);
+}
+
+/** For example "61.0 ms to 63.1 ms", or only "63.1 ms" if the values are equal. */
+function formatRange(some: Cases, key: keyof Figures | "mostMissed", format: (value: number) => string): string {
+  const values = some.flatMap((one) => one[key] ?? []);
+  const [low, high] = [format(Math.min(...values)), format(Math.max(...values))];
   return low === high ? low : `${low} to ${high}`;
 }
 
-/** The number of seeds with which a run lost acknowledged writes, as in " in 4"; empty for other measures. */
-function formatLossSeeds({ run: { seeds = [], lost } }: ScoredRun, weight: RankingMetric): string {
-  if (weight !== LOST_WRITES_METRIC || lost === 0 || seeds.length === 0) return "";
-  return ` in ${formatCount(seeds.filter((seed) => seed.lost > 0).length)}`;
+function describeLead(
+  { measure: { key, format, superlative, isSecondary }, best, behind, uncertain }: Difference,
+  context: Context,
+): string {
+  const lead = best.every((one) => one[key] === 0) ? superlative.replace("the fewest", "no") : superlative;
+  if (context.isBesideTable && !isSecondary) return lead;
+  const own = lead === superlative ? `${formatRange(best, key, format)}, ` : "";
+  const rival = behind.length === 1 && context.cases.length > 2 ? ` for ${listNames(behind)}` : "";
+  const doubted = uncertain.length === behind.length ? "this" : `the lead over ${listNames(uncertain)}`;
+  const doubt = context.lacksSeeds || uncertain.length === 0 ? "" : `; ${doubted} could be chance`;
+  return `${lead} (${own}against ${formatRange(behind, key, format)}${rival}${doubt})`;
 }
 
-function seedCount(seeds: number): string {
-  return `${formatCount(seeds)} ${seeds === 1 ? "seed" : "seeds"}`;
-}
-
-/** The value of a run that is behind, and how often: "quorum 49.0 ms, worse in 18 of 20 seeds and better in 1". */
-function describeRival(weighed: ScoredRun, weight: RankingMetric): string {
-  const { run, value, tally } = weighed;
-  const told = `${nameOf(run)} ${weight.words(value)}${formatLossSeeds(weighed, weight)}`;
-  if (tally === undefined) return told;
-  const better = tally.better === 0 ? "" : ` and better in ${formatCount(tally.better)}`;
-  return `${told}, worse in ${formatCount(tally.worse)} of ${seedCount(run.seeds?.length ?? 1)}${better}`;
-}
-
-/** The part of the sentence on one measure: the result of the best runs, with other runs' results in brackets. */
-function describeMetric(best: readonly ScoredRun[], others: readonly ScoredRun[], weight: RankingMetric): string {
-  const [only, ...more] = best;
-  const seeds = only === undefined || more.length > 0 ? "" : formatLossSeeds(only, weight);
-  const own = `${weight.claim(formatRange(best, weight))}${seeds === "" ? "" : `${seeds} of ${seedCount(only?.run.seeds?.length ?? 1)}`}`;
-  const named = others.map((other) => describeRival(other, weight));
-  const many = `${formatCount(others.length)} others ${formatRange(others, weight)}`;
-  const separator = others.some(({ tally }) => tally !== undefined) ? "; " : ", ";
-  return `${own} (${others.length > MAX_NAMED_RUNS ? many : named.join(separator)})`;
-}
-
-/** The runs among `others` that are better in one measure than each of `some`, and those that are worse. */
-function splitByMetric(
-  some: readonly RunOutcome[],
-  others: readonly RunOutcome[],
-  weight: RankingMetric,
-  { length }: readonly RunOutcome[],
-) {
-  const own = scoreRuns(some, weight);
-  const isBehind = (one: ScoredRun, other: ScoredRun) =>
-    compareWithBest(other, [one], weight, length).behind.length > 0;
-  const theirs = own.length < some.length ? [] : scoreRuns(others, weight);
-  return {
-    own,
-    better: theirs.filter((other) => own.every((one) => isBehind(one, other))),
-    worse: theirs.filter((other) => own.every((one) => isBehind(other, one))),
-  };
-}
-
-/**
- * Describes metrics that did not decide the ranking: where the winners are worse, and where they are also faster. Lost
- * writes are handled separately, because a run that acknowledges nothing also loses nothing.
- */
-function describeTradeOffs({ ahead, reasons }: RunRanking, runs: readonly RunOutcome[]) {
-  const others = runs.filter((run) => !ahead.includes(run));
-  const untold = RANKING_METRICS.filter(
-    (weight) => weight !== LOST_WRITES_METRIC && reasons.every((reason) => reason.weight !== weight),
-  );
-  const compared = untold.map((weight) => ({ weight, ...splitByMetric(ahead, others, weight, runs) }));
-  return {
-    gains: compared.flatMap(({ weight, own, better, worse }) =>
-      weight.isCost && better.length === 0 && worse.length > 0 ? [describeMetric(own, worse, weight)] : [],
-    ),
-    prices: compared.flatMap(({ weight, own, better }) =>
-      better.length > 0 ? [describeMetric(own, better, weight)] : [],
-    ),
-  };
-}
-
-/** Describes which runs are fastest when there is no overall winner. */
-function describeFastest(runs: readonly RunOutcome[]): readonly string[] {
-  const claims = new Map<string, string[]>();
-  for (const weight of RANKING_METRICS.filter(({ isCost }) => isCost)) {
-    const [best, ...others] = scoreRuns(runs, weight).toSorted((a, b) => a.value - b.value);
-    if (best === undefined) continue;
-    const rest = others.map(({ run }) => run);
-    const { worse } = splitByMetric([best.run], rest, weight, runs);
-    if (worse.length === 0) continue;
-    const name = nameOf(best.run);
-    claims.set(name, [...(claims.get(name) ?? []), describeMetric([best], worse, weight)]);
+/** One sentence for measures that have the same best cases. */
+function describeBest(differences: Group<Difference>, context: Context): string {
+  const [{ best }] = differences;
+  const leads = differences.map((difference) => describeLead(difference, context));
+  const others = context.cases.filter((one) => !best.includes(one));
+  if (best.length > 2 * others.length && others.length <= MAX_NAMED_CASES) {
+    return `Every ${context.noun} but ${listNames(others)} has ${formatList(leads)}.`;
   }
-  return [...claims].map(([name, own]) => `${name} is faster, with ${own.join(", ")}`);
+  return `${listNames(best)} ${best.length === 1 ? "has" : "have"} ${formatList(leads)}.`;
 }
 
-/**
- * Returns the single failure that can lose acknowledged writes, if any. Losing the leader is enough when the write
- * quorum is below a majority. A leaderless cluster never rolls back, but with W = 1 a write is lost with its disk.
- */
-export function dataLossRisk(settings: ComparedSettings, cluster: ClusterConfig): DataLossRisk {
-  return RISKS[kindOfCluster(settings)](settings, cluster);
+/** Qualifies a lead that was measured only on the requests that a case did not fail. */
+function describeOmittedRequests(differences: readonly Difference[], { cases }: Context): readonly string[] {
+  return (["failedWrites", "failedReads"] as const).flatMap((key) => {
+    const lowest = Math.min(...cases.flatMap((one) => one[key] ?? []));
+    const flattered = cases.filter(
+      (one) =>
+        (one[key] ?? 0) - lowest >= FLATTERING_FAILURE_SHARE &&
+        differences.some(({ measure, best }) => measure.omits === key && best.includes(one)),
+    );
+    if (flattered.length === 0) return [];
+    const requests = key === "failedWrites" ? "writes" : "reads and searches";
+    return [
+      `However, ${formatRange(flattered, key, formatMetricShare)} of ${requests} failed with ${listNames(flattered)}.`,
+    ];
+  });
 }
 
-const RISKS: Readonly<Record<ClusterKind, typeof dataLossRisk>> = {
-  led: (settings, cluster) => (acknowledgesOnMajority({ ...cluster, ...settings }) ? undefined : "leader"),
-  leaderless: ({ writeQuorum }, { replicaCount }) => (writeQuorum === 1 && replicaCount > 1 ? "disk" : undefined),
+/** A secondary measure is mentioned if nothing else in its concern differs, or if it is the reason why a case does not win. */
+function selectMentioned({ cases, differences }: Context): readonly Difference[] {
+  const primary = differences.filter(({ measure }) => !measure.isSecondary);
+  const contenders = listUnbeaten(cases, primary);
+  return differences.filter(
+    ({ measure, behind }) =>
+      !measure.isSecondary ||
+      primary.every((other) => other.measure.concern !== measure.concern) ||
+      behind.some((one) => contenders.includes(one)),
+  );
+}
+
+/** A sentence about the cases that pass `test`, or nothing if there are none. */
+function describeCases(
+  context: Context,
+  test: (one: ComparedCase) => boolean,
+  predicate: (some: Cases) => string,
+): readonly string[] {
+  const some = context.cases.filter(test);
+  return some.length === 0 ? [] : [`${nameSubject(some, context)} ${predicate(some)}.`];
+}
+
+/** A loss must be reported even if it is the same in every case. */
+function describeEqualLosses({ cases, noun }: Context): readonly string[] {
+  return (["lost", "discarded"] as const).flatMap((key) => {
+    const count = cases[0]?.[key] ?? 0;
+    if (count === 0 || cases.some((one) => one[key] !== count)) return [];
+    return [`Every ${noun} ${key} ${formatCount(count)} acknowledged ${count === 1 ? "write" : "writes"}.`];
+  });
+}
+
+function describeLateLosses({ cases }: Context): readonly string[] {
+  const late = cases.filter(({ lostAfterTimeout }) => lostAfterTimeout > 0);
+  if (late.length === 0) return [];
+  const counts = late
+    .slice(0, MAX_NAMED_CASES)
+    .map(({ name, lost, lostAfterTimeout }) => `${formatCount(lostAfterTimeout)} of ${formatCount(lost)} with ${name}`);
+  const more = late.length > counts.length ? ["more in other columns"] : [];
+  return [`Some lost writes were acknowledged only after their timeout: ${formatList([...counts, ...more])}.`];
+}
+
+/** What a reader must know about a concern, whether or not the cases differ on it. */
+const CAVEATS: Readonly<Partial<Record<Concern, (context: Context) => readonly string[]>>> = {
+  Durability: (context) => [
+    ...describeEqualLosses(context),
+    ...describeCases(context, acknowledgedNothing, () => "acknowledged no writes at all"),
+    ...describeLateLosses(context),
+    ...["leader", "disk"].flatMap((culprit) =>
+      describeCases(
+        context,
+        ({ lost, risk }) => lost === 0 && risk === culprit,
+        () => `lost nothing here, but can lose acknowledged writes if a ${culprit} fails`,
+      ),
+    ),
+  ],
+  Availability: (context) => describeCases(context, answeredNothing, () => "answered no reads or searches at all"),
+  "Answer quality": (context) =>
+    describeCases(
+      context,
+      ({ mostMissed }) => (mostMissed ?? 0) >= NOTABLE_MISSED_SHARE,
+      (some) =>
+        `missed ${formatRange(some, "mostMissed", formatMetricShare)} of the true neighbours in the worst search`,
+    ),
 };
 
-function describeRisks(ahead: readonly RunOutcome[]): readonly string[] {
-  const words = (culprit: string, risk: DataLossRisk) => {
-    const runs = ahead.filter((run) => run.lost === 0 && run.risk === risk);
-    return runs.length === 0
-      ? []
-      : [`${culprit} can still lose writes acknowledged under ${formatList(runs.map(nameOf))}`];
-  };
-  return [...words("a leader crash", "leader"), ...words("a disk failure", "disk")];
+/** The verdict is often read alone, so it must not recommend unsafe settings without a warning. */
+function qualifyWin(winners: Cases): string {
+  if (winners.some(({ lost }) => lost > 0)) return "but still lost acknowledged writes";
+  if (winners.every(acknowledgedNothing)) return "but acknowledged no writes";
+  const risky = winners.filter(({ risk }) => risk !== undefined);
+  if (risky.length === 0) return "and no worse on any concern";
+  return `but ${risky.length < winners.length ? `${listNames(risky)} ` : ""}can lose acknowledged writes`;
 }
 
-/** A single search that missed at least this share of the true neighbours is worth a warning. */
-const MISSED_SHARE_WARNING_THRESHOLD = 0.5;
-
-/** Describes weaknesses of the winners: lost writes, and individual searches with poor recall. */
-function describeCaveats({ ahead, reasons, doubts }: RunRanking): readonly string[] {
-  const isTold = [...reasons, ...doubts].some(({ weight }) => weight === LOST_WRITES_METRIC);
-  const lost = scoreRuns(ahead, LOST_WRITES_METRIC).filter(({ value }) => value > 0);
-  const range = formatRange(lost, LOST_WRITES_METRIC);
-  const missed = ahead.filter(({ mostMissed }) => (mostMissed ?? 0) >= MISSED_SHARE_WARNING_THRESHOLD);
-  const most = Math.max(...missed.map(({ mostMissed }) => mostMissed ?? 0));
-  return [
-    ...(isTold || lost.length === 0
-      ? []
-      : [
-          `${namesOf(lost.map(({ run }) => run))}${lost.length === 1 ? "" : " each"} lost ${range} acknowledged ${range === "1" ? "write" : "writes"}`,
-        ]),
-    ...(missed.length === 0
-      ? []
-      : [`a search with ${namesOf(missed)} missed ${formatMetricShare(most)} of the true neighbours`]),
-  ];
-}
-
-/** Describes a difference that is not statistically significant, and the minimum number of seeds needed. */
-function describeInconclusive({ weight, best, behind }: MetricDifference, runs: readonly RunOutcome[]): string {
-  const rivals = namesOf(behind.map(({ run }) => run));
-  const fewest = minSeedsForSignificance(runs.length);
-  const more = (best.run.seeds?.length ?? 0) < fewest ? `; use at least ${seedCount(fewest)}` : "";
-  return `too few seeds to tell whether ${nameOf(best.run)} is better than ${rivals}, with ${describeMetric([best], behind, weight)}${more}`;
-}
-
-/** The concluding sentence of a comparison of runs. `where` names the measured time span, as in "in this span". */
-export function summarizeComparison(runs: readonly RunOutcome[], where: string): string {
-  const found = rankRuns(runs);
-  const { ahead, reasons, doubts } = found;
-  const doubted = doubts.slice(0, 1).map((doubt) => describeInconclusive(doubt, runs));
-  const end = [...describeCaveats(found), ...describeRisks(ahead)];
-  if (reasons.length > 0) {
-    const { gains, prices } = describeTradeOffs(found, runs);
-    const by = reasons.map(({ weight, behind }) => describeMetric(scoreRuns(ahead, weight), behind, weight));
-    const faster = gains.length === 0 ? [] : [`faster: ${gains.join(", ")}`];
-    const price = prices.length === 0 ? [] : [`the trade-off is ${formatList(prices)}`];
-    const verdict = `${namesOf(ahead)} ${ahead.length === 1 ? "comes" : "come"} out ahead ${where}, with ${by.join(", ")}`;
-    return `${[verdict, ...faster, ...price, ...doubted, ...end].join("; ")}.`;
+function describeVerdict({ cases, differences, winners, noun, scope, lacksSeeds }: Context): string {
+  if (winners.length > 0) {
+    return `${listNames(winners)} ${winners.length === 1 ? "is" : "are"} best ${scope}, ${qualifyWin(winners)}.`;
   }
-  const [verdict = `No significant difference between ${namesOf(ahead)} ${where}`] = doubted;
-  return `${[capitalize(verdict), ...describeFastest(runs), ...end].join("; ")}.`;
+  if (differences.length === 0) return `No ${noun} is measurably better than another ${scope}.`;
+  if (cases.every((one) => isClearlyBehind(one, differences))) return `No ${noun} is best on every concern ${scope}.`;
+  const advice = ` Any difference could be chance: use at least ${minSeedsForSignificance(cases.length)} seeds.`;
+  return `No ${noun} is clearly best ${scope}.${lacksSeeds ? advice : ""}`;
+}
+
+export function concludeComparison(cases: Cases, wording: ConclusionWording): Conclusion {
+  const seeds = cases[0]?.seeds;
+  const lacksSeeds = seeds !== undefined && seeds.length < minSeedsForSignificance(cases.length);
+  const context = { ...wording, ...findTradeOffs(cases), cases, lacksSeeds };
+  const mentioned = selectMentioned(context);
+  const findings = CONCERNS.map((concern) => {
+    const own = mentioned.filter(({ measure }) => measure.concern === concern);
+    const groups = groupBy(own, ({ best }) => best.map((one) => cases.indexOf(one)).join());
+    const sentences = [
+      ...groups.map((group) => describeBest(group, context)),
+      ...describeOmittedRequests(own, context),
+      ...(CAVEATS[concern]?.(context) ?? []),
+    ];
+    return { concern, sentences };
+  });
+  return { verdict: describeVerdict(context), findings: findings.filter(({ sentences }) => sentences.length > 0) };
+}
+
+/** One line of plain text for each concern. */
+export function formatFindings({ findings }: Conclusion): readonly string[] {
+  return findings.map(({ concern, sentences }) => `${concern}: ${sentences.join(" ")}`);
 }

@@ -109,14 +109,14 @@ describe("the conclusion over several seeds", () => {
     return compareExperiment.tell?.({ set }, "it").conclude?.(trials);
   };
 
-  it("names the deciding metric and the trade-off", () => {
+  it("names the best case on each concern", () => {
     expect(concluded("cluster.writeQuorum=1,2", { lost: 3 }, { clientWrites: [60, 90] })).toBe(
-      "cluster.writeQuorum=2 comes out ahead over 8 seeds, with 0 acknowledged writes lost (cluster.writeQuorum=1 24 in 8, worse in 8 of 8 seeds); " +
-        "the trade-off is writes in 60.0 ms at p50 (cluster.writeQuorum=1 20.0 ms).",
+      'No case is best on every concern over 8 seeds. Durability: "cluster.writeQuorum=2" has no lost writes (against 24). ' +
+        'Latency: "cluster.writeQuorum=1" has the fastest writes (20.0 ms, against 60.0 ms).',
     );
   });
 
-  it("counts the seeds with losses, and says when there are too few to decide", () => {
+  it("says when a difference could be chance, and when there are too few seeds to decide", () => {
     const losing =
       (...seeds: readonly number[]) =>
       (seed: number) =>
@@ -124,22 +124,20 @@ describe("the conclusion over several seeds", () => {
     const slow = { clientWrites: [60, 90] };
     const quorum = (seed: number) => ({ ...losing(1, 2)(seed), ...slow });
     expect(inSeeds(8, "cluster.mode=quorum,async", quorum, losing(2, 3, 4))).toBe(
-      "Too few seeds to tell whether cluster.mode=quorum is better than cluster.mode=async, with 200 acknowledged writes " +
-        "lost in 2 of 8 seeds (cluster.mode=async 300 in 3, worse in 2 of 8 seeds and better in 1); " +
-        "cluster.mode=async is faster, with writes in 20.0 ms at p50 (cluster.mode=quorum 60.0 ms).",
+      'No case is clearly best over 8 seeds. Durability: "cluster.mode=quorum" has the fewest lost writes (200, against 300; this could be chance). ' +
+        'Latency: "cluster.mode=async" has the fastest writes (20.0 ms, against 60.0 ms).',
     );
     expect(inSeeds(5, "cluster.mode=quorum,async", () => slow, losing(0, 1, 2, 3, 4))).toContain(
-      "worse in 5 of 5 seeds); use at least 6 seeds.",
+      "Any difference could be chance: use at least 6 seeds.",
     );
   });
 
-  it("never picks a winner on speed if it loses acknowledged writes", () => {
+  it("says in the verdict that the faster case lost as many writes as the other", () => {
     const fast = { lost: 3 };
     const slow = { lost: 3, clientWrites: [60, 90] };
     expect(concluded("cluster.writeQuorum=1,2", fast, slow)).toBe(
-      "No significant difference between cluster.writeQuorum=1 and cluster.writeQuorum=2 over 8 seeds; " +
-        "cluster.writeQuorum=1 is faster, with writes in 20.0 ms at p50 (cluster.writeQuorum=2 60.0 ms); " +
-        "cluster.writeQuorum=1 and cluster.writeQuorum=2 each lost 24 acknowledged writes.",
+      '"cluster.writeQuorum=1" is best over 8 seeds, but still lost acknowledged writes. Durability: Every case lost 24 acknowledged writes. ' +
+        'Latency: "cluster.writeQuorum=1" has the fastest writes (20.0 ms, against 60.0 ms).',
     );
   });
 
@@ -148,7 +146,7 @@ describe("the conclusion over several seeds", () => {
       Array.from({ length: 20 }, (_, seed) => ({ ...trial, lost: lost(seed) }));
     const { conclude } = compareExperiment.tell?.({ set: "cluster.writeQuorum=1,2" }, "it") ?? {};
     const sentence = conclude?.([losing((seed) => (seed < 3 ? 400 : 0)), losing((seed) => (seed < 16 ? 1 : 0))]);
-    expect(sentence).toMatch(/^Too few seeds to tell/);
+    expect(sentence).toMatch(/^No case is clearly best/);
   });
 
   it("picks a winner among equal settings less than once in twenty tries", () => {
@@ -158,33 +156,32 @@ describe("the conclusion over several seeds", () => {
     const tries = Array.from({ length: 200 }, () =>
       conclude?.(Array.from({ length: 3 }, () => Array.from({ length: 20 }, any))),
     );
-    expect(tries.filter((sentence) => sentence?.includes("out ahead")).length).toBeLessThan(10);
+    expect(tries.filter((sentence) => !sentence?.startsWith("No case")).length).toBeLessThan(10);
   });
 
-  it("mentions the worst shard and any latency gain", () => {
-    const before = { unavailable: 0.2, unavailableWorstShard: 1.2, clientReads: [141, 50] };
-    const after = { unavailable: 0.1, unavailableWorstShard: 0.3, clientReads: [18, 50] };
+  it("lists every advantage of a winner", () => {
+    const before = { unavailable: 0.2, writeOutage: 1.2, clientReads: [141, 50] };
+    const after = { unavailable: 0.1, writeOutage: 0.3, clientReads: [18, 50] };
     expect(concluded("shards.machines=6,9", before, after)).toBe(
-      "shards.machines=9 comes out ahead over 8 seeds, with 0.30 s of write outage on the worst shard " +
-        "(shards.machines=6 1.20 s, worse in 8 of 8 seeds); faster: reads and searches in 18.0 ms at p50 (shards.machines=6 141.0 ms).",
+      '"shards.machines=9" is best over 8 seeds, and no worse on any concern. Availability: "shards.machines=9" has the shortest write outage (0.30 s, against 1.20 s). ' +
+        'Latency: "shards.machines=9" has the fastest reads and searches (18.0 ms, against 141.0 ms).',
     );
   });
 
-  it("ranks sharded searches by recall, then by data read", () => {
+  it("weighs the recall of sharded searches against the data read", () => {
     const of = (recall: number, read: number) => ({ recall, read, leastRecall: recall });
     expect(concluded("shards.nprobe=1,3,6", of(0.925, 0.17), of(0.995, 0.5), of(1, 1))).toBe(
-      "shards.nprobe=3 comes out ahead over 8 seeds, with 0.5% of the true neighbours missed (shards.nprobe=1 7.5%, worse in 8 of 8 seeds), " +
-        "50% of the data searched (shards.nprobe=6 100%, worse in 8 of 8 seeds).",
+      'No case is best on every concern over 8 seeds. Answer quality: "shards.nprobe=3" and "shards.nprobe=6" have the highest recall (100% to 99.5%, against 92.5% for "shards.nprobe=1"). ' +
+        'Redundancy and cost: "shards.nprobe=1" has the least data searched (17%, against 50% to 100%).',
     );
     expect(concluded("shards.nprobe=1,6", { ...of(0.995, 0.17), leastRecall: 0.1 }, of(1, 1))).toContain(
-      "; a search with shards.nprobe=1 missed 90% of the true neighbours.",
+      '"shards.nprobe=1" missed 90% of the true neighbours in the worst search.',
     );
   });
 
   it("warns if the fastest case can lose writes when its leader fails", () => {
-    expect(concluded("cluster.mode=async,quorum", { risk: 1 }, { clientWrites: [60, 90] })).toBe(
-      "cluster.mode=async comes out ahead over 8 seeds, with writes in 20.0 ms at p50 (cluster.mode=quorum 60.0 ms, worse in 8 of 8 seeds); " +
-        "a leader crash can still lose writes acknowledged under cluster.mode=async.",
+    expect(concluded("cluster.mode=async,quorum", { risk: 1 }, { clientWrites: [60, 90] })).toContain(
+      '"cluster.mode=async" is best over 8 seeds, but can lose acknowledged writes.',
     );
   });
 
@@ -298,7 +295,7 @@ describe("a comparison", () => {
       ["async", "2s", "2"],
       ["sync", "2s", "2"],
     ]);
-    expect(beside).toMatch(/2 of 2 seeds/);
+    expect(beside).toMatch(/over 2 seeds/);
     expect(beside).not.toContain("made no difference");
 
     const idle = await compareExperiment.open(
@@ -309,7 +306,8 @@ describe("a comparison", () => {
       Array(6).fill({ acknowledged: 1, lost: 0, answers: 9, stale: 0, unavailable: 0, clientReads: [read, 9] }),
     );
     expect(idle.conclude?.([any ?? [], quorum ?? [], any ?? [], quorum ?? []])).toBe(
-      "cluster.readPolicy=any comes out ahead over 6 seeds, with reads and searches in 20.0 ms at p50 (cluster.readPolicy=quorum 50.0 ms, worse in 6 of 6 seeds); cluster.writeQuorum made no difference in any run.",
+      '"cluster.readPolicy=any" is best over 6 seeds, and no worse on any concern. Changing cluster.writeQuorum made no difference in any run. ' +
+        'Latency: "cluster.readPolicy=any" has the fastest reads and searches (20.0 ms, against 50.0 ms).',
     );
 
     const folder = mkdtempSync(join(tmpdir(), "parts-"));

@@ -23,34 +23,60 @@ function print(
     .text;
 }
 
-it("names the winner and the trade-off with short labels, and keeps the full labels in JSON", () => {
+it("states the trade-off with short labels, and keeps the full labels in JSON", () => {
   const changes = [{ lost: 3 }, { clientWrites: [60, 90] }];
   expect(print("cluster.writeQuorum=1,2", changes)).toMatch(
     /^writeQuorum +1 +2\n-+\n.*\nAcknowledged writes lost +24 +0\n/,
   );
   expect(print("cluster.writeQuorum=1,2", changes, "markdown")).toContain(
-    '"writeQuorum=2" is best over 8 seeds, winning on lost writes (0, against 24 for "writeQuorum=1"). The trade-off is median write latency (60.0 ms, against 20.0 ms for "writeQuorum=1").\n',
+    'No case is best on every concern over 8 seeds.\n\n- Durability: "writeQuorum=2" has no lost writes (against 24).\n- Latency: "writeQuorum=1" has the fastest writes (20.0 ms, against 60.0 ms).\n',
   );
   expect(JSON.parse(print("cluster.writeQuorum=1,2", changes, "json")).cases[0].case).toBe("cluster.writeQuorum=1");
 });
 
 it.each([
-  [4, false],
-  [10, true],
-])(
-  "with %i of 10 writes acknowledged after an outage, cites lower latency as a trade-off: %s",
-  (acknowledged, isCited) => {
-    const text = print("shards.zones=2,3", [{ acknowledged, unavailable: 20 }, { clientWrites: [60, 90] }], "markdown");
-    expect(text).toContain('"zones=3" is best');
-    expect(text.includes("The trade-off is median write latency")).toBe(isCited);
-  },
-);
+  [6, true],
+  [0, false],
+])("with %i of 10 writes failed in an outage, qualifies a lower latency: %s", (writesUnsuccessful, isQualified) => {
+  const changes = [
+    { writeRequests: 10, writesUnsuccessful, writeOutage: 20 },
+    { writeRequests: 10, clientWrites: [60, 90] },
+  ];
+  const text = print("shards.zones=2,3", changes, "markdown");
+  expect(text).toMatch(/Availability: "zones=3" has .*the shortest write outage/);
+  expect(text.includes('However, 60% of writes failed with "zones=2".')).toBe(isQualified);
+});
+
+it("shows the outage that clients saw while a stalled disk leaves the quorum intact", () => {
+  const actions = [{ at: "1s", do: "disk", replica: "r3", syncTime: "30s" }];
+  const trials = ["quorum", "sync"].map((mode) =>
+    runComparisonTrial(
+      compileTestScenario({
+        ...HEADER,
+        cluster: { leader: "r1", mode },
+        workload: { writesPerSecond: 20 },
+        actions,
+        until: "6s",
+      }),
+    ),
+  );
+  const text = print("cluster.mode=quorum,sync", trials);
+  expect(text).toMatch(
+    /Failed writes +0 +[1-9]\d+\nLongest write outage +0\.\d+ s +5\.0\d s\nTime without a write quorum +0.00 s +0.00 s/,
+  );
+  expect(text.match(/Reads and searches (unanswered|skipped) +0 +0/g)).toHaveLength(2);
+  expect(text).toContain('"mode=quorum" is best');
+});
+
+it("appends the clients' columns to the CSV, even after a column that the first case lacks", () => {
+  expect(print("workload.k=1,2", [{}, { discarded: 1 }], "csv")).toContain(
+    ",client_search_latency_p99_ms,writes_discarded,writes_requested,",
+  );
+});
 
 it("asks for more seeds, and warns about a winner that can lose writes", () => {
   const changes = [{ risk: 1 }, { clientWrites: [60, 90] }];
-  expect(print("cluster.mode=async,sync", changes, "markdown", 2)).toMatch(
-    /No case is clearly best.*--seeds 6 or more/,
-  );
+  expect(print("cluster.mode=async,sync", changes, "markdown", 2)).toMatch(/No case is clearly best.*at least 6 seeds/);
   expect(print("cluster.mode=async,sync", changes, "markdown")).toContain(
     "can lose acknowledged writes if a leader fails.",
   );
@@ -90,7 +116,7 @@ it("shows what early healing gains and costs", () => {
     ),
   );
   expect(print("shards.healAfter=1s,1min", trials, "markdown")).toMatch(
-    /"healAfter=1s" is best.*time under-replicated.*The trade-off is bytes copied/,
+    /"healAfter=1s" has the least time under-replicated.*"healAfter=1min" has no bytes copied/,
   );
 });
 

@@ -1,10 +1,10 @@
 // Retry storms: the figures of the lesson and of the published example, and random runs with faults.
 import { describe, expect, it } from "vitest";
 import { seconds, toSeconds } from "../../src/base/units.ts";
-import { concludeBriefly } from "../../src/cli/experiments/briefConclusion.ts";
-import { buildCaseOutcome, runComparisonTrial } from "../../src/cli/experiments/comparisonMetrics.ts";
+import { buildComparedCase, runComparisonTrial } from "../../src/cli/experiments/comparisonMetrics.ts";
 import { runScenario, runScenarioOverChannels } from "../../src/cli/headless.ts";
 import { summarizeRun } from "../../src/cli/summary/singleRun.ts";
+import { concludeComparison, formatFindings } from "../../src/data/comparisonSummary.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { runToScenario } from "../../src/data/scenarios/exportScenario.ts";
 import { RecordedReplay } from "../../src/model/history/recordedReplay.ts";
@@ -150,9 +150,10 @@ describe("the overload options", () => {
       const runs = listSeeds(7).map((seed) =>
         compileRun({ ...rushHour({ seed, cluster: { queueTimeout } }), until: "14s" }),
       );
-      return buildCaseOutcome(queueTimeout, runs.map(runComparisonTrial));
+      return buildComparedCase(queueTimeout, runs.map(runComparisonTrial));
     });
-    expect(concludeBriefly(cases, [])).toMatch(/"500ms" is best.*unanswered requests/);
+    const [first] = formatFindings(concludeComparison(cases, { noun: "case", scope: "" }));
+    expect(first).toMatch(/^Availability: 500ms has the fewest failed reads or searches \([^;]*?\)/);
   });
 
   it.each([{ cluster: { mode: "leaderless" } }, { shards: { count: 2 } }])("are refused with %j", (options) => {

@@ -116,7 +116,7 @@ async function showLessonCatalog(page: Page): Promise<void> {
 async function showComparison(page: Page): Promise<void> {
   await openFirstScreen(page);
   await page.keyboard.press("m");
-  await page.getByText("Final run hash").waitFor({ state: "attached" });
+  await page.getByRole("list", { name: "Results by concern" }).waitFor();
   await expect(page.getByText("Computing this run")).toHaveCount(0);
 }
 

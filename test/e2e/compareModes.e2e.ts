@@ -49,16 +49,16 @@ test("in a site outage, asynchronous loses writes, quorum loses none and synchro
   expect(page.workers().length).toBe(workers + 1);
 
   await expect(dialog.getByRole("combobox", { name: "Fault" })).toHaveValue("darkSite");
-  await expect(tableOf(page).getByRole("row", { name: /^Leader changes [1-9]/ })).toBeVisible();
+  await expect(tableOf(page).getByRole("row", { name: /^Acknowledged writes lost [1-9]/ })).toBeVisible();
   // The conclusion is on the page without scrolling.
-  await expect(tableOf(page).getByRole("row", { name: /^Leader changes/ })).toBeInViewport({ ratio: 1 });
+  await expect(dialog.getByRole("list", { name: "Results by concern" })).toBeInViewport({ ratio: 1 });
   const [lost = 0, ...kept] = await row(page, "Acknowledged writes lost");
   expect(lost).toBeGreaterThan(0);
   expect(kept).toEqual([0, 0, 0]);
   const [asynchronous = 0, quorum = 0, synchronous = 0] = await row(page, "Write latency, p50");
   expect(asynchronous).toBeLessThan(quorum);
   expect(quorum).toBeLessThan(synchronous);
-  const [, slow = 0, slowest = 0] = await row(page, "Writes unavailable");
+  const [, slow = 0, slowest = 0] = await row(page, "Longest write outage");
   expect(slowest).toBeGreaterThan(slow);
 
   const download = page.waitForEvent("download");
@@ -81,9 +81,10 @@ test("compares a leader crash from the start without changing the open run", { t
 
   await page.keyboard.press("m");
   const dialog = dialogOf(page);
+  await expect(dialog.getByText("Each cluster repeats your run, with a crash at 6.000 s.")).toBeVisible();
   await dialog.getByRole("button", { name: "Modes from the start" }).click();
   await expect(tableOf(page).getByRole("caption")).toContainText("from 0.000 s");
-  const [, quorum = 0, synchronous = 0] = await row(page, "Writes unavailable");
+  const [, quorum = 0, synchronous = 0] = await row(page, "Longest write outage");
   expect(quorum).toBeGreaterThan(0);
   // With one of three replicas down, synchronous writes cannot be acknowledged.
   expect(synchronous).toBeGreaterThan(30);
@@ -113,7 +114,7 @@ test("class mode plays the runs with their counters, then shows a large table", 
   await page.keyboard.press("m");
   const dialog = dialogOf(page);
   await dialog.getByRole("combobox", { name: "Fault" }).selectOption("isolate the leader with a client, then kill it");
-  await expect(tableOf(page).getByRole("row", { name: /^Leader changes [1-9]/ })).toBeVisible();
+  await expect(tableOf(page).getByRole("row", { name: /^Acknowledged writes lost [1-9]/ })).toBeVisible();
   await dialog.getByRole("button", { name: "Present" }).click();
   const asynchronous = dialog.getByRole("figure").first();
   await expect(asynchronous.getByRole("definition").last()).toHaveText(/^× [1-9]/);
@@ -132,7 +133,7 @@ test("the comparison dialog passes the accessibility audit", { tag: "@long" }, a
   await dialogOf(page)
     .getByRole("combobox", { name: "Fault" })
     .selectOption("isolate the leader with a client, then kill it");
-  await expect(tableOf(page).getByRole("row", { name: /^Leader changes [1-9]/ })).toBeVisible();
+  await expect(tableOf(page).getByRole("row", { name: /^Acknowledged writes lost [1-9]/ })).toBeVisible();
   await expect(dialogOf(page).getByRole("img", { name: /^Quorum: r\d/ })).toBeVisible();
   await expectAccessible(page, "the comparison", { within: "[role=dialog]" });
 });

@@ -1,14 +1,13 @@
 /** Compares latencies, losses and wrong answers of one scenario under every combination of some settings. */
 import { present } from "../../base/assert.ts";
-import { formatCount } from "../../base/formatText.ts";
+import { formatCount, formatList } from "../../base/formatText.ts";
 import { createHash, feedText, hashText } from "../../base/hash.ts";
-import { summarizeComparison } from "../../data/comparisonSummary.ts";
+import { type Conclusion, concludeComparison, formatFindings } from "../../data/comparisonSummary.ts";
 import { compileScenario, type Scenario } from "../../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../data/scenarios/schema.ts";
 import { InputError } from "../exit.ts";
 import { findScenarioFile } from "../findScenario.ts";
-import { concludeBriefly } from "./briefConclusion.ts";
-import { buildCaseOutcome, runComparisonTrial, summariseComparison } from "./comparisonMetrics.ts";
+import { buildComparedCase, CLIENT_FIELDS, runComparisonTrial, summariseComparison } from "./comparisonMetrics.ts";
 import { buildComparisonTable } from "./comparisonTable.ts";
 import { type CaseWarning, collectCaseWarnings, formatCaseWarnings } from "./comparisonWarnings.ts";
 import type {
@@ -21,7 +20,7 @@ import type {
   Trial,
 } from "./experiment.ts";
 import { applySweptSettings, expandCombinations, formatSweptValue, type SweptSetting } from "./parameterSweep.ts";
-import { shortenOptions } from "./shortLabels.ts";
+import { type ShortOption, shortenOptions } from "./shortLabels.ts";
 
 /** Maximum number of combinations of settings: a longer table would be of no use. */
 const MAX_COMBINATIONS = 1_000;
@@ -62,36 +61,45 @@ function findIneffectiveOptions(all: Combinations, trials: readonly (readonly Tr
   });
 }
 
-/** Options that made no difference are mentioned once and left out of the ranking. */
-function writeConclusion(all: Combinations, trials: readonly (readonly Trial[])[]): string {
-  const idle = findIneffectiveOptions(all, trials);
-  const telling = all.map((settings) => settings.filter(({ key }) => !idle.includes(key)));
-  const byName = new Map(trials.map((own, at) => [labelCombination(telling[at] ?? [], telling) ?? "", own]));
-  const note = idle.length === 0 ? "" : `; ${idle.join(" and ")} made no difference in any run`;
-  if (byName.size < 2 && idle.length > 0) return `All settings give the same runs${note}.`;
-  if (byName.size < 2) return "There is nothing to compare. Use --set to give an option several values.";
-  const seeds = trials[0]?.length ?? 0;
-  const where = `over ${formatCount(seeds)} ${seeds === 1 ? "seed" : "seeds"}`;
-  const sentence = summarizeComparison(
-    [...byName].map(([name, own]) => buildCaseOutcome(name, own)),
-    where,
-  );
-  return sentence.replace(/\.$/, `${note}.`);
-}
-
-function tabulate(all: Combinations, trials: readonly (readonly Trial[])[]): ResultTable {
-  const options = shortenOptions(all);
+/** Names the cases after `options`. Those that made no difference are mentioned once, and their cases are merged. */
+function conclude(
+  all: Combinations,
+  trials: readonly (readonly Trial[])[],
+  options: readonly ShortOption[],
+): Conclusion {
   const idle = findIneffectiveOptions(all, trials);
   const effective = options.filter(({ key }) => !idle.includes(key));
   const byLabel = new Map(
     trials.map((own, at) => [effective.map(({ name, values }) => `${name}=${values[at]}`).join(" "), own]),
   );
-  const outcomes = [...byLabel].map(([label, own]) => buildCaseOutcome(label, own));
-  return buildComparisonTable(
-    options,
-    trials,
-    outcomes.length < 2 ? writeConclusion(all, trials) : concludeBriefly(outcomes, idle),
+  const notes = idle.length === 0 ? [] : [`Changing ${formatList(idle)} made no difference in any run.`];
+  if (byLabel.size < 2) {
+    return {
+      verdict: notes[0] ?? "There is nothing to compare. Use --set to give an option several values.",
+      findings: [],
+    };
+  }
+  const seeds = trials[0]?.length ?? 0;
+  const { verdict, findings } = concludeComparison(
+    [...byLabel].map(([label, own]) => buildComparedCase(`"${label}"`, own)),
+    { noun: "case", scope: `over ${formatCount(seeds)} ${seeds === 1 ? "seed" : "seeds"}` },
   );
+  return { verdict: [verdict, ...notes].join(" "), findings };
+}
+
+/** The conclusion for JSON and CSV: one paragraph, with the full names and values of the options. */
+function writeConclusion(all: Combinations, trials: readonly (readonly Trial[])[]): string {
+  const options = shortenOptions(all).map(({ key }) => {
+    const values = all.map((settings) => formatSweptValue(settings.find((one) => one.key === key)?.value));
+    return { key, name: key, values, notes: [] };
+  });
+  const conclusion = conclude(all, trials, options);
+  return [conclusion.verdict, ...formatFindings(conclusion)].join(" ");
+}
+
+function tabulate(all: Combinations, trials: readonly (readonly Trial[])[]): ResultTable {
+  const options = shortenOptions(all);
+  return buildComparisonTable(options, trials, conclude(all, trials, options));
 }
 
 function createReporter(name: string, combinations: Combinations): ExperimentReporter {
@@ -105,6 +113,7 @@ function createReporter(name: string, combinations: Combinations): ExperimentRep
         cases.flatMap(({ label }, at) => collectCaseWarnings(label, trials[at] ?? [])),
         cases.length,
       ),
+    trailingFields: CLIENT_FIELDS,
     conclude: (trials) => writeConclusion(combinations, trials),
     tabulate: (trials) => tabulate(combinations, trials),
   };
@@ -154,7 +163,7 @@ export const compareExperiment: Experiment = {
   about: "Runs a scenario under every combination of the options that you set, and compares the results.",
   details: [
     "SCENARIO is a scenario file or the name of a built-in scenario. Every combination runs with the same seeds.",
-    "Cases are ranked by lost writes, then outages, answer quality, time under-replicated and latency; the price of machines is not considered.",
+    "A case wins only if it is no worse on lost writes, failed requests, outages, stale answers and latency. Otherwise the conclusion names the best cases on each concern; the price of machines is not considered.",
     "If you set shards.machines, or set shards.zones to a number, the machines are spread evenly over the zones.",
   ].join(" "),
   example: "cluster.json --set shards.zones=2,3 --set shards.machines=6,9 --seeds 8",

@@ -1,11 +1,12 @@
-/** Measures each run of `experiment compare`, aggregates the metrics over seeds, and selects those used for ranking. */
-import { dataLossRisk } from "../../data/comparisonSummary.ts";
-import type { DataLossRisk, OutcomeMetrics, RunOutcome } from "../../data/runRanking.ts";
+/** Measures each run of `experiment compare`, aggregates the metrics over seeds, and selects those that the conclusion weighs. */
+import { type ComparedCase, computeShare, type Figures } from "../../data/comparisonConcerns.ts";
+import { type DataLossRisk, dataLossRisk } from "../../data/dataLossRisk.ts";
 import type { ScenarioRun } from "../../data/scenarios/scenario.ts";
 import { currentClusterConfig } from "../../model/cluster/membership.ts";
 import { type Histogram, quantileOf, quantilesOf, toHistogram } from "../../model/observers/quantiles.ts";
 import { comparedSettingsOf } from "../../model/protocol/comparison.ts";
 import type { Report } from "../../model/protocol/report.ts";
+import { countUnsuccessful } from "../../model/protocol/requests.ts";
 import { runScenario } from "../headless.ts";
 import { packWarnings } from "./comparisonWarnings.ts";
 import { collectMetric, maxOrZero, meanOrZero, type Trial } from "./experiment.ts";
@@ -53,7 +54,25 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
     ...measureShards(report),
     ...report.load,
     ...(report.backups && { discarded: report.backups.discardedWrites }),
+    ...measureClients(report),
     ...packWarnings(leftOut),
+  };
+}
+
+/** The account of client requests. Reads include searches, except in the outages. */
+function measureClients({ clients, writes: { lostAfterTimeout } }: Report): Trial {
+  const { writes, reads, searches } = clients;
+  return {
+    writeRequests: writes.requests,
+    writesUnsuccessful: countUnsuccessful(writes),
+    writesLate: writes.succeededLate,
+    lostAfterTimeout,
+    readRequests: reads.requests + searches.requests,
+    readsUnanswered: reads.failed + searches.failed,
+    readsSkipped: reads.skipped + searches.skipped,
+    writeOutage: clients.longestWriteOutageSeconds,
+    readOutage: clients.longestReadOutageSeconds,
+    searchOutage: clients.longestSearchOutageSeconds,
   };
 }
 
@@ -79,9 +98,30 @@ function collectDistributions(trials: readonly Trial[], name: string): readonly 
   });
 }
 
+function sumMetric(trials: readonly Trial[], name: string): number {
+  return collectMetric(trials, name).reduce((total, value) => total + value, 0);
+}
+
+function summariseClients(trials: readonly Trial[]) {
+  return {
+    writesRequested: sumMetric(trials, "writeRequests"),
+    writesUnsuccessful: sumMetric(trials, "writesUnsuccessful"),
+    writesAcknowledgedAfterTimeout: sumMetric(trials, "writesLate"),
+    writesLostAfterTimeout: sumMetric(trials, "lostAfterTimeout"),
+    readsAndSearchesRequested: sumMetric(trials, "readRequests"),
+    readsAndSearchesUnanswered: sumMetric(trials, "readsUnanswered"),
+    readsAndSearchesSkipped: sumMetric(trials, "readsSkipped"),
+    longestWriteOutageSeconds: meanOrZero(collectMetric(trials, "writeOutage")),
+    longestReadOutageSeconds: meanOrZero(collectMetric(trials, "readOutage")),
+    longestSearchOutageSeconds: meanOrZero(collectMetric(trials, "searchOutage")),
+  };
+}
+
+export const CLIENT_FIELDS: readonly string[] = Object.keys(summariseClients([]));
+
 /** The summary of many runs: counts and quantiles over all runs together, and means of recall and unavailable time. */
 export function summariseComparison(trials: readonly Trial[]) {
-  const sum = (name: string) => collectMetric(trials, name).reduce((total, value) => total + value, 0);
+  const sum = (name: string) => sumMetric(trials, name);
   const writes = collectDistributions(trials, "clientWrites");
   const reads = collectDistributions(trials, "clientReads");
   const searches = collectDistributions(trials, "clientSearches");
@@ -135,6 +175,7 @@ export function summariseComparison(trials: readonly Trial[]) {
           goodput: meanOrZero(collectMetric(trials, "goodput")),
         }),
     ...(collectMetric(trials, "discarded").length === 0 ? {} : { writesDiscarded: sum("discarded") }),
+    ...summariseClients(trials),
   };
 }
 
@@ -143,46 +184,52 @@ function readsItems(trials: readonly Trial[]): boolean {
   return trials.some(({ answers, searches }) => answers !== searches);
 }
 
-/** The share of a sharded cluster's searches that were partial, failed or skipped; null without such searches. */
-export function computeIncompleteShare(summary: ReturnType<typeof summariseComparison>): number | null {
-  const { completeAnswers = 0, partialAnswers = 0, searchesUnanswered = 0 } = summary;
-  const searches = completeAnswers + partialAnswers + searchesUnanswered;
-  return searches === 0 ? null : 1 - completeAnswers / searches;
-}
-
-function toRankingMetrics(trials: readonly Trial[]): OutcomeMetrics {
+function toFigures(trials: readonly Trial[]): Figures {
   const found = summariseComparison(trials);
-  const { searchRecallAtKMean: recall, searchShareReadMean: read = null } = found;
+  const {
+    searchRecallAtKMean: recall,
+    searchShareReadMean: searched = null,
+    completeAnswers = 0,
+    partialAnswers = 0,
+  } = found;
+  const missed = recall === null ? null : 1 - recall;
   return {
-    acknowledged: found.writesAcknowledged,
     lost: found.acknowledgedWritesLost,
-    unavailableSeconds: found.unavailableSeconds,
-    unavailableSecondsWorstShard: found.unavailableSecondsWorstShard ?? null,
-    answers: found.answers,
-    stale: found.staleReads,
+    discarded: found.writesDiscarded ?? 0,
+    missing: found.acknowledgedWritesMissing,
+    failedWrites: computeShare(found.writesUnsuccessful, found.writesRequested),
+    failedReads: computeShare(
+      found.readsAndSearchesUnanswered + found.readsAndSearchesSkipped,
+      found.readsAndSearchesRequested,
+    ),
+    writeOutage: found.longestWriteOutageSeconds,
+    readOutage: Math.max(found.longestReadOutageSeconds, found.longestSearchOutageSeconds),
+    stale: computeShare(found.staleReads, found.answers),
     writeP50: found.clientWriteLatencyP50Ms,
+    writeP99: found.clientWriteLatencyP99Ms,
     readP50: found.clientReadLatencyP50Ms,
+    readP99: found.clientReadLatencyP99Ms,
     searchP50: readsItems(trials) ? found.clientSearchLatencyP50Ms : null,
-    // Recall affects the ranking only for sharded clusters (`read` is not null), where it reflects real client
-    // searches.
-    missed: recall === null || read === null ? null : 1 - recall,
-    read,
-    underreplicatedSeconds: found.underreplicatedSeconds ?? null,
+    ...(searched === null ? { missedByReplicas: missed } : { missed, searched }),
+    partial: computeShare(partialAnswers, completeAnswers + partialAnswers),
+    underreplicated: found.underreplicatedSeconds ?? null,
+    exposure: found.oneDeathFromStopSeconds ?? null,
     bytesCopied: found.bytesCopied ?? null,
-    unanswered: found.readRequests ? 1 - found.answers / found.readRequests : null,
-    incomplete: computeIncompleteShare(found),
   };
 }
 
-/** Returns a combination's ranking metrics, both overall and per seed. */
-export function buildCaseOutcome(name: string, trials: readonly Trial[]): RunOutcome {
-  const whole = toRankingMetrics(trials);
+/** Returns a combination's figures, both overall and per seed. */
+export function buildComparedCase(name: string, trials: readonly Trial[]): ComparedCase {
+  const whole = toFigures(trials);
   return {
     ...whole,
     name,
+    acknowledged: sumMetric(trials, "acknowledged"),
+    answers: sumMetric(trials, "answers"),
+    lostAfterTimeout: sumMetric(trials, "lostAfterTimeout"),
     mostMissed:
-      whole.missed === null ? null : maxOrZero(collectMetric(trials, "leastRecall").map((least) => 1 - least)),
+      whole.missed === undefined ? null : maxOrZero(collectMetric(trials, "leastRecall").map((least) => 1 - least)),
     risk: RISKS[maxOrZero(collectMetric(trials, "risk"))],
-    seeds: trials.map((trial) => toRankingMetrics([trial])),
+    seeds: trials.map((trial) => toFigures([trial])),
   };
 }

@@ -29,11 +29,15 @@ export interface ResultTable {
   readonly rows: readonly (readonly string[])[];
   readonly notes: readonly string[];
   readonly conclusion: string;
+  /** A list below the conclusion. */
+  readonly findings: readonly string[];
 }
 
 export interface ExperimentReporter<One extends ReportedCase = ReportedCase> {
   readonly cases: readonly One[];
-  /** Returns one sentence that compares the trials of all cases. */
+  /** Fields that CSV puts last, so that they never displace a field that only some cases have. */
+  readonly trailingFields?: readonly string[];
+  /** Returns a paragraph that compares the trials of all cases. */
   readonly conclude?: (trials: readonly (readonly Trial[])[]) => string;
   readonly tabulate?: (trials: readonly (readonly Trial[])[]) => ResultTable;
   /** Returns warnings about what happened in the trials, such as actions that were ignored. */

@@ -5,7 +5,7 @@
 import type { ReplicaId } from "../../base/ids.ts";
 import { configAfterCommand } from "../cluster/configAfterCommand.ts";
 import type { Command, TimedCommand } from "../protocol/commands.ts";
-import type { ComparedSettings, ComparisonRequest } from "../protocol/comparison.ts";
+import { type ComparedSettings, type ComparisonRequest, changesComparedSetting } from "../protocol/comparison.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../protocol/config.ts";
 import { changesClusterType, convertCommand, convertConfig } from "../protocol/convertClusterType.ts";
 import { clusterOfSize, leaderlessConfigOf, tooSmallRegion } from "../protocol/effectiveConfig.ts";
@@ -24,14 +24,6 @@ export interface ComparisonCandidate {
 }
 
 type SettingsComparisonRequest = Extract<ComparisonRequest, { kind: "settings" }>;
-
-/** Kinds of commands that change the settings by which the columns of a comparison differ. */
-const COMPARED_SETTING_COMMANDS: ReadonlySet<string> = new Set<Command["kind"]>(["setMode", "setQuorum", "setPolicy"]);
-
-function changesComparedSetting({ timed: { command } }: RewrittenCommand): boolean {
-  const { kind } = command.kind === "leftOut" ? command.step : command;
-  return COMPARED_SETTING_COMMANDS.has(kind);
-}
 
 /** The parts of a column's run that differ between clusters with and without a leader. */
 interface ClusterTypeHooks {
@@ -118,7 +110,7 @@ function candidateFromSpanStart(
   const isConverted = hasOtherClusterType(order, column);
   const earlier = aimed.slice(0, taken);
   const before = isConverted ? earlier.map(given) : earlier.map(({ timed }) => timed);
-  const behind = aimed.slice(taken).filter((rewritten) => !changesComparedSetting(rewritten));
+  const behind = aimed.slice(taken).filter(({ timed }) => !changesComparedSetting(timed));
   const config = isConverted ? convertConfig(column.mode, inputs.config, before) : inputs.config;
   const reached = isConverted
     ? clusterOfSize(
@@ -155,7 +147,7 @@ function candidateFromRunStart(
 ): ComparisonCandidate {
   const { inputs } = order;
   const { config } = inputs;
-  const kept = aimed.filter((rewritten) => !changesComparedSetting(rewritten));
+  const kept = aimed.filter(({ timed }) => !changesComparedSetting(timed));
   return {
     key: runKeyOf(column),
     name: column.mode,

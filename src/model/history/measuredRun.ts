@@ -4,6 +4,7 @@ import { after, earlier, type Micros, NEVER } from "../../base/units.ts";
 import { runWithIndexes } from "../cluster/indexBuilding.ts";
 import { currentClusterConfig } from "../cluster/membership.ts";
 import { everyFewEvents, type Run } from "../cluster/run.ts";
+import { combineObservers, type Observer } from "../observers/combineObservers.ts";
 import { pointSpacing, RunMeter } from "../observers/comparisonMeter.ts";
 import { SAMPLE_INTERVAL } from "../observers/viewOutbox.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
@@ -11,6 +12,7 @@ import {
   type ComparedRun,
   type ComparedSpan,
   comparedSettingsOf,
+  type IgnoredCommand,
   type ResolvedTarget,
 } from "../protocol/comparison.ts";
 import type { RunInputs } from "../protocol/session.ts";
@@ -33,6 +35,7 @@ interface MeasuredRunOptions {
 export class MeasuredRun {
   readonly #parts: MeasuredRunOptions;
   readonly #aims: ResolvedTarget[] = [];
+  readonly #ignored: IgnoredCommand[] = [];
   #meter: RunMeter;
   #nextSampleAt: Micros;
   #hasBegun = false;
@@ -82,11 +85,22 @@ export class MeasuredRun {
     this.#nextSampleAt = after(this.#nextSampleAt, SAMPLE_INTERVAL);
   }
 
+  readonly #ignoredObserver: Observer = {
+    fact: ({ at, fact }) => {
+      if (!this.#hasBegun || fact.kind !== "commandIgnored" || fact.problem.isLate) return;
+      this.#ignored.push({ at, command: fact.command, reason: fact.problem.message });
+    },
+  };
+
   #take(timed: TimedCommand): void {
     const { run, was } = this.#parts;
     const { at, command } = timed;
     const before = was[run.commands.length];
+    // Only the run's own commands are watched. A random fault that finds no target is not worth a note.
+    const { observer } = run.state;
+    run.state.observer = combineObservers([observer ?? {}, this.#ignoredObserver]);
     run.take(timed);
+    run.state.observer = observer;
     if (before === undefined || command.kind !== "aimed") return;
     this.#aims.push({ at, verb: command.verb.kind, was: before, found: replicaHitBy(run.state, command) });
   }
@@ -104,6 +118,7 @@ export class MeasuredRun {
       measures: this.#meter.measures(),
       points: this.#meter.points,
       aims: this.#aims,
+      ignored: this.#ignored,
     };
   }
 }

@@ -5,7 +5,7 @@
 import type { HashText } from "../../base/hash.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { UntargetedCommand } from "./commands.ts";
+import type { TimedCommand, UntargetedCommand } from "./commands.ts";
 import type { ClusterConfig, ReplicationMode } from "./config.ts";
 import type { Frame } from "./frame.ts";
 import type { ClientFigures } from "./report.ts";
@@ -32,6 +32,12 @@ export function comparedSettingsOf(cluster: ClusterConfig): ComparedSettings {
 export function inEveryMode(cluster: ClusterConfig): readonly ComparedSettings[] {
   const modes: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];
   return modes.map((mode) => ({ ...comparedSettingsOf(cluster), mode }));
+}
+
+/** True for a command that changes a setting by which the columns of a comparison differ. */
+export function changesComparedSetting({ command }: TimedCommand): boolean {
+  const { kind } = command.kind === "leftOut" ? command.step : command;
+  return kind === "setMode" || kind === "setQuorum" || kind === "setPolicy";
 }
 
 /** A request for a comparison: the runs, and the span of virtual time over which they are compared. */
@@ -120,6 +126,13 @@ export interface ResolvedTarget {
   readonly found: ReplicaId | undefined;
 }
 
+/** A command within the span that had no effect in a compared run. */
+export interface IgnoredCommand {
+  readonly at: Micros;
+  readonly command: TimedCommand["command"];
+  readonly reason: string;
+}
+
 export interface ComparedRun {
   /** The name of the run: its replication mode, or the name that it was given. */
   readonly name: string;
@@ -133,6 +146,7 @@ export interface ComparedRun {
   readonly measures: RunMeasures;
   readonly points: readonly SeriesPoint[];
   readonly aims: readonly ResolvedTarget[];
+  readonly ignored: readonly IgnoredCommand[];
 }
 
 /** The share of a comparison that is computed, from 0 to 1, and its result once it is complete. */

@@ -13,7 +13,6 @@ import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { currentLeader } from "../../store/clusterSelectors.ts";
 import { describeDroppedOverloadOptions } from "../../store/droppedOverloadOptions.ts";
 import { filterVoters, getInitialMembersConfig, withCurrentMembers } from "../../store/membershipView.ts";
-import { describeSkippedBackups } from "../../store/skippedBackups.ts";
 import type { Branch } from "../../store/viewStore.ts";
 import { LARGE_VIEWPORT } from "../browser/breakpoints.ts";
 import { Button } from "../controls/Button.tsx";
@@ -23,33 +22,23 @@ import { SelectField } from "../controls/SelectField.tsx";
 import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { AddColumn, ColumnEditor } from "./ColumnEditor.tsx";
-import { CompareCharts } from "./CompareCharts.tsx";
-import { CompareStages } from "./CompareStages.tsx";
-import { CompareTable, MetricNotes } from "./CompareTable.tsx";
+import { CompareOutcome, ComparePlayback } from "./CompareResults.tsx";
 import {
   buildBranchComparison,
   buildSettingsComparison,
   type ComparisonBasis,
-  DEFAULT_COMPARISON_SPAN,
   defaultComparisonFault,
+  defaultComparisonSpan,
   describeInjectedFault,
   listComparisonFaults,
   type OpenRun,
   SPAN_CHOICES,
   type SpanChoice,
-  spanCoveringRun,
 } from "./comparisonRequest.ts";
-import {
-  describeBacklogWrites,
-  describeBestRun,
-  describeStartingState,
-  summarizeLostWrites,
-} from "./comparisonSummary.ts";
-import { FaultTargetNotes } from "./FaultTargetNotes.tsx";
+import { describeStartingState } from "./comparisonSummary.ts";
 import { COMPARISON_OPTIONS_BY_KIND, type ComparisonFault } from "./optionsByClusterKind.ts";
-import { PlayheadBar } from "./PlayheadBar.tsx";
+import { describeOwnFaults, findFaultPeriod } from "./ownFaults.ts";
 import { ProjectorComparison } from "./ProjectorComparison.tsx";
-import { completedRuns, namedColumns } from "./runNames.ts";
 import { type ComparisonResults, type ComparisonState, useRunComparison } from "./useRunComparison.ts";
 
 /** The open run, with sentences about its state. */
@@ -99,6 +88,7 @@ function useOpenRun(): DescribedRun | undefined {
 }
 
 const bases: readonly SegmentedChoice<ComparisonBasis>[] = [
+  { value: "faults", label: "Your faults" },
   { value: "here", label: "Modes from now" },
   { value: "beginning", label: "Modes from the start" },
   { value: "branches", label: "Branches" },
@@ -106,7 +96,7 @@ const bases: readonly SegmentedChoice<ComparisonBasis>[] = [
 
 /** What the user has selected. {@link withDefaults} fills in the rest. */
 interface UserChoices {
-  readonly basis: ComparisonBasis;
+  readonly basis?: ComparisonBasis;
   readonly span?: SpanChoice | undefined;
   readonly branch?: number;
   readonly trouble?: ComparisonFault;
@@ -115,18 +105,19 @@ interface UserChoices {
 
 /** The cluster whose voter count limits W and R in the columns. */
 function clusterFor(basis: ComparisonBasis, { cluster, firstCluster }: DescribedRun): OpenRun["cluster"] {
-  return basis === "beginning" ? firstCluster : cluster;
+  return basis === "beginning" || basis === "faults" ? firstCluster : cluster;
 }
 
-/** All choices: by default every mode, with the fault that shows the differences between the modes best. */
-function withDefaults(
-  { basis, span, branch, trouble, columns }: UserChoices,
-  open: DescribedRun,
-  branches: readonly Branch[],
-) {
+function hasFaults({ inputs }: OpenRun): boolean {
+  return findFaultPeriod(inputs) !== undefined;
+}
+
+/** All choices: by default every mode under the run's own faults, or else under a fault that tells the modes apart. */
+function withDefaults(chosen: UserChoices, open: DescribedRun, branches: readonly Branch[]) {
+  const { basis = hasFaults(open) ? "faults" : "here", span, branch, trouble, columns } = chosen;
   return {
     basis,
-    span: span ?? (basis === "beginning" ? spanCoveringRun(open) : DEFAULT_COMPARISON_SPAN),
+    span: span ?? defaultComparisonSpan(open, basis),
     branch: branches.find(({ id }) => id === branch) ?? branches.at(-1),
     trouble: trouble ?? defaultComparisonFault(open),
     columns: columns ?? inEveryMode(clusterFor(basis, open)),
@@ -150,17 +141,28 @@ interface ChoicesProps {
   readonly onChoose: (chosen: UserChoices) => void;
 }
 
-/** The choices for the comparison. In a small window they are collapsed, so that the results are immediately visible. */
-function CollapsibleChoices(props: ChoicesProps) {
-  const isLarge = useMediaQuery(LARGE_VIEWPORT);
-  if (isLarge) return <Choices {...props} />;
+/** In a small window the choices are collapsed, so that the results are immediately visible. */
+function CollapsedChoices(props: ChoicesProps) {
   return (
     <details>
       <summary className="strong pad-y-3">Comparison type</summary>
       <div className="rows gap-3">
         <Choices {...props} />
+        <Columns {...props} />
       </div>
     </details>
+  );
+}
+
+function Columns({ open, chosen, onChoose }: ChoicesProps) {
+  const { basis, columns } = withDefaults(chosen, open, []);
+  if (basis === "branches") return null;
+  return (
+    <ColumnEditor
+      cluster={clusterFor(basis, open)}
+      columns={columns}
+      onChange={(changed) => onChoose({ ...chosen, columns: changed })}
+    />
   );
 }
 
@@ -171,69 +173,61 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
   // Columns that were chosen for another number of voters do not carry over.
   const kept =
     open.cluster.replicaCount === open.firstCluster.replicaCount ? chosen : { ...chosen, columns: undefined };
-  const columnsProps = {
-    cluster: clusterFor(basis, open),
-    columns,
-    onChange: (changed: readonly ComparedSettings[]) => onChoose({ ...chosen, columns: changed }),
-  };
+  const isOffered = { faults: hasFaults(open), here: true, beginning: true, branches: branches.length > 0 };
   return (
-    <>
-      <div className="compare-choices row gap-4 wrap">
-        <SegmentedControl
-          label="What to compare"
-          value={basis}
-          choices={bases.filter(({ value }) => value !== "branches" || branches.length > 0)}
-          onChoose={(next) => onChoose({ ...kept, basis: next, span: undefined })}
-        />
-        {basis === "branches" && branch !== undefined ? (
-          <SelectField
-            row
-            label="With"
-            value={String(branch.id)}
-            choices={branches.map(({ id, name }) => ({ value: String(id), label: name }))}
-            onChoose={(id) => onChoose({ ...chosen, branch: Number(id) })}
-          />
-        ) : null}
+    <div className="compare-choices row gap-4 wrap">
+      <SegmentedControl
+        label="What to compare"
+        value={basis}
+        choices={bases.filter(({ value }) => isOffered[value])}
+        onChoose={(next) => onChoose({ ...kept, basis: next, span: undefined })}
+      />
+      {basis === "branches" && branch !== undefined ? (
         <SelectField
           row
-          label="Duration"
-          value={span}
-          choices={SPAN_CHOICES}
-          onChoose={(next) => onChoose({ ...chosen, span: next })}
+          label="With"
+          value={String(branch.id)}
+          choices={branches.map(({ id, name }) => ({ value: String(id), label: name }))}
+          onChoose={(id) => onChoose({ ...chosen, branch: Number(id) })}
         />
-        {basis === "here" && troubles.length > 0 ? (
-          <SelectField
-            row
-            label="Fault"
-            value={trouble}
-            choices={troubles}
-            onChoose={(next) => onChoose({ ...chosen, trouble: next })}
-          />
-        ) : null}
-        {basis === "branches" ? null : <AddColumn {...columnsProps} />}
-      </div>
-      {basis === "branches" ? null : <ColumnEditor {...columnsProps} />}
-    </>
+      ) : null}
+      <SelectField
+        row
+        label="Duration"
+        value={span}
+        choices={SPAN_CHOICES}
+        onChoose={(next) => onChoose({ ...chosen, span: next })}
+      />
+      {basis === "here" && troubles.length > 0 ? (
+        <SelectField
+          row
+          label="Fault"
+          value={trouble}
+          choices={troubles}
+          onChoose={(next) => onChoose({ ...chosen, trouble: next })}
+        />
+      ) : null}
+      {basis === "branches" ? null : (
+        <AddColumn
+          cluster={clusterFor(basis, open)}
+          columns={columns}
+          onChange={(changed) => onChoose({ ...chosen, columns: changed })}
+        />
+      )}
+    </div>
   );
 }
 
-/**
- * Describes the existing and injected faults that all runs share if the comparison starts at the playhead, and any
- * options that a column lacks.
- */
-function describeSetup(open: DescribedRun, chosen: UserChoices): string {
-  if (chosen.basis === "branches") return "";
-  const { trouble, columns } = withDefaults(chosen, open, []);
+/** Describes the faults that all runs share, and any options that a column lacks. */
+function describeSetup(open: DescribedRun, chosen: UserChoices, order: ComparisonRequest): string {
+  const { basis, trouble, columns } = withDefaults(chosen, open, []);
+  if (basis === "branches") return "";
   const modes = columns.map(({ mode }) => mode);
-  const faults = chosen.basis === "here" ? [...open.beginning, ...describeInjectedFault(open, trouble, open.down)] : [];
-  const hasRestore = open.inputs.commands.some(({ command }) => command.kind === "restoreBackup");
-  return faults
-    .concat(
-      describeDroppedOverloadOptions(open.inputs, modes) ?? [],
-      describeSkippedBackups(open.inputs, modes) ?? [],
-      hasRestore ? "Writes that a restore discards do not count as lost." : [],
-    )
-    .join(" ");
+  const faults =
+    basis === "here"
+      ? [...open.beginning, ...describeInjectedFault(open, trouble, open.down)]
+      : describeOwnFaults(open.inputs, order.to);
+  return faults.concat(describeDroppedOverloadOptions(open.inputs, modes) ?? []).join(" ");
 }
 
 function describeProgress(found: ComparisonResults | undefined): string {
@@ -258,57 +252,6 @@ function Progress({ state, onCancel, onAgain }: ProgressProps) {
       {isComputing ? <progress max={1} value={state.share} aria-label="Progress" /> : null}
       <Button onClick={isComputing ? onCancel : onAgain}>{isComputing ? "Cancel" : "Compute"}</Button>
     </div>
-  );
-}
-
-const MAX_STAGES_PER_ROW = 4;
-
-interface OutcomeProps {
-  readonly found: ComparisonResults;
-  /** The state in which all runs began, and the fault that was added to each of them. */
-  readonly setUp: string;
-}
-
-/** The results of a comparison. The important table comes first when the stages need several rows. */
-function Outcome({ found, setUp }: OutcomeProps) {
-  const { order, runs, playhead } = found;
-  const isLarge = useMediaQuery(LARGE_VIEWPORT);
-  const columns = useMemo(() => namedColumns(order, runs), [order, runs]);
-  const known = completedRuns(columns);
-  const isComplete = known.length === columns.length;
-  const waited = describeBacklogWrites(known, order.from);
-  const isTableFirst = !isLarge || columns.length > MAX_STAGES_PER_ROW;
-  const played = (
-    <>
-      <CompareStages columns={columns} playhead={playhead} isBelowTitles={!isTableFirst && order.kind === "settings"} />
-      <PlayheadBar playhead={playhead} />
-    </>
-  );
-  return (
-    <>
-      <div>
-        {setUp === "" ? null : <p>{setUp}</p>}
-        {isComplete ? <p className="compare-answer bold balanced">{summarizeLostWrites(known)}</p> : null}
-        {isComplete && waited !== "" ? <p className="quiet">{waited}</p> : null}
-      </div>
-      {isTableFirst ? null : played}
-      {isComplete ? (
-        <p className="compare-conclusion quiet" role="status">
-          {describeBestRun(known)}
-        </p>
-      ) : null}
-      <CompareTable columns={columns} span={order} />
-      <FaultTargetNotes
-        runs={known}
-        kind={order.kind === "runs" ? "led" : kindOfCluster(order.inputs.config.cluster)}
-      />
-      {/* The bar with the play button stays visible within this element, so that it never covers the table. */}
-      <div className="rows gap-3 one-column">
-        {isTableFirst ? played : null}
-        <CompareCharts columns={columns} playhead={playhead} />
-        <MetricNotes columns={columns} />
-      </div>
-    </>
   );
 }
 
@@ -338,24 +281,30 @@ function description(order: ComparisonRequest | undefined, { columns }: UserChoi
 
 export default function CompareDialog() {
   const open = useOpenRun();
-  const [chosen, setChosen] = useState<UserChoices>({ basis: "here" });
+  const [chosen, setChosen] = useState<UserChoices>({});
+  const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const order = useComparisonRequest(open, chosen);
   const { state, cancel, again } = useRunComparison(order);
   const found = state.kind === "done" || state.kind === "computing" ? state.found : undefined;
   const [isForClass, setForClass] = useState(useView(({ presents }) => presents));
-  const setUp = open === undefined ? "" : describeSetup(open, chosen);
+  const setUp = open === undefined || order === undefined ? "" : describeSetup(open, chosen, order);
   const choose = (next: UserChoices) => {
     again();
     setChosen(next);
   };
+  const choices = open === undefined || isForClass ? undefined : { open, chosen, onChoose: choose };
   return (
     <DialogFrame title="Compare" description={isForClass ? undefined : description(order, chosen)} wide="page">
-      {open === undefined || isForClass ? null : <CollapsibleChoices open={open} chosen={chosen} onChoose={choose} />}
+      {choices && (isLarge ? <Choices {...choices} /> : <CollapsedChoices {...choices} />)}
       <Progress state={state} onCancel={cancel} onAgain={again} />
       <Button className="compare-audience" onClick={() => setForClass(!isForClass)}>
         {isForClass ? "Settings and details" : "Present"}
       </Button>
-      {found === undefined || isForClass ? null : <Outcome found={found} setUp={setUp} />}
+      {found === undefined || isForClass ? null : <CompareOutcome found={found} setUp={setUp} />}
+      {choices !== undefined && isLarge ? <Columns {...choices} /> : null}
+      {found === undefined || isForClass ? null : (
+        <ComparePlayback found={found} isBelowEditor={isLarge && found.order.kind === "settings"} />
+      )}
       {isForClass && state.kind === "done" ? <ProjectorComparison found={state.found} setUp={setUp} /> : null}
     </DialogFrame>
   );

@@ -1,15 +1,16 @@
 /** The table of metrics for the compared runs, with buttons to download or copy it. */
 import { Check, Copy, Download, X } from "lucide-react";
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
-import type { ComparedSpan } from "../../../model/protocol/comparison.ts";
+import type { ComparedSpan, ComparisonRequest } from "../../../model/protocol/comparison.ts";
 import { kindOfCluster } from "../../../model/protocol/config.ts";
+import { getPageUrl } from "../browser/pageUrl.ts";
 import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { download } from "../controls/download.ts";
 import { COMPARISON_METRICS, type ComparisonMetric, METRIC_NOTES } from "./comparisonMetrics.ts";
+import { findBestPositions } from "./comparisonSummary.ts";
 import { tableAsCsv, tableAsMarkdown } from "./exportTable.ts";
-import { LineSample } from "./LineSample.tsx";
 import { COMPARISON_OPTIONS_BY_KIND } from "./optionsByClusterKind.ts";
 import { completedRuns, type NamedColumn, type NamedRun } from "./runNames.ts";
 
@@ -20,34 +21,56 @@ function saveText(name: string, type: string, text: string): void {
 interface CompareTableProps {
   readonly columns: readonly NamedColumn[];
   readonly span: ComparedSpan;
-  /** Shows only these metrics, and hides the run hashes and export buttons. */
-  readonly rows?: readonly ComparisonMetric[];
+  /** Adds the detailed metrics and the run hashes to the main metrics. */
+  readonly showsAll?: boolean;
+  /** Controls below the table. */
+  readonly children?: ReactNode;
 }
 
-const VISIBLE_METRICS = COMPARISON_METRICS.filter(({ isPart }) => isPart !== true);
+function selectRows(runs: readonly NamedRun[], showsAll: boolean): readonly ComparisonMetric[] {
+  return COMPARISON_METRICS.filter(({ shown, value }) => {
+    if (showsAll) return shown !== "inFiles";
+    return shown === "always" || (shown === "unlessZero" && runs.some(({ run }) => value(run.measures) !== 0));
+  });
+}
 
 const PENDING_PLACEHOLDER = "…";
 
-function Cell({ measure, run }: { readonly measure: ComparisonMetric; readonly run: NamedColumn["run"] }) {
+interface CellProps {
+  readonly metric: ComparisonMetric;
+  readonly run: NamedColumn["run"];
+  readonly isBest: boolean;
+}
+
+function Cell({ metric, run, isBest }: CellProps) {
   if (run === undefined) return <td>{PENDING_PLACEHOLDER}</td>;
-  const isLoss = measure.isLoss === true && (measure.value(run.measures) ?? 0) > 0;
+  const isLoss = metric.isLoss === true && (metric.value(run.measures) ?? 0) > 0;
   return (
-    <td className={isLoss ? "lost strong" : undefined}>
+    <td className={isLoss ? "lost strong" : isBest ? "strong" : undefined} data-best={isBest || undefined}>
       {isLoss ? <X size="1em" aria-hidden="true" /> : null}
-      {measure.words(run.measures)}
+      {metric.words(run.measures)}
+      {isBest ? <Check className="compare-best" size="1em" role="img" aria-label="best" /> : null}
     </td>
   );
 }
 
-function ExportButtons({ runs, span }: { readonly runs: readonly NamedRun[]; readonly span: ComparedSpan }) {
+interface ExportButtonsProps {
+  readonly runs: readonly NamedRun[];
+  readonly order: ComparisonRequest;
+  /** Describes the faults, and the actions that did not run. */
+  readonly notes: string;
+}
+
+export function ExportButtons({ runs, order, notes }: ExportButtonsProps) {
+  const formatMarkdown = () => tableAsMarkdown(runs, order, notes, getPageUrl());
   const [isCopied, setCopied] = useState(false);
-  const saveMarkdown = () => saveText("comparison.md", "text/markdown", tableAsMarkdown(runs, span));
+  const saveMarkdown = () => saveText("comparison.md", "text/markdown", formatMarkdown());
   // If the browser denies clipboard access, download the text instead.
-  const copy = () => copyToClipboard(tableAsMarkdown(runs, span)).then(() => setCopied(true), saveMarkdown);
+  const copy = () => copyToClipboard(formatMarkdown()).then(() => setCopied(true), saveMarkdown);
   const Sign = isCopied ? Check : Copy;
   return (
-    <div className="buttons">
-      <Button onClick={() => saveText("comparison.csv", "text/csv", tableAsCsv(runs, span))}>
+    <>
+      <Button onClick={() => saveText("comparison.csv", "text/csv", tableAsCsv(runs, order))}>
         <Download size={16} aria-hidden="true" />
         CSV
       </Button>
@@ -59,7 +82,7 @@ function ExportButtons({ runs, span }: { readonly runs: readonly NamedRun[]; rea
         <Sign size={16} aria-hidden="true" />
         {isCopied ? "Copied" : "Copy as Markdown"}
       </Button>
-    </div>
+    </>
   );
 }
 
@@ -88,39 +111,47 @@ function ShortTitle({ title }: { readonly title: string }) {
   );
 }
 
-export function CompareTable({ columns, span, rows }: CompareTableProps) {
+export function CompareTable({ columns, span, showsAll = false, children }: CompareTableProps) {
   const runs = completedRuns(columns);
+  const best = findBestPositions(runs.length === columns.length ? runs : []);
   return (
     <section className="rows gap-3" aria-label="Metric">
       <div className="scrolls">
         <table className="compare-table facts wide">
           <caption className="strong">
             Measured from {formatClock(span.from)} to {formatClock(span.to)}
+            {best.size === 0 ? null : (
+              <span className="plain quiet">. The best values, and those close to them, are shaded.</span>
+            )}
           </caption>
           <thead>
             <tr>
               <td />
-              {columns.map(({ title }, position) => (
+              {columns.map(({ title }) => (
                 // All columns of runs have the same width.
                 <th key={title} scope="col" style={{ width: `${72 / columns.length}%` }}>
-                  <LineSample position={position} />
                   <ShortTitle title={title} />
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {(rows ?? VISIBLE_METRICS).map((measure) => (
-              <tr key={measure.key}>
+            {selectRows(runs, showsAll).map((metric) => (
+              <tr key={metric.key}>
                 <th scope="row" className="plain quiet">
-                  {measure.name}
+                  {metric.name}
                 </th>
-                {columns.map(({ title, run }) => (
-                  <Cell key={title} measure={measure} run={run} />
+                {columns.map(({ title, run }, position) => (
+                  <Cell
+                    key={title}
+                    metric={metric}
+                    run={run}
+                    isBest={metric.measure !== undefined && best.get(metric.measure)?.includes(position) === true}
+                  />
                 ))}
               </tr>
             ))}
-            {rows === undefined ? (
+            {showsAll ? (
               <tr>
                 <th scope="row" className="plain quiet">
                   Final run hash
@@ -135,7 +166,7 @@ export function CompareTable({ columns, span, rows }: CompareTableProps) {
           </tbody>
         </table>
       </div>
-      {rows === undefined && runs.length === columns.length ? <ExportButtons runs={runs} span={span} /> : null}
+      {children}
     </section>
   );
 }

@@ -6,8 +6,9 @@ import { Button } from "../controls/Button.tsx";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { CompareStages } from "./CompareStages.tsx";
 import { CompareTable } from "./CompareTable.tsx";
-import { selectComparisonMetrics } from "./comparisonMetrics.ts";
-import { describeBacklogWrites, describeSharedFault, summarizeLostWrites } from "./comparisonSummary.ts";
+import { concludeRuns, describeBacklogWrites, describeSharedFault, describeWhoLostWhat } from "./comparisonSummary.ts";
+import { Findings } from "./Findings.tsx";
+import { describeOmittedActions } from "./omittedActions.ts";
 import { PlayheadBar } from "./PlayheadBar.tsx";
 import { COMPARISON_PLAYBACK_RATES } from "./playhead.ts";
 import { completedRuns, namedColumns } from "./runNames.ts";
@@ -15,11 +16,6 @@ import type { ComparisonResults } from "./useRunComparison.ts";
 
 /** Wall-clock limit on playback. It is exceeded only if even the fastest rate takes longer. */
 const MAX_PLAYBACK_SECONDS = 20;
-
-const HEADLINE_METRICS = selectComparisonMetrics([
-  ...["client_write_latency_p50_ms", "client_write_latency_p99_ms", "acknowledged_writes_lost"],
-  ...["unavailable_seconds", "stale_reads", "leader_changes"],
-]);
 
 /** The slowest rate, 1× or above, that plays the span within {@link MAX_PLAYBACK_SECONDS}. */
 export function choosePlaybackRate({ from, to }: ComparedSpan): number {
@@ -57,7 +53,7 @@ function usePageKeys(onTurn: (isTable: boolean) => void): void {
 
 interface ProjectorComparisonProps {
   readonly found: ComparisonResults;
-  /** The state in which all runs began, and the fault that was added to each of them. */
+  /** The state in which all runs began, and their faults. */
   readonly setUp: string;
 }
 
@@ -67,20 +63,31 @@ export function ProjectorComparison({ found, setUp }: ProjectorComparisonProps) 
   const [isTable, setTable] = useState(false);
   const isOver = useSyncExternalStore(playhead.onPanel, () => playhead.panelAt() >= playhead.span.to);
   const trouble = useSyncExternalStore(playhead.onDraw, () => describeSharedFault(order, playhead.frames));
-  const waited = describeBacklogWrites(completedRuns(columns), order.from);
+  const { conclusion, answer, omitted, waited } = useMemo(() => {
+    const known = completedRuns(columns);
+    return {
+      conclusion: concludeRuns(known, order),
+      answer: describeWhoLostWhat(known),
+      omitted: describeOmittedActions(order, known),
+      waited: describeBacklogWrites(known, order.from),
+    };
+  }, [columns, order]);
+  const notes = [setUp, ...omitted].join(" ").trim();
+  const question = `${trouble === undefined ? "" : `${trouble} `}Who loses what?`;
   useAutoplay(found);
   usePageKeys(setTable);
   return (
     <div className="compare-class column gap-3 medium">
-      {setUp === "" ? null : <p>{setUp}</p>}
+      {notes === "" ? null : <p>{notes}</p>}
       <p className="compare-answer bold balanced" role="status">
-        {isTable || isOver
-          ? summarizeLostWrites(completedRuns(columns))
-          : `${trouble === undefined ? "" : `${trouble} `}Who loses what?`}
+        {isTable ? conclusion.verdict : isOver ? answer : question}
       </p>
       {waited === "" ? null : <p className="quiet">{waited}</p>}
       {isTable ? (
-        <CompareTable columns={columns} span={order} rows={HEADLINE_METRICS} />
+        <div className="compare-outcome">
+          <CompareTable columns={columns} span={order} />
+          <Findings findings={conclusion.findings} />
+        </div>
       ) : (
         <>
           <CompareStages columns={columns} playhead={playhead} hasCounts />

@@ -2,7 +2,7 @@
 
 import { capitalize } from "../../../base/formatText.ts";
 import { type ClientId, nameOf, type ReplicaId } from "../../../base/ids.ts";
-import { after, earlier, later, type Micros, micros, seconds, toSeconds, ZERO } from "../../../base/units.ts";
+import { after, between, earlier, later, type Micros, micros, seconds, toSeconds, ZERO } from "../../../base/units.ts";
 import { createKillCommand, type TimedCommand } from "../../../model/protocol/commands.ts";
 import type { ComparedSettings, ComparisonRequest } from "../../../model/protocol/comparison.ts";
 import { type ClusterConfig, kindOfCluster } from "../../../model/protocol/config.ts";
@@ -14,9 +14,10 @@ import {
   type ComparisonFault,
   type ComparisonFaultChoice,
 } from "./optionsByClusterKind.ts";
+import { findFaultPeriod } from "./ownFaults.ts";
 
-/** The compared runs: several modes from the playhead on, several modes from the beginning, or two branches. */
-export type ComparisonBasis = "here" | "beginning" | "branches";
+/** The compared runs: several modes from the run's first fault, the playhead or the beginning on, or two branches. */
+export type ComparisonBasis = "faults" | "here" | "beginning" | "branches";
 
 /** The comparison lengths on offer, in virtual seconds. */
 export const SPAN_CHOICES = [
@@ -24,7 +25,9 @@ export const SPAN_CHOICES = [
   { value: "20", label: "20 s" },
   { value: "30", label: "30 s" },
   { value: "60", label: "1 minute" },
+  { value: "120", label: "2 minutes" },
   { value: "300", label: "5 minutes" },
+  { value: "600", label: "10 minutes" },
   { value: "1800", label: "30 minutes" },
   { value: "3600", label: "1 hour" },
 ] as const;
@@ -32,7 +35,7 @@ export const SPAN_CHOICES = [
 export type SpanChoice = (typeof SPAN_CHOICES)[number]["value"];
 
 /** In virtual seconds. Long enough for a fault, an election and their effects. */
-export const DEFAULT_COMPARISON_SPAN: SpanChoice = "20";
+const DEFAULT_COMPARISON_SPAN: SpanChoice = "20";
 /** The shortest time span from the beginning of a run, in virtual seconds. */
 const MIN_FULL_SPAN_SECONDS = 60;
 
@@ -58,10 +61,27 @@ export interface OpenRun {
   readonly end: Micros;
 }
 
-/** The shortest of the offered time spans that covers the run from its beginning, but at least a minute. */
-export function spanCoveringRun({ end }: OpenRun): SpanChoice {
-  const holds = (value: SpanChoice) => seconds(Number(value)) >= later(end, seconds(MIN_FULL_SPAN_SECONDS));
-  return SPAN_CHOICES.find(({ value }) => holds(value))?.value ?? "3600";
+/** How long before the first fault or difference a comparison starts, so that the user first sees the runs agree. */
+const LEAD_IN = seconds(1);
+/** How long a comparison continues at least after the last fault or repair, for timeouts and recovery to show. */
+const AFTERMATH = seconds(10);
+
+function findStart({ inputs, at }: OpenRun, basis: Exclude<ComparisonBasis, "branches">): Micros {
+  if (basis === "here") return at;
+  const faults = basis === "faults" ? findFaultPeriod(inputs) : undefined;
+  return faults === undefined ? ZERO : later(ZERO, micros(faults.from - LEAD_IN));
+}
+
+function findSpanCovering(length: Micros): SpanChoice {
+  return SPAN_CHOICES.find(({ value }) => seconds(Number(value)) >= length)?.value ?? "3600";
+}
+
+/** The shortest length on offer that covers the whole run or all its faults, if `basis` asks for them. */
+export function defaultComparisonSpan(open: OpenRun, basis: ComparisonBasis): SpanChoice {
+  if (basis === "beginning") return findSpanCovering(later(open.end, seconds(MIN_FULL_SPAN_SECONDS)));
+  const faults = basis === "faults" ? findFaultPeriod(open.inputs) : undefined;
+  if (faults === undefined) return DEFAULT_COMPARISON_SPAN;
+  return findSpanCovering(between(findStart(open, "faults"), after(faults.to, AFTERMATH)));
 }
 
 /** Virtual time from the playhead to a fault, from a leader's isolation to its crash, and from there to its restart. */
@@ -116,16 +136,17 @@ function withFault(open: OpenRun, trouble: ComparisonFault): RunInputs {
   return { ...open.inputs, commands: commands.sort((a, b) => a.at - b.at) };
 }
 
-/** The request to compare the open run under several settings, from the playhead or from the beginning on. */
+/** The request to compare the open run under several settings. `trouble` is added only from the playhead on. */
 export function buildSettingsComparison(
   open: OpenRun,
   columns: readonly ComparedSettings[],
-  since: "here" | "beginning",
+  basis: Exclude<ComparisonBasis, "branches">,
   span: SpanChoice,
   trouble: ComparisonFault = "none",
 ): ComparisonRequest {
-  const from = since === "here" ? open.at : ZERO;
-  const inputs = since === "here" ? withFault(open, trouble) : open.inputs;
+  const from = findStart(open, basis);
+  const since = basis !== "here" && from === ZERO ? "beginning" : "here";
+  const inputs = basis === "here" ? withFault(open, trouble) : open.inputs;
   return { kind: "settings", columns, inputs, since, from, to: after(from, seconds(Number(span))) };
 }
 
@@ -136,9 +157,6 @@ export function findDivergenceTime(one: RunInputs, other: RunInputs): Micros | u
   const [a, b] = [longer?.[parted], shorter?.[parted]];
   return a && earlier(a.at, b?.at ?? a.at);
 }
-
-/** How long before the branches diverge the comparison starts, so that the user first sees them agree. */
-const LEAD_IN = seconds(1);
 
 /** The request to compare the open run with a branch, from shortly before the two separate. */
 export function buildBranchComparison(

@@ -2,10 +2,19 @@
 
 import { capitalize } from "../../../base/formatText.ts";
 import { type Address, isClient } from "../../../base/ids.ts";
-import { between, type Micros, toMillis, toSeconds } from "../../../base/units.ts";
-import { dataLossRisk, summarizeComparison } from "../../../data/comparisonSummary.ts";
+import { between, type Micros, toMillis } from "../../../base/units.ts";
+import {
+  acknowledgedNothing,
+  type ComparedCase,
+  computeShare,
+  type Figures,
+} from "../../../data/comparisonConcerns.ts";
+import { type Conclusion, concludeComparison } from "../../../data/comparisonSummary.ts";
+import { dataLossRisk } from "../../../data/dataLossRisk.ts";
+import { findTradeOffs } from "../../../data/tradeOffs.ts";
 import type { ComparedRun, ComparisonRequest, PerColumn } from "../../../model/protocol/comparison.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
+import { countUnsuccessful } from "../../../model/protocol/requests.ts";
 import { formatReplicaCount, formatWriteCount, isOrAre } from "../../narration/storyPhrases.ts";
 import { formatCount, formatList, formatNames } from "../../store/format.ts";
 import { filterVoters } from "../../store/membershipView.ts";
@@ -92,21 +101,67 @@ export function describeStartingState(frame: Frame): readonly string[] {
   ];
 }
 
-/** One sentence about the compared runs, which agrees with the numbers in the table. */
-export function describeBestRun(runs: readonly NamedRun[]): string {
-  const outcomes = runs.map(({ title, run: { settings, voters, inputs, measures } }) => {
-    const { acknowledged, lost, answers, stale, clientWriteP50, clientReadP50, unavailable } = measures;
-    return {
-      name: title,
-      acknowledged,
-      lost,
-      answers,
-      stale,
-      writeP50: clientWriteP50,
-      readP50: clientReadP50,
-      unavailableSeconds: toSeconds(unavailable),
-      risk: dataLossRisk(settings, { ...inputs.config.cluster, replicaCount: voters }),
-    };
-  });
-  return summarizeComparison(outcomes, "in this period");
+function toComparedCase({ title, run: { settings, voters, inputs, measures } }: NamedRun): ComparedCase {
+  const { acknowledged, answers, lost, lostAfterTimeout, discarded, missing, recall, clients } = measures;
+  const { writes, reads, searches } = clients;
+  return {
+    // The name of a branch can contain punctuation, which would blur a list of names.
+    name: /[,;()]/.test(title) ? `“${title}”` : title,
+    ...{ acknowledged, answers, lost, lostAfterTimeout, discarded, missing },
+    failedWrites: computeShare(countUnsuccessful(writes), writes.requests),
+    failedReads: computeShare(
+      countUnsuccessful(reads) + countUnsuccessful(searches),
+      reads.requests + searches.requests,
+    ),
+    writeOutage: clients.longestWriteOutageSeconds,
+    readOutage: Math.max(clients.longestReadOutageSeconds, clients.longestSearchOutageSeconds),
+    stale: computeShare(measures.stale, answers),
+    missedByReplicas: recall === null ? null : 1 - recall,
+    writeP50: measures.clientWriteP50,
+    writeP99: measures.clientWriteP99,
+    readP50: measures.clientReadP50,
+    readP99: measures.clientReadP99,
+    risk: dataLossRisk(settings, { ...inputs.config.cluster, replicaCount: voters }),
+  };
+}
+
+/** The conclusion about the compared runs, which agrees with the numbers in the table. */
+export function concludeRuns(runs: readonly NamedRun[], { kind }: Pick<ComparisonRequest, "kind">): Conclusion {
+  const differInMode = new Set(runs.map(({ run }) => run.settings.mode)).size === runs.length;
+  const noun = kind === "runs" ? "branch" : differInMode ? "mode" : "configuration";
+  return concludeComparison(runs.map(toComparedCase), { noun, scope: "in this period", isBesideTable: true });
+}
+
+/**
+ * The positions of the best runs on each measure that differs. A run that acknowledged nothing earns no mark for
+ * losing nothing.
+ */
+export function findBestPositions(runs: readonly NamedRun[]): ReadonlyMap<keyof Figures, readonly number[]> {
+  const cases = runs.map(toComparedCase);
+  return new Map(
+    findTradeOffs(cases).differences.map(({ measure, best }) => [
+      measure.key,
+      best
+        .filter((one) => measure.concern !== "Durability" || !acknowledgedNothing(one))
+        .map((one) => cases.indexOf(one)),
+    ]),
+  );
+}
+
+/** Answers "Who loses what?" with the lost writes, and with what a count of zero would hide. */
+export function describeWhoLostWhat(runs: readonly NamedRun[]): string {
+  const cases = runs.map(toComparedCase);
+  const [idle, discarding] = [cases.filter(acknowledgedNothing), cases.filter(({ discarded }) => discarded > 0)];
+  const listNames = (some: readonly ComparedCase[]): string => formatList(some.map(({ name }) => name));
+  const sentences = [summarizeLostWrites(runs)];
+  if (discarding.length > 0) sentences.push(`${listNames(discarding)} discarded writes in a restore.`);
+  const outage = findTradeOffs(cases).differences.find(({ measure }) => measure.key === "writeOutage");
+  if (idle.length > 0) sentences.push(`${listNames(idle)} acknowledged no writes at all.`);
+  else if (outage !== undefined) {
+    const { exceeds, format } = outage.measure;
+    const longest = Math.max(...cases.map(({ writeOutage }) => writeOutage));
+    const worst = outage.behind.filter(({ writeOutage }) => !exceeds(longest, writeOutage));
+    sentences.push(`${listNames(worst)} had a write outage of ${worst.length > 1 ? "up to " : ""}${format(longest)}.`);
+  }
+  return sentences.join(" ");
 }

@@ -1,20 +1,35 @@
 /** Exports the comparison table as CSV with raw numbers, or as Markdown with formatted values. */
 import { toSeconds } from "../../../base/units.ts";
+import { formatFindings } from "../../../data/comparisonSummary.ts";
 import { formatCsv } from "../../../data/csv.ts";
-import { NOT_MEASURED } from "../../../data/runRanking.ts";
-import type { ComparedSpan } from "../../../model/protocol/comparison.ts";
+import { NOT_MEASURED } from "../../../data/metricText.ts";
+import type { ComparedSpan, ComparisonRequest } from "../../../model/protocol/comparison.ts";
 import { COMPARISON_METRICS, EXPORTED_SETTINGS, selectComparisonMetrics } from "./comparisonMetrics.ts";
-import { describeBestRun } from "./comparisonSummary.ts";
+import { concludeRuns } from "./comparisonSummary.ts";
+import { buildRunLink } from "./runLinks.ts";
 import type { NamedRun } from "./runNames.ts";
 
-/** The first measures in every CSV file. Their order never changes, because programs may depend on it. */
+/** The order of the CSV columns never changes, because programs may depend on it. Add a new one to `LAST_KEYS`. */
 const FIRST_KEYS: readonly string[] = [
   ...["write_latency_p50_ms", "write_latency_p99_ms", "stale_reads", "acknowledged_writes_lost", "unavailable_seconds"],
   ...["search_recall_at_k_mean", "search_recall_at_k_least", "writes_acknowledged", "writes_unknown", "leader_changes"],
 ];
-const LAST_KEYS: readonly string[] = ["writes_failed", "writes_skipped", "acknowledged_writes_missing"];
-const [early, last] = [selectComparisonMetrics(FIRST_KEYS), selectComparisonMetrics(LAST_KEYS)];
-const late = COMPARISON_METRICS.filter((measure) => !early.includes(measure) && !last.includes(measure));
+const MIDDLE_KEYS: readonly string[] = [
+  "client_write_latency_p50_ms",
+  "client_write_latency_p99_ms",
+  "client_read_latency_p50_ms",
+  "client_read_latency_p99_ms",
+];
+const LAST_KEYS: readonly string[] = [
+  ...["writes_failed", "writes_skipped", "acknowledged_writes_missing", "writes_discarded", "writes_requested"],
+  ...["writes_unsuccessful", "writes_acknowledged_after_timeout", "writes_lost_after_timeout"],
+  ...["reads_and_searches_requested", "reads_and_searches_unsuccessful", "reads_and_searches_unanswered"],
+  ...["reads_and_searches_skipped", "longest_write_outage_seconds", "longest_read_outage_seconds"],
+  "longest_search_outage_seconds",
+];
+const early = selectComparisonMetrics(FIRST_KEYS);
+const late = selectComparisonMetrics(MIDDLE_KEYS);
+const last = selectComparisonMetrics(LAST_KEYS);
 
 /** The table as CSV, with a line for each run and a column for each measure. A missing value is empty. */
 export function tableAsCsv(runs: readonly NamedRun[], { from, to }: ComparedSpan): string {
@@ -40,10 +55,35 @@ export function tableAsCsv(runs: readonly NamedRun[], { from, to }: ComparedSpan
   return formatCsv([head, ...lines]);
 }
 
-/** The table as Markdown, with a line for each measure and a column for each run. The conclusion is below. */
-export function tableAsMarkdown(runs: readonly NamedRun[], { from, to }: ComparedSpan): string {
-  const escaped = (text: string) => text.replaceAll("|", "\\|");
-  const row = (cells: readonly string[]) => `| ${cells.map(escaped).join(" | ")} |\n`;
+function escapeMarkdown(text: string): string {
+  return text.replace(/[\\|[\]]/g, "\\$&");
+}
+
+function formatRunLinks(runs: readonly NamedRun[], span: ComparedSpan, page: string): string {
+  const links = runs.map(({ title, run }) => {
+    const address = buildRunLink(page, run.inputs, span);
+    return address === undefined
+      ? `${escapeMarkdown(title)} (cannot be shared as a link)`
+      : `[${escapeMarkdown(title)}](<${address}>)`;
+  });
+  return `Open a run in Replicascope: ${links.join(", ")}.`;
+}
+
+/**
+ * The table as Markdown, with a line for each measure and a column for each run. Below it are `notes` on the faults,
+ * the conclusion, and links that open the runs at the address `page`.
+ */
+export function tableAsMarkdown(
+  runs: readonly NamedRun[],
+  order: ComparisonRequest,
+  notes: string,
+  page: string,
+): string {
+  const { from, to } = order;
+  const conclusion = concludeRuns(runs, order);
+  const findings = formatFindings(conclusion).map((finding) => `- ${finding}`);
+  const paragraphs = [notes, conclusion.verdict, findings.join("\n"), formatRunLinks(runs, order, page)];
+  const row = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(" | ")} |\n`;
   const span = `Virtual seconds ${toSeconds(from)} to ${toSeconds(to)}`;
   return [
     row([span, ...runs.map(({ title }) => title)]),
@@ -53,6 +93,6 @@ export function tableAsMarkdown(runs: readonly NamedRun[], { from, to }: Compare
       row([name, ...runs.map(({ run }) => String(value(run.settings) ?? NOT_MEASURED))]),
     ),
     row(["Run hash", ...runs.map(({ run }) => run.runHash)]),
-    `\n${describeBestRun(runs)}\n`,
+    ...paragraphs.filter(Boolean).map((paragraph) => `\n${paragraph}\n`),
   ].join("");
 }

@@ -52,8 +52,27 @@ describe("comparing the modes", () => {
     expect(
       within(dialog).getByText("In each cluster, r1, the leader, was isolated with a client, then went down for 10 s."),
     ).toBeVisible();
-    expect(within(dialog).getByText(/^Asynchronous lost \d+ acknowledged writes?, the others none\.$/)).toBeVisible();
-    const [asynchronous, quorum, synchronous] = cells(table, "Writes unavailable").map((text) =>
+    expect(within(dialog).getByText("No mode is best on every concern in this period.")).toBeVisible();
+    expect(within(dialog).getByRole("list", { name: "Results by concern" })).toHaveTextContent(
+      /^Durability. Every mode but Asynchronous has no lost writes./,
+    );
+    expect(within(dialog).queryByRole("button", { name: "Your faults" })).toBeNull();
+    expect(
+      within(table)
+        .getAllByRole("rowheader")
+        .map(({ textContent }) => textContent),
+    ).toEqual([
+      "Acknowledged writes lost",
+      "Failed writes",
+      "Longest write outage",
+      "Failed reads and searches",
+      "Stale reads",
+      "Write latency, p50",
+      "Write latency, p99",
+      "Read latency, p50",
+    ]);
+    await user.click(within(dialog).getByRole("button", { name: "Show all metrics" }));
+    const [asynchronous, quorum, synchronous] = cells(table, "Time without a write quorum").map((text) =>
       Number.parseFloat(text ?? ""),
     );
     expect(synchronous).toBeGreaterThan(quorum ?? Number.NaN);
@@ -64,17 +83,10 @@ describe("comparing the modes", () => {
       }),
     ).toBeDefined();
     expect(within(dialog).getByRole("img", { name: /^Leaderless: r1 is missing / })).toBeDefined();
-    // The table precedes the charts, and starts with the five main metrics.
-    const axes = within(dialog).getByRole("region", { name: /^Shared axes/ });
-    expect(table.compareDocumentPosition(axes) & Node.DOCUMENT_POSITION_FOLLOWING).toBeTruthy();
-    const rows = within(table).getAllByRole("rowheader");
-    expect(rows.slice(0, 5).map(({ textContent }) => textContent)).toEqual([
-      "Write latency, p50",
-      "Write latency, p99",
-      "Stale reads",
-      "Acknowledged writes lost",
-      "Writes unavailable",
-    ]);
+    // The table precedes all stages and charts.
+    for (const figure of within(dialog).getAllByRole("figure")) {
+      expect(table.compareDocumentPosition(figure) & Node.DOCUMENT_POSITION_FOLLOWING).toBeTruthy();
+    }
     expect(within(dialog).getByRole("list", { name: "What the metrics mean" }).childElementCount).toBe(7);
     await user.click(within(dialog).getByRole("button", { name: "Close" }));
     await waitFor(() => expect(session.frame.playing).toBe(true));
@@ -104,9 +116,9 @@ describe("comparing the modes", () => {
     await user.selectOptions(within(last).getByRole("combobox", { name: "Reads" }), "reads: linearizable");
     const chosen = ["Quorum W=2", "Leaderless", "Quorum W=3 with linearizable reads"];
     await waitFor(() => expect(titles()).toEqual(chosen));
-    const sentence = (await within(dialog).findByText(/in this period/)).textContent ?? "";
+    const sentence = (await within(dialog).findByRole("list", { name: "Results by concern" })).textContent;
     expect(cells(within(dialog).getByRole("table"), "Write latency, p99").every((text) => text !== "none")).toBe(true);
-    for (const title of chosen) expect(sentence).toContain(title);
+    expect(sentence).toContain("Quorum W=2 and Leaderless have the fewest failed writes");
   });
 
   it.runIf(isLongSuite)("recomputes only the edited column", async () => {
@@ -130,6 +142,7 @@ describe("comparing the modes", () => {
       };
     };
     const { user, dialog } = await openCompare({ openComparison });
+    await user.click(await within(dialog).findByRole("button", { name: "Show all metrics" }));
     const before = cells(await tableIn(dialog), "Final run hash");
     const quorum = within(dialog).getByRole("group", { name: "Quorum" });
     await user.selectOptions(within(quorum).getByRole("combobox", { name: "Writes" }), "Quorum, W = 3");
@@ -145,6 +158,25 @@ describe("comparing the modes", () => {
     expect(changed).toMatch(/^[0-9a-f]{16}$/);
     expect(changed).not.toBe(before[1]);
     expect(opened).toBe(1);
+  });
+
+  it("starts with the run's own faults, and adds none", async () => {
+    const { user, session } = await renderApp({ frame: picture });
+    const open = await session.inputs();
+    const commands = [{ at: seconds(2), command: { kind: "crash", replicaId: replicaId(1) } } as const];
+    session.inputs = () => Promise.resolve({ ...open, inputs: { ...open.inputs, commands } });
+    await user.keyboard("m");
+    const dialog = await screen.findByRole("dialog", { name: "Compare" });
+    const table = await tableIn(dialog);
+    expect(within(dialog).getByRole("button", { name: "Your faults", pressed: true })).toBeVisible();
+    expect(within(dialog).getByText("Each cluster repeats your run, with a crash at 2.000 s.")).toBeVisible();
+    expect(table).toHaveTextContent("Measured from 1.000 s to 21.000 s");
+    expect(cells(table, "Longest write outage").map((text) => Number.parseFloat(text ?? "") > 15)).toEqual([
+      false,
+      false,
+      true,
+      false,
+    ]);
   });
 
   it("shares one playhead between all stages and charts", async () => {
@@ -188,7 +220,8 @@ describe("comparing the modes", () => {
     expect(counts()).toHaveLength(8);
     await waitFor(() => expect(counts()[0]).toBeGreaterThan(0));
     await user.click(within(dialog).getByRole("button", { name: "Show the table" }));
-    expect(within(within(dialog).getByRole("table")).getAllByRole("rowheader")).toHaveLength(6);
+    expect(within(within(dialog).getByRole("table")).getAllByRole("rowheader")).toHaveLength(8);
+    expect(within(dialog).getByRole("list", { name: "Results by concern" })).toBeVisible();
     await user.keyboard("{PageUp}");
     expect(within(dialog).queryByRole("table")).toBeNull();
     await user.click(within(dialog).getByRole("button", { name: "Settings and details" }));

@@ -16,17 +16,18 @@ import type { RunInputs } from "../../../../src/model/protocol/session.ts";
 import {
   buildBranchComparison,
   buildSettingsComparison,
+  defaultComparisonSpan,
   describeInjectedFault,
   findDivergenceTime,
   listComparisonFaults,
   type OpenRun,
-  spanCoveringRun,
 } from "../../../../src/view/ui/compare/comparisonRequest.ts";
 import { describeSharedFault } from "../../../../src/view/ui/compare/comparisonSummary.ts";
 import { tableAsCsv, tableAsMarkdown } from "../../../../src/view/ui/compare/exportTable.ts";
 import { describeDifferentTargets, introduceFaultTargets } from "../../../../src/view/ui/compare/FaultTargetNotes.tsx";
 import { completedRuns, namedColumns } from "../../../../src/view/ui/compare/runNames.ts";
 import { healthyTrio, r1, r2, r3 } from "../../../support/frames.ts";
+import { buildClientFigures, buildRequestCounts } from "../../../support/runMeasures.ts";
 
 const MODES = inEveryMode(DEFAULT_CLUSTER);
 
@@ -170,9 +171,9 @@ describe("a comparison request", () => {
   });
 
   it("covers the whole run by default when it begins at virtual 0", () => {
-    expect(spanCoveringRun(openRun({ end: seconds(9) }))).toBe("60");
-    expect(spanCoveringRun(openRun({ end: seconds(61) }))).toBe("300");
-    expect(spanCoveringRun(openRun({ end: seconds(100_000) }))).toBe("3600");
+    expect(defaultComparisonSpan(openRun({ end: seconds(9) }), "beginning")).toBe("60");
+    expect(defaultComparisonSpan(openRun({ end: seconds(61) }), "beginning")).toBe("120");
+    expect(defaultComparisonSpan(openRun({ end: seconds(100_000) }), "beginning")).toBe("3600");
   });
 
   it("starts shortly before two branches diverge", () => {
@@ -197,6 +198,13 @@ const measures: RunMeasures = {
   skipped: 12,
   lost: 41,
   missing: 2,
+  lostAfterTimeout: 4,
+  discarded: 6,
+  clients: buildClientFigures({
+    writes: buildRequestCounts(1_215, { failed: 3, skipped: 12, succeededLate: 5 }),
+    searches: buildRequestCounts(217, { failed: 8, skipped: 9 }),
+    longestWriteOutageSeconds: 3.5,
+  }),
   answers: 200,
   stale: 7,
   recall: 0.984,
@@ -222,13 +230,14 @@ function comparedRun(name: string, parts: Partial<ComparedRun> = {}): ComparedRu
       settings: comparedSettingsOf(DEFAULT_CLUSTER),
       runHash: "00112233aabbccdd",
     },
-    ...{ measures, points: [], aims: [], ...parts },
+    ...{ measures, points: [], aims: [], ignored: [], ...parts },
   };
 }
 
 const span = { from: seconds(5), to: seconds(65) };
 
 describe("exporting the table", () => {
+  const order: ComparisonRequest = { kind: "runs", runs: [], ...span };
   const quiet = { ...measures, lost: 0, writeP50: null, writeP99: null };
   const runs = [comparedRun("asynchronous"), comparedRun("killed r1, | again", { measures: quiet })].map((run) => ({
     title: run.name,
@@ -238,13 +247,13 @@ describe("exporting the table", () => {
   it("writes CSV with raw numbers, quoting names where necessary", () => {
     const [head, first, second, end] = tableAsCsv(runs, span).split("\n");
     expect(head).toBe(
-      "run,from_s,to_s,write_latency_p50_ms,write_latency_p99_ms,stale_reads,acknowledged_writes_lost,unavailable_seconds,search_recall_at_k_mean,search_recall_at_k_least,writes_acknowledged,writes_unknown,leader_changes,run_hash,client_write_latency_p50_ms,client_write_latency_p99_ms,client_read_latency_p50_ms,client_read_latency_p99_ms,mode,write_quorum,read_quorum,read_policy,writes_failed,writes_skipped,acknowledged_writes_missing",
+      "run,from_s,to_s,write_latency_p50_ms,write_latency_p99_ms,stale_reads,acknowledged_writes_lost,unavailable_seconds,search_recall_at_k_mean,search_recall_at_k_least,writes_acknowledged,writes_unknown,leader_changes,run_hash,client_write_latency_p50_ms,client_write_latency_p99_ms,client_read_latency_p50_ms,client_read_latency_p99_ms,mode,write_quorum,read_quorum,read_policy,writes_failed,writes_skipped,acknowledged_writes_missing,writes_discarded,writes_requested,writes_unsuccessful,writes_acknowledged_after_timeout,writes_lost_after_timeout,reads_and_searches_requested,reads_and_searches_unsuccessful,reads_and_searches_unanswered,reads_and_searches_skipped,longest_write_outage_seconds,longest_read_outage_seconds,longest_search_outage_seconds",
     );
     expect(first).toBe(
-      "asynchronous,5,65,24.12,1204.5,7,41,2.35,0.984,0.875,1200,3,1,00112233aabbccdd,48.25,1230,22.5,31,quorum,2,2,any,0,12,2",
+      "asynchronous,5,65,24.12,1204.5,7,41,2.35,0.984,0.875,1200,3,1,00112233aabbccdd,48.25,1230,22.5,31,quorum,2,2,any,0,12,2,6,1215,20,5,4,217,17,8,9,3.5,0,0.03",
     );
     expect(second).toBe(
-      '"killed r1, | again",5,65,,,7,0,2.35,0.984,0.875,1200,3,1,00112233aabbccdd,48.25,1230,22.5,31,quorum,2,2,any,0,12,2',
+      '"killed r1, | again",5,65,,,7,0,2.35,0.984,0.875,1200,3,1,00112233aabbccdd,48.25,1230,22.5,31,quorum,2,2,any,0,12,2,6,1215,20,5,4,217,17,8,9,3.5,0,0.03',
     );
     expect(end).toBe("");
   });
@@ -255,24 +264,25 @@ describe("exporting the table", () => {
       { title: "L", run: comparedRun("L", { settings, measures: { ...measures, leaderChanges: null } }) },
     ];
     expect(tableAsCsv(leaderless, span).split("\n")[1]).toBe(
-      "L,5,65,24.12,1204.5,7,41,2.35,0.984,0.875,1200,3,,00112233aabbccdd,48.25,1230,22.5,31,leaderless,2,2,,0,12,2",
+      "L,5,65,24.12,1204.5,7,41,2.35,0.984,0.875,1200,3,,00112233aabbccdd,48.25,1230,22.5,31,leaderless,2,2,,0,12,2,6,1215,20,5,4,217,17,8,9,3.5,0,0.03",
     );
-    const lines = tableAsMarkdown(leaderless, span).split("\n");
+    const lines = tableAsMarkdown(leaderless, order, "", "").split("\n");
     expect(lines).toContain("| Leader changes | no leader |");
     expect(lines).toContain("| Read policy | none |");
   });
 
   it("writes Markdown with the page's formatting", () => {
-    const lines = tableAsMarkdown(runs, span).split("\n");
+    const lines = tableAsMarkdown(runs, order, "", "").split("\n");
     expect(lines.slice(0, 4)).toEqual([
       "| Virtual seconds 5 to 65 | asynchronous | killed r1, \\| again |",
       "| --- | ---: | ---: |",
-      "| Write latency, p50 | 48.3 ms | 48.3 ms |",
-      "| Write latency, p99 | 1,230 ms | 1,230 ms |",
+      "| Acknowledged writes lost | 41 | 0 |",
+      "| Lost, acknowledged after timeout | 4 | 4 |",
     ]);
+    expect(lines).toContain("| Write latency, p99 | 1,230 ms | 1,230 ms |");
     expect(lines).toContain("| Search recall, minimum | 87.5% | 87.5% |");
-    expect(lines).toContain("| Acknowledged writes lost | 41 | 0 |");
-    expect(lines).toContain("| Writes unavailable | 2.35 s | 2.35 s |");
+    expect(lines).toContain("| Failed writes | 20 of 1,215 | 20 of 1,215 |");
+    expect(lines).toContain("| Time without a write quorum | 2.35 s | 2.35 s |");
   });
 });
 

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { micros, seconds } from "../../../../src/base/units.ts";
+import { formatFindings } from "../../../../src/data/comparisonSummary.ts";
 import { datasetByName } from "../../../../src/data/dataset.ts";
 import { RunComparer } from "../../../../src/model/history/compareRuns.ts";
 import {
@@ -15,9 +16,11 @@ import {
 } from "../../../../src/model/protocol/comparison.ts";
 import { DEFAULT_CLUSTER, defaultRun, kindOfCluster, MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
 import {
+  concludeRuns,
   describeBacklogWrites,
-  describeBestRun,
   describeStartingState,
+  describeWhoLostWhat,
+  findBestPositions,
   summarizeLostWrites,
 } from "../../../../src/view/ui/compare/comparisonSummary.ts";
 import { completedRuns, type NamedRun, namedColumns } from "../../../../src/view/ui/compare/runNames.ts";
@@ -25,25 +28,18 @@ import { caseCount } from "../../../support/cases.ts";
 import { chaosCommands } from "../../../support/chaos.ts";
 import { findFalseConclusions } from "../../../support/conclusionCheck.ts";
 import { healthyTrio } from "../../../support/frames.ts";
+import { buildClientFigures, buildRequestCounts, CALM_MEASURES } from "../../../support/runMeasures.ts";
 
 const inputs = { modelVersion: MODEL_VERSION, config: defaultRun(47), commands: [] };
 const span = { from: seconds(5), to: seconds(12) };
 const order = { kind: "settings", columns: [], inputs, since: "here", ...span } as const;
 
-/** Baseline metrics for a run without faults. */
-const calm: RunMeasures = {
-  ...{ acknowledged: 300, unknown: 0, failed: 0, skipped: 0, lost: 0, missing: 0 },
-  ...{ answers: 120, stale: 0, recall: 1, leastRecall: 1 },
-  ...{ writeP50: 24, writeP99: 28, clientWriteP50: 49, clientWriteP99: 78 },
-  ...{ clientReadP50: 25, clientReadP99: 29, unavailable: micros(0), leaderChanges: 0 },
-  ...{ clientWrites: [], clientReads: [] },
-};
-
 function runsOf(columns: readonly ComparedSettings[], measures: readonly Partial<RunMeasures>[]): readonly NamedRun[] {
   const runs = columns.map(
     (settings, position): ComparedRun => ({
       ...{ name: settings.mode, settings, voters: 3, inputs, runHash: "00112233aabbccdd", points: [], aims: [] },
-      measures: { ...calm, ...measures[position] },
+      ignored: [],
+      measures: { ...CALM_MEASURES, ...measures[position] },
     }),
   );
   return completedRuns(namedColumns({ ...order, columns: runs.map((run) => run.settings) }, runs));
@@ -53,8 +49,8 @@ const MODES = inEveryMode(DEFAULT_CLUSTER).filter((column) => kindOfCluster(colu
 const LEADERLESS = { ...comparedSettingsOf(DEFAULT_CLUSTER), mode: "leaderless" } as const;
 const darkSite = runsOf(MODES, [
   { lost: 10, clientWriteP50: 25.1 },
-  { unavailable: seconds(2) },
-  { unavailable: seconds(12), clientWriteP50: 51.6 },
+  { clients: buildClientFigures({ longestWriteOutageSeconds: 2 }) },
+  { clients: buildClientFigures({ longestWriteOutageSeconds: 12 }), clientWriteP50: 51.6 },
 ]);
 
 describe("the state before the comparison", () => {
@@ -120,6 +116,9 @@ const anyMeasures: fc.Arbitrary<RunMeasures> = fc
   .record({
     acknowledged: fc.constantFrom(0, 1, 300),
     lost: fc.constantFrom(0, 0, 1, 10, 11, 1_200),
+    discarded: fc.constantFrom(0, 0, 24),
+    failed: fc.constantFrom(0, 1, 50),
+    skipped: fc.constantFrom(0, 1, 50),
     answers: fc.constantFrom(0, 1, 115),
     staleShare: fc.double({ min: 0, max: 1, noNaN: true }),
     unavailable: fc.oneof(fc.constant(0), fc.integer({ min: 0, max: 60_000_000 })),
@@ -127,51 +126,57 @@ const anyMeasures: fc.Arbitrary<RunMeasures> = fc
     clientReadP50: milliseconds,
   })
   .map(({ staleShare, unavailable, ...found }) => ({
-    ...calm,
+    ...CALM_MEASURES,
     ...found,
     stale: Math.floor(staleShare * found.answers),
-    unavailable: micros(unavailable),
+    clients: buildClientFigures({
+      longestWriteOutageSeconds: unavailable / 1e6,
+      writes: buildRequestCounts(300, { succeededLate: found.failed }),
+      searches: buildRequestCounts(120, { skipped: found.skipped }),
+    }),
   }));
 
 describe("the conclusion", () => {
-  it("names the best run, its advantages and its cost", () => {
-    expect(describeBestRun(darkSite)).toBe(
-      "Quorum comes out ahead in this period, with 0 acknowledged writes lost (Asynchronous 10), 2.00 s of write outage " +
-        "(Synchronous 12.00 s); the trade-off is writes in 49.0 ms at p50 (Asynchronous 25.1 ms).",
-    );
-  });
+  const conclude = (runs: readonly NamedRun[]) => {
+    const conclusion = concludeRuns(runs, order);
+    return [conclusion.verdict, ...formatFindings(conclusion)];
+  };
 
-  it("reports a middling latency only as a cost", () => {
-    const runs = runsOf(MODES, [
-      { lost: 10, clientWriteP50: 25 },
-      {},
-      { unavailable: seconds(12), clientWriteP50: 80 },
+  it("names the best runs on each concern", () => {
+    expect(conclude(darkSite)).toEqual([
+      "No mode is best on every concern in this period.",
+      "Durability: Quorum and Synchronous have no lost writes.",
+      "Availability: Asynchronous has the shortest write outage.",
+      "Latency: Asynchronous has the fastest writes.",
     ]);
-    expect(describeBestRun(runs)).toBe(
-      "Quorum comes out ahead in this period, with 0 acknowledged writes lost (Asynchronous 10), 0.00 s of write outage " +
-        "(Synchronous 12.00 s); the trade-off is writes in 49.0 ms at p50 (Asynchronous 25.0 ms).",
+    expect(describeWhoLostWhat(darkSite)).toBe(
+      "Asynchronous lost 10 acknowledged writes, the others none. Synchronous had a write outage of 12.00 s.",
     );
   });
 
-  it("warns that the fastest run can lose writes, even if it lost none", () => {
-    expect(describeBestRun(runsOf(MODES, [{ clientWriteP50: 25 }]))).toBe(
-      "Asynchronous comes out ahead in this period, with writes in 25.0 ms at p50 (Quorum 49.0 ms, Synchronous 49.0 ms); " +
-        "a leader crash can still lose writes acknowledged under Asynchronous.",
-    );
+  it("warns in the verdict that the fastest run can lose writes, even if it lost none", () => {
+    expect(conclude(runsOf(MODES, [{ clientWriteP50: 25 }])).slice(0, 2)).toEqual([
+      "Asynchronous is best in this period, but can lose acknowledged writes.",
+      "Durability: Asynchronous lost nothing here, but can lose acknowledged writes if a leader fails.",
+    ]);
   });
 
   it("warns about a lost disk rather than a leader crash for leaderless W = 1", () => {
-    const columns = [LEADERLESS, { ...LEADERLESS, writeQuorum: 1 }];
-    expect(describeBestRun(runsOf(columns, [{}, { clientWriteP50: 25 }]))).toBe(
-      "Leaderless W=1 comes out ahead in this period, with writes in 25.0 ms at p50 (Leaderless W=2 49.0 ms); " +
-        "a disk failure can still lose writes acknowledged under Leaderless W=1.",
+    expect(conclude(runsOf([LEADERLESS, { ...LEADERLESS, writeQuorum: 1 }], []))).toContain(
+      "Durability: Leaderless W=1 lost nothing here, but can lose acknowledged writes if a disk fails.",
     );
   });
 
-  it("ignores insignificant differences", () => {
-    expect(describeBestRun(runsOf(MODES.slice(1), [{ clientWriteP50: 51 }]))).toBe(
-      "No significant difference between Quorum and Synchronous in this period.",
-    );
+  it("ignores insignificant differences, and a lack of quorum that no client noticed", () => {
+    expect(conclude(runsOf(MODES.slice(1), [{ clientWriteP50: 51, unavailable: seconds(3) }]))).toEqual([
+      "No mode is measurably better than another in this period.",
+    ]);
+  });
+
+  it("does not mark a run that acknowledged nothing as best for losing nothing", () => {
+    const runs = runsOf(MODES, [{ lost: 1 }, {}, { acknowledged: 0 }]);
+    expect(findBestPositions(runs).get("lost")).toEqual([1]);
+    expect(describeWhoLostWhat(runs)).toContain("Synchronous acknowledged no writes at all.");
   });
 
   it("is true for arbitrary metrics", () => {
@@ -183,9 +188,9 @@ describe("the conclusion", () => {
     );
     fc.assert(
       fc.property(anyRuns, (runs) => {
-        expect(findFalseConclusions(describeBestRun(runs), runs)).toEqual([]);
+        expect(findFalseConclusions(concludeRuns(runs, order), runs)).toEqual([]);
       }),
-      { numRuns: caseCount(1_000, 250) },
+      { numRuns: caseCount(1_000, 250), seed: 1 },
     );
   });
 
@@ -199,23 +204,22 @@ describe("the conclusion", () => {
         comparer.advance();
         const runs = completedRuns(namedColumns(random, present(comparer.result, "the result")));
         expect(runs.map(({ run }) => run.settings)).toEqual(chosen);
-        expect(findFalseConclusions(describeBestRun(runs), runs)).toEqual([]);
+        expect(findFalseConclusions(concludeRuns(runs, order), runs)).toEqual([]);
       }),
       { numRuns: caseCount(8, 2), seed: 1 },
     );
   });
 
   it.each([
-    ["another number", "(Asynchronous 10)", "(Asynchronous 9)"],
-    ["another run ahead", "Quorum comes", "Synchronous comes"],
-    ["a run without a reason", ", 2.00 s of write outage (Synchronous 12.00 s)", ""],
-    ["the price as a gain", "; the trade-off is", ", and"],
-    ["a risk that is none", ".", "; a leader crash can still lose writes acknowledged under Quorum."],
+    ["a winner that is behind", "No mode is best on every concern", "Quorum is best"],
+    ["a tied run left out", "Quorum and Synchronous have", "Quorum has"],
+    ["a concern left out", "Asynchronous has the shortest write outage.", ""],
+    ["the wrong run ahead", "Asynchronous has the fastest", "Quorum has the fastest"],
+    ["a risk that is none", "no lost writes", "no lost writes, but can lose acknowledged writes"],
   ])("fails the check when altered to have %s", (_, said, instead) => {
-    const sentence = describeBestRun(darkSite);
-    const at = sentence.lastIndexOf(said);
-    expect(findFalseConclusions(sentence, darkSite)).toEqual([]);
-    const changed = sentence.slice(0, at) + instead + sentence.slice(at + said.length);
+    const conclusion = concludeRuns(darkSite, order);
+    expect(findFalseConclusions(conclusion, darkSite)).toEqual([]);
+    const changed = JSON.parse(JSON.stringify(conclusion).replace(said, instead));
     expect(findFalseConclusions(changed, darkSite).length).toBeGreaterThan(0);
   });
 });

@@ -1,6 +1,6 @@
 // A comparison's summary warns about settings that lost no writes but do not guarantee durability.
 import { expect, it } from "vitest";
-import { dataLossRisk } from "../../src/data/comparisonSummary.ts";
+import { dataLossRisk } from "../../src/data/dataLossRisk.ts";
 import { noWithdrawals, whyNotGuaranteed } from "../../src/model/checkers/guarantees.ts";
 import { comparedSettingsOf } from "../../src/model/protocol/comparison.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../src/model/protocol/config.ts";
