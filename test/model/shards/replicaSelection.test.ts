@@ -93,13 +93,19 @@ describe.each(SEEDS)("a client of a sharded cluster, seed %i", (seed) => {
 
   it("queries a slow machine less with least-busy routing", () => {
     const shareOfSlow = (routing: Routing) => {
-      // Disable hedged reads and timeouts so that only routing matters.
-      const patient = { ...workload, askAgainAfter: ZERO, clientTimeout: seconds(60) };
+      // Disable hedged reads and lasting avoidance so that only routing matters.
+      const patient = { ...workload, askAgainAfter: ZERO, onLateReply: undefined };
       const run = storeOf(routing, { cluster: busy, workload: patient });
       run.command({ kind: "slow", replicaId: replicaId(2), factor: 3 });
       return shareOf(firstAsked(run, 15), ({ machine }) => machine === 2);
     };
     expect(shareOfSlow("random")).toBeGreaterThan(0.14);
     expect(shareOfSlow("leastBusy")).toBeLessThan(0.13);
+  });
+
+  it("avoids a machine that replies too late, even with random routing", () => {
+    const run = storeOf("random", { cluster: busy, workload: { ...workload, askAgainAfter: ZERO } });
+    run.command({ kind: "slow", replicaId: replicaId(2), factor: 3 });
+    expect(shareOf(firstAsked(run, 15), ({ machine }) => machine === 2)).toBeLessThan(0.13);
   });
 });
