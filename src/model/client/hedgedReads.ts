@@ -4,17 +4,10 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { after, between, type Micros, NEVER, ZERO } from "../../base/units.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import { effectiveReadPolicy } from "../protocol/effectiveConfig.ts";
+import { anyMayAnswer } from "../protocol/effectiveConfig.ts";
 import { isAvoided, knownVoters, nextReplica, pickResponsiveReplica, recordTimeout } from "./replicaBackoff.ts";
 import { type ClientOperation, type ClientRequest, MAX_HEDGE_BURST, READS_PER_HEDGE } from "./state.ts";
 import { type ClientStepContext, sendTo } from "./stepContext.ts";
-
-/** True if any single replica may answer a read. In a leaderless cluster, a read needs R replicas instead. */
-function anyMayAnswer(cluster: ClusterConfig): boolean {
-  const policy = effectiveReadPolicy(cluster);
-  return policy === "any" || policy === "session" || policy === "bounded";
-}
 
 /** Returns the time at which to hedge a new operation, or {@link NEVER}. Each read adds to the hedging budget. */
 export function scheduleHedge({ state, at, config }: ClientStepContext, ask: ClientRequest): Micros {

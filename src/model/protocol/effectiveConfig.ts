@@ -38,6 +38,12 @@ export function effectiveReadPolicy(cluster: Pick<ClusterConfig, "mode" | "readP
   return SETTINGS[kindOfCluster(cluster)].readPolicy(cluster);
 }
 
+/** True if any single replica may answer a read. In a leaderless cluster, a read needs R replicas instead. */
+export function anyMayAnswer(cluster: ClusterConfig): boolean {
+  const policy = effectiveReadPolicy(cluster);
+  return policy === "any" || policy === "session" || policy === "bounded";
+}
+
 /** True if a write waits for W replicas. In the other modes W has no effect. */
 export function waitsForW({ mode }: Pick<ClusterConfig, "mode">): boolean {
   return mode === "quorum" || mode === "leaderless";

@@ -7,9 +7,13 @@ import { compareExperiment } from "../../../src/cli/experiments/compare.ts";
 import { findScenario } from "../../../src/cli/findScenario.ts";
 import { parseScenario, run } from "../../../src/cli/library.ts";
 
-function warningsOf(parts: object): readonly string[] {
+function runParts(parts: object): ReturnType<typeof run> {
   const file = { format: "replicascope-scenario", version: 1, until: "1s", ...parts };
-  return run(parseScenario(JSON.stringify(file))).warnings;
+  return run(parseScenario(JSON.stringify(file)));
+}
+
+function warningsOf(parts: object): readonly string[] {
+  return runParts(parts).warnings;
 }
 
 describe("a setting without effect", () => {
@@ -33,6 +37,76 @@ describe("a setting without effect", () => {
     const actions = [{ at: "500ms", do: "setMode", mode: "quorum" }];
     expect(warningsOf({ cluster: { mode: "async", writeQuorum: 2 }, actions })).toEqual([]);
   });
+});
+
+describe("a client or queue option without effect", () => {
+  const isolation = { at: "300ms", do: "isolate", replica: "r3" };
+
+  it.each([
+    ["workload", "retryBackoff", "200ms", {}, {}],
+    ["workload", "retryBudget", 0, {}, { retries: 0 }],
+    ["workload", "retries", 2, {}, { searchesPerSecond: 0 }],
+    ["workload", "loadBalancing", "roundRobin", { readPolicy: "leader" }, {}],
+    ["workload", "loadBalancing", "roundRobin", { readPolicy: "linearizable" }, {}],
+    ["workload", "askAgainAfter", "5ms", { readPolicy: "quorum" }, {}],
+    ["workload", "findLeaderAfter", "5ms", { mode: "leaderless" }, {}],
+    ["cluster", "visitTime", "1ms", {}, {}],
+    ["cluster", "queueTimeout", "1ms", {}, {}],
+    ["cluster", "queueOrder", "readsLast", { processingCost: "1ms" }, { searchesPerSecond: 0 }],
+  ] as const)("gets a warning, and leaves the run unchanged: %s.%s", (section, option, value, cluster, rates) => {
+    const workload = {
+      dataset: "colours",
+      writesPerSecond: 20,
+      searchesPerSecond: 40,
+      clientTimeout: "500ms",
+      ...rates,
+    };
+    const without = { cluster, workload, actions: [isolation], until: "2s" };
+    const { warnings, report } = runParts({ ...without, [section]: { ...without[section], [option]: value } });
+    expect(warnings).toEqual([expect.stringContaining(`${section}.${option}: has no effect. `)]);
+    expect(report.runHash).toBe(runParts(without).report.runHash);
+  });
+
+  it.each([
+    ["retryBackoff", { do: "setRetries", retries: 0, retryBackoff: "1s" }],
+    ["loadBalancing", { do: "setLoadBalancing", loadBalancing: "roundRobin" }],
+    ["queueTimeout", { do: "setQueueTimeout", queueTimeout: "1s" }],
+    ["on", { do: "setDegrade", on: true }],
+  ])("gets a warning if an action sets it: %s", (option, action) => {
+    const actions = [
+      { at: "100ms", do: "setPolicy", readPolicy: "leader" },
+      { at: "200ms", ...action },
+    ];
+    expect(warningsOf({ actions })).toEqual([expect.stringContaining(`actions[1].${option}: has no effect. `)]);
+  });
+
+  it("gets a warning if the action that turns retries on also replaces it", () => {
+    const workload = { searchesPerSecond: 2, retryBackoff: "1s" };
+    const actions = [{ at: "100ms", do: "setRetries", retries: 1, retryBudget: 0.1 }];
+    expect(warningsOf({ workload, actions })).toEqual([expect.stringContaining("workload.retryBackoff")]);
+  });
+
+  it("gets no warning if later actions make it apply, or if it is turned off", () => {
+    const cluster = { readPolicy: "leader", queueTimeout: "1s", visitTime: "0s" };
+    const actions = [
+      { at: "100ms", do: "setPolicy", readPolicy: "any" },
+      { at: "200ms", do: "setRates", readsPerSecond: 5 },
+      { at: "300ms", do: "pause", replica: "r2" },
+    ];
+    expect(warningsOf({ cluster, workload: { retries: 1, loadBalancing: "roundRobin" }, actions })).toEqual([]);
+  });
+});
+
+it("warns about a restore to a time after the restore", () => {
+  const restoreTo = (to: string) => {
+    const actions = [
+      { at: "500ms", do: "backup" },
+      { at: "800ms", do: "restoreBackup", to, replayLog: true },
+    ];
+    return warningsOf({ cluster: { leader: "r1" }, actions });
+  };
+  expect(restoreTo("7s")).toEqual([expect.stringMatching(/^actions\[1\].to: "7s" is later .* replays the whole log/)]);
+  expect(restoreTo("800ms")).toEqual([]);
 });
 
 describe("healAfter", () => {

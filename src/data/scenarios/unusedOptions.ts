@@ -1,0 +1,165 @@
+/** Finds the options of a scenario that cannot have an effect, whether a section or an action sets them. */
+import { type Micros, NEVER, ZERO } from "../../base/units.ts";
+import { configAfterCommand } from "../../model/cluster/configAfterCommand.ts";
+import type { TimedCommand } from "../../model/protocol/commands.ts";
+import { kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
+import { anyMayAnswer, effectiveReadPolicy, waitsForR, waitsForW } from "../../model/protocol/effectiveConfig.ts";
+import { isSetting } from "../../model/protocol/settingParts.ts";
+import { parseDuration } from "./duration.ts";
+import { formatScenarioProblem, type JsonPath, problemAt } from "./scenarioProblem.ts";
+import type { ScenarioFile } from "./schema.ts";
+
+/** What may happen at some time in a run. */
+interface RunFacts {
+  readonly hasReads: boolean;
+  readonly hasQueues: boolean;
+}
+
+interface OptionCondition {
+  /** `given` is the section or action that sets the option. */
+  readonly isUsed: (config: RunConfig, run: RunFacts, given: object) => boolean;
+  readonly why: string;
+}
+
+const isLeaderBased = ({ cluster }: RunConfig): boolean => kindOfCluster(cluster) === "led";
+const elections: OptionCondition = { isUsed: isLeaderBased, why: 'Mode "leaderless" has no leader and no elections' };
+const reads: OptionCondition = {
+  isUsed: (_, { hasReads }) => hasReads,
+  why: 'It applies only to reads and searches, and this run has none. Set "readsPerSecond" or "searchesPerSecond"',
+};
+const queues: OptionCondition = {
+  isUsed: (_, { hasQueues }) => hasQueues,
+  why: 'Requests take no time in this run, so none waits in a queue. Set "scanTime" or "processingCost"',
+};
+/** `setRetries` replaces the whole retry policy, so only the `retries` next to the option count. */
+const retries: OptionCondition = {
+  isUsed: (_config, _run, given) => "retries" in given && Number(given.retries) > 0,
+  why: 'It applies only to retries. Set "retries" next to it to 1 or more',
+};
+
+/** The conditions that an option needs. Its warning gives the first condition that is never met. */
+const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition])[] = [
+  [
+    "writeQuorum",
+    { isUsed: ({ cluster }) => waitsForW(cluster), why: 'It applies only in the modes "quorum" and "leaderless"' },
+  ],
+  [
+    "readQuorum",
+    {
+      isUsed: ({ cluster }) => waitsForR(cluster),
+      why: 'It applies only with "readPolicy": "quorum" or in mode "leaderless"',
+    },
+  ],
+  ["readPolicy", { isUsed: isLeaderBased, why: 'In mode "leaderless", set "readQuorum" instead' }],
+  [
+    "stalenessBound",
+    {
+      isUsed: ({ cluster }) => effectiveReadPolicy(cluster) === "bounded",
+      why: 'It applies only with "readPolicy": "bounded"',
+    },
+  ],
+  ["degrade", { isUsed: ({ cluster }) => cluster.mode === "synchronous", why: 'It applies only in mode "sync"' }],
+  ["electionTimeout", elections],
+  ["heartbeatInterval", elections],
+  ["leader", elections],
+  ["leaderless", { isUsed: (config) => !isLeaderBased(config), why: 'It applies only in mode "leaderless"' }],
+  ["findLeaderAfter", elections],
+  [
+    "visitTime",
+    { isUsed: ({ cluster }) => cluster.searchIndex !== undefined, why: 'It applies only with a "searchIndex"' },
+  ],
+  [
+    "askAgainAfter",
+    {
+      isUsed: ({ cluster }) => anyMayAnswer(cluster),
+      why: 'Reads are hedged only under the read policies "any", "session" and "bounded", in a cluster with a leader',
+    },
+  ],
+  ["retries", reads],
+  ["retryBackoff", retries],
+  ["retryBudget", retries],
+  [
+    "loadBalancing",
+    {
+      isUsed: ({ cluster: { readPolicy } }) => readPolicy !== "leader" && readPolicy !== "linearizable",
+      why: 'The read policies "leader" and "linearizable" send every read and search to the leader',
+    },
+  ],
+  ["loadBalancing", reads],
+  ["queueTimeout", reads],
+  ["queueTimeout", queues],
+  ["queueOrder", reads],
+  ["queueOrder", queues],
+];
+
+/** These values turn a feature off, which promises no effect. Scenarios also use some of them to keep their hash. */
+const OFF_VALUES: Readonly<Record<string, unknown>> = {
+  findLeaderAfter: "0s",
+  visitTime: "0s",
+  askAgainAfter: "0s",
+  retries: 0,
+  retryBackoff: "0s",
+  queueTimeout: "0s",
+  queueOrder: "fifo",
+};
+
+/** A configuration, and the time at which the next one replaces it. */
+interface Period {
+  readonly config: RunConfig;
+  readonly until: Micros;
+}
+
+function listPeriods(first: RunConfig, commands: readonly TimedCommand[]): readonly Period[] {
+  const periods: Period[] = [];
+  let config = first;
+  for (const { at, command } of commands) {
+    if (command.kind !== "leftOut" && !isSetting(command)) continue;
+    periods.push({ config, until: at });
+    config = configAfterCommand(config, command);
+  }
+  return [...periods, { config, until: NEVER }];
+}
+
+function findRunFacts({ actions = [] }: ScenarioFile, periods: readonly Period[]): RunFacts {
+  const verbs = new Set(actions.map((action) => (action.do === "gameDay" ? action.fault : action.do)));
+  const configs = periods.map(({ config }) => config);
+  const hasRate = configs.some(({ workload }) => workload.readsPerSecond + workload.searchesPerSecond > 0);
+  const hasCost = configs.some(({ cluster }) =>
+    [cluster.processingCost, cluster.scanTime, cluster.visitTime, cluster.diskSync].some((cost = ZERO) => cost > 0),
+  );
+  return {
+    hasReads: hasRate || verbs.has("read") || verbs.has("search"),
+    hasQueues: hasCost || verbs.has("slow") || verbs.has("pause") || verbs.has("disk"),
+  };
+}
+
+/** `isInteractive` is true if a user can add requests and faults to the run. */
+export function warnAboutUnusedOptions(
+  file: ScenarioFile,
+  config: RunConfig,
+  commands: readonly TimedCommand[],
+  isInteractive: boolean,
+): readonly string[] {
+  const periods = listPeriods(config, commands);
+  const run = isInteractive ? { hasReads: true, hasQueues: true } : findRunFacts(file, periods);
+  const check = (path: JsonPath, given: object, from: Micros = ZERO): readonly string[] =>
+    Object.entries(given).flatMap(([key, value]) => {
+      if (value === undefined || value === OFF_VALUES[key]) return [];
+      const option = key === "on" && "do" in given && given.do === "setDegrade" ? "degrade" : key;
+      const isMet = ({ isUsed }: OptionCondition): boolean =>
+        periods.some((period) => period.until > from && isUsed(period.config, run, given));
+      const [, unmet] = CONDITIONS.find(([name, condition]) => name === option && !isMet(condition)) ?? [];
+      return unmet === undefined
+        ? []
+        : [formatScenarioProblem(problemAt([...path, key], `has no effect. ${unmet.why}.`))];
+    });
+  return [
+    ...check(["cluster"], file.cluster ?? {}),
+    ...check(["workload"], file.workload ?? {}),
+    ...(file.actions ?? []).flatMap((action, position) =>
+      action.do.startsWith("set")
+        ? check(["actions", position], action, parseDuration(action.at ?? action.every ?? "0s"))
+        : [],
+    ),
+  ];
+}
