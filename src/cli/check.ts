@@ -1,6 +1,9 @@
 /** `npm run -s check -- HISTORY`: checks whether a history of operations on registers is linearizable. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
 import { errorMessage } from "../base/formatText.ts";
+import { hasSignature } from "../data/readers/bytes.ts";
+import { GZIP_SIGNATURE } from "../data/readers/gzip.ts";
 import { decodeTextFile } from "../data/scenarios/fileText.ts";
 import { checkHistory } from "../model/checkers/offlineLinearizability.ts";
 import { CHECK_HELP, readCheckOptions } from "./checkOptions.ts";
@@ -34,6 +37,35 @@ function readBytes(path: string, maxBytes: number): Uint8Array | undefined {
 const MAX_FILE_MB = 80;
 const MAX_PATH_LENGTH = 150;
 
+const TOO_LARGE = `is larger than ${MAX_FILE_MB} MB. Split it by register, or record a shorter history.`;
+
+const COMPRESSION_SIGNATURES = {
+  gzip: GZIP_SIGNATURE,
+  zip: "PK\x03\x04",
+  bzip2: "BZh",
+  xz: "\xfd7zXZ",
+  Zstandard: "\x28\xb5\x2f\xfd",
+};
+
+function gunzip(name: string, bytes: Uint8Array): Uint8Array {
+  try {
+    return gunzipSync(bytes, { maxOutputLength: MAX_FILE_MB * 1_000_000 });
+  } catch (error) {
+    if (error instanceof RangeError) throw new InputError(`${name}: the unpacked file ${TOO_LARGE}`);
+    throw new InputError(`${name}: the gzip file is truncated or damaged (${errorMessage(error)}). Copy it again.`);
+  }
+}
+
+/** Unpacks one layer of gzip, and refuses any other compression. */
+function unpack(name: string, bytes: Uint8Array): Uint8Array {
+  const content = hasSignature(bytes, GZIP_SIGNATURE) ? gunzip(name, bytes) : bytes;
+  for (const [format, signature] of Object.entries(COMPRESSION_SIGNATURES)) {
+    if (hasSignature(content, signature))
+      throw new InputError(`${name}: the history is compressed with ${format}. Unpack it first.`);
+  }
+  return content;
+}
+
 function load(path: string, initial: string | undefined): HistoryFile {
   const name = abbreviateText(path, MAX_PATH_LENGTH);
   let bytes: Uint8Array | undefined;
@@ -42,11 +74,8 @@ function load(path: string, initial: string | undefined): HistoryFile {
   } catch (error) {
     throw new InputError(`${name} cannot be read: ${errorMessage(error)}`);
   }
-  if (bytes === undefined)
-    throw new InputError(
-      `${name}: the file is larger than ${MAX_FILE_MB} MB. Split it by register, or record a shorter history.`,
-    );
-  const text = decodeTextFile(bytes);
+  if (bytes === undefined) throw new InputError(`${name}: the file ${TOO_LARGE}`);
+  const text = decodeTextFile(unpack(name, bytes));
   const read = text.ok ? readHistory(text.value, initial) : text;
   if (!read.ok) throw new InputError(`${name}: ${read.problem}`);
   return read.history;

@@ -25,7 +25,7 @@ export const CHECK_OPTIONS = {
 export const CHECK_HELP = formatHelpPage({
   usage: `${formatInvocation("check")} HISTORY [options]`,
   about:
-    'Check whether a history of reads and writes is linearizable. HISTORY is a file written by "sim --history", or by a Jepsen register test (history.edn, history.txt, jepsen.log or JSON).',
+    'Check whether a history of reads and writes is linearizable. HISTORY is a file written by "sim --history", or by a Jepsen register test (history.edn, history.txt, jepsen.log or JSON). It may be gzipped.',
   groups: [{ heading: "Options", options: CHECK_OPTIONS }],
   example: `${formatInvocation("sim")} split-brain --history history.jsonl\n${formatInvocation("check")} history.jsonl`,
   more: `Exit codes

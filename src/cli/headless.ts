@@ -134,6 +134,7 @@ function measure(scenario: ScenarioRun, run: Run, others: readonly Observer[]): 
   const reportNow = measureRun(run, scenario.title, [isSharded ? { ofShard } : first.observer, ...others]);
   const start = performance.now();
   return () => {
+    for (const observer of others) observer.finished?.();
     const inClusters = clusters.flatMap(({ state, lines }, shard) => {
       const rebuild = isSharded ? run.store.state.healing.rebuilds.find((one) => one.shard === shard) : undefined;
       const warnings = [...lines, ...listPendingChanges(state, rebuild)];

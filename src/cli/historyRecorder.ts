@@ -1,23 +1,89 @@
 /** Writes the operations of a run's clients as JSON Lines, for a linearizability checker. */
 import { nameOf } from "../base/ids.ts";
+import { later, ZERO } from "../base/units.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
-import { OperationRecorder } from "../model/observers/operationRecorder.ts";
+import { type OperationEvent, OperationRecorder } from "../model/observers/operationRecorder.ts";
 import { shardName } from "../model/protocol/shards.ts";
 import type { LineSink } from "./trace.ts";
 
+/** A line that has not been written yet. */
+interface HeldLine {
+  readonly fields: Pick<OperationEvent, "type" | "time"> & Readonly<Record<string, unknown>>;
+  /** True for an `info` line whose write was acknowledged after all. */
+  isWithdrawn: boolean;
+}
+
+/** When this many lines wait behind an `info` line, they are written, and their `info` lines move to the end. */
+const MAX_HELD_LINES = 100_000;
+
+/** A late acknowledgement replaces a write's `info` line, so that line and all later lines wait for the end of the run. */
 export class HistoryRecorder {
   readonly observer: Observer;
+  readonly #sink: LineSink;
+  readonly #maxHeldLines: number;
+  readonly #held: HeldLine[] = [];
+  readonly #postponed: HeldLine[] = [];
+  #latestTime = ZERO;
 
-  /** In a sharded cluster, `prefix` puts the shard's name before each process name. */
-  constructor(sink: LineSink, prefix = "") {
+  constructor(sink: LineSink, maxHeldLines = MAX_HELD_LINES) {
+    this.#sink = sink;
+    this.#maxHeldLines = maxHeldLines;
+    this.observer = {
+      ...this.#observeCluster(""),
+      ofShard: (shard) => this.#observeCluster(`${shardName(shard)}.`),
+      finished: () => {
+        for (const line of this.#held.splice(0)) this.#write(line);
+        for (const line of this.#postponed.splice(0)) this.#write(line, this.#latestTime);
+      },
+    };
+  }
+
+  /** `prefix` goes before each process name. */
+  #observeCluster(prefix: string): Observer {
     let restores: number | undefined;
-    const { observer } = new OperationRecorder({
-      event: ({ client, type, time, value, operation: { process, f, id } }) =>
-        sink(JSON.stringify({ process: `${prefix}${nameOf(client)}.${process}`, type, f, id, value, time, restores })),
+    const unknownWrites = new Map<string, HeldLine>();
+    return new OperationRecorder({
+      event: ({ client, type, time, value, operation: { process, f, id, name } }) => {
+        const line = this.#add({
+          process: `${prefix}${nameOf(client)}.${process}`,
+          type,
+          f,
+          id,
+          value,
+          time,
+          restores,
+        });
+        if (type === "info" && name !== undefined) unknownWrites.set(name, line);
+      },
+      acknowledged: (name, time) => {
+        const info = unknownWrites.get(name);
+        if (info === undefined) return;
+        unknownWrites.delete(name);
+        info.isWithdrawn = true;
+        this.#add({ ...info.fields, type: "ok", time });
+      },
       restored: () => {
         restores = (restores ?? 0) + 1;
+        unknownWrites.clear();
       },
-    });
-    this.observer = { ...observer, ofShard: (shard) => new HistoryRecorder(sink, `${shardName(shard)}.`).observer };
+    }).observer;
+  }
+
+  #add(fields: HeldLine["fields"]): HeldLine {
+    const line = { fields, isWithdrawn: false };
+    this.#latestTime = later(this.#latestTime, fields.time);
+    if (fields.type === "info" || this.#held.length > 0) this.#held.push(line);
+    else this.#write(line);
+    if (this.#held.length >= this.#maxHeldLines) {
+      for (const held of this.#held.splice(0)) {
+        if (held.fields.type === "info") this.#postponed.push(held);
+        else this.#write(held);
+      }
+    }
+    return line;
+  }
+
+  #write({ fields, isWithdrawn }: HeldLine, time = fields.time): void {
+    if (!isWithdrawn) this.#sink(JSON.stringify({ ...fields, time }));
   }
 }

@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { clientId, replicaId } from "../../src/base/ids.ts";
@@ -456,7 +457,7 @@ describe("a retried write in leaderless mode", () => {
     const slow = (from: string, to: string, latency: string) => ({ from, to, latency: { constant: latency } });
     const links = [slow("r1", "c1", "3100ms"), slow("c1", "r2", "900ms")];
     const { ends, ...verdicts } = judged([write("1s", "c1", "r1"), retry], links);
-    expect(ends).toEqual(["info", "w101-1", "info", "w101-1-2"]);
+    expect(ends).toEqual(["info", "w101-1-2", "ok", "w101-1"]);
     expect(verdicts).toEqual(linearizable);
   });
 });
@@ -464,6 +465,34 @@ describe("a retried write in leaderless mode", () => {
 const run = (...args: readonly string[]) => runCommand("check", args);
 
 describe("replicascope check", () => {
+  it("unpacks a gzipped history, unless it is damaged or too large", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "history-"));
+    const checkBytes = (name: string, bytes: Uint8Array) => {
+      writeFileSync(join(folder, name), bytes);
+      return run(join(folder, name));
+    };
+    const packed = gzipSync(
+      [...sequentialOperation(0, "write", "1"), ...sequentialOperation(1, "read", "2")].join("\n"),
+    );
+    const megabyte = gzipSync(" ".repeat(1_000_000));
+    try {
+      const ended = await Promise.all([
+        checkBytes("stale.edn.gz", packed),
+        checkBytes("cut.gz", packed.subarray(0, -10)),
+        checkBytes("large.gz", Buffer.concat(Array.from({ length: 81 }, () => megabyte))),
+        checkBytes("store.zip", Buffer.from("PK\x03\x04\xff", "latin1")),
+      ]);
+      expect(ended).toMatchObject([
+        { code: 1, out: expect.stringContaining("Not linearizable. Line 4: ") },
+        { code: 2, err: expect.stringContaining("truncated or damaged") },
+        { code: 2, err: expect.stringContaining("unpacked file is larger than 80 MB") },
+        { code: 2, err: expect.stringContaining("compressed with zip") },
+      ]);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+
   it("has an exit code for each verdict, and accepts a history from sim", async () => {
     const folder = mkdtempSync(join(tmpdir(), "history-"));
     const file = (name: string, lines: readonly string[]) => {

@@ -12,6 +12,8 @@ export interface Observer extends Partial<RunObserver> {
   moved?(news: MoveEvent): void;
   /** Called when a replacement replica starts, becomes a voter or is cancelled. */
   rebuilt?(news: RebuildEvent): void;
+  /** Called once at the end of a headless run. */
+  finished?(): void;
 }
 
 /**

@@ -10,7 +10,7 @@ import { compareVersions, type Version } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/log.ts";
 import type { VerdictName } from "../protocol/verdict.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "./groundTruth.ts";
-import { followsEndOf, openDeleteSince } from "./leaderlessTruth.ts";
+import { explainsAbsence, followsEndOf, newestOpenDelete, openDeleteSince } from "./leaderlessTruth.ts";
 
 /** A write that an answer has to show. Any other write of the item that had not ended when this one began will do. */
 export interface RequiredWrite {
@@ -45,8 +45,8 @@ interface OpenRead extends Pick<LeaderlessQuestion, "at" | "id"> {
   readonly acknowledged: RequiredWrite | undefined;
   readonly own: RequiredWrite | undefined;
   readonly seen: Version | undefined;
-  /** Start of a delete of the item that no write had followed when the read began. */
-  readonly deletedAt: Micros | undefined;
+  /** The newest delete of the item that no write had followed when the read began. */
+  readonly openDelete: Version | undefined;
 }
 
 /** Own writes, versions read and open reads of all clients, as plain data. */
@@ -67,6 +67,16 @@ export function neededWrite(standing: ItemTruth | undefined): RequiredWrite | un
   return { version, outdatedAt };
 }
 
+/** Keeps the write that began last, since acknowledgements can arrive in any order. Without start times, stamps decide. */
+export function keepLatestWrite(writes: Map<string, RequiredWrite>, key: string, write: RequiredWrite): void {
+  const kept = writes.get(key) ?? write;
+  const order =
+    write.outdatedAt === undefined || kept.outdatedAt === undefined
+      ? compareVersions(write.version, kept.version)
+      : write.outdatedAt - kept.outdatedAt;
+  if (order >= 0) writes.set(key, write);
+}
+
 /** Remembers a client's own acknowledged write of the item `id`, which its later reads have to show. */
 export function recordSessionWrite(
   { own }: LeaderlessSessions,
@@ -74,13 +84,13 @@ export function recordSessionWrite(
   id: string,
   needed: RequiredWrite,
 ): void {
-  own.set(sessionKey(client, id), needed);
+  keepLatestWrite(own, sessionKey(client, id), needed);
 }
 
 /** Remembers that a client has begun to read an item. `known` tells which writes of it were acknowledged by then. */
 export function recordSessionRead(
   { own, seen, open }: LeaderlessSessions,
-  known: Pick<OpenRead, "acknowledged" | "deletedAt">,
+  known: Pick<OpenRead, "acknowledged" | "openDelete">,
   { at, client, requestId, id }: LeaderlessQuestion,
 ): void {
   const key = sessionKey(client, id);
@@ -100,16 +110,22 @@ export function checkSessionAnswer(
   if (asked === undefined) return [];
   const { at: askedAt, id, acknowledged, own, seen: before } = asked;
   const deletedAt = state.peers && openDeleteSince(state.peers, id);
-  seen.set(sessionKey(client, id), shown);
   // An answer without a version is right if a delete was forgotten, even if a write has followed during the read.
-  const wasDeleted = deletedAt !== undefined || asked.deletedAt !== undefined;
-  if (wasDeleted && !isThere && shown.stamp === undefined) return [];
+  const isDeleted = (version: Version): boolean =>
+    !isThere &&
+    shown.stamp === undefined &&
+    (explainsAbsence(asked.openDelete, version) ||
+      explainsAbsence(state.peers && newestOpenDelete(state.peers, id), version));
+  const key = sessionKey(client, id);
+  const newest = seen.get(key);
+  if (newest === undefined || !isBefore(state, id, shown, newest)) seen.set(key, shown);
   const breaks: (LeaderlessViolation & SessionViolation)[] = [];
   const judge = (
     name: SessionViolation["name"],
     { version: missed, outdatedAt: writtenAt }: RequiredWrite,
     what: string,
   ) => {
+    if (isDeleted(missed)) return;
     const message = `${nameOf(client)} read ${id} as of ${describeVersion(shown)}, ${what} ${describeVersion(missed)}.`;
     breaks.push({ name, askedAt, missed, message, writtenAt, deletedAt });
   };

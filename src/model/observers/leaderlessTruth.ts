@@ -122,6 +122,19 @@ export function openDeleteSince({ writes }: LeaderlessTruth, id: string): Micros
   return writes.get(id)?.find(({ item }) => item === undefined)?.beganAt;
 }
 
+/** The newest delete of the item `id` that no acknowledged write has followed; undefined if there is none. */
+export function newestOpenDelete({ writes }: LeaderlessTruth, id: string): Version | undefined {
+  return writes.get(id)?.findLast(({ item }) => item === undefined)?.version;
+}
+
+/**
+ * True if the delete `deleted` explains why nothing is left of the write `version`, not even a tombstone. A delete
+ * removes only versions with an earlier stamp, however long it stays unacknowledged.
+ */
+export function explainsAbsence(deleted: Version | undefined, version: Version): boolean {
+  return deleted !== undefined && compareVersions(deleted, version) >= 0;
+}
+
 /** The newest state of an item after a write of it was acknowledged. */
 interface CurrentWrite {
   readonly write: AcknowledgedWrite;
@@ -234,8 +247,8 @@ export function writesAbsentFrom(
   const open = known.filter(({ acknowledged }) => acknowledged?.lost === false);
   if (open.length === 0) return [];
   const held = versionsOnAnyDisk({ members }, id);
-  // Writes that overlapped a forgotten delete have gone with it.
-  if (known.some((write) => isExpiredDelete({ members }, id, write))) return [];
+  // Older writes that overlapped a forgotten delete have gone with it.
+  const expired = known.findLast((write) => isExpiredDelete({ members }, id, write))?.version;
   // A write on a disk covers all writes that began before it ended, even if it has been superseded itself.
   const standsUntil = Math.max(...held.map((version) => endOfWrite(truth, id, version)));
   const isDeletedBy = (version: Version) => (other: TrackedWrite) =>
@@ -243,7 +256,9 @@ export function writesAbsentFrom(
   // A write that overlapped a newer delete is not lost, even if the tombstone has expired on only some disks.
   // Resurrections are detected separately.
   return open.flatMap(({ acknowledged, version, beganAt }) =>
-    standsUntil >= beganAt || known.some(isDeletedBy(version)) ? [] : (acknowledged ?? []),
+    standsUntil >= beganAt || explainsAbsence(expired, version) || known.some(isDeletedBy(version))
+      ? []
+      : (acknowledged ?? []),
   );
 }
 

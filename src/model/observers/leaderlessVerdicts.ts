@@ -28,7 +28,7 @@ import {
   recordSessionRead,
   recordSessionWrite,
 } from "./leaderlessSessions.ts";
-import { openDeleteSince } from "./leaderlessTruth.ts";
+import { newestOpenDelete } from "./leaderlessTruth.ts";
 import { checkRegionAnswer, createRegionSessions, type RegionSessions, recordRegionWrite } from "./regionSessions.ts";
 
 export interface LeaderlessChecks {
@@ -180,10 +180,10 @@ export function recordLeaderlessRead(
   { truth, peers }: GroundTruth,
   asked: LeaderlessQuestion,
 ): void {
-  const deletedAt = peers && openDeleteSince(peers, asked.id);
-  recordSessionRead(judging.sessions, { acknowledged: neededWrite(truth.get(asked.id)), deletedAt }, asked);
+  const openDelete = peers && newestOpenDelete(peers, asked.id);
+  recordSessionRead(judging.sessions, { acknowledged: neededWrite(truth.get(asked.id)), openDelete }, asked);
   for (const { taken, sessions } of judging.regions) {
-    recordSessionRead(sessions, { acknowledged: taken.get(asked.id), deletedAt }, asked);
+    recordSessionRead(sessions, { acknowledged: taken.get(asked.id), openDelete }, asked);
   }
 }
 

@@ -7,8 +7,7 @@ import type { RequestId } from "../protocol/log.ts";
 import type { ReadRequest, StoreAnswer } from "../protocol/messages.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { compareToTruth, type GroundTruth } from "./groundTruth.ts";
-import { openDeleteSince } from "./leaderlessTruth.ts";
-import type { TruthAtRequest } from "./staleAnswers.ts";
+import { isForgotten, type TruthAtRequest } from "./staleAnswers.ts";
 import { isReplacedBy } from "./writeDurability.ts";
 
 /** An acknowledged write, and the time at which its client heard of it. */
@@ -124,8 +123,7 @@ function missesOwnWrite(
   if (own.deleted) return false;
   if (truth.peers === undefined) return !isReplacedBy(truth, id, own.version, appliedTo);
   // The answer to a read of a single item carries the version of a delete, unless the delete is forgotten.
-  const isForgotten = appliedTo.stamp === undefined && openDeleteSince(truth.peers, id) !== undefined;
-  return isSearch || (!isForgotten && isOlder(appliedTo));
+  return isSearch || (!isForgotten(truth.peers, id, own, appliedTo) && isOlder(appliedTo));
 }
 
 /** Checks an answer to `client`. The newest own write that it lacks is kept as `missed` until the next answer. */

@@ -175,7 +175,10 @@ export class OperationRecorder {
     switch (event.kind) {
       case "writeAcknowledged": {
         // This may be the answer to an earlier attempt. The outcome of the current attempt is then unknown.
-        const made = this.#writerOf(event.version, event.requestId);
+        // With a leader, the version does not identify a write: a cluster that lost its disks reuses terms and indexes.
+        const made = this.#attempts.has(event.requestId)
+          ? this.#writerOf(event.version, event.requestId)
+          : writeName(event.requestId);
         const isThis = this.#slotsOf(client).open.get(event.requestId)?.name === made;
         this.#close(client, at, event.requestId, isThis ? "ok" : "info");
         this.#listener.acknowledged?.(made, at);

@@ -12,6 +12,7 @@ import {
   type AnsweredVersion,
   checkSessionAnswer,
   createLeaderlessSessions,
+  keepLatestWrite,
   type LeaderlessSessions,
   type LeaderlessViolation,
   type RequiredWrite,
@@ -43,8 +44,7 @@ export function recordRegionWrite(
   const own = regionOf(regions, needed.version.stamp?.coordinator);
   if (own === undefined) return;
   recordSessionWrite(own.sessions, client, id, needed);
-  const before = own.taken.get(id)?.outdatedAt;
-  if (before === undefined || needed.outdatedAt === undefined || before <= needed.outdatedAt) own.taken.set(id, needed);
+  keepLatestWrite(own.taken, id, needed);
 }
 
 const REGIONAL_NAMES = {

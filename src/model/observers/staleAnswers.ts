@@ -9,14 +9,14 @@ import { indexSettingsOf } from "../protocol/effectiveConfig.ts";
 import { isInitialVersion, type Neighbour, type Version } from "../protocol/item.ts";
 import type { StoreAnswer } from "../protocol/messages.ts";
 import { compareToTruth, type GroundTruth, type ItemTruth } from "./groundTruth.ts";
-import { hasNewer, type LeaderlessTruth, openDeleteSince } from "./leaderlessTruth.ts";
+import { explainsAbsence, hasNewer, type LeaderlessTruth, newestOpenDelete } from "./leaderlessTruth.ts";
 import { displacedByNewerWrites, hasPlaceFor, type VersionPresence } from "./unacknowledgedWrites.ts";
 import { isReplacedBy } from "./writeDurability.ts";
 
 /** The newest acknowledged version of one item at one instant. */
 export interface TruthAtRequest extends Pick<ItemTruth, "version" | "outdatedAt"> {
   readonly deleted: boolean;
-  /** True if a delete of the item had begun, and no acknowledged write had followed that. Only without a leader. */
+  /** True if a delete that removes this version had begun, and no write had followed it. Only without a leader. */
   readonly isDeleting?: boolean | undefined;
 }
 
@@ -26,7 +26,7 @@ export function truthNow({ truth, peers }: GroundTruth, id: string): TruthAtRequ
   if (known === undefined) return undefined;
   const { version, item, outdatedAt } = known;
   const stood = { version, deleted: item === undefined, outdatedAt };
-  return peers === undefined ? stood : { ...stood, isDeleting: openDeleteSince(peers, id) !== undefined };
+  return peers === undefined ? stood : { ...stood, isDeleting: explainsAbsence(newestOpenDelete(peers, id), version) };
 }
 
 /** Data that tells which writes a replica had applied when it gave an answer. */
@@ -122,8 +122,13 @@ export function checkSearch(
 }
 
 /** True if an answer without any version may be correct, because the item's tombstone may have expired. */
-function isForgotten(peers: LeaderlessTruth, id: string, { isDeleting }: TruthAtRequest, shown: Version): boolean {
-  return shown.stamp === undefined && (isDeleting === true || openDeleteSince(peers, id) !== undefined);
+export function isForgotten(
+  peers: LeaderlessTruth,
+  id: string,
+  { isDeleting, version }: TruthAtRequest,
+  shown: Version,
+): boolean {
+  return shown.stamp === undefined && (isDeleting === true || explainsAbsence(newestOpenDelete(peers, id), version));
 }
 
 /** True for a stale answer to a read of the item `id`, which had the newest acknowledged version `stood` when asked. */
