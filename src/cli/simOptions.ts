@@ -67,7 +67,10 @@ const EXAMPLE = `Save this scenario as failover.json. It crashes the leader and 
     "cluster": { "replicas": 3, "mode": "quorum", "writeQuorum": 2 },
     "workload": { "writesPerSecond": 20, "readsPerSecond": 20 },
     "actions": [{ "at": "3s", "do": "crash", "replica": "leader" }],
-    "require": ["AcknowledgedWritesKept", { "unavailableSeconds": { "most": "2s" } }],
+    "require": [
+      "AcknowledgedWritesKept",
+      { "clients.longestWriteOutageSeconds": { "most": "2s" } }
+    ],
     "until": "10s"
   }
 

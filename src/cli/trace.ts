@@ -1,7 +1,7 @@
 /** Writes every event of a run in order, one JSON object a line. docs/reference/report.md has the schema. */
 import { type Address, nameOf } from "../base/ids.ts";
 import type { Micros } from "../base/units.ts";
-import type { InFlightMessage } from "../model/cluster/world.ts";
+import type { ClientRecord, InFlightMessage } from "../model/cluster/world.ts";
 import type { Observer } from "../model/observers/combineObservers.ts";
 import type { ClusterEvent } from "../model/protocol/events.ts";
 import { summarizeMessage } from "../model/protocol/messageSummary.ts";
@@ -55,17 +55,26 @@ function answerFields({ client, askedAt, outcome, neighbours, missing, recall, p
   };
 }
 
+/** Links the attempts of a read, each of which has a request id of its own. */
+function retryFields({ input, effects }: ClientRecord): object {
+  if (input.kind === "ask" && input.ask.kind === "read") return { retryOf: input.ask.firstAttempt?.requestId };
+  const willRetry = effects.flatMap((effect) =>
+    effect.kind === "report" && effect.willRetry ? effect.event.requestId : [],
+  );
+  return willRetry.length === 0 ? {} : { willRetry };
+}
+
 function createClusterTracer(line: (at: Micros, kind: string, fields: object) => void): Observer {
   const write = (at: Micros, kind: string, who: Address | undefined, fields: object) =>
     line(at, kind, who === undefined ? fields : { replica: nameOf(who), ...fields });
-  const processed = (at: Micros, who: Address, flight: InFlightMessage | undefined, otherwise: string) => {
-    if (flight === undefined) write(at, otherwise, who, {});
+  const processed = (at: Micros, who: Address, flight: InFlightMessage | undefined, otherwise: string, fields = {}) => {
+    if (flight === undefined) write(at, otherwise, who, fields);
     else write(at, "deliver", who, flightFields(flight));
   };
   return {
     replica: (id, { at, timer }, flight) =>
       processed(at, id, flight, timer === undefined ? "operator" : `${timer}Timer`),
-    client: (id, { at, input }, flight) => processed(at, id, flight, input.kind),
+    client: (id, record, flight) => processed(record.at, id, flight, record.input.kind, retryFields(record)),
     sent: (flight) => write(flight.sentAt, "send", flight.from, flightFields(flight)),
     lost: (flight) => write(flight.lostAt, "drop", undefined, flightFields(flight)),
     fact: (event) => write(event.at, "fact", subject(event), { fact: event.fact }),

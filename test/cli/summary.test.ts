@@ -10,6 +10,7 @@ import { SIM_HELP } from "../../src/cli/simOptions.ts";
 import { formatQuantity, listAtMost } from "../../src/cli/summary/quantities.ts";
 import { formatSimSummary } from "../../src/cli/summary/summary.ts";
 import { TEXT_COLUMNS, wrapAtSpaces } from "../../src/cli/textLayout.ts";
+import { LATE_AND_LOST, STALLED_DISK } from "../model/report/regressionScenarios.ts";
 
 function writeScenario(parts: object): string {
   const folder = mkdtempSync(join(tmpdir(), "summary-"));
@@ -97,7 +98,8 @@ describe("the summary of one run", () => {
     const actions = ["r1", "r2"].map((replica) => ({ at: "1s", do: "crash", replica }));
     const { text } = await summarize({ cluster: { mode: "leaderless", writeQuorum: 2, readQuorum: 2 }, actions });
     expect(text).toContain("leaderless (W=2, R=2)");
-    expect(text).toContain("Writes were unavailable for 3 s (75% of the run). At the end r1 and r2 are down.");
+    expect(text).toContain("The longest write outage was 3 s.");
+    expect(text).toContain("Write quorum Missing for 3 s (75% of the run). At the end r1 and r2 are down.");
     expect(text).not.toMatch(/\bleader\b/);
   });
 
@@ -111,7 +113,7 @@ describe("the summary of one run", () => {
     expect(text).toContain("at 1s: crash (zone east)");
     expect(text).toContain(`Shards ${names} STOPPED and had not recovered by the end`);
     expect(text).not.toMatch(/temporarily|first election/);
-    expect(text).toContain(`unavailable for 3 s in shards ${names}`);
+    expect(text).toContain(`Missing for 3 s in shards ${names}`);
     expect(text).toContain("Some shard was stopped 3 s");
     const peak = Math.max(...Object.values(report.machines ?? {}).map(({ peakBusy }) => peakBusy));
     expect(text).toContain(`was ${formatQuantity.share(peak)} busy in its busiest second`);
@@ -129,6 +131,47 @@ describe("the summary of one run", () => {
     expect(text).toContain("FAILED (exit code 3)");
     expect((await summarize({ expect: ["ElectionSafety"] })).text).toMatch(/UNEXPECTED: .*FAILED \(exit code 1\)/);
     expect((await summarize("one-cut")).text).toContain("Puzzle The goal is");
+  });
+});
+
+describe("what clients experienced", () => {
+  it("reports an outage although the write quorum was never missing", async () => {
+    const { text } = await summarize(STALLED_DISK);
+    expect(text).toMatch(/Availability \d+ of 239 writes did not succeed\. The longest write outage was 10 s\./);
+    expect(text).toContain("but requests failed.");
+    expect(text).not.toContain("Write quorum");
+    expect((await summarize(STALLED_DISK, 2)).text).toContain(
+      "failed in both runs. The longest write outage was 10 s.",
+    );
+  });
+
+  it("names the only client whose requests failed, and does not judge writes that nobody sent", async () => {
+    const actions = [{ at: "1s", do: "partition", groups: [["c2"]] }];
+    const { text } = await summarize({ workload: { searchesPerSecond: 9 }, actions });
+    expect(text).toMatch(/No client tried to write\. \d+ of 35 searches did not succeed for c2\./);
+  });
+
+  it("says how many lost writes were acknowledged too late", async () => {
+    expect((await summarize(LATE_AND_LOST)).text).toContain(
+      "2 acknowledged writes were LOST. 1 lost write was acknowledged only after",
+    );
+  });
+
+  it("names the window of the goodput, and shows goodput and discarded writes over several seeds", async () => {
+    const restore = {
+      cluster: { leader: "r1" },
+      workload: { writesPerSecond: 10, searchesPerSecond: 10, retries: 1 },
+      actions: [
+        { at: "1090ms", do: "backup" },
+        { at: "4790ms", do: "restoreBackup" },
+      ],
+      until: "11s",
+    };
+    expect((await summarize(restore)).text).toContain("timely answers per second in the last 10 s.");
+    const { text } = await summarize(restore, 2);
+    expect(text).toContain("Restores DISCARDED acknowledged writes in both runs.");
+    expect(text).toContain("Writes discarded by restores 37 37 37");
+    expect(text).toContain("Goodput per second, last 10 s 10 10 10");
   });
 });
 

@@ -1,27 +1,39 @@
 /** The part of a summary that shows how the measurements vary over several seeds. */
+
+import { toSeconds } from "../../base/units.ts";
+import { GOODPUT_WINDOW } from "../../model/protocol/overload.ts";
 import type { Report } from "../../model/protocol/report.ts";
+import { countUnsuccessful, REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests.ts";
 import { type LabelledText, layOutTable } from "../textLayout.ts";
+import { REQUEST_TERMS } from "./availability.ts";
 import { countOfNoun, formatQuantity, listWithNoun } from "./quantities.ts";
 
 const MAX_LISTED_SEEDS = 5;
 
-/** A row of the table. Higher values are worse in every row. */
+/** A row of the table. Higher values are worse, unless `best` says otherwise. */
 type Metric = readonly [
   label: string,
   unit: keyof typeof formatQuantity,
   read: (report: Report) => number | null | undefined,
+  best?: "highest",
 ];
 
 const METRICS: readonly Metric[] = [
   ["Acknowledged writes lost", "count", ({ writes }) => writes.lost],
+  ["Of those, acknowledged too late", "count", ({ writes }) => writes.lostAfterTimeout],
+  ["Writes discarded by restores", "count", ({ backups }) => backups?.discardedWrites],
   ["Writes only on down replicas", "count", ({ writes }) => writes.missing],
-  ["Writes not acknowledged", "count", ({ writes }) => writes.attempted - writes.acknowledged],
-  ["Writes unavailable", "s", (report) => (report.shards === undefined ? report.unavailableSeconds : undefined)],
-  ["Writes unavailable, worst shard", "s", (report) => report.unavailableSecondsWorstShard],
+  ["Writes not acknowledged in time", "count", ({ clients }) => countUnsuccessful(clients.writes)],
+  ...Object.values(REQUEST_TERMS).map(
+    ({ noun, outage }): Metric => [`Longest ${noun} outage`, "s", ({ clients }) => clients[outage]],
+  ),
+  ["No write quorum", "s", (report) => (report.shards === undefined ? report.unavailableSeconds : undefined)],
+  ["No write quorum, worst shard", "s", (report) => report.unavailableSecondsWorstShard],
   ["Some shard stopped", "s", ({ exposure }) => exposure?.stoppedSeconds],
   ["Some shard under-replicated", "s", ({ exposure }) => exposure?.underreplicatedSeconds],
   ["Data copied", "bytes", ({ healing, moves }) => healing && moves && healing.bytes + moves.bytes],
   ["Reads/searches not answered", "count", ({ reads }) => reads.unanswered + reads.skipped],
+  [`Goodput per second, last ${toSeconds(GOODPUT_WINDOW)} s`, "count", ({ load }) => load?.goodput, "highest"],
   ["Stale answers", "count", ({ reads }) => reads.stale],
   ["Partial answers", "count", ({ answers }) => answers?.partial],
   ["Peak load", "share", ({ machines }) => machines && Math.max(...Object.values(machines).map((m) => m.peakBusy))],
@@ -40,35 +52,45 @@ export function describeSeeds(some: readonly Report[], all: readonly Report[]): 
   return `in ${formatQuantity.count(some.length)} of ${runs} (${listWithNoun("seed", seeds, MAX_LISTED_SEEDS)})`;
 }
 
-/** The metric's row, or no row if the metric is zero or absent in every run. */
-function rowsFor([label, unit, read]: Metric, reports: readonly Report[]): readonly (readonly string[])[] {
+/** The metric's row, or no row if the metric is absent or a harmless zero in every run. */
+function rowsFor([label, unit, read, order]: Metric, reports: readonly Report[]): readonly (readonly string[])[] {
   const values = reports.flatMap((report) => read(report) ?? []).toSorted((a, b) => a - b);
+  if (order === "highest") values.reverse();
   const valueAt = (index: number): number => values[index] ?? 0;
   const last = values.length - 1;
   const [best, worst] = [valueAt(0), valueAt(last)];
-  if (worst === 0) return [];
+  if (values.length === 0 || (worst === 0 && order === undefined)) return [];
   const median = (valueAt(Math.floor(last / 2)) + valueAt(Math.ceil(last / 2))) / 2;
   const seed = best === worst ? "" : String(reports.find((report) => read(report) === worst)?.seed);
   return [[label, ...[best, median, worst].map(formatQuantity[unit]), seed]];
 }
 
-function describeOutages(reports: readonly Report[]): readonly string[] {
+function describeRequests(reports: readonly Report[], kind: RequestKind): readonly string[] {
+  const { noun, outage } = REQUEST_TERMS[kind];
+  const failing = reports.filter(({ clients }) => countUnsuccessful(clients[kind]) > 0);
+  const longest = formatQuantity.s(Math.max(...reports.map(({ clients }) => clients[outage])));
+  if (failing.length > 0)
+    return [`Some ${kind} failed ${describeSeeds(failing, reports)}. The longest ${noun} outage was ${longest}.`];
+  if (kind !== "writes") return [];
+  if (reports.every(({ clients }) => clients.writes.requests === 0)) return ["No client tried to write."];
+  return [`No write failed in any run. Clients went without an acknowledgement for up to ${longest}.`];
+}
+
+function describeDiscards(reports: readonly Report[]): readonly string[] {
+  const affected = reports.filter(({ backups }) => (backups?.discardedWrites ?? 0) > 0);
+  return affected.length === 0 ? [] : [`Restores DISCARDED acknowledged writes ${describeSeeds(affected, reports)}.`];
+}
+
+function describeStoppedShards(reports: readonly Report[]): readonly string[] {
   const stopped = reports.filter(({ exposure }) => (exposure?.stoppedShards ?? 0) > 0);
+  if (stopped.length === 0) return [];
   const names = [...new Set(stopped.flatMap(({ exposure }) => exposure?.stoppedShardNames ?? []))].toSorted();
   const unrecovered = stopped.filter(({ exposure }) => (exposure?.stoppedAtEnd.length ?? 0) > 0);
   const recovery =
     unrecovered.length === 0
       ? "Every stopped shard recovered."
       : `At least one shard was still stopped at the end ${describeSeeds(unrecovered, reports)}.`;
-  const interrupted = reports.filter(({ unavailableSeconds }) => unavailableSeconds > 0);
-  return [
-    ...(stopped.length === 0
-      ? []
-      : [`Shards STOPPED ${describeSeeds(stopped, reports)}. Affected: ${listWithNoun("shard", names)}.`, recovery]),
-    interrupted.length === 0
-      ? "Writes were available throughout every run."
-      : `Writes were unavailable for some time ${describeSeeds(interrupted, reports)}.`,
-  ];
+  return [`Shards STOPPED ${describeSeeds(stopped, reports)}. Affected: ${listWithNoun("shard", names)}.`, recovery];
 }
 
 /** Loss and outages over all runs, then the spread of each metric with the seed that reproduces its worst value. */
@@ -81,7 +103,9 @@ export function summarizeSeeds(reports: readonly Report[]): readonly LabelledTex
   const rows = METRICS.flatMap((metric) => rowsFor(metric, reports));
   return [
     ["Data loss", [loss]],
-    ["Availability", describeOutages(reports)],
+    ["Backups", describeDiscards(reports)],
+    ["Availability", REQUEST_KINDS.flatMap((kind) => describeRequests(reports, kind))],
+    ["Write quorum", describeStoppedShards(reports)],
     ["Per run", rows.length === 0 ? [] : layOutTable([["", "best", "median", "worst", "worst seed"], ...rows])],
   ];
 }

@@ -1,14 +1,14 @@
 /** The part of a summary that describes the measurements of one run. */
 import { capitalize, formatCount, formatList } from "../../base/formatText.ts";
+import { toSeconds } from "../../base/units.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
+import { GOODPUT_WINDOW } from "../../model/protocol/overload.ts";
 import type { Report } from "../../model/protocol/report.ts";
 import { type LabelledText, layOutTable } from "../textLayout.ts";
+import { describeAvailability, describeWriteQuorum } from "./availability.ts";
 import { countOfNoun, formatQuantity, listAtMost, listWithNoun } from "./quantities.ts";
 
 const { s: seconds, ms: millis, share, bytes } = formatQuantity;
-
-/** Most distinct outage durations that are listed with their shards. */
-const MAX_OUTAGES = 4;
 
 /** "3 failed, 2 skipped": the counts that are not zero, each before its label. */
 function breakdown(counts: Readonly<Record<string, number>>): string {
@@ -58,15 +58,21 @@ function describeFailovers(report: Report): readonly string[] {
   return [`${countOfNoun(changes, "leader change")}.${split}`];
 }
 
-function describeLoss({ writes: { lost, missing }, shards = {} }: Report): readonly string[] {
+function describeLateLosses(count: number): readonly string[] {
+  if (count === 0) return [];
+  const late = `${countOfNoun(count, "lost write was", "lost writes were")} acknowledged only after the timeout`;
+  return [`${late}, when a real client would no longer be listening.`];
+}
+
+function describeLoss({ writes: { lost, lostAfterTimeout, missing }, shards = {} }: Report): readonly string[] {
   const affected = namesWhere(shards, ({ writes }) => writes.lost > 0);
   const where = affected.length === 0 ? "" : ` in ${listWithNoun("shard", affected)}`;
   const loss =
     lost === 0
       ? "No acknowledged write was lost."
       : `${countOfNoun(lost, "acknowledged write was", "acknowledged writes were")} LOST${where}.`;
-  if (missing === 0) return [loss];
-  return [loss, `${countOfNoun(missing, "write exists", "writes exist")} only on replicas that are down.`];
+  const offline = `${countOfNoun(missing, "write exists", "writes exist")} only on replicas that are down.`;
+  return [loss, ...describeLateLosses(lostAfterTimeout), ...(missing === 0 ? [] : [offline])];
 }
 
 function describeBackups({ backups }: Report): readonly string[] {
@@ -74,39 +80,6 @@ function describeBackups({ backups }: Report): readonly string[] {
   const { taken, restores, discardedWrites } = backups;
   const cost = ` ${countOfNoun(restores, "restore")} discarded ${countOfNoun(discardedWrites, "acknowledged write")}.`;
   return [`${countOfNoun(taken, "backup")} taken.${restores === 0 ? "" : cost}`];
-}
-
-function describeStoppedShards({ exposure }: Report): readonly string[] {
-  if (exposure === undefined) return [];
-  const { stoppedShardNames, stoppedAtEnd } = exposure;
-  const recovered = stoppedShardNames.filter((name) => !stoppedAtEnd.includes(name));
-  const describe = (names: readonly string[], outcome: string): readonly string[] =>
-    names.length === 0 ? [] : [`${listWithNoun("Shard", names)} ${outcome}.`];
-  return [
-    ...describe(stoppedAtEnd, "STOPPED and had not recovered by the end: too few replicas were left to accept writes"),
-    ...describe(recovered, "stopped temporarily, with too few replicas to accept writes, and then recovered"),
-  ];
-}
-
-function describeOutages(report: Report, startsWithElection: boolean): readonly string[] {
-  const { shards, unavailableSeconds, virtualSeconds } = report;
-  const stopped = describeStoppedShards(report);
-  if (unavailableSeconds === 0) return stopped.length > 0 ? stopped : ["Writes were available throughout the run."];
-  const election = startsWithElection ? ", including the first election" : "";
-  if (shards === undefined) {
-    const part = share(unavailableSeconds / virtualSeconds);
-    return [`Writes were unavailable for ${seconds(unavailableSeconds)} (${part} of the run)${election}.`];
-  }
-  const byDuration = new Map<string, readonly string[]>();
-  const longestFirst = Object.entries(shards).toSorted(([, a], [, b]) => b.unavailableSeconds - a.unavailableSeconds);
-  for (const [name, { unavailableSeconds: outage }] of longestFirst) {
-    if (outage > 0) byDuration.set(seconds(outage), [...(byDuration.get(seconds(outage)) ?? []), name]);
-  }
-  const outages = [...byDuration].map(([time, names]) => `${time} in ${listWithNoun("shard", names.toSorted())}`);
-  const others = [...byDuration.values()].slice(MAX_OUTAGES).flat().length;
-  const rest = others === 0 ? [] : [`less in ${countOfNoun(others, "other shard")}`];
-  const durations = [...outages.slice(0, MAX_OUTAGES), ...rest].join("; ");
-  return [...stopped, `Writes were unavailable for ${durations}${election}.`];
 }
 
 function describeExposure({ exposure }: Report): readonly string[] {
@@ -149,35 +122,37 @@ function describeLoad({ machines = {} }: Report): readonly string[] {
   ];
 }
 
-function describeGoodput({ load }: Report): readonly string[] {
+function describeGoodput({ load, virtualSeconds }: Report): readonly string[] {
   if (load === undefined) return [];
   const dropped = load.dropped === 0 ? "" : `, of which ${formatCount(load.dropped)} expired in a queue`;
   return [
-    `${load.goodput.toFixed(1)} timely answers per second at the end of the run.`,
+    `${load.goodput.toFixed(1)} timely answers per second in the last ${seconds(Math.min(virtualSeconds, toSeconds(GOODPUT_WINDOW)))}.`,
     `${countOfNoun(load.requests, "request")} led to ${countOfNoun(load.attempts, "attempt")}${dropped}.`,
   ];
 }
 
 const SKIPPED = "skipped by busy clients";
 
-function describeWrites({ writes }: Report): readonly string[] {
+function describeWrites({ writes, clients }: Report): readonly string[] {
   if (writes.attempted === 0) return ["none"];
   const others = breakdown({
-    failed: writes.failed,
-    unknown: writes.unknown,
+    refused: writes.failed,
+    "with an unknown outcome": writes.unknown,
     [SKIPPED]: writes.skipped,
     pending: writes.open,
   });
+  const late = breakdown({ "after the timeout": clients.writes.succeededLate });
   return [
-    `${formatCount(writes.acknowledged)} of ${formatCount(writes.attempted)} acknowledged${others && `; ${others}`}`,
+    `${formatCount(writes.acknowledged)} of ${formatCount(writes.attempted)} acknowledged${late && ` (${late})`}${others && `; ${others}`}`,
   ];
 }
 
-function describeReads({ reads, answers }: Report): readonly string[] {
-  const total = reads.served + reads.unanswered + reads.skipped;
+function describeReads({ reads, answers, clients }: Report): readonly string[] {
+  const total = clients.reads.requests + clients.searches.requests;
   if (total === 0) return [];
   const flawed = breakdown({ stale: reads.stale, partial: answers?.partial ?? 0 });
-  const others = breakdown({ unanswered: reads.unanswered, [SKIPPED]: reads.skipped });
+  const pending = clients.reads.open + clients.searches.open;
+  const others = breakdown({ unanswered: reads.unanswered, [SKIPPED]: reads.skipped, pending });
   const line = `${formatCount(reads.served)} of ${formatCount(total)} answered${flawed && ` (${flawed})`}${others && `; ${others}`}`;
   if (reads.recall === null || reads.leastRecall === null) return [line];
   return [line, `Search recall was ${share(reads.recall)} on average and ${share(reads.leastRecall)} at worst.`];
@@ -200,7 +175,8 @@ export function summarizeRun(report: Report, { mode, initialLeader }: ClusterCon
   return [
     ["Data loss", describeLoss(report)],
     ["Backups", describeBackups(report)],
-    ["Availability", describeOutages(report, hasLeaders && !startsWithLeader)],
+    ["Availability", describeAvailability(report)],
+    ["Write quorum", describeWriteQuorum(report, hasLeaders && !startsWithLeader)],
     ["Exposure", describeExposure(report)],
     ["Failover", describeFailovers(report)],
     ["Copying", describeCopying(report)],

@@ -1,5 +1,7 @@
 /** The one-screen summary that `sim` prints in a terminal. Every measurement in it comes from the JSON report. */
 import { present } from "../../base/assert.ts";
+import { formatList } from "../../base/formatText.ts";
+import { countUnsuccessful, REQUEST_KINDS } from "../../model/protocol/requests.ts";
 import type { FoundScenario } from "../findScenario.ts";
 import type { SeedResults } from "../runSeeds.ts";
 import { type LabelledText, layOutLabelled, wrapAtSpaces } from "../textLayout.ts";
@@ -20,15 +22,16 @@ function describeResult({ require, puzzle }: FoundScenario, { exitCode, reports 
   const guarantees = hasViolation ? "Only the expected violations occurred" : "No guarantee was violated";
   const harms = Object.entries({
     "writes were lost": reports.some(({ writes }) => writes.lost > 0),
+    "restores discarded writes": reports.some(({ backups }) => (backups?.discardedWrites ?? 0) > 0),
+    "requests failed": reports.some(({ clients }) =>
+      REQUEST_KINDS.some((kind) => countUnsuccessful(clients[kind]) > 0),
+    ),
     "shards stopped": reports.some(({ exposure }) => (exposure?.stoppedShards ?? 0) > 0),
   }).flatMap(([harm, happened]) => (happened ? harm : []));
   const requirements = require.length === 0 ? "" : " and every requirement was met";
   const passed = `${guarantees}${requirements} (exit code 0)`;
   if (harms.length === 0 || puzzle !== undefined) return [`${passed}.`];
-  return [
-    `${passed}, but ${harms.join(" and ")}.`,
-    'To make such a run fail, add a limit under "require" (see --help).',
-  ];
+  return [`${passed}, but ${formatList(harms)}.`, 'To make such a run fail, add a limit under "require" (see --help).'];
 }
 
 /** Formats the summary of a scenario's runs. `name` is the heading if the scenario has no title. */

@@ -1,6 +1,6 @@
 /** Gauges of one client's searches, for the questions of lessons. */
 import type { ClientId } from "../../base/ids.ts";
-import { type Micros, toMillis } from "../../base/units.ts";
+import { between, type Micros, toMillis } from "../../base/units.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Neighbour } from "../protocol/item.ts";
 import type { Observer } from "./combineObservers.ts";
@@ -28,6 +28,21 @@ export function createAnswerJudge(state: ClusterState): Judge {
   return { observer, isWrong: () => wrong > before };
 }
 
+/** An observer that calls `tell` with the time since each search's first attempt; with undefined if the search failed. */
+function whenSearchEnds(
+  { from, to }: GaugeSpan,
+  asker: ClientId,
+  tell: (latency: Micros | undefined) => void,
+): Observer {
+  return {
+    request: ({ at, step, kind, client, startedAt }) => {
+      if (client !== asker || kind !== "searches" || at < from || at >= to) return;
+      if (step === "succeeded") tell(between(startedAt, at));
+      else if (step === "failed") tell(undefined);
+    },
+  };
+}
+
 /** Gauge of the number of a client's searches that ended in the `wanted` way. */
 export function countSearches(
   { from, to }: GaugeSpan,
@@ -37,12 +52,14 @@ export function countSearches(
 ): ObservingGauge {
   const counts = { unanswered: 0, emptyAnswers: 0, answers: 0, wrongAnswers: 0 };
   const observer: Observer = {
+    ...whenSearchEnds({ from, to }, asker, (latency) => {
+      if (latency === undefined) counts.unanswered += 1;
+    }),
     client: (id, { at, effects }) => {
       if (id !== asker || at < from || at >= to) return;
       for (const effect of effects) {
         if (effect.kind !== "report") continue;
         const { event } = effect;
-        if (event.kind === "unanswered" && event.question === "search") counts.unanswered += 1;
         if (event.kind !== "answered" || event.question !== "search") continue;
         counts.answers += 1;
         if (event.found === 0) counts.emptyAnswers += 1;
@@ -57,7 +74,7 @@ export function countSearches(
 function whenAnswered(
   { from, to }: GaugeSpan,
   asker: ClientId,
-  tell: (neighbours: readonly Neighbour[], latency?: Micros) => void,
+  tell: (neighbours: readonly Neighbour[]) => void,
 ): Observer {
   return {
     client: (id, { at, input, effects }) => {
@@ -65,11 +82,10 @@ function whenAnswered(
       for (const effect of effects) {
         if (effect.kind !== "report") continue;
         const { event } = effect;
-        if (event.kind === "unanswered" && event.question === "search") tell([]);
+        if (event.kind === "unanswered" && event.question === "search" && !effect.willRetry) tell([]);
         if (event.kind !== "answered" || input.kind !== "message" || input.message.kind !== "clientReply") continue;
         const { answer } = input.message;
-        if (answer.kind === "answered" && answer.answer.kind === "neighbours")
-          tell(answer.answer.neighbours, event.latency);
+        if (answer.kind === "answered" && answer.answer.kind === "neighbours") tell(answer.answer.neighbours);
       }
     },
   };
@@ -96,7 +112,7 @@ export function rankInAnswer(span: GaugeSpan, asker: ClientId, wanted: string): 
 /** Gauge of the milliseconds from a client's last search to its answer. A search without an answer has no time. */
 export function timeOfSearch(span: GaugeSpan, asker: ClientId): ObservingGauge {
   let time: number | null = null;
-  const observer = whenAnswered(span, asker, (_, latency) => {
+  const observer = whenSearchEnds(span, asker, (latency) => {
     time = latency === undefined ? null : toMillis(latency);
   });
   return { observer, read: () => time };

@@ -1,11 +1,13 @@
 /** Tracks the user's searches: which replicas took part, and how good the answer was. This data is not hashed. */
 import { type ClientId, isReplica, type ReplicaId } from "../../base/ids.ts";
 import { between, type Micros } from "../../base/units.ts";
+import type { ClientEffect } from "../client/stepContext.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { ClientRecord, InFlightMessage } from "../cluster/world.ts";
 import { kindOfCluster } from "../protocol/config.ts";
 import { effectiveReadPolicy } from "../protocol/effectiveConfig.ts";
 import type { Embedding, Neighbour } from "../protocol/item.ts";
+import type { RequestId } from "../protocol/log.ts";
 import type { Message, ReadQuery } from "../protocol/messages.ts";
 import type { UserSearch, UserSearchHit } from "../protocol/receipt.ts";
 import type { Effect } from "../protocol/step.ts";
@@ -26,6 +28,8 @@ export interface UserSearchState extends Writable<UserSearch> {
   /** The newest acknowledged versions, when the search was asked, of items that have changed since, by item id. */
   readonly stood: Map<string, TruthAtRequest | undefined>;
   readonly sentTo: ReplicaId[];
+  /** The request id of the attempt that the client is waiting for; undefined between a timeout and its retry. */
+  attemptId: RequestId | undefined;
   /** The coordinator's id of the quorum read that answers the search. */
   readId: number;
   readonly parts: Part[];
@@ -56,6 +60,7 @@ export function trackUserSearch(
     stood: new Map(),
     outcome: "pending",
     sentTo: [],
+    attemptId: requestId,
     coordinator: undefined,
     readId: 0,
     parts: [],
@@ -118,7 +123,7 @@ function recordAnswer(
   message: Message,
   at: Micros,
 ): void {
-  if (message.kind !== "clientReply" || message.requestId !== search.requestId) return;
+  if (message.kind !== "clientReply" || message.requestId !== search.attemptId) return;
   const { answer } = message;
   if (answer.kind !== "answered" || answer.answer.kind !== "neighbours") return;
   const { truth } = known;
@@ -172,17 +177,26 @@ export function trackSearchAtClient(
   for (const search of known.searches) {
     if (search.clientId !== id || search.outcome !== "pending") continue;
     if (input.kind === "message") recordAnswer(known, seen, search, input.message, at);
-    for (const effect of effects) {
-      if (effect.kind === "send") {
-        const { message, to } = effect;
-        if (message.kind === "readRequest" && message.requestId === search.requestId) search.sentTo.push(to);
-      } else if (effect.event.kind === "unanswered" && effect.event.requestId === search.requestId) {
-        search.outcome = "unanswered";
-      } else if (effect.event.kind === "skipped" && effect.event.requestId === search.requestId) {
-        search.outcome = "skipped";
-      }
-    }
+    const isRetry =
+      input.kind === "ask" && input.ask.kind === "read" && input.ask.firstAttempt?.requestId === search.requestId;
+    for (const effect of effects) followClientEffect(search, effect, isRetry);
   }
+}
+
+/** `isRetry` is true if the effect belongs to the start of another attempt at this search. */
+function followClientEffect(search: UserSearchState, effect: ClientEffect, isRetry: boolean): void {
+  if (effect.kind === "send") {
+    const { message, to } = effect;
+    if (message.kind !== "readRequest") return;
+    if (isRetry)
+      Object.assign(search, { attemptId: message.requestId, coordinator: undefined, parts: [], waitedFor: undefined });
+    if (message.requestId === search.attemptId) search.sentTo.push(to);
+    return;
+  }
+  const { kind, requestId } = effect.event;
+  if (!isRetry && requestId !== search.attemptId) return;
+  if (effect.willRetry) search.attemptId = undefined;
+  else if (kind === "unanswered" || kind === "skipped") search.outcome = isRetry ? "unanswered" : kind;
 }
 
 /** Name of an item, from its newest acknowledged version or else from the initial data. */
@@ -201,7 +215,7 @@ function faultOf(judged: JudgedAnswer, truth: GroundTruth, found: Neighbour): Us
 
 /** The searches as a frame shows them, newest first. */
 export function listUserSearches(searches: readonly UserSearchState[]): readonly UserSearch[] {
-  return searches.toReversed().map(({ query: _query, best: _best, stood: _stood, readId: _readId, ...search }) => {
+  return searches.toReversed().map(({ query: _query, best: _best, stood: _stood, readId: _readId, attemptId: _id, ...search }) => {
     return { ...search, sentTo: search.sentTo.slice(), parts: search.parts.slice() };
   });
 }

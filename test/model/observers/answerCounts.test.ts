@@ -208,6 +208,8 @@ describe("answer counts", () => {
       run.runUntil(seconds(12));
       const { counts, open, replaced } = present(monitorOf(run.state).customers, "customers");
       expect(counts).toEqual(judge.counts());
+      const unanswered = clientFiguresOf(run.state).searches.failed;
+      expect(unanswered).toBe(judge.unanswered);
       const { searches, stale } = quality.report();
       expect(counts.right + counts.wrong + counts.empty).toBe(searches);
       expect(counts.stale).toBe(stale);
@@ -216,7 +218,7 @@ describe("answer counts", () => {
       expect(open.size).toBeLessThan(150);
       expect(replaced.length).toBeLessThan(1_000);
       for (const [kind, sum] of Object.entries(kinds))
-        Object.assign(kinds, { [kind]: sum + Reflect.get(counts, kind) });
+        Object.assign(kinds, { [kind]: sum + Reflect.get({ ...counts, unanswered }, kind) });
     }
     for (const count of [...Object.values(kinds), staleReads]) expect(count).toBeGreaterThan(0);
   });

@@ -93,6 +93,23 @@ it.each(SEEDS)("reports the reference's figures for a sharded cluster, seed %i",
   }
 });
 
+it("reports the reference's lost writes that were acknowledged after their timeout", () => {
+  const modes = new Set();
+  for (const seed of SEEDS.slice(0, caseCount(100, 12))) {
+    const file = randomScenario(seed, false);
+    // The timeout is close to the usual latency. Wiping every disk also loses the writes that all replicas had.
+    const workload = { ...file.workload, clientTimeout: file.cluster.mode === "async" ? "26ms" : "50ms" };
+    const wipes = seed % 2 === 0 ? [] : ["r1", "r2", "r3"].map((replica) => ({ at: "4800ms", do: "wipe", replica }));
+    const { report, shards } = runWithReferences({ ...file, workload, actions: [...file.actions, ...wipes] });
+    if (report.verdicts.ElectionSafety?.holds === false) continue;
+    const { lost, lostAfterTimeout } = report.writes;
+    const { losses } = present(shards[0], "the cluster");
+    expect.soft([lost, lostAfterTimeout], `seed ${seed}`).toEqual([losses.sample(), losses.countLostAfterTimeout()]);
+    if (lostAfterTimeout > 0 && lostAfterTimeout < lost) modes.add(file.cluster.mode === "leaderless");
+  }
+  expect(modes.size).toBe(2);
+});
+
 it("counts doomed writes that are left only in a snapshot", () => {
   const { report, shards } = runWithReferences(DOOMED_IN_SNAPSHOT);
   expect([report.writes.lost, shards[0]?.losses.sample()]).toEqual([33, 33]);

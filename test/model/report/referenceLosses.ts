@@ -12,6 +12,7 @@ interface Write {
   readonly version: Version;
   readonly sentAt: number;
   readonly acknowledgedAt: number;
+  readonly isLate: boolean;
   isLost: boolean;
 }
 
@@ -22,7 +23,8 @@ export class ReferenceLosses {
   /** For each entry that was ever logged, the terms of the whole log up to it. This is what a snapshot stands for. */
   readonly #prefixes = new Map<string, readonly number[]>();
   /** Losses of the clusters before the last restore. Their other writes were restored or discarded. */
-  #earlierLosses = 0;
+  #earlierLosses: readonly Write[] = [];
+  readonly #givenUp = new Set<number>();
 
   constructor({ state }: LocalCluster) {
     this.#state = state;
@@ -30,16 +32,27 @@ export class ReferenceLosses {
 
   readonly observer: Observer = {
     restored: () => {
-      this.#earlierLosses = this.sample();
+      this.#earlierLosses = this.#listLost();
       this.#writes.length = 0;
     },
     sent: ({ message, sentAt }) => {
       if (message.kind === "writeRequest") this.#sentAt.set(message.requestId, sentAt);
     },
+    client: (_, { input }) => {
+      if (input.kind === "retry") this.#givenUp.delete(input.requestId);
+    },
     fact: ({ fact, at }) => {
+      if (fact.kind === "writeUnknown") this.#givenUp.add(fact.requestId);
       if (fact.kind !== "writeAcknowledged") return;
       const sentAt = this.#sentAt.get(fact.requestId) ?? at;
-      this.#writes.push({ id: fact.operation.id, version: fact.version, sentAt, acknowledgedAt: at, isLost: false });
+      this.#writes.push({
+        id: fact.operation.id,
+        version: fact.version,
+        sentAt,
+        acknowledgedAt: at,
+        isLate: this.#givenUp.has(fact.requestId),
+        isLost: false,
+      });
     },
   };
 
@@ -63,6 +76,14 @@ export class ReferenceLosses {
 
   /** Returns the number of writes that are lost now. */
   sample(): number {
+    return this.#listLost().length;
+  }
+
+  countLostAfterTimeout(): number {
+    return this.#listLost().filter(({ isLate }) => isLate).length;
+  }
+
+  #listLost(): readonly Write[] {
     if (this.#state.config.cluster.mode === "leaderless") return this.#sampleLeaderless();
     const { members } = this.#state;
     const logs = new Map(members.map((member) => [member, this.#termsOf(member)]));
@@ -81,11 +102,11 @@ export class ReferenceLosses {
       const isOverruled = leader !== undefined && leader.status.currentTerm > term && termOn(leader) !== term;
       return write.isLost || isOverruled || !winners.some((member) => termOn(member) === term);
     });
-    return this.#earlierLosses + lost.length;
+    return [...this.#earlierLosses, ...lost];
   }
 
   /** Without a leader, a write is lost if all that is left of its item was acknowledged before the write began. */
-  #sampleLeaderless(): number {
+  #sampleLeaderless(): readonly Write[] {
     for (const write of this.#writes) {
       const stored = remainingReplicas(this.#state).flatMap(({ disk: { peerDisk } }) => [
         ...(peerDisk?.versions.get(write.id) ?? []),
@@ -101,6 +122,6 @@ export class ReferenceLosses {
         );
       write.isLost ||= stored.every(({ version }) => isEarlier(version));
     }
-    return this.#writes.filter(({ isLost }) => isLost).length;
+    return this.#writes.filter(({ isLost }) => isLost);
   }
 }

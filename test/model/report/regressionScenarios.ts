@@ -48,3 +48,24 @@ export const PARTITION_ENDS_WHILE_IDLE = {
     { at: "4050ms", do: "partition", groups: [["m1", "c1"]], for: "300ms" },
   ],
 };
+
+/** No write is acknowledged from 2 s on, although every replica is up and connected. */
+export const STALLED_DISK = {
+  cluster: { leader: "r1", mode: "sync" },
+  workload: { writesPerSecond: 20 },
+  actions: [{ at: "2s", do: "disk", replica: "r3", syncTime: "30s" }],
+  until: "12s",
+};
+
+/** Two writes are lost with the only disk. The second was acknowledged a second after its timeout. */
+export const LATE_AND_LOST = {
+  cluster: { replicas: 1 },
+  workload: { clientTimeout: "500ms" },
+  actions: [
+    { at: "500ms", do: "write", id: "p-001", draft: 1 },
+    { at: "1s", do: "disk", replica: "r1", syncTime: "1500ms" },
+    { at: "1s", do: "write", id: "p-002", draft: 1 },
+    { at: "3s", do: "wipe", replica: "r1" },
+  ],
+  until: "4s",
+};
