@@ -157,6 +157,14 @@ describe("what clients experienced", () => {
     );
   });
 
+  it("does not call the writes that a restore brought back lost", async () => {
+    const actions = [...LATE_AND_LOST.actions, { at: "900ms", do: "backup" }, { at: "3500ms", do: "restoreBackup" }];
+    expect((await summarize({ ...LATE_AND_LOST, actions })).text).toContain(
+      "A restore recovered 1, so 1 is still LOST.",
+    );
+    expect((await summarize({ ...LATE_AND_LOST, actions }, 2)).text).toContain("recovered a total of 2 lost writes");
+  });
+
   it("names the window of the goodput, and shows goodput and discarded writes over several seeds", async () => {
     const restore = {
       cluster: { leader: "r1" },
@@ -169,7 +177,7 @@ describe("what clients experienced", () => {
     };
     expect((await summarize(restore)).text).toContain("timely answers per second in the last 10 s.");
     const { text } = await summarize(restore, 2);
-    expect(text).toContain("Restores DISCARDED acknowledged writes in both runs.");
+    expect(text).toContain("Restores DISCARDED a total of 74 acknowledged writes in both runs.");
     expect(text).toContain("Writes discarded by restores 37 37 37");
     expect(text).toContain("Goodput per second, last 10 s 10 10 10");
   });

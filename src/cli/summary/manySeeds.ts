@@ -21,6 +21,7 @@ type Metric = readonly [
 const METRICS: readonly Metric[] = [
   ["Acknowledged writes lost", "count", ({ writes }) => writes.lost],
   ["Of those, acknowledged too late", "count", ({ writes }) => writes.lostAfterTimeout],
+  ["Lost writes not restored", "count", ({ writes, backups }) => backups && writes.lost - backups.recoveredWrites],
   ["Writes discarded by restores", "count", ({ backups }) => backups?.discardedWrites],
   ["Writes only on down replicas", "count", ({ writes }) => writes.missing],
   ["Writes not acknowledged in time", "count", ({ clients }) => countUnsuccessful(clients.writes)],
@@ -76,9 +77,18 @@ function describeRequests(reports: readonly Report[], kind: RequestKind): readon
   return [`No write failed in any run. Clients went without an acknowledgement for up to ${longest}.`];
 }
 
-function describeDiscards(reports: readonly Report[]): readonly string[] {
-  const affected = reports.filter(({ backups }) => (backups?.discardedWrites ?? 0) > 0);
-  return affected.length === 0 ? [] : [`Restores DISCARDED acknowledged writes ${describeSeeds(affected, reports)}.`];
+function describeRestores(reports: readonly Report[]): readonly string[] {
+  const effects = [
+    ["discardedWrites", "DISCARDED", "acknowledged write"],
+    ["recoveredWrites", "recovered", "lost write"],
+  ] as const;
+  return effects.flatMap(([figure, verb, noun]) => {
+    const affected = reports.filter(({ backups }) => (backups?.[figure] ?? 0) > 0);
+    const total = affected.reduce((sum, { backups }) => sum + (backups?.[figure] ?? 0), 0);
+    return total === 0
+      ? []
+      : `Restores ${verb} a total of ${countOfNoun(total, noun)} ${describeSeeds(affected, reports)}.`;
+  });
 }
 
 function describeStoppedShards(reports: readonly Report[]): readonly string[] {
@@ -103,7 +113,7 @@ export function summarizeSeeds(reports: readonly Report[]): readonly LabelledTex
   const rows = METRICS.flatMap((metric) => rowsFor(metric, reports));
   return [
     ["Data loss", [loss]],
-    ["Backups", describeDiscards(reports)],
+    ["Backups", describeRestores(reports)],
     ["Availability", REQUEST_KINDS.flatMap((kind) => describeRequests(reports, kind))],
     ["Write quorum", describeStoppedShards(reports)],
     ["Per run", rows.length === 0 ? [] : layOutTable([["", "best", "median", "worst", "worst seed"], ...rows])],

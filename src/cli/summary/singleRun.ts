@@ -64,13 +64,23 @@ function describeLateLosses(count: number): readonly string[] {
   return [`${late}, when a real client would no longer be listening.`];
 }
 
-function describeLoss({ writes: { lost, lostAfterTimeout, missing }, shards = {} }: Report): readonly string[] {
+function describeRecovery(lost: number, recovered: number): string {
+  if (recovered >= lost) return "lost, and then recovered by a restore.";
+  return `lost. A restore recovered ${formatCount(recovered)}, so ${countOfNoun(lost - recovered, "is", "are")} still LOST.`;
+}
+
+function describeLoss({
+  writes: { lost, lostAfterTimeout, missing },
+  backups,
+  shards = {},
+}: Report): readonly string[] {
   const affected = namesWhere(shards, ({ writes }) => writes.lost > 0);
   const where = affected.length === 0 ? "" : ` in ${listWithNoun("shard", affected)}`;
+  const recovered = backups?.recoveredWrites ?? 0;
   const loss =
     lost === 0
       ? "No acknowledged write was lost."
-      : `${countOfNoun(lost, "acknowledged write was", "acknowledged writes were")} LOST${where}.`;
+      : `${countOfNoun(lost, "acknowledged write was", "acknowledged writes were")} ${recovered === 0 ? `LOST${where}.` : describeRecovery(lost, recovered)}`;
   const offline = `${countOfNoun(missing, "write exists", "writes exist")} only on replicas that are down.`;
   return [loss, ...describeLateLosses(lostAfterTimeout), ...(missing === 0 ? [] : [offline])];
 }

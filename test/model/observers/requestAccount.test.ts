@@ -64,7 +64,10 @@ it("joins the failures of a steady workload into one outage, which ends with the
 
 it("shows no outage in a cluster that is merely slow", () => {
   const run = runTo(
-    { cluster: { leader: "r1", fsyncTime: "100ms", electionTimeout: ["2s", "3s"] }, network: { latency: { constant: "100ms" } } },
+    {
+      cluster: { leader: "r1", fsyncTime: "100ms", electionTimeout: ["2s", "3s"] },
+      network: { latency: { constant: "100ms" } },
+    },
     10,
   );
   expect(requestsOf(run).writes.succeeded).toBeGreaterThan(40);
@@ -101,7 +104,7 @@ it("measures a comparison's span from its start, with the earlier writes that en
 it("follows the user's search through a retry", () => {
   const file = {
     cluster: { leader: "r2" },
-    workload: { clientTimeout: "1s", retries: 1, retryBackoff: "500ms", askAgainAfter: "0s" },
+    workload: { clientTimeout: "1s", embedding: "letters", retries: 1, retryBackoff: "500ms", askAgainAfter: "0s" },
     actions: [
       { at: "500ms", do: "pause", replica: "r1", for: "1600ms" },
       { at: "1s", do: "search", text: "lamp" },

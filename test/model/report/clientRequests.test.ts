@@ -139,10 +139,10 @@ describe("the longest write outage", () => {
 describe("a request with several attempts", () => {
   const retried = {
     cluster: { leader: "r2" },
-    workload: { clientTimeout: "1s", retries: 2, retryBackoff: "500ms", askAgainAfter: "0s" },
+    workload: { clientTimeout: "1s", embedding: "letters", retries: 2, retryBackoff: "500ms", askAgainAfter: "0s" },
     actions: [
       { at: "500ms", do: "crash", replica: "r1", silent: true },
-      { at: "1s", do: "search", text: "rain jacket" },
+      { at: "1s", do: "search", text: "lamp" },
     ],
   };
 
@@ -158,7 +158,7 @@ describe("a request with several attempts", () => {
   });
 
   it("counts a hedge as an attempt", () => {
-    const { clients } = runAndRecount({ ...retried, workload: {}, until: "2s" });
+    const { clients } = runAndRecount({ ...retried, workload: { embedding: "letters" }, until: "2s" });
     expect(clients.searches).toMatchObject({ requests: 1, attempts: 2, succeeded: 1 });
   });
 

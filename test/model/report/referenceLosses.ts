@@ -24,6 +24,8 @@ export class ReferenceLosses {
   readonly #prefixes = new Map<string, readonly number[]>();
   /** Losses of the clusters before the last restore. Their other writes were restored or discarded. */
   #earlierLosses: readonly Write[] = [];
+  /** The item of each delete that has ever been on a disk. */
+  readonly #tombstones = new Map<Version, string>();
   readonly #givenUp = new Set<number>();
 
   constructor({ state }: LocalCluster) {
@@ -105,8 +107,27 @@ export class ReferenceLosses {
     return [...this.#earlierLosses, ...lost];
   }
 
+  /** An item that no live replica has is not lost, if it has a delete that no acknowledged write followed. */
+  #staysDeleted(id: string): boolean {
+    const own = this.#writes.filter((write) => write.id === id);
+    const isCurrent = (tombstone: Version) => {
+      const deletion = own.find(({ version }) => compareVersions(version, tombstone) === 0);
+      return deletion === undefined || own.every(({ sentAt }) => sentAt <= deletion.acknowledgedAt);
+    };
+    if (![...this.#tombstones].some(([version, item]) => item === id && isCurrent(version))) return false;
+    return remainingReplicas(this.#state).every(
+      ({ alive, disk }) =>
+        !alive ||
+        (disk.peerDisk?.versions.get(id) ?? disk.snapshot.items.filter((item) => item.id === id)).length === 0,
+    );
+  }
+
   /** Without a leader, a write is lost if all that is left of its item was acknowledged before the write began. */
   #sampleLeaderless(): readonly Write[] {
+    for (const { disk } of this.#state.members) {
+      for (const held of disk.peerDisk?.versions.values() ?? [])
+        for (const { id, item, version } of held) if (item === undefined) this.#tombstones.set(version, id);
+    }
     for (const write of this.#writes) {
       const stored = remainingReplicas(this.#state).flatMap(({ disk: { peerDisk } }) => [
         ...(peerDisk?.versions.get(write.id) ?? []),
@@ -120,7 +141,7 @@ export class ReferenceLosses {
             other.acknowledgedAt < write.sentAt &&
             compareVersions(other.version, version) === 0,
         );
-      write.isLost ||= stored.every(({ version }) => isEarlier(version));
+      write.isLost ||= stored.every(({ version }) => isEarlier(version)) && !this.#staysDeleted(write.id);
     }
     return this.#writes.filter(({ isLost }) => isLost);
   }
