@@ -20,6 +20,8 @@ const [r1, r2, r3] = [replicaId(1), replicaId(2), replicaId(3)];
 /** How long each built-in scenario runs. */
 const SCENARIO_DURATION = seconds(12);
 
+type Era = Extract<DefaultsEra, "before" | "now">;
+
 interface SmallRun {
   readonly parts?: Omit<CheckedRunOptions, "seed" | "replicas">;
   /** What happens after the first second, in which r1 leads. */
@@ -128,7 +130,7 @@ const smallRuns: Readonly<Record<string, SmallRun>> = {
 };
 
 /** Workload options for legacy and current runs. */
-const workloadByEra: Readonly<Record<DefaultsEra, Partial<WorkloadConfig>>> = {
+const workloadByEra: Readonly<Record<Era, Partial<WorkloadConfig>>> = {
   before: {
     dealing: "together",
     silence: "constant",
@@ -142,7 +144,7 @@ const workloadByEra: Readonly<Record<DefaultsEra, Partial<WorkloadConfig>>> = {
 };
 
 /** Cluster options for legacy and current runs. */
-const clusterByEra: Readonly<Record<DefaultsEra, Partial<ClusterConfig>>> = {
+const clusterByEra: Readonly<Record<Era, Partial<ClusterConfig>>> = {
   before: {
     quorumCheck: undefined,
     copying: undefined,
@@ -154,7 +156,7 @@ const clusterByEra: Readonly<Record<DefaultsEra, Partial<ClusterConfig>>> = {
   now: {},
 };
 
-function hashOfSmallRun({ parts, trouble }: SmallRun, era: DefaultsEra): string {
+function hashOfSmallRun({ parts, trouble }: SmallRun, era: Era): string {
   const cluster = { initialLeader: r1, ...clusterByEra[era], ...parts?.cluster };
   const config = checkedRunConfig({
     ...parts,
@@ -169,7 +171,7 @@ function hashOfSmallRun({ parts, trouble }: SmallRun, era: DefaultsEra): string 
   return run.hash();
 }
 
-function hashOfScenario(name: string, era: DefaultsEra): string {
+function hashOfScenario(name: string, era: Era): string {
   const checked = checkScenario(builtInScenario(name), era);
   const found = checked.ok ? compileScenario(checked.value) : checked;
   if (!found.ok) throw new Error(found.problem);
@@ -178,7 +180,7 @@ function hashOfScenario(name: string, era: DefaultsEra): string {
   return replay(inputs, datasetByName(config.workload.dataset), SCENARIO_DURATION).hash();
 }
 
-function hashOfDefaultRun(era: DefaultsEra): string {
+function hashOfDefaultRun(era: Era): string {
   const config = defaultRun(1);
   const run = new InlineRun(
     {
@@ -192,12 +194,10 @@ function hashOfDefaultRun(era: DefaultsEra): string {
   return run.hash();
 }
 
-const runs: ReadonlyMap<string, (era: DefaultsEra) => string> = new Map([
+const runs: ReadonlyMap<string, (era: Era) => string> = new Map([
   ["the default run", hashOfDefaultRun],
-  ...builtInNames.map((name) => [name, (era: DefaultsEra) => hashOfScenario(name, era)] as const),
-  ...Object.entries(smallRuns).map(
-    ([name, small]) => [name, (era: DefaultsEra) => hashOfSmallRun(small, era)] as const,
-  ),
+  ...builtInNames.map((name) => [name, (era: Era) => hashOfScenario(name, era)] as const),
+  ...Object.entries(smallRuns).map(([name, small]) => [name, (era: Era) => hashOfSmallRun(small, era)] as const),
 ]);
 
 /** Each run's hash as model 3 gave it, before any of the corrections below. */

@@ -74,11 +74,15 @@ describe("links", () => {
   });
 });
 
-describe.each(model7)("a model 7 run with $has", ({ link, file, runHash }) => {
+describe.each(model7)("a model 7 run with $has", ({ link, file, scripted, runHash }) => {
   it("keeps its hash as a link, and after it is saved again", () => {
     const content = contentOf(readLink(link));
     expect(hashOf(content)).toBe(runHash);
     expect(contentOf(parseRunDocument(serializeRunDocument(content))).inputs).toEqual(content.inputs);
+  });
+
+  it("keeps its hash as a link that a script built without the default options", () => {
+    expect(hashOf(contentOf(parseRunDocument(scripted.document)))).toBe(scripted.runHash);
   });
 
   it("keeps its hash as an exported file", () => {

@@ -10,8 +10,15 @@ import { offsetProblem, parseDuration } from "./duration.ts";
 import type { ScenarioFile, WorkloadFile } from "./schema.ts";
 import type { ShardsFile } from "./shardsSchema.ts";
 
-/** Which defaults omitted options take: legacy ("before") or current ("now"). */
-export type DefaultsEra = "before" | "now";
+/** Which defaults omitted options take: all legacy values ("before"), those of model 7, or the current ones. */
+export type DefaultsEra = "before" | "model7" | "now";
+
+/** The legacy values of the options that are newer than model 7. */
+const MODEL_7_WORKLOAD = { onLateReply: "stopAvoiding" } as const satisfies WorkloadFile;
+const MODEL_7_CLUSTER = {
+  restartQuorum: "countOnly",
+  wipedLeader: "stalls",
+} as const satisfies ScenarioFile["cluster"];
 
 /** For each option, the value that reproduces the behaviour from before it existed. */
 const LEGACY_WORKLOAD = {
@@ -22,7 +29,7 @@ const LEGACY_WORKLOAD = {
   findLeaderAfter: "0s",
   leaderProbes: "whenOverdue",
   readFailover: "once",
-  onLateReply: "stopAvoiding",
+  ...MODEL_7_WORKLOAD,
 } as const satisfies WorkloadFile;
 
 const LEGACY_CLUSTER = {
@@ -31,8 +38,7 @@ const LEGACY_CLUSTER = {
   copying: "repeated",
   recovery: "waitForLeader",
   rollingRestart: "unchecked",
-  restartQuorum: "countOnly",
-  wipedLeader: "stalls",
+  ...MODEL_7_CLUSTER,
 } as const satisfies ScenarioFile["cluster"];
 const LEGACY_SHARDS = { routing: "next", onJoin: "wait" } as const satisfies ShardsFile;
 
@@ -41,8 +47,9 @@ type HistoryKey = keyof typeof LEGACY_WORKLOAD;
 /** Workload options that the app writes even when they have their default value. */
 export const ALWAYS_WRITTEN_OPTIONS = Object.keys(LEGACY_WORKLOAD) as readonly HistoryKey[];
 
-/** A document contains every option that its model had, so legacy defaults fill in only the later options. */
+/** A link that a script has built may omit any option, and relies on the defaults of the model that it names. */
 export function eraOfModel(model: number): DefaultsEra {
+  if (model === 7) return "model7";
   return model < MODEL_VERSION ? "before" : "now";
 }
 
@@ -85,6 +92,13 @@ export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): Scenario
     return actions === undefined || shards !== undefined
       ? file
       : { ...file, actions: defaultToProcessCrashes(actions) };
+  }
+  if (era === "model7") {
+    return {
+      ...applyEraDefaults(file, "now"),
+      cluster: { ...MODEL_7_CLUSTER, ...file.cluster },
+      workload: { ...MODEL_7_WORKLOAD, ...workloadRates(file), ...file.workload },
+    };
   }
   // If the file has a `workload`, rates that it does not name are zero.
   const reach = file.reach ?? (file.actions?.some(exceedsLegacyLimits) === true ? "narrow" : undefined);

@@ -94,7 +94,8 @@ describe("an omitted option that affects the run", () => {
 
   it.each([
     [1, before],
-    [MODEL_VERSION - 1, before],
+    [6, before],
+    [7, { ...now, onLateReply: undefined }],
     [MODEL_VERSION, now],
   ])("takes the default of model %i in its documents, including branches", (model, way) => {
     const { inputs, branches } = read(without(way, serializeRunDocument(contentOf(model))));
