@@ -177,7 +177,7 @@ describe("the JSON report", () => {
     const { out } = await shortRun();
     const text = readFileSync(join(root, "docs/reference/report.md"), "utf8");
     const report = JSON.parse(out);
-    const names = new Set([...Object.keys(report.verdicts), ...Object.keys(report.replicas)]);
+    const names = new Set([report.verdicts, report.replicas, report.clients.byClient].flatMap(Object.keys));
     const told = new Set(text.match(/[A-Za-z][A-Za-z0-9]*/g));
     expect(collectKeys(report).filter((key) => !names.has(key) && !told.has(key))).toEqual([]);
   });

@@ -50,6 +50,8 @@ export interface RequestAccount extends Readonly<Record<RequestKind, readonly Re
   /** The failed writes that may have taken effect nevertheless. */
   unknownWrites: number;
   readonly writeOutages: OutageHistory;
+  /** When a write last failed, if the workload has kept running and no client's write has succeeded since. */
+  writesFailingAt: Micros | undefined;
 }
 
 export function createRequestCounts(): RequestStream["counts"] {
@@ -73,6 +75,7 @@ export function createRequestAccount({ clients }: WorkloadConfig): RequestAccoun
     searches: createStreams(),
     unknownWrites: 0,
     writeOutages: { spans: [], omitted: 0 },
+    writesFailingAt: undefined,
   };
 }
 
@@ -128,6 +131,7 @@ export function recordRequestEvent(account: RequestAccount, event: RequestEvent,
 
 /** Call this when the workload may have changed: a client whose workload stops has stopped trying. */
 export function recordWorkload(account: RequestAccount, workload: WorkloadConfig): void {
+  if (workload.writesPerSecond === 0) account.writesFailingAt = undefined;
   for (const kind of REQUEST_KINDS) {
     if (workload[RATE_OPTIONS[kind]] > 0) continue;
     for (const { wait } of account[kind])
@@ -154,6 +158,15 @@ function recordSuccess(account: RequestAccount, stream: RequestStream, event: Re
   stream.wait = undefined;
   stream.lastLatency = between(event.startedAt, at);
   stream.lastSucceededAt = at;
+  if (event.kind === "writes") account.writesFailingAt = undefined;
+}
+
+/** In a shard that gets few writes, a gap between the failures of two clients would look like a recovery. */
+function joinWriteFailures(account: RequestAccount, waitingSince: Micros, at: Micros): void {
+  const { writesFailingAt: from, writeOutages } = account;
+  if (from !== undefined && from < waitingSince)
+    addOutageSpan(writeOutages, { from, to: waitingSince, isOngoing: false, waits: [] });
+  account.writesFailingAt = at;
 }
 
 function recordFailure(
@@ -172,6 +185,7 @@ function recordFailure(
   wait.failedAt = at;
   wait.activeSince = wait.pausedAt ?? wait.activeSince;
   wait.pausedAt = undefined;
+  if (event.kind === "writes" && workload.writesPerSecond > 0) joinWriteFailures(account, wait.activeSince, at);
   if (counts.open > 0) return;
   recordSpan(account, event, wait.activeSince, at);
   wait.counted = measureWait(wait, at);

@@ -62,6 +62,11 @@ it("joins the failures of a steady workload into one outage, which ends with the
   expect(requestsOf(stopped).writes.failingClients).toEqual([]);
 });
 
+it("shows no recovery between the rare failures of different clients", () => {
+  const file = { ...blocked, workload: { writesPerSecond: 1 / 3, clientTimeout: "1s" } };
+  expect(outagesOf(runTo(file, 8))).toEqual([[3, 7, 2]]);
+});
+
 it("shows no outage in a cluster that is merely slow", () => {
   const run = runTo(
     {
