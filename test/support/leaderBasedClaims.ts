@@ -1,6 +1,8 @@
 /** Pairs each narration sentence for a leader-based cluster with a check that it is true. */
+
 import { modelUsedBy } from "../../src/model/client/workload.ts";
 import { type ClusterOracle, parseFirstReplicaId, parseReplicaIds } from "./clusterOracle.ts";
+import { FAILING_CLIENT_CLAIMS } from "./failingClientClaims.ts";
 import { MEMBERSHIP_CLAIMS } from "./membershipClaims.ts";
 import { matchesNumberWord, type NarrationClaim } from "./narrationChecker.ts";
 
@@ -44,6 +46,7 @@ const regionOf = (t: ClusterOracle, id: number | undefined) =>
 
 /** Claims shared by leader-based and leaderless clusters. */
 export const COMMON_CLAIMS: readonly NarrationClaim[] = [
+  ...FAILING_CLIENT_CLAIMS,
   [
     /^Writes have stopped: all (\w+) replicas are down$/,
     (t, [, all]) => t.dead === t.total && matchesNumberWord(all, t.total),

@@ -118,7 +118,7 @@ export const LEADERLESS_CLAIMS: readonly NarrationClaim[] = [
   // Lost writes.
   [/^(\d+) acknowledged writes? (?:was|were) lost$/, (t, [, many]) => t.lost === Number(many)],
   [/^No replica has the data any more$/, (t) => t.lost > 0],
-  [/^Two writes to the same product conflicted, and only one was kept$/, (t) => t.lost > 0],
+  [/^Two writes to one product conflicted, and only one was kept$/, (t) => t.lost > 0],
   [/^What decides which write wins$/, (t) => t.lost > 0],
   [/^(r\d)'s client (?:cannot find its own write|still finds what it deleted)$/, () => true],
   [/^(r\d) answered, but had not received the write$/, () => true],

@@ -90,10 +90,10 @@ export const MEMBERSHIP_CLAIMS: readonly NarrationClaim[] = [
     },
   ],
   [
-    /^The rolling restart is complete$|^Clients may have noticed a pause: there was no leader for [\d.]+ ms$|^No client had to wait for an election$/,
+    /^The rolling restart is complete$|^Clients saw (?:no write outage|write outages of [\d.]+ m?s in total)$|^Some clients are still waiting to write$/,
     (t) => isGrouped(t) && pendingRequest(t) === undefined && t.dead === 0,
   ],
-  [/^Clients can notice each restart, because writes need every replica$/, (t) => votersNeeded(t) === t.total],
+  [/^Writes need every replica$/, (t) => votersNeeded(t) === t.total],
   [/^All replicas are up at the moment$/, (t) => t.dead === 0],
   [/^(r\d) is restarting$/, (t, [, who = ""]) => !t.isAlive(parseFirstReplicaId(who))],
   // Replicas disagree about the membership, or lack a majority.

@@ -21,8 +21,10 @@ import type {
   MoveEvent,
   ReplicaMove,
   RestartPhase,
+  RestartSpan,
   ShardedSearchCounts,
   ShardsConfig,
+  WriteHarm,
 } from "./shards.ts";
 import type { ReplicaStatus } from "./step.ts";
 import type { Verdict } from "./verdict.ts";
@@ -453,6 +455,8 @@ export interface ShardedClusterFrame {
     readonly turn: readonly MachineId[];
     readonly phase: RestartPhase;
   };
+  /** The last rolling restart that has ended, with the writes harmed since it began. */
+  readonly lastRestart?: RestartSpan & WriteHarm;
   readonly shards: readonly ShardFrame[];
   /** For each guarantee, the worst verdict among the shards. */
   readonly verdicts: readonly Verdict[];

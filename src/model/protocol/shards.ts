@@ -271,3 +271,20 @@ export type RestartPhase = "handsOver" | "stops" | "down" | "catchesUp" | "spare
 
 /** How long a rolling restart waits for its next step before it gives up. */
 export const ROLLING_RESTART_TIMEOUT = seconds(30);
+
+/** A rolling restart that has ended. */
+export interface RestartSpan {
+  readonly from: Micros;
+  readonly to: Micros;
+  /** False if the restart was cancelled or abandoned, or skipped a machine. */
+  readonly isComplete: boolean;
+}
+
+/** Counts of writes, over all shards. */
+export interface WriteHarm {
+  /** Writes that their clients experienced as failures. */
+  readonly failed: number;
+  /** Acknowledged writes that are lost or doomed. */
+  readonly lost: number;
+  readonly lostAfterTimeout: number;
+}

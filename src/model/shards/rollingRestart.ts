@@ -15,6 +15,7 @@ import { type Command, type CommandProblem, createKillCommand } from "../protoco
 import { type MachineId, machineName, ROLLING_RESTART_TIMEOUT, zoneOf } from "../protocol/shards.ts";
 import { machineOf, reaches } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
+import { countWriteHarm } from "./restartOutcome.ts";
 import type { RollingRestartState, ShardedState, ShardedWorld } from "./state.ts";
 
 /** Validates a command that starts or cancels a rolling restart. */
@@ -26,7 +27,7 @@ export function validateRollingRestart({ restarts }: ShardedState, { kind }: Com
 }
 
 /** Starts or cancels a rolling restart. After a cancellation, machines that are already down still come back. */
-export function applyRestartCommand(state: ShardedState, command: Command): void {
+export function applyRestartCommand({ state, clusters }: ShardedWorld, command: Command): void {
   if (command.kind === "cancelOrder" && state.restarts !== undefined) {
     state.restarts.open = [];
     state.restarts.isCancelled = true;
@@ -37,6 +38,8 @@ export function applyRestartCommand(state: ShardedState, command: Command): void
   const { now } = state;
   state.restarts = {
     plan,
+    startedAt: now,
+    harmBefore: countWriteHarm(clusters),
     open,
     turn: [],
     stopped: [],
@@ -119,9 +122,15 @@ function haveCaughtUp({ state, clusters }: ShardedWorld, { turn, targets }: Roll
   return behind.length === 0;
 }
 
-/** Ends a restart that has waited too long, and reports the machines that it omits. */
-function abandon({ state, clusters, onIgnored }: ShardedWorld, { plan, open, turn, phase }: RollingRestartState): void {
+function endRestart(state: ShardedState, { startedAt, harmBefore, open, isCancelled }: RollingRestartState): void {
   state.restarts = undefined;
+  state.lastRestart = { from: startedAt, to: state.now, isComplete: open.length === 0 && !isCancelled, harmBefore };
+}
+
+/** Ends a restart that has waited too long, and reports the machines that it omits. */
+function abandon({ state, clusters, onIgnored }: ShardedWorld, restarts: RollingRestartState): void {
+  const { plan, open, turn, phase } = restarts;
+  endRestart(state, restarts);
   const reason =
     phase === "spares"
       ? "stopping another machine would leave a shard without a quorum"
@@ -139,7 +148,7 @@ function beginBatch(store: ShardedWorld, restarts: RollingRestartState): Micros 
   const { now } = state;
   const turns = remainingBatches(store, restarts);
   if (turns.length === 0) {
-    state.restarts = undefined;
+    endRestart(state, restarts);
     return now;
   }
   const isBehind = plan.caughtUp && !haveCaughtUp(store, restarts);

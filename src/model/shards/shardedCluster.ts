@@ -351,7 +351,7 @@ export class ShardedCluster implements ShardedWorld {
     const crashWarning = recordCrashDuringRestart(this.state, command, next.starts);
     const problem = crashWarning ?? this.#problem(command);
     if (problem === undefined) {
-      applyRestartCommand(this.state, command);
+      applyRestartCommand(this, command);
       return applyToMachines(this, command, next);
     }
     if (crashWarning === undefined && "replicaId" in command) recordRedundantFault(this.state, command, next.starts);

@@ -2,6 +2,7 @@
  * The parts of a frame that are about the whole sharded cluster. The rest of the frame is about the one shard that is
  * shown.
  */
+
 import { present } from "../../base/assert.ts";
 import { type Address, isClient } from "../../base/ids.ts";
 import { between, NEVER, seconds } from "../../base/units.ts";
@@ -22,6 +23,7 @@ import { findMissingReplicas } from "./failureDetection.ts";
 import { loadTotalsAt, queueLengthAt } from "./machineLoad.ts";
 import { isPaused } from "./machines.ts";
 import { listPendingMoves } from "./rebalancing.ts";
+import { summarizeLastRestart } from "./restartOutcome.ts";
 import type { ShardedCluster } from "./shardedCluster.ts";
 import { collectRequestStreams } from "./shardedRequests.ts";
 
@@ -140,6 +142,7 @@ export function buildShardedFrame(
       rebuilds: store.state.healing.rebuilds,
       rebuilt: store.state.healing.rebuilt.slice(),
       ...(restarts && { restarts: { open: restarts.open, turn: restarts.turn, phase: restarts.phase } }),
+      ...summarizeLastRestart(store),
       shards: shards.map(({ frame }) => frame),
       verdicts: verdictsOfAll(shards.map(({ verdicts }) => verdicts)),
       cuts: listDisconnectedLinks(store),

@@ -1,4 +1,5 @@
 /** The state that a sharded cluster has besides its shards, and each shard's configuration. */
+
 import { createHash, type HashState } from "../../base/hash.ts";
 import { type LogIndex, type ReplicaId, replicaId, replicaIds, type Term } from "../../base/ids.ts";
 import { nextUint32, type RngState, rngStream, Stream } from "../../base/rng.ts";
@@ -22,7 +23,9 @@ import {
   type MoveEvent,
   type MovePhase,
   type RestartPhase,
+  type RestartSpan,
   type ShardedSearchCounts,
+  type WriteHarm,
 } from "../protocol/shards.ts";
 import { networkForShard } from "./commandTranslation.ts";
 import { type ShardingScheme, shardOfItem } from "./itemSharding.ts";
@@ -90,6 +93,9 @@ interface HealingState {
 /** A rolling restart in progress. */
 export interface RollingRestartState {
   readonly plan: RestartPlan;
+  readonly startedAt: Micros;
+  /** The counts at `startedAt`. Only frames read them. */
+  readonly harmBefore: WriteHarm;
   /** The machines that have yet to restart. `turn` is the current batch. */
   open: readonly MachineId[];
   turn: readonly MachineId[];
@@ -121,6 +127,7 @@ export interface ShardedState extends MachinesState {
   readonly arrived: MoveEvent[];
   readonly healing: HealingState;
   restarts: RollingRestartState | undefined;
+  lastRestart: (RestartSpan & Pick<RollingRestartState, "harmBefore">) | undefined;
   /** The shard of each item that is new in the run, by its id, if items are divided by nearness. */
   readonly settled: Map<string, number>;
   readonly workload: Workload;
@@ -192,6 +199,7 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
       joinedAt: new Map(),
     },
     restarts: undefined,
+    lastRestart: undefined,
     settled: new Map(),
     workload: createWorkload(seed, workload, catalogueOf(dataset, workload.embedding), dataset.initialCount),
     hash: createHash(),

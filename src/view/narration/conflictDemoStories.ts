@@ -71,6 +71,7 @@ export function narrateConflictDemo(scene: StoryContext): Story | undefined {
     .slice(0, 2)
     .map((write) => `${formatClientsByReplica([write], facts.clients)} makes it ${write.is}.`);
   return {
+    explains: "someFailures",
     sentence: "Both sides of the partition edit the same shoe.",
     reason: made.join(" "),
     ...suggestWaiting(scene, "Which version survives the partition?", "Watch both sides."),

@@ -20,6 +20,7 @@ function canElect(situation: ClusterHealth): boolean {
 export function narrateAllDown({ situation: { dead, total } }: StoryContext): Story {
   const [first] = dead;
   return {
+    explains: "writeOutage",
     sentence:
       total === 1
         ? "Writes have stopped: the only replica is down."

@@ -28,6 +28,7 @@ import {
   spellQuantity,
 } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
+import { withLateLosses } from "./writeOutcomeText.ts";
 
 /** Offers to isolate the leader, and notes which clients would be isolated with it. */
 function suggestIsolatingLeader(
@@ -133,7 +134,11 @@ function narrateAsynchronous(scene: StoryContext, leader: ReplicaSummary): Story
   if (losses.total > 0) {
     return {
       sentence,
-      reason: `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`,
+      reason: withLateLosses(
+        `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`,
+        scene.facts.requests,
+        losses.total,
+      ),
       question: "What if it waited for a majority?",
       step: createMajorityQuorumButton(config),
     };

@@ -30,6 +30,7 @@ import { narrateUnavailableReplicas } from "./unavailableReplicaStories.ts";
 function narrateLeadershipTransfer(scene: StoryContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
   const [from, next] = [nameOf(replicaId), nameOf(to)];
   return {
+    explains: "writeOutage",
     sentence: `Writes wait while ${from} transfers leadership to ${next}.`,
     reason: `${next} must catch up with ${from} and then win an election.`,
     ...suggestWaiting(scene, "How long does that take?", "Watch the transfer."),
@@ -39,10 +40,12 @@ function narrateLeadershipTransfer(scene: StoryContext, { replicaId }: ReplicaSu
 function narrateSingleLeader(scene: StoryContext, leader: ReplicaSummary): Story {
   const { situation } = scene;
   const about = leader.replicaId;
-  if (!isResponsive(leader)) return { about, ...narratePausedLeader(scene, leader) };
+  if (!isResponsive(leader)) return { about, explains: "writeOutage", ...narratePausedLeader(scene, leader) };
   const reached = findReachableReplicas(situation, leader);
   const isCutOff = !hasElectionQuorum(situation, reached) && reached.length < situation.alive.length;
-  if (isCutOff) return { about, ...(narrateStaleAnswer(scene, leader) ?? narrateIsolatedLeader(scene, leader)) };
+  const explains = canAcknowledgeWrites(situation, leader) ? "someFailures" : "writeOutage";
+  if (isCutOff)
+    return { about, explains, ...(narrateStaleAnswer(scene, leader) ?? narrateIsolatedLeader(scene, leader)) };
   const isChallenger = (one: ReplicaSummary) => one.term > leader.term && canWinElection(situation, one);
   if (situation.candidates.some(isChallenger)) return narrateChallengedLeader(scene, leader);
   const told = narrateRejectedWrite(scene) ?? narrateLossInSearch(scene);
@@ -64,7 +67,7 @@ function narrateSingleLeader(scene: StoryContext, leader: ReplicaSummary): Story
 
 export function narrateLeaderBasedCluster(scene: StoryContext): Story {
   const [leader, next, ...others] = scene.situation.leaders;
-  if (leader === undefined) return narrateMissingLeader(scene);
+  if (leader === undefined) return { explains: "writeOutage", ...narrateMissingLeader(scene) };
   if (leader.handsOverTo !== undefined && isResponsive(leader))
     return narrateLeadershipTransfer(scene, leader, leader.handsOverTo);
   return next === undefined

@@ -181,6 +181,7 @@ export function narratePausedLeader(scene: StoryContext, leader: ReplicaSummary)
 /** The story when a viable candidate starts an election although `leader` still works. */
 export function narrateChallengedLeader(scene: StoryContext, leader: ReplicaSummary): Story {
   return {
+    explains: "writeOutage",
     sentence: `An election has started although ${nameOf(leader.replicaId)} is still leader.`,
     reason: describeCandidates(scene),
     ...suggestWaiting(scene, "Who will win?", "Watch them vote."),
@@ -189,6 +190,7 @@ export function narrateChallengedLeader(scene: StoryContext, leader: ReplicaSumm
 
 function narrateSameTermLeaders(rivals: readonly ReplicaSummary[]): Story {
   return {
+    explains: "someFailures",
     sentence: `Split brain: ${formatReplicaNames(rivals)} are leaders in one term.`,
     reason: "A safety rule is off, a disk lost a vote, or a promotion was forced.",
     question: "Which guarantees still hold?",
@@ -202,6 +204,7 @@ function narrateConnectedLeaders(scene: StoryContext, leader: ReplicaSummary, st
   if (!isResponsive(leader)) {
     return {
       about: leader.replicaId,
+      explains: "writeOutage",
       sentence: `The leader ${now} is paused. ${before} still acts as leader.`,
       reason: `${before} has not heard that ${now} was elected.`,
       question: `What happens when ${now} resumes?`,
@@ -210,6 +213,7 @@ function narrateConnectedLeaders(scene: StoryContext, leader: ReplicaSummary, st
   }
   if (!scene.config.rules.rejectStaleTerms) {
     return {
+      explains: "someFailures",
       sentence: `${now} and ${before} both act as leader.`,
       reason: "The rule that makes replicas reject a deposed leader is off.",
       question: "Which guarantees still hold?",
@@ -222,6 +226,7 @@ function narrateConnectedLeaders(scene: StoryContext, leader: ReplicaSummary, st
   if (scene.past.done.at(-1)?.command.kind === "heal" && scene.situation.dead.length === 0)
     return narrateHealthyCluster(scene, leader);
   return {
+    explains: "someFailures",
     sentence: `${now} was elected, but ${before} still acts as leader.`,
     reason: `${before} is about to learn that ${now} has replaced it.`,
     ...suggestWaiting(scene, `What does ${before} do then?`, `Watch ${before}.`),
@@ -246,6 +251,7 @@ function narrateStaleLeader(scene: StoryContext, leader: ReplicaSummary, stale: 
   const [now, before] = [nameOf(leader.replicaId), nameOf(stale.replicaId)];
   if (!isResponsive(stale)) {
     return {
+      explains: "someFailures",
       sentence: `${before} is paused, and ${now} took over.`,
       reason: `${before} still thinks it is the leader.`,
       question: `What does ${before} do when it resumes?`,
@@ -261,14 +267,16 @@ function narrateStaleLeader(scene: StoryContext, leader: ReplicaSummary, stale: 
     const back = "What happens when the partition heals?";
     return isAboutTo
       ? {
+          explains: "someFailures",
           sentence,
           reason: unaware,
           ...suggestWaitingForWrite(scene, back, `Wait until ${before} acknowledges the next write.`),
         }
-      : { sentence, reason: unaware, question: back, step: createHealButton() };
+      : { explains: "someFailures", sentence, reason: unaware, question: back, step: createHealButton() };
   }
   if (!canAcknowledgeWrites(situation, leader)) {
     return {
+      explains: "writeOutage",
       sentence: `${now} and ${before} both act as leader. Neither has a quorum.`,
       reason: explainMissingQuorum(situation, isResponsive(leader) ? leader : stale),
       question: "How can writes resume?",
@@ -280,5 +288,5 @@ function narrateStaleLeader(scene: StoryContext, leader: ReplicaSummary, stale: 
   const told = clients.every(({ clientId }) => isConnected(cuts, clientId, leader.replicaId))
     ? { sentence: `${now} is now the leader. Writes continue.`, reason: `${sentence} ${reason}` }
     : { sentence, reason };
-  return narrateStaleAnswer(scene, stale) ?? { ...told, ...suggestForIsolated(scene, stale) };
+  return narrateStaleAnswer(scene, stale) ?? { explains: "someFailures", ...told, ...suggestForIsolated(scene, stale) };
 }

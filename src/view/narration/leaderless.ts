@@ -50,6 +50,7 @@ import {
 } from "./storyPhrases.ts";
 import type { Story, StoryButton, StorySuggestion } from "./storyTypes.ts";
 import { suggestFix } from "./suggestFix.ts";
+import { withLateLosses } from "./writeOutcomeText.ts";
 
 const LESSON_SUGGESTION: StorySuggestion = {
   question: "Can you guess what happens next?",
@@ -84,6 +85,7 @@ function narrateWriteOutage(scene: StoryContext, outlooks: readonly ClientAvaila
   const [first] = outlooks;
   if (first === undefined || outlooks.some(({ canSave }) => canSave)) return undefined;
   return {
+    explains: "writeOutage",
     sentence: "Writes have stopped: too few replicas respond.",
     reason: explainWriteFailure(scene, first),
     ...suggestFix(scene.situation, (after) => assessClientAvailability(after).some(({ canSave }) => canSave)),
@@ -121,6 +123,7 @@ function narrateDegradedCluster(scene: StoryContext, outlooks: readonly ClientAv
     const home = facts.clients.find(({ clientId }) => clientId === failing.clientId)?.home;
     const isAlone = away.length === 1 && unable.length === 1 && home === first?.replicaId;
     return {
+      explains: "someFailures",
       sentence: pickFittingHeadline(
         isAlone
           ? `${words}, and its client cannot write.`
@@ -135,6 +138,7 @@ function narrateDegradedCluster(scene: StoryContext, outlooks: readonly ClientAv
   const many = capitalize(`${spellNumber(away.length)} of ${formatReplicaCount(total)} are unavailable`);
   const moved = outlooks.filter(({ asksElsewhere }) => asksElsewhere);
   return {
+    explains: "someFailures",
     sentence: pickFittingHeadline(`${words}. Writes continue.`, `${many}. Writes continue.`),
     reason:
       moved.length > 0
@@ -171,15 +175,16 @@ function narrateLoss(scene: StoryContext): Story | undefined {
   const { total } = scene.losses;
   if (loss?.fact.kind !== "writeLost" || total === 0) return undefined;
   const isOne = total === 1;
+  const explain = (cause: string): string => withLateLosses(cause, scene.facts.requests, total);
   const told = {
     sentence: `${formatWriteCount(total, "acknowledged")} ${isOne ? "was" : "were"} lost.`,
     ...offerShowLoss(scene),
   };
   if (loss.fact.to === undefined)
-    return { ...told, reason: "No replica has the data any more.", ...suggestExplainingLoss(loss) };
+    return { ...told, reason: explain("No replica has the data any more."), ...suggestExplainingLoss(loss) };
   return {
     ...told,
-    reason: describeClock(scene) ?? "Two writes to the same product conflicted, and only one was kept.",
+    reason: explain(describeClock(scene) ?? "Two writes to one product conflicted, and only one was kept."),
     question: "What decides which write wins?",
     step: createCompareRulesButton("Show which write wins"),
   };
@@ -303,7 +308,7 @@ function narrateHealthy(scene: StoryContext): Story {
     sentence: isOne ? "One replica holds all the data." : "There is no leader. Any replica accepts writes.",
     reason:
       losses.total > 0
-        ? lost
+        ? withLateLosses(lost, scene.facts.requests, losses.total)
         : isOne
           ? "Each write is stored on only one disk."
           : `A write is acknowledged once ${share}.`,

@@ -5,6 +5,7 @@ import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { acknowledgesOnMajority, defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
+import { formatCount } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import {
@@ -17,6 +18,9 @@ import type { StoryContext } from "./storyContext.ts";
 import { findRecentLoss, getHealedPartition, isPartitionCommand } from "./storyHistory.ts";
 import { formatReplicaNames, formatWriteCount, hasOrHave, spellNumber } from "./storyPhrases.ts";
 import type { Story, StoryButton, StorySuggestion } from "./storyTypes.ts";
+import { describeLateLosses, withLateLosses } from "./writeOutcomeText.ts";
+
+const TOLD_TEXT = "The clients were told that their writes had succeeded.";
 
 /** Offers to replay the last partition or crash with a majority quorum, provided that the user caused it. */
 function createQuorumReplayButton({ past, config }: StoryContext): StoryButton | undefined {
@@ -97,8 +101,12 @@ function narratePermanentLoss(scene: StoryContext): Story {
     ...buildLossTrace(scene, holder),
     reason:
       holder === undefined
-        ? "The clients were told that their writes had succeeded."
-        : `Only ${nameOf(holder)} had ${them}${chosen === undefined ? "" : ", and the new leader's log wins"}.`,
+        ? (describeLateLosses(scene.facts.requests, lost) ?? TOLD_TEXT)
+        : withLateLosses(
+            `Only ${nameOf(holder)} had ${them}${chosen === undefined ? "" : ", and the new leader's log wins"}.`,
+            scene.facts.requests,
+            lost,
+          ),
     ...offerShowLoss(scene),
     ...suggestNextStep(scene, holder),
   };
@@ -106,17 +114,26 @@ function narratePermanentLoss(scene: StoryContext): Story {
 
 /** The story for writes that the leader is missing but that an unavailable replica still has. */
 function narrateDoomedWrites(
-  { losses }: StoryContext,
+  { losses, facts }: StoryContext,
   leader: ReplicaSummary,
   holders: readonly ReplicaSummary[],
 ): Story {
   const first = present(holders[0], "a replica with the writes");
   const who = formatReplicaNames(holders);
+  const late = describeLateLosses(facts.requests, losses.total);
+  // The count of late acknowledgements includes earlier losses, which this story leaves out.
+  const told =
+    late === undefined
+      ? TOLD_TEXT
+      : losses.doomed === losses.total
+        ? late
+        : `Of all ${formatCount(losses.total)} losses, ${late}`;
   const them = losses.doomed === 1 ? "it" : "them";
   return {
+    explains: "someFailures",
     sentence: `The new leader ${nameOf(leader.replicaId)} is missing ${formatWriteCount(losses.doomed, "acknowledged")}.`,
     readsLogs: true,
-    reason: `Only ${who} ${hasOrHave(holders)} ${them}. The clients were told that their writes had succeeded.`,
+    reason: `Only ${who} ${hasOrHave(holders)} ${them}. ${told}`,
     question: `Can ${who} bring ${them} back?`,
     about: first.replicaId,
     step: isResponsive(first) ? createHealButton() : createRecoverButton(first),

@@ -103,6 +103,7 @@ function describeBlockedRestart(scene: StoryContext, group: MembershipFrame): St
   const acceptsWrites = leader !== undefined && rival === undefined && canAcknowledgeWrites(situation, leader);
   if (step === undefined || !acceptsWrites || losses.doomed > 0) return undefined;
   return {
+    explains: "someFailures",
     sentence: "The rolling restart is waiting.",
     reason: "Stopping another replica would leave no quorum.",
     ...offerCancel(group),
@@ -128,6 +129,7 @@ function narrateRollingRestart(
     if (plan.caughtUp && last?.alive === true && !findReachableReplicas(situation, leader).includes(last)) {
       const who = nameOf(last.replicaId);
       return {
+        explains: "someFailures",
         sentence: "The rolling restart has stalled.",
         reason: `${who} is isolated. The restart waits until ${who} has caught up.`,
         ...offerCancel(group),
@@ -158,6 +160,7 @@ function joining(
   if (!isHeard) {
     const isWaitedFor = leader === undefined && group.members.learners.includes(about);
     return {
+      ...(isWaitedFor && { explains: "writeOutage" }),
       sentence: `The new replica ${who} is not responding.`,
       reason: isWaitedFor
         ? "Writes have stopped because they must reach it too."
@@ -234,7 +237,8 @@ function narrateChangeProgress(
   const removed = `${formatNames(leaving)} ${isOrAre(leaving)} being removed.`;
   const changing = "A membership change is in progress.";
   const held = leader === undefined && leaving.length > 0 ? explainBlockedRemoval(scene, group, leaving) : undefined;
-  if (held !== undefined) return { sentence: pickFittingHeadline(removed, changing), ...held };
+  if (held !== undefined)
+    return { explains: "someFailures", sentence: pickFittingHeadline(removed, changing), ...held };
   if (joined.length === 1 && leaving.length > 0) {
     const share = describeRequiredReplicas(situation.total, countRequiredReplicas(config, situation.total));
     return {
@@ -260,7 +264,8 @@ function narrateLostMajority(scene: StoryContext, group: MembershipFrame, leader
   const [survivor, gone] = [able.find((one) => one === leader) ?? able[0], dead.at(-1)];
   if (hasElectionQuorum(scene.situation, alive) || survivor === undefined || gone === undefined) return undefined;
   const left = (who: string) => `Of ${spellNumber(total)} replicas, only ${who} ${isOrAre(alive)} left.`;
-  const told = {
+  const told: Omit<Story, "reason"> = {
+    explains: "writeOutage",
     sentence: pickFittingHeadline(left(formatReplicaNames(alive)), left(spellNumber(alive.length))),
     more: createRestartButton(gone.replicaId),
   };
@@ -294,6 +299,7 @@ function narrateDisjointLeaders(
     (leader) => isResponsive(leader) && findMissingMajority(scene, group, leader) === undefined,
   );
   return {
+    explains: "someFailures",
     sentence: pickFittingHeadline(
       `${formatReplicaNames(leaders)} are leaders at the same time.`,
       "There are several leaders at the same time.",
@@ -328,6 +334,7 @@ function narrateLeaderBasedChange(scene: StoryContext, group: MembershipFrame): 
   const everyone = facts.replicas.flatMap((one) => (one.membership === "removed" ? [] : [one.replicaId]));
   if (leader === undefined || lacking === undefined) {
     return {
+      explains: "writeOutage",
       sentence:
         leader === undefined
           ? "There is no leader, and replicas disagree on membership."
@@ -340,6 +347,7 @@ function narrateLeaderBasedChange(scene: StoryContext, group: MembershipFrame): 
   const heard =
     answering === 0 ? "none responds" : `only ${spellNumber(answering)} ${answering === 1 ? "responds" : "respond"}`;
   return {
+    explains: "writeOutage",
     sentence: `The leader ${nameOf(leader.replicaId)} cannot reach a majority.`,
     reason: `It needs ${spellNumber(needed)} of ${spellNumber(voters.length)} members, but ${heard}.`,
     ...suggestRestoring(scene, voters),

@@ -1,12 +1,11 @@
 /** Stories for the outcome of a membership change: completed, rejected, or unknown to the replica that it removed. */
 
 import { nameOf } from "../../base/ids.ts";
-import { type Micros, micros } from "../../base/units.ts";
 import { kindOfCluster, type Rules } from "../../model/protocol/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { MembershipRequest } from "../../model/protocol/membership.ts";
 import { countRequiredReplicas } from "../../model/protocol/quorumRules.ts";
-import { formatLatency, formatNames } from "../store/format.ts";
+import { formatNames } from "../store/format.ts";
 import { canVote, isResponsive } from "./clusterHealth.ts";
 import { createCommandButton, createKillButton, createMembershipButton, createRestartButton } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
@@ -20,6 +19,7 @@ import {
   spellNumber,
 } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
+import { describeWriteOutages } from "./writeOutcomeText.ts";
 
 const ruleOn = (rule: keyof Rules) => ({ kind: "setRule", rule, on: true }) as const;
 
@@ -45,6 +45,7 @@ function narrateDisruptiveReplica({ facts, config, past }: StoryContext): Story 
         step: createKillButton(about),
       }
     : {
+        explains: "writeOutage",
         sentence,
         reason: "It keeps requesting votes, which forces the leader to step down each time.",
         question: "What if the members ignored it?",
@@ -121,32 +122,19 @@ function narrateCompletedChange(scene: StoryContext, order: MembershipRequest): 
   };
 }
 
-function sumTimeWithoutLeader({ facts }: StoryContext, start: Micros, end: Micros): Micros {
-  let [sum, ledUntil] = [0, start];
-  for (const [at, { from, to = end }] of facts.lanes.leaderships.entries()) {
-    if (at > 0) sum += Math.max(0, Math.min(from, end) - ledUntil);
-    if (to > ledUntil) ledUntil = to;
-  }
-  return micros(sum);
-}
-
-/** Says whether clients could have noticed the rolling restart that finished with the event `end`. */
+/** Says what clients saw of the rolling restart that finished with the event `end`. */
 function narrateCompletedRestart(scene: StoryContext, end: ClusterEvent): Story {
-  const { past, situation, config, losses } = scene;
+  const { past, situation, config, losses, facts } = scene;
   const start = past.events.findLast(
     ({ fact, sequence }) =>
       sequence < end.sequence &&
       (fact.kind === "orderEnded" || (fact.kind === "commandDone" && fact.command.kind === "restartAll")),
   );
-  const pause = sumTimeWithoutLeader(scene, start?.at ?? end.at, end.at);
-  const election =
-    pause > 0
-      ? `Clients may have noticed a pause: there was no leader for ${formatLatency(pause)}.`
-      : "No client had to wait for an election.";
+  const outages = facts.requests && describeWriteOutages(facts.requests, start?.at ?? end.at, end.at);
   const needsAll = countRequiredReplicas(config, situation.total) === situation.total;
   return {
     sentence: `The rolling restart is complete.${losses.total === 0 ? " Nothing was lost." : ""}`,
-    reason: needsAll ? "Clients can notice each restart, because writes need every replica." : election,
+    reason: [outages, needsAll ? "Writes need every replica." : ""].join(" ").trim(),
     ...suggestNextFault(scene, { leaving: [] }),
   };
 }

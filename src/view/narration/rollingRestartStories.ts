@@ -8,8 +8,9 @@ import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatus
 import { isCatchUpPartitioned, type ShardedStoryContext } from "./shardAvailability.ts";
 import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
 import { createCommandButton } from "./storyButtons.ts";
-import { hasOrHave, spellNumber } from "./storyPhrases.ts";
+import { formatWriteCount, hasOrHave, spellNumber } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
+import { describeLateLosses, describeWriteOutages } from "./writeOutcomeText.ts";
 
 type Restarts = NonNullable<ShardedClusterFrame["restarts"]>;
 
@@ -56,7 +57,7 @@ export function narrateShardedRestart(scene: ShardedStoryContext, restarts: Rest
   };
   if (remedy !== undefined) {
     const note = `The restart is abandoned after waiting ${formatShortDuration(ROLLING_RESTART_TIMEOUT)}.`;
-    return { ...told, question: "How can it continue?", step: remedy, note };
+    return { ...told, explains: "someFailures", question: "How can it continue?", step: remedy, note };
   }
   if ((facts.playbackRate ?? 1) < 1)
     return { ...told, question: "Do all shards stay available?", step: REAL_TIME_BUTTON };
@@ -64,6 +65,26 @@ export function narrateShardedRestart(scene: ShardedStoryContext, restarts: Rest
     ...told,
     question: "What is happening inside a shard?",
     step: createShowShardButton(machines.find(isInBatch)?.shards[0] ?? 0),
+  };
+}
+
+/** Summarises what the last rolling restart cost the clients, until the next command. */
+export function narrateRestartOutcome({ store }: ShardedStoryContext): Story | undefined {
+  const { lastRestart, commands, requests, shards } = store;
+  if (lastRestart === undefined || commands.some(({ at }) => at >= lastRestart.to)) return undefined;
+  const { from, to, isComplete, failed, lost } = lastRestart;
+  const loss = lost === 0 ? "Nothing was lost." : `${formatWriteCount(lost)} ${lost === 1 ? "was" : "were"} lost.`;
+  const late = lost === 0 ? undefined : describeLateLosses(lastRestart);
+  const worst = Math.max(
+    0,
+    shards.findIndex(({ counters }) => counters.acknowledgedWritesLost > 0),
+  );
+  return {
+    sentence: `The rolling restart ${isComplete ? "is complete" : "ended early"}. ${loss}`,
+    reason: `${describeWriteOutages(requests, from, to)} Since the restart began, ${failed === 0 ? "no write" : formatWriteCount(failed)} failed.`,
+    question: "What is happening inside a shard?",
+    step: createShowShardButton(worst),
+    ...(late && { note: `Of the losses, ${late}` }),
   };
 }
 

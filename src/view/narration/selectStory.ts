@@ -1,13 +1,16 @@
 /**
- * Selects the story: the text beside the stage that says what happened and offers something to try next. It changes
- * only on events, never because time passes, so it contains no running counters.
+ * Selects the story: the text beside the stage that says what happened and offers something to try next. It is
+ * derived anew from each state, and holds only as long as its condition does.
  */
+
 import { nameOf } from "../../base/ids.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { plural } from "../store/format.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import { assessClientExperience } from "./clientExperience.ts";
 import { describeNprobe } from "./commandText.ts";
+import { putFailingClientsFirst } from "./failingClientStories.ts";
 import { narrateLeaderBasedCluster } from "./leaderBased.ts";
 import { narrateLeaderlessCluster } from "./leaderless.ts";
 import { narrateMembershipChange } from "./membershipChangeStories.ts";
@@ -74,7 +77,9 @@ function buildStory(facts: StoryState): Story {
   if (isComputingRun(facts)) return COMPUTING_STORY;
   if (facts.store !== undefined) return summarizeShardedCluster(facts.store);
   const scene = createStoryContext(facts, config);
-  return (
-    narrateMembershipChange(scene) ?? narrateMembershipOutcome(scene) ?? STORIES[kindOfCluster(config.cluster)](scene)
-  );
+  const story =
+    narrateMembershipChange(scene) ?? narrateMembershipOutcome(scene) ?? STORIES[kindOfCluster(config.cluster)](scene);
+  return facts.requests === undefined
+    ? story
+    : putFailingClientsFirst(story, assessClientExperience(scene, facts.requests));
 }

@@ -25,7 +25,7 @@ import {
 import { findCatchUpSources, findWritableReplicas, type When } from "./writeAvailability.ts";
 
 /** The view state that stories about a sharded cluster depend on. */
-export type ShardedStoryState = Pick<ViewState, "store" | "config" | "clients" | "lanes" | "playing"> &
+export type ShardedStoryState = Pick<ViewState, "store" | "config" | "clients" | "lanes" | "playing" | "virtualNow"> &
   Partial<Pick<ViewState, "supposed" | "playbackRate">>;
 
 export type ClientSummaries = ShardedStoryState["clients"];

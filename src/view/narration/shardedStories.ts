@@ -8,15 +8,17 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { formatList, plural } from "../store/format.ts";
+import { countLostWrites } from "../store/lostWrites.ts";
 import { pickMachineToKill, withAttachedClients } from "../store/shardedSelectors.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { describeNprobe } from "./commandText.ts";
+import { putFailingClientsFirst } from "./failingClientStories.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
 import { narrateOutagePreview } from "./outagePreviewStory.ts";
 import { canAddMachine } from "./rebalancePlan.ts";
 import { narrateRebalance, narrateRebalancePreview } from "./rebalanceStories.ts";
-import { narrateShardedRestart, withRestartProgress } from "./rollingRestartStories.ts";
+import { narrateRestartOutcome, narrateShardedRestart, withRestartProgress } from "./rollingRestartStories.ts";
 import { COMPUTING_STORY, isComputingRun } from "./selectStory.ts";
 import {
   acceptsClientWrites,
@@ -26,11 +28,13 @@ import {
   type ShardedStoryState,
   type ShardReplicaFrame,
 } from "./shardAvailability.ts";
+import { assessShardedExperience } from "./shardedClientExperience.ts";
 import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
 import { describeUnderReplication } from "./shardRepairText.ts";
 import { createCommandButton, createKillButton, createRealTimeButton } from "./storyButtons.ts";
 import { pickFittingHeadline, spellNumber, spellQuantity } from "./storyPhrases.ts";
 import type { Story, StoryButton } from "./storyTypes.ts";
+import { withLateLosses } from "./writeOutcomeText.ts";
 
 const TOO_FEW = "Too few of their replicas accept writes.";
 
@@ -177,7 +181,7 @@ function suggestExperiment(scene: ShardedStoryContext): Pick<Story, "question" |
 
 /** The story after acknowledged writes were lost. */
 function narrateShardLosses(scene: ShardedStoryContext): Story | undefined {
-  const lost = scene.store.shards.map(({ counters }) => counters.acknowledgedWritesLost);
+  const lost = scene.store.shards.map((shard) => countLostWrites(shard).total);
   const total = lost.reduce((sum, one) => sum + one, 0);
   const lossy = lost.flatMap((one, shard) => (one > 0 ? [shard] : []));
   const [first] = lossy;
@@ -187,7 +191,11 @@ function narrateShardLosses(scene: ShardedStoryContext): Story | undefined {
   const others = lost.length - lossy.length;
   return {
     sentence: `${where} lost ${many}.`,
-    reason: others === 0 ? "Every shard lost writes." : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
+    reason: withLateLosses(
+      others === 0 ? "Every shard lost writes." : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
+      scene.store.requests,
+      total,
+    ),
     question: "What is happening inside a shard?",
     step: createShowShardButton(first),
   };
@@ -216,19 +224,33 @@ export function narrateShardOverview(facts: ShardedStoryState): Story | undefine
   const { store, config } = facts;
   if (store === undefined || config === undefined) return undefined;
   const scene = createShardedStoryContext(facts, store, config.cluster);
-  const supposed = narrateOutagePreview(scene) ?? narrateRebalancePreview(scene);
-  if (supposed !== undefined) return supposed;
+  return (
+    narrateOutagePreview(scene) ??
+    narrateRebalancePreview(scene) ??
+    putFailingClientsFirst(narrateMachines(scene), assessShardedExperience(scene, config))
+  );
+}
+
+function narrateMachines(scene: ShardedStoryContext): Story {
+  const { store } = scene;
   if (scene.stuck.length > 0)
-    return withRestartProgress({ ...narrateUnavailableShards(scene), ...offerRealTime(scene) }, store.restarts);
+    return withRestartProgress(
+      { explains: "writeOutage", ...narrateUnavailableShards(scene), ...offerRealTime(scene) },
+      store.restarts,
+    );
   if (store.restarts !== undefined) return narrateShardedRestart(scene, store.restarts);
   const away = describeUnavailableMachines(scene);
   return away === ""
-    ? (narrateShardLosses(scene) ?? narrateRebalance(scene) ?? narrateHealthyShards(scene))
+    ? (narrateRestartOutcome(scene) ??
+        narrateShardLosses(scene) ??
+        narrateRebalance(scene) ??
+        narrateHealthyShards(scene))
     : { ...narrateUnavailableMachines(scene, away), ...offerRealTime(scene) };
 }
 
 /** The story of the single shard that the stage shows. */
-function narrateSingleShard({ store, config }: Pick<ShardedStoryState, "store" | "config">): Story | undefined {
+function narrateSingleShard(facts: ShardedStoryState): Story | undefined {
+  const { store, config } = facts;
   if (store === undefined || config === undefined) return undefined;
   const name = `Shard ${shardName(store.shown)}`;
   const { copies = [], leader } = store.shards[store.shown] ?? {};
@@ -241,7 +263,13 @@ function narrateSingleShard({ store, config }: Pick<ShardedStoryState, "store" |
     question: "What are the other shards doing?",
     step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
   };
-  return withRestartProgress(story, store.restarts);
+  const scene = createShardedStoryContext(facts, store, config.cluster);
+  const { sentence, reason, explains } = putFailingClientsFirst(
+    story,
+    assessShardedExperience(scene, config, store.shown),
+  );
+  const failing = explains && { explains, sentence: `${name}: ${sentence.toLowerCase()}`, reason };
+  return withRestartProgress({ ...story, ...failing }, store.restarts);
 }
 
 /** Returns the story for whichever is displayed: the overview or a single shard. */

@@ -72,6 +72,7 @@ export function narrateStaleAnswer(scene: StoryContext, replica: ReplicaSummary)
   if (answer === undefined || !isWrong(comparison, answer)) return undefined;
   const who = nameOf(replicaId);
   return {
+    explains: "someFailures",
     about: replicaId,
     sentence: `${who} is serving stale data without knowing it.`,
     reason: "A stale (out-of-date) result looks exactly like a fresh one.",

@@ -60,6 +60,11 @@ export interface StoryTrace {
 export interface Story {
   readonly sentence: string;
   readonly reason: string;
+  /**
+   * The failed requests that this story accounts for: those of the clients that a fault affects, a stop of all writes,
+   * or whatever fails now. `failingClientStories.ts` replaces a story while other requests fail.
+   */
+  readonly explains?: "someFailures" | "writeOutage" | "allFailures";
   /** A second button, which shows something that explains the reason. */
   readonly more?: StoryButton;
   readonly question?: string;
@@ -92,6 +97,7 @@ export type StoryState = Pick<
   | "opening"
   | "travelled"
   | "counters"
+  | "requests"
   | "doomedWrites"
   | "searches"
   | "embedding"

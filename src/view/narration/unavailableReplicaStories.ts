@@ -150,6 +150,7 @@ export function narrateUnavailableReplicas(scene: StoryContext, leader: ReplicaS
   const many = capitalize(`${spellNumber(absent)} of ${formatReplicaCount(situation.total)} are unavailable`);
   if (!canAcknowledgeWrites(situation, leader)) {
     return {
+      explains: "writeOutage",
       sentence: pickFittingHeadline(
         `Writes have stopped: ${words}.`,
         "Writes have stopped: too few replicas are available.",
@@ -165,7 +166,11 @@ export function narrateUnavailableReplicas(scene: StoryContext, leader: ReplicaS
   const isReached = scene.facts.clients.length === 0 || isReachableByClient(situation, leader);
   const effect = isReached ? "Writes continue." : "No client can write.";
   const goesOn = pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect);
-  const told = chosen ?? { sentence: goesOn, reason: explainWriteAvailability(scene, leader) };
+  const told: Story = chosen ?? {
+    explains: isReached ? "someFailures" : "writeOutage",
+    sentence: goesOn,
+    reason: explainWriteAvailability(scene, leader),
+  };
   const [dead] = away.dead;
   // The guided tour suggests restarting the crashed leader until the user has tried that.
   const isGuided =

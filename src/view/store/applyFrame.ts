@@ -38,6 +38,7 @@ function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame):
     lag: frame.lag,
     lagEntries: frame.lagEntries,
     queueDepth: frame.queueDepth,
+    inboxDepth: status.inboxDepth,
     vectorCount: status.vectorCount,
     doomedCount: frame.doomedCount,
     conditions: status.conditions,

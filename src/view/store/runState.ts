@@ -52,6 +52,8 @@ export interface ReplicaSummary {
   readonly lag: Micros;
   readonly lagEntries: number;
   readonly queueDepth: number;
+  /** Number of inputs that wait because the replica is paused or busy. */
+  readonly inboxDepth: number;
   readonly vectorCount: number;
   /** Number of acknowledged writes in the log of this replica that the leader with the highest term does not have. */
   readonly doomedCount: number;

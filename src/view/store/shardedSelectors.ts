@@ -67,6 +67,7 @@ export function getShardVoters({ shards }: ShardedClusterFrame, shard: number): 
       queueDepth: 0,
       doomedCount: 0,
       keeps: [],
+      inboxDepth: status.inboxDepth,
       vectorCount: status.vectorCount,
       conditions: status.conditions,
       quarantined: status.quarantined,

@@ -1,7 +1,8 @@
 // Follows the guided tour in a real run by pressing only the story's buttons.
+
 import { describe, expect, it, vi } from "vitest";
 import { replicaId } from "../../../src/base/ids.ts";
-import { after, type Micros, millis, seconds } from "../../../src/base/units.ts";
+import { millis, seconds } from "../../../src/base/units.ts";
 import type { TimedCommand } from "../../../src/model/protocol/commands.ts";
 import { defaultRun } from "../../../src/model/protocol/config.ts";
 import { withQuorumAtFault } from "../../../src/view/controllers/quorumReplay.ts";
@@ -10,31 +11,7 @@ import { performStoryAction } from "../../../src/view/controllers/storyActions.t
 import { type Story, selectStory } from "../../../src/view/narration/selectStory.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
 import { createHeadlessPage, type HeadlessPage } from "../../support/headlessPage.ts";
-
-async function untilShown({ store }: HeadlessPage, at: Micros): Promise<void> {
-  await vi.waitFor(() => {
-    const { virtualNow, playing } = store.getState();
-    expect({ virtualNow, playing }).toEqual({ virtualNow: at, playing: false });
-  });
-}
-
-/** Seeks to `at` and waits for the store to update. */
-async function seekAndWait(page: HeadlessPage, at: Micros): Promise<void> {
-  await page.session.seek(at);
-  await untilShown(page, at);
-}
-
-/** Advances the run and waits for the store to update. */
-async function advanceBy(page: HeadlessPage, span: Micros): Promise<void> {
-  const at = after((await page.session.ask("hashNow")).at, span);
-  await page.session.runTo(at);
-  await untilShown(page, at);
-}
-
-/** The story as it reads during playback. */
-function currentStory({ store }: HeadlessPage): Story {
-  return selectStory({ ...store.getState(), playing: true });
-}
+import { advanceBy, currentStory, seekAndWait } from "../../support/pagePlayback.ts";
 
 /** Advances until the story has a button, then checks that the story stays the same. */
 async function waitForButton(page: HeadlessPage): Promise<Story> {
@@ -105,6 +82,20 @@ describe("story buttons", () => {
     await vi.waitFor(() =>
       expect(selectStory(store.getState()).sentence).toMatch(/acknowledged writes? (?:was|were) lost/),
     );
+  });
+
+  it("lead through the same tour if the user waits a minute at each step", async () => {
+    const page = await createHeadlessPage();
+    await seekAndWait(page, seconds(5));
+    for (const expected of GUIDED_TOUR) {
+      await waitForButton(page);
+      for (const span of [1, 1, 2, 56]) {
+        await advanceBy(page, seconds(span));
+        const { sentence, step } = currentStory(page);
+        expect([sentence, step?.label ?? ""].map(maskReplicaNames)).toEqual(expected);
+      }
+      await press(page, currentStory(page));
+    }
   });
 
   it("open dialogs and explanations, end the script and resume playback", async () => {

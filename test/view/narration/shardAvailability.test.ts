@@ -68,7 +68,7 @@ describe("a machine failure", () => {
     const { store, config } = captureShardedFrame(run);
     const { lanes } = createViewStore().getState();
     const supposed = { what: "dies", machine: replicaId(5) } as const;
-    const story = narrateShardOverview({ store, config, clients, lanes, playing: true, supposed });
+    const story = narrateShardOverview({ store, config, clients, lanes, playing: true, virtualNow: run.at, supposed });
     run.command({ kind: "crash", replicaId: supposed.machine });
     run.runUntil(seconds(5));
     const stopped = formatList(stuckIn(run).map(shardName));

@@ -47,6 +47,7 @@ function seen(run: ShardedRun, supposed?: HypotheticalChange) {
       clients: listClientSummaries(run),
       lanes,
       playing: true,
+      virtualNow: run.at,
       playbackRate: 0.05,
       supposed,
     }),
@@ -264,6 +265,7 @@ describe("the story of a rolling restart", () => {
           clients: listClientSummaries(run),
           lanes,
           playing: true,
+          virtualNow: run.at,
         });
         const isNeeded = links.some((link) => link.from === from && link.to === to && link.isNeeded);
         expect(story?.sentence === "The rolling restart has stalled.", `m${from} and m${to}`).toBe(isNeeded);

@@ -82,6 +82,10 @@ function shardsIn(words: string): readonly number[] {
 type Claim = readonly [RegExp, (truth: ShardedGroundTruth, words: readonly (string | undefined)[]) => boolean];
 
 const CLAIMS: readonly Claim[] = [
+  [
+    /^(?:Some )?(?:writes|searches| and )+ are failing$|^A partition separates at least one client from the replicas that could serve it$/i,
+    (t) => t.shards.some((truth) => truth.clients.some((id) => !truth.shopCanSave(id))),
+  ],
   [/^No shard can accept writes$/, (t) => t.stuck.length === t.shards.length],
   [/^Shards? ([A-F, and]+) cannot accept writes$/, (t, [names = ""]) => String(shardsIn(names)) === String(t.stuck)],
   [/^(\d) shards cannot accept writes$/, (t, [many]) => t.stuck.length === Number(many)],
@@ -112,14 +116,14 @@ const CLAIMS: readonly Claim[] = [
   [
     /^(?:Shard ([A-F])|(\w+) shards) lost (\d+) acknowledged writes?$/,
     (t, [name, , many]) =>
-      t.shards.reduce((sum, { lost }) => sum + lost, 0) === Number(many) &&
-      (name === undefined || (t.shards[shardNamed(name)]?.lost ?? 0) > 0),
+      t.shards.reduce((sum, { gone }) => sum + gone, 0) === Number(many) &&
+      (name === undefined || (t.shards[shardNamed(name)]?.gone ?? 0) > 0),
   ],
   [
     /^(\w+) shards? lost nothing$/,
-    (t, [many = ""]) => t.shards.filter(({ lost }) => lost === 0).length === parseNumberWord(many),
+    (t, [many = ""]) => t.shards.filter(({ gone }) => gone === 0).length === parseNumberWord(many),
   ],
-  [/^Every shard lost writes$/, (t) => t.shards.every(({ lost }) => lost > 0)],
+  [/^Every shard lost writes$/, (t) => t.shards.every(({ gone }) => gone > 0)],
   [/^The data is split into six shards on six machines$|^A search queries every shard$/, (t) => t.shards.length === 6],
   [
     /^Each shard has three replicas and (?:its own|no) leader$/,
@@ -152,6 +156,7 @@ function storyOf(run: ShardedRun): Story {
     clients: listClientSummaries(run),
     lanes: facts.lanes,
     playing: true,
+    virtualNow: run.at,
   };
   return present(narrateShardOverview(told), "a story");
 }

@@ -100,20 +100,23 @@ describe("the story after a membership request", () => {
     run.runFor(time);
     const [store, frame] = [createViewStore(), captureRunFrame(run)];
     createFrameApplier(store)({ ...frame, frame, cut: undefined });
-    return { ...selectStory(store.getState()), leaderships: store.getState().lanes.leaderships };
+    return selectStory(store.getState());
   }
 
-  it("says whether a client could notice a rolling restart", () => {
+  it("says what clients saw of a rolling restart", () => {
     const all: Command = { kind: "restartAll", lasts: millis(200), caughtUp: true, leaderLast: true, handOver: true };
-    const { sentence, reason, leaderships } = storyAfter(all, seconds(5));
-    expect(sentence).toBe("The rolling restart is complete. Nothing was lost.");
-    expect(leaderships).toHaveLength(2);
-    const pause = (leaderships[1]?.from ?? 0) - (leaderships[0]?.to ?? 0);
-    expect(
-      Number(/^Clients may have noticed a pause: there was no leader for (.*) ms\.$/.exec(reason)?.[1]),
-    ).toBeCloseTo(pause / 1000, 0);
-    expect(storyAfter(all, seconds(5), { mode: "synchronous" }).reason).toMatch(/writes need every replica/);
-    expect(storyAfter(all, seconds(5), LEADERLESS).reason).toBe("No client had to wait for an election.");
+    expect(storyAfter(all, seconds(5))).toMatchObject({
+      sentence: "The rolling restart is complete. Nothing was lost.",
+      reason: "Clients saw no write outage.",
+    });
+    expect(storyAfter(all, seconds(5), LEADERLESS).reason).toBe("Clients saw no write outage.");
+    // Each of the three replicas is down for two seconds, and a write arrives every half second.
+    const { reason } = storyAfter({ ...all, lasts: seconds(2) }, seconds(12), { mode: "synchronous" });
+    const outage = Number(
+      /^Clients saw write outages of (.*) s in total\. Writes need every replica\.$/.exec(reason)?.[1],
+    );
+    expect(outage).toBeGreaterThan(4.5);
+    expect(outage).toBeLessThan(7);
   });
 
   it("says that a rolling restart waits for an isolated replica, and offers to heal", () => {

@@ -21,7 +21,7 @@ export function getPresentedStory(state: ViewState): Story {
   const summary = lesson && summaryOfBuiltIn(lesson.name);
   if (lesson === undefined || summary === undefined) return story;
   const isCalm = story.step?.action.kind === "endScript" || selectStoryHistory(state).done.length === 0;
-  if (isCalm) return { sentence: lesson.title, reason: summary };
+  if (isCalm && story.explains !== "allFailures") return { sentence: lesson.title, reason: summary };
   // Omit the story's question while a script is running, because the script answers it.
   return travelled.scriptEnd === undefined ? story : { sentence: story.sentence, reason: story.reason };
 }

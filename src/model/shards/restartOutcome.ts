@@ -1,0 +1,38 @@
+/** Measures what a rolling restart cost the clients of a sharded cluster. Nothing here affects the run. */
+import type { ClusterState } from "../cluster/state.ts";
+import { computeLosses } from "../observers/lostWrites.ts";
+import { monitorOf } from "../observers/monitor.ts";
+import { sumRequestCounts } from "../observers/requestFigures.ts";
+import type { ShardedClusterFrame } from "../protocol/frame.ts";
+import { countUnsuccessful } from "../protocol/requests.ts";
+import type { WriteHarm } from "../protocol/shards.ts";
+import type { ShardedWorld } from "./state.ts";
+
+/** The counts since the run began. A run without monitors has no frames, and counts nothing. */
+export function countWriteHarm(clusters: readonly ClusterState[]): WriteHarm {
+  const harm = { failed: 0, lost: 0, lostAfterTimeout: 0 };
+  for (const cluster of clusters.filter(({ monitor }) => monitor !== undefined)) {
+    const monitor = monitorOf(cluster);
+    const losses = computeLosses(cluster, monitor);
+    harm.failed += countUnsuccessful(sumRequestCounts(monitor.requests.writes));
+    harm.lost += monitor.lostWrites + losses.doomed.size;
+    harm.lostAfterTimeout += losses.late;
+  }
+  return harm;
+}
+
+export function summarizeLastRestart({ state, clusters }: ShardedWorld): Pick<ShardedClusterFrame, "lastRestart"> {
+  if (state.lastRestart === undefined) return {};
+  const { harmBefore, ...span } = state.lastRestart;
+  const harm = countWriteHarm(clusters);
+  // A count can fall: a doomed write may survive after all, and a failed write may be sent again.
+  const countSince = (name: keyof WriteHarm): number => Math.max(0, harm[name] - harmBefore[name]);
+  return {
+    lastRestart: {
+      ...span,
+      failed: countSince("failed"),
+      lost: countSince("lost"),
+      lostAfterTimeout: countSince("lostAfterTimeout"),
+    },
+  };
+}

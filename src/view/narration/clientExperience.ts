@@ -1,0 +1,51 @@
+/** Collects what `failingClientStories.ts` needs to know about an unsharded cluster. */
+import { nameOf } from "../../base/ids.ts";
+import { ZERO } from "../../base/units.ts";
+import { kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
+import type { RequestsFrame } from "../../model/protocol/requests.ts";
+import { searchTime } from "../../model/protocol/searchTime.ts";
+import type { ReplicaSummary } from "../store/runState.ts";
+import { isResponsive } from "./clusterHealth.ts";
+import type { ClientExperience } from "./failingClientStories.ts";
+import { CRITICAL_DELAY_SHARE } from "./failureCauses.ts";
+import type { StoryContext } from "./storyContext.ts";
+import type { StoryButton } from "./storyTypes.ts";
+import { suggestFix } from "./suggestFix.ts";
+import { findWritableReplicas } from "./writeAvailability.ts";
+
+const SHOW_QUEUES_BUTTON: StoryButton = { label: "Show the queues", action: { kind: "showDiagram", diagram: "load" } };
+
+/** A slowed replica takes time even if the settings make work free, so only the length of its queue tells. */
+const SLOW_REPLICA_BACKLOG = 10;
+
+function isOverloaded(
+  { cluster, workload }: RunConfig,
+  { replicaId, inboxDepth, conditions: { slowFactor } }: ReplicaSummary,
+): boolean {
+  if (slowFactor > 1 && inboxDepth >= SLOW_REPLICA_BACKLOG) return true;
+  const wait = inboxDepth * slowFactor * (cluster.processingCost + searchTime(cluster, replicaId, workload.k));
+  return (
+    wait >= CRITICAL_DELAY_SHARE * Math.min(workload.clientTimeout, cluster.queueTimeout || workload.clientTimeout)
+  );
+}
+
+export function assessClientExperience(
+  { run, facts, situation, past }: StoryContext,
+  requests: RequestsFrame,
+): ClientExperience {
+  return {
+    run,
+    requests,
+    now: facts.virtualNow,
+    changedAt: past.done.at(-1)?.event.at ?? ZERO,
+    groups: [situation],
+    hosts: situation.alive.filter(isResponsive).map((one) => ({
+      id: one.replicaId,
+      name: nameOf(one.replicaId),
+      conditions: one.conditions,
+      isOverloaded: isOverloaded(run, one),
+    })),
+    recovery: suggestFix(situation, (after) => findWritableReplicas(after, "now").length > 0)?.step,
+    showQueues: kindOfCluster(run.cluster) === "led" ? SHOW_QUEUES_BUTTON : undefined,
+  };
+}

@@ -1,0 +1,142 @@
+/** Looks for the reason why clients' requests fail, in the current state of a cluster or of its shards. */
+
+import type { ReplicaId } from "../../base/ids.ts";
+import { ZERO } from "../../base/units.ts";
+import type { UserCommand } from "../../model/protocol/commands.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { meanLatency } from "../../model/protocol/latency.ts";
+import type { RequestKind } from "../../model/protocol/requests.ts";
+import type { FaultConditions } from "../../model/protocol/step.ts";
+import { isConnected } from "../store/clusterSelectors.ts";
+import { formatList, formatShortDuration } from "../store/format.ts";
+import type { ReplicaSummary } from "../store/runState.ts";
+import { type ClusterHealth, canVote, findReachableReplicas, idsOf } from "./clusterHealth.ts";
+import { createCommandButton } from "./storyButtons.ts";
+import { hasOrHave, isOrAre } from "./storyPhrases.ts";
+import type { StoryButton } from "./storyTypes.ts";
+import { findWritableReplicas } from "./writeAvailability.ts";
+
+/** A running replica or, in a sharded cluster, a running machine. */
+export interface Host {
+  readonly id: ReplicaId;
+  readonly name: string;
+  readonly conditions: FaultConditions;
+  readonly isOverloaded: boolean;
+}
+
+export interface CauseInputs {
+  readonly run: RunConfig;
+  /** The cluster, or each of its shards. */
+  readonly groups: readonly ClusterHealth[];
+  readonly hosts: readonly Host[];
+  /** Ends a crash, a pause or a partition. Undefined if there is none. */
+  readonly recovery: StoryButton | undefined;
+  /** Undefined if this kind of cluster has no load diagram. */
+  readonly showQueues: StoryButton | undefined;
+}
+
+export interface FailureCause {
+  /** A bottleneck makes requests fail although enough replicas are reachable. */
+  readonly kind: "unreachable" | "bottleneck";
+  readonly reason: string;
+  readonly step: StoryButton | undefined;
+  readonly more?: StoryButton | undefined;
+}
+
+/** A request meets a delay several times, so a delay of this share of its timeout can make it fail. */
+export const CRITICAL_DELAY_SHARE = 0.25;
+
+function findServingReplicas(group: ClusterHealth, kind: RequestKind): readonly ReplicaSummary[] {
+  if (kind === "writes") return [...findWritableReplicas(group, "now"), ...findWritableReplicas(group, "next")];
+  const leaders = [undefined, ...idsOf([...group.leaders, ...findWritableReplicas(group, "next")])];
+  return group.alive.filter(canVote).filter((one) => {
+    const reachable = idsOf(findReachableReplicas(group, one).filter(canVote));
+    return leaders.some((leader) => group.rules.canRead(one.replicaId, reachable, leader));
+  });
+}
+
+function explainUnreachable({ groups }: CauseInputs, kind: RequestKind): string | undefined {
+  const serving = groups.map((group) => ({ ...group.facts, replicas: findServingReplicas(group, kind) }));
+  if (serving.some(({ replicas }) => replicas.length === 0))
+    return kind === "writes"
+      ? "Too few replicas are available for a write quorum."
+      : "Too few replicas are available to answer.";
+  const isCutOff = serving.some(({ clients, cuts, replicas }) =>
+    clients.some(({ clientId }) => replicas.every(({ replicaId }) => !isConnected(cuts, clientId, replicaId))),
+  );
+  return isCutOff ? "A partition separates at least one client from the replicas that could serve it." : undefined;
+}
+
+const formatHosts = (hosts: readonly Host[]): string => formatList(hosts.map(({ name }) => name));
+
+function blameHosts(
+  hosts: readonly Host[],
+  fault: string,
+  label: string,
+  repair: (id: ReplicaId) => UserCommand,
+): FailureCause | undefined {
+  const [first, ...others] = hosts.map(({ id }) => repair(id));
+  return (
+    first && {
+      kind: "bottleneck",
+      reason: `${formatHosts(hosts)} ${fault}.`,
+      step: createCommandButton(label, first, ...others),
+    }
+  );
+}
+
+function findStalledDisks({ hosts, run }: CauseInputs): FailureCause | undefined {
+  const limit = CRITICAL_DELAY_SHARE * run.workload.clientTimeout;
+  if (run.cluster.diskSync >= limit)
+    return {
+      kind: "bottleneck",
+      reason: `Every disk sync takes at least ${formatShortDuration(run.cluster.diskSync)}.`,
+      step: undefined,
+    };
+  const stalled = hosts.filter(({ conditions }) => conditions.extraDiskSync >= limit);
+  const fault = `${hasOrHave(stalled)} a stalled disk, and requests wait for it to sync`;
+  return blameHosts(stalled, fault, "Restore disk speed", (replicaId) => ({
+    kind: "disk",
+    replicaId,
+    syncTime: ZERO,
+    lies: false,
+  }));
+}
+
+function findOverload({ hosts, recovery, showQueues }: CauseInputs): FailureCause | undefined {
+  const overloaded = hosts.filter(({ isOverloaded }) => isOverloaded);
+  if (overloaded.length === 0) return undefined;
+  const slow = overloaded.filter(({ conditions }) => conditions.slowFactor > 1);
+  const fault = `${isOrAre(slow)} slow, and requests queue up there`;
+  return (
+    blameHosts(slow, fault, "Restore normal speed", (replicaId) => ({ kind: "slow", replicaId, factor: 1 })) ?? {
+      kind: "bottleneck",
+      reason: "The cluster is overloaded: requests wait too long in its queues.",
+      step: recovery ?? showQueues,
+      more: recovery && showQueues,
+    }
+  );
+}
+
+function findBadNetwork({ run: { network, workload }, hosts }: CauseInputs): FailureCause | undefined {
+  const limit = CRITICAL_DELAY_SHARE * workload.clientTimeout;
+  const links = [network.quality, ...network.overrides.map(({ quality }) => quality)];
+  if (links.some(({ latency }) => meanLatency(latency) >= limit))
+    return { kind: "bottleneck", reason: "The network is too slow for the clients' timeout.", step: undefined };
+  const far = hosts.filter(({ conditions }) => (conditions.distance ?? 0) >= limit);
+  const label = `Bring ${far.length === 1 ? formatHosts(far) : "them"} back`;
+  const distant = blameHosts(far, `${isOrAre(far)} too far away for the clients' timeout`, label, (replicaId) => ({
+    kind: "distance",
+    replicaId,
+    extra: ZERO,
+  }));
+  if (distant !== undefined || links.every(({ loss }) => loss === 0)) return distant;
+  return { kind: "bottleneck", reason: "The network is dropping messages.", step: undefined };
+}
+
+/** Returns undefined if nothing in the current state would keep requests of this kind failing. */
+export function findFailureCause(inputs: CauseInputs, kind: RequestKind): FailureCause | undefined {
+  const reason = explainUnreachable(inputs, kind);
+  if (reason !== undefined) return { kind: "unreachable", reason, step: inputs.recovery };
+  return findOverload(inputs) ?? findStalledDisks(inputs) ?? findBadNetwork(inputs);
+}

@@ -1,0 +1,31 @@
+/** Collects what `failingClientStories.ts` needs to know about a sharded cluster. */
+import { later, ZERO } from "../../base/units.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { machineName } from "../../model/protocol/shards.ts";
+import type { ClientExperience } from "./failingClientStories.ts";
+import { assessShardHealth, type ShardedStoryContext } from "./shardAvailability.ts";
+import { pickBestRecoveryButton } from "./shardedStoryButtons.ts";
+
+/** A machine that is busy for this share of the time has no capacity left to shorten its queue. */
+const SATURATED_SHARE = 0.9;
+
+/** Considers the shard `only`, or else the whole cluster. */
+export function assessShardedExperience(scene: ShardedStoryContext, run: RunConfig, only?: number): ClientExperience {
+  const { store, cluster, facts } = scene;
+  const shards = only === undefined ? store.shards.map((_, shard) => shard) : [only];
+  const copies = shards.flatMap((shard) => store.shards[shard]?.copies ?? []);
+  return {
+    run,
+    requests: ((only === undefined ? undefined : store.shards[only]) ?? store).requests,
+    now: facts.virtualNow,
+    changedAt: later(store.commands.at(-1)?.at ?? ZERO, store.lastRestart?.to ?? ZERO),
+    groups: shards.map((shard) => assessShardHealth(store, shard, cluster, facts.clients)),
+    hosts: store.machines.flatMap(({ id, isUp, isPaused, busy }) => {
+      const conditions = copies.find(({ machine }) => machine === id)?.status.conditions;
+      if (conditions === undefined || !isUp || isPaused) return [];
+      return { id, name: machineName(id), conditions, isOverloaded: busy >= SATURATED_SHARE };
+    }),
+    recovery: pickBestRecoveryButton(scene),
+    showQueues: undefined,
+  };
+}

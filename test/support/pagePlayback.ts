@@ -1,0 +1,30 @@
+/** Moves a headless page through its run, and reads its story. */
+import { expect, vi } from "vitest";
+import { after, type Micros } from "../../src/base/units.ts";
+import { type Story, selectStory } from "../../src/view/narration/selectStory.ts";
+import type { HeadlessPage } from "./headlessPage.ts";
+
+async function untilShown({ store }: HeadlessPage, at: Micros): Promise<void> {
+  await vi.waitFor(() => {
+    const { virtualNow, playing } = store.getState();
+    expect({ virtualNow, playing }).toEqual({ virtualNow: at, playing: false });
+  });
+}
+
+/** Seeks to `at` and waits for the store to update. */
+export async function seekAndWait(page: HeadlessPage, at: Micros): Promise<void> {
+  await page.session.seek(at);
+  await untilShown(page, at);
+}
+
+/** Advances the run and waits for the store to update. */
+export async function advanceBy(page: HeadlessPage, span: Micros): Promise<void> {
+  const at = after((await page.session.ask("hashNow")).at, span);
+  await page.session.runTo(at);
+  await untilShown(page, at);
+}
+
+/** The story as it reads during playback. */
+export function currentStory({ store }: HeadlessPage): Story {
+  return selectStory({ ...store.getState(), playing: true });
+}
