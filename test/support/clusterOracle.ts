@@ -18,7 +18,7 @@ import { compareVersions, type Version } from "../../src/model/protocol/item.ts"
 import { meanLatency } from "../../src/model/protocol/latency.ts";
 import type { StoredVersion } from "../../src/model/protocol/leaderless.ts";
 import type { Entry } from "../../src/model/protocol/log.ts";
-import { termAt } from "../../src/model/replica/log.ts";
+import { lastLogTerm, termAt } from "../../src/model/replica/log.ts";
 
 const NUMBERS = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
@@ -375,9 +375,18 @@ export class ClusterOracle {
     const has = (index: number, term: number) =>
       index <= disk.snapshot.lastIncludedIndex ||
       disk.entries.some((entry) => entry.index === index && entry.term === term);
+    // A deposed leader may be the only one running, while a majority has moved on without its writes.
+    const isOutvoted = ({ logIndex, term }: Version) =>
+      this.members.filter(
+        ({ disk: other }) =>
+          lastLogTerm(other) > term && logIndex > other.snapshot.lastIncludedIndex && termAt(other, logIndex) !== term,
+      ).length >= this.majority;
     return [...truth.unsettled.values()]
       .flat()
-      .filter(({ lost, version }) => !lost && version.term < this.term(leader) && !has(version.logIndex, version.term));
+      .filter(
+        ({ lost, version }) =>
+          !lost && (version.term < this.term(leader) ? !has(version.logIndex, version.term) : isOutvoted(version)),
+      );
   }
 
   /** Whether only `ids` still have the writes that the leader lacks. */

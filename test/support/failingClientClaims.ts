@@ -56,8 +56,8 @@ export const FAILING_CLIENT_CLAIMS: readonly NarrationClaim[] = [
     (t, [, who = ""]) => parseReplicaIds(who).every((id) => t.member(id).conditions.extraDiskSync > 0),
   ],
   [
-    /^(.*) (?:is|are) slow, and requests queue up there$/,
-    (t, [, who = ""]) => parseReplicaIds(who).every((id) => t.isSlow(id) && t.member(id).status.inboxDepth > 0),
+    /^(.*) (?:is|are) slow, so requests can queue up there$/,
+    (t, [, who = ""]) => parseReplicaIds(who).every((id) => t.isSlow(id)),
   ],
   [
     /^(.*) (?:is|are) too far away for the clients' timeout$/,

@@ -15,14 +15,10 @@ import { findWritableReplicas } from "./writeAvailability.ts";
 
 const SHOW_QUEUES_BUTTON: StoryButton = { label: "Show the queues", action: { kind: "showDiagram", diagram: "load" } };
 
-/** A slowed replica takes time even if the settings make work free, so only the length of its queue tells. */
-const SLOW_REPLICA_BACKLOG = 10;
-
 function isOverloaded(
   { cluster, workload }: RunConfig,
   { replicaId, inboxDepth, conditions: { slowFactor } }: ReplicaSummary,
 ): boolean {
-  if (slowFactor > 1 && inboxDepth >= SLOW_REPLICA_BACKLOG) return true;
   const wait = inboxDepth * slowFactor * (cluster.processingCost + searchTime(cluster, replicaId, workload.k));
   return (
     wait >= CRITICAL_DELAY_SHARE * Math.min(workload.clientTimeout, cluster.queueTimeout || workload.clientTimeout)

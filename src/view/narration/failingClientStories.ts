@@ -22,7 +22,7 @@ interface FailingRequests {
 
 /** A failure counts for this long, so that the successes in between do not make the headline flicker. */
 const RECENT_SPAN = seconds(3);
-/** A bottleneck may fail only an occasional request, so a failure counts for longer while it is present. */
+/** At a bottleneck, failures and successes alternate at random, so each counts for longer. */
 const BOTTLENECK_SPAN = seconds(10);
 
 /** Requests from before a repair, or from the election that follows it, keep timing out for this many microseconds. */
@@ -38,12 +38,13 @@ function assessRequests(experience: ClientExperience, kind: RequestKind): Failin
   const isRecent = failingClients.length > 0 || now - lastFailedAt < RECENT_SPAN;
   if (!isRecent && now - lastFailedAt >= BOTTLENECK_SPAN) return undefined;
   const cause = findFailureCause(experience, kind);
-  const isOngoing =
-    lastFailedAt - changedAt > measureAftermath(experience, kind)
-      ? isRecent || cause?.kind === "bottleneck"
-      : cause !== undefined && (failingClients.length > 0 || (isRecent && cause.kind === "bottleneck"));
+  const isBottleneck = cause?.kind === "bottleneck";
+  const isAftermath = lastFailedAt - changedAt <= measureAftermath(experience, kind);
+  if (isAftermath && (cause === undefined || cause.isUncertain)) return undefined;
+  const isOngoing = isAftermath ? failingClients.length > 0 || (isRecent && isBottleneck) : isRecent || isBottleneck;
   if (!isOngoing) return undefined;
-  return { kind, cause, isTotal: lastSucceededAt === undefined || lastFailedAt - lastSucceededAt >= RECENT_SPAN };
+  const span = isBottleneck ? BOTTLENECK_SPAN : RECENT_SPAN;
+  return { kind, cause, isTotal: lastSucceededAt === undefined || lastFailedAt - lastSucceededAt >= span };
 }
 
 function isExplained({ explains }: Story, { isTotal, cause }: FailingRequests): boolean {

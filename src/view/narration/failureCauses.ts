@@ -38,6 +38,8 @@ export interface CauseInputs {
 export interface FailureCause {
   /** A bottleneck makes requests fail although enough replicas are reachable. */
   readonly kind: "unreachable" | "bottleneck";
+  /** True for a fault that is often harmless, and is blamed only for failures that no recent command explains. */
+  readonly isUncertain?: true;
   readonly reason: string;
   readonly step: StoryButton | undefined;
   readonly more?: StoryButton | undefined;
@@ -103,13 +105,17 @@ function findStalledDisks({ hosts, run }: CauseInputs): FailureCause | undefined
   }));
 }
 
+function blameSlowHosts(hosts: readonly Host[]): FailureCause | undefined {
+  const slow = hosts.filter(({ conditions }) => conditions.slowFactor > 1);
+  const fault = `${isOrAre(slow)} slow, so requests can queue up there`;
+  return blameHosts(slow, fault, "Restore normal speed", (replicaId) => ({ kind: "slow", replicaId, factor: 1 }));
+}
+
 function findOverload({ hosts, recovery, showQueues }: CauseInputs): FailureCause | undefined {
   const overloaded = hosts.filter(({ isOverloaded }) => isOverloaded);
   if (overloaded.length === 0) return undefined;
-  const slow = overloaded.filter(({ conditions }) => conditions.slowFactor > 1);
-  const fault = `${isOrAre(slow)} slow, and requests queue up there`;
   return (
-    blameHosts(slow, fault, "Restore normal speed", (replicaId) => ({ kind: "slow", replicaId, factor: 1 })) ?? {
+    blameSlowHosts(overloaded) ?? {
       kind: "bottleneck",
       reason: "The cluster is overloaded: requests wait too long in its queues.",
       step: recovery ?? showQueues,
@@ -131,12 +137,18 @@ function findBadNetwork({ run: { network, workload }, hosts }: CauseInputs): Fai
     extra: ZERO,
   }));
   if (distant !== undefined || links.every(({ loss }) => loss === 0)) return distant;
-  return { kind: "bottleneck", reason: "The network is dropping messages.", step: undefined };
+  return { kind: "bottleneck", isUncertain: true, reason: "The network is dropping messages.", step: undefined };
 }
 
 /** Returns undefined if nothing in the current state would keep requests of this kind failing. */
 export function findFailureCause(inputs: CauseInputs, kind: RequestKind): FailureCause | undefined {
   const reason = explainUnreachable(inputs, kind);
   if (reason !== undefined) return { kind: "unreachable", reason, step: inputs.recovery };
-  return findOverload(inputs) ?? findStalledDisks(inputs) ?? findBadNetwork(inputs);
+  const slow = blameSlowHosts(inputs.hosts);
+  return (
+    findOverload(inputs) ??
+    findStalledDisks(inputs) ??
+    findBadNetwork(inputs) ??
+    (slow && { ...slow, isUncertain: true })
+  );
 }

@@ -1,10 +1,13 @@
-/** Collects what `failingClientStories.ts` needs to know about a sharded cluster. */
+/** Applies `failingClientStories.ts` to a sharded cluster. */
+
 import { later, ZERO } from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { machineName } from "../../model/protocol/shards.ts";
 import type { ClientExperience } from "./failingClientStories.ts";
+import { putFailingClientsFirst } from "./failingClientStories.ts";
 import { assessShardHealth, type ShardedStoryContext } from "./shardAvailability.ts";
 import { pickBestRecoveryButton } from "./shardedStoryButtons.ts";
+import type { Story } from "./storyTypes.ts";
 
 /** A machine that is busy for this share of the time has no capacity left to shorten its queue. */
 const SATURATED_SHARE = 0.9;
@@ -28,4 +31,16 @@ export function assessShardedExperience(scene: ShardedStoryContext, run: RunConf
     recovery: pickBestRecoveryButton(scene),
     showQueues: undefined,
   };
+}
+
+/** A search that some shard fails to answer still succeeds, so the cluster's own count does not reveal it. */
+export function putShardedClientsFirst(story: Story, scene: ShardedStoryContext, run: RunConfig): Story {
+  const experience = assessShardedExperience(scene, run);
+  const told = putFailingClientsFirst(story, experience);
+  const [searches] = scene.store.shards
+    .map(({ requests }) => requests.searches)
+    .sort((a, b) => (b.lastFailedAt ?? 0) - (a.lastFailedAt ?? 0));
+  if (told.explains !== undefined || searches === undefined) return told;
+  const partial = putFailingClientsFirst(story, { ...experience, requests: { ...experience.requests, searches } });
+  return partial === story ? story : { ...partial, sentence: "Some searches are failing in at least one shard." };
 }

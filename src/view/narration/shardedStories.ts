@@ -28,7 +28,7 @@ import {
   type ShardedStoryState,
   type ShardReplicaFrame,
 } from "./shardAvailability.ts";
-import { assessShardedExperience } from "./shardedClientExperience.ts";
+import { assessShardedExperience, putShardedClientsFirst } from "./shardedClientExperience.ts";
 import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
 import { describeUnderReplication } from "./shardRepairText.ts";
 import { createCommandButton, createKillButton, createRealTimeButton } from "./storyButtons.ts";
@@ -227,7 +227,7 @@ export function narrateShardOverview(facts: ShardedStoryState): Story | undefine
   return (
     narrateOutagePreview(scene) ??
     narrateRebalancePreview(scene) ??
-    putFailingClientsFirst(narrateMachines(scene), assessShardedExperience(scene, config))
+    putShardedClientsFirst(narrateMachines(scene), scene, config)
   );
 }
 

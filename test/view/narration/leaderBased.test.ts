@@ -90,8 +90,9 @@ const seldomWriting = { ...DEFAULT_WORKLOAD, dataset: "colours", writesPerSecond
 
 const READS: readonly SeededNarrationScenario[] = [
   [readingOf(3, "quorum"), 4],
-  [readingOf(5, "asynchronous"), 4],
-  [dying, 2],
+  [readingOf(5, "asynchronous"), 4, 5],
+  [dying, 2, 7],
+  [readingOf(3, "quorum", { only: ["corrupt", "crash", "restart"], obeys: 0.4 }), 1, 18],
   [readingOf(3, "asynchronous", { only: ["partition", "heal", "search"], isLate: true }), 3],
   // With few writes, a new leader takes a while to overwrite the entries that it lacks.
   [{ ...dying, run: { ...dying.run, workload: seldomWriting }, setting: () => asynchronous, isLate: true }, 1, 4],

@@ -37,7 +37,7 @@ function readingOf(cluster: Partial<ClusterConfig>, ...troubles: readonly Comman
 }
 
 const READS: readonly SeededNarrationScenario[] = [
-  [readingOf({}, "crash"), 1, 4],
+  [readingOf({}, "crash"), 1, 4, 6],
   [{ ...readingOf({}), only: ["replaceReplica"], obeys: 0 }, 1],
   [readingOf({ membershipChange: "joint" }, "crash", "cut"), 1],
   [

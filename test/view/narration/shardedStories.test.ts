@@ -83,7 +83,7 @@ type Claim = readonly [RegExp, (truth: ShardedGroundTruth, words: readonly (stri
 
 const CLAIMS: readonly Claim[] = [
   [
-    /^(?:Some )?(?:writes|searches| and )+ are failing$|^A partition separates at least one client from the replicas that could serve it$/i,
+    /^(?:Some )?(?:writes|searches| and )+ are failing(?: in at least one shard)?$|^A partition separates at least one client from the replicas that could serve it$/i,
     (t) => t.shards.some((truth) => truth.clients.some((id) => !truth.shopCanSave(id))),
   ],
   [/^No shard can accept writes$/, (t) => t.stuck.length === t.shards.length],
