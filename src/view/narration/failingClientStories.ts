@@ -49,12 +49,14 @@ function assessRequests(experience: ClientExperience, kind: RequestKind): Failin
 
 function isExplained({ explains }: Story, { isTotal, cause }: FailingRequests): boolean {
   if (explains === undefined || cause?.kind === "bottleneck") return false;
+  if (explains === "strayRequests") return cause === undefined && !isTotal;
   return explains !== "someFailures" || !isTotal;
 }
 
 function narrateFailures({ run, recovery }: ClientExperience, failures: readonly FailingRequests[]): Story {
   const total = failures.filter(({ isTotal }) => isTotal);
-  const worst = total.length > 0 ? total : failures;
+  // A list of the kinds that fail occasionally would keep changing.
+  const worst = total.length > 0 ? total : failures.slice(0, 1);
   const kinds = formatList(worst.map(({ kind }) => kind));
   const cause = worst.find((one) => one.cause !== undefined)?.cause;
   const symptom =

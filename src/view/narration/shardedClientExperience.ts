@@ -40,7 +40,7 @@ export function putShardedClientsFirst(story: Story, scene: ShardedStoryContext,
   const [searches] = scene.store.shards
     .map(({ requests }) => requests.searches)
     .sort((a, b) => (b.lastFailedAt ?? 0) - (a.lastFailedAt ?? 0));
-  if (told.explains !== undefined || searches === undefined) return told;
+  if (told !== story || story.explains === "writeOutage" || searches === undefined) return told;
   const partial = putFailingClientsFirst(story, { ...experience, requests: { ...experience.requests, searches } });
   return partial === story ? story : { ...partial, sentence: "Some searches are failing in at least one shard." };
 }

@@ -245,7 +245,7 @@ function narrateMachines(scene: ShardedStoryContext): Story {
         narrateShardLosses(scene) ??
         narrateRebalance(scene) ??
         narrateHealthyShards(scene))
-    : { ...narrateUnavailableMachines(scene, away), ...offerRealTime(scene) };
+    : { explains: "strayRequests", ...narrateUnavailableMachines(scene, away), ...offerRealTime(scene) };
 }
 
 /** The story of the single shard that the stage shows. */

@@ -60,11 +60,12 @@ export interface StoryTrace {
 export interface Story {
   readonly sentence: string;
   readonly reason: string;
-  /**
-   * The failed requests that this story accounts for: those of the clients that a fault affects, a stop of all writes,
-   * or whatever fails now. `failingClientStories.ts` replaces a story while other requests fail.
-   */
-  readonly explains?: "someFailures" | "writeOutage" | "allFailures";
+  /** The failed requests that this story accounts for. `failingClientStories.ts` replaces it while others fail. */
+  readonly explains?:
+    | "strayRequests" // Clients occasionally try a replica that is unavailable.
+    | "someFailures" // A fault blocks some of the clients.
+    | "writeOutage"
+    | "allFailures";
   /** A second button, which shows something that explains the reason. */
   readonly more?: StoryButton;
   readonly question?: string;

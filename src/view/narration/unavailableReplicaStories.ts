@@ -121,6 +121,7 @@ function narrateFailover(
   const [are, have] = needed === replicasToAcknowledge(config) ? ["are", "have"] : ["were", "had"];
   return {
     sentence: `${nameOf(leader.replicaId)} is the new leader. Nothing was lost.`,
+    explains: "strayRequests",
     readsLogs: true,
     ...(won === undefined ? {} : { more: createExplainButton(`Why ${nameOf(leader.replicaId)}?`, won) }),
     reason:

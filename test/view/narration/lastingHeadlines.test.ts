@@ -59,7 +59,7 @@ function drawFault(rng: RngState, hosts: number): readonly [Command, Command] {
 }
 
 const ADMITS_FAILURES =
-  /failing|stopped|cannot|must wait|No (?:shard|client)|Neither|elect|isolated|paused|down|remain|missing|unavailable/;
+  /failing|stopped|cannot|must wait|No (?:shard|client)|Neither|elect|isolated|paused|down|remain|missing|unavailable|available without|new leader/;
 
 /** Returns what contradicts a headline that stayed on screen during `events`. */
 function findContradiction(
@@ -71,8 +71,12 @@ function findContradiction(
   const hasWritten = events.some((event) => getSucceededKind(event, DEFAULT_WORKLOAD.clientTimeout) === "writes");
   if (/catching up/.test(headline)) return "catching up never ends";
   if (/failing/.test(headline) && failures.length === 0) return "nothing failed";
-  if (failures.length > 2 && (!ADMITS_FAILURES.test(headline) || /All shards are available/.test(headline)))
-    return "clients keep failing";
+  if (failures.length > 2 && !ADMITS_FAILURES.test(headline)) return "clients keep failing";
+  const hasStuckClient = clientIds(3).some((id) => {
+    const own = events.filter((event) => event.source === "client" && event.clientId === id);
+    return own.every(({ fact }) => fact.kind !== "writeAcknowledged");
+  });
+  if (/All shards are available|is the new leader/.test(headline) && hasStuckClient) return "a client cannot write";
   if (/Writes continue|still acknowledges|would stop writes/.test(headline) && !hasWritten) return "no write succeeded";
   if (/^Writes (?:have stopped|.*are failing)|No client can write|No shard/.test(headline) && hasWritten)
     return "writes succeeded";
