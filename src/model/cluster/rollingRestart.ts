@@ -4,9 +4,7 @@ import { formatList } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { CommandProblem } from "../protocol/commands.ts";
-import type { ClusterConfig } from "../protocol/config.ts";
-import { leaderlessConfigOf } from "../protocol/effectiveConfig.ts";
-import { quorumRulesAmong } from "../protocol/quorumRules.ts";
+import { restartRulesAmong } from "../protocol/quorumRules.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards.ts";
 import { canStoreWrites } from "./disk.ts";
 import { committedMembers } from "./membership.ts";
@@ -22,17 +20,11 @@ export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaI
   const { cluster: config } = cluster.config;
   const { voters } = committedMembers(cluster);
   const unable = config.rollingRestart === "safe" ? cluster.members.filter((member) => !canStoreWrites(member)) : [];
-  const rules = quorumRulesAmong(config.restartQuorum === "complete" ? config : withPlainWriteQuorum(config), voters);
+  const rules = restartRulesAmong(config, voters);
   const remaining = listVoterReach(cluster, [...stopped, ...unable.map(({ id }) => id)]);
   const others = voters.length - stopped.length;
   if (stopped.length === 0 || others <= 0) return false;
   return !remaining.some(({ id, reachable }) => reachable.length >= others || rules.canFailOver(id, reachable));
-}
-
-/** The legacy rule: as if a leaderless write needed any W replicas, in whichever region, and no read before it. */
-function withPlainWriteQuorum(config: ClusterConfig): ClusterConfig {
-  const plain = { askBeforeWriting: false, conflictRule: "lastWrite", quorumOf: "all" } as const;
-  return { ...config, leaderless: { ...leaderlessConfigOf(config), ...plain } };
 }
 
 /** The warning for a rolling restart that timed out. `skipped` names the replicas or machines that it never reached. */

@@ -5,9 +5,16 @@
  * The rules know nothing about faults. The caller passes `reachable`: the running replicas that exchange messages with
  * the replica in question, including that replica. `storing` lists the replicas that would store its writes.
  */
+
 import { majorityOf, type ReplicaId } from "../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type Region } from "./config.ts";
-import { asksBeforeWriting, replicasToAcknowledge, scaleQuorum, usesRegionalQuorums } from "./effectiveConfig.ts";
+import {
+  asksBeforeWriting,
+  leaderlessConfigOf,
+  replicasToAcknowledge,
+  scaleQuorum,
+  usesRegionalQuorums,
+} from "./effectiveConfig.ts";
 import { initialMembers, type Members, voterSetsOf } from "./membership.ts";
 
 type Replicas = readonly ReplicaId[];
@@ -232,4 +239,15 @@ export function countRequiredReplicas(config: ClusterConfig, voters = config.rep
   const copies = countGuaranteedCopies(config, voters);
   if (kindOfCluster(config) === "led") return Math.max(copies, majorityOf(voters));
   return asksBeforeWriting(config) ? Math.max(copies, scaleQuorum(config, config.readQuorum, voters)) : copies;
+}
+
+/** The legacy rule: as if a leaderless write needed any W replicas, in whichever region, and no read before it. */
+function withPlainWriteQuorum(config: ClusterConfig): ClusterConfig {
+  const plain = { askBeforeWriting: false, conflictRule: "lastWrite", quorumOf: "all" } as const;
+  return { ...config, leaderless: { ...leaderlessConfigOf(config), ...plain } };
+}
+
+/** The rules whose quorum a rolling restart protects. */
+export function restartRulesAmong(config: ClusterConfig, voters: Replicas): QuorumRules {
+  return quorumRulesAmong(config.restartQuorum === "complete" ? config : withPlainWriteQuorum(config), voters);
 }

@@ -43,7 +43,8 @@ function assessRequests(experience: ClientExperience, kind: RequestKind): Failin
   if (isAftermath && (cause === undefined || cause.isUncertain)) return undefined;
   const isOngoing = isAftermath ? failingClients.length > 0 || (isRecent && isBottleneck) : isRecent || isBottleneck;
   if (!isOngoing) return undefined;
-  const span = isBottleneck ? BOTTLENECK_SPAN : RECENT_SPAN;
+  // With a quorum, a few seconds without a success may be chance.
+  const span = cause?.kind === "noQuorum" ? RECENT_SPAN : BOTTLENECK_SPAN;
   return { kind, cause, isTotal: lastSucceededAt === undefined || lastFailedAt - lastSucceededAt >= span };
 }
 

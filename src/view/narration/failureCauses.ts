@@ -37,7 +37,7 @@ export interface CauseInputs {
 
 export interface FailureCause {
   /** A bottleneck makes requests fail although enough replicas are reachable. */
-  readonly kind: "unreachable" | "bottleneck";
+  readonly kind: "noQuorum" | "partition" | "bottleneck";
   /** True for a fault that is often harmless, and is blamed only for failures that no recent command explains. */
   readonly isUncertain?: true;
   readonly reason: string;
@@ -57,16 +57,24 @@ function findServingReplicas(group: ClusterHealth, kind: RequestKind): readonly 
   });
 }
 
-function explainUnreachable({ groups }: CauseInputs, kind: RequestKind): string | undefined {
+function findUnreachable({ groups, recovery: step }: CauseInputs, kind: RequestKind): FailureCause | undefined {
   const serving = groups.map((group) => ({ ...group.facts, replicas: findServingReplicas(group, kind) }));
   if (serving.some(({ replicas }) => replicas.length === 0))
-    return kind === "writes"
-      ? "Too few replicas are available for a write quorum."
-      : "Too few replicas are available to answer.";
+    return {
+      kind: "noQuorum",
+      reason: `Too few replicas are available ${kind === "writes" ? "for a write quorum" : "to answer"}.`,
+      step,
+    };
   const isCutOff = serving.some(({ clients, cuts, replicas }) =>
     clients.some(({ clientId }) => replicas.every(({ replicaId }) => !isConnected(cuts, clientId, replicaId))),
   );
-  return isCutOff ? "A partition separates at least one client from the replicas that could serve it." : undefined;
+  return isCutOff
+    ? {
+        kind: "partition",
+        reason: "A partition separates at least one client from the replicas that could serve it.",
+        step,
+      }
+    : undefined;
 }
 
 const formatHosts = (hosts: readonly Host[]): string => formatList(hosts.map(({ name }) => name));
@@ -142,10 +150,9 @@ function findBadNetwork({ run: { network, workload }, hosts }: CauseInputs): Fai
 
 /** Returns undefined if nothing in the current state would keep requests of this kind failing. */
 export function findFailureCause(inputs: CauseInputs, kind: RequestKind): FailureCause | undefined {
-  const reason = explainUnreachable(inputs, kind);
-  if (reason !== undefined) return { kind: "unreachable", reason, step: inputs.recovery };
   const slow = blameSlowHosts(inputs.hosts);
   return (
+    findUnreachable(inputs, kind) ??
     findOverload(inputs) ??
     findStalledDisks(inputs) ??
     findBadNetwork(inputs) ??

@@ -5,11 +5,17 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { type ClusterConfig, kindOfCluster } from "../../model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { mayHideWrite } from "../../model/protocol/membership.ts";
-import { countRequiredReplicas, countVotesToElect } from "../../model/protocol/quorumRules.ts";
+import {
+  countRequiredReplicas,
+  countVotesToElect,
+  type QuorumRules,
+  quorumRulesAmong,
+  restartRulesAmong,
+} from "../../model/protocol/quorumRules.ts";
 import { currentLeader, isConnected } from "../store/clusterSelectors.ts";
 import { filterVoters } from "../store/membershipView.ts";
 import type { ReplicaSummary, RunState } from "../store/runState.ts";
-import { isResponsive } from "./clusterHealth.ts";
+import { idsOf, isResponsive } from "./clusterHealth.ts";
 import { describeRequiredReplicas, describeTolerableFailures, spellNumber } from "./storyPhrases.ts";
 
 /** `joining` is the number of new voters, which are assumed to be healthy. `leaving` lists the voters to remove. */
@@ -134,12 +140,22 @@ export function describeRestartImpact(config: ClusterConfig, { replicas, cuts, g
   if (orders.some(({ kind }) => kind === "restarts")) return "A rolling restart was already requested.";
   if (orders.length > 0) return QUEUED_TEXT;
   const voters = filterVoters(replicas);
-  const needed = countRequiredReplicas(config, voters.length);
-  const hasSpare = voters.every(({ replicaId }) => countLargestGroup(without(voters, [replicaId]), cuts) >= needed);
-  const hasToWait = voters.some(({ replicaId }) => {
-    const others = without(voters, [replicaId]);
-    return countLargestGroup(others, cuts) < Math.min(others.length, needed);
-  });
+  const survivesWithout = (rules: QuorumRules, stopped: ReplicaId): boolean => {
+    const running = idsOf(without(voters, [stopped]).filter(isResponsive));
+    return running.some((hub) =>
+      rules.canFailOver(
+        hub,
+        running.filter((id) => isConnected(cuts, hub, id)),
+      ),
+    );
+  };
+  const ids = idsOf(voters);
+  const hasSpare = ids.every((id) => survivesWithout(quorumRulesAmong(config, ids), id));
+  const hasToWait = ids.some(
+    (id) =>
+      countLargestGroup(without(voters, [id]), cuts) < ids.length - 1 &&
+      !survivesWithout(restartRulesAmong(config, ids), id),
+  );
   if (config.rollingRestart === "safe" && hasToWait) return "The restart will wait until more replicas are reachable.";
   return `Each replica is down for a second. ${hasSpare ? "Writes can continue" : "Writes may stall"}.`;
 }

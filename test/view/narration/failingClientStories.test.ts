@@ -69,6 +69,7 @@ describe.each([
     run.give({ kind: "partition", groups: [[c1]] });
     expect(run.storyAfter(seconds(10))).toMatchObject({
       sentence: expect.stringMatching(/^Some writes.* are failing|cannot write/),
+      reason: expect.stringMatching(/^A partition separates|cannot reach any replica/),
       step: { label: "Heal the network" },
     });
     run.give({ kind: "heal" });
@@ -87,6 +88,16 @@ it("the story of a single shard reports its failing clients, and still leads bac
   expect(run.storyAfter(seconds(10))).toMatchObject({
     sentence: expect.stringMatching(/^Shard A: some .* are failing\.$/),
     step: { label: "Back to all shards" },
+  });
+});
+
+it("a rolling restart that blocks writes says so, and can still be cancelled", () => {
+  const run = startRun({ mode: "synchronous" });
+  run.give({ kind: "restartAll", lasts: seconds(10), caughtUp: true, leaderLast: true, handOver: true });
+  expect(run.storyAfter(seconds(5))).toMatchObject({
+    sentence: "Writes are failing.",
+    reason: "Too few replicas are available for a write quorum.",
+    more: { label: "Cancel restart" },
   });
 });
 
