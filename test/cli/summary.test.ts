@@ -151,6 +151,11 @@ describe("what clients experienced", () => {
     expect(text).toMatch(/No client tried to write\. \d+ of 35 searches did not succeed for c2\./);
   });
 
+  it("mentions partial answers, which do not count as failures", async () => {
+    const { text, report } = await summarize({ ...halfDown, cluster: { replicas: 1 } });
+    expect(text).toContain(`${report.answers?.partial} answers lacked the results of at least one shard.`);
+  });
+
   it("says how many lost writes were acknowledged too late", async () => {
     expect((await summarize(LATE_AND_LOST)).text).toContain(
       "2 acknowledged writes were LOST. 1 lost write was acknowledged only after",

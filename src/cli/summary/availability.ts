@@ -43,7 +43,11 @@ function describeRequests(report: Report, kind: RequestKind): readonly string[] 
 }
 
 export function describeAvailability(report: Report): readonly string[] {
-  return REQUEST_KINDS.flatMap((kind) => describeRequests(report, kind));
+  const lines = REQUEST_KINDS.flatMap((kind) => describeRequests(report, kind));
+  const partial = report.answers?.partial ?? 0;
+  return partial === 0
+    ? lines
+    : [...lines, `${countOfNoun(partial, "answer")} lacked the results of at least one shard.`];
 }
 
 function describeStoppedShards({ exposure }: Report): readonly string[] {

@@ -8,7 +8,7 @@
  */
 import { assertNever, present } from "../../base/assert.ts";
 import { type ClientId, clientIds, clientSlotOf } from "../../base/ids.ts";
-import { between, type Micros, millis } from "../../base/units.ts";
+import { between, type Micros, millis, ZERO } from "../../base/units.ts";
 import type { WorkloadConfig } from "../protocol/config.ts";
 import type { RequestCounts } from "../protocol/report.ts";
 import { REQUEST_KINDS, type RequestEvent, type RequestKind } from "../protocol/requests.ts";
@@ -23,6 +23,8 @@ const RATE_OPTIONS = { writes: "writesPerSecond", reads: "readsPerSecond", searc
 /** A client's wait for its next success. */
 export interface Wait {
   readonly from: Micros;
+  /** True if the wait began with a success that left the client's newest request open. The next request replaces it. */
+  readonly isLeftOver: boolean;
   /** The start of the current stretch, in which the client always had a request open; undefined during a pause. */
   activeSince: Micros | undefined;
   /** Microseconds that count from before the current stretch. */
@@ -40,6 +42,9 @@ export interface RequestStream {
   wait: Wait | undefined;
   /** The longest completed wait, in microseconds. */
   longestWait: number;
+  /** When the client last started a request, and how many requests from that instant are open. */
+  newestStartedAt: Micros;
+  newestOpen: number;
   lastLatency: Micros | undefined;
   lastSucceededAt: Micros | undefined;
   lastFailedAt: Micros | undefined;
@@ -65,6 +70,8 @@ export function createRequestAccount({ clients }: WorkloadConfig): RequestAccoun
       counts: createRequestCounts(),
       wait: undefined,
       longestWait: 0,
+      newestStartedAt: ZERO,
+      newestOpen: 0,
       lastLatency: undefined,
       lastSucceededAt: undefined,
       lastFailedAt: undefined,
@@ -94,13 +101,13 @@ export function findNotableStretch({ wait, lastLatency }: RequestStream, now: Mi
 }
 
 export function recordRequestEvent(account: RequestAccount, event: RequestEvent, workload: WorkloadConfig): void {
-  const { at, step } = event;
+  const { step } = event;
   const stream = present(account[event.kind][clientSlotOf(event.client)], "the client of a request");
   const { counts } = stream;
   switch (step) {
     case "started":
       counts.requests += 1;
-      recordOpening(stream, at);
+      recordOpening(account, stream, event);
       break;
     case "attempted":
       counts.attempts += 1;
@@ -122,7 +129,7 @@ export function recordRequestEvent(account: RequestAccount, event: RequestEvent,
       account.unknownWrites -= 1;
       // A real client would not see a late acknowledgement, so it ends no outage.
       if (step === "succeededLate") counts.succeededLate += 1;
-      else recordOpening(stream, at);
+      else recordOpening(account, stream, event);
       break;
     default:
       assertNever(step);
@@ -139,23 +146,45 @@ export function recordWorkload(account: RequestAccount, workload: WorkloadConfig
   }
 }
 
-function recordOpening(stream: RequestStream, at: Micros): void {
+function createWait(at: Micros, isLeftOver: boolean): Wait {
+  return { from: at, isLeftOver, activeSince: at, counted: 0, pausedAt: undefined, failedAt: undefined };
+}
+
+function recordOpening(account: RequestAccount, stream: RequestStream, event: RequestEvent): void {
+  const { at, startedAt } = event;
   stream.counts.open += 1;
-  stream.wait ??= { from: at, activeSince: at, counted: 0, pausedAt: undefined, failedAt: undefined };
+  if (startedAt > stream.newestStartedAt) {
+    stream.newestStartedAt = startedAt;
+    stream.newestOpen = 0;
+  }
+  if (startedAt === stream.newestStartedAt) stream.newestOpen += 1;
+  if (stream.wait?.isLeftOver) endWait(account, stream, event);
+  stream.wait ??= createWait(at, false);
   stream.wait.activeSince ??= at;
+}
+
+function recordClosing(stream: RequestStream, { startedAt }: RequestEvent): void {
+  stream.counts.open -= 1;
+  if (startedAt === stream.newestStartedAt) stream.newestOpen -= 1;
 }
 
 function recordSpan(account: RequestAccount, { kind, client }: RequestEvent, from: Micros, to: Micros): void {
   if (kind === "writes") addOutageSpan(account.writeOutages, createOutageSpan(client, from, to, false));
 }
 
-function recordSuccess(account: RequestAccount, stream: RequestStream, event: RequestEvent): void {
+function endWait(account: RequestAccount, stream: RequestStream, event: RequestEvent): void {
   const { at } = event;
   const notableSince = findNotableStretch(stream, at);
   if (notableSince !== undefined) recordSpan(account, event, notableSince, at);
   if (stream.wait !== undefined) stream.longestWait = Math.max(stream.longestWait, measureWait(stream.wait, at));
-  stream.counts.open -= 1;
   stream.wait = undefined;
+}
+
+function recordSuccess(account: RequestAccount, stream: RequestStream, event: RequestEvent): void {
+  const { at } = event;
+  endWait(account, stream, event);
+  recordClosing(stream, event);
+  if (stream.newestOpen > 0 && stream.counts.open > 0) stream.wait = createWait(at, true);
   stream.lastLatency = between(event.startedAt, at);
   stream.lastSucceededAt = at;
   if (event.kind === "writes") account.writesFailingAt = undefined;
@@ -177,7 +206,7 @@ function recordFailure(
 ): void {
   const { at } = event;
   const { wait, counts } = stream;
-  counts.open -= 1;
+  recordClosing(stream, event);
   stream.lastFailedAt = at;
   if (wait?.activeSince === undefined) return;
   // A request from before the last success says nothing about this wait, unless the client has nothing else open.

@@ -108,6 +108,13 @@ describe("the longest write outage", () => {
     expect(outageOf({ ...blocked, workload: { writesPerSecond: 20 }, actions })).toBeCloseTo(4 + 5, 0);
   });
 
+  it("includes the wait for the last write, although an earlier write was acknowledged after it was sent", () => {
+    const actions = [write("1s"), write("1030ms"), { ...crash, at: "1045ms" }];
+    const { clients } = runAndRecount({ ...blocked, workload: {}, actions, until: "5s" });
+    expect(clients.writes).toMatchObject({ succeeded: 1, failed: 1 });
+    expect(clients.longestWriteOutageSeconds).toBeCloseTo(2, 1);
+  });
+
   it("does not blame the cluster for the long pause after one failed write", () => {
     const workload = { clients: 1, writesPerSecond: 0.1 };
     expect(outageOf({ ...blocked, workload, actions: [{ ...crash, at: "9s", for: "4s" }] })).toBeCloseTo(2, 0);

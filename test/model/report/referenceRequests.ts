@@ -102,6 +102,21 @@ function mergeSearches(parts: readonly Request[], trace: readonly Line[]): Reque
   return [...searches.values()];
 }
 
+/** How long a client keeps waiting after a success that leaves its newest request open, until it sends another. */
+function measureLeftOver(requests: readonly Request[], { at, sequence }: Line, until: number) {
+  const waits = requests.flatMap((request) =>
+    request.waits.map((wait) => ({ ...wait, firstAt: request.waits[0]?.start.at ?? 0 })),
+  );
+  const sent = waits.filter(({ start }) => start.sequence < sequence);
+  const open = sent.filter(({ end }) => end === undefined || end.sequence > sequence);
+  const newest = Math.max(...sent.map(({ firstAt }) => firstAt));
+  if (!open.some(({ firstAt }) => firstAt === newest)) return 0;
+  const next = waits
+    .flatMap(({ start, end, isSuccess }) => (isSuccess && end ? [start, end] : [start]))
+    .filter((line) => line.sequence > sequence);
+  return Math.min(Math.max(...open.map(({ end }) => end?.at ?? until)), ...next.map((line) => line.at)) - at;
+}
+
 /** Tries every request of one client, shard and kind as the start of the longest outage. */
 function measureOutage(requests: readonly Request[], until: number, wasRunning: (from: number, to: number) => boolean) {
   const waits = requests.flatMap((request) => request.waits).sort((a, b) => a.start.sequence - b.start.sequence);
@@ -128,7 +143,11 @@ function measureOutage(requests: readonly Request[], until: number, wasRunning: 
     });
     return end.at - start.at - idle.reduce((sum, { from, to }) => sum + to.at - from, 0);
   });
-  return Math.round(Math.max(0, ...lengths) / 1_000) / 1_000;
+  return (
+    Math.round(
+      Math.max(0, ...lengths, ...successes.map((success) => measureLeftOver(requests, success, until))) / 1_000,
+    ) / 1_000
+  );
 }
 
 /** The `clients` of a report. For the report of one shard, pass only that shard's lines. */
