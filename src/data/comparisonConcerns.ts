@@ -93,7 +93,7 @@ const REQUEST_SHARE: Scale = {
 };
 const DATA_SHARE = createScale(formatMetricShare, PERCENTAGE_POINT);
 const MISSED_SHARE = createScale((missed) => formatMetricShare(1 - missed), PERCENTAGE_POINT);
-const SECONDS = createScale(formatMetricSeconds, 0.1);
+const SECONDS = createScale(formatMetricSeconds, 0.05);
 const MILLISECONDS = createScale(formatLatencyMs, 1);
 const BYTES = createScale((bytes) => formatFileSize(Math.round(bytes)), 1_000);
 

@@ -43,8 +43,6 @@ interface Context extends ConclusionWording, TradeOffs {
 }
 
 const MAX_NAMED_CASES = 6;
-/** A case that fails this much more of its requests than another is flattered by figures that leave them out. */
-const FLATTERING_FAILURE_SHARE = 0.1;
 /** A single search that missed at least this share of the true neighbours is worth a warning. */
 const NOTABLE_MISSED_SHARE = 0.5;
 
@@ -83,21 +81,18 @@ function describeBest(differences: Group<Difference>, context: Context): string 
   const [{ best }] = differences;
   const leads = differences.map((difference) => describeLead(difference, context));
   const others = context.cases.filter((one) => !best.includes(one));
-  if (best.length > 2 * others.length && others.length <= MAX_NAMED_CASES) {
-    return `Every ${context.noun} but ${listNames(others)} has ${formatList(leads)}.`;
+  if (best.length > MAX_NAMED_CASES && others.length <= MAX_NAMED_CASES) {
+    return `Apart from ${listNames(others)}, all have ${formatList(leads)}.`;
   }
   return `${listNames(best)} ${best.length === 1 ? "has" : "have"} ${formatList(leads)}.`;
 }
 
 /** Qualifies a lead that was measured only on the requests that a case did not fail. */
-function describeOmittedRequests(differences: readonly Difference[], { cases }: Context): readonly string[] {
+function describeOmittedRequests(differences: readonly Difference[]): readonly string[] {
   return (["failedWrites", "failedReads"] as const).flatMap((key) => {
-    const lowest = Math.min(...cases.flatMap((one) => one[key] ?? []));
-    const flattered = cases.filter(
-      (one) =>
-        (one[key] ?? 0) - lowest >= FLATTERING_FAILURE_SHARE &&
-        differences.some(({ measure, best }) => measure.omits === key && best.includes(one)),
-    );
+    const flattered = [
+      ...new Set(differences.filter(({ measure }) => measure.omits === key).flatMap((one) => one.flattered)),
+    ];
     if (flattered.length === 0) return [];
     const requests = key === "failedWrites" ? "writes" : "reads and searches";
     return [
@@ -200,7 +195,7 @@ export function concludeComparison(cases: Cases, wording: ConclusionWording): Co
     const groups = groupBy(own, ({ best }) => best.map((one) => cases.indexOf(one)).join());
     const sentences = [
       ...groups.map((group) => describeBest(group, context)),
-      ...describeOmittedRequests(own, context),
+      ...describeOmittedRequests(own),
       ...(CAVEATS[concern]?.(context) ?? []),
     ];
     return { concern, sentences };

@@ -17,6 +17,8 @@ export interface Difference {
   readonly measure: Measure;
   /** The case with the lowest value, and all that tie with it. */
   readonly best: readonly ComparedCase[];
+  /** The cases in `best` that failed many of the requests which the measure would have covered. */
+  readonly flattered: readonly ComparedCase[];
   readonly behind: readonly ComparedCase[];
   /** The cases in `behind` whose deficit could be chance. */
   readonly uncertain: readonly ComparedCase[];
@@ -55,16 +57,31 @@ function isConsistentlyWorse({ seeds }: ComparedCase, other: ComparedCase, measu
   return worse > better && signTestPValue(better, worse) < level;
 }
 
+/** A case that fails this much more of its requests than another is flattered by figures that leave them out. */
+const FLATTERING_FAILURE_SHARE = 0.1;
+
+function listFlattered(
+  best: readonly ComparedCase[],
+  cases: readonly ComparedCase[],
+  { omits }: Measure,
+): readonly ComparedCase[] {
+  if (omits === undefined) return [];
+  const lowest = Math.min(...cases.flatMap((one) => one[omits] ?? []));
+  return best.filter((one) => (one[omits] ?? 0) - lowest >= FLATTERING_FAILURE_SHARE);
+}
+
 function findDifference(cases: readonly ComparedCase[], measure: Measure): Difference | undefined {
   const measured = cases.filter((one) => typeof one[measure.key] === "number");
   const lowestValue = Math.min(...measured.flatMap((one) => one[measure.key] ?? []));
   const lowest = measured.filter((one) => one[measure.key] === lowestValue);
   const behind = measured.filter((one) => isWorse(one, lowest[0], measure));
   if (behind.length === 0) return undefined;
+  const best = measured.filter((one) => !behind.includes(one));
   const level = pairwiseSignificanceLevel(cases.length);
   return {
     measure,
-    best: measured.filter((one) => !behind.includes(one)),
+    best,
+    flattered: listFlattered(best, cases, measure),
     behind,
     uncertain: behind.filter((one) => !lowest.some((other) => isConsistentlyWorse(one, other, measure, level))),
   };

@@ -14,7 +14,7 @@ const CALM: ComparedCase = {
 const WORDING = { noun: "case", scope: "here" };
 
 function buildCases(changes: readonly Partial<ComparedCase>[]): readonly ComparedCase[] {
-  return changes.map((change, at) => ({ ...CALM, ...change, name: "ABCDEF".charAt(at) }));
+  return changes.map((change, at) => ({ ...CALM, ...change, name: "ABCDEFGH".charAt(at) }));
 }
 
 function conclude(...changes: readonly Partial<ComparedCase>[]): readonly string[] {
@@ -111,6 +111,12 @@ describe("the sentences", () => {
       "Durability: B has no lost writes (against 5). B acknowledged no writes at all. Some lost writes were acknowledged only after their timeout: 2 of 5 with A.",
       "Availability: B answered no reads or searches at all.",
     ]);
+  });
+
+  it("name the exceptions if too many cases tie", () => {
+    expect(conclude({ lost: 1 }, ...Array.from({ length: 7 }, () => ({})))).toContain(
+      "Durability: Apart from A, all have no lost writes (against 1 for A).",
+    );
   });
 
   it("do not round a rare stale answer away", () => {

@@ -127,6 +127,20 @@ test("class mode plays the runs with their counters, then shows a large table", 
   await expectAccessible(page, "the table for a class", { within: "[role=dialog]" });
 });
 
+test("no replica is cut off when a presenter compares the modes", { tag: "@long" }, async ({ page }) => {
+  await openPaused(page);
+  await page.keyboard.press("f");
+  await expect(page.locator("html")).toHaveAttribute("data-presenter");
+  await page.keyboard.press("m");
+  await dialogOf(page).getByRole("button", { name: "Pause" }).click();
+  await dialogOf(page).getByRole("slider").press("Home");
+  for (const name of ["r1", "r2", "r3"]) {
+    await expect(page.locator(".compare-field").first().getByText(name, { exact: true }).first()).toBeInViewport({
+      ratio: 0.99,
+    });
+  }
+});
+
 test("the comparison dialog passes the accessibility audit", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
   await page.keyboard.press("m");

@@ -19,7 +19,7 @@ const CLAIMS: readonly Claim[] = [
   [/(no|fewest) lost writes/, (run) => run.lost, () => 0],
   [/(no|fewest) discarded writes/, (run) => run.discarded, () => 0],
   [/(no|fewest) failed writes/, ({ clients }) => failedShare(clients.writes), shareTolerance],
-  [/shortest write outage/, ({ clients }) => clients.longestWriteOutageSeconds, (value) => Math.max(0.1, 0.1 * value)],
+  [/shortest write outage/, ({ clients }) => clients.longestWriteOutageSeconds, (value) => Math.max(0.05, 0.1 * value)],
   [/(no|fewest) failed reads/, ({ clients }) => failedShare(clients.reads, clients.searches), shareTolerance],
   [/(no|fewest) stale answers/, (run) => run.stale / run.answers, shareTolerance],
   [/fastest writes(?! at)/, (run) => run.clientWriteP50 ?? Number.NaN, latencyTolerance],
@@ -28,8 +28,7 @@ const CLAIMS: readonly Claim[] = [
 
 /** The runs that are the subject of a sentence. */
 function findSubjects(sentence: string | undefined, runs: readonly NamedRun[]): readonly NamedRun[] {
-  const [, every, names = ""] =
-    /^(Every \w+(?: but )?)?(.*?) (?:has|have|is|are|lost|acknowledged) /.exec(sentence ?? "") ?? [];
+  const [, every, names = ""] = /^(Every \w+)?(.*?) (?:has|have|is|are|lost|acknowledged) /.exec(sentence ?? "") ?? [];
   const titles = names.replace(/[“”]/g, "").split(/, | and /);
   return runs.filter(({ title }) => titles.includes(title) === (every === undefined));
 }

@@ -120,9 +120,7 @@ export function CompareTable({ columns, span, showsAll = false, children }: Comp
         <table className="compare-table facts wide">
           <caption className="strong">
             Measured from {formatClock(span.from)} to {formatClock(span.to)}
-            {best.size === 0 ? null : (
-              <span className="plain quiet">. The best values, and those close to them, are shaded.</span>
-            )}
+            {best.size === 0 ? null : <span className="plain quiet">. Shading marks the best results.</span>}
           </caption>
           <thead>
             <tr>

@@ -212,7 +212,7 @@ export function selectComparisonMetrics(keys: readonly string[]): readonly Compa
 
 /** Shown below the table. */
 export const METRIC_NOTES: readonly string[] = [
-  "Latency: the time from a client’s first attempt to the response. Write latency covers acknowledged writes, and read latency covers reads and searches.",
+  "Latency: the time from a client’s first attempt to the response. Write latency covers acknowledged writes, and read latency covers answered reads and searches. A column that failed far more requests than another is not marked as best on latency or stale reads.",
   "Stale reads: reads and searches that missed or contradicted an earlier acknowledged write, or returned a deleted item.",
   "Lost: an acknowledged write that the leader lacks, that a majority has overwritten, or that is no longer on any disk. Missing: no running replica has the write at the end, but it will return when a replica that has it restarts. Writes that a restore discards are counted separately.",
   "Outage: the time from a client’s request until its next success. In a healthy cluster, the longest outage is about one request’s latency. Time without a write quorum: no replica that accepted writes from a client could reach as many replicas as the mode requires.",

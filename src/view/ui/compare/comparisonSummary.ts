@@ -134,15 +134,16 @@ export function concludeRuns(runs: readonly NamedRun[], { kind }: Pick<Compariso
 
 /**
  * The positions of the best runs on each measure that differs. A run that acknowledged nothing earns no mark for
- * losing nothing.
+ * losing nothing, nor does a run that failed many requests for the latency or freshness of the rest.
  */
 export function findBestPositions(runs: readonly NamedRun[]): ReadonlyMap<keyof Figures, readonly number[]> {
   const cases = runs.map(toComparedCase);
   return new Map(
-    findTradeOffs(cases).differences.map(({ measure, best }) => [
+    findTradeOffs(cases).differences.map(({ measure, best, flattered }) => [
       measure.key,
       best
         .filter((one) => measure.concern !== "Durability" || !acknowledgedNothing(one))
+        .filter((one) => !flattered.includes(one))
         .map((one) => cases.indexOf(one)),
     ]),
   );

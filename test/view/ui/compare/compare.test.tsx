@@ -54,7 +54,7 @@ describe("comparing the modes", () => {
     ).toBeVisible();
     expect(within(dialog).getByText("No mode is best on every concern in this period.")).toBeVisible();
     expect(within(dialog).getByRole("list", { name: "Results by concern" })).toHaveTextContent(
-      /^Durability. Every mode but Asynchronous has no lost writes./,
+      /^Durability. Quorum, Synchronous and Leaderless have no lost writes./,
     );
     expect(within(dialog).queryByRole("button", { name: "Your faults" })).toBeNull();
     expect(

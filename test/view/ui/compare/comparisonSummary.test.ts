@@ -179,6 +179,13 @@ describe("the conclusion", () => {
     expect(describeWhoLostWhat(runs)).toContain("Synchronous acknowledged no writes at all.");
   });
 
+  it("does not mark the latency of a run that failed most of its writes", () => {
+    const clients = buildClientFigures({ writes: buildRequestCounts(300, { failed: 250 }) });
+    expect(
+      findBestPositions(runsOf(MODES, [{ clientWriteP99: 50 }, {}, { clientWriteP99: 50, clients }])).get("writeP99"),
+    ).toEqual([0]);
+  });
+
   it("is true for arbitrary metrics", () => {
     const anyRuns = fc.array(fc.tuple(anySettings, anyMeasures), { minLength: 2, maxLength: 6 }).map((found) =>
       runsOf(
