@@ -65,6 +65,8 @@ export interface OpenRun {
 const LEAD_IN = seconds(1);
 /** How long a comparison continues at least after the last fault or repair, for timeouts and recovery to show. */
 const AFTERMATH = seconds(10);
+/** Limits the work that merely opening the dialog starts. The user can choose a longer duration. */
+const MAX_DEFAULT_FAULT_SPAN = seconds(300);
 
 function findStart({ inputs, at }: OpenRun, basis: Exclude<ComparisonBasis, "branches">): Micros {
   if (basis === "here") return at;
@@ -76,12 +78,13 @@ function findSpanCovering(length: Micros): SpanChoice {
   return SPAN_CHOICES.find(({ value }) => seconds(Number(value)) >= length)?.value ?? "3600";
 }
 
-/** The shortest length on offer that covers the whole run or all its faults, if `basis` asks for them. */
+/** The shortest length on offer that covers the whole run or its faults, if `basis` asks for them. */
 export function defaultComparisonSpan(open: OpenRun, basis: ComparisonBasis): SpanChoice {
   if (basis === "beginning") return findSpanCovering(later(open.end, seconds(MIN_FULL_SPAN_SECONDS)));
   const faults = basis === "faults" ? findFaultPeriod(open.inputs) : undefined;
   if (faults === undefined) return DEFAULT_COMPARISON_SPAN;
-  return findSpanCovering(between(findStart(open, "faults"), after(faults.to, AFTERMATH)));
+  const length = between(findStart(open, "faults"), after(faults.to, AFTERMATH));
+  return findSpanCovering(earlier(length, MAX_DEFAULT_FAULT_SPAN));
 }
 
 /** Virtual time from the playhead to a fault, from a leader's isolation to its crash, and from there to its restart. */

@@ -56,6 +56,10 @@ it("covers the faults and their repairs, and adds no fault", () => {
   });
 });
 
+it("starts with at most five minutes", () => {
+  expect(defaultComparisonSpan(openRun([2, CRASH], [9_000, CRASH]), "faults")).toBe("300");
+});
+
 it("does not take settings or repairs for faults", () => {
   const { inputs } = openRun(
     [1, { kind: "setMode", mode: "synchronous" }],
