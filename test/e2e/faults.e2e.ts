@@ -105,7 +105,7 @@ test("an isolated leader acknowledges nothing in quorum mode, and rolls back wit
   await expect(replica(page, "r1", /follower of r[23]/)).toContainText("up to date");
   await expect((await events(page)).filter({ hasText: "r1 rolled back" }).first()).toBeVisible();
   expect(await counter(page, "lost")).toBe(0);
-  await expect(page.getByRole("status", { name: "Guarantees: No acknowledged write lost" })).toBeVisible();
+  await expect(page.getByRole("status", { name: /^Guarantees: \d+ writes failed, none lost$/ })).toBeVisible();
 });
 
 test("in asynchronous mode, an isolated leader's acknowledged writes are lost on healing and counted", {

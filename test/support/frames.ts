@@ -15,11 +15,13 @@ import {
   aLostFlight,
   anOperation,
   aReplica,
+  aRequestStatus,
   aStrip,
   c1,
   c2,
   c3,
   calmCounters,
+  calmRequests,
   cutsBetween,
   indicesFrom,
   leading,
@@ -200,6 +202,7 @@ export const partitionOfFive: Frame = aFrame({
   partitionedAt: millis(14_204),
   cuts: cutsBetween(partitionGroups),
   counters: { ...calmCounters, writesAcknowledged: 1_204, searchesEmpty: 3, messagesDropped: 641, leaderChanges: 5 },
+  requests: { ...calmRequests, writes: aRequestStatus({ succeeded: 1_204 }) },
   leaderships: [aLeadership(r1, 4, millis(2_000)), aLeadership(r4, 5, millis(14_466))],
 });
 

@@ -28,6 +28,8 @@ export interface AxisRow {
 export interface AxisRows extends Partial<Readonly<Record<LaneName, AxisRow>>> {
   readonly marks: AxisRow;
   readonly band: AxisRow;
+  /** Always present, so that nothing moves when the first write outage begins. */
+  readonly outages: AxisRow;
   readonly ruler?: AxisRow;
   readonly height: number;
   /** Width in CSS pixels to the right of the lanes, for the texts at the ends of their scales. */
@@ -37,9 +39,11 @@ export interface AxisRows extends Partial<Readonly<Record<LaneName, AxisRow>>> {
 }
 
 const MARKERS_HEIGHT = 16;
-const BAND_HEIGHT = 20;
-const LANE_HEIGHT = 19;
-/** Height of the lane for lag in the small time panel. */
+const BAND_HEIGHT = 17;
+const OUTAGES_HEIGHT = 15;
+const LANE_HEIGHT = 15;
+/** Heights of the leader band and of the lane for lag in the small time panel. */
+const BRIEF_BAND = 20;
 const BRIEF_LANE = 15;
 const RULER_HEIGHT = 17;
 const SCALE_WIDTH = 64;
@@ -48,16 +52,17 @@ const SCALE_TEXT = 7.5;
 /**
  * Pixels added to a lane per unit of `growth`. Lanes grow faster than text because large screens have space to spare.
  */
-const LANE_GROWTH = 52.5;
+const LANE_GROWTH = 62.5;
 const HIGHEST_LANE = 48;
 
-/** The complete axis: marks, terms, the chosen lanes and the ruler. Text is `growth` times as large as usual. */
+/** The complete axis: marks, terms, outages, the chosen lanes and the ruler. Text is `growth` times as large as usual. */
 export function fullRows(chosen: readonly LaneName[], growth = 1): AxisRows {
   const grown = (height: number) => Math.round(height * growth);
   const [marks, band] = [grown(MARKERS_HEIGHT), grown(BAND_HEIGHT)];
   const usual = Math.min(HIGHEST_LANE, Math.round(LANE_HEIGHT + (growth - 1) * LANE_GROWTH));
   const lanes: Partial<Record<LaneName, AxisRow>> = {};
-  let top = marks + band;
+  const outages = { top: marks + band, height: grown(OUTAGES_HEIGHT) };
+  let top = outages.top + outages.height;
   for (const lane of shownLanes(chosen)) {
     lanes[lane] = { top, height: usual };
     top += usual;
@@ -67,6 +72,7 @@ export function fullRows(chosen: readonly LaneName[], growth = 1): AxisRows {
     ...lanes,
     marks: { top: 0, height: marks },
     band: { top: marks, height: band },
+    outages,
     ruler,
     height: ruler.top + ruler.height,
     scaleWidth: grown(SCALE_WIDTH),
@@ -79,25 +85,31 @@ export function shownLanes(chosen: readonly LaneName[]): readonly LaneName[] {
   return LANES.filter((lane) => chosen.includes(lane));
 }
 
-/** For phones and short viewports, which fit only markers and leaders. */
+/** For phones and short viewports, which fit only markers, leaders and a thin strip of outages. */
 const COMPACT_ROWS: AxisRows = {
-  marks: { top: 0, height: 18 },
-  band: { top: 18, height: 22 },
+  marks: { top: 0, height: 17 },
+  band: { top: 17, height: 17 },
+  outages: { top: 34, height: 6 },
   height: 40,
   scaleWidth: 0,
   scaleText: 0,
 };
 
 /** Height in pixels of the bands for all shards together. With six shards there is space for their names. */
-const SHARD_BANDS = 75;
+const SHARD_BANDS = 69;
 
-/** Rows for a sharded cluster: markers, a thin leader band per shard, and a ruler if it fits. */
+/** Markers, leaders, outages and a ruler, with `gap` free pixels above the ruler. */
+function stackRows(bandHeight: number, outagesHeight: number, gap: number): AxisRows {
+  const band = { top: COMPACT_ROWS.band.top, height: bandHeight };
+  const outages = { top: band.top + band.height, height: outagesHeight };
+  const top = outages.top + outages.height + gap + 2;
+  return { ...COMPACT_ROWS, band, outages, ruler: { top, height: RULER_HEIGHT }, height: top + RULER_HEIGHT };
+}
+
+/** Rows for a sharded cluster: markers, a thin leader band per shard, outages, and a ruler if it fits. */
 export function shardRows(scale: CompactAxisDetail | "full" = "none"): AxisRows {
-  if (scale === "none") return COMPACT_ROWS;
-  const more = scale === "full" ? SHARD_BANDS - COMPACT_ROWS.band.height : scale === "lag" ? BRIEF_LANE : 0;
-  const band = { ...COMPACT_ROWS.band, height: COMPACT_ROWS.band.height + more };
-  const top = band.top + band.height + 2;
-  return { ...COMPACT_ROWS, band, ruler: { top, height: RULER_HEIGHT }, height: top + RULER_HEIGHT };
+  if (scale === "none" || scale === "ruler") return compactRows(scale);
+  return stackRows(scale === "full" ? SHARD_BANDS : BRIEF_BAND + BRIEF_LANE, OUTAGES_HEIGHT, 0);
 }
 
 /** The rows below marks and terms on the short axis: nothing, a ruler, or the lane for lag and a ruler. */
@@ -106,10 +118,9 @@ export type CompactAxisDetail = "none" | "ruler" | "lag";
 /** The rows of the short axis. Without `hasLag` the lane for lag stays empty, so that nothing moves later. */
 export function compactRows(scale: CompactAxisDetail = "none", hasLag = false): AxisRows {
   if (scale === "none") return COMPACT_ROWS;
-  const lag = { top: COMPACT_ROWS.height + 1, height: scale === "lag" ? BRIEF_LANE : 0 };
-  const top = lag.top + lag.height + 1;
-  const rows = { ...COMPACT_ROWS, ruler: { top, height: RULER_HEIGHT }, height: top + RULER_HEIGHT };
-  return scale === "lag" && hasLag ? { ...rows, lag } : rows;
+  if (scale === "ruler") return stackRows(COMPACT_ROWS.band.height, COMPACT_ROWS.outages.height, 0);
+  const rows = stackRows(BRIEF_BAND, OUTAGES_HEIGHT, BRIEF_LANE);
+  return hasLag ? { ...rows, lag: { top: rows.outages.top + rows.outages.height + 1, height: BRIEF_LANE } } : rows;
 }
 
 /** Scales compact or sharded rows for text that is `growth` times its normal size. */
@@ -118,7 +129,14 @@ export function scaleRows(rows: AxisRows, growth: number): AxisRows {
     const from = Math.round(top * growth);
     return { top: from, height: Math.round((top + height) * growth) - from };
   };
-  const { marks, band, lag, ruler, height } = rows;
+  const { marks, band, outages, lag, ruler, height } = rows;
   const others = { ...(lag && { lag: grown(lag) }), ...(ruler && { ruler: grown(ruler) }) };
-  return { ...rows, ...others, marks: grown(marks), band: grown(band), height: Math.round(height * growth) };
+  return {
+    ...rows,
+    ...others,
+    marks: grown(marks),
+    band: grown(band),
+    outages: grown(outages),
+    height: Math.round(height * growth),
+  };
 }

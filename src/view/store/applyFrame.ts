@@ -10,8 +10,10 @@ import type { ClientFrame, Frame, LagSample, ReplicaFrame } from "../../model/pr
 import { isConnected } from "./clusterSelectors.ts";
 import { addConflictMarks } from "./conflictMarks.ts";
 import { findRepeatedElections, getElectionCandidate } from "./electionEvents.ts";
+import { countFailedSearches, countFailedWrites } from "./failedRequests.ts";
 import { type BranchStart, type FrameBatch, isBeforeBranch } from "./frameCollector.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "./membershipView.ts";
+import { createOutageCollector } from "./outageHistory.ts";
 import {
   type ClientSummary,
   type LaneSeries,
@@ -165,15 +167,22 @@ function longestLag(samples: readonly LagSample[]): number {
   return samples.reduce((longest, { lag }) => Math.max(longest, ...lag.filter((one) => !Number.isNaN(one))), 0);
 }
 
-/** The highest numbers of bad answers and the longest lag so far. A new branch starts again from `past`. */
+/** The highest numbers of bad answers and failed writes, and the longest lag so far. A new branch starts again from `past`. */
 function updatePeaks(before: RunState, past: LaneSeries, { frame, cut, lanes }: FrameBatch): PeakMetrics {
-  const now = { stale: frame.customers?.stale ?? 0, empty: frame.counters.searchesEmpty, lag: longestLag(lanes) };
+  const whole = { counters: frame.counters, store: frame.store, requests: (frame.store ?? frame).requests };
+  const now = {
+    stale: frame.customers?.stale ?? 0,
+    empty: countFailedSearches(whole),
+    failedWrites: countFailedWrites(whole),
+    lag: longestLag(lanes),
+  };
   if (frame.runId !== before.runId || frame.preview !== undefined) return now;
   if (cut !== undefined) return { ...now, lag: Math.max(now.lag, longestLag(past.samples)) };
-  const { stale, empty, lag } = before.furthest;
+  const { stale, empty, failedWrites, lag } = before.furthest;
   return keepIfEqual(before.furthest, {
     stale: Math.max(stale, now.stale),
     empty: Math.max(empty, now.empty),
+    failedWrites: Math.max(failedWrites, now.failedWrites),
     lag: Math.max(lag, now.lag),
   });
 }
@@ -202,7 +211,7 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
 type History = Pick<RunState, "feed" | "feedOmitted" | "lacksElections" | "lanes" | "furthest">;
 
 function noHistory(): History {
-  const furthest = { stale: 0, empty: 0, lag: 0 };
+  const furthest = { stale: 0, empty: 0, failedWrites: 0, lag: 0 };
   return { feed: [], feedOmitted: 0, lacksElections: false, lanes: EMPTY_LANES, furthest };
 }
 
@@ -241,6 +250,7 @@ function before(at: Micros, history: History): History {
 /** Returns a function that updates the store from the frames that were collected since its last call. */
 export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => void {
   const histories = new HistoryCache();
+  const collectOutages = createOutageCollector();
   return (batch) => {
     const before = store.getState();
     const isNewRun = batch.frame.runId !== before.runId;
@@ -255,10 +265,12 @@ export function createFrameApplier(store: ViewStore): (batch: FrameBatch) => voi
     const { conflict } = batch.frame;
     const lanes = conflict === undefined ? appended : addConflictMarks(appended, conflict, news.feed);
     const isSearchUndone = batch.cut !== undefined && batch.cut.at < (before.comparison?.at ?? 0);
+    const frameState = extractFrameState(before, batch.frame);
     store.setState({
       ...(isSearchUndone ? { comparison: undefined } : {}),
       ...(isNewRun ? resetUiForNewRun(before, batch.frame) : {}),
-      ...extractFrameState(before, batch.frame),
+      ...frameState,
+      outages: keepIfEqual(before.outages, collectOutages(batch, frameState.allShards !== undefined)),
       ...news,
       furthest: updatePeaks(known, kept.lanes, batch),
       lanes,

@@ -10,7 +10,8 @@ export interface LossCounts {
   readonly doomed: number;
 }
 
-/** The number of acknowledged writes that are lost or will be. */
+/** The number of acknowledged writes that are lost or will be, without those that a restore has recovered. */
 export function countLostWrites({ counters, doomedWrites }: Pick<RunState, "counters" | "doomedWrites">): LossCounts {
-  return { total: (counters?.acknowledgedWritesLost ?? 0) + doomedWrites, doomed: doomedWrites };
+  const { acknowledgedWritesLost = 0, writesRecovered = 0 } = counters ?? {};
+  return { total: Math.max(0, acknowledgedWritesLost - writesRecovered) + doomedWrites, doomed: doomedWrites };
 }

@@ -2,7 +2,6 @@
 import { nameOf, replicaId } from "../../base/ids.ts";
 import { type Micros, toSeconds } from "../../base/units.ts";
 import { selectClusterKindText } from "./clusterKindText.ts";
-import { countLostWrites } from "./lostWrites.ts";
 import type { RunState } from "./runState.ts";
 
 type ExportedFacts = Pick<
@@ -123,7 +122,7 @@ function totals(facts: ExportedFacts): readonly Metric[] {
     total(
       "acknowledged_writes_lost_total",
       "Acknowledged writes that are lost or missing from the leader.",
-      countLostWrites({ counters, doomedWrites }).total,
+      counters.acknowledgedWritesLost + doomedWrites,
     ),
     ...(customers === undefined ? [] : [total("stale_reads_total", stale, customers.stale)]),
     total("reads_served_total", "Reads answered.", requests.reads.succeeded),

@@ -34,6 +34,7 @@ import type { RequestsFrame } from "../../model/protocol/requests.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import type { FaultConditions, Role } from "../../model/protocol/step.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
+import { NO_OUTAGES, type OutageHistory } from "./outageHistory.ts";
 
 /** The state of a replica that panels, narration and controls need. */
 export interface ReplicaSummary {
@@ -145,8 +146,9 @@ export interface LaneSeries {
 export interface PeakMetrics {
   /** The number of answers that missed an acknowledged write. */
   readonly stale: number;
-  /** Number of searches that found nothing. */
+  /** Number of searches that failed or found nothing. */
   readonly empty: number;
+  readonly failedWrites: number;
   /** Longest lag of a replica, in microseconds. */
   readonly lag: number;
 }
@@ -215,6 +217,7 @@ export interface RunState {
   readonly verdicts: readonly Verdict[];
   readonly lanes: LaneSeries;
   readonly lanesVersion: number;
+  readonly outages: OutageHistory;
 }
 
 /** Limits on the event feed: recent events, older non-routine events, and older election events. */
@@ -234,7 +237,7 @@ export function createEmptyRunState(): RunState {
     requests: undefined,
     doomedWrites: 0,
     customers: undefined,
-    furthest: { stale: 0, empty: 0, lag: 0 },
+    furthest: { stale: 0, empty: 0, failedWrites: 0, lag: 0 },
     virtualNow: ZERO,
     travelled: { end: ZERO, fact: 0, branch: 0 },
     runHash: "",
@@ -261,5 +264,6 @@ export function createEmptyRunState(): RunState {
     verdicts: [],
     lanes: { samples: [], recalls: [], writes: [], leaderships: [], marks: [] },
     lanesVersion: 0,
+    outages: NO_OUTAGES,
   };
 }

@@ -9,8 +9,9 @@ import { aFrame, aLeadership, r1 } from "../../support/frames.ts";
 const facts: RunState = {
   ...createEmptyRunState(),
   counters: { ...aFrame().counters, acknowledgedWritesLost: 3 },
+  requests: aFrame().requests,
   customers: {
-    ...{ right: 9, wrong: 4, outdated: 1, missing: 1, ghost: 0, skipped: 2, empty: 0, unanswered: 0 },
+    ...{ right: 9, wrong: 4, outdated: 1, missing: 1, ghost: 0, skipped: 2, empty: 0 },
     lastRightAt: seconds(5),
     stale: 5,
   },

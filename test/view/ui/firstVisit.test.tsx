@@ -56,8 +56,9 @@ describe("the first screen", () => {
     expect(counters.getByText("acknowledged")).toBeVisible();
     await emit({ counters: { ...healthyTrio.counters, acknowledgedWritesLost: 2, searchesEmpty: 1 } });
     expect(counters.getByRole("button", { name: /^2 lost/ })).toHaveTextContent("2 lost acknowledged writes");
-    expect(counters.getByRole("button", { name: "1 failed searches" })).toBeVisible();
-    expect(counters.getByText("empty or timed out")).toBeVisible();
+    expect(counters.getByRole("button", { name: "1 failed search" })).toHaveAccessibleDescription(
+      /found nothing or timed out/,
+    );
   });
 
   it("counts discarded writes apart from lost writes", async () => {

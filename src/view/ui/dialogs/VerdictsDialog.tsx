@@ -3,8 +3,10 @@ import { useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
 import { GUARANTEE_TITLES, type Verdict } from "../../../model/protocol/verdict.ts";
 import { canShowViolation, showViolation } from "../../controllers/showViolation.ts";
+import { describeFailedWrites, describeRecoveredWrites, explainLateLosses } from "../../narration/counterText.ts";
 import { describeGuarantee, describeStaleAnswers, formatExemptionReason } from "../../narration/guaranteeText.ts";
 import { formatCount } from "../../store/format.ts";
+import { hasOpenQuestion } from "../../store/lessonProgress.ts";
 import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../controls/SegmentedControl.tsx";
@@ -108,6 +110,18 @@ function VerdictList() {
   );
 }
 
+/** What the guarantees do not say about the writes. */
+function WriteOutcomes() {
+  const text = useView((state) =>
+    hasOpenQuestion(state)
+      ? ""
+      : [describeFailedWrites, explainLateLosses, describeRecoveredWrites]
+          .flatMap((describe) => describe(state) ?? [])
+          .join(" "),
+  );
+  return text === "" ? null : <p>{text}</p>;
+}
+
 const views: readonly SegmentedChoice<"now" | "table">[] = [
   { value: "now", label: "This run" },
   { value: "table", label: "Guarantees by setting" },
@@ -125,6 +139,7 @@ export function VerdictsDialog() {
       wide
     >
       <SegmentedControl label="What to show" value={view} choices={views} onChoose={setView} />
+      {view === "now" ? <WriteOutcomes /> : null}
       {view === "now" ? <VerdictList /> : <GuaranteeTable />}
     </DialogFrame>
   );

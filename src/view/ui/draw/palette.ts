@@ -13,6 +13,7 @@ export interface Palette {
   readonly settled: string;
   readonly amber: string;
   readonly amberText: string;
+  readonly onAmber: string;
   readonly red: string;
   /**
    * Indexed by hue, where 0 is neutral. `hue` is the fill, `on` is for marks on that fill, and `edge` is the outline.
@@ -57,6 +58,7 @@ export function readPalette(element: Element): Palette {
     settled: colour("--settled"),
     amber: colour("--amber"),
     amberText: colour("--amber-text"),
+    onAmber: colour("--on-amber"),
     red: colour("--red"),
     hue: [ink, ...ofTerms("")],
     on: [colour("--on-ink"), ...ofTerms("-on")],

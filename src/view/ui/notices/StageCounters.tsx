@@ -1,8 +1,10 @@
-/** The stage's counters of acknowledged and lost writes. Other counters appear when needed. */
+/** The stage's counters of acknowledged and lost writes. Failed writes and other counters appear when needed. */
 import { Check, X } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { nameOf } from "../../../base/ids.ts";
+import { describeFailedWrites } from "../../narration/counterText.ts";
+import { countFailedSearches, countFailedWrites } from "../../store/failedRequests.ts";
 import { formatCount, formatList } from "../../store/format.ts";
 import { countLostWrites } from "../../store/lostWrites.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
@@ -14,10 +16,17 @@ import { useView } from "../hooks/appContext.ts";
 
 interface Counter {
   readonly name: string;
+  /** The name beside a count of one, if that differs. */
+  readonly singular?: string;
   /** A few words below the name that explain it. */
-  readonly note: string;
+  readonly note?: string;
+  readonly singularNote?: string;
   /** One sentence that says what is counted. */
   readonly meaning: string;
+  /** Replaces `meaning` with a breakdown of the count, if there is one. */
+  readonly detail?: (state: ViewState) => string | undefined;
+  /** True if a count above zero is amber. */
+  readonly isWarning?: boolean;
   /** The current count, or undefined to hide the counter. */
   readonly value: (state: ViewState) => number | undefined;
 }
@@ -26,22 +35,43 @@ const COUNTERS: readonly Counter[] = [
   {
     name: "stale",
     note: "search results",
+    singularNote: "search result",
     meaning: "Results that missed an acknowledged write: a product was absent, out of date or already deleted.",
     value: (state) =>
       selectVisibleMetrics(state).outdated && state.store === undefined ? (state.customers?.stale ?? 0) : undefined,
   },
   {
     name: "failed searches",
-    note: "empty or timed out",
-    meaning: "Searches that found nothing or timed out.",
-    value: (state) =>
-      selectVisibleMetrics(state).empty && state.store === undefined ? (state.counters?.searchesEmpty ?? 0) : undefined,
+    singular: "failed search",
+    meaning: "Searches that found nothing or timed out, or were not sent because too many requests were waiting.",
+    value: (state) => {
+      const isShown =
+        state.store === undefined
+          ? selectVisibleMetrics(state).empty
+          : isShardOverview(state) && state.furthest.empty > 0;
+      return isShown ? countFailedSearches(state) : undefined;
+    },
   },
   {
     name: "writes",
+    singular: "write",
     note: "acknowledged",
-    meaning: "A client added, updated or deleted a product, and was told that the write succeeded.",
-    value: ({ counters }) => counters?.writesAcknowledged ?? 0,
+    meaning: "A client added, updated or deleted a product, and was told before its timeout that the write succeeded.",
+    value: ({ requests }) => requests?.writes.succeeded ?? 0,
+  },
+  {
+    name: "failed writes",
+    singular: "failed write",
+    meaning: "Writes that were not acknowledged in time.",
+    detail: describeFailedWrites,
+    isWarning: true,
+    value: (state) => (state.furthest.failedWrites > 0 ? countFailedWrites(state) : undefined),
+  },
+  {
+    name: "recovered",
+    note: "by a restore",
+    meaning: "Acknowledged writes that were lost until a backup brought them back.",
+    value: ({ counters }) => counters?.writesRecovered,
   },
   {
     name: "discarded",
@@ -50,6 +80,30 @@ const COUNTERS: readonly Counter[] = [
     value: ({ counters }) => counters?.writesDiscarded,
   },
 ];
+
+function CounterItem({ counter }: { readonly counter: Counter }) {
+  const value = useView(counter.value);
+  const meaning = useView((state) => counter.detail?.(state) ?? counter.meaning);
+  if (value === undefined) return null;
+  const name = value === 1 ? (counter.singular ?? counter.name) : counter.name;
+  const note = value === 1 ? (counter.singularNote ?? counter.note) : counter.note;
+  const isAmber = counter.isWarning === true && value > 0;
+  return (
+    <dl className={`counters-item ${isAmber ? "late" : ""}`}>
+      <dt className={`counters-name ${isAmber ? "strong" : "quiet"}`}>
+        <Tooltip text={meaning}>
+          <button type="button" className="unbroken" aria-label={`${formatCount(value)} ${name}`}>
+            {name}
+          </button>
+        </Tooltip>
+      </dt>
+      {note === undefined ? null : <dd className="counters-note small faint">{note}</dd>}
+      <dd className="counters-value row bold unbroken" aria-hidden="true">
+        {formatCount(value)}
+      </dd>
+    </dl>
+  );
+}
 
 /** Clicking this counter opens the list of guarantees. */
 function LostCounter() {
@@ -63,6 +117,10 @@ function LostCounter() {
         ),
   );
   const openDialog = useView((state) => state.openDialog);
+  // After a recovery, some of the late writes may no longer be among those that this counter shows.
+  const late = useView(({ requests, counters }) =>
+    counters?.writesRecovered === undefined ? (requests?.lostAfterTimeout ?? 0) : 0,
+  );
   const isWhole = lost === 0;
   // All these writes are still on some replica, but not on the leader: they may get lost.
   const isOpen = !isWhole && lost === doomed && holders !== "";
@@ -70,7 +128,10 @@ function LostCounter() {
     ? ["nothing lost"]
     : isOpen
       ? ["at risk", `only on ${holders}`]
-      : ["lost", lost === 1 ? "acknowledged write" : "acknowledged writes"];
+      : [
+          "lost",
+          late > 0 ? `(${formatCount(late)} acknowledged late)` : `acknowledged ${lost === 1 ? "write" : "writes"}`,
+        ];
   const label = isWhole ? "Nothing lost" : `${formatCount(lost)} ${name} ${note}`;
   return (
     <button
@@ -105,39 +166,24 @@ function keepCountersInside(cell: HTMLElement): () => void {
 /** The counters at the upper right of the stage. `isWrong` adds a mark that the search result beside them is wrong. */
 export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean }) {
   const isWhole = useView((state) => countLostWrites(state).total === 0);
-  const hasDiscarded = useView(({ counters }) => counters?.writesDiscarded !== undefined);
-  const values = useView(useShallow((state) => COUNTERS.map(({ value }) => value(state))));
+  const hasRestoreCounter = useView(
+    ({ counters }) => (counters?.writesDiscarded ?? counters?.writesRecovered) !== undefined,
+  );
   const cell = useRef<HTMLElement>(null);
   useLayoutEffect(() => (cell.current === null ? undefined : keepCountersInside(cell.current)), []);
   return (
     <section className="counters line to-right" aria-label="Acknowledged and lost writes" ref={cell}>
-      {COUNTERS.map(({ name, note, meaning }, at) => {
-        const value = values[at];
-        if (value === undefined) return null;
-        return (
-          <dl key={name} className="counters-item">
-            <dt className="counters-name quiet">
-              <Tooltip text={meaning}>
-                <button type="button" className="unbroken" aria-label={`${formatCount(value)} ${name}`}>
-                  {name}
-                </button>
-              </Tooltip>
-            </dt>
-            <dd className="counters-note small faint">{note}</dd>
-            <dd className="counters-value row bold unbroken" aria-hidden="true">
-              {formatCount(value)}
-            </dd>
-          </dl>
-        );
-      })}
+      {COUNTERS.map((counter) => (
+        <CounterItem key={counter.name} counter={counter} />
+      ))}
       {isWrong ? (
         <dl className="counters-item">
           <dt className="counters-name late strong">wrong result</dt>
           <dd className="counters-value row bold unbroken flagged">1</dd>
         </dl>
       ) : null}
-      {/* Beside a wrong answer or discarded writes, "nothing lost" would be understood as "everything is fine". */}
-      {(isWrong || hasDiscarded) && isWhole ? null : <LostCounter />}
+      {/* Beside a wrong answer or a restore's counters, "nothing lost" would be understood as "everything is fine". */}
+      {(isWrong || hasRestoreCounter) && isWhole ? null : <LostCounter />}
     </section>
   );
 }

@@ -1,12 +1,14 @@
-/** A thin timeline of recent leaders. It ends at the playhead, so that it cannot give away an answer. */
+/** A thin timeline of recent leaders and write outages. It ends at the playhead, so that it cannot give away an answer. */
 
+import { useMemo } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
-import { type Micros, toSeconds } from "../../../base/units.ts";
+import { earlier, type Micros, toSeconds } from "../../../base/units.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
 import { defaultTermHue, GREY_HUE, stableTermHues } from "../draw/termHues.ts";
 import { useView } from "../hooks/appContext.ts";
 import { axisKindOf } from "../timeline/axisKinds.ts";
+import { buildOutageBars, listOutageLabels, type OutageBar, selectVisibleOutages } from "../timeline/outageBars.ts";
 import { useGreyTerms } from "./useGreyTerms.ts";
 
 /** How much simulated time the timeline covers. */
@@ -72,12 +74,73 @@ export function findLongestLeaderGap(terms: ReturnType<typeof layoutTermSegments
   return { left, width, say: next === undefined ? "no leader" : `no leader${follows}` };
 }
 
+/** Returns a segment for each recent outage, cut off at `now`. Positions and widths are in percent. */
+export function layoutOutageSegments(bars: readonly OutageBar[], now: Micros) {
+  const end = toSeconds(now);
+  const begin = Math.max(0, end - WINDOW_SECONDS);
+  const placeOf = (at: Micros) => (100 * Math.max(0, toSeconds(at) - begin)) / (end - begin);
+  return bars.flatMap((bar) => {
+    const to = earlier(bar.to ?? now, now);
+    const [left, right] = [placeOf(bar.from), placeOf(to)];
+    return right > left
+      ? { from: bar.from, left, width: right - left, labels: listOutageLabels({ ...bar, to }, now) }
+      : [];
+  });
+}
+
+interface OutageStripProps {
+  readonly bars: readonly OutageBar[];
+  readonly now: Micros;
+  /** The strip's vertical position and height, as CSS lengths. */
+  readonly top: string;
+  readonly height: string;
+}
+
+function OutageStrip({ bars, now, top, height }: OutageStripProps) {
+  return layoutOutageSegments(bars, now).map(({ from, left, width }) => (
+    <span key={from} className="present-outage" style={{ left: `${left}%`, width: `${width}%`, top, height }} />
+  ));
+}
+
+/** The row below the leaders. Only the widest outage is labelled, because text is large on a projector. */
+function OutageRow({ bars, now }: Pick<OutageStripProps, "bars" | "now">) {
+  const segments = layoutOutageSegments(bars, now);
+  const [widest] = segments.toSorted((a, b) => b.width - a.width);
+  if (widest === undefined) return <div className="present-outages" />;
+  const { left, width, labels } = widest;
+  const index = segments.indexOf(widest);
+  const [previous, next] = [segments[index - 1], segments[index + 1]];
+  const freeFrom = previous === undefined ? 0 : previous.left + previous.width;
+  const inside = { left, width, side: "inside" };
+  const before = { left: freeFrom, width: left - freeFrom, side: "before" };
+  const after = { left: left + width, width: (next?.left ?? 100) - left - width, side: "after" };
+  const place = [before, after].reduce((best, other) => (other.width > best.width ? other : best), inside);
+  return (
+    <div className="present-outages relative" role="img" aria-label={labels[0]}>
+      <OutageStrip bars={bars} now={now} top="0" height="100%" />
+      <span
+        className="present-outage-label strong"
+        data-side={place.side}
+        style={{ left: `${place.left}%`, width: `${place.width}%` }}
+      >
+        <span>{labels[0]}</span>
+      </span>
+    </div>
+  );
+}
+
+interface ShardTermsProps {
+  readonly leaders: readonly (readonly Leadership[])[];
+  readonly outages: readonly (readonly OutageBar[])[];
+  readonly now: Micros;
+}
+
 /** Draws one unlabelled row per shard. */
-function ShardTerms({ leaders, now }: { readonly leaders: readonly (readonly Leadership[])[]; readonly now: Micros }) {
+function ShardTerms({ leaders, outages, now }: ShardTermsProps) {
   const share = 100 / leaders.length;
   const parts = leaders.flatMap((spans, shard) => layoutTermSegments(spans, now).map((part) => ({ ...part, shard })));
   return (
-    <div className="present-terms grow relative" aria-hidden="true">
+    <div className="present-terms relative" aria-hidden="true">
       {parts.map(({ shard, term, from, left, width }) => (
         <span
           key={`${shard} ${term} ${from}`}
@@ -85,6 +148,9 @@ function ShardTerms({ leaders, now }: { readonly leaders: readonly (readonly Lea
           data-hue={defaultTermHue(term)}
           style={{ left: `${left}%`, width: `${width}%`, top: `${shard * share}%`, height: `calc(${share}% - 1px)` }}
         />
+      ))}
+      {outages.map((bars, shard) => (
+        <OutageStrip key={shard} bars={bars} now={now} top={`${shard * share}%`} height={`calc(${share}% - 1px)`} />
       ))}
     </div>
   );
@@ -94,9 +160,19 @@ function ShardTerms({ leaders, now }: { readonly leaders: readonly (readonly Lea
 export function LeaderTimeline() {
   const shards = useView(({ allShards }) => allShards?.leaders);
   const now = useView((state) => state.virtualNow);
+  const history = useView(selectVisibleOutages);
+  const clientCount = useView(({ clients }) => clients.length);
+  const outages = useMemo(() => buildOutageBars(history, clientCount), [history, clientCount]);
   return (
     <div className="grow row gap-4 small">
-      {shards === undefined ? <Terms now={now} /> : <ShardTerms leaders={shards} now={now} />}
+      <div className="present-timeline grow">
+        {shards === undefined ? (
+          <Terms now={now} />
+        ) : (
+          <ShardTerms leaders={shards} outages={outages.byShard} now={now} />
+        )}
+        <OutageRow bars={outages.overall} now={now} />
+      </div>
       <span role="timer" aria-label="Virtual time">
         {formatClock(now)}
       </span>
@@ -115,7 +191,7 @@ function Terms({ now }: { readonly now: Micros }) {
   const greyTerms = useGreyTerms();
   return (
     <div
-      className="present-terms grow relative"
+      className="present-terms relative"
       aria-hidden="true"
       data-leaderless={hasLeaders ? undefined : ""}
       data-lanes={parts.some(({ height }) => height < 100) ? "" : undefined}

@@ -5,7 +5,7 @@ import { type AxisKind, rowName } from "./axisKinds.ts";
 export function AxisLabels({ kind, lanes }: { readonly kind: AxisKind; readonly lanes: readonly LaneName[] }) {
   return (
     <dl className="time-labels fixed fine">
-      {(["band", ...lanes] as const).map((row) => (
+      {(["band", "outages", ...lanes] as const).map((row) => (
         <div key={row} className="time-label line gap-1 apart unbroken" data-row={row}>
           <dt className="quiet">
             {rowName(row, kind)} <span className="faint" />

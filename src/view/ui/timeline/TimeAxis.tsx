@@ -64,6 +64,7 @@ export function TimeAxis({ axis, isBrief, scale = "none" }: TimeAxisProps) {
       height: rows.height,
       marks: rows.marks.height,
       band: rows.band.height,
+      outages: rows.outages.height,
       scale: rows.scaleWidth,
       lane: Math.min(...LANES.flatMap((lane) => rows[lane]?.height ?? [])),
       ruler: rows.ruler?.height ?? 0,

@@ -8,6 +8,7 @@ import { describeTimelineMark } from "../../narration/shardedEventText.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useView } from "../hooks/appContext.ts";
 import { axisKindOf } from "./axisKinds.ts";
+import { OutageTable } from "./OutageTable.tsx";
 
 /** Limit of rows in each table. The oldest leaders and marks are omitted. */
 const MAX_ROWS = 60;
@@ -32,8 +33,8 @@ function listLeaderships(
 }
 
 /**
- * The timeline as two tables for screen readers: leaders and marks. Changes in them are not announced, and they render
- * only when a leader or a mark has changed.
+ * The timeline as tables for screen readers: leaders, write outages and marks. Changes in them are not announced, and
+ * they render only when their content has changed.
  */
 export function TimeSummary() {
   const leaderships = useView((state) => state.lanes.leaderships);
@@ -67,6 +68,7 @@ export function TimeSummary() {
             ))}
         </tbody>
       </table>
+      <OutageTable maxRows={MAX_ROWS} />
       <table>
         <caption>Timeline markers</caption>
         <thead>

@@ -3,6 +3,7 @@
 import { formatClock } from "../../../base/formatTime.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { LeaderInterval } from "../../layout/leaderIntervals.ts";
+import { formatDuration } from "../../layout/timeFormat.ts";
 import type { AxisRows } from "../../layout/timelineRows.ts";
 import { bucketLength } from "../../layout/writeBuckets.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -19,6 +20,7 @@ import {
   readLanesAt,
   readLanesAtPlayhead,
 } from "./laneValues.ts";
+import { describeOutagesAt, findOutageAt, type OutageBars } from "./outageBars.ts";
 
 interface AxisInspectorOptions {
   /** The element of the whole axis. It has the role of a slider. */
@@ -31,6 +33,7 @@ interface AxisInspectorOptions {
   readonly state: () => ViewState;
   readonly place: () => AxisViewport;
   readonly pieces: () => readonly LeaderInterval[];
+  readonly outages: () => OutageBars;
   readonly emphasised: () => ReplicaId | undefined;
 }
 
@@ -74,12 +77,14 @@ export class AxisInspector {
     const { lanes, replicas, virtualNow, travelled, allShards } = state();
     const place = this.#parts.place();
     const point = cursorPosition(axis, place);
-    // Metrics are per shard, so the view of all shards reports only the time.
+    const at = point?.at ?? virtualNow;
+    const bars = this.#parts.outages();
+    const outages = describeOutagesAt(bars, at, place.now);
+    // Metrics are per shard, so the view of all shards reports only the time and the outages.
     if (allShards !== undefined) {
-      const at = point?.at ?? virtualNow;
-      this.#laneCard = undefined;
+      this.#laneCard = point && createTooltip(outages, point.x);
       this.#showCard();
-      this.#say(at, formatClock(at));
+      this.#say(at, [formatClock(at), ...outages].join(". "));
       return;
     }
     const { reading: chosen } = axis.getState();
@@ -94,11 +99,16 @@ export class AxisInspector {
         ? readLanesAtPlayhead(lanes, replicas, { now: virtualNow, end: travelled.end }, replica, stretch)
         : readLanesAt(lanes, pieces(), point.at, replica, stretch);
     const kind = axisKindOf(state());
-    this.#showLabels?.(reading, kind.bandText(reading), point !== undefined);
-    this.#laneCard = point && this.#cardOf(reading, point.x);
+    const outage = findOutageAt(bars.overall, at, bars.knownUntil ?? place.now);
+    const texts = {
+      band: kind.bandText(reading),
+      outages: outage === undefined ? "–" : formatDuration(at - outage.from),
+    };
+    this.#showLabels?.(reading, texts, point !== undefined);
+    this.#laneCard = point && createTooltip([...outages, ...this.#listReplicaValues(reading)], point.x);
     this.#showCard();
     this.#hover(pointed === "band" ? kind.bandOwner(reading) : pointed && notableReplica(reading, pointed));
-    this.#speak(reading);
+    this.#speak(reading, outages);
   }
 
   /** Shows a marker's tooltip, or hides it if `lines` is undefined. */
@@ -119,13 +129,13 @@ export class AxisInspector {
   /**
    * Screen readers announce every change on a focused slider, so during playback only keyboard input updates its text.
    */
-  #speak(reading: LaneValues): void {
+  #speak(reading: LaneValues, outages: readonly string[]): void {
     const { surface, axis, state } = this.#parts;
     const chosen = axis.getState().reading;
     if (chosen !== undefined && chosen.kind !== "instant") return;
     const isFocused = document.activeElement === surface && surface.hasAttribute("aria-valuetext");
     if (chosen === undefined && isFocused && state().playing) return;
-    this.#say(reading.at, describeLaneValues(reading, axisKindOf(state())));
+    this.#say(reading.at, [describeLaneValues(reading, axisKindOf(state())), ...outages].join(". "));
   }
 
   #say(at: number, text: string): void {
@@ -135,17 +145,14 @@ export class AxisInspector {
     surface.setAttribute("aria-valuetext", text);
   }
 
-  /** A tooltip with every replica's value: for the hovered lane, or for all lanes when using the keyboard. */
-  #cardOf(reading: LaneValues, x: number): Tooltip | undefined {
+  /** Every replica's value: for the hovered lane, or for all lanes when using the keyboard. */
+  #listReplicaValues(reading: LaneValues): readonly string[] {
     const { axis, rows, labels, state } = this.#parts;
     const { reading: chosen } = axis.getState();
-    if (chosen === undefined || labels === undefined) return undefined;
+    if (chosen === undefined || labels === undefined) return [];
     const isRead = (lane: (typeof PER_REPLICA_LANES)[number]) => chosen.kind === "instant" || chosen.row === lane;
     const shown = PER_REPLICA_LANES.filter((lane) => rows[lane] !== undefined && isRead(lane));
-    const lines = shown.map(
-      (lane) => `${rowName(lane, axisKindOf(state()))}: ${formatAllReplicas(reading, lane) || "–"}`,
-    );
-    return lines.length === 0 ? undefined : { lines, x };
+    return shown.map((lane) => `${rowName(lane, axisKindOf(state()))}: ${formatAllReplicas(reading, lane) || "–"}`);
   }
 
   #showCard(): void {
@@ -158,6 +165,10 @@ export class AxisInspector {
     const x = Math.min(Math.max(card.x, LABEL_MARGIN), furthest);
     markLabel.style.transform = `translateX(calc(${x}px - 50%))`;
   }
+}
+
+function createTooltip(lines: readonly string[], x: number): Tooltip | undefined {
+  return lines.length === 0 ? undefined : { lines, x };
 }
 
 function lineElement(line: string): HTMLElement {

@@ -52,7 +52,8 @@ export function axisKindOf(state: Pick<ViewState, "config">): AxisKind {
   return AXIS_KINDS[selectClusterKind(state)];
 }
 
-const NAMES: Readonly<Record<Exclude<LaneName, "queue">, string>> = {
+const NAMES: Readonly<Record<Exclude<LaneName, "queue"> | "outages", string>> = {
+  outages: "Outage",
   lag: "Lag",
   kept: "Hints",
   recall: "Recall",
@@ -61,7 +62,7 @@ const NAMES: Readonly<Record<Exclude<LaneName, "queue">, string>> = {
   availability: "Available",
 };
 
-/** The short name of the band or of a lane. */
-export function rowName(row: "band" | LaneName, kind: AxisKind): string {
+/** The short name of a row. */
+export function rowName(row: "band" | "outages" | LaneName, kind: AxisKind): string {
   return row === "band" || row === "queue" ? kind[row] : NAMES[row];
 }

@@ -6,6 +6,7 @@ import type { AxisRows } from "../../layout/timelineRows.ts";
 import type { TimeWindow } from "../../layout/timeWindow.ts";
 import type { LaneSeries } from "../../store/viewStore.ts";
 import type { Palette } from "../draw/palette.ts";
+import type { OutageBars } from "./outageBars.ts";
 
 export interface AxisPaintData {
   /** Width of the lanes in CSS pixels, without the column of names. */
@@ -18,6 +19,7 @@ export interface AxisPaintData {
   /** Horizontal position of the playhead in CSS pixels. */
   readonly playheadX: number;
   readonly lanes: LaneSeries;
+  readonly outages: OutageBars;
   /** The parts of the run with the same leaders, in order of time. */
   readonly pieces: readonly LeaderInterval[];
   /** The terms whose log entries are grey on the stage. */

@@ -10,6 +10,7 @@ import { buildLeaderIntervals, type LeaderInterval } from "../../layout/leaderIn
 import { type AxisRows, LANES } from "../../layout/timelineRows.ts";
 import { snapToPixels, type TimeWindow, timeToX } from "../../layout/timeWindow.ts";
 import { describeTimelineMark } from "../../narration/shardedEventText.ts";
+import type { OutageHistory } from "../../store/outageHistory.ts";
 import type { ShardOverviewState } from "../../store/runState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { CanvasSurface, fitCanvas } from "../draw/canvasSurface.ts";
@@ -22,6 +23,7 @@ import { axisKindOf } from "./axisKinds.ts";
 import type { AxisStore, RowName } from "./axisStore.ts";
 import { LaneCache } from "./laneCache.ts";
 import { MarkerLayer } from "./markerLayer.ts";
+import { buildOutageBars, type OutageBars, selectVisibleOutages } from "./outageBars.ts";
 import { paintAxis } from "./paintAxis.ts";
 
 /**
@@ -80,6 +82,7 @@ export class AxisView {
       state: () => this.#state,
       place: () => this.#place,
       pieces: () => this.#bandPieces,
+      outages: () => this.#outages,
       emphasised: () => this.#emphasised,
     });
     this.#marks = new MarkerLayer(elements.marks, {
@@ -181,6 +184,17 @@ export class AxisView {
     return this.#shardPieces.list;
   }
 
+  #outageBars: { readonly of: OutageHistory; readonly bars: OutageBars } | undefined;
+
+  get #outages(): OutageBars {
+    const history = selectVisibleOutages(this.#state);
+    if (this.#outageBars?.of !== history) {
+      this.#outageBars = { of: history, bars: buildOutageBars(history, this.#state.clients.length) };
+      this.#painted = "";
+    }
+    return this.#outageBars.bars;
+  }
+
   readonly #onAxis = (): void => {
     this.#draw();
     this.#reader.refresh();
@@ -239,6 +253,7 @@ export class AxisView {
     const grown = Math.round(nowX * ratio);
     const at = `${window.start} ${window.span} ${grown} ${Math.round(playheadX * ratio)} ${this.#width}`;
     const shards = this.#shards;
+    const outages = this.#outages;
     const greyTerms = this.#shown && listGreyTerms(this.#shown);
     const key = `${runId} ${lanesVersion} ${at} ${this.#emphasised} ${greyTerms}`;
     if (key === this.#painted) return;
@@ -259,6 +274,7 @@ export class AxisView {
       pieces: this.#bandPieces,
       greyTerms,
       shards,
+      outages,
       leaderless: this.#leaderless,
       emphasised: this.#emphasised,
       xOf: (at: number) => timeToX(window, width, at),

@@ -3,17 +3,17 @@ import { LANES } from "../../layout/timelineRows.ts";
 import { writeText } from "../draw/domUpdates.ts";
 import { formatLaneValues, type LaneText, type LaneValues } from "./laneValues.ts";
 
-/** Returns the update function. `band` is the text for the leader band, and `isPast` underlines the values. */
+/** Returns the update function. `texts` are for the rows above the lanes, and `isPast` underlines the values. */
 export function createLabelUpdater(root: HTMLElement) {
-  const rows = (["band", ...LANES] as const).map((name) => ({
+  const rows = (["band", "outages", ...LANES] as const).map((name) => ({
     name,
     value: root.querySelector(`[data-row="${name}"] dd`),
     owner: root.querySelector(`[data-row="${name}"] span`),
   }));
-  return (reading: LaneValues, band: string, isPast: boolean) => {
+  return (reading: LaneValues, texts: Readonly<Record<"band" | "outages", string>>, isPast: boolean) => {
     const lanes = formatLaneValues(reading);
     for (const { name, value, owner } of rows) {
-      const text: LaneText = name === "band" ? { value: band } : lanes[name];
+      const text: LaneText = name === "band" || name === "outages" ? { value: texts[name] } : lanes[name];
       if (value !== null) writeText(value, text.value);
       if (owner !== null) writeText(owner, text.owner ?? "");
     }

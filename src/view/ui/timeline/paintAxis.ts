@@ -13,6 +13,7 @@ import { compactLagLane } from "./compactLagLane.ts";
 import type { LaneCache } from "./laneCache.ts";
 import { paintCoordinatorBand } from "./paintCoordinatorBand.ts";
 import { paintLeaderBand, paintShardLeaders } from "./paintLeaderBand.ts";
+import { paintOutageRow } from "./paintOutages.ts";
 import { recallLane } from "./recallLane.ts";
 import { textWidth } from "./textWidths.ts";
 import { paintAvailability, paintQuantiles, writesLane } from "./writeLanes.ts";
@@ -45,6 +46,7 @@ export function paintAxis(context: CanvasRenderingContext2D, picture: AxisPaintD
   if (picture.shards !== undefined) paintShardLeaders(context, picture, picture.shards);
   else if (picture.leaderless === undefined) paintLeaderBand(context, picture, rows.band);
   else paintCoordinatorBand(context, picture, rows.band, picture.leaderless);
+  paintOutageRow(context, picture);
   context.restore();
   const lanes = buildCachedLanes(picture);
   past.paint(context, picture, lanes);
@@ -79,7 +81,7 @@ function paintGuideLines(context: CanvasRenderingContext2D, { lanes, window, row
   const { from, to } = indicesBetween(lanes.marks, window.start, window.start + window.span);
   for (const mark of lanes.marks.slice(from, to)) {
     if (!GUIDE_LINE_KINDS.has(mark.kind)) continue;
-    const top = rows.band.top + rows.band.height;
+    const top = rows.outages.top + rows.outages.height;
     context.fillRect(Math.round(xOf(mark.at)), top, 1, rows.ruler.top - top);
   }
 }

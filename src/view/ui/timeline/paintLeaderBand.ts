@@ -10,6 +10,7 @@ import type { AxisRow } from "../../layout/timelineRows.ts";
 import type { Palette } from "../draw/palette.ts";
 import { defaultTermHue, GREY_HUE, stableTermHues, type TermHues } from "../draw/termHues.ts";
 import type { AxisPaintData } from "./axisPaintData.ts";
+import { paintShardOutages } from "./paintOutages.ts";
 import { textWidth } from "./textWidths.ts";
 
 /** Distance in CSS pixels between a text and the left end of its part of the band. */
@@ -32,25 +33,28 @@ export function paintLeaderBand(context: CanvasRenderingContext2D, picture: Axis
 /** Smallest height in CSS pixels of a shard's row that gets the shard's name. */
 const MIN_LABELLED_HEIGHT_PX = 11;
 
-/** Draws the leaders of each shard as a thin row, with the shard's name if there is space. */
+/** Draws the leaders and write outages of each shard as a thin row, with the shard's name if there is space. */
 export function paintShardLeaders(
   context: CanvasRenderingContext2D,
-  { window, now, ink, rows: { band }, xOf }: AxisPaintData,
+  picture: AxisPaintData,
   shards: readonly (readonly LeaderInterval[])[],
 ): void {
+  const { window, now, ink, xOf } = picture;
+  const { band } = picture.rows;
   const until = Math.min(now, window.start + window.span);
   const height = band.height / shards.length;
   for (const [shard, pieces] of shards.entries()) {
+    const row = { top: band.top + shard * height, height: Math.max(1, height - 1.5) };
     for (const { from, to, leaderships } of leaderIntervalsBetween(pieces, window.start, until)) {
       const [newest] = leaderships;
       if (newest === undefined) continue;
       const left = Math.max(-2, xOf(from));
       const right = Math.min(xOf(until), xOf(to));
       context.fillStyle = ink.edge[defaultTermHue(newest.term)] ?? ink.ink;
-      context.fillRect(left, band.top + shard * height, Math.max(1, right - left), Math.max(1, height - 1.5));
+      context.fillRect(left, row.top, Math.max(1, right - left), row.height);
     }
-    if (height >= MIN_LABELLED_HEIGHT_PX)
-      paintShardName(context, ink, shardName(shard), band.top + shard * height, height);
+    paintShardOutages(context, picture, shard, row);
+    if (height >= MIN_LABELLED_HEIGHT_PX) paintShardName(context, ink, shardName(shard), row.top, height);
   }
 }
 

@@ -1,15 +1,18 @@
 /** The toolbar chip that shows whether the run's guarantees have held. */
-import { Check, Minus, X } from "lucide-react";
+import { Check, Minus, TriangleAlert, X } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
-import { type GuaranteeSummary, summarizeGuarantees } from "../../narration/guaranteeText.ts";
+import { type RunSummary, summarizeRun } from "../../narration/counterText.ts";
+import { countFailedWrites } from "../../store/failedRequests.ts";
+import { hasOpenQuestion } from "../../store/lessonProgress.ts";
 import { useView } from "../hooks/appContext.ts";
 
 /**
- * Repeats the chip's colour as an icon: a tick if all is well, a cross for lost writes or violated guarantees, and a
- * dash for anomalies that the settings allow.
+ * Repeats the chip's colour as an icon: a tick if all is well, a cross for lost writes or violated guarantees, a
+ * warning sign for failed writes, and a dash for anomalies that the settings allow.
  */
-function VerdictIcon({ state }: Pick<GuaranteeSummary, "state">) {
+function VerdictIcon({ state }: Pick<RunSummary, "state">) {
   if (state === "intact") return <Check size={16} aria-hidden="true" />;
+  if (state === "failed") return <TriangleAlert size={16} aria-hidden="true" />;
   return state === "counted" ? <Minus size={16} aria-hidden="true" /> : <X size={16} aria-hidden="true" />;
 }
 
@@ -20,7 +23,9 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const facts = useView(useShallow(({ counters, verdicts, doomedWrites }) => ({ counters, verdicts, doomedWrites })));
   const openDialog = useView((view) => view.openDialog);
   const shards = useView((view) => view.allShards?.worst ?? NONE);
-  const { state, note, sentence: what, short } = summarizeGuarantees(facts);
+  // Failed writes could give away the answer to a lesson's question.
+  const failedWrites = useView((view) => (hasOpenQuestion(view) ? 0 : countFailedWrites(view)));
+  const { state, note, sentence: what, short } = summarizeRun(facts, failedWrites);
   const where =
     shards.length > 2
       ? `${shards.length} shards`
@@ -28,7 +33,8 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const sentence = shards.length === 0 ? what : `${what}, in ${where}`;
   const words = [note, sentence].filter(Boolean).join(": ");
   return (
-    <div role="status" aria-label={`Guarantees: ${words}`}>
+    // During an outage the count changes several times a second, which is too often to announce.
+    <div role="status" aria-live={state === "failed" ? "off" : undefined} aria-label={`Guarantees: ${words}`}>
       <button
         type="button"
         className="bar-verdict target row box strong pad-x-3"

@@ -49,6 +49,7 @@ export const TEST_PALETTE: Palette = {
   settled: "#ccc",
   amber: "#f4d58d",
   amberText: "#8a5a00",
+  onAmber: "#111",
   red: "#c00",
   hue: ["#111", "#cde"],
   on: ["#fff", "#123"],
@@ -76,6 +77,7 @@ export function buildPaintData(history: AxisHistory, pixelRatio = 1): AxisPaintD
     },
     playheadX: timeToX(window, WIDTH, now),
     lanes: { samples, recalls, writes, leaderships, marks: [] },
+    outages: { overall: [], byShard: [], omitted: 0, knownUntil: undefined },
     emphasised: history.isEmphasised ? r2 : undefined,
     xOf: (at) => timeToX(window, WIDTH, at),
   };

@@ -33,7 +33,7 @@ it("appears once lag reaches a second, without moving other rows", () => {
       showsAll: false,
       feed: [],
       config: undefined,
-      furthest: { stale: 0, empty: 0, lag: seconds(lag) },
+      furthest: { stale: 0, empty: 0, failedWrites: 0, lag: seconds(lag) },
     }).lag;
   expect([0, 0.9, 1, 5].map(shown)).toEqual([false, false, true, true]);
   const [without, with_] = [compactRows("lag", false), compactRows("lag", true)];

@@ -1,0 +1,19 @@
+/** Reads the page's counts of failed requests from the account of client requests. */
+import { countUnsuccessful } from "../../model/protocol/requests.ts";
+import type { RunState } from "./runState.ts";
+
+export function countFailedWrites({ requests }: Pick<RunState, "requests">): number {
+  return requests === undefined ? 0 : countUnsuccessful(requests.writes);
+}
+
+/** Includes searches that found nothing, except with shards, where one shard's empty answer is not a failure. */
+export function countFailedSearches({
+  requests,
+  counters,
+  store,
+}: Pick<RunState, "requests" | "counters" | "store">): number {
+  if (requests === undefined || counters === undefined) return 0;
+  return store === undefined
+    ? counters.searchesEmpty + requests.searches.skipped
+    : countUnsuccessful(requests.searches);
+}
