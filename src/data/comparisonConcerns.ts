@@ -1,5 +1,6 @@
 /** The concerns on which configurations are compared, their measures, and how large a difference must be to count. */
 import { formatCount } from "../base/formatText.ts";
+import { computeOrdinaryWaitSeconds } from "../model/protocol/stalledRequests.ts";
 import type { DataLossRisk } from "./dataLossRisk.ts";
 import { formatFileSize } from "./fileSize.ts";
 import { formatLatencyMs, formatMetricSeconds, formatMetricShare } from "./metricText.ts";
@@ -11,11 +12,11 @@ export type Concern = (typeof CONCERNS)[number];
 
 /** The measurements of one run, or of several runs with the same settings. Lower is better, and null is not measured. */
 export interface Figures {
-  /** Numbers of acknowledged writes. */
+  /** Numbers of acknowledged writes. `lost` leaves out those that a restore has brought back. */
   readonly lost: number;
   readonly discarded: number;
   readonly missing: number;
-  /** Shares of the requests that timed out, were refused or were skipped. Reads include searches throughout. */
+  /** Shares of the requests that timed out, were refused or skipped, or stalled. Reads include searches throughout. */
   readonly failedWrites: number | null;
   readonly failedReads: number | null;
   /** The longest outages that a client saw, in seconds. */
@@ -49,6 +50,10 @@ export interface ComparedCase extends Figures {
   readonly answers: number;
   /** Lost writes that were acknowledged only after their timeout. */
   readonly lostAfterTimeout: number;
+  /** Lost writes that a restore has brought back. */
+  readonly recovered: number;
+  /** Requests that were still waiting at the end. */
+  readonly stalled: number;
   readonly risk: DataLossRisk;
   /** With shards: the largest share of the true neighbours that one search missed. */
   readonly mostMissed?: number | null;
@@ -106,9 +111,20 @@ export interface Measure extends Scale {
   readonly isSecondary?: true;
   /** The failed requests that the measure leaves out. Failing many of them can make a case look good. */
   readonly omits?: "failedWrites" | "failedReads";
+  /** True if a case's value is no deficit, however it compares. */
+  readonly isHarmless?: (figures: Figures) => boolean;
 }
 
-type MeasureRow = readonly [keyof Figures, string, Scale, Pick<Measure, "isSecondary" | "omits">?];
+/** Without failures, an "outage" of about one request's latency is only that latency. */
+function hasNoWriteOutage({ failedWrites, writeOutage, writeP50 }: Figures): boolean {
+  return !failedWrites && writeOutage <= computeOrdinaryWaitSeconds(writeP50);
+}
+
+function hasNoReadOutage({ failedReads, readOutage, readP50, searchP50 }: Figures): boolean {
+  return !failedReads && readOutage <= computeOrdinaryWaitSeconds(Math.max(readP50 ?? 0, searchP50 ?? 0));
+}
+
+type MeasureRow = readonly [keyof Figures, string, Scale, Pick<Measure, "isSecondary" | "omits" | "isHarmless">?];
 
 const MEASURES_BY_CONCERN: Readonly<Record<Concern, readonly MeasureRow[]>> = {
   Durability: [
@@ -118,9 +134,9 @@ const MEASURES_BY_CONCERN: Readonly<Record<Concern, readonly MeasureRow[]>> = {
   ],
   Availability: [
     ["failedWrites", "the fewest failed writes", REQUEST_SHARE],
-    ["writeOutage", "the shortest write outage", SECONDS],
+    ["writeOutage", "the shortest write outage", SECONDS, { isHarmless: hasNoWriteOutage }],
     ["failedReads", "the fewest failed reads or searches", REQUEST_SHARE],
-    ["readOutage", "the shortest read or search outage", SECONDS, { isSecondary: true }],
+    ["readOutage", "the shortest read or search outage", SECONDS, { isHarmless: hasNoReadOutage, isSecondary: true }],
     ["partial", "the fewest partial answers", REQUEST_SHARE, { omits: "failedReads" }],
   ],
   "Answer quality": [

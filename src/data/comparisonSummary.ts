@@ -57,7 +57,11 @@ function nameSubject(some: Cases, { cases, noun }: Context): string {
 }
 
 /** For example "61.0 ms to 63.1 ms", or only "63.1 ms" if the values are equal. */
-function formatRange(some: Cases, key: keyof Figures | "mostMissed", format: (value: number) => string): string {
+function formatRange(
+  some: Cases,
+  key: keyof Figures | "mostMissed" | "recovered" | "stalled",
+  format: (value: number) => string,
+): string {
   const values = some.flatMap((one) => one[key] ?? []);
   const [low, high] = [format(Math.min(...values)), format(Math.max(...values))];
   return low === high ? low : `${low} to ${high}`;
@@ -137,7 +141,10 @@ function describeLateLosses({ cases }: Context): readonly string[] {
   if (late.length === 0) return [];
   const counts = late
     .slice(0, MAX_NAMED_CASES)
-    .map(({ name, lost, lostAfterTimeout }) => `${formatCount(lostAfterTimeout)} of ${formatCount(lost)} with ${name}`);
+    .map(
+      ({ name, lost, recovered, lostAfterTimeout }) =>
+        `${formatCount(lostAfterTimeout)} of ${formatCount(lost + recovered)} with ${name}`,
+    );
   const more = late.length > counts.length ? ["more in other columns"] : [];
   return [`Some lost writes were acknowledged only after their timeout: ${formatList([...counts, ...more])}.`];
 }
@@ -146,17 +153,30 @@ function describeLateLosses({ cases }: Context): readonly string[] {
 const CAVEATS: Readonly<Partial<Record<Concern, (context: Context) => readonly string[]>>> = {
   Durability: (context) => [
     ...describeEqualLosses(context),
+    ...describeCases(
+      context,
+      ({ recovered }) => recovered > 0,
+      (some) =>
+        `also lost writes that a restore brought back (${formatRange(some, "recovered", formatCount)}), which are not counted`,
+    ),
     ...describeCases(context, acknowledgedNothing, () => "acknowledged no writes at all"),
     ...describeLateLosses(context),
     ...["leader", "disk"].flatMap((culprit) =>
       describeCases(
         context,
-        ({ lost, risk }) => lost === 0 && risk === culprit,
+        ({ lost, recovered, risk }) => lost + recovered === 0 && risk === culprit,
         () => `lost nothing here, but can lose acknowledged writes if a ${culprit} fails`,
       ),
     ),
   ],
-  Availability: (context) => describeCases(context, answeredNothing, () => "answered no reads or searches at all"),
+  Availability: (context) => [
+    ...describeCases(
+      context,
+      ({ stalled }) => stalled > 0,
+      (some) => `left ${formatRange(some, "stalled", formatCount)} requests waiting at the end, which count as failed`,
+    ),
+    ...describeCases(context, answeredNothing, () => "answered no reads or searches at all"),
+  ],
   "Answer quality": (context) =>
     describeCases(
       context,
@@ -169,6 +189,7 @@ const CAVEATS: Readonly<Partial<Record<Concern, (context: Context) => readonly s
 /** The verdict is often read alone, so it must not recommend unsafe settings without a warning. */
 function qualifyWin(winners: Cases): string {
   if (winners.some(({ lost }) => lost > 0)) return "but still lost acknowledged writes";
+  if (winners.some(({ discarded }) => discarded > 0)) return "but still discarded acknowledged writes";
   if (winners.every(acknowledgedNothing)) return "but acknowledged no writes";
   const risky = winners.filter(({ risk }) => risk !== undefined);
   if (risky.length === 0) return "and no worse on any concern";

@@ -12,7 +12,7 @@ import {
   type Measure,
 } from "./comparisonConcerns.ts";
 
-/** A measure on which the cases differ. A case without a value is in none of the lists. */
+/** A measure on which the cases differ. A case without a value, or with a harmless deficit, is in none of the lists. */
 export interface Difference {
   readonly measure: Measure;
   /** The case with the lowest value, and all that tie with it. */
@@ -74,9 +74,9 @@ function findDifference(cases: readonly ComparedCase[], measure: Measure): Diffe
   const measured = cases.filter((one) => typeof one[measure.key] === "number");
   const lowestValue = Math.min(...measured.flatMap((one) => one[measure.key] ?? []));
   const lowest = measured.filter((one) => one[measure.key] === lowestValue);
-  const behind = measured.filter((one) => isWorse(one, lowest[0], measure));
+  const behind = measured.filter((one) => isWorse(one, lowest[0], measure) && !measure.isHarmless?.(one));
   if (behind.length === 0) return undefined;
-  const best = measured.filter((one) => !behind.includes(one));
+  const best = measured.filter((one) => !isWorse(one, lowest[0], measure));
   const level = pairwiseSignificanceLevel(cases.length);
   return {
     measure,

@@ -62,10 +62,53 @@ it("shows the outage that clients saw while a stalled disk leaves the quorum int
   );
   const text = print("cluster.mode=quorum,sync", trials);
   expect(text).toMatch(
-    /Failed writes +0 +[1-9]\d+\nLongest write outage +0\.\d+ s +5\.0\d s\nTime without a write quorum +0.00 s +0.00 s/,
+    /Failed writes +0 +[1-9]\d+\nWrites still waiting +0 +\d+\nLongest write outage +0\.\d+ s +5\.0\d s\nTime without a write quorum +0.00 s +0.00 s/,
   );
   expect(text.match(/Reads and searches (unanswered|skipped) +0 +0/g)).toHaveLength(2);
   expect(text).toContain('"mode=quorum" is best');
+});
+
+function runTrial(options: object): object {
+  return runComparisonTrial(compileTestScenario({ ...HEADER, cluster: { leader: "r1" }, until: "5s", ...options }));
+}
+
+it("weighs only the lost writes that a restore did not bring back", () => {
+  const disaster = [
+    ...["1s", "3s"].map((at) => ({ at, do: "backup" })),
+    ...["r1", "r2", "r3"].map((replica) => ({ at: "3.1s", do: "wipe", replica })),
+  ];
+  const trials = ["1s", "3s"].map((to) =>
+    runTrial({ workload: { writesPerSecond: 20 }, actions: [...disaster, { at: "3.2s", do: "restoreBackup", to }] }),
+  );
+  const text = print("actions.5.to=1s,3s", trials, "markdown", 1);
+  expect(text).toContain("| Lost, recovered by a restore |");
+  expect(text).toContain('"to=3s" has the fewest lost writes (2, against 42).');
+});
+
+it.each(["writesPerSecond", "searchesPerSecond"])(
+  "does not reward a timeout that outlasts the run, with %s",
+  (rate) => {
+    const actions = ["r1", "r2", "r3"].map((replica) => ({ at: "2s", do: "pause", replica }));
+    const trials = ["2s", "30s"].map((clientTimeout) =>
+      runTrial({ workload: { [rate]: 4, clientTimeout }, actions, until: "12s" }),
+    );
+    const text = print("workload.clientTimeout=2s,30s", trials, "markdown");
+    expect(text).toContain("still waiting |");
+    expect(text).toMatch(/No case is measurably better.*requests waiting at the end, which count as failed/s);
+  },
+);
+
+it("does not call the latency of a slow network an outage", () => {
+  const trials = ["async", "quorum"].map((mode) =>
+    runTrial({
+      cluster: { leader: "r1", mode, electionTimeout: ["1s", "2s"] },
+      network: { latency: { constant: "80ms" } },
+      workload: { writesPerSecond: 50 },
+    }),
+  );
+  const text = print("cluster.mode=async,quorum", trials);
+  expect(text).toContain("Latency:");
+  expect(text).not.toMatch(/Availability:|still waiting/);
 });
 
 it("appends the clients' columns to the CSV, even after a column that the first case lacks", () => {

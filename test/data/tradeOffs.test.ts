@@ -7,7 +7,7 @@ import { findTradeOffs } from "../../src/data/tradeOffs.ts";
 import { caseCount } from "../support/cases.ts";
 
 const CALM: ComparedCase = {
-  ...{ name: "", acknowledged: 100, answers: 100, lostAfterTimeout: 0, risk: undefined },
+  ...{ name: "", acknowledged: 100, answers: 100, lostAfterTimeout: 0, risk: undefined, recovered: 0, stalled: 0 },
   ...{ lost: 0, discarded: 0, missing: 0, failedWrites: 0, failedReads: 0, writeOutage: 0, readOutage: 0, stale: 0 },
   ...{ writeP50: 20, writeP99: 40, readP50: 20, readP99: 40 },
 };
@@ -100,7 +100,7 @@ describe("the sentences", () => {
 
   it("weigh discarded writes, and name all tied winners", () => {
     expect(conclude({ discarded: 324 }, { discarded: 24 }, { discarded: 24 })).toEqual([
-      "B and C are best here, and no worse on any concern.",
+      "B and C are best here, but still discarded acknowledged writes.",
       "Durability: B and C have the fewest discarded writes (24, against 324 for A).",
     ]);
   });

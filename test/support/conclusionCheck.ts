@@ -7,20 +7,34 @@ import type { NamedRun } from "../../src/view/ui/compare/runNames.ts";
 /** The words of a claim, its value (NaN if not measured), and the tolerance for a tie with a lower value. */
 type Claim = readonly [RegExp, (measures: RunMeasures) => number, (value: number) => number];
 
-function failedShare(...kinds: readonly RequestCounts[]): number {
-  const failed = kinds.reduce((sum, { requests, succeeded, open }) => sum + requests - succeeded - open, 0);
+function failedShare(stalled: number, ...kinds: readonly RequestCounts[]): number {
+  const failed = kinds.reduce((sum, { requests, succeeded, open }) => sum + requests - succeeded - open, stalled);
   return failed / kinds.reduce((sum, { requests }) => sum + requests, 0);
+}
+
+function hadOutage({ clients, stalledWrites, clientWriteP50 }: RunMeasures): boolean {
+  return (
+    failedShare(stalledWrites, clients.writes) > 0 || clients.longestWriteOutageSeconds > 0.003 * (clientWriteP50 ?? 0)
+  );
 }
 
 const shareTolerance = (value: number) => Math.min(0.01, 0.1 * value);
 const latencyTolerance = (value: number) => Math.max(1, 0.1 * value);
 
 const CLAIMS: readonly Claim[] = [
-  [/(no|fewest) lost writes/, (run) => run.lost, () => 0],
+  [/(no|fewest) lost writes/, (run) => run.lost - run.recovered, () => 0],
   [/(no|fewest) discarded writes/, (run) => run.discarded, () => 0],
-  [/(no|fewest) failed writes/, ({ clients }) => failedShare(clients.writes), shareTolerance],
+  [
+    /(no|fewest) failed writes/,
+    ({ clients, stalledWrites }) => failedShare(stalledWrites, clients.writes),
+    shareTolerance,
+  ],
   [/shortest write outage/, ({ clients }) => clients.longestWriteOutageSeconds, (value) => Math.max(0.05, 0.1 * value)],
-  [/(no|fewest) failed reads/, ({ clients }) => failedShare(clients.reads, clients.searches), shareTolerance],
+  [
+    /(no|fewest) failed reads/,
+    ({ clients, stalledReads }) => failedShare(stalledReads, clients.reads, clients.searches),
+    shareTolerance,
+  ],
   [/(no|fewest) stale answers/, (run) => run.stale / run.answers, shareTolerance],
   [/fastest writes(?! at)/, (run) => run.clientWriteP50 ?? Number.NaN, latencyTolerance],
   [/fastest reads and searches(?! at)/, (run) => run.clientReadP50 ?? Number.NaN, latencyTolerance],
@@ -57,8 +71,9 @@ export function findFalseConclusions({ verdict, findings }: Conclusion, runs: re
     const value = ({ run }: NamedRun) => read(run.measures);
     const measured = runs.filter((run) => !Number.isNaN(value(run)));
     const lowest = Math.min(...measured.map(value));
-    const behind = measured.filter((run) => value(run) - lowest > tolerance(value(run)));
-    expectSubjects(pattern, behind.length === 0 ? [] : measured.filter((run) => !behind.includes(run)));
+    const higher = measured.filter((run) => value(run) - lowest > tolerance(value(run)));
+    const behind = higher.filter(({ run }) => !pattern.source.includes("outage") || hadOutage(run.measures));
+    expectSubjects(pattern, behind.length === 0 ? [] : measured.filter((run) => !higher.includes(run)));
     if (pattern.exec(sentences.join(" "))?.[1] === "no" && lowest > 0) wrong.push(`${pattern} is not zero`);
     if (findSubjects(verdict, runs).some((run) => behind.includes(run))) wrong.push(`a winner is behind on ${pattern}`);
   }

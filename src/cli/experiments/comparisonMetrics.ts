@@ -1,4 +1,6 @@
 /** Measures each run of `experiment compare`, aggregates the metrics over seeds, and selects those that the conclusion weighs. */
+
+import { toSeconds } from "../../base/units.ts";
 import { type ComparedCase, computeShare, type Figures } from "../../data/comparisonConcerns.ts";
 import { type DataLossRisk, dataLossRisk } from "../../data/dataLossRisk.ts";
 import type { ScenarioRun } from "../../data/scenarios/scenario.ts";
@@ -7,6 +9,7 @@ import { type Histogram, quantileOf, quantilesOf, toHistogram } from "../../mode
 import { comparedSettingsOf } from "../../model/protocol/comparison.ts";
 import type { Report } from "../../model/protocol/report.ts";
 import { countUnsuccessful } from "../../model/protocol/requests.ts";
+import { countStalledRequests } from "../../model/protocol/stalledRequests.ts";
 import { runScenario } from "../headless.ts";
 import { packWarnings } from "./comparisonWarnings.ts";
 import { collectMetric, maxOrZero, meanOrZero, type Trial } from "./experiment.ts";
@@ -53,8 +56,9 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
     risk: RISKS.indexOf(dataLossRisk(comparedSettingsOf(currentClusterConfig(state)), currentClusterConfig(state))),
     ...measureShards(report),
     ...report.load,
-    ...(report.backups && { discarded: report.backups.discardedWrites }),
+    ...(report.backups && { discarded: report.backups.discardedWrites, recovered: report.backups.recoveredWrites }),
     ...measureClients(report),
+    ...countStalledRequests(report.clients, latencyMs.client, toSeconds(scenario.until)),
     ...packWarnings(leftOut),
   };
 }
@@ -114,6 +118,9 @@ function summariseClients(trials: readonly Trial[]) {
     longestWriteOutageSeconds: meanOrZero(collectMetric(trials, "writeOutage")),
     longestReadOutageSeconds: meanOrZero(collectMetric(trials, "readOutage")),
     longestSearchOutageSeconds: meanOrZero(collectMetric(trials, "searchOutage")),
+    writesRecovered: sumMetric(trials, "recovered"),
+    writesStalled: sumMetric(trials, "stalledWrites"),
+    readsAndSearchesStalled: sumMetric(trials, "stalledReads"),
   };
 }
 
@@ -194,12 +201,12 @@ function toFigures(trials: readonly Trial[]): Figures {
   } = found;
   const missed = recall === null ? null : 1 - recall;
   return {
-    lost: found.acknowledgedWritesLost,
+    lost: found.acknowledgedWritesLost - found.writesRecovered,
     discarded: found.writesDiscarded ?? 0,
     missing: found.acknowledgedWritesMissing,
-    failedWrites: computeShare(found.writesUnsuccessful, found.writesRequested),
+    failedWrites: computeShare(found.writesUnsuccessful + found.writesStalled, found.writesRequested),
     failedReads: computeShare(
-      found.readsAndSearchesUnanswered + found.readsAndSearchesSkipped,
+      found.readsAndSearchesUnanswered + found.readsAndSearchesSkipped + found.readsAndSearchesStalled,
       found.readsAndSearchesRequested,
     ),
     writeOutage: found.longestWriteOutageSeconds,
@@ -227,6 +234,8 @@ export function buildComparedCase(name: string, trials: readonly Trial[]): Compa
     acknowledged: sumMetric(trials, "acknowledged"),
     answers: sumMetric(trials, "answers"),
     lostAfterTimeout: sumMetric(trials, "lostAfterTimeout"),
+    recovered: sumMetric(trials, "recovered"),
+    stalled: sumMetric(trials, "stalledWrites") + sumMetric(trials, "stalledReads"),
     mostMissed:
       whole.missed === undefined ? null : maxOrZero(collectMetric(trials, "leastRecall").map((least) => 1 - least)),
     risk: RISKS[maxOrZero(collectMetric(trials, "risk"))],

@@ -30,11 +30,13 @@ const MEASURES: readonly Measure[] = [
   ["Writes acknowledged", formatCount, (all) => all.writesAcknowledged],
   ["Acknowledged writes lost", formatCount, (all) => all.acknowledgedWritesLost],
   ["Lost, acknowledged after timeout", formatCount, (all) => all.writesLostAfterTimeout, "unlessZero"],
+  ["Lost, recovered by a restore", formatCount, (all) => all.writesRecovered, "unlessZero"],
   ["Writes discarded by restores", formatCount, (all) => all.writesDiscarded],
   ["Acknowledged writes missing", formatCount, (all) => all.acknowledgedWritesMissing, "unlessZero"],
   ["Writes requested", formatCount, (all) => all.writesRequested],
   ["Failed writes", formatCount, (all) => all.writesUnsuccessful],
   ["Failed, acknowledged after timeout", formatCount, (all) => all.writesAcknowledgedAfterTimeout, "unlessZero"],
+  ["Writes still waiting", formatCount, (all) => all.writesStalled, "unlessZero"],
   ["Longest write outage", formatMetricSeconds, (all) => all.longestWriteOutageSeconds],
   [
     "Time without a write quorum",
@@ -46,6 +48,7 @@ const MEASURES: readonly Measure[] = [
   ["Reads and searches answered", formatCount, (all) => all.answers],
   ["Reads and searches unanswered", formatCount, (all) => all.readsAndSearchesUnanswered],
   ["Reads and searches skipped", formatCount, (all) => all.readsAndSearchesSkipped],
+  ["Reads and searches still waiting", formatCount, (all) => all.readsAndSearchesStalled, "unlessZero"],
   [
     "Longest read or search outage",
     formatMetricSeconds,

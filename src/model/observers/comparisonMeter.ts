@@ -1,13 +1,15 @@
 /** Measures one run of a comparison, from the run's present time on. It changes nothing in the run. */
-import { after, between, type Micros, micros, ZERO } from "../../base/units.ts";
+import { after, between, type Micros, micros, toSeconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../cluster/run.ts";
 import type { WorldCounters } from "../cluster/world.ts";
 import type { ComparedSpan, RunMeasures, SeriesPoint } from "../protocol/comparison.ts";
 import { kindOfCluster } from "../protocol/config.ts";
 import type { RequestId } from "../protocol/log.ts";
+import { countStalledRequests } from "../protocol/stalledRequests.ts";
 import { AvailabilityMeter } from "./availability.ts";
 import { MONITOR_PARTS_BY_TYPE } from "./clusterTypes.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
+import { countRecoveredWrites } from "./discardedWrites.ts";
 import { RunLatencies } from "./latencies.ts";
 import { computeLosses, missingWrites } from "./lostWrites.ts";
 import { monitorOf } from "./monitor.ts";
@@ -57,6 +59,8 @@ export class RunMeter {
   /** Writes that were found lost within the span. */
   readonly #lost = new Set<RequestId>();
   readonly #discardedBefore: number;
+  readonly #recoveredBefore: number;
+  readonly #startedAt: Micros;
   readonly #lateLostBefore: number;
   readonly #spacing: Micros;
   readonly points: SeriesPoint[] = [];
@@ -75,6 +79,8 @@ export class RunMeter {
     this.#recall = new RecallProbe(run.state);
     this.#requests = observeSpanRequests(run.state);
     this.#discardedBefore = monitorOf(run.state).discarded.count;
+    this.#recoveredBefore = countRecoveredWrites(monitorOf(run.state).discarded);
+    this.#startedAt = run.state.now;
     this.#lateLostBefore = countLateLosses(run);
     this.#before = { ...run.state.counters };
     this.#doomedBefore = new Set(doomedIn(run));
@@ -146,6 +152,8 @@ export class RunMeter {
     const answers = quantilesOf(waits);
     const { account } = this.#requests;
     const { acknowledged, unknown, failed, skipped } = countWriteOutcomes(account);
+    const clients = summarizeRequests(account, state.now);
+    const recovered = countRecoveredWrites(monitorOf(state).discarded) - this.#recoveredBefore;
     return {
       acknowledged,
       unknown,
@@ -154,7 +162,9 @@ export class RunMeter {
       lost: this.#losses(),
       lostAfterTimeout: Math.max(0, countLateLosses(this.#run) - this.#lateLostBefore),
       discarded: Math.max(0, monitorOf(state).discarded.count - this.#discardedBefore),
-      clients: summarizeRequests(account, state.now),
+      recovered: Math.min(this.#losses(), Math.max(0, recovered)),
+      clients,
+      ...countStalledRequests(clients, client, toSeconds(between(this.#startedAt, state.now))),
       missing: missingWrites(state, monitorOf(state), state.counters.writesAcknowledged),
       answers: served,
       stale,

@@ -74,6 +74,11 @@ export interface RunMeasures {
   readonly lostAfterTimeout: number;
   /** Number of acknowledged writes that restores discarded in the span. */
   readonly discarded: number;
+  /** The lost writes that a restore in the span has brought back. */
+  readonly recovered: number;
+  /** Requests that are still open at the end, if latency cannot explain so many. Reads include searches. */
+  readonly stalledWrites: number;
+  readonly stalledReads: number;
   /** What clients experienced. A request that is open at the start of the span counts from there. */
   readonly clients: ClientFigures;
   /** Number of acknowledged writes that only stopped replicas had at the end; they come back with a restart. */

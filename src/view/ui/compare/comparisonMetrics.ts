@@ -96,6 +96,9 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
     (run) => run.lostAfterTimeout,
     { shown: "unlessZero" },
   ),
+  defineMetric("Lost, recovered by a restore", "writes_recovered", formatCount, (run) => run.recovered, {
+    shown: "unlessZero",
+  }),
   defineMetric("Writes discarded by restores", "writes_discarded", formatCount, (run) => run.discarded, {
     shown: "unlessZero",
     measure: "discarded",
@@ -112,6 +115,9 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
     ({ clients }) => clients.writes.requests,
     "failedWrites",
   ),
+  defineMetric("Writes still waiting", "writes_stalled", formatCount, (run) => run.stalledWrites, {
+    shown: "unlessZero",
+  }),
   defineMetric(
     "Longest write outage",
     "longest_write_outage_seconds",
@@ -137,6 +143,13 @@ export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
     "reads_and_searches_skipped",
     formatCount,
     ({ clients }) => clients.reads.skipped + clients.searches.skipped,
+    { shown: "unlessZero" },
+  ),
+  defineMetric(
+    "Reads and searches still waiting",
+    "reads_and_searches_stalled",
+    formatCount,
+    (run) => run.stalledReads,
     { shown: "unlessZero" },
   ),
   definePart(

@@ -103,14 +103,17 @@ export function describeStartingState(frame: Frame): readonly string[] {
 
 function toComparedCase({ title, run: { settings, voters, inputs, measures } }: NamedRun): ComparedCase {
   const { acknowledged, answers, lost, lostAfterTimeout, discarded, missing, recall, clients } = measures;
+  const { recovered, stalledWrites, stalledReads } = measures;
   const { writes, reads, searches } = clients;
   return {
     // The name of a branch can contain punctuation, which would blur a list of names.
     name: /[,;()]/.test(title) ? `“${title}”` : title,
-    ...{ acknowledged, answers, lost, lostAfterTimeout, discarded, missing },
-    failedWrites: computeShare(countUnsuccessful(writes), writes.requests),
+    ...{ acknowledged, answers, recovered, lostAfterTimeout, discarded, missing },
+    lost: lost - recovered,
+    stalled: stalledWrites + stalledReads,
+    failedWrites: computeShare(countUnsuccessful(writes) + stalledWrites, writes.requests),
     failedReads: computeShare(
-      countUnsuccessful(reads) + countUnsuccessful(searches),
+      countUnsuccessful(reads) + countUnsuccessful(searches) + stalledReads,
       reads.requests + searches.requests,
     ),
     writeOutage: clients.longestWriteOutageSeconds,
@@ -155,12 +158,14 @@ export function describeWhoLostWhat(runs: readonly NamedRun[]): string {
   const [idle, discarding] = [cases.filter(acknowledgedNothing), cases.filter(({ discarded }) => discarded > 0)];
   const listNames = (some: readonly ComparedCase[]): string => formatList(some.map(({ name }) => name));
   const sentences = [summarizeLostWrites(runs)];
+  const recovering = cases.filter(({ recovered }) => recovered > 0);
+  if (recovering.length > 0) sentences.push(`${listNames(recovering)} recovered lost writes from a backup.`);
   if (discarding.length > 0) sentences.push(`${listNames(discarding)} discarded writes in a restore.`);
   const outage = findTradeOffs(cases).differences.find(({ measure }) => measure.key === "writeOutage");
   if (idle.length > 0) sentences.push(`${listNames(idle)} acknowledged no writes at all.`);
   else if (outage !== undefined) {
     const { exceeds, format } = outage.measure;
-    const longest = Math.max(...cases.map(({ writeOutage }) => writeOutage));
+    const longest = Math.max(...outage.behind.map(({ writeOutage }) => writeOutage));
     const worst = outage.behind.filter(({ writeOutage }) => !exceeds(longest, writeOutage));
     sentences.push(`${listNames(worst)} had a write outage of ${worst.length > 1 ? "up to " : ""}${format(longest)}.`);
   }

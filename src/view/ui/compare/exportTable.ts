@@ -25,7 +25,7 @@ const LAST_KEYS: readonly string[] = [
   ...["writes_unsuccessful", "writes_acknowledged_after_timeout", "writes_lost_after_timeout"],
   ...["reads_and_searches_requested", "reads_and_searches_unsuccessful", "reads_and_searches_unanswered"],
   ...["reads_and_searches_skipped", "longest_write_outage_seconds", "longest_read_outage_seconds"],
-  "longest_search_outage_seconds",
+  ...["longest_search_outage_seconds", "writes_recovered", "writes_stalled", "reads_and_searches_stalled"],
 ];
 const early = selectComparisonMetrics(FIRST_KEYS);
 const late = selectComparisonMetrics(MIDDLE_KEYS);

@@ -200,6 +200,9 @@ const measures: RunMeasures = {
   missing: 2,
   lostAfterTimeout: 4,
   discarded: 6,
+  recovered: 0,
+  stalledWrites: 10,
+  stalledReads: 11,
   clients: buildClientFigures({
     writes: buildRequestCounts(1_215, { failed: 3, skipped: 12, succeededLate: 5 }),
     searches: buildRequestCounts(217, { failed: 8, skipped: 9 }),
@@ -247,13 +250,13 @@ describe("exporting the table", () => {
   it("writes CSV with raw numbers, quoting names where necessary", () => {
     const [head, first, second, end] = tableAsCsv(runs, span).split("\n");
     expect(head).toBe(
-      "run,from_s,to_s,write_latency_p50_ms,write_latency_p99_ms,stale_reads,acknowledged_writes_lost,unavailable_seconds,search_recall_at_k_mean,search_recall_at_k_least,writes_acknowledged,writes_unknown,leader_changes,run_hash,client_write_latency_p50_ms,client_write_latency_p99_ms,client_read_latency_p50_ms,client_read_latency_p99_ms,mode,write_quorum,read_quorum,read_policy,writes_failed,writes_skipped,acknowledged_writes_missing,writes_discarded,writes_requested,writes_unsuccessful,writes_acknowledged_after_timeout,writes_lost_after_timeout,reads_and_searches_requested,reads_and_searches_unsuccessful,reads_and_searches_unanswered,reads_and_searches_skipped,longest_write_outage_seconds,longest_read_outage_seconds,longest_search_outage_seconds",
+      "run,from_s,to_s,write_latency_p50_ms,write_latency_p99_ms,stale_reads,acknowledged_writes_lost,unavailable_seconds,search_recall_at_k_mean,search_recall_at_k_least,writes_acknowledged,writes_unknown,leader_changes,run_hash,client_write_latency_p50_ms,client_write_latency_p99_ms,client_read_latency_p50_ms,client_read_latency_p99_ms,mode,write_quorum,read_quorum,read_policy,writes_failed,writes_skipped,acknowledged_writes_missing,writes_discarded,writes_requested,writes_unsuccessful,writes_acknowledged_after_timeout,writes_lost_after_timeout,reads_and_searches_requested,reads_and_searches_unsuccessful,reads_and_searches_unanswered,reads_and_searches_skipped,longest_write_outage_seconds,longest_read_outage_seconds,longest_search_outage_seconds,writes_recovered,writes_stalled,reads_and_searches_stalled",
     );
     expect(first).toBe(
-      "asynchronous,5,65,24.12,1204.5,7,41,2.35,0.984,0.875,1200,3,1,00112233aabbccdd,48.25,1230,22.5,31,quorum,2,2,any,0,12,2,6,1215,20,5,4,217,17,8,9,3.5,0,0.03",
+      "asynchronous,5,65,24.12,1204.5,7,41,2.35,0.984,0.875,1200,3,1,00112233aabbccdd,48.25,1230,22.5,31,quorum,2,2,any,0,12,2,6,1215,20,5,4,217,17,8,9,3.5,0,0.03,0,10,11",
     );
     expect(second).toBe(
-      '"killed r1, | again",5,65,,,7,0,2.35,0.984,0.875,1200,3,1,00112233aabbccdd,48.25,1230,22.5,31,quorum,2,2,any,0,12,2,6,1215,20,5,4,217,17,8,9,3.5,0,0.03',
+      '"killed r1, | again",5,65,,,7,0,2.35,0.984,0.875,1200,3,1,00112233aabbccdd,48.25,1230,22.5,31,quorum,2,2,any,0,12,2,6,1215,20,5,4,217,17,8,9,3.5,0,0.03,0,10,11',
     );
     expect(end).toBe("");
   });
@@ -264,7 +267,7 @@ describe("exporting the table", () => {
       { title: "L", run: comparedRun("L", { settings, measures: { ...measures, leaderChanges: null } }) },
     ];
     expect(tableAsCsv(leaderless, span).split("\n")[1]).toBe(
-      "L,5,65,24.12,1204.5,7,41,2.35,0.984,0.875,1200,3,,00112233aabbccdd,48.25,1230,22.5,31,leaderless,2,2,,0,12,2,6,1215,20,5,4,217,17,8,9,3.5,0,0.03",
+      "L,5,65,24.12,1204.5,7,41,2.35,0.984,0.875,1200,3,,00112233aabbccdd,48.25,1230,22.5,31,leaderless,2,2,,0,12,2,6,1215,20,5,4,217,17,8,9,3.5,0,0.03,0,10,11",
     );
     const lines = tableAsMarkdown(leaderless, order, "", "").split("\n");
     expect(lines).toContain("| Leader changes | no leader |");

@@ -60,6 +60,21 @@ it("starts with at most five minutes", () => {
   expect(defaultComparisonSpan(openRun([2, CRASH], [9_000, CRASH]), "faults")).toBe("300");
 });
 
+it("measures the writes that a restore recovers, and those that stall", () => {
+  const wipes = [r1, r2, r3].map((replicaId) => [3, { kind: "wipe", replicaId }] as const);
+  const { runs } = compare(
+    openRun([2, { kind: "backup", keep: 1 }], ...wipes, [3.1, { kind: "restoreBackup", replayLog: false }], [6, CRASH]),
+    "faults",
+  );
+  expect(runs.map(({ run: { measures } }) => measures.recovered > 0 && measures.recovered < measures.lost)).toEqual([
+    true,
+    true,
+    true,
+    false,
+  ]);
+  expect(runs.map(({ run }) => run.measures.stalledWrites > 0)).toEqual([false, false, true, false]);
+});
+
 it("does not take settings or repairs for faults", () => {
   const { inputs } = openRun(
     [1, { kind: "setMode", mode: "synchronous" }],
