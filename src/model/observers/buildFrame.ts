@@ -185,7 +185,7 @@ function indicesOf(seen: ClusterView, leader: Member | undefined): readonly LogI
 /** The counters and the client requests of a cluster or shard. */
 export function buildCounts(state: ClusterState, losses: Losses): Pick<Frame, "counters" | "requests"> {
   const { requests: account, lostWrites, discarded } = monitorOf(state);
-  const requests = buildRequestsFrame(account, [account.writeOutages], state.now, losses.late);
+  const requests = buildRequestsFrame(account, [account], state.now, losses.late);
   const { emptyAnswers, ...own } = state.counters;
   const counters = {
     searchesEmpty: emptyAnswers + requests.searches.failed,

@@ -175,7 +175,10 @@ function recordSpan(account: RequestAccount, { kind, client }: RequestEvent, fro
 function endWait(account: RequestAccount, stream: RequestStream, event: RequestEvent): void {
   const { at } = event;
   const notableSince = findNotableStretch(stream, at);
-  if (notableSince !== undefined) recordSpan(account, event, notableSince, at);
+  if (notableSince !== undefined) {
+    if (event.kind === "writes") joinToLastFailure(account, notableSince);
+    recordSpan(account, event, notableSince, at);
+  }
   if (stream.wait !== undefined) stream.longestWait = Math.max(stream.longestWait, measureWait(stream.wait, at));
   stream.wait = undefined;
 }
@@ -191,11 +194,10 @@ function recordSuccess(account: RequestAccount, stream: RequestStream, event: Re
 }
 
 /** In a shard that gets few writes, a gap between the failures of two clients would look like a recovery. */
-function joinWriteFailures(account: RequestAccount, waitingSince: Micros, at: Micros): void {
+function joinToLastFailure(account: RequestAccount, waitingSince: Micros): void {
   const { writesFailingAt: from, writeOutages } = account;
   if (from !== undefined && from < waitingSince)
     addOutageSpan(writeOutages, { from, to: waitingSince, isOngoing: false, waits: [] });
-  account.writesFailingAt = at;
 }
 
 function recordFailure(
@@ -214,7 +216,10 @@ function recordFailure(
   wait.failedAt = at;
   wait.activeSince = wait.pausedAt ?? wait.activeSince;
   wait.pausedAt = undefined;
-  if (event.kind === "writes" && workload.writesPerSecond > 0) joinWriteFailures(account, wait.activeSince, at);
+  if (event.kind === "writes" && workload.writesPerSecond > 0) {
+    joinToLastFailure(account, wait.activeSince);
+    account.writesFailingAt = at;
+  }
   if (counts.open > 0) return;
   recordSpan(account, event, wait.activeSince, at);
   wait.counted = measureWait(wait, at);

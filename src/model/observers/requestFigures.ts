@@ -1,9 +1,15 @@
 /** Reads the account of client requests, for reports and frames. */
 import { type ClientId, nameOf } from "../../base/ids.ts";
-import { later, type Micros, micros, seconds, toMillis } from "../../base/units.ts";
+import { earlier, later, type Micros, micros, seconds, toMillis } from "../../base/units.ts";
 import type { ClientFigures, Report, RequestCounts } from "../protocol/report.ts";
 import type { RequestKind, RequestStatus, RequestsFrame } from "../protocol/requests.ts";
-import { addOutageSpan, createOutageSpan, type OutageHistory, toWriteOutage } from "./outageHistory.ts";
+import {
+  addOutageSpan,
+  createOutageSpan,
+  type OutageHistory,
+  type OutageSpan,
+  toWriteOutage,
+} from "./outageHistory.ts";
 import {
   createRequestCounts,
   findNotableStretch,
@@ -100,19 +106,24 @@ function describeStatus(streams: readonly RequestStream[], now: Micros): Request
   };
 }
 
-/** `histories` has the past write outages of the accounts that `streams` come from. */
+function listOngoingOutages({ writes, writesFailingAt }: RequestAccount, now: Micros): readonly OutageSpan[] {
+  return writes.flatMap((stream) => {
+    const since = findNotableStretch(stream, now);
+    if (since === undefined) return [];
+    return { ...createOutageSpan(stream.client, since, now, true), from: earlier(since, writesFailingAt ?? since) };
+  });
+}
+
+/** `accounts` are those that the writes in `streams` come from. */
 export function buildRequestsFrame(
   streams: RequestStreams,
-  histories: readonly OutageHistory[],
+  accounts: readonly RequestAccount[],
   now: Micros,
   lostAfterTimeout: number,
 ): RequestsFrame {
-  const all: OutageHistory = { spans: [], omitted: histories.reduce((sum, { omitted }) => sum + omitted, 0) };
-  const spans = histories.flatMap((history) => history.spans);
-  for (const stream of streams.writes) {
-    const since = findNotableStretch(stream, now);
-    if (since !== undefined) spans.push(createOutageSpan(stream.client, since, now, true));
-  }
+  const omitted = accounts.reduce((sum, { writeOutages }) => sum + writeOutages.omitted, 0);
+  const all: OutageHistory = { spans: [], omitted };
+  const spans = accounts.flatMap((account) => [...account.writeOutages.spans, ...listOngoingOutages(account, now)]);
   for (const span of spans.sort((a, b) => a.from - b.from)) addOutageSpan(all, span);
   return {
     writes: describeStatus(streams.writes, now),

@@ -158,7 +158,7 @@ export function buildShardedFrame(
       served,
       requests: buildRequestsFrame(
         collectRequestStreams(store),
-        store.clusters.map((cluster) => monitorOf(cluster).requests.writeOutages),
+        store.clusters.map((cluster) => monitorOf(cluster).requests),
         now,
         shards.reduce((sum, { frame }) => sum + frame.requests.lostAfterTimeout, 0),
       ),

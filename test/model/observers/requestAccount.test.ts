@@ -65,6 +65,8 @@ it("joins the failures of a steady workload into one outage, which ends with the
 it("shows no recovery between the rare failures of different clients", () => {
   const file = { ...blocked, workload: { writesPerSecond: 1 / 3, clientTimeout: "1s" } };
   expect(outagesOf(runTo(file, 8))).toEqual([[3, 7, 2]]);
+  const later = { ...file, actions: [{ at: "10s", do: "crash", replica: "r3" }] };
+  expect(outagesOf(runTo(later, 15.4))).toEqual([[12, undefined, 1]]);
 });
 
 it("shows no outage in a cluster that is merely slow", () => {
