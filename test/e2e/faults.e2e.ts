@@ -90,8 +90,8 @@ test("an isolated leader acknowledges nothing in quorum mode, and rolls back wit
   await seekAndWait(page, 6);
   await expect(leader(page)).toHaveCount(1);
   await expect(replica(page, "r1", "old leader, term 1")).toBeVisible();
-  // The other clients are also still waiting for r1.
-  await expect(headline(page)).toContainText("r1 cannot acknowledge writes");
+  // The other clients can reach the new leader.
+  await expect(headline(page)).toContainText("r1's client must wait");
   const majority = await readCardValue(leader(page), "commit");
   await seekAndWait(page, 10);
   await expect(headline(page)).toContainText("r1's client must wait");
