@@ -36,7 +36,7 @@ import { ElapsedTime } from "./LectureClock.tsx";
 import { openLecturerWindow } from "./presentationLifecycle.ts";
 import { handlePresenterInput, setHandCount, toggleSecondVote } from "./presenterActions.ts";
 import { usePresentation } from "./usePresentation.ts";
-import { CommonMistakeNote, VoteCountList } from "./VoteCountList.tsx";
+import { CommonMistakeNote, fillsOneColumn, VoteCountList } from "./VoteCountList.tsx";
 import { canDrawVoteFlow, VoteFlowChart } from "./VoteFlowChart.tsx";
 import type { LectureView } from "./windowChannel.ts";
 import { getPresentedStory, isWithoutLesson } from "./withoutLesson.ts";
@@ -170,6 +170,7 @@ export default function Presentation() {
         aria-label="Presentation"
         inert={isCovered}
         data-story={story === undefined ? undefined : ""}
+        data-tall={!isChangeable && fillsOneColumn(options) ? "" : undefined}
       >
         {classSession === null ? null : <CustomerSummary classSession={classSession} />}
         <p className="present-premise" aria-live="polite">

@@ -171,10 +171,9 @@ export function VoteCountList({ lecture, isPublic = false, onCount }: VoteCountL
     options.some(({ first, second, typed }) => (lecture.hasSecond ? second : first) !== typed);
   const isSecret = isPublic && isVoting && (hasPhones || classSession !== null);
   const hasCounts = isVoting ? !isSecret : options.some(({ first, second }) => first !== null || second !== null);
-  const isWide = options.length > MAX_ANSWERS_IN_ONE_COLUMN || options.some(({ curve }) => curve !== "");
   return (
     <ol
-      className={isWide ? "hands-halves rows halves gap-1" : "rows gap-1"}
+      className={needsTwoColumns(options) ? "hands-halves rows halves gap-1" : "rows gap-1"}
       aria-label="Answers"
       data-secret={isSecret ? "" : undefined}
     >
@@ -191,4 +190,13 @@ export function VoteCountList({ lecture, isPublic = false, onCount }: VoteCountL
       ))}
     </ol>
   );
+}
+
+function needsTwoColumns(options: LectureView["options"]): boolean {
+  return options.length > MAX_ANSWERS_IN_ONE_COLUMN || options.some(({ curve }) => curve !== "");
+}
+
+/** True if the answers form the tallest possible single column. */
+export function fillsOneColumn(options: LectureView["options"]): boolean {
+  return options.length === MAX_ANSWERS_IN_ONE_COLUMN && !needsTwoColumns(options);
 }
