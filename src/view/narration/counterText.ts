@@ -1,5 +1,6 @@
-/** Explains the counters of failed, lost and recovered writes. */
-import { countFailedWrites } from "../store/failedRequests.ts";
+/** Explains the counters of failed requests, and of lost and recovered writes. */
+import { REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests.ts";
+import { countFailedRequests, countFailedWrites, type FailedRequests } from "../store/failedRequests.ts";
 import { formatCount, formatList, plural } from "../store/format.ts";
 import type { RunState } from "../store/runState.ts";
 import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
@@ -14,6 +15,18 @@ export function describeFailedWrites({ requests }: Pick<RunState, "requests">): 
     skipped > 0 ? `${plural(skipped, "was", "were")} not sent because too many requests were waiting` : [],
   ];
   return `${plural(total, "write")} failed: ${formatList(parts.flat())}.`;
+}
+
+const SINGULAR: Readonly<Record<RequestKind, string>> = { writes: "write", reads: "read", searches: "search" };
+
+/** For example ["1 read", "5 searches"]. */
+function listFailures(failed: FailedRequests): readonly string[] {
+  return REQUEST_KINDS.flatMap((kind) => (failed[kind] > 0 ? plural(failed[kind], SINGULAR[kind], kind) : []));
+}
+
+export function describeFailedQueries(state: Pick<RunState, "requests" | "counters" | "store">): string | undefined {
+  const failures = listFailures({ ...countFailedRequests(state), writes: 0 });
+  return failures.length === 0 ? undefined : `${formatList(failures)} failed.`;
 }
 
 export function explainLateLosses({ requests }: Pick<RunState, "requests">): string | undefined {
@@ -31,15 +44,18 @@ export interface RunSummary extends Omit<GuaranteeSummary, "state"> {
   readonly state: GuaranteeSummary["state"] | "failed";
 }
 
-/** The toolbar's chip, which is the only score on a small screen. It is never green once writes have failed. */
+/** The toolbar's chip, which is the only score on a small screen. It is never green once requests have failed. */
 export function summarizeRun(
   facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
-  failedWrites: number,
+  failed: FailedRequests,
 ): RunSummary {
   const summary = summarizeGuarantees(facts);
-  if (summary.state === "intact" && failedWrites > 0) {
-    const sentence = `${plural(failedWrites, "write")} failed, none lost`;
-    return { state: "failed", note: "", sentence, short: `${formatCount(failedWrites)} failed` };
+  const total = failed.writes + failed.reads + failed.searches;
+  if (summary.state === "intact" && total > 0) {
+    const failures = listFailures(failed);
+    const subject = failures.length === 1 ? formatList(failures) : plural(total, "request");
+    const sentence = `${subject} failed, ${total === failed.writes ? "none" : "nothing"} lost`;
+    return { state: "failed", note: "", sentence, short: `${formatCount(total)} failed` };
   }
   const { writesRecovered, writesDiscarded } = facts.counters ?? {};
   if (summary.state !== "counted" || writesRecovered === undefined || writesDiscarded !== undefined) return summary;

@@ -1,5 +1,5 @@
 /** Reads the page's counts of failed requests from the account of client requests. */
-import { countUnsuccessful } from "../../model/protocol/requests.ts";
+import { countUnsuccessful, type RequestKind } from "../../model/protocol/requests.ts";
 import type { RunState } from "./runState.ts";
 
 export function countFailedWrites({ requests }: Pick<RunState, "requests">): number {
@@ -16,4 +16,17 @@ export function countFailedSearches({
   return store === undefined
     ? counters.searchesEmpty + requests.searches.skipped
     : countUnsuccessful(requests.searches);
+}
+
+export type FailedRequests = Readonly<Record<RequestKind, number>>;
+
+export const NO_FAILED_REQUESTS: FailedRequests = { writes: 0, reads: 0, searches: 0 };
+
+export function countFailedRequests(state: Pick<RunState, "requests" | "counters" | "store">): FailedRequests {
+  if (state.requests === undefined) return NO_FAILED_REQUESTS;
+  return {
+    writes: countFailedWrites(state),
+    reads: countUnsuccessful(state.requests.reads),
+    searches: countFailedSearches(state),
+  };
 }

@@ -33,6 +33,16 @@ it("counts each write once, and keeps the counter of failed writes when rewindin
   expect(counter("0 failed writes")).toBeVisible();
 });
 
+it("counts failed searches and reads in the toolbar, even if no write has failed", async () => {
+  const { emit, user } = await renderApp({ frame: healthyTrio });
+  const requests = { ...calmRequests, searches: aRequestStatus({ skipped: 5 }) };
+  await emit({ requests });
+  expect(screen.getByRole("status", { name: "Guarantees: 5 searches failed, nothing lost" })).toBeVisible();
+  await emit({ requests: { ...requests, reads: aRequestStatus({ failed: 1 }) } });
+  await user.click(screen.getByRole("button", { name: /6 requests failed, nothing lost/ }));
+  expect(await screen.findByText("1 read and 5 searches failed.")).toBeVisible();
+});
+
 it("says how many lost writes were acknowledged only after their timeout", async () => {
   const frame = {
     ...healthyTrio,

@@ -3,7 +3,12 @@ import { useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
 import { GUARANTEE_TITLES, type Verdict } from "../../../model/protocol/verdict.ts";
 import { canShowViolation, showViolation } from "../../controllers/showViolation.ts";
-import { describeFailedWrites, describeRecoveredWrites, explainLateLosses } from "../../narration/counterText.ts";
+import {
+  describeFailedQueries,
+  describeFailedWrites,
+  describeRecoveredWrites,
+  explainLateLosses,
+} from "../../narration/counterText.ts";
 import { describeGuarantee, describeStaleAnswers, formatExemptionReason } from "../../narration/guaranteeText.ts";
 import { formatCount } from "../../store/format.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
@@ -110,12 +115,12 @@ function VerdictList() {
   );
 }
 
-/** What the guarantees do not say about the writes. */
-function WriteOutcomes() {
+/** What the guarantees do not say about the requests. */
+function RequestOutcomes() {
   const text = useView((state) =>
     hasOpenQuestion(state)
       ? ""
-      : [describeFailedWrites, explainLateLosses, describeRecoveredWrites]
+      : [describeFailedWrites, describeFailedQueries, explainLateLosses, describeRecoveredWrites]
           .flatMap((describe) => describe(state) ?? [])
           .join(" "),
   );
@@ -139,7 +144,7 @@ export function VerdictsDialog() {
       wide
     >
       <SegmentedControl label="What to show" value={view} choices={views} onChoose={setView} />
-      {view === "now" ? <WriteOutcomes /> : null}
+      {view === "now" ? <RequestOutcomes /> : null}
       {view === "now" ? <VerdictList /> : <GuaranteeTable />}
     </DialogFrame>
   );

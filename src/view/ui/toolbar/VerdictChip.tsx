@@ -2,13 +2,13 @@
 import { Check, Minus, TriangleAlert, X } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { type RunSummary, summarizeRun } from "../../narration/counterText.ts";
-import { countFailedWrites } from "../../store/failedRequests.ts";
+import { countFailedRequests, NO_FAILED_REQUESTS } from "../../store/failedRequests.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
 import { useView } from "../hooks/appContext.ts";
 
 /**
  * Repeats the chip's colour as an icon: a tick if all is well, a cross for lost writes or violated guarantees, a
- * warning sign for failed writes, and a dash for anomalies that the settings allow.
+ * warning sign for failed requests, and a dash for anomalies that the settings allow.
  */
 function VerdictIcon({ state }: Pick<RunSummary, "state">) {
   if (state === "intact") return <Check size={16} aria-hidden="true" />;
@@ -23,9 +23,11 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const facts = useView(useShallow(({ counters, verdicts, doomedWrites }) => ({ counters, verdicts, doomedWrites })));
   const openDialog = useView((view) => view.openDialog);
   const shards = useView((view) => view.allShards?.worst ?? NONE);
-  // Failed writes could give away the answer to a lesson's question.
-  const failedWrites = useView((view) => (hasOpenQuestion(view) ? 0 : countFailedWrites(view)));
-  const { state, note, sentence: what, short } = summarizeRun(facts, failedWrites);
+  // Failed requests could give away the answer to a lesson's question.
+  const failed = useView(
+    useShallow((view) => (hasOpenQuestion(view) ? NO_FAILED_REQUESTS : countFailedRequests(view))),
+  );
+  const { state, note, sentence: what, short } = summarizeRun(facts, failed);
   const where =
     shards.length > 2
       ? `${shards.length} shards`
