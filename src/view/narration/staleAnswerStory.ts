@@ -6,7 +6,7 @@ import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../mod
 import { getAnswerViaReplica } from "../store/clientResults.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { canVote, findReachableReplicas, findUnreachableReplicas } from "./clusterHealth.ts";
+import { canVote, findReachableReplicas, findUnreachableReplicas, idsOf } from "./clusterHealth.ts";
 import { createHealButton } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
 import type { Story } from "./storyTypes.ts";
@@ -40,7 +40,10 @@ function answersClient({ facts, config, situation }: StoryContext, replica: Repl
         own.some(({ clientId }) => beyond.every(({ replicaId }) => !isConnected(facts.cuts, clientId, replicaId)))
       );
     case "quorum":
-      return findReachableReplicas(situation, replica).filter(canVote).length >= config.readQuorum;
+      return situation.rules.canRead(
+        replica.replicaId,
+        idsOf(findReachableReplicas(situation, replica).filter(canVote)),
+      );
     case "session":
     case "bounded":
     case "linearizable":
