@@ -5,6 +5,7 @@ import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { clusterOfSize } from "../../model/protocol/effectiveConfig.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
+import { isConnected } from "../store/clusterSelectors.ts";
 import {
   findPartitionSides,
   getRunningMachinesInZone,
@@ -71,6 +72,16 @@ export function canElectWritableLeader(situation: ClusterHealth): boolean {
 /** True if some client can write to the shard, either now or after its next election. */
 export function acceptsClientWrites(situation: ClusterHealth, when: When): boolean {
   return findWritableReplicas(situation, when).some((copy) => isReachableByClient(situation, copy));
+}
+
+/** True if a partition lets some of the clients write to the shard, but not all. */
+export function isPartlyReachable(situation: ClusterHealth): boolean {
+  const { clients, cuts } = situation.facts;
+  const writable = findWritableReplicas(situation, "now");
+  const served = clients.filter(({ clientId }) =>
+    writable.some(({ replicaId }) => isConnected(cuts, clientId, replicaId)),
+  );
+  return served.length > 0 && served.length < clients.length;
 }
 
 /**

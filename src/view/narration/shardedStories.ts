@@ -22,7 +22,9 @@ import { narrateRestartOutcome, narrateShardedRestart, withRestartProgress } fro
 import { COMPUTING_STORY, isComputingRun } from "./selectStory.ts";
 import {
   acceptsClientWrites,
+  assessShardHealth,
   createShardedStoryContext,
+  isPartlyReachable,
   isUnreachableByClients,
   type ShardedStoryContext,
   type ShardedStoryState,
@@ -92,14 +94,24 @@ function describeUnreached({ stuck, store }: ShardedStoryContext): string | unde
   return `${names.length === store.shards.length ? "No" : `In ${formatList(names)}, no`} client can reach a replica that accepts writes.`;
 }
 
+/** Describes the shards that still accept writes. Empty if there are none. */
+function describeOtherShards({ stuck, store, cluster, facts }: ShardedStoryContext): string {
+  const partial = store.shards.filter((_, shard) =>
+    isPartlyReachable(assessShardHealth(store, shard, cluster, facts.clients)),
+  ).length;
+  if (partial > 0) return `Only some clients can write to ${spellQuantity(partial, "other shard")}.`;
+  const others = store.shards.length - stuck.length;
+  return others === 0
+    ? ""
+    : `${capitalize(spellQuantity(others, "other shard is", "other shards are"))} still available.`;
+}
+
 /** The story when some shards accept no writes. A shard that only lacks a leader recovers by itself. */
 function narrateUnavailableShards(scene: ShardedStoryContext): Story {
   const { stuck, store, facts } = scene;
   const names = formatList(stuck.map(({ shard }) => shardName(shard)));
   const others = store.shards.length - stuck.length;
   const away = describeUnavailableMachines(scene);
-  const goesOn =
-    others === 0 ? "" : `${capitalize(spellQuantity(others, "other shard is", "other shards are"))} still available.`;
   const electing = stuck.every(({ situation }) => acceptsClientWrites(situation, "next"));
   const told = {
     sentence: pickFittingHeadline(
@@ -109,7 +121,7 @@ function narrateUnavailableShards(scene: ShardedStoryContext): Story {
       `${plural(stuck.length, "shard")} cannot accept writes.`,
     ),
     reason:
-      joinReasonsIfShort(away === "" ? "" : `${away}.`, describeUnreached(scene) ?? goesOn) ||
+      joinReasonsIfShort(away === "" ? "" : `${away}.`, describeUnreached(scene) ?? describeOtherShards(scene)) ||
       explainUnavailableShards(scene),
   };
   if (electing) {

@@ -171,3 +171,12 @@ describe("after a sharded rolling restart", () => {
     expect(run.storyAfter(seconds(10)).sentence).toBe("The rolling restart ended early. Nothing was lost.");
   });
 });
+
+it("does not call a shard available while a partition keeps a client from it", () => {
+  const run = startRun({ replicaCount: 2 }, DEFAULT_SHARDS);
+  run.give({ kind: "partition", groups: [[...replicaIds(2), c1]] });
+  expect(run.storyAfter(seconds(10))).toMatchObject({
+    sentence: "Shards B and F cannot accept writes.",
+    reason: "m1 and m2 are isolated. Only some clients can write to four other shards.",
+  });
+});

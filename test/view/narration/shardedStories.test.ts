@@ -79,6 +79,10 @@ function shardsIn(words: string): readonly number[] {
   return (words.match(/[A-F]/g) ?? []).map(shardNamed);
 }
 
+function countPartlyReachable({ shards }: ShardedGroundTruth): number {
+  return shards.filter((truth) => new Set(truth.clients.map((id) => truth.shopCanSave(id))).size === 2).length;
+}
+
 type Claim = readonly [RegExp, (truth: ShardedGroundTruth, words: readonly (string | undefined)[]) => boolean];
 
 const CLAIMS: readonly Claim[] = [
@@ -92,7 +96,11 @@ const CLAIMS: readonly Claim[] = [
   [/^All shards are available(?: without (\d) machines?)?$/, (t) => t.stuck.length === 0],
   [
     /^(?:One other shard is|(\w+) other shards are) still available$/,
-    (t, [many = "one"]) => t.shards.length - t.stuck.length === parseNumberWord(many),
+    (t, [many = "one"]) => t.shards.length - t.stuck.length === parseNumberWord(many) && countPartlyReachable(t) === 0,
+  ],
+  [
+    /^Only some clients can write to (\w+) other shards?$/,
+    (t, [many = ""]) => countPartlyReachable(t) === parseNumberWord(many),
   ],
   [
     /^(?:In ([A-F, and]+), no|No) client can reach a replica that accepts writes$/,
