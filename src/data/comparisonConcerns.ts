@@ -145,11 +145,11 @@ const MEASURES_BY_CONCERN: Readonly<Record<Concern, readonly MeasureRow[]>> = {
     ["missedByReplicas", "the highest recall", MISSED_SHARE, { isSecondary: true }],
   ],
   Latency: [
-    ["writeP50", "the fastest writes", MILLISECONDS, { omits: "failedWrites" }],
-    ["readP50", "the fastest reads and searches", MILLISECONDS, { omits: "failedReads" }],
-    ["searchP50", "the fastest searches", MILLISECONDS, { omits: "failedReads", isSecondary: true }],
-    ["writeP99", "the fastest writes at p99", MILLISECONDS, { omits: "failedWrites", isSecondary: true }],
-    ["readP99", "the fastest reads and searches at p99", MILLISECONDS, { omits: "failedReads", isSecondary: true }],
+    ["writeP50", "the lowest median write latency", MILLISECONDS, { omits: "failedWrites" }],
+    ["readP50", "the lowest median read and search latency", MILLISECONDS, { omits: "failedReads" }],
+    ["searchP50", "the lowest median search latency", MILLISECONDS, { omits: "failedReads", isSecondary: true }],
+    ["writeP99", "the lowest p99 write latency", MILLISECONDS, { omits: "failedWrites", isSecondary: true }],
+    ["readP99", "the lowest p99 read and search latency", MILLISECONDS, { omits: "failedReads", isSecondary: true }],
   ],
   "Redundancy and cost": [
     ["underreplicated", "the least time under-replicated", SECONDS],

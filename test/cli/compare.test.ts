@@ -112,7 +112,7 @@ describe("the conclusion over several seeds", () => {
   it("names the best case on each concern", () => {
     expect(concluded("cluster.writeQuorum=1,2", { lost: 3 }, { clientWrites: [60, 90] })).toBe(
       'No case is best on every concern over 8 seeds. Durability: "cluster.writeQuorum=2" has no lost writes (against 24). ' +
-        'Latency: "cluster.writeQuorum=1" has the fastest writes (20.0 ms, against 60.0 ms).',
+        'Latency: "cluster.writeQuorum=1" has the lowest median write latency (20.0 ms, against 60.0 ms).',
     );
   });
 
@@ -125,7 +125,7 @@ describe("the conclusion over several seeds", () => {
     const quorum = (seed: number) => ({ ...losing(1, 2)(seed), ...slow });
     expect(inSeeds(8, "cluster.mode=quorum,async", quorum, losing(2, 3, 4))).toBe(
       'No case is clearly best over 8 seeds. Durability: "cluster.mode=quorum" has the fewest lost writes (200, against 300; this could be chance). ' +
-        'Latency: "cluster.mode=async" has the fastest writes (20.0 ms, against 60.0 ms).',
+        'Latency: "cluster.mode=async" has the lowest median write latency (20.0 ms, against 60.0 ms).',
     );
     expect(inSeeds(5, "cluster.mode=quorum,async", () => slow, losing(0, 1, 2, 3, 4))).toContain(
       "Any difference could be chance: use at least 6 seeds.",
@@ -137,7 +137,7 @@ describe("the conclusion over several seeds", () => {
     const slow = { lost: 3, clientWrites: [60, 90] };
     expect(concluded("cluster.writeQuorum=1,2", fast, slow)).toBe(
       '"cluster.writeQuorum=1" is best over 8 seeds, but still lost acknowledged writes. Durability: Every case lost 24 acknowledged writes. ' +
-        'Latency: "cluster.writeQuorum=1" has the fastest writes (20.0 ms, against 60.0 ms).',
+        'Latency: "cluster.writeQuorum=1" has the lowest median write latency (20.0 ms, against 60.0 ms).',
     );
   });
 
@@ -164,7 +164,7 @@ describe("the conclusion over several seeds", () => {
     const after = { unavailable: 0.1, writeOutage: 0.3, clientReads: [18, 50] };
     expect(concluded("shards.machines=6,9", before, after)).toBe(
       '"shards.machines=9" is best over 8 seeds, and no worse on any concern. Availability: "shards.machines=9" has the shortest write outage (0.30 s, against 1.20 s). ' +
-        'Latency: "shards.machines=9" has the fastest reads and searches (18.0 ms, against 141.0 ms).',
+        'Latency: "shards.machines=9" has the lowest median read and search latency (18.0 ms, against 141.0 ms).',
     );
   });
 
@@ -307,7 +307,7 @@ describe("a comparison", () => {
     );
     expect(idle.conclude?.([any ?? [], quorum ?? [], any ?? [], quorum ?? []])).toBe(
       '"cluster.readPolicy=any" is best over 6 seeds, and no worse on any concern. Changing cluster.writeQuorum made no difference in any run. ' +
-        'Latency: "cluster.readPolicy=any" has the fastest reads and searches (20.0 ms, against 50.0 ms).',
+        'Latency: "cluster.readPolicy=any" has the lowest median read and search latency (20.0 ms, against 50.0 ms).',
     );
 
     const folder = mkdtempSync(join(tmpdir(), "parts-"));

@@ -29,7 +29,7 @@ it("states the trade-off with short labels, and keeps the full labels in JSON", 
     /^writeQuorum +1 +2\n-+\n.*\nAcknowledged writes lost +24 +0\n/,
   );
   expect(print("cluster.writeQuorum=1,2", changes, "markdown")).toContain(
-    'No case is best on every concern over 8 seeds.\n\n- Durability: "writeQuorum=2" has no lost writes (against 24).\n- Latency: "writeQuorum=1" has the fastest writes (20.0 ms, against 60.0 ms).\n',
+    'No case is best on every concern over 8 seeds.\n\n- Durability: "writeQuorum=2" has no lost writes (against 24).\n- Latency: "writeQuorum=1" has the lowest median write latency (20.0 ms, against 60.0 ms).\n',
   );
   expect(JSON.parse(print("cluster.writeQuorum=1,2", changes, "json")).cases[0].case).toBe("cluster.writeQuorum=1");
 });

@@ -94,7 +94,7 @@ describe("the sentences", () => {
     expect(conclude({ failedReads: 0.3 }, { readP50: 150 })).toEqual([
       "No case is best on every concern here.",
       "Availability: B has no failed reads or searches (against 30%).",
-      "Latency: A has the fastest reads and searches (20.0 ms, against 150.0 ms). However, 30% of reads and searches failed with A.",
+      "Latency: A has the lowest median read and search latency (20.0 ms, against 150.0 ms). However, 30% of reads and searches failed with A.",
     ]);
   });
 
@@ -126,7 +126,7 @@ describe("the sentences", () => {
   });
 
   it("mention the 99th percentile if it denies a case the win", () => {
-    expect(conclude({ writeP99: 900 }, { writeP50: 30 }).join()).toContain("B has the fastest writes at p99");
+    expect(conclude({ writeP99: 900 }, { writeP50: 30 }).join()).toContain("B has the lowest p99 write latency");
     expect(conclude({}, { writeP50: 30, writeP99: 900 }).join()).not.toContain("p99");
   });
 });

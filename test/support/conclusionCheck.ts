@@ -36,8 +36,8 @@ const CLAIMS: readonly Claim[] = [
     shareTolerance,
   ],
   [/(no|fewest) stale answers/, (run) => run.stale / run.answers, shareTolerance],
-  [/fastest writes(?! at)/, (run) => run.clientWriteP50 ?? Number.NaN, latencyTolerance],
-  [/fastest reads and searches(?! at)/, (run) => run.clientReadP50 ?? Number.NaN, latencyTolerance],
+  [/lowest median write latency/, (run) => run.clientWriteP50 ?? Number.NaN, latencyTolerance],
+  [/lowest median read and search latency/, (run) => run.clientReadP50 ?? Number.NaN, latencyTolerance],
 ];
 
 /** The runs that are the subject of a sentence. */

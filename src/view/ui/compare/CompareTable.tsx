@@ -120,7 +120,9 @@ export function CompareTable({ columns, span, showsAll = false, children }: Comp
         <table className="compare-table facts wide">
           <caption className="strong">
             Measured from {formatClock(span.from)} to {formatClock(span.to)}
-            {best.size === 0 ? null : <span className="plain quiet">. Shading marks the best results.</span>}
+            {best.size === 0 ? null : (
+              <span className="plain quiet">. Shading marks the best results and near ties.</span>
+            )}
           </caption>
           <thead>
             <tr>

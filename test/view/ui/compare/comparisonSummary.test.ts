@@ -147,7 +147,7 @@ describe("the conclusion", () => {
       "No mode is best on every concern in this period.",
       "Durability: Quorum and Synchronous have no lost writes.",
       "Availability: Asynchronous has the shortest write outage.",
-      "Latency: Asynchronous has the fastest writes.",
+      "Latency: Asynchronous has the lowest median write latency.",
     ]);
     expect(describeWhoLostWhat(darkSite)).toBe(
       "Asynchronous lost 10 acknowledged writes, the others none. Synchronous had a write outage of 12.00 s.",
@@ -221,7 +221,7 @@ describe("the conclusion", () => {
     ["a winner that is behind", "No mode is best on every concern", "Quorum is best"],
     ["a tied run left out", "Quorum and Synchronous have", "Quorum has"],
     ["a concern left out", "Asynchronous has the shortest write outage.", ""],
-    ["the wrong run ahead", "Asynchronous has the fastest", "Quorum has the fastest"],
+    ["the wrong run ahead", "Asynchronous has the lowest", "Quorum has the lowest"],
     ["a risk that is none", "no lost writes", "no lost writes, but can lose acknowledged writes"],
   ])("fails the check when altered to have %s", (_, said, instead) => {
     const conclusion = concludeRuns(darkSite, order);
