@@ -215,7 +215,9 @@ function faultOf(judged: JudgedAnswer, truth: GroundTruth, found: Neighbour): Us
 
 /** The searches as a frame shows them, newest first. */
 export function listUserSearches(searches: readonly UserSearchState[]): readonly UserSearch[] {
-  return searches.toReversed().map(({ query: _query, best: _best, stood: _stood, readId: _readId, attemptId: _id, ...search }) => {
-    return { ...search, sentTo: search.sentTo.slice(), parts: search.parts.slice() };
-  });
+  return searches
+    .toReversed()
+    .map(({ query: _query, best: _best, stood: _stood, readId: _readId, attemptId: _id, ...search }) => {
+      return { ...search, sentTo: search.sentTo.slice(), parts: search.parts.slice() };
+    });
 }

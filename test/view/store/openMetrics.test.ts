@@ -16,6 +16,7 @@ const SAMPLES = 360;
 const facts: RunState = {
   ...createEmptyRunState(),
   counters: { ...aFrame().counters, acknowledgedWritesLost: 3 },
+  requests: aFrame().requests,
   virtualNow: seconds(3_600),
   lanes: {
     samples: [
