@@ -46,6 +46,12 @@ const MODULE_REPLACEMENTS: readonly (readonly [path: RegExp, code: string])[] = 
   ],
   // A phone draws no recall chart.
   [/\/model\/observers\/recallProbe\.ts$/, "export const takeRecall = () => undefined;"],
+  // A phone's runs check no guarantees, so they never call these modules.
+  [
+    /\/model\/observers\/activeGuarantees\.ts$/,
+    "export let createVerdicts, restartVerdicts, updateAfterCommand, updateAfterSettings, updateAfterStart, updateAfterDiskLoss, updateGuarantees, withdrawGuarantees, checkClocks;",
+  ],
+  [/\/model\/observers\/clientGuarantees\.ts$/, "export let checkClient;"],
   // These links come from an already validated run, the run hash reveals any mismatch, and phones show no warnings.
   [/\/data\/scenarios\/crossValidation\.ts$/, "export const crossValidateScenario = () => undefined;"],
   [/\/data\/scenarios\/warnings\.ts$/, "export const scenarioWarnings = () => [];"],

@@ -9,7 +9,11 @@ import { datasetByName } from "../../data/dataset.ts";
 import { readLink } from "../../data/link/link.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { createRun, replay } from "../../model/history/replay.ts";
+import { type MonitorOptions, PAGE_MONITORING } from "../../model/observers/monitor.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
+
+/** A phone shows no guarantees, and its build leaves out their checkers. */
+const PHONE_MONITORING: MonitorOptions = { ...PAGE_MONITORING, verdicts: false };
 
 export interface FollowResult {
   readonly run: Run;
@@ -30,7 +34,7 @@ function canResume({ run, inputs: taken }: FollowResult, inputs: RunInputs, { at
 /** Replays up to the mark, resuming `from` if it is given. */
 function replayToMark(inputs: RunInputs, { at, commands, stand }: CommitMark, from?: Run): FollowResult {
   const dataset = datasetByName(inputs.config.workload.dataset);
-  const run = from ?? createRun(inputs, dataset);
+  const run = from ?? createRun(inputs, dataset, PHONE_MONITORING);
   if (from === undefined || run.at < at || run.commands.length < commands) replay(inputs, dataset, micros(at), run);
   if (stand === null) return { run, inputs, check: undefined };
   // After single-stepping, the lecturer's run may be paused between two events with the same timestamp.
