@@ -17,7 +17,7 @@ import type { ClusterState } from "../cluster/state.ts";
 import type { Member } from "../cluster/world.ts";
 import { announcedMembers } from "../leaderless/quorums.ts";
 import { linkKey } from "../network/network.ts";
-import { kindOfCluster } from "../protocol/config.ts";
+import { type ClusterConfig, kindOfCluster } from "../protocol/config.ts";
 import type { ReplicaEvent } from "../protocol/events.ts";
 import { type QuorumRules, quorumRulesOf } from "../protocol/quorumRules.ts";
 import { effectiveMembers, membershipFromDisk } from "../replica/configurations.ts";
@@ -58,7 +58,7 @@ function idsOf(members: readonly Member[]): readonly ReplicaId[] {
   return members.map(({ id }) => id);
 }
 
-/** Measures the virtual time in which a cluster could acknowledge no write, from its current time on. */
+/** Measures the virtual time in which a cluster had no write quorum, from its current time on. */
 export class AvailabilityMeter {
   readonly #state: ClusterState;
   readonly #leading = new Map<ReplicaId, Leadership>();
@@ -69,6 +69,8 @@ export class AvailabilityMeter {
   #isAvailable = false;
   /** True if a fact may have changed {@link canAcknowledge}. The next event finds all effects of the fact in place. */
   #hasChanged = true;
+  /** The rules for the initial members. During an election they are needed after almost every event. */
+  #cached: { readonly cluster: ClusterConfig; readonly isDegraded: boolean; readonly rules: QuorumRules } | undefined;
 
   constructor({ state, replicas }: LocalCluster) {
     this.#state = state;
@@ -101,7 +103,7 @@ export class AvailabilityMeter {
   canAcknowledge(): boolean {
     const { members, config } = this.#state;
     const canServe = kindOfCluster(config.cluster) === "led" ? this.#canLead : this.#canCoordinate;
-    return members.some((member) => this.#isRunning(member) && this.#hasClient(member) && canServe(member));
+    return members.some((member) => this.#isRunning(member) && canServe(member) && this.#hasClient(member));
   }
 
   unavailable(): Micros {
@@ -161,7 +163,11 @@ export class AvailabilityMeter {
 
   #rulesOf(leader: Member, { degraded: isDegraded }: Leadership): QuorumRules {
     const { cluster } = this.#state.config;
-    if (this.#state.group === undefined) return quorumRulesOf(cluster, undefined, { isDegraded });
+    if (this.#state.group === undefined) {
+      if (this.#cached?.cluster !== cluster || this.#cached.isDegraded !== isDegraded)
+        this.#cached = { cluster, isDegraded, rules: quorumRulesOf(cluster, undefined, { isDegraded }) };
+      return this.#cached.rules;
+    }
     const commitIndex = this.#commitIndexes[leader.id] ?? 0;
     const known = membershipFromDisk(cluster, leader.disk, commitIndex);
     const isChanging = known.configurations.some(({ logIndex }) => logIndex > commitIndex);
