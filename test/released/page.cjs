@@ -140,7 +140,7 @@ function drawLess() {
 
 function launch(checkout) {
   const { chromium } = require(path.join(checkout, "node_modules/playwright-core"));
-  const found = "command -v chromium || command -v google-chrome";
+  const found = "command -v chromium || command -v google-chrome || command -v chromium-headless-shell";
   const executablePath = process.env.CHROMIUM ?? execSync(found, { encoding: "utf8" }).trim();
   const isRoot = process.getuid?.() === 0;
   return chromium.launch({ executablePath, args: ["--disable-gpu", ...(isRoot ? ["--no-sandbox"] : [])] });

@@ -99,7 +99,10 @@ it("reports the reference's lost writes that were acknowledged after their timeo
     const file = randomScenario(seed, false);
     // The timeout is close to the usual latency. Wiping every disk also loses the writes that all replicas had.
     const workload = { ...file.workload, clientTimeout: file.cluster.mode === "async" ? "26ms" : "50ms" };
-    const wipes = seed % 2 === 0 ? [] : ["r1", "r2", "r3"].map((replica) => ({ at: "4800ms", do: "wipe", replica }));
+    // This reference forgets restored writes, so their loss is left to the recount of restores.
+    const hasRestore = file.actions.some((action) => action.do === "restoreBackup");
+    const wipes =
+      seed % 2 === 0 || hasRestore ? [] : ["r1", "r2", "r3"].map((replica) => ({ at: "4800ms", do: "wipe", replica }));
     const { report, shards } = runWithReferences({ ...file, workload, actions: [...file.actions, ...wipes] });
     if (report.verdicts.ElectionSafety?.holds === false) continue;
     const { lost, lostAfterTimeout } = report.writes;

@@ -111,6 +111,7 @@ export class ReferenceLosses {
   #staysDeleted(id: string): boolean {
     const own = this.#writes.filter((write) => write.id === id);
     const isCurrent = (tombstone: Version) => {
+      if (own.some(({ version }) => compareVersions(version, tombstone) > 0)) return false;
       const deletion = own.find(({ version }) => compareVersions(version, tombstone) === 0);
       return deletion === undefined || own.every(({ sentAt }) => sentAt <= deletion.acknowledgedAt);
     };
