@@ -101,8 +101,11 @@ it("reports the reference's lost writes that were acknowledged after their timeo
     const workload = { ...file.workload, clientTimeout: file.cluster.mode === "async" ? "26ms" : "50ms" };
     // This reference forgets restored writes, so their loss is left to the recount of restores.
     const hasRestore = file.actions.some((action) => action.do === "restoreBackup");
+    // The reference samples once per instant, so each wipe gets its own.
     const wipes =
-      seed % 2 === 0 || hasRestore ? [] : ["r1", "r2", "r3"].map((replica) => ({ at: "4800ms", do: "wipe", replica }));
+      seed % 2 === 0 || hasRestore
+        ? []
+        : ["r1", "r2", "r3"].map((replica, at) => ({ at: `${4_800 + at}ms`, do: "wipe", replica }));
     const { report, shards } = runWithReferences({ ...file, workload, actions: [...file.actions, ...wipes] });
     if (report.verdicts.ElectionSafety?.holds === false) continue;
     const { lost, lostAfterTimeout } = report.writes;
