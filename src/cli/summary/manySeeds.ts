@@ -20,7 +20,7 @@ type Metric = readonly [
 
 const METRICS: readonly Metric[] = [
   ["Acknowledged writes lost", "count", ({ writes }) => writes.lost],
-  ["Of those, acknowledged too late", "count", ({ writes }) => writes.lostAfterTimeout],
+  ["Lost, acknowledged too late", "count", ({ writes }) => writes.lostAfterTimeout],
   ["Lost writes not restored", "count", ({ writes, backups }) => backups && writes.lost - backups.recoveredWrites],
   ["Writes discarded by restores", "count", ({ backups }) => backups?.discardedWrites],
   ["Writes only on down replicas", "count", ({ writes }) => writes.missing],

@@ -10,7 +10,7 @@ import { offsetProblem, parseDuration } from "./duration.ts";
 import type { ScenarioFile, WorkloadFile } from "./schema.ts";
 import type { ShardsFile } from "./shardsSchema.ts";
 
-/** Which defaults omitted options take: all legacy values ("before"), those of model 7, or the current ones. */
+/** Which defaults omitted options take: all legacy values ("before"), model 7's defaults, or the current defaults. */
 export type DefaultsEra = "before" | "model7" | "now";
 
 /** The legacy values of the options that are newer than model 7. */

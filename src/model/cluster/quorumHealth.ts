@@ -12,7 +12,7 @@ export function listRunningReplicas({ members }: ClusterView): readonly ReplicaI
   return members.filter(({ alive, conditions }) => alive && !conditions.paused).map(({ id }) => id);
 }
 
-/** Those of `replicas` whose links to and from the replica `from` both work. A replica always reaches itself. */
+/** The `replicas` whose links to and from the replica `from` both work. A replica always reaches itself. */
 export function filterReachable(
   { network }: ClusterView,
   from: ReplicaId,

@@ -21,7 +21,7 @@ export interface LossTracking {
   readonly truth: GroundTruth;
   /** Number of writes that are gone permanently. */
   readonly lostWrites: number;
-  /** Those of them that were acknowledged only after their timeout. */
+  /** The permanently lost writes that were acknowledged only after their timeout. */
   readonly lostLateWrites: number;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Selects the story: the text beside the stage that says what happened and offers something to try next. It is
- * derived anew from each state, and holds only as long as its condition does.
+ * derived again from each state, and holds only as long as its condition does.
  */
 
 import { nameOf } from "../../base/ids.ts";

@@ -168,7 +168,7 @@ export interface RunState {
    */
   readonly group: (MembershipFrame & { readonly atFirst: RunConfig; readonly asSet: ClusterConfig }) | undefined;
   readonly counters: Counters | undefined;
-  /** The requests that belong to `counters`: those of the whole cluster, or of the shard that is open. */
+  /** Like `counters`, this covers the whole cluster, or only the shard that is open. */
   readonly requests: RequestsFrame | undefined;
   /** Acknowledged writes that the live leader with the highest term does not have, but that are still on some disk. */
   readonly doomedWrites: number;
