@@ -213,7 +213,7 @@ export function aRequestStatus(parts: Partial<RequestStatus> = {}): RequestStatu
   const { succeeded = 0, succeededLate = 0, failed = 0, skipped = 0, open = 0 } = parts;
   const attempts = succeeded + succeededLate + failed + open;
   const counts = { requests: attempts + skipped, attempts, succeeded, succeededLate, failed, skipped, open };
-  const times = { failingSince: undefined, lastSucceededAt: undefined, lastFailedAt: undefined };
+  const times = { lastSucceededAt: undefined, lastFailedAt: undefined };
   return { ...counts, ...times, failingClients: [], ...parts };
 }
 

@@ -12,11 +12,11 @@ import { between, type Micros, millis, ZERO } from "../../base/units.ts";
 import type { WorkloadConfig } from "../protocol/config.ts";
 import type { RequestCounts } from "../protocol/report.ts";
 import { REQUEST_KINDS, type RequestEvent, type RequestKind } from "../protocol/requests.ts";
+import { ORDINARY_WAIT_FACTOR } from "../protocol/stalledRequests.ts";
 import { addOutageSpan, createOutageSpan, type OutageHistory } from "./outageHistory.ts";
 
-/** Without a failure, the timeline shows a wait only if it is this long, and this many times the previous latency. */
+/** Without a failure, the timeline shows a wait only if it is this long, and well above the previous latency. */
 const MIN_NOTABLE_WAIT = millis(200);
-const NOTABLE_WAIT_FACTOR = 3;
 
 const RATE_OPTIONS = { writes: "writesPerSecond", reads: "readsPerSecond", searches: "searchesPerSecond" } as const;
 
@@ -97,7 +97,7 @@ export function findNotableStretch({ wait, lastLatency }: RequestStream, now: Mi
   const { activeSince, failedAt } = wait;
   if (failedAt !== undefined && failedAt >= activeSince) return activeSince;
   if (lastLatency === undefined) return undefined;
-  return now - activeSince >= Math.max(MIN_NOTABLE_WAIT, NOTABLE_WAIT_FACTOR * lastLatency) ? activeSince : undefined;
+  return now - activeSince >= Math.max(MIN_NOTABLE_WAIT, ORDINARY_WAIT_FACTOR * lastLatency) ? activeSince : undefined;
 }
 
 export function recordRequestEvent(account: RequestAccount, event: RequestEvent, workload: WorkloadConfig): void {

@@ -94,12 +94,8 @@ function pickLatest(a: Micros | undefined, b: Micros | undefined): Micros | unde
 
 function describeStatus(streams: readonly RequestStream[], now: Micros): RequestStatus {
   const failing = streams.filter((stream) => isFailing(stream, now));
-  const starts = failing.flatMap(({ wait }) =>
-    wait === undefined ? [] : (wait.pausedAt ?? wait.activeSince ?? now) - wait.counted,
-  );
   return {
     failingClients: listClients(failing),
-    failingSince: starts.length === 0 ? undefined : micros(Math.min(...starts)),
     lastSucceededAt: streams.map((stream) => stream.lastSucceededAt).reduce(pickLatest, undefined),
     lastFailedAt: streams.map((stream) => stream.lastFailedAt).reduce(pickLatest, undefined),
     ...sumRequestCounts(streams),

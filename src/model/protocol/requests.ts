@@ -38,8 +38,6 @@ export function countUnsuccessful({ failed, skipped, succeededLate }: RequestCou
 export interface RequestStatus extends RequestCounts {
   /** Clients that are still trying, and have had a failure since their last success in some shard. */
   readonly failingClients: readonly ClientId[];
-  /** When the longest of those clients' outages began, not counting time in which the client was not trying. */
-  readonly failingSince: Micros | undefined;
   readonly lastSucceededAt: Micros | undefined;
   readonly lastFailedAt: Micros | undefined;
 }

@@ -1,8 +1,8 @@
 /** Tells an outage from ordinary latency, and stalled requests from those that are merely in flight. */
 import type { ClientFigures, Report, RequestCounts } from "./report.ts";
 
-/** A wait of up to this many median latencies is ordinary. */
-const ORDINARY_WAIT_FACTOR = 3;
+/** A wait of up to this many typical latencies is ordinary. */
+export const ORDINARY_WAIT_FACTOR = 3;
 /** Even at a low rate, this many requests can be in flight by chance. */
 const CHANCE_OPEN_REQUESTS = 2;
 

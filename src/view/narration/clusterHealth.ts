@@ -12,7 +12,7 @@ import {
   tallyQuorum,
 } from "../../model/protocol/quorumRules.ts";
 import { findCandidates, findLeaders, isConnected } from "../store/clusterSelectors.ts";
-import { filterVoters } from "../store/membershipView.ts";
+import { filterVoters, listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary, RunState } from "../store/runState.ts";
 
 export type ClusterHealthInputs = Pick<RunState, "replicas" | "clients" | "cuts">;
@@ -31,10 +31,6 @@ export interface ClusterHealth {
   readonly candidates: readonly ReplicaSummary[];
 }
 
-export function idsOf(replicas: readonly ReplicaSummary[]): readonly ReplicaId[] {
-  return replicas.map(({ replicaId }) => replicaId);
-}
-
 /** Groups the voters of a cluster by their state: dead, alive, leading, asking for votes. */
 export function assessClusterHealth(
   { clients, cuts, ...all }: ClusterHealthInputs,
@@ -45,7 +41,7 @@ export function assessClusterHealth(
     facts: { replicas, clients, cuts },
     config,
     total: replicas.length,
-    rules: quorumRulesAmong(config, idsOf(replicas)),
+    rules: quorumRulesAmong(config, listReplicaIds(replicas)),
     majority: countVotesToElect(replicas.length),
     dead: replicas.filter(({ alive }) => !alive),
     alive: replicas.filter(({ alive }) => alive),
@@ -96,7 +92,9 @@ function canReplicate({ config }: ClusterHealth, leader: ReplicaSummary, followe
 /** The replicas that can store a write from `leader`, including the leader itself. */
 export function findStoringReplicas(situation: ClusterHealth, leader: ReplicaSummary): readonly ReplicaId[] {
   if (!isResponsive(leader)) return [];
-  return idsOf(findReachableReplicas(situation, leader).filter((replica) => canReplicate(situation, leader, replica)));
+  return listReplicaIds(
+    findReachableReplicas(situation, leader).filter((replica) => canReplicate(situation, leader, replica)),
+  );
 }
 
 export function countAvailableAcks(situation: ClusterHealth, leader: ReplicaSummary): number {
@@ -116,7 +114,7 @@ export function canAcknowledgeWrites(situation: ClusterHealth, leader: ReplicaSu
 
 /** True if the votes of `replicas` would elect a leader. */
 export function hasElectionQuorum({ rules }: ClusterHealth, replicas: readonly ReplicaSummary[]): boolean {
-  return meetsQuorum(rules.electionQuorum(), idsOf(replicas));
+  return meetsQuorum(rules.electionQuorum(), listReplicaIds(replicas));
 }
 
 export function canWinElection(situation: ClusterHealth, replica: ReplicaSummary): boolean {

@@ -9,8 +9,9 @@ import type { RequestKind } from "../../model/protocol/requests.ts";
 import type { FaultConditions } from "../../model/protocol/step.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatList, formatShortDuration } from "../store/format.ts";
+import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { type ClusterHealth, canVote, findReachableReplicas, idsOf } from "./clusterHealth.ts";
+import { type ClusterHealth, canVote, findReachableReplicas } from "./clusterHealth.ts";
 import { createCommandButton } from "./storyButtons.ts";
 import { hasOrHave, isOrAre } from "./storyPhrases.ts";
 import type { StoryButton } from "./storyTypes.ts";
@@ -50,9 +51,9 @@ export const CRITICAL_DELAY_SHARE = 0.25;
 
 function findServingReplicas(group: ClusterHealth, kind: RequestKind): readonly ReplicaSummary[] {
   if (kind === "writes") return [...findWritableReplicas(group, "now"), ...findWritableReplicas(group, "next")];
-  const leaders = [undefined, ...idsOf([...group.leaders, ...findWritableReplicas(group, "next")])];
+  const leaders = [undefined, ...listReplicaIds([...group.leaders, ...findWritableReplicas(group, "next")])];
   return group.alive.filter(canVote).filter((one) => {
-    const reachable = idsOf(findReachableReplicas(group, one).filter(canVote));
+    const reachable = listReplicaIds(findReachableReplicas(group, one).filter(canVote));
     return leaders.some((leader) => group.rules.canRead(one.replicaId, reachable, leader));
   });
 }

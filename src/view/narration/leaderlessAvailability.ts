@@ -3,8 +3,9 @@
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import { tallyQuorum } from "../../model/protocol/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
+import { listReplicaIds } from "../store/membershipView.ts";
 import type { ClientSummary, ReplicaSummary } from "../store/runState.ts";
-import { type ClusterHealth, findReachableReplicas, idsOf, isResponsive } from "./clusterHealth.ts";
+import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 
 /** A replica that could coordinate a write, and how many replicas would take part. */
 interface Coordinator {
@@ -30,12 +31,12 @@ function assessCoordinator(situation: ClusterHealth, replica: ReplicaSummary): C
   const { rules } = situation;
   const { replicaId } = replica;
   const responding = findReachableReplicas(situation, replica).filter(isResponsive);
-  const storing = idsOf(responding.filter(({ conditions }) => !conditions.refusesWrites));
+  const storing = listReplicaIds(responding.filter(({ conditions }) => !conditions.refusesWrites));
   return {
     replicaId,
     copies: tallyQuorum(rules.writeQuorum(replicaId, storing), storing).reached,
-    answers: tallyQuorum(rules.readQuorum(replicaId), idsOf(responding)).reached,
-    canWrite: rules.canAcknowledge(replicaId, idsOf(responding), storing),
+    answers: tallyQuorum(rules.readQuorum(replicaId), listReplicaIds(responding)).reached,
+    canWrite: rules.canAcknowledge(replicaId, listReplicaIds(responding), storing),
   };
 }
 

@@ -18,14 +18,13 @@ import {
 } from "../../model/protocol/quorumRules.ts";
 import { findLeaders, isConnected } from "../store/clusterSelectors.ts";
 import { formatNames } from "../store/format.ts";
-import { isVotingMember } from "../store/membershipView.ts";
+import { isVotingMember, listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {
   canAcknowledgeWrites,
   canVote,
   findReachableReplicas,
   hasElectionQuorum,
-  idsOf,
   isResponsive,
 } from "./clusterHealth.ts";
 import { findRemovalBlocker } from "./membershipImpact.ts";
@@ -64,7 +63,7 @@ function findMissingMajority({ facts }: StoryContext, group: MembershipFrame, le
   const heard = facts.replicas.filter(
     (one) => isResponsive(one) && isConnected(facts.cuts, leader.replicaId, one.replicaId),
   );
-  const tally = tallyQuorum(majorityQuorumOf(leader.goesBy ?? group.members), idsOf(heard));
+  const tally = tallyQuorum(majorityQuorumOf(leader.goesBy ?? group.members), listReplicaIds(heard));
   return tally.reached < tally.needed ? tally : undefined;
 }
 

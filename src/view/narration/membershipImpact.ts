@@ -13,9 +13,9 @@ import {
   restartRulesAmong,
 } from "../../model/protocol/quorumRules.ts";
 import { currentLeader, isConnected } from "../store/clusterSelectors.ts";
-import { filterVoters } from "../store/membershipView.ts";
+import { filterVoters, listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary, RunState } from "../store/runState.ts";
-import { idsOf, isResponsive } from "./clusterHealth.ts";
+import { isResponsive } from "./clusterHealth.ts";
 import { describeRequiredReplicas, describeTolerableFailures, spellNumber } from "./storyPhrases.ts";
 
 /** `joining` is the number of new voters, which are assumed to be healthy. `leaving` lists the voters to remove. */
@@ -141,7 +141,7 @@ export function describeRestartImpact(config: ClusterConfig, { replicas, cuts, g
   if (orders.length > 0) return QUEUED_TEXT;
   const voters = filterVoters(replicas);
   const survivesWithout = (rules: QuorumRules, stopped: ReplicaId): boolean => {
-    const running = idsOf(without(voters, [stopped]).filter(isResponsive));
+    const running = listReplicaIds(without(voters, [stopped]).filter(isResponsive));
     return running.some((hub) =>
       rules.canFailOver(
         hub,
@@ -149,7 +149,7 @@ export function describeRestartImpact(config: ClusterConfig, { replicas, cuts, g
       ),
     );
   };
-  const ids = idsOf(voters);
+  const ids = listReplicaIds(voters);
   const hasSpare = ids.every((id) => survivesWithout(quorumRulesAmong(config, ids), id));
   const hasToWait = ids.some(
     (id) =>

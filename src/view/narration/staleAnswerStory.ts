@@ -5,8 +5,9 @@ import { compareVersions } from "../../model/protocol/item.ts";
 import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
 import { getAnswerViaReplica } from "../store/clientResults.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
+import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { canVote, findReachableReplicas, findUnreachableReplicas, idsOf } from "./clusterHealth.ts";
+import { canVote, findReachableReplicas, findUnreachableReplicas } from "./clusterHealth.ts";
 import { createHealButton } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
 import type { Story } from "./storyTypes.ts";
@@ -42,7 +43,7 @@ function answersClient({ facts, config, situation }: StoryContext, replica: Repl
     case "quorum":
       return situation.rules.canRead(
         replica.replicaId,
-        idsOf(findReachableReplicas(situation, replica).filter(canVote)),
+        listReplicaIds(findReachableReplicas(situation, replica).filter(canVote)),
       );
     case "session":
     case "bounded":

@@ -7,6 +7,7 @@ import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { meetsQuorum } from "../../model/protocol/quorumRules.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
 import { formatList } from "../store/format.ts";
+import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {
   type ClusterHealth,
@@ -15,7 +16,6 @@ import {
   countRequiredAcks,
   findReachableReplicas,
   findUnreachableReplicas,
-  idsOf,
   isReachableByClient,
   isResponsive,
 } from "./clusterHealth.ts";
@@ -135,7 +135,7 @@ function narrateFailover(
 function canReplace({ facts, situation }: StoryContext): boolean {
   const { alive, rules, total } = situation;
   return (
-    meetsQuorum(rules.membershipQuorum(), idsOf(alive)) &&
+    meetsQuorum(rules.membershipQuorum(), listReplicaIds(alive)) &&
     total < MAX_INTERFACE_REPLICAS &&
     (facts.group?.orders.length ?? 0) === 0
   );

@@ -1,6 +1,7 @@
 /** Finds the replicas of a cluster or shard that can complete writes, now or after an election. */
 import { term } from "../../base/ids.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
+import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {
   type ClusterHealth,
@@ -8,7 +9,6 @@ import {
   canVote,
   findReachableReplicas,
   findStoringReplicas,
-  idsOf,
 } from "./clusterHealth.ts";
 import { findWritableCoordinators } from "./leaderlessAvailability.ts";
 
@@ -57,7 +57,7 @@ function electable(situation: ClusterHealth): readonly ReplicaSummary[] {
     if (voting.some(({ role }) => role === "leader")) return false;
     return situation.rules.canFailOver(
       one.replicaId,
-      idsOf(voting),
+      listReplicaIds(voting),
       findStoringReplicas(situation, asNextLeader(situation, one)),
     );
   });
