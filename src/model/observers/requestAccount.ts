@@ -176,7 +176,7 @@ function endWait(account: RequestAccount, stream: RequestStream, event: RequestE
   const { at } = event;
   const notableSince = findNotableStretch(stream, at);
   if (notableSince !== undefined) {
-    if (event.kind === "writes") joinToLastFailure(account, notableSince);
+    if (event.kind === "writes") joinToLastFailure(account, event.client, notableSince);
     recordSpan(account, event, notableSince, at);
   }
   if (stream.wait !== undefined) stream.longestWait = Math.max(stream.longestWait, measureWait(stream.wait, at));
@@ -194,10 +194,10 @@ function recordSuccess(account: RequestAccount, stream: RequestStream, event: Re
 }
 
 /** In a shard that gets few writes, a gap between the failures of two clients would look like a recovery. */
-function joinToLastFailure(account: RequestAccount, waitingSince: Micros): void {
+function joinToLastFailure(account: RequestAccount, client: ClientId, waitingSince: Micros): void {
   const { writesFailingAt: from, writeOutages } = account;
   if (from !== undefined && from < waitingSince)
-    addOutageSpan(writeOutages, { from, to: waitingSince, isOngoing: false, waits: [] });
+    addOutageSpan(writeOutages, { from, to: waitingSince, isOngoing: false, waits: [[client, 0]] });
 }
 
 function recordFailure(
@@ -217,7 +217,7 @@ function recordFailure(
   wait.activeSince = wait.pausedAt ?? wait.activeSince;
   wait.pausedAt = undefined;
   if (event.kind === "writes" && workload.writesPerSecond > 0) {
-    joinToLastFailure(account, wait.activeSince);
+    joinToLastFailure(account, event.client, wait.activeSince);
     account.writesFailingAt = at;
   }
   if (counts.open > 0) return;

@@ -10,8 +10,9 @@ import { buildCounts } from "../../../src/model/observers/buildFrame.ts";
 import { RunMeter } from "../../../src/model/observers/comparisonMeter.ts";
 import { computeLosses } from "../../../src/model/observers/lostWrites.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
-import { addOutageSpan, createOutageSpan } from "../../../src/model/observers/outageHistory.ts";
-import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { addOutageSpan, createOutageSpan, toWriteOutage } from "../../../src/model/observers/outageHistory.ts";
+import { createRequestAccount, recordRequestEvent } from "../../../src/model/observers/requestAccount.ts";
+import { DEFAULT_WORKLOAD, MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import { MAX_WRITE_OUTAGES } from "../../../src/model/protocol/requests.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 
@@ -121,4 +122,20 @@ it("follows the user's search through a retry", () => {
   expect(searchAt(2.4)?.outcome).toBe("pending");
   expect(searchAt(3)?.outcome).toBe("answered");
   expect(searchAt(3)?.latency).toBeGreaterThan(seconds(1.5));
+});
+
+it("names a client even if an outage consists only of skipped writes", () => {
+  const account = createRequestAccount(DEFAULT_WORKLOAD);
+  for (const ordinal of [1, 2]) {
+    const at = seconds(ordinal);
+    for (const step of ["started", "skipped"] as const)
+      recordRequestEvent(
+        account,
+        { at, step, client: clientId(ordinal), kind: "writes", startedAt: at },
+        DEFAULT_WORKLOAD,
+      );
+  }
+  expect(account.writeOutages.spans.map(toWriteOutage)).toEqual([
+    { from: seconds(1), to: seconds(2), clients: [clientId(2)] },
+  ]);
 });
