@@ -85,12 +85,12 @@ export function createVerdicts(config: RunConfig, initial: Snapshot): Verdicts {
 /** Fresh checkers for a cluster that starts from a backup. Earlier violations stay on record. */
 export function restartVerdicts(
   { standings, health, lostFrom, lastLost }: Verdicts,
-  seen: ClusterView,
+  cluster: ClusterView,
   restored: Snapshot,
 ): Verdicts {
-  const verdicts = { ...createVerdicts(seen.config, restored), standings, health, lostFrom, lastLost };
+  const verdicts = { ...createVerdicts(cluster.config, restored), standings, health, lostFrom, lastLost };
   health.catchingUp.clear();
-  updateGuarantees(verdicts, seen, seen.now);
+  updateGuarantees(verdicts, cluster, cluster.now);
   return verdicts;
 }
 
@@ -100,50 +100,50 @@ function versionsOf(snapshot: Snapshot): (id: string) => Version | undefined {
 }
 
 /** Updates the guarantees and the checkers after a command. */
-export function updateAfterCommand(verdicts: Verdicts, seen: ClusterView, command: Command): void {
+export function updateAfterCommand(verdicts: Verdicts, cluster: ClusterView, command: Command): void {
   if (command.kind === "promote") {
     const because = `${nameOf(command.replicaId)} was promoted without an election`;
-    withdrawGuarantees(verdicts, seen, ["elections", "storage"], because);
+    withdrawGuarantees(verdicts, cluster, ["elections", "storage"], because);
   } else if (command.kind === "forceNewCluster") {
     withdrawGuarantees(
       verdicts,
-      seen,
+      cluster,
       ["elections", "storage"],
       `${nameOf(command.replicaId)} was forced to form a one-replica cluster`,
     );
-  } else if (seen.group?.orders.some((order) => order.kind === "members" && order.way === "atOnce") === true) {
-    withdrawGuarantees(verdicts, seen, ["elections", "storage"], "the voters were changed all at once");
+  } else if (cluster.group?.orders.some((order) => order.kind === "members" && order.way === "atOnce") === true) {
+    withdrawGuarantees(verdicts, cluster, ["elections", "storage"], "the voters were changed all at once");
   }
-  if (command.kind.startsWith("set") && command.kind !== "setGameDay") updateAfterSettings(verdicts, seen);
-  if (verdicts.peers === undefined) recordCommand(seen, verdicts.health, command);
+  if (command.kind.startsWith("set") && command.kind !== "setGameDay") updateAfterSettings(verdicts, cluster);
+  if (verdicts.peers === undefined) recordCommand(cluster, verdicts.health, command);
   else {
-    endCalmPeriod(verdicts.peers, seen.now);
-    checkClocks(verdicts, seen);
+    endCalmPeriod(verdicts.peers, cluster.now);
+    checkClocks(verdicts, cluster);
   }
 }
 
 /** Updates the guarantees after a command or a replica move has changed the settings. */
-export function updateAfterSettings(verdicts: Verdicts, seen: ClusterView): void {
-  if (verdicts.peers !== undefined) recordQuorums(verdicts.peers, currentClusterConfig(seen));
+export function updateAfterSettings(verdicts: Verdicts, cluster: ClusterView): void {
+  if (verdicts.peers !== undefined) recordQuorums(verdicts.peers, currentClusterConfig(cluster));
   const stability = verdicts.standings.get("LeaderStability");
   const wasPromised = stability?.withdrawnBy === "";
-  updateGuarantees(verdicts, seen, seen.now);
-  if (!wasPromised && stability?.withdrawnBy === "") recordTerms(seen, verdicts.health);
+  updateGuarantees(verdicts, cluster, cluster.now);
+  if (!wasPromised && stability?.withdrawnBy === "") recordTerms(cluster, verdicts.health);
 }
 
 /** Checks whether stamps can be relied on. Call this after clocks were set, or time has passed. */
-export function checkClocks(verdicts: Verdicts, seen: ClusterView): void {
+export function checkClocks(verdicts: Verdicts, cluster: ClusterView): void {
   const { peers, withdrawals } = verdicts;
   if (peers === undefined) return;
-  const clocks = explainClockSkew(peers, seen, withdrawals.clocks);
+  const clocks = explainClockSkew(peers, cluster, withdrawals.clocks);
   if (clocks === withdrawals.clocks) return;
   withdrawals.clocks = clocks;
-  updateGuarantees(verdicts, seen, seen.now);
+  updateGuarantees(verdicts, cluster, cluster.now);
 }
 
 /** Updates the checkers after a replica has been started. */
-export function updateAfterStart(verdicts: Verdicts, seen: ClusterView): void {
-  if (verdicts.peers === undefined) recordHealth(seen, verdicts.health);
+export function updateAfterStart(verdicts: Verdicts, cluster: ClusterView): void {
+  if (verdicts.peers === undefined) recordHealth(cluster, verdicts.health);
 }
 
 /** Recomputes which guarantees apply. Call this whenever their inputs change. */
@@ -173,58 +173,68 @@ export function updateGuarantees(verdicts: Verdicts, world: MembershipState, now
  */
 export function withdrawGuarantees(
   verdicts: Verdicts,
-  seen: ClusterView,
+  cluster: ClusterView,
   kinds: readonly FaultKind[],
   because: string,
 ): void {
   for (const kind of kinds) verdicts.withdrawals[kind] ||= because;
-  updateGuarantees(verdicts, seen, seen.now);
+  updateGuarantees(verdicts, cluster, cluster.now);
 }
 
 /** Withdraws guarantees after a disk has lost data. A wiped or lying disk can lose votes too. */
-export function updateAfterDiskLoss(verdicts: Verdicts, seen: ClusterView, { id }: Member, fate: DiskLossCause): void {
+export function updateAfterDiskLoss(
+  verdicts: Verdicts,
+  cluster: ClusterView,
+  { id }: Member,
+  fate: DiskLossCause,
+): void {
   const name = nameOf(id);
   switch (fate) {
     case "owedLost":
       withdrawGuarantees(
         verdicts,
-        seen,
+        cluster,
         ["storage", "elections"],
         `${name}'s disk lost data that it had reported as synced`,
       );
       break;
     case "wiped":
-      withdrawGuarantees(verdicts, seen, ["storage", "elections"], `${name} was wiped`);
+      withdrawGuarantees(verdicts, cluster, ["storage", "elections"], `${name} was wiped`);
       break;
     case "restored":
-      withdrawGuarantees(verdicts, seen, ["storage", "elections"], `${name} alone was restored from a backup`);
+      withdrawGuarantees(verdicts, cluster, ["storage", "elections"], `${name} alone was restored from a backup`);
       break;
     case "damageRead":
-      withdrawGuarantees(verdicts, seen, ["storage", "logs"], `${name} serves a corrupt record`);
+      withdrawGuarantees(verdicts, cluster, ["storage", "logs"], `${name} serves a corrupt record`);
       break;
     case "thrownAway":
-      if (verdicts.peers === undefined) withdrawIfTooMany(verdicts, seen);
+      if (verdicts.peers === undefined) withdrawIfTooMany(verdicts, cluster);
       else {
         // A write may now be on one replica fewer, until the replicas converge again.
         verdicts.peers.leastCopies -= 1;
-        if (verdicts.peers.leastCopies > 0) updateGuarantees(verdicts, seen, seen.now);
+        if (verdicts.peers.leastCopies > 0) updateGuarantees(verdicts, cluster, cluster.now);
         else
-          withdrawGuarantees(verdicts, seen, ["storage"], `${name} discarded a record that no other replica may have`);
+          withdrawGuarantees(
+            verdicts,
+            cluster,
+            ["storage"],
+            `${name} discarded a record that no other replica may have`,
+          );
       }
       break;
     case "forgotten":
-      if (verdicts.peers === undefined || seen.config.cluster.rules.persistLog) break;
-      withdrawGuarantees(verdicts, seen, ["storage"], `${name} lost its stored data`);
+      if (verdicts.peers === undefined || cluster.config.cluster.rules.persistLog) break;
+      withdrawGuarantees(verdicts, cluster, ["storage"], `${name} lost its stored data`);
   }
 }
 
 /** Withdraws guarantees if a whole commit quorum has discarded its logs, because a committed write may then be lost. */
-function withdrawIfTooMany(verdicts: Verdicts, seen: ClusterView): void {
-  const emptied = seen.members.filter(({ disk }) => disk.quarantinedUntil !== undefined).map(({ id }) => nameOf(id));
-  if (emptied.length < replicasToCommit(currentClusterConfig(seen))) return;
+function withdrawIfTooMany(verdicts: Verdicts, cluster: ClusterView): void {
+  const emptied = cluster.members.filter(({ disk }) => disk.quarantinedUntil !== undefined).map(({ id }) => nameOf(id));
+  if (emptied.length < replicasToCommit(currentClusterConfig(cluster))) return;
   withdrawGuarantees(
     verdicts,
-    seen,
+    cluster,
     ["storage"],
     `the disks of ${emptied.join(" and ")} were corrupted at the same time`,
   );

@@ -77,20 +77,20 @@ function isDamaged({ damaged, peerDisk }: Member["disk"]): boolean {
 }
 
 function replicaFrame(
-  seen: ClusterView,
+  cluster: ClusterView,
   { peers }: Pick<RunMonitor, "peers">,
   leader: Member | undefined,
   member: Member,
   indices: readonly LogIndex[],
   doomed: readonly AcknowledgedWrite[],
 ): ReplicaFrame {
-  const { lag, entries, queued } = measureLagAndQueue(peers, leader, member, seen);
+  const { lag, entries, queued } = measureLagAndQueue(peers, leader, member, cluster);
   return {
     replicaId: member.id,
     alive: member.alive,
     refuses: !member.alive && member.refuses,
-    ...(seen.group === undefined ? {} : { membership: membershipOf(seen, member.id) }),
-    ...(seen.group?.undoneJoins?.includes(member.id) ? { joinUndone: true } : {}),
+    ...(cluster.group === undefined ? {} : { membership: membershipOf(cluster, member.id) }),
+    ...(cluster.group?.undoneJoins?.includes(member.id) ? { joinUndone: true } : {}),
     // Faults of a machine are known for a stopped replica too.
     status: { ...member.status, conditions: member.conditions },
     lastLogIndex: lastLogIndex(member.disk),
@@ -139,12 +139,12 @@ export function listVisibleMessages(
     .concat(monitor.lostFlights.map((flight) => messageFrame(flight, flight.lostAt)));
 }
 
-function clientFrame(seen: ClusterView, client: ClientState, customers: AnswerCountState | undefined): ClientFrame {
+function clientFrame(cluster: ClusterView, client: ClientState, customers: AnswerCountState | undefined): ClientFrame {
   const { id, home, believedLeader, session, open, last } = client;
-  const at = seen.now;
+  const at = cluster.now;
   return {
     clientId: id,
-    home: currentHomeReplica(seen, home),
+    home: currentHomeReplica(cluster, home),
     believedLeader,
     readsAt: readTarget(client, at),
     writesTo: writeTargets(client, at),
@@ -162,8 +162,8 @@ function listDisconnectedLinks(state: ClusterView): readonly DisconnectedLink[] 
   return cuts;
 }
 
-function membershipFrame(seen: ClusterView, { orders }: MembershipGroup): MembershipFrame {
-  return { members: committedMembers(seen), orders, elders: seen.members.map(({ elders }) => elders) };
+function membershipFrame(cluster: ClusterView, { orders }: MembershipGroup): MembershipFrame {
+  return { members: committedMembers(cluster), orders, elders: cluster.members.map(({ elders }) => elders) };
 }
 
 function randomFaultsFrame({ gameDay: { plan, nextAt, struck } }: ClusterView): RandomFaultsFrame | undefined {
@@ -176,8 +176,8 @@ function embeddingPart({ workload: { secondModel, reembedding } }: ClusterView):
 }
 
 /** Log indexes that the frame shows of each replica, by the log of the leader, or of the replica that could win. */
-function indicesOf(seen: ClusterView, leader: Member | undefined): readonly LogIndex[] {
-  const logs = remainingReplicas(seen).map(({ disk }) => disk);
+function indicesOf(cluster: ClusterView, leader: Member | undefined): readonly LogIndex[] {
+  const logs = remainingReplicas(cluster).map(({ disk }) => disk);
   const newest = logs.toSorted((a, b) => lastLogTerm(b) - lastLogTerm(a) || lastLogIndex(b) - lastLogIndex(a))[0];
   return stripIndices(logs, leader?.disk ?? present(newest, "a replica"));
 }

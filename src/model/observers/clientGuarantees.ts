@@ -30,7 +30,7 @@ function isAnswerAccepted({ effects }: ClientRecord): boolean {
 
 function checkAnswer(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   client: ClientId,
   reply: ClientReply,
   record: ClientRecord,
@@ -40,11 +40,11 @@ function checkAnswer(
   const { answer, appliedTo, answeredBy } = reply.answer;
   const { sessions, readVersions, linearizability, looseCommits, standings, peers } = judging.verdicts;
   if (answer.kind === "item") {
-    reportNonLinearizable(judging, seen, at, linearizability.answered(at, reply.requestId, answer.item?.version));
+    reportNonLinearizable(judging, cluster, at, linearizability.answered(at, reply.requestId, answer.item?.version));
   }
   if (peers !== undefined) {
     for (const found of checkLeaderlessAnswer(peers, judging.truth, client, reply)) {
-      reportViolation(judging, seen, at, { ...found, since: found.askedAt }, whyNotDurable(standings, found));
+      reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, whyNotDurable(standings, found));
     }
     return;
   }
@@ -53,7 +53,7 @@ function checkAnswer(
   }
   if (answer.kind !== "item") return;
   for (const found of sessions.answered(client, reply.requestId, answer.item?.version, appliedTo)) {
-    reportViolation(judging, seen, at, { ...found, since: found.askedAt }, looseCommits.whyLoose(found.missed));
+    reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, looseCommits.whyLoose(found.missed));
   }
 }
 
@@ -71,7 +71,7 @@ function recordRequest({ verdicts, truth }: CheckContext, client: ClientId, mess
 
 function checkOutcome(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   client: ClientId,
   event: ClientEvent,
   at: Micros,
@@ -82,7 +82,7 @@ function checkOutcome(
       const { operation, version } = event;
       if (peers === undefined) sessions.acknowledged(client, operation.id, version);
       else recordLeaderlessWrite(peers, judging.truth, client, event);
-      reportNonLinearizable(judging, seen, at, linearizability.acknowledged(at, event.requestId, event.version));
+      reportNonLinearizable(judging, cluster, at, linearizability.acknowledged(at, event.requestId, event.version));
       break;
     }
     case "unanswered":
@@ -99,14 +99,14 @@ function checkOutcome(
 }
 
 /** Passes one client event to the checkers, and reports any violations. */
-export function checkClient(judging: CheckContext, seen: ClusterView, client: ClientId, record: ClientRecord): void {
+export function checkClient(judging: CheckContext, cluster: ClusterView, client: ClientId, record: ClientRecord): void {
   const { at, input, effects } = record;
   if (input.kind === "message" && input.message.kind === "clientReply")
-    checkAnswer(judging, seen, client, input.message, record);
+    checkAnswer(judging, cluster, client, input.message, record);
   // A leader recognizes a write that is sent again; a leaderless cluster writes it again.
   const isNew = input.kind === "ask" || (input.kind === "retry" && judging.verdicts.peers !== undefined);
   for (const effect of effects) {
-    if (effect.kind === "report") checkOutcome(judging, seen, client, effect.event, at);
+    if (effect.kind === "report") checkOutcome(judging, cluster, client, effect.event, at);
     else if (isNew) recordRequest(judging, client, effect.message, at);
   }
 }

@@ -108,10 +108,10 @@ export function versionText({ item, version: { stamp }, requestId }: StoredVersi
 }
 
 /** The item whose texts differ most between the two sides of the current partition; undefined if there is none. */
-function findPartitionConflict(seen: ClusterView, at: Micros): PartitionConflict | undefined {
-  const { links, partitionedAt } = seen.network;
+function findPartitionConflict(cluster: ClusterView, at: Micros): PartitionConflict | undefined {
+  const { links, partitionedAt } = cluster.network;
   const isCut = (one: ReplicaId, other: ReplicaId) => links.get(linkKey(one, other))?.cut === true;
-  for (const { id, versions, texts } of listConflictedItems(versionsOnDisks(seen))) {
+  for (const { id, versions, texts } of listConflictedItems(versionsOnDisks(cluster))) {
     const [earlier, later] = texts.map(versionText);
     if (earlier === undefined || later === undefined || !isCut(earlier.writer, later.writer)) continue;
     // Under some rules no text stays beside a later delete.
@@ -129,11 +129,11 @@ const PARTITION_COMMANDS: ReadonlySet<Command["kind"]> = new Set(["partition", "
 export function conflictAfter(
   before: PartitionConflict | undefined,
   { kind }: Command,
-  seen: ClusterView,
+  cluster: ClusterView,
   at: Micros,
 ): PartitionConflict | undefined {
   if (PARTITION_COMMANDS.has(kind)) return undefined;
   if (kind !== "heal") return before;
-  const stood = [...seen.network.links.values()].some(({ cut }) => cut);
-  return stood ? findPartitionConflict(seen, at) : before;
+  const stood = [...cluster.network.links.values()].some(({ cut }) => cut);
+  return stood ? findPartitionConflict(cluster, at) : before;
 }

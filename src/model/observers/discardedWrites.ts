@@ -88,13 +88,13 @@ export function recordAcknowledgement(
   writes: DiscardedWrites,
   fact: Acknowledgement,
   isLate: boolean,
-  seen: ClusterView,
+  cluster: ClusterView,
 ): number | undefined {
-  const id = findAcknowledgedId(writes.ids, fact, seen);
+  const id = findAcknowledgedId(writes.ids, fact, cluster);
   if (id === undefined) return undefined;
   addBounded(writes.acknowledged, id);
   if (isLate) addBounded(writes.late, id);
-  if (isBulkDelete(seen, fact.requestId)) addBounded(writes.bulkDeletes, id);
+  if (isBulkDelete(cluster, fact.requestId)) addBounded(writes.bulkDeletes, id);
   return id;
 }
 
@@ -124,13 +124,13 @@ export function recheckDisks(writes: DiscardedWrites, { members, now, backups }:
 }
 
 /** The entries that can still become permanent. */
-function listSurvivors({ ids }: DiscardedWrites, truth: GroundTruth, seen: ClusterView): RangeSet {
-  const canSurvive = createSurvivalTest(seen, truth);
+function listSurvivors({ ids }: DiscardedWrites, truth: GroundTruth, cluster: ClusterView): RangeSet {
+  const canSurvive = createSurvivalTest(cluster, truth);
   return uniteRanges(
-    seen.members.map(({ disk: { snapshot, entries } }) => {
+    cluster.members.map(({ disk: { snapshot, entries } }) => {
       const length = entries.findLastIndex((entry) => canSurvive(versionOf(entry))) + 1;
       const log = { snapshot, entries: entries.slice(0, length) };
-      return canSurvive(logEnd(log)) ? listIdsInLog(ids, log, seen.now) : [];
+      return canSurvive(logEnd(log)) ? listIdsInLog(ids, log, cluster.now) : [];
     }),
   );
 }
@@ -139,9 +139,9 @@ function listSurvivors({ ids }: DiscardedWrites, truth: GroundTruth, seen: Clust
 export function createDiscardCounter(
   writes: DiscardedWrites,
   truth: GroundTruth,
-  seen: ClusterView,
+  cluster: ClusterView,
 ): (data: RangeSet) => number {
-  const doomed = listNewLosses(writes, listSurvivors(writes, truth, seen));
+  const doomed = listNewLosses(writes, listSurvivors(writes, truth, cluster));
   const candidates = subtractRanges(listKnownWrites(writes), uniteRanges([writes.lost, doomed, writes.bulkDeletes]));
   return (data) => countInRanges(subtractRanges(candidates, data));
 }
@@ -153,16 +153,16 @@ export function createDiscardCounter(
 export function recordRestore(
   writes: DiscardedWrites,
   truth: GroundTruth,
-  seen: ClusterView,
+  cluster: ClusterView,
   data: RangeSet,
   firstTerm: Term,
 ): WriteTally {
-  const doomed = recordLosses(writes, listSurvivors(writes, truth, seen));
+  const doomed = recordLosses(writes, listSurvivors(writes, truth, cluster));
   const known = listKnownWrites(writes);
   writes.restored = intersectRanges(known, data);
   writes.givenUp = subtractRanges(known, uniteRanges([data, writes.lost]));
   writes.recovered = intersectRanges(writes.lost, data);
   writes.count = countInRanges(subtractRanges(writes.givenUp, writes.bulkDeletes));
-  beginRestoredEpoch(writes.ids, firstTerm, seen.now, data);
+  beginRestoredEpoch(writes.ids, firstTerm, cluster.now, data);
   return doomed;
 }

@@ -208,9 +208,9 @@ function versionsOnAnyDisk({ members }: Pick<ClusterView, "members">, id: string
 }
 
 /** The write that replaced the lost `version` of an item: the newest on any disk, if its stamp is later. */
-export function winnerOver(seen: Pick<ClusterView, "members">, id: string, version: Version): Version | undefined {
+export function winnerOver(cluster: Pick<ClusterView, "members">, id: string, version: Version): Version | undefined {
   let winner: Version | undefined;
-  for (const held of versionsOnAnyDisk(seen, id)) if (compareVersions(held, winner ?? version) > 0) winner = held;
+  for (const held of versionsOnAnyDisk(cluster, id)) if (compareVersions(held, winner ?? version) > 0) winner = held;
   return winner;
 }
 
@@ -279,10 +279,10 @@ export function markLostWrites(
  */
 export function markLostPredecessors(
   truth: LeaderlessTruth,
-  seen: Pick<ClusterView, "members">,
+  cluster: Pick<ClusterView, "members">,
   id: string,
 ): WriteTally {
-  const held = versionsOnAnyDisk(seen, id);
+  const held = versionsOnAnyDisk(cluster, id);
   const standsUntil = Math.max(...held.map((version) => endOfWrite(truth, id, version)));
   const lost = (truth.ended.get(id) ?? []).filter(({ isLost, beganAt }) => !isLost && beganAt > standsUntil);
   for (const write of lost) write.isLost = true;

@@ -116,23 +116,24 @@ function isUnreliableLink({ network, config }: ClusterView, from: ReplicaId, to:
 }
 
 /** Number of other replicas from which a replica is isolated; all of them if the replica takes in nothing at all. */
-function countUnreachablePeers(seen: ClusterView, { id, alive, conditions }: Member): number {
-  const others = seen.members.filter((other) => other.id !== id);
+function countUnreachablePeers(cluster: ClusterView, { id, alive, conditions }: Member): number {
+  const others = cluster.members.filter((other) => other.id !== id);
   if (!alive || conditions.paused || conditions.refusesWrites) return others.length;
-  return others.filter((other) => isUnreliableLink(seen, id, other.id) || isUnreliableLink(seen, other.id, id)).length;
+  return others.filter((other) => isUnreliableLink(cluster, id, other.id) || isUnreliableLink(cluster, other.id, id))
+    .length;
 }
 
 /** Why deleted items may return: a replica was away for longer than tombstones last. Otherwise empty. */
-export function explainLongAbsence({ awaySince }: LeaderlessChecks, seen: ClusterView, at: Micros): string {
-  const grace = leaderlessConfigOf(seen.config.cluster).tombstoneGrace;
+export function explainLongAbsence({ awaySince }: LeaderlessChecks, cluster: ClusterView, at: Micros): string {
+  const grace = leaderlessConfigOf(cluster.config.cluster).tombstoneGrace;
   let [furthest, away]: [ReplicaId | undefined, number] = [undefined, 0];
-  for (const member of seen.members) {
+  for (const member of cluster.members) {
     const { id } = member;
-    const count = countUnreachablePeers(seen, member);
+    const count = countUnreachablePeers(cluster, member);
     if (count === 0) awaySince.delete(id);
     else if (!awaySince.has(id)) awaySince.set(id, at);
     const since = awaySince.get(id);
-    if (since === undefined || at < since + grace - convergenceBound(seen) || count <= away) continue;
+    if (since === undefined || at < since + grace - convergenceBound(cluster) || count <= away) continue;
     [furthest, away] = [id, count];
   }
   return furthest === undefined ? "" : `${nameOf(furthest)} was away for longer than tombstones are kept`;
@@ -238,10 +239,10 @@ function isFaultFree({ members, network, config }: ClusterView): boolean {
 }
 
 /** Time within which undisturbed replicas become equal. One exchange carries a limited number of items. */
-export function convergenceBound(seen: Pick<ClusterView, "config" | "group" | "workload">): Micros {
+export function convergenceBound(cluster: Pick<ClusterView, "config" | "group" | "workload">): Micros {
   return antiEntropyBound(
-    currentClusterConfig(seen),
-    Math.ceil(seen.workload.catalogue.length / MAX_VERSIONS_PER_ROUND),
+    currentClusterConfig(cluster),
+    Math.ceil(cluster.workload.catalogue.length / MAX_VERSIONS_PER_ROUND),
   );
 }
 
@@ -252,12 +253,12 @@ export function convergenceBound(seen: Pick<ClusterView, "config" | "group" | "w
 export function replicasNotConverged(
   judging: LeaderlessChecks,
   peers: DivergenceState,
-  seen: ClusterView,
+  cluster: ClusterView,
   at: Micros,
 ): readonly ReplicaId[] {
-  if (!isFaultFree(seen)) endCalmPeriod(judging, at);
-  if (judging.isTold || at < after(judging.calmSince, convergenceBound(seen))) return [];
-  const lacking = seen.members.filter(({ id }) => (peers.missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => id);
+  if (!isFaultFree(cluster)) endCalmPeriod(judging, at);
+  if (judging.isTold || at < after(judging.calmSince, convergenceBound(cluster))) return [];
+  const lacking = cluster.members.filter(({ id }) => (peers.missing[slotOf(id)]?.size ?? 0) > 0).map(({ id }) => id);
   judging.isTold = lacking.length > 0;
   return lacking;
 }

@@ -34,9 +34,9 @@ function findContenders(
 }
 
 /** An entry cannot survive if a running leader of a later term lacks it, or if no possible leader has it. */
-export function createSurvivalTest(seen: ClusterView, truth: GroundTruth): VersionTest {
-  const leader = liveLeader(seen);
-  const contenders = findContenders(seen, truth, leader);
+export function createSurvivalTest(cluster: ClusterView, truth: GroundTruth): VersionTest {
+  const leader = liveLeader(cluster);
+  const contenders = findContenders(cluster, truth, leader);
   return (version) => {
     const isOverruled =
       leader !== undefined && leader.status.currentTerm > version.term && !hasEntry(truth, leader, version);

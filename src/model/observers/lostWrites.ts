@@ -46,10 +46,13 @@ function doomedInSnapshot(truth: GroundTruth, canSurvive: VersionTest, member: M
 }
 
 /** For each replica, the acknowledged writes that it will have to roll back. */
-export function doomedByReplica(seen: ClusterView, { truth }: LossTracking): readonly (readonly AcknowledgedWrite[])[] {
-  if (truth.unsettled.size === 0) return seen.members.map(() => []);
-  const canSurvive = createSurvivalTest(seen, truth);
-  return seen.members.map((member) => doomedIn(truth, canSurvive, member));
+export function doomedByReplica(
+  cluster: ClusterView,
+  { truth }: LossTracking,
+): readonly (readonly AcknowledgedWrite[])[] {
+  if (truth.unsettled.size === 0) return cluster.members.map(() => []);
+  const canSurvive = createSurvivalTest(cluster, truth);
+  return cluster.members.map((member) => doomedIn(truth, canSurvive, member));
 }
 
 /**
@@ -75,9 +78,9 @@ export function dropLostSettledWrites(
   return { newest, older };
 }
 
-function tallyDoomedSettled(seen: ClusterView, truth: GroundTruth): WriteTally {
+function tallyDoomedSettled(cluster: ClusterView, truth: GroundTruth): WriteTally {
   if (!truth.areSettledAtRisk) return NO_WRITES;
-  const canSurvive = createSurvivalTest(seen, truth);
+  const canSurvive = createSurvivalTest(cluster, truth);
   return {
     count: countSettledUnless(truth.settled, canSurvive),
     late: countSettledUnless(truth.settledLate, canSurvive),
@@ -92,21 +95,21 @@ export interface Losses extends WriteTally {
 
 /** The lost and doomed writes of a cluster. */
 export function computeLosses(
-  seen: ClusterView,
+  cluster: ClusterView,
   followed: LossTracking,
-  byReplica = doomedByReplica(seen, followed),
+  byReplica = doomedByReplica(cluster, followed),
 ): Losses {
   const doomed = new Set(byReplica.flat().filter(({ lost }) => !lost));
-  const { count, late } = tallyWrites([...doomed], tallyDoomedSettled(seen, followed.truth));
+  const { count, late } = tallyWrites([...doomed], tallyDoomedSettled(cluster, followed.truth));
   return { count: followed.lostWrites + count, late: followed.lostLateWrites + late, doomed };
 }
 
 /** The outcome of the newest user-issued write of each item, by the id of the item. A doomed write counts as lost. */
 export function userWriteOutcomes(
-  seen: ClusterView,
+  cluster: ClusterView,
   followed: LossTracking & { readonly receipts: readonly ReceiptRecord[] },
 ): ReadonlyMap<string, Receipt["outcome"]> {
-  const doomed = new Set([...computeLosses(seen, followed).doomed].map(({ requestId }) => requestId));
+  const doomed = new Set([...computeLosses(cluster, followed).doomed].map(({ requestId }) => requestId));
   return new Map(
     followed.receipts.map(({ write: { operation, requestId, outcome }, isLost, isDiscarded }) => [
       operation.id,
@@ -123,21 +126,21 @@ export function holdersOfAll(truth: GroundTruth, writes: Iterable<AcknowledgedWr
 }
 
 /** Number of acknowledged writes that are on no live replica, but not lost: they come back with their replicas. */
-export function missingWrites(seen: ClusterView, followed: LossTracking, acknowledged: number): number {
+export function missingWrites(cluster: ClusterView, followed: LossTracking, acknowledged: number): number {
   const { truth } = followed;
-  const { count, doomed } = computeLosses(seen, followed);
-  const live = seen.members.filter(({ id, alive }) => alive && truth.slots.includes(slotOf(id)));
+  const { count, doomed } = computeLosses(cluster, followed);
+  const live = cluster.members.filter(({ id, alive }) => alive && truth.slots.includes(slotOf(id)));
   if (live.length === 0) return acknowledged - count;
   if (truth.peers !== undefined) {
     const { peers } = truth;
     return itemsWritten(peers).flatMap((id) => writesAbsentFrom(peers, live, id)).length;
   }
   const slots = live.map(({ id }) => slotOf(id));
-  const canSurvive = createSurvivalTest(seen, truth);
+  const canSurvive = createSurvivalTest(cluster, truth);
   const isOnline: VersionTest = (version) =>
     canSurvive(version) && live.some((member) => hasEntry(truth, member, version));
   const settled = truth.areSettledAtRisk
-    ? countSettledUnless(truth.settled, isOnline) - tallyDoomedSettled(seen, truth).count
+    ? countSettledUnless(truth.settled, isOnline) - tallyDoomedSettled(cluster, truth).count
     : 0;
   return (
     settled +

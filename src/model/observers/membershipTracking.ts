@@ -24,44 +24,44 @@ interface TrackedState {
 export function trackMembership(
   { truth, verdicts }: TrackedState,
   { fact }: ClusterEvent,
-  seen: ClusterView,
+  cluster: ClusterView,
 ): readonly AcknowledgedWrite[] {
-  const members = committedMembers(seen);
+  const members = committedMembers(cluster);
   const isChanged = members !== truth.members;
   if (verdicts !== undefined && (isChanged || fact.kind === "replicaAdded" || fact.kind === "replicaLeft")) {
-    recordHealth(seen, verdicts.health);
-    updateGuarantees(verdicts, seen, seen.now);
+    recordHealth(cluster, verdicts.health);
+    updateGuarantees(verdicts, cluster, cluster.now);
   }
-  return isChanged ? recheckAfterMembershipChange(truth, members, seen.members) : [];
+  return isChanged ? recheckAfterMembershipChange(truth, members, cluster.members) : [];
 }
 
 /**
  * The run without the replicas that have left, whose disks no longer count. Its `members` cannot be indexed by slot.
  */
-export function withoutDepartedReplicas(seen: ClusterView): ClusterView {
-  return (seen.group?.left.length ?? 0) === 0 ? seen : { ...seen, members: remainingReplicas(seen) };
+export function withoutDepartedReplicas(cluster: ClusterView): ClusterView {
+  return (cluster.group?.left.length ?? 0) === 0 ? cluster : { ...cluster, members: remainingReplicas(cluster) };
 }
 
 /** Updates `leastCopies` and the guarantees after the operator has announced a new membership. */
 function updateAfterAnnouncement(
   verdicts: Verdicts,
-  seen: ClusterView,
+  cluster: ClusterView,
   hasGrown: boolean,
   unheard: number | undefined,
 ): void {
   const { peers } = verdicts;
   if (peers === undefined) return;
-  endCalmPeriod(peers, seen.now);
+  endCalmPeriod(peers, cluster.now);
   if (unheard !== undefined) {
-    const { writeQuorum } = currentClusterConfig(seen);
+    const { writeQuorum } = currentClusterConfig(cluster);
     const isWhole = unheard < peers.leastCopies;
     // After a removal, every running replica has streamed every write that any of them had.
     const copies = hasGrown ? peers.leastCopies + Number(isWhole) : isWhole ? writeQuorum : 0;
     peers.leastCopies = Math.min(copies, writeQuorum);
     if (copies === 0)
-      withdrawGuarantees(verdicts, seen, ["storage"], "a removed replica may have been the only one with a write");
+      withdrawGuarantees(verdicts, cluster, ["storage"], "a removed replica may have been the only one with a write");
   }
-  updateGuarantees(verdicts, seen, seen.now);
+  updateGuarantees(verdicts, cluster, cluster.now);
 }
 
 /** Follows a fact of a run without a leader whose members may change. Returns the writes that no member has any more. */
@@ -69,18 +69,18 @@ export function trackLeaderlessMembership(
   { truth, verdicts }: TrackedState,
   peers: DivergenceState,
   { fact }: ClusterEvent,
-  seen: ClusterView,
+  cluster: ClusterView,
 ): readonly AcknowledgedWrite[] {
   if (fact.kind === "membersTold") {
     const { members } = fact.configuration;
     const hasGrown = members.voters.length > truth.members.voters.length;
     truth.members = members;
-    if (verdicts !== undefined) updateAfterAnnouncement(verdicts, seen, hasGrown, fact.unheard);
+    if (verdicts !== undefined) updateAfterAnnouncement(verdicts, cluster, hasGrown, fact.unheard);
   }
   if (fact.kind !== "replicaAdded" && fact.kind !== "replicaLeft") return [];
-  const here = withoutDepartedReplicas(seen);
+  const here = withoutDepartedReplicas(cluster);
   peers.missing[slotOf(fact.replicaId)] = new Map();
-  peers.gone = seen.members.length - here.members.length;
+  peers.gone = cluster.members.length - here.members.length;
   truth.slots = here.members.map(({ id }) => slotOf(id));
   recordReplacedDisk(peers, here, fact.replicaId);
   const { peers: writes } = truth;

@@ -170,9 +170,9 @@ export class RunMonitor implements Monitor {
   }
 
   /** State of every verdict; empty if verdicts are not followed. */
-  judged(seen: ClusterView, losses = computeLosses(seen, this)): readonly Verdict[] {
+  judged(cluster: ClusterView, losses = computeLosses(cluster, this)): readonly Verdict[] {
     const { verdicts, truth } = this;
-    return verdicts === undefined ? [] : verdictsOf({ truth, verdicts }, seen, losses);
+    return verdicts === undefined ? [] : verdictsOf({ truth, verdicts }, cluster, losses);
   }
 
   /** The view's cursor once it has pulled all buffered events and samples. */
@@ -199,25 +199,25 @@ export class RunMonitor implements Monitor {
     return copy;
   }
 
-  sample(seen: ClusterView): void {
+  sample(cluster: ClusterView): void {
     const at = this.nextSampleAt;
     this.sampledAt = at;
     this.nextSampleAt = after(at, SAMPLE_INTERVAL);
-    if (at > this.outbox.known.sampleAt) bufferLagSample(this.outbox, this.lanesAt(seen, at));
+    if (at > this.outbox.known.sampleAt) bufferLagSample(this.outbox, this.lanesAt(cluster, at));
   }
 
   /** A sample of every replica's lag and queue depth, with a leader or without. */
-  lanesAt(seen: ClusterView, at: Micros): LagSample {
+  lanesAt(cluster: ClusterView, at: Micros): LagSample {
     const { peers, lastLeader } = this;
     return peers === undefined
-      ? sampleLag(seen, leadingMember(seen, lastLeader), at)
-      : sampleLeaderlessLag(peers, seen, at);
+      ? sampleLag(cluster, leadingMember(cluster, lastLeader), at)
+      : sampleLeaderlessLag(peers, cluster, at);
   }
 
-  second(at: Micros, seen: ClusterView): void {
+  second(at: Micros, cluster: ClusterView): void {
     if (this.peers !== undefined && hasCheckers(this))
-      checkEverySecond(this, this.peers, withoutDepartedReplicas(seen), at);
-    if (this.outbox.awaited) takeRecall(this.outbox, this.truth, seen, at);
+      checkEverySecond(this, this.peers, withoutDepartedReplicas(cluster), at);
+    if (this.outbox.awaited) takeRecall(this.outbox, this.truth, cluster, at);
   }
 
   replica(
@@ -226,13 +226,13 @@ export class RunMonitor implements Monitor {
     effects: readonly Effect[],
     shown: ObservedState,
     flight: InFlightMessage | undefined,
-    seen: ClusterView,
+    cluster: ClusterView,
   ): void {
-    if (this.searches.length > 0) trackSearchAtReplica(this, seen, member.id, effects, flight);
-    if (hasCheckers(this)) checkReplica(this, seen, member, at, effects, shown);
+    if (this.searches.length > 0) trackSearchAtReplica(this, cluster, member.id, effects, flight);
+    if (hasCheckers(this)) checkReplica(this, cluster, member, at, effects, shown);
   }
 
-  client(id: ClientId, record: ClientRecord, seen: ClusterView): void {
+  client(id: ClientId, record: ClientRecord, cluster: ClusterView): void {
     const { customers } = this;
     const { peers } = this.truth;
     if (peers !== undefined) {
@@ -241,31 +241,33 @@ export class RunMonitor implements Monitor {
         recordWriteStart(peers, effect.message.requestId, record.at);
       }
     }
-    for (const event of trackRequests(this.openRequests, id, record, seen)) {
-      recordRequestEvent(this.requests, event, seen.config.workload);
-      seen.observer?.request?.(event);
+    for (const event of trackRequests(this.openRequests, id, record, cluster)) {
+      recordRequestEvent(this.requests, event, cluster.config.workload);
+      cluster.observer?.request?.(event);
     }
-    if (customers !== undefined) countClientAnswers(this, customers, seen.config, id, record);
-    if (this.searches.length > 0) trackSearchAtClient(this, seen, id, record);
-    if (hasCheckers(this)) checkClient(this, seen, id, record);
+    if (customers !== undefined) countClientAnswers(this, customers, cluster.config, id, record);
+    if (this.searches.length > 0) trackSearchAtClient(this, cluster, id, record);
+    if (hasCheckers(this)) checkClient(this, cluster, id, record);
   }
 
-  fact(event: ClusterEvent, seen: ClusterView): void {
+  fact(event: ClusterEvent, cluster: ClusterView): void {
     bufferEvent(this.outbox, event);
-    if (seen.group !== undefined) {
+    if (cluster.group !== undefined) {
       const { peers } = this;
       const { members } = this.truth;
       this.losses(
-        seen,
+        cluster,
         event.at,
-        peers === undefined ? trackMembership(this, event, seen) : trackLeaderlessMembership(this, peers, event, seen),
+        peers === undefined
+          ? trackMembership(this, event, cluster)
+          : trackLeaderlessMembership(this, peers, event, cluster),
       );
-      if (this.truth.members !== members) this.countSettledLosses(seen);
+      if (this.truth.members !== members) this.countSettledLosses(cluster);
     }
-    if (event.source === "client") this.clientFact(event.at, event.fact, event.sequence, seen);
-    else if (event.source === "replica") this.replicaFact(event.at, event.replicaId, event.fact, seen);
+    if (event.source === "client") this.clientFact(event.at, event.fact, event.sequence, cluster);
+    else if (event.source === "replica") this.replicaFact(event.at, event.replicaId, event.fact, cluster);
     else if (event.fact.kind === "commandDone" && this.isViewed && this.peers !== undefined) {
-      this.conflict = conflictAfter(this.conflict, event.fact.command, seen, event.at);
+      this.conflict = conflictAfter(this.conflict, event.fact.command, cluster, event.at);
     }
   }
 
@@ -274,114 +276,119 @@ export class RunMonitor implements Monitor {
     if (this.lostFlights.length > LOST_FLIGHTS_LIMIT) this.lostFlights.shift();
   }
 
-  diskChanged(member: Member, at: Micros, change: DiskChange, removed: readonly Entry[], seen: ClusterView): void {
+  diskChanged(member: Member, at: Micros, change: DiskChange, removed: readonly Entry[], cluster: ClusterView): void {
     if (isLeaderlessDiskChange(change)) {
-      this.peerDiskChanged(member, at, change, seen);
+      this.peerDiskChanged(member, at, change, cluster);
       return;
     }
-    if (seen.group !== undefined && this.verdicts !== undefined && mayChangeMembers(change)) {
-      recordHealth(seen, this.verdicts.health);
+    if (cluster.group !== undefined && this.verdicts !== undefined && mayChangeMembers(change)) {
+      recordHealth(cluster, this.verdicts.health);
     }
-    this.losses(seen, at, afterDiskChange(this.truth, change, removed, slotOf(member.id), member.disk));
-    if (change.kind === "truncate" || change.kind === "snapshot") this.countSettledLosses(seen);
+    this.losses(cluster, at, afterDiskChange(this.truth, change, removed, slotOf(member.id), member.disk));
+    if (change.kind === "truncate" || change.kind === "snapshot") this.countSettledLosses(cluster);
     const undone = removed.length === 0 ? removed : this.truth.lineage.undone(member.disk.snapshot, removed);
-    if (undone.length > 0 && hasCheckers(this)) reportDirtyReads(this, seen, member.id, undone, at);
+    if (undone.length > 0 && hasCheckers(this)) reportDirtyReads(this, cluster, member.id, undone, at);
     if (this.receipts.length > 0) recordCopies(this.receipts, member.id, change, undone);
   }
 
-  diskReplaced(member: Member, fate: DiskLossCause, seen: ClusterView): void {
-    if (this.verdicts !== undefined) updateAfterDiskLoss(this.verdicts, seen, member, fate);
+  diskReplaced(member: Member, fate: DiskLossCause, cluster: ClusterView): void {
+    if (this.verdicts !== undefined) updateAfterDiskLoss(this.verdicts, cluster, member, fate);
     // A damaged record that was read is still on the disk.
     if (fate === "damageRead") return;
     if (this.peers !== undefined) {
-      recordReplacedDisk(this.peers, withoutDepartedReplicas(seen), member.id);
+      recordReplacedDisk(this.peers, withoutDepartedReplicas(cluster), member.id);
       const { peers } = this.truth;
       if (peers !== undefined) {
         recordHints(peers, member.id, { added: member.disk.peerDisk?.hints ?? [], gone: [] });
-        const lost = itemsWritten(peers).flatMap((id) => markLostWrites(peers, withoutDepartedReplicas(seen), id));
-        this.losses(seen, seen.now, lost);
+        const lost = itemsWritten(peers).flatMap((id) => markLostWrites(peers, withoutDepartedReplicas(cluster), id));
+        this.losses(cluster, cluster.now, lost);
       }
       return;
     }
-    this.losses(seen, seen.now, afterDiskReplaced(this.truth, slotOf(member.id), seen.members));
-    this.countSettledLosses(seen);
+    this.losses(cluster, cluster.now, afterDiskReplaced(this.truth, slotOf(member.id), cluster.members));
+    this.countSettledLosses(cluster);
   }
 
-  restored(snapshot: Snapshot, source: RestoreSource, seen: ClusterView): void {
+  restored(snapshot: Snapshot, source: RestoreSource, cluster: ClusterView): void {
     // Writes that the old cluster was bound to lose are lost, not discarded.
-    const { count, late, doomed } = computeLosses(seen, this);
-    this.losses(seen, seen.now, [...doomed]);
+    const { count, late, doomed } = computeLosses(cluster, this);
+    this.losses(cluster, cluster.now, [...doomed]);
     this.lostWrites = count;
     this.lostLateWrites = late;
-    this.countLosses(restartMonitor(this, snapshot, source, seen));
+    this.countLosses(restartMonitor(this, snapshot, source, cluster));
   }
 
-  started(seen: ClusterView): void {
-    if (this.verdicts !== undefined) updateAfterStart(this.verdicts, seen);
+  started(cluster: ClusterView): void {
+    if (this.verdicts !== undefined) updateAfterStart(this.verdicts, cluster);
   }
 
-  configured(seen: ClusterView): void {
-    if (this.verdicts !== undefined) updateAfterSettings(this.verdicts, seen);
+  configured(cluster: ClusterView): void {
+    if (this.verdicts !== undefined) updateAfterSettings(this.verdicts, cluster);
   }
 
-  carriedOut(done: Command, requestId: RequestId | undefined, seen: ClusterView): void {
-    recordWorkload(this.requests, seen.config.workload);
-    if (done.kind === "crash" || done.kind === "wipe") this.endLeadership(seen, seen.now, done.replicaId);
+  carriedOut(done: Command, requestId: RequestId | undefined, cluster: ClusterView): void {
+    recordWorkload(this.requests, cluster.config.workload);
+    if (done.kind === "crash" || done.kind === "wipe") this.endLeadership(cluster, cluster.now, done.replicaId);
     if (done.kind === "restoreBackup")
-      for (const { id, alive } of seen.members) if (!alive) this.endLeadership(seen, seen.now, id);
+      for (const { id, alive } of cluster.members) if (!alive) this.endLeadership(cluster, cluster.now, id);
     if (requestId !== undefined && done.kind === "search") {
-      const { query, k } = toSearchQuery(done, seen);
-      trackUserSearch(this, seen, { requestId, clientId: done.client, query, k });
+      const { query, k } = toSearchQuery(done, cluster);
+      trackUserSearch(this, cluster, { requestId, clientId: done.client, query, k });
       this.followsReplicas = true;
     } else if (requestId !== undefined) {
-      openReceipt(this.receipts, present(seen.writes.at(-1), "the write that was asked for"));
+      openReceipt(this.receipts, present(cluster.writes.at(-1), "the write that was asked for"));
     }
-    if (this.verdicts !== undefined) updateAfterCommand(this.verdicts, seen, done);
+    if (this.verdicts !== undefined) updateAfterCommand(this.verdicts, cluster, done);
   }
 
-  private peerDiskChanged({ id: replica }: Member, at: Micros, change: LeaderlessDiskChange, seen: ClusterView): void {
+  private peerDiskChanged(
+    { id: replica }: Member,
+    at: Micros,
+    change: LeaderlessDiskChange,
+    cluster: ClusterView,
+  ): void {
     const { peers: truth } = this.truth;
     if (truth === undefined || this.peers === undefined) return;
     if (change.kind === "letters") {
       // A hint may have been the last copy of a write that is lost now.
       for (const id of recordHints(truth, replica, change))
-        this.losses(seen, at, markLostWrites(truth, withoutDepartedReplicas(seen), id));
+        this.losses(cluster, at, markLostWrites(truth, withoutDepartedReplicas(cluster), id));
       return;
     }
     const { id, held } = change;
     for (const stored of held) recordStoredWrite(truth, stored);
     if (held.length === 0) recordTombstoneExpiry(truth, id);
-    recordHeldVersions(this.peers, withoutDepartedReplicas(seen), replica, id, held, at);
-    this.losses(seen, at, markLostWrites(truth, withoutDepartedReplicas(seen), id));
+    recordHeldVersions(this.peers, withoutDepartedReplicas(cluster), replica, id, held, at);
+    this.losses(cluster, at, markLostWrites(truth, withoutDepartedReplicas(cluster), id));
     if (hasCheckers(this)) {
-      checkHeldVersions(this, seen, held, at);
-      checkDeleted(this, withoutDepartedReplicas(seen), at, id);
+      checkHeldVersions(this, cluster, held, at);
+      checkDeleted(this, withoutDepartedReplicas(cluster), at, id);
     }
     if (this.receipts.length > 0) recordStored(this.receipts, held);
   }
 
-  private replicaFact(at: Micros, replicaId: ReplicaId, fact: ReplicaEvent, seen: ClusterView): void {
+  private replicaFact(at: Micros, replicaId: ReplicaId, fact: ReplicaEvent, cluster: ClusterView): void {
     if (fact.kind === "becameLeader") {
       this.leaderships.push({ replicaId, term: fact.term, from: at, to: undefined });
       if (this.leaderships.length > LEADERSHIPS_LIMIT) this.leaderships.shift();
       this.lastLeader = replicaId;
       // This fact is reported before the first entry of the term is written.
-      const { disk } = present(seen.members[slotOf(replicaId)], "the new leader");
+      const { disk } = present(cluster.members[slotOf(replicaId)], "the new leader");
       const { lineage } = this.truth;
-      if (seen.members.every((member) => logEnd(member.disk).term < fact.term)) lineage.forget(fact.term);
+      if (cluster.members.every((member) => logEnd(member.disk).term < fact.term)) lineage.forget(fact.term);
       lineage.led(fact.term, logEnd(disk));
       beginElectedEpoch(this.discarded.ids, fact.term, at, disk);
-    } else if (fact.kind === "steppedDown" && fact.was === "leader") this.endLeadership(seen, at, replicaId);
+    } else if (fact.kind === "steppedDown" && fact.was === "leader") this.endLeadership(cluster, at, replicaId);
   }
 
-  private endLeadership(seen: ClusterView, at: Micros, replicaId: ReplicaId): void {
+  private endLeadership(cluster: ClusterView, at: Micros, replicaId: ReplicaId): void {
     const open = this.leaderships.findIndex((span) => span.replicaId === replicaId && span.to === undefined);
     const span = this.leaderships[open];
     if (span !== undefined)
-      this.leaderships[open] = { ...span, to: at, needed: replicasToAcknowledge(currentClusterConfig(seen)) };
+      this.leaderships[open] = { ...span, to: at, needed: replicasToAcknowledge(currentClusterConfig(cluster)) };
   }
 
-  private clientFact(at: Micros, fact: ClientEvent, sequence: number, seen: ClusterView): void {
+  private clientFact(at: Micros, fact: ClientEvent, sequence: number, cluster: ClusterView): void {
     if (this.receipts.length > 0) recordClientFact(this.receipts, fact);
     const { outbox } = this;
     const isNew = outbox.awaited && sequence > outbox.known.fact;
@@ -391,18 +398,22 @@ export class RunMonitor implements Monitor {
         const { client } = partsOfRequest(fact.requestId);
         bufferWriteSample(outbox, { at, latency: fact.latency, outcome: "acknowledged", client, writer });
       }
-      this.acknowledged(at, fact, seen);
+      this.acknowledged(at, fact, cluster);
     } else if (isNew && (fact.kind === "writeUnknown" || fact.kind === "writeFailed")) {
       const outcome = fact.kind === "writeUnknown" ? "unknown" : "failed";
-      bufferWriteSample(outbox, { at, latency: seen.config.workload.clientTimeout, outcome });
+      bufferWriteSample(outbox, { at, latency: cluster.config.workload.clientTimeout, outcome });
     }
   }
 
-  private acknowledged(at: Micros, fact: Extract<ClientEvent, { kind: "writeAcknowledged" }>, seen: ClusterView): void {
+  private acknowledged(
+    at: Micros,
+    fact: Extract<ClientEvent, { kind: "writeAcknowledged" }>,
+    cluster: ClusterView,
+  ): void {
     const { requestId, version, operation } = fact;
     if (this.customers !== undefined) keepReplacedTruth(this.truth, this.customers, operation);
     preserveTruthForUserSearches(this, operation.id);
-    const needed = replicasToAcknowledge(currentClusterConfig(seen));
+    const needed = replicasToAcknowledge(currentClusterConfig(cluster));
     const write = {
       requestId,
       version,
@@ -414,19 +425,19 @@ export class RunMonitor implements Monitor {
     const { peers } = this.truth;
     if (peers !== undefined) {
       acknowledgeWithoutLeader(this.truth, peers, write);
-      this.losses(seen, at, markLostWrites(peers, withoutDepartedReplicas(seen), operation.id));
-      if (hasCheckers(this)) checkDeleted(this, withoutDepartedReplicas(seen), at, operation.id);
+      this.losses(cluster, at, markLostWrites(peers, withoutDepartedReplicas(cluster), operation.id));
+      if (hasCheckers(this)) checkDeleted(this, withoutDepartedReplicas(cluster), at, operation.id);
       return;
     }
-    recordEntryId(this.receipts, requestId, recordAcknowledgement(this.discarded, fact, write.isLate, seen));
-    this.losses(seen, at, recordAcknowledgedWrite(this.truth, write, seen.members));
+    recordEntryId(this.receipts, requestId, recordAcknowledgement(this.discarded, fact, write.isLate, cluster));
+    this.losses(cluster, at, recordAcknowledgedWrite(this.truth, write, cluster.members));
   }
 
-  private countSettledLosses(seen: ClusterView): void {
-    const { newest, older } = dropLostSettledWrites(seen, this.truth);
+  private countSettledLosses(cluster: ClusterView): void {
+    const { newest, older } = dropLostSettledWrites(cluster, this.truth);
     this.countLosses(older);
-    this.losses(seen, seen.now, newest);
-    this.countLosses(recheckDisks(this.discarded, seen));
+    this.losses(cluster, cluster.now, newest);
+    this.countLosses(recheckDisks(this.discarded, cluster));
     recordRestoreOutcomes(this.receipts, this.discarded);
   }
 
@@ -436,22 +447,22 @@ export class RunMonitor implements Monitor {
   }
 
   /** Counts and reports the acknowledged writes that are now lost. */
-  private losses(seen: ClusterView, at: Micros, lost: readonly AcknowledgedWrite[]): void {
+  private losses(cluster: ClusterView, at: Micros, lost: readonly AcknowledgedWrite[]): void {
     for (const write of lost) {
       // If the tombstone lasted for its whole grace period, a returning item is a resurrection and not a lost write.
-      if (isAllowedResurrection(write, seen, at)) {
-        if (hasCheckers(this)) reportResurrection(this, seen, at, write);
+      if (isAllowedResurrection(write, cluster, at)) {
+        if (hasCheckers(this)) reportResurrection(this, cluster, at, write);
         continue;
       }
       const { requestId, version, operation } = write;
       const { peers } = this.truth;
-      const predecessors = peers && markLostPredecessors(peers, withoutDepartedReplicas(seen), operation.id);
+      const predecessors = peers && markLostPredecessors(peers, withoutDepartedReplicas(cluster), operation.id);
       this.countLosses(tallyWrites([write], predecessors));
       recordLoss(this.receipts, requestId);
-      const to = this.peers && winnerOver(withoutDepartedReplicas(seen), operation.id, version);
+      const to = this.peers && winnerOver(withoutDepartedReplicas(cluster), operation.id, version);
       const loss = { kind: "writeLost", id: operation.id, version, requestId } as const;
-      reportToAll(this.outbox, seen, at, to === undefined ? loss : { ...loss, to });
-      if (hasCheckers(this)) reportLostWrite(this, seen, at, write, to);
+      reportToAll(this.outbox, cluster, at, to === undefined ? loss : { ...loss, to });
+      if (hasCheckers(this)) reportLostWrite(this, cluster, at, write, to);
     }
   }
 }

@@ -230,14 +230,14 @@ export function replicasThatDiffer({ members }: ClusterView, recall: readonly nu
 const reportedIncarnations = new WeakMap<Member, number>();
 
 /** Adds a sample of every replica's recall, and reports live replicas without one: their store and disk differ. */
-export function takeRecall(outbox: Outbox, truth: GroundTruth, seen: ClusterView, at: Micros): void {
+export function takeRecall(outbox: Outbox, truth: GroundTruth, cluster: ClusterView, at: Micros): void {
   if (at <= outbox.known.sampleAt) return;
-  const recall = recallNow(seen, truth);
+  const recall = recallNow(cluster, truth);
   bufferRecallSample(outbox, { at, recall });
-  for (const member of replicasThatDiffer(seen, recall)) {
+  for (const member of replicasThatDiffer(cluster, recall)) {
     if (reportedIncarnations.get(member) === member.incarnation) continue;
     reportedIncarnations.set(member, member.incarnation);
-    reportToAll(outbox, seen, at, { kind: "storeDiffers", replicaId: member.id });
+    reportToAll(outbox, cluster, at, { kind: "storeDiffers", replicaId: member.id });
   }
 }
 

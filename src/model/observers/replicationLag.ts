@@ -12,8 +12,8 @@ import { entryAt, type Log, lastLogIndex, termAt } from "../replica/log.ts";
 import { behindBy, type DivergenceState } from "./leaderlessDivergence.ts";
 
 /** The live leader with the highest term. If there is none, it is `last`, the replica that led last, running or not. */
-export function leadingMember(seen: Pick<ClusterView, "members">, last: ReplicaId | undefined): Member | undefined {
-  return liveLeader(seen) ?? (last === undefined ? undefined : seen.members[slotOf(last)]);
+export function leadingMember(cluster: Pick<ClusterView, "members">, last: ReplicaId | undefined): Member | undefined {
+  return liveLeader(cluster) ?? (last === undefined ? undefined : cluster.members[slotOf(last)]);
 }
 
 /** The last index at which two logs agree, searched from the end. Entries before a snapshot are assumed to agree. */
@@ -85,10 +85,10 @@ export function measureLagAndQueue(
   peers: DivergenceState | undefined,
   leader: Member | undefined,
   member: Member,
-  seen: Pick<ClusterView, "network" | "now" | "group">,
+  cluster: Pick<ClusterView, "network" | "now" | "group">,
 ): LagAndQueue {
-  if (peers === undefined) return { ...lagOf(seen, leader, member), queued: queueDepthOf(leader, member) };
-  const { lag, entries } = behindBy(peers, member, seen.now);
+  if (peers === undefined) return { ...lagOf(cluster, leader, member), queued: queueDepthOf(leader, member) };
+  const { lag, entries } = behindBy(peers, member, cluster.now);
   return { lag, entries, queued: entries };
 }
 
@@ -109,11 +109,11 @@ export function sampleLeaderlessLag(peers: DivergenceState, { members }: Cluster
 }
 
 /** A sample of the lag and queue depth of every replica at `at`, measured against the log of `leader`. */
-export function sampleLag(seen: ClusterView, leader: Member | undefined, at: Micros): LagSample {
-  const { members } = seen;
+export function sampleLag(cluster: ClusterView, leader: Member | undefined, at: Micros): LagSample {
+  const { members } = cluster;
   return {
     at,
-    lag: members.map((member) => lagOf(seen, leader, member, at).lag),
+    lag: members.map((member) => lagOf(cluster, leader, member, at).lag),
     queueDepth: members.map((member) => queueDepthOf(leader, member)),
   };
 }

@@ -26,20 +26,20 @@ export function restartMonitor(
   monitor: RestartableMonitor,
   snapshot: Snapshot,
   { backup, replayed = [] }: RestoreSource,
-  seen: ClusterView,
+  cluster: ClusterView,
 ): WriteTally {
   const { lineage } = monitor.truth;
   const { discarded } = monitor;
   const data = listRestoredIds(discarded.ids, backup, replayed.at(-1));
-  const doomed = recordRestore(discarded, monitor.truth, seen, data, snapshot.lastIncludedTerm);
+  const doomed = recordRestore(discarded, monitor.truth, cluster, data, snapshot.lastIncludedTerm);
   recordRestoreOutcomes(monitor.receipts, discarded);
   // The new log continues the restored part of the old log, just as a new leader's log would.
   lineage.forget(snapshot.lastIncludedTerm);
   lineage.led(snapshot.lastIncludedTerm, logEnd({ snapshot: backup.snapshot, entries: replayed }));
   // Caches of search results are keyed by the truth object, so a new object also resets them.
   const isMixed = snapshot.items.some(({ embedding }) => modelOf(embedding) === 2);
-  monitor.truth = { ...createGroundTruth(seen.members.length, snapshot), lineage, isMixed };
-  monitor.verdicts &&= restartVerdicts(monitor.verdicts, seen, snapshot);
+  monitor.truth = { ...createGroundTruth(cluster.members.length, snapshot), lineage, isMixed };
+  monitor.verdicts &&= restartVerdicts(monitor.verdicts, cluster, snapshot);
   monitor.customers?.own.clear();
   return doomed;
 }

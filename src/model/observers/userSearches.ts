@@ -43,19 +43,19 @@ export interface UserSearchTracking extends AnswererState {
 /** Adds a search that a client is about to send as `requestId`. */
 export function trackUserSearch(
   { searches, truth }: UserSearchTracking,
-  seen: ClusterView,
+  cluster: ClusterView,
   { requestId, clientId, query, k }: Pick<UserSearchState, "requestId" | "clientId" | "query" | "k">,
 ): void {
-  const { cluster } = seen.config;
+  const settings = cluster.config.cluster;
   searches.push({
     requestId,
     clientId,
     query,
     k,
-    policy: cluster.readPolicy,
-    kind: kindOfCluster(cluster),
-    wanted: effectiveReadPolicy(cluster) === "quorum" ? cluster.readQuorum : 1,
-    askedAt: seen.now,
+    policy: settings.readPolicy,
+    kind: kindOfCluster(settings),
+    wanted: effectiveReadPolicy(settings) === "quorum" ? settings.readQuorum : 1,
+    askedAt: cluster.now,
     best: bestOfTruth(truth, query, k),
     stood: new Map(),
     outcome: "pending",
@@ -86,12 +86,12 @@ function matchesQuery({ query, k }: UserSearchState, question: ReadQuery): boole
   return question.query.digestLow === query.digestLow && question.query.digestHigh === query.digestHigh;
 }
 
-function followSent(seen: ClusterView, search: UserSearchState, id: ReplicaId, message: Message): void {
+function followSent(cluster: ClusterView, search: UserSearchState, id: ReplicaId, message: Message): void {
   const isOpen = search.coordinator === undefined && search.sentTo.includes(id);
   if (message.kind === "readProbe" && isOpen && matchesQuery(search, message.question)) {
     search.coordinator = id;
     search.readId = message.readId;
-    const own = seen.members.find((member) => member.id === id);
+    const own = cluster.members.find((member) => member.id === id);
     if (own !== undefined) addPart(search, { replicaId: id, logEnd: logEnd(own.disk), applied: undefined });
   } else if (message.kind === "readWait" && search.coordinator === id && search.readId === message.readId) {
     search.waitedFor = message.target;
@@ -101,14 +101,14 @@ function followSent(seen: ClusterView, search: UserSearchState, id: ReplicaId, m
 /** Follows one event of a replica, which may coordinate the user's search by quorum or answer a part of it. */
 export function trackSearchAtReplica(
   { searches }: UserSearchTracking,
-  seen: ClusterView,
+  cluster: ClusterView,
   id: ReplicaId,
   effects: readonly Effect[],
   flight: InFlightMessage | undefined,
 ): void {
   for (const search of searches) {
     if (search.outcome !== "pending") continue;
-    for (const effect of effects) if (effect.kind === "send") followSent(seen, search, id, effect.message);
+    for (const effect of effects) if (effect.kind === "send") followSent(cluster, search, id, effect.message);
     if (flight === undefined || search.coordinator !== id || !isReplica(flight.from)) continue;
     const { message, from } = flight;
     if (message.kind !== "readProbeReply" || message.readId !== search.readId) continue;
@@ -118,7 +118,7 @@ export function trackSearchAtReplica(
 
 function recordAnswer(
   known: AnswererState,
-  seen: ClusterView,
+  cluster: ClusterView,
   search: UserSearchState,
   message: Message,
   at: Micros,
@@ -134,10 +134,10 @@ function recordAnswer(
   search.latency = between(search.askedAt, at);
   const { best, k, stood } = search;
   const standing = (id: string) => (stood.has(id) ? stood.get(id) : truthNow(truth, id));
-  const judged = checkSearch(known, seen.config.cluster, { best, k, standing }, neighbours, answer);
+  const judged = checkSearch(known, cluster.config.cluster, { best, k, standing }, neighbours, answer);
   const named = (found: Neighbour, fault: UserSearchHit["fault"]) => ({
     id: found.id,
-    name: nameIn(truth, seen, found.id),
+    name: nameIn(truth, cluster, found.id),
     fault,
     ...(isFault(fault) && isLost(truth, search, found.id) ? { isLost: true as const } : {}),
   });
@@ -170,13 +170,13 @@ export function preserveTruthForUserSearches({ searches, truth }: UserSearchTrac
 /** Follows one event of a client: the searches that it sends, and how they end. */
 export function trackSearchAtClient(
   known: UserSearchTracking,
-  seen: ClusterView,
+  cluster: ClusterView,
   id: ClientId,
   { at, input, effects }: ClientRecord,
 ): void {
   for (const search of known.searches) {
     if (search.clientId !== id || search.outcome !== "pending") continue;
-    if (input.kind === "message") recordAnswer(known, seen, search, input.message, at);
+    if (input.kind === "message") recordAnswer(known, cluster, search, input.message, at);
     const isRetry =
       input.kind === "ask" && input.ask.kind === "read" && input.ask.firstAttempt?.requestId === search.requestId;
     for (const effect of effects) followClientEffect(search, effect, isRetry);

@@ -53,8 +53,8 @@ export function bufferEvent(outbox: Outbox, event: ClusterEvent): void {
 }
 
 /** Reports a fact that the monitor has noticed to all observers and to the view. Returns the fact's number. */
-export function reportToAll(outbox: Outbox, seen: ClusterView, at: Micros, fact: ObserverEvent): number {
-  const event = reportObserverEvent(seen, at, fact);
+export function reportToAll(outbox: Outbox, cluster: ClusterView, at: Micros, fact: ObserverEvent): number {
+  const event = reportObserverEvent(cluster, at, fact);
   bufferEvent(outbox, event);
   return event.sequence;
 }

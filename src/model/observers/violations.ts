@@ -46,29 +46,34 @@ export interface CheckContext {
 }
 
 /** Judges a leaderless cluster. Call this after every virtual second. */
-export function checkEverySecond(judging: CheckContext, peers: DivergenceState, seen: ClusterView, at: Micros): void {
+export function checkEverySecond(
+  judging: CheckContext,
+  peers: DivergenceState,
+  cluster: ClusterView,
+  at: Micros,
+): void {
   const { verdicts } = judging;
   if (verdicts.peers === undefined) return;
-  if (verdicts.withdrawals.clocks !== "") checkClocks(verdicts, seen);
-  const absence = verdicts.withdrawals.absence || explainLongAbsence(verdicts.peers, seen, at);
+  if (verdicts.withdrawals.clocks !== "") checkClocks(verdicts, cluster);
+  const absence = verdicts.withdrawals.absence || explainLongAbsence(verdicts.peers, cluster, at);
   const isSettled = peers.missing.every(({ size }) => size === 0);
   if (
-    (isSettled && recordSettled(verdicts.peers, currentClusterConfig(seen))) ||
+    (isSettled && recordSettled(verdicts.peers, currentClusterConfig(cluster))) ||
     absence !== verdicts.withdrawals.absence
   ) {
     verdicts.withdrawals.absence = absence;
-    updateGuarantees(verdicts, seen, seen.now);
+    updateGuarantees(verdicts, cluster, cluster.now);
   }
-  const lacking = replicasNotConverged(verdicts.peers, peers, seen, at);
+  const lacking = replicasNotConverged(verdicts.peers, peers, cluster, at);
   if (lacking.length === 0) return;
   const message = `Writes are still missing from ${lacking.map(nameOf).join(" and ")}, although anti-entropy has had time to run.`;
-  reportViolation(judging, seen, at, { name: "Convergence", since: verdicts.peers.calmSince, message });
+  reportViolation(judging, cluster, at, { name: "Convergence", since: verdicts.peers.calmSince, message });
 }
 
 /** Judges the versions of an item that a disk of a leaderless cluster holds from now on. */
 export function checkHeldVersions(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   held: readonly StoredVersion[],
   at: Micros,
 ): void {
@@ -78,7 +83,7 @@ export function checkHeldVersions(
   endCalmPeriod(peers, at);
   for (const { requestId, version, item } of held) {
     if (requestId !== 0 && item !== undefined)
-      reportNonLinearizable(judging, seen, at, linearizability.placed(requestId, version));
+      reportNonLinearizable(judging, cluster, at, linearizability.placed(requestId, version));
   }
 }
 
@@ -96,7 +101,7 @@ interface Anomaly {
  */
 export function reportViolation(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   at: Micros,
   found: Anomaly,
   excuse = "",
@@ -113,7 +118,7 @@ export function reportViolation(
   standing.excusedBy = promised ? "" : reasonSince(standing, since) || excuse;
   standing.at = at;
   standing.message = message;
-  standing.sequence = reportToAll(judging.outbox, seen, at, {
+  standing.sequence = reportToAll(judging.outbox, cluster, at, {
     ...{ kind: "verdictBroken", name, promised, message },
     ...(item === undefined ? {} : { item }),
   });
@@ -150,12 +155,12 @@ function excuseMissedWrite({ looseCommits, standings, peers }: Verdicts, { misse
 /** Reports `found`, if there is one: an answer that no single copy of the data could have given. */
 export function reportNonLinearizable(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   at: Micros,
   found: LinearizabilityViolation | undefined,
 ): void {
   if (found === undefined) return;
-  reportViolation(judging, seen, at, { ...found, since: found.askedAt }, excuseMissedWrite(judging.verdicts, found));
+  reportViolation(judging, cluster, at, { ...found, since: found.askedAt }, excuseMissedWrite(judging.verdicts, found));
 }
 
 const noItems: ReadonlyMap<string, Item> = new Map();
@@ -163,7 +168,7 @@ const noItems: ReadonlyMap<string, Item> = new Map();
 /** Passes one event of a replica, and its state afterwards, to the checkers. */
 export function checkReplica(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   member: Member,
   at: Micros,
   effects: readonly Effect[],
@@ -176,13 +181,13 @@ export function checkReplica(
   }
   const { id: replicaId, incarnation, disk: log } = member;
   const isQuiet = onlySendsMessages(effects);
-  if (!isQuiet) checkEffects(judging, seen, member, at, effects);
+  if (!isQuiet) checkEffects(judging, cluster, member, at, effects);
   const isSame =
     isQuiet && safety.showsTheSame(replicaId, incarnation, shown) && checkUnchangedReplica(health, member, at, shown);
-  const deposed = isSame ? undefined : checkLeadership(seen, health, member, at, shown);
-  if (deposed !== undefined) reportViolation(judging, seen, at, deposed, deposed.excuse);
+  const deposed = isSame ? undefined : checkLeadership(cluster, health, member, at, shown);
+  if (deposed !== undefined) reportViolation(judging, cluster, at, deposed, deposed.excuse);
   const stalled = health.liveness.check(at);
-  if (stalled !== undefined) reportViolation(judging, seen, at, stalled, stalled.excuse);
+  if (stalled !== undefined) reportViolation(judging, cluster, at, stalled, stalled.excuse);
   if (isSame) return;
   if (safety.isUnchanged(replicaId, incarnation, shown, log)) return;
   // This comes before the checkers, which may find that an entry committed in this very event is missing elsewhere.
@@ -195,7 +200,7 @@ export function checkReplica(
     const { verdict: name, what: message } = violation;
     if (name === "StoreEqualsLog" || name === "QuorumReads") continue;
     const since = establishedAt(violation, member);
-    reportViolation(judging, seen, at, { name, since, message }, excuseViolation(judging.verdicts, violation));
+    reportViolation(judging, cluster, at, { name, since, message }, excuseViolation(judging.verdicts, violation));
   }
 }
 
@@ -208,19 +213,19 @@ function onlySendsMessages(effects: readonly Effect[]): boolean {
 /** Passes reports to the health checkers, and new versions to the linearizability checker before they can be read. */
 function checkEffects(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   member: Member,
   at: Micros,
   effects: readonly Effect[],
 ): void {
   const { health, linearizability } = judging.verdicts;
   for (const effect of effects) {
-    if (effect.kind === "report") recordEvent(seen, health, at, member, effect.event);
+    if (effect.kind === "report") recordEvent(cluster, health, at, member, effect.event);
     if (effect.kind !== "persist" || effect.change.kind !== "append") continue;
     recordAppend(health, at, member);
     for (const { requestId, term, index } of effect.change.entries) {
       if (requestId === 0) continue;
-      reportNonLinearizable(judging, seen, at, linearizability.placed(requestId, { term, logIndex: index }));
+      reportNonLinearizable(judging, cluster, at, linearizability.placed(requestId, { term, logIndex: index }));
     }
   }
 }
@@ -239,20 +244,20 @@ export function isAllowedResurrection(
 }
 
 /** Reports an item that is there in spite of its acknowledged delete. Call this when versions of `id` may have met. */
-export function checkDeleted(judging: CheckContext, seen: ClusterView, at: Micros, id: string): void {
+export function checkDeleted(judging: CheckContext, cluster: ClusterView, at: Micros, id: string): void {
   const { truth, verdicts } = judging;
   const standing = truth.truth.get(id);
   const { write, item } = standing ?? {};
   if (standing === undefined || write === undefined || item !== undefined || write.lost) return;
   if (verdicts.peers?.cameBack.has(write.requestId) !== false) return;
-  if (!isResurrected(seen, write, (shown) => compareToTruth(truth, id, shown, standing) < 0)) return;
-  reportResurrection(judging, seen, at, write);
+  if (!isResurrected(cluster, write, (shown) => compareToTruth(truth, id, shown, standing) < 0)) return;
+  reportResurrection(judging, cluster, at, write);
 }
 
 /** Reports a deleted item that is there again. */
 export function reportResurrection(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   at: Micros,
   write: AcknowledgedWrite,
 ): void {
@@ -261,13 +266,13 @@ export function reportResurrection(
   const { id: item } = operation;
   const message = `${item} has reappeared. Its deletion was acknowledged as ${describeVersion(version)}.`;
   const { absence } = judging.verdicts.withdrawals;
-  reportViolation(judging, seen, at, { name: "DeletedStaysDeleted", since, message, item }, absence);
+  reportViolation(judging, cluster, at, { name: "DeletedStaysDeleted", since, message, item }, absence);
 }
 
 /** Reports an acknowledged write that is now lost. `to` is the write that replaced it, if that is known. */
 export function reportLostWrite(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   at: Micros,
   write: AcknowledgedWrite,
   to?: Version,
@@ -276,7 +281,7 @@ export function reportLostWrite(
   const { operation, version, acknowledgedAt: since } = write;
   for (const slot of holdersOf(truth, write)) verdicts.lostFrom.add(slot);
   verdicts.lastLost = write;
-  const removed = (truth.peers === undefined ? seen.members : []).filter(
+  const removed = (truth.peers === undefined ? cluster.members : []).filter(
     ({ id }) => !truth.slots.includes(slotOf(id)) && isHeldBy(write, slotOf(id)),
   );
   const outside =
@@ -287,15 +292,15 @@ export function reportLostWrite(
   const deletedAt = operation.kind === "delete" ? since : undefined;
   const excuse = verdicts.looseCommits.whyLoose(version) || whyNotDurable(verdicts.standings, { writtenAt, deletedAt });
   if (operation.kind === "delete") {
-    reportViolation(judging, seen, at, { name: "DeletedStaysDeleted", since, message }, excuse);
+    reportViolation(judging, cluster, at, { name: "DeletedStaysDeleted", since, message }, excuse);
   }
-  reportViolation(judging, seen, at, { name: "AcknowledgedWritesKept", since, message }, excuse);
+  reportViolation(judging, cluster, at, { name: "AcknowledgedWritesKept", since, message }, excuse);
 }
 
 /** Reports dirty reads: a client has read one of the entries that the replica `id` has now removed. */
 export function reportDirtyReads(
   judging: CheckContext,
-  seen: ClusterView,
+  cluster: ClusterView,
   id: ReplicaId,
   undone: readonly Entry[],
   at: Micros,
@@ -303,17 +308,17 @@ export function reportDirtyReads(
   const { readVersions, looseCommits } = judging.verdicts;
   for (const { client, itemId, askedAt: since, version } of readVersions.removed(id, undone)) {
     const message = `${nameOf(client)} read ${itemId} as of entry ${version.logIndex} of term ${version.term} from ${nameOf(id)}, which later rolled that entry back.`;
-    reportViolation(judging, seen, at, { name: "NoDirtyReads", since, message }, looseCommits.whyLoose(version));
+    reportViolation(judging, cluster, at, { name: "NoDirtyReads", since, message }, looseCommits.whyLoose(version));
   }
 }
 
 /** State of every verdict, in the order in which verdicts are shown. */
 export function verdictsOf(
   { truth, verdicts }: Pick<CheckContext, "truth" | "verdicts">,
-  seen: ClusterView,
+  cluster: ClusterView,
   { count, doomed }: Losses,
 ): readonly Verdict[] {
-  const unable = whyOverloaded(seen, verdicts.health);
+  const unable = whyOverloaded(cluster, verdicts.health);
   return VERDICT_NAMES.flatMap((name) => {
     const standing = verdicts.standings.get(name);
     if (standing === undefined) return [];
@@ -328,7 +333,7 @@ export function verdictsOf(
     const isOver = count > doomed.size;
     const { needed, operation } = [...doomed].at(-1) ?? verdicts.lastLost ?? {};
     const removed = operation?.kind === "delete" ? operation.id : undefined;
-    const lost = describeLostWrites({ count, removed, holders, isOver, replicas: seen.members.length });
+    const lost = describeLostWrites({ count, removed, holders, isOver, replicas: cluster.members.length });
     const message = [lost, standing.message].filter((words) => words !== "").join(" ");
     return [{ ...verdict, count: standing.count === 0 ? 0 : count, message, heldBy, needed }];
   });
