@@ -17,21 +17,21 @@ function isLagging({ config }: StoryContext, leader: ReplicaSummary, follower: R
 }
 
 /** Returns undefined if every follower keeps up. */
-export function describeLaggingFollowers(scene: StoryContext, leader: ReplicaSummary): string | undefined {
-  const lagging = scene.situation.alive.filter((one) => isLagging(scene, leader, one));
+export function describeLaggingFollowers(context: StoryContext, leader: ReplicaSummary): string | undefined {
+  const lagging = context.situation.alive.filter((one) => isLagging(context, leader, one));
   return lagging.length === 0 ? undefined : `${formatReplicaNames(lagging)} ${isOrAre(lagging)} behind the leader.`;
 }
 
 /** A restarted follower has caught up once it has every entry from before `restartedAt`. */
 export function describeRestartedFollower(
-  scene: StoryContext,
+  context: StoryContext,
   leader: ReplicaSummary,
   follower: ReplicaSummary,
   restartedAt: Micros,
 ): string {
   const who = nameOf(follower.replicaId);
-  const uptime = between(restartedAt, scene.facts.virtualNow);
-  const isBehind = (follower.lagEntries > 0 && follower.lag >= uptime) || isLagging(scene, leader, follower);
+  const uptime = between(restartedAt, context.facts.virtualNow);
+  const isBehind = (follower.lagEntries > 0 && follower.lag >= uptime) || isLagging(context, leader, follower);
   if (!isBehind) return `${who} is back and has caught up.`;
   return uptime < MAX_CATCH_UP_TIME ? `${who} is back and catching up.` : `${who} is back but behind the leader.`;
 }

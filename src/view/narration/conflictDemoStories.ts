@@ -60,8 +60,8 @@ export function suggestConflictDemo({ past, run, facts }: StoryContext): StorySu
 }
 
 /** The story during the demonstration's partition. */
-export function narrateConflictDemo(scene: StoryContext): Story | undefined {
-  const { past, facts } = scene;
+export function narrateConflictDemo(context: StoryContext): Story | undefined {
+  const { past, facts } = context;
   const cut = past.done.at(-1);
   if (cut === undefined || !cut.isOwn || !isPartitionCommand(cut.command)) return undefined;
   const writes = findDemoWrites(past).filter(({ event }) => event.sequence > cut.event.sequence);
@@ -74,7 +74,7 @@ export function narrateConflictDemo(scene: StoryContext): Story | undefined {
     explains: "someFailures",
     sentence: "Both sides of the partition edit the same shoe.",
     reason: made.join(" "),
-    ...suggestWaiting(scene, "Which version survives the partition?", "Watch both sides."),
+    ...suggestWaiting(context, "Which version survives the partition?", "Watch both sides."),
   };
 }
 

@@ -35,8 +35,8 @@ function suggestMovingBack([first, ...others]: readonly [ReplicaSummary, ...Repl
 }
 
 /** Formats these clients' write latency, such as "52 ms (was 49 ms)". Undefined until a write completes. */
-function formatLatencyChange(scene: StoryContext, shops: readonly ClientSummary[]): string | undefined {
-  const { now, before } = compareWriteLatency(scene, shops);
+function formatLatencyChange(context: StoryContext, shops: readonly ClientSummary[]): string | undefined {
+  const { now, before } = compareWriteLatency(context, shops);
   if (now === undefined) return undefined;
   // A number stays on one line with its unit.
   const [is, was] = [now, before].map((time) => time && describeDuration(time).replace(" ", "\u00a0"));
@@ -44,11 +44,11 @@ function formatLatencyChange(scene: StoryContext, shops: readonly ClientSummary[
 }
 
 /** Compares the write latency of nearby clients with the latency of the clients attached to `about`. */
-function describeWriteLatency(scene: StoryContext, about: ReplicaSummary): string {
-  const { clients, replicas } = scene.facts;
+function describeWriteLatency(context: StoryContext, about: ReplicaSummary): string {
+  const { clients, replicas } = context.facts;
   const isNear = ({ home }: ClientSummary) => !replicas.some((one) => one.replicaId === home && isFar(one));
   const own = clients.filter(({ home }) => home === about.replicaId);
-  const [near, there] = [formatLatencyChange(scene, clients.filter(isNear)), formatLatencyChange(scene, own)];
+  const [near, there] = [formatLatencyChange(context, clients.filter(isNear)), formatLatencyChange(context, own)];
   const at = `For ${nameOf(about.replicaId)}'s client,`;
   if (near === undefined)
     return there === undefined ? "Messages take longer over that distance." : `${at} a write takes ${there}.`;
@@ -68,8 +68,8 @@ function isOnlyDistance({ run, facts, situation }: StoryContext): boolean {
 }
 
 /** Returns undefined unless a replica is distant and writes still succeed. Omit `leader` in a leaderless cluster. */
-export function narrateDistantReplicas(scene: StoryContext, leader?: ReplicaSummary): Story | undefined {
-  const { situation, past, config } = scene;
+export function narrateDistantReplicas(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
+  const { situation, past, config } = context;
   const [first, ...others] = situation.alive.filter(isFar);
   if (first === undefined || !(leader ? canAcknowledgeWrites(situation, leader) : canAllCoordinateWrites(situation)))
     return undefined;
@@ -77,12 +77,12 @@ export function narrateDistantReplicas(scene: StoryContext, leader?: ReplicaSumm
   const moved = past.done.findLast(({ command }) => command.kind === "distance")?.command;
   const about = far.find(({ replicaId }) => moved?.kind === "distance" && moved.replicaId === replicaId) ?? first;
   const [who, them] = [whoIsFar(far), others.length === 0 ? "it" : "them"];
-  const reason = describeWriteLatency(scene, about);
+  const reason = describeWriteLatency(context, about);
   const back = { reason, ...suggestMovingBack(far) };
   if (leader !== undefined && far.includes(leader)) {
     return { sentence: `${nameOf(leader.replicaId)} is far away, and every write goes through it.`, ...back };
   }
-  if (!isOnlyDistance(scene)) return { sentence: `${who}.`, ...back };
+  if (!isOnlyDistance(context)) return { sentence: `${who}.`, ...back };
   if (!canWriteWithout(situation, leader, isFar)) {
     const sentence =
       others.length === 0

@@ -36,8 +36,8 @@ function describeVotesNeeded({ majority, total }: ClusterHealth): string {
   return `A leader needs ${spellNumber(majority)} of ${spellNumber(total)} votes`;
 }
 
-function explainBlockedElection(scene: StoryContext): Pick<Story, "sentence" | "reason"> {
-  const { situation } = scene;
+function explainBlockedElection(context: StoryContext): Pick<Story, "sentence" | "reason"> {
+  const { situation } = context;
   const { alive, dead, total } = situation;
   if (total === 1) {
     return {
@@ -77,18 +77,18 @@ export function describeCandidates({ situation }: StoryContext): string {
   return `${formatReplicaNames([front])} is a candidate and needs ${spellNumber(situation.majority)} of ${spellNumber(situation.total)} votes.`;
 }
 
-function narrateElection(scene: StoryContext): Story {
-  const { dead } = scene.situation;
-  const isFirst = !scene.past.events.some(({ fact }) => fact.kind === "becameLeader") && dead.length === 0;
-  if (scene.situation.total === 1) {
+function narrateElection(context: StoryContext): Story {
+  const { dead } = context.situation;
+  const isFirst = !context.past.events.some(({ fact }) => fact.kind === "becameLeader") && dead.length === 0;
+  if (context.situation.total === 1) {
     return {
       sentence: "The only replica is about to become leader.",
       reason: "Writes must wait until then.",
-      ...suggestWaiting(scene, "Does it need any other votes?", "Watch the election."),
+      ...suggestWaiting(context, "Does it need any other votes?", "Watch the election."),
     };
   }
-  const former = scene.facts.lanes.leaderships.at(-1)?.replicaId;
-  const isRemoved = former !== undefined && scene.situation.facts.replicas.every((one) => one.replicaId !== former);
+  const former = context.facts.lanes.leaderships.at(-1)?.replicaId;
+  const isRemoved = former !== undefined && context.situation.facts.replicas.every((one) => one.replicaId !== former);
   const reelection = isRemoved
     ? `The leader ${nameOf(former)} was removed. The followers hold an election.`
     : "The replicas are electing a new leader.";
@@ -101,9 +101,9 @@ function narrateElection(scene: StoryContext): Story {
             `${formatReplicaNames(dead)} ${isOrAre(dead)} down. The followers hold an election.`,
             choosing,
           ),
-    ...(explainSlowVotes(scene) ?? {
-      reason: describeCandidates(scene),
-      ...suggestWaiting(scene, isFirst ? "Who will it be?" : "Who takes over?", "Watch them vote."),
+    ...(explainSlowVotes(context) ?? {
+      reason: describeCandidates(context),
+      ...suggestWaiting(context, isFirst ? "Who will it be?" : "Who takes over?", "Watch them vote."),
     }),
   };
 }
@@ -120,11 +120,11 @@ function suggestPromotion({ alive }: ClusterHealth): StorySuggestion {
 }
 
 /** Explains why there is no leader and how to restore writes. */
-export function narrateMissingLeader(scene: StoryContext): Story {
-  const { situation } = scene;
-  if (situation.alive.length === 0) return narrateAllDown(scene);
-  if (canElect(situation)) return narrateElection(scene);
-  const { sentence, reason } = explainBlockedElection(scene);
+export function narrateMissingLeader(context: StoryContext): Story {
+  const { situation } = context;
+  if (situation.alive.length === 0) return narrateAllDown(context);
+  if (canElect(situation)) return narrateElection(context);
+  const { sentence, reason } = explainBlockedElection(context);
   return {
     sentence,
     reason,

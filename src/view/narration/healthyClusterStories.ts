@@ -127,8 +127,8 @@ function narrateSingleReplica({ replicaId }: ReplicaSummary): Story {
 }
 
 /** The story when the leader acknowledges writes alone, which is fast but can lose them. */
-function narrateAsynchronous(scene: StoryContext, leader: ReplicaSummary): Story {
-  const { losses, config } = scene;
+function narrateAsynchronous(context: StoryContext, leader: ReplicaSummary): Story {
+  const { losses, config } = context;
   const who = nameOf(leader.replicaId);
   const sentence = `${who} now acknowledges writes immediately.`;
   if (losses.total > 0) {
@@ -136,7 +136,7 @@ function narrateAsynchronous(scene: StoryContext, leader: ReplicaSummary): Story
       sentence,
       reason: withLateLosses(
         `${formatWriteCount(losses.total, "acknowledged")} ${losses.total === 1 ? "has" : "have"} already been lost.`,
-        scene.facts.requests,
+        context.facts.requests,
         losses.total,
       ),
       question: "What if it waited for a majority?",
@@ -146,7 +146,7 @@ function narrateAsynchronous(scene: StoryContext, leader: ReplicaSummary): Story
   return {
     sentence,
     reason: "The followers get them later.",
-    ...suggestIsolatingLeader(scene, leader, "What if the network fails in between?"),
+    ...suggestIsolatingLeader(context, leader, "What if the network fails in between?"),
   };
 }
 
@@ -163,8 +163,8 @@ function narrateSynchronous({ situation, config, past }: StoryContext, leader: R
 }
 
 /** Suggests the first experiment of the guided tour that the user has not tried. */
-function suggestExperiment(scene: StoryContext, leader: ReplicaSummary): StorySuggestion & Pick<Story, "reason"> {
-  const { past, config } = scene;
+function suggestExperiment(context: StoryContext, leader: ReplicaSummary): StorySuggestion & Pick<Story, "reason"> {
+  const { past, config } = context;
   const who = nameOf(leader.replicaId);
   const reason = `${who} waits for ${spellQuantity(replicasToAcknowledge(config) - 1, "follower")} before acknowledging a write.`;
   if (!hasExecuted(past, ({ kind }) => kind === "crash")) {
@@ -179,7 +179,7 @@ function suggestExperiment(scene: StoryContext, leader: ReplicaSummary): StorySu
     return { about: leader.replicaId, reason, question: "What if it didn't?", step };
   }
   if (!hasExecuted(past, isPartitionCommand))
-    return { reason, ...suggestIsolatingLeader(scene, leader, `What if ${who} is isolated?`) };
+    return { reason, ...suggestIsolatingLeader(context, leader, `What if ${who} is isolated?`) };
   return {
     reason: `Only ${who} accepts writes. The followers copy its log.`,
     question: "What if every replica accepted writes?",
@@ -188,8 +188,8 @@ function suggestExperiment(scene: StoryContext, leader: ReplicaSummary): StorySu
 }
 
 /** A sentence about the last command, if it repaired or changed something; otherwise undefined. */
-function describeLastChange(scene: StoryContext, leader: ReplicaSummary): string | undefined {
-  const { past, losses, config, facts, situation } = scene;
+function describeLastChange(context: StoryContext, leader: ReplicaSummary): string | undefined {
+  const { past, losses, config, facts, situation } = context;
   const done = past.done.at(-1);
   if (done === undefined) return undefined;
   const last = done.command;
@@ -198,7 +198,7 @@ function describeLastChange(scene: StoryContext, leader: ReplicaSummary): string
   }
   if (last.kind === "restart") {
     const restarted = situation.alive.find(({ replicaId }) => replicaId === last.replicaId);
-    if (restarted !== leader) return restarted && describeRestartedFollower(scene, leader, restarted, done.event.at);
+    if (restarted !== leader) return restarted && describeRestartedFollower(context, leader, restarted, done.event.at);
     const hasLed = facts.lanes.leaderships.some((one) => one.replicaId === leader.replicaId && one.term < leader.term);
     return `${nameOf(leader.replicaId)} is back and is the leader ${hasLed ? "again" : "now"}.`;
   }
@@ -206,20 +206,20 @@ function describeLastChange(scene: StoryContext, leader: ReplicaSummary): string
 }
 
 /** The story when there is a leader and every replica is participating. */
-export function narrateHealthyCluster(scene: StoryContext, leader: ReplicaSummary): Story {
-  const { situation, config, losses } = scene;
+export function narrateHealthyCluster(context: StoryContext, leader: ReplicaSummary): Story {
+  const { situation, config, losses } = context;
   const { total } = situation;
   if (total === 1) return narrateSingleReplica(leader);
   const sentence =
-    describeLastChange(scene, leader) ??
-    describeLaggingFollowers(scene, leader) ??
+    describeLastChange(context, leader) ??
+    describeLaggingFollowers(context, leader) ??
     capitalize(`${formatReplicaCount(total)} hold the same data.`);
   const special =
-    narrateAutomaticFaults(scene, sentence) ??
-    narrateMixedEmbeddings(scene) ??
-    (losses.total === 0 ? narrateRegions(scene, leader) : undefined);
+    narrateAutomaticFaults(context, sentence) ??
+    narrateMixedEmbeddings(context) ??
+    (losses.total === 0 ? narrateRegions(context, leader) : undefined);
   if (special !== undefined) return special;
-  if (acknowledgesAtOnce(config)) return narrateAsynchronous(scene, leader);
-  if (replicasToAcknowledge(config) === total && total > 2) return narrateSynchronous(scene, leader);
-  return { sentence, ...suggestExperiment(scene, leader) };
+  if (acknowledgesAtOnce(config)) return narrateAsynchronous(context, leader);
+  if (replicasToAcknowledge(config) === total && total > 2) return narrateSynchronous(context, leader);
+  return { sentence, ...suggestExperiment(context, leader) };
 }

@@ -27,50 +27,50 @@ import { type StoryContext, suggestWaiting } from "./storyContext.ts";
 import type { Story } from "./storyTypes.ts";
 import { narrateUnavailableReplicas } from "./unavailableReplicaStories.ts";
 
-function narrateLeadershipTransfer(scene: StoryContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
+function narrateLeadershipTransfer(context: StoryContext, { replicaId }: ReplicaSummary, to: ReplicaId): Story {
   const [from, next] = [nameOf(replicaId), nameOf(to)];
   return {
     explains: "writeOutage",
     sentence: `Writes wait while ${from} transfers leadership to ${next}.`,
     reason: `${next} must catch up with ${from} and then win an election.`,
-    ...suggestWaiting(scene, "How long does that take?", "Watch the transfer."),
+    ...suggestWaiting(context, "How long does that take?", "Watch the transfer."),
   };
 }
 
-function narrateSingleLeader(scene: StoryContext, leader: ReplicaSummary): Story {
-  const { situation } = scene;
+function narrateSingleLeader(context: StoryContext, leader: ReplicaSummary): Story {
+  const { situation } = context;
   const about = leader.replicaId;
-  if (!isResponsive(leader)) return { about, explains: "writeOutage", ...narratePausedLeader(scene, leader) };
+  if (!isResponsive(leader)) return { about, explains: "writeOutage", ...narratePausedLeader(context, leader) };
   const reached = findReachableReplicas(situation, leader);
   const isCutOff = !hasElectionQuorum(situation, reached) && reached.length < situation.alive.length;
   const explains = canAcknowledgeWrites(situation, leader) ? "someFailures" : "writeOutage";
   if (isCutOff)
-    return { about, explains, ...(narrateStaleAnswer(scene, leader) ?? narrateIsolatedLeader(scene, leader)) };
+    return { about, explains, ...(narrateStaleAnswer(context, leader) ?? narrateIsolatedLeader(context, leader)) };
   const isChallenger = (one: ReplicaSummary) => one.term > leader.term && canWinElection(situation, one);
-  if (situation.candidates.some(isChallenger)) return narrateChallengedLeader(scene, leader);
-  const told = narrateRejectedWrite(scene) ?? narrateLossInSearch(scene);
+  if (situation.candidates.some(isChallenger)) return narrateChallengedLeader(context, leader);
+  const told = narrateRejectedWrite(context) ?? narrateLossInSearch(context);
   if (told !== undefined) return told;
-  const far = narrateDistantReplicas(scene, leader);
-  if (far !== undefined && wasReplicaJustMoved(scene)) return far;
-  const lost = canAcknowledgeWrites(situation, leader) ? narrateLostWrites(scene, leader) : undefined;
+  const far = narrateDistantReplicas(context, leader);
+  if (far !== undefined && wasReplicaJustMoved(context)) return far;
+  const lost = canAcknowledgeWrites(situation, leader) ? narrateLostWrites(context, leader) : undefined;
   return (
     lost ??
-    narrateUnavailableReplicas(scene, leader) ??
-    narrateRestore(scene) ??
-    narrateBulkDelete(scene) ??
-    narrateMissedOwnWrite(scene) ??
-    narrateSlowdown(scene, leader) ??
+    narrateUnavailableReplicas(context, leader) ??
+    narrateRestore(context) ??
+    narrateBulkDelete(context) ??
+    narrateMissedOwnWrite(context) ??
+    narrateSlowdown(context, leader) ??
     far ??
-    narrateHealthyCluster(scene, leader)
+    narrateHealthyCluster(context, leader)
   );
 }
 
-export function narrateLeaderBasedCluster(scene: StoryContext): Story {
-  const [leader, next, ...others] = scene.situation.leaders;
-  if (leader === undefined) return { explains: "writeOutage", ...narrateMissingLeader(scene) };
+export function narrateLeaderBasedCluster(context: StoryContext): Story {
+  const [leader, next, ...others] = context.situation.leaders;
+  if (leader === undefined) return { explains: "writeOutage", ...narrateMissingLeader(context) };
   if (leader.handsOverTo !== undefined && isResponsive(leader))
-    return narrateLeadershipTransfer(scene, leader, leader.handsOverTo);
+    return narrateLeadershipTransfer(context, leader, leader.handsOverTo);
   return next === undefined
-    ? narrateSingleLeader(scene, leader)
-    : narrateMultipleLeaders(scene, leader, [next, ...others]);
+    ? narrateSingleLeader(context, leader)
+    : narrateMultipleLeaders(context, leader, [next, ...others]);
 }

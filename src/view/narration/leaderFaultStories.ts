@@ -65,32 +65,32 @@ export function findWriteMissedBy(
 }
 
 /** Suggests searching on an isolated replica if it has missed a write, and otherwise healing the partition. */
-function suggestForIsolated(scene: StoryContext, replica: ReplicaSummary): StorySuggestion {
+function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): StorySuggestion {
   const { replicaId } = replica;
   const who = nameOf(replicaId);
-  const unheard = findWriteMissedBy(scene, replica);
+  const unheard = findWriteMissedBy(context, replica);
   const question = replica.role === "leader" ? "What does a search there find?" : `What does a search on ${who} find?`;
   // After a long rewind, the feed no longer has the clients' events, so waiting would not reveal a write.
-  const isForgotten = scene.facts.feedOmitted > 0 && scene.past.events.every(({ source }) => source !== "client");
-  const canMissWrite = findUnreachableReplicas(scene.situation, replica).some((one) =>
-    isReachableByClient(scene.situation, one),
+  const isForgotten = context.facts.feedOmitted > 0 && context.past.events.every(({ source }) => source !== "client");
+  const canMissWrite = findUnreachableReplicas(context.situation, replica).some((one) =>
+    isReachableByClient(context.situation, one),
   );
-  if (unheard === undefined && canMissWrite && !isForgotten && scene.run.workload.writesPerSecond > 0) {
-    return suggestWaitingForWrite(scene, question, WAIT_FOR_WRITE_NOTE);
+  if (unheard === undefined && canMissWrite && !isForgotten && context.run.workload.writesPerSecond > 0) {
+    return suggestWaitingForWrite(context, question, WAIT_FOR_WRITE_NOTE);
   }
-  const isAsked = unheard === undefined || scene.facts.question.itemId === unheard.id;
+  const isAsked = unheard === undefined || context.facts.question.itemId === unheard.id;
   return isAsked
     ? { question: "What happens when the partition heals?", step: createHealButton() }
     : { question, step: createSearchButton(`Search on ${who}`, replicaId, unheard.sequence) };
 }
 
 /** Suggests a next step for a replica that is down, isolated or paused. */
-export function suggestRecovery(scene: StoryContext, replica: ReplicaSummary, isCutOff: boolean): StorySuggestion {
+export function suggestRecovery(context: StoryContext, replica: ReplicaSummary, isCutOff: boolean): StorySuggestion {
   const { replicaId: about, alive } = replica;
   const who = nameOf(about);
   if (!alive) return { about, question: `What has ${who} missed?`, step: createRestartButton(about) };
   return isCutOff
-    ? { about, ...suggestForIsolated(scene, replica) }
+    ? { about, ...suggestForIsolated(context, replica) }
     : { about, question: `What will ${who} know when it resumes?`, step: createResumeButton(about) };
 }
 
@@ -114,24 +114,24 @@ function areAllThatWait({ facts, situation }: StoryContext, shops: readonly Clie
   });
 }
 
-function describeIsolatedLeader(scene: StoryContext, leader: ReplicaSummary): string {
+function describeIsolatedLeader(context: StoryContext, leader: ReplicaSummary): string {
   const who = nameOf(leader.replicaId);
-  if (canAcknowledgeWrites(scene.situation, leader)) {
-    return `${who} is isolated ${isReachableByClient(scene.situation, leader) ? "but still acknowledges writes" : "and no client can reach it"}.`;
+  if (canAcknowledgeWrites(context.situation, leader)) {
+    return `${who} is isolated ${isReachableByClient(context.situation, leader) ? "but still acknowledges writes" : "and no client can reach it"}.`;
   }
-  const shops = findIsolatedClients(scene, leader);
-  if (shops.length === 0 || scene.losses.total > 0) return `${who} is isolated and cannot acknowledge writes.`;
+  const shops = findIsolatedClients(context, leader);
+  if (shops.length === 0 || context.losses.total > 0) return `${who} is isolated and cannot acknowledge writes.`;
   const cannot = `Nothing is lost, but ${who} cannot acknowledge writes.`;
-  const named = `Nothing is lost, but ${formatClientsByReplica(shops, scene.facts.clients)} must wait.`;
-  return areAllThatWait(scene, shops) ? pickFittingHeadline(named, cannot) : cannot;
+  const named = `Nothing is lost, but ${formatClientsByReplica(shops, context.facts.clients)} must wait.`;
+  return areAllThatWait(context, shops) ? pickFittingHeadline(named, cannot) : cannot;
 }
 
 /** The story when the only leader cannot reach a majority. */
-export function narrateIsolatedLeader(scene: StoryContext, leader: ReplicaSummary): Story {
-  const { situation, facts } = scene;
+export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSummary): Story {
+  const { situation, facts } = context;
   const who = nameOf(leader.replicaId);
   const beyond = findUnreachableReplicas(situation, leader);
-  const sentence = describeIsolatedLeader(scene, leader);
+  const sentence = describeIsolatedLeader(context, leader);
   const hears = beyond.some(
     ({ replicaId }) => !facts.cuts.some(({ from, to }) => from === leader.replicaId && to === replicaId),
   );
@@ -153,22 +153,22 @@ export function narrateIsolatedLeader(scene: StoryContext, leader: ReplicaSummar
   return {
     sentence,
     reason: `The followers no longer hear from ${who}, so they hold an election.`,
-    ...suggestWaiting(scene, "Who becomes their leader?", "Watch them vote."),
+    ...suggestWaiting(context, "Who becomes their leader?", "Watch them vote."),
   };
 }
 
 /** The story when the only leader is paused. */
-export function narratePausedLeader(scene: StoryContext, leader: ReplicaSummary): Story {
+export function narratePausedLeader(context: StoryContext, leader: ReplicaSummary): Story {
   const who = nameOf(leader.replicaId);
-  const others = scene.situation.alive.some(
-    (replica) => replica !== leader && canWinElection(scene.situation, replica),
+  const others = context.situation.alive.some(
+    (replica) => replica !== leader && canWinElection(context.situation, replica),
   );
   const sentence = `Writes have stopped: the leader ${who} is paused.`;
   return others
     ? {
         sentence,
         reason: "The followers no longer hear from it, so they hold an election.",
-        ...suggestWaiting(scene, "Who takes over?", "Watch them vote."),
+        ...suggestWaiting(context, "Who takes over?", "Watch them vote."),
       }
     : {
         sentence,
@@ -179,12 +179,12 @@ export function narratePausedLeader(scene: StoryContext, leader: ReplicaSummary)
 }
 
 /** The story when a viable candidate starts an election although `leader` still works. */
-export function narrateChallengedLeader(scene: StoryContext, leader: ReplicaSummary): Story {
+export function narrateChallengedLeader(context: StoryContext, leader: ReplicaSummary): Story {
   return {
     explains: "writeOutage",
     sentence: `An election has started although ${nameOf(leader.replicaId)} is still leader.`,
-    reason: describeCandidates(scene),
-    ...suggestWaiting(scene, "Who will win?", "Watch them vote."),
+    reason: describeCandidates(context),
+    ...suggestWaiting(context, "Who will win?", "Watch them vote."),
   };
 }
 
@@ -199,7 +199,7 @@ function narrateSameTermLeaders(rivals: readonly ReplicaSummary[]): Story {
 }
 
 /** The story of two leaders that reach each other. `stale` has the older term, and has not yet heard of `leader`. */
-function narrateConnectedLeaders(scene: StoryContext, leader: ReplicaSummary, stale: ReplicaSummary): Story {
+function narrateConnectedLeaders(context: StoryContext, leader: ReplicaSummary, stale: ReplicaSummary): Story {
   const [now, before] = [nameOf(leader.replicaId), nameOf(stale.replicaId)];
   if (!isResponsive(leader)) {
     return {
@@ -211,7 +211,7 @@ function narrateConnectedLeaders(scene: StoryContext, leader: ReplicaSummary, st
       step: createResumeButton(leader.replicaId),
     };
   }
-  if (!scene.config.rules.rejectStaleTerms) {
+  if (!context.config.rules.rejectStaleTerms) {
     return {
       explains: "someFailures",
       sentence: `${now} and ${before} both act as leader.`,
@@ -220,34 +220,34 @@ function narrateConnectedLeaders(scene: StoryContext, leader: ReplicaSummary, st
       step: createGuaranteesButton(),
     };
   }
-  const lost = narrateLostWrites(scene, leader);
+  const lost = narrateLostWrites(context, leader);
   if (lost !== undefined) return lost;
   // After a partition heals, the stale leader steps down within moments, which needs no story.
-  if (scene.past.done.at(-1)?.command.kind === "heal" && scene.situation.dead.length === 0)
-    return narrateHealthyCluster(scene, leader);
+  if (context.past.done.at(-1)?.command.kind === "heal" && context.situation.dead.length === 0)
+    return narrateHealthyCluster(context, leader);
   return {
     explains: "someFailures",
     sentence: `${now} was elected, but ${before} still acts as leader.`,
     reason: `${before} is about to learn that ${now} has replaced it.`,
-    ...suggestWaiting(scene, `What does ${before} do then?`, `Watch ${before}.`),
+    ...suggestWaiting(context, `What does ${before} do then?`, `Watch ${before}.`),
   };
 }
 
 /** `leader` has the highest term, and `older` holds the other replicas that believe they lead. */
 export function narrateMultipleLeaders(
-  scene: StoryContext,
+  context: StoryContext,
   leader: ReplicaSummary,
   older: readonly [ReplicaSummary, ...ReplicaSummary[]],
 ): Story {
   const rivals = older.filter(({ term }) => term === leader.term);
   if (rivals.length > 0) return narrateSameTermLeaders([leader, ...rivals]);
-  const stale = older.find((replica) => canAcknowledgeWrites(scene.situation, replica)) ?? older[0];
-  return { about: stale.replicaId, ...narrateStaleLeader(scene, leader, stale) };
+  const stale = older.find((replica) => canAcknowledgeWrites(context.situation, replica)) ?? older[0];
+  return { about: stale.replicaId, ...narrateStaleLeader(context, leader, stale) };
 }
 
 /** The story while the deposed leader `stale` still believes that it leads. */
-function narrateStaleLeader(scene: StoryContext, leader: ReplicaSummary, stale: ReplicaSummary): Story {
-  const { situation, run } = scene;
+function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale: ReplicaSummary): Story {
+  const { situation, run } = context;
   const [now, before] = [nameOf(leader.replicaId), nameOf(stale.replicaId)];
   if (!isResponsive(stale)) {
     return {
@@ -258,19 +258,19 @@ function narrateStaleLeader(scene: StoryContext, leader: ReplicaSummary, stale: 
       step: createResumeButton(stale.replicaId),
     };
   }
-  if (findReachableReplicas(situation, leader).includes(stale)) return narrateConnectedLeaders(scene, leader, stale);
-  const sentence = describeIsolatedLeader(scene, stale);
+  if (findReachableReplicas(situation, leader).includes(stale)) return narrateConnectedLeaders(context, leader, stale);
+  const sentence = describeIsolatedLeader(context, stale);
   const unaware = `It doesn't know that ${now} is now leader.`;
   if (canAcknowledgeWrites(situation, stale)) {
     const isAboutTo =
-      stale.doomedCount === 0 && run.workload.writesPerSecond > 0 && findIsolatedClients(scene, stale).length > 0;
+      stale.doomedCount === 0 && run.workload.writesPerSecond > 0 && findIsolatedClients(context, stale).length > 0;
     const back = "What happens when the partition heals?";
     return isAboutTo
       ? {
           explains: "someFailures",
           sentence,
           reason: unaware,
-          ...suggestWaitingForWrite(scene, back, `Wait until ${before} acknowledges the next write.`),
+          ...suggestWaitingForWrite(context, back, `Wait until ${before} acknowledges the next write.`),
         }
       : { explains: "someFailures", sentence, reason: unaware, question: back, step: createHealButton() };
   }
@@ -284,9 +284,11 @@ function narrateStaleLeader(scene: StoryContext, leader: ReplicaSummary, stale: 
     };
   }
   const reason = explainMissingQuorum(situation, stale);
-  const { clients, cuts } = scene.facts;
+  const { clients, cuts } = context.facts;
   const told = clients.every(({ clientId }) => isConnected(cuts, clientId, leader.replicaId))
     ? { sentence: `${now} is now the leader. Writes continue.`, reason: `${sentence} ${reason}` }
     : { sentence, reason };
-  return narrateStaleAnswer(scene, stale) ?? { explains: "someFailures", ...told, ...suggestForIsolated(scene, stale) };
+  return (
+    narrateStaleAnswer(context, stale) ?? { explains: "someFailures", ...told, ...suggestForIsolated(context, stale) }
+  );
 }

@@ -81,14 +81,14 @@ function explainWriteFailure({ config }: StoryContext, { best }: ClientAvailabil
 }
 
 /** The story when no client can write through any replica. */
-function narrateWriteOutage(scene: StoryContext, outlooks: readonly ClientAvailability[]): Story | undefined {
+function narrateWriteOutage(context: StoryContext, outlooks: readonly ClientAvailability[]): Story | undefined {
   const [first] = outlooks;
   if (first === undefined || outlooks.some(({ canSave }) => canSave)) return undefined;
   return {
     explains: "writeOutage",
     sentence: "Writes have stopped: too few replicas respond.",
-    reason: explainWriteFailure(scene, first),
-    ...suggestFix(scene.situation, (after) => assessClientAvailability(after).some(({ canSave }) => canSave)),
+    reason: explainWriteFailure(context, first),
+    ...suggestFix(context.situation, (after) => assessClientAvailability(after).some(({ canSave }) => canSave)),
   };
 }
 
@@ -103,8 +103,8 @@ function describeRepair({ config }: StoryContext): string {
 }
 
 /** The story when some replicas are unavailable or some clients cannot write, while others still can. */
-function narrateDegradedCluster(scene: StoryContext, outlooks: readonly ClientAvailability[]): Story | undefined {
-  const { situation, facts, config } = scene;
+function narrateDegradedCluster(context: StoryContext, outlooks: readonly ClientAvailability[]): Story | undefined {
+  const { situation, facts, config } = context;
   const { dead, alive, total } = situation;
   const cutOff = findMinorityReplicas(situation);
   const paused = alive.filter((replica) => !isResponsive(replica) && !cutOff.includes(replica));
@@ -114,10 +114,10 @@ function narrateDegradedCluster(scene: StoryContext, outlooks: readonly ClientAv
   const unable = outlooks.filter(({ canSave }) => !canSave);
   const [failing] = unable;
   if (first === undefined && failing === undefined) return undefined;
-  const old = isCutOff ? narrateStaleAnswer(scene, first) : undefined;
+  const old = isCutOff ? narrateStaleAnswer(context, first) : undefined;
   if (old !== undefined) return old;
   const words = formatList(describeReplicaStates([dead, "down"], [paused, "paused"], [cutOff, "isolated"]));
-  const back = first && suggestRecovery(scene, first, isCutOff);
+  const back = first && suggestRecovery(context, first, isCutOff);
   if (failing !== undefined) {
     const shops = formatClientsByReplica(unable, facts.clients);
     const home = facts.clients.find(({ clientId }) => clientId === failing.clientId)?.home;
@@ -131,7 +131,7 @@ function narrateDegradedCluster(scene: StoryContext, outlooks: readonly ClientAv
         `${shops} cannot write.`,
         "Some clients cannot write.",
       ),
-      reason: explainWriteFailure(scene, failing),
+      reason: explainWriteFailure(context, failing),
       ...(back ?? suggestFix(situation, (after) => assessClientAvailability(after).every(({ canSave }) => canSave))),
     };
   }
@@ -144,18 +144,18 @@ function narrateDegradedCluster(scene: StoryContext, outlooks: readonly ClientAv
       moved.length > 0
         ? `${formatClientsByReplica(moved, facts.clients)} now ${moved.length === 1 ? "uses" : "use"} another replica.`
         : config.writeQuorum < total
-          ? describeRepair(scene)
+          ? describeRepair(context)
           : `A write needs ${formatReplicaCount(config.writeQuorum)}, and enough are reachable.`,
     ...back,
   };
 }
 
 /** The story when replicas are missing writes and no background repair will deliver them. */
-function narrateDivergence(scene: StoryContext): Story | undefined {
-  const { alive, config } = scene.situation;
+function narrateDivergence(context: StoryContext): Story | undefined {
+  const { alive, config } = context.situation;
   const lacking = alive.filter(({ lag }) => lag >= HINT_AFTER);
   const { antiEntropy } = leaderlessConfigOf(config);
-  const isKept = scene.facts.replicas.some(({ keeps }) => keeps.length > 0);
+  const isKept = context.facts.replicas.some(({ keeps }) => keeps.length > 0);
   if (lacking.length === 0 || antiEntropy || isKept) return undefined;
   const lack = lacking.length === 1 ? "is missing" : "are missing";
   return {
@@ -163,28 +163,28 @@ function narrateDivergence(scene: StoryContext): Story | undefined {
       `${formatReplicaNames(lacking)} ${lack} some writes.`,
       `${capitalize(formatReplicaCount(lacking.length))} ${lack} some writes.`,
     ),
-    reason: describeRepair(scene),
+    reason: describeRepair(context),
     question: "What if the replicas compared their data?",
-    step: createSettingButton("Turn on anti-entropy", scene, { antiEntropy: true }),
+    step: createSettingButton("Turn on anti-entropy", context, { antiEntropy: true }),
   };
 }
 
 /** The story after a lost write, until the next command. */
-function narrateLoss(scene: StoryContext): Story | undefined {
-  const loss = findRecentLoss(scene.past);
-  const { total } = scene.losses;
+function narrateLoss(context: StoryContext): Story | undefined {
+  const loss = findRecentLoss(context.past);
+  const { total } = context.losses;
   if (loss?.fact.kind !== "writeLost" || total === 0) return undefined;
   const isOne = total === 1;
-  const explain = (cause: string): string => withLateLosses(cause, scene.facts.requests, total);
+  const explain = (cause: string): string => withLateLosses(cause, context.facts.requests, total);
   const told = {
     sentence: `${formatWriteCount(total, "acknowledged")} ${isOne ? "was" : "were"} lost.`,
-    ...offerShowLoss(scene),
+    ...offerShowLoss(context),
   };
   if (loss.fact.to === undefined)
     return { ...told, reason: explain("No replica has the data any more."), ...suggestExplainingLoss(loss) };
   return {
     ...told,
-    reason: explain(describeClock(scene) ?? "Two writes to one product conflicted, and only one was kept."),
+    reason: explain(describeClock(context) ?? "Two writes to one product conflicted, and only one was kept."),
     question: "What decides which write wins?",
     step: createCompareRulesButton("Show which write wins"),
   };
@@ -198,13 +198,13 @@ function findSkewedClocks({ situation: { alive, config } }: StoryContext): reado
   return alive.filter(({ conditions }) => conditions.clockOffset !== 0 || conditions.clockDrift !== 0);
 }
 
-function describeClock(scene: StoryContext): string | undefined {
-  const [first] = findSkewedClocks(scene);
+function describeClock(context: StoryContext): string | undefined {
+  const [first] = findSkewedClocks(context);
   return first === undefined ? undefined : `${nameOf(first.replicaId)}'s clock is wrong, so an older write may win.`;
 }
 
-function narrateClockSkew(scene: StoryContext): Story | undefined {
-  const [first] = findSkewedClocks(scene);
+function narrateClockSkew(context: StoryContext): Story | undefined {
+  const [first] = findSkewedClocks(context);
   if (first === undefined) return undefined;
   const who = nameOf(first.replicaId);
   return {
@@ -258,9 +258,9 @@ function getTriedFaults(past: StoryHistory): { readonly hasKilled: boolean; read
   };
 }
 
-function suggestExperiment(scene: StoryContext): Pick<Story, "question" | "step"> {
-  const { past, losses, config, situation, facts } = scene;
-  const conflictDemo = suggestConflictDemo(scene);
+function suggestExperiment(context: StoryContext): Pick<Story, "question" | "step"> {
+  const { past, losses, config, situation, facts } = context;
+  const conflictDemo = suggestConflictDemo(context);
   if (conflictDemo !== undefined) return conflictDemo;
   const [first] = situation.alive;
   const { hasKilled, hasCut } = getTriedFaults(past);
@@ -274,29 +274,29 @@ function suggestExperiment(scene: StoryContext): Pick<Story, "question" | "step"
     };
   }
   if (losses.total === 0 || leaderlessConfigOf(config).askBeforeWriting) return LESSON_SUGGESTION;
-  const step = createSettingButton("Read before writing", scene, { askBeforeWriting: true });
+  const step = createSettingButton("Read before writing", context, { askBeforeWriting: true });
   return { question: "What if replicas checked with each other first?", step };
 }
 
 /** Describes the last command if it restarted a replica or healed the network. */
-function describeRecovery(scene: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
-  const last = scene.past.done.at(-1)?.command;
-  if (scene.losses.total > 0 || !getTriedFaults(scene.past).hasKilled) return undefined;
+function describeRecovery(context: StoryContext): Pick<Story, "sentence" | "reason"> | undefined {
+  const last = context.past.done.at(-1)?.command;
+  if (context.losses.total > 0 || !getTriedFaults(context.past).hasKilled) return undefined;
   if (last?.kind === "restart") {
-    return { sentence: `${nameOf(last.replicaId)} is back and accepting writes.`, reason: describeRepair(scene) };
+    return { sentence: `${nameOf(last.replicaId)} is back and accepting writes.`, reason: describeRepair(context) };
   }
   return last?.kind === "heal"
-    ? { sentence: "The partition has healed. Nothing was lost.", reason: describeRepair(scene) }
+    ? { sentence: "The partition has healed. Nothing was lost.", reason: describeRepair(context) }
     : undefined;
 }
 
-function narrateHealthy(scene: StoryContext): Story {
-  const { config, losses } = scene;
+function narrateHealthy(context: StoryContext): Story {
+  const { config, losses } = context;
   const { replicaCount, writeQuorum } = config;
   const told =
-    narrateAutomaticFaults(scene, "There is no leader. Any replica accepts writes.") ??
-    narrateClockSkew(scene) ??
-    narrateDisjointQuorums(scene);
+    narrateAutomaticFaults(context, "There is no leader. Any replica accepts writes.") ??
+    narrateClockSkew(context) ??
+    narrateDisjointQuorums(context);
   if (told !== undefined) return told;
   const isOne = replicaCount === 1;
   const share =
@@ -308,53 +308,53 @@ function narrateHealthy(scene: StoryContext): Story {
     sentence: isOne ? "One replica holds all the data." : "There is no leader. Any replica accepts writes.",
     reason:
       losses.total > 0
-        ? withLateLosses(lost, scene.facts.requests, losses.total)
+        ? withLateLosses(lost, context.facts.requests, losses.total)
         : isOne
           ? "Each write is stored on only one disk."
           : `A write is acknowledged once ${share}.`,
-    ...describeRecovery(scene),
-    ...suggestExperiment(scene),
+    ...describeRecovery(context),
+    ...suggestExperiment(context),
   };
 }
 
 /** The story for a product that was updated on both sides of the last partition. */
-function narrateConflict(scene: StoryContext): Story | undefined {
-  const { facts, config } = scene;
+function narrateConflict(context: StoryContext): Story | undefined {
+  const { facts, config } = context;
   const conflict = findRecentConflict(facts);
-  if (conflict === undefined) return narrateTourEnd(scene);
+  if (conflict === undefined) return narrateTourEnd(context);
   // The guided tour replays its partition in leaderless mode. Skip that conflict, because the shoe demonstration is
   // clearer.
-  if (suggestConflictDemo(scene) !== undefined && conflict.since === findSkippedModeChange(scene.past)?.at)
+  if (suggestConflictDemo(context) !== undefined && conflict.since === findSkippedModeChange(context.past)?.at)
     return undefined;
   const told = { sentence: formatConflictHeadline(conflict), reason: explainConflict(conflict, config) };
   return facts.seenConflict === conflict.at || isConflictRuleChosen(conflict, facts)
-    ? (narrateTourEnd(scene) ?? {
+    ? (narrateTourEnd(context) ?? {
         ...told,
         more: createCompareRulesButton("Compare the rules"),
-        ...suggestExperiment(scene),
+        ...suggestExperiment(context),
       })
     : { ...told, question: "Who can still find it?", step: createCompareRulesButton() };
 }
 
 /** Chooses the highest-priority story for a leaderless cluster. */
-export function narrateLeaderlessCluster(scene: StoryContext): Story {
-  const { situation } = scene;
-  if (situation.alive.length === 0) return narrateAllDown(scene);
+export function narrateLeaderlessCluster(context: StoryContext): Story {
+  const { situation } = context;
+  if (situation.alive.length === 0) return narrateAllDown(context);
   const outlooks = assessClientAvailability(situation);
-  const far = narrateDistantReplicas(scene);
+  const far = narrateDistantReplicas(context);
   return (
-    narrateWriteOutage(scene, outlooks) ??
-    (wasReplicaJustMoved(scene) ? far : undefined) ??
-    narrateConflictDemo(scene) ??
-    narrateLossInSearch(scene, describeClock(scene)) ??
-    narrateLoss(scene) ??
-    narrateDegradedCluster(scene, outlooks) ??
-    narrateConflict(scene) ??
-    narrateMissedOwnWrite(scene) ??
-    narrateSlowdown(scene) ??
+    narrateWriteOutage(context, outlooks) ??
+    (wasReplicaJustMoved(context) ? far : undefined) ??
+    narrateConflictDemo(context) ??
+    narrateLossInSearch(context, describeClock(context)) ??
+    narrateLoss(context) ??
+    narrateDegradedCluster(context, outlooks) ??
+    narrateConflict(context) ??
+    narrateMissedOwnWrite(context) ??
+    narrateSlowdown(context) ??
     far ??
-    narrateMixedEmbeddings(scene) ??
-    narrateDivergence(scene) ??
-    narrateHealthy(scene)
+    narrateMixedEmbeddings(context) ??
+    narrateDivergence(context) ??
+    narrateHealthy(context)
   );
 }

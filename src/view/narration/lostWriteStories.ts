@@ -38,13 +38,13 @@ function findDurabilityVerdict({ facts }: StoryContext): Verdict | undefined {
 }
 
 /** Asks how the loss could have been prevented, or how it happened despite a majority quorum. */
-function suggestNextStep(scene: StoryContext, holder: ReplicaId | undefined): StorySuggestion {
-  const { config, past } = scene;
+function suggestNextStep(context: StoryContext, holder: ReplicaId | undefined): StorySuggestion {
+  const { config, past } = context;
   // The settings may have changed since the writes were acknowledged.
-  const needed = findDurabilityVerdict(scene)?.needed ?? replicasToAcknowledge(config);
+  const needed = findDurabilityVerdict(context)?.needed ?? replicasToAcknowledge(config);
   const more = defaultQuorumSize(config.replicaCount) - needed;
   const step =
-    createQuorumReplayButton(scene) ??
+    createQuorumReplayButton(context) ??
     (acknowledgesOnMajority(config) ? undefined : createMajorityQuorumButton(config));
   if (more > 0 && step !== undefined) {
     if (needed === 1 && holder !== undefined)
@@ -59,8 +59,8 @@ function suggestNextStep(scene: StoryContext, holder: ReplicaId | undefined): St
 }
 
 /** Adds a button that jumps to the first lost write, if its time is known. */
-export function offerShowLoss(scene: StoryContext): Pick<Story, "more"> {
-  const kept = findDurabilityVerdict(scene);
+export function offerShowLoss(context: StoryContext): Pick<Story, "more"> {
+  const kept = findDurabilityVerdict(context);
   if (kept?.at === undefined || kept.sequence === undefined) return {};
   return { more: { label: "Show me", action: { kind: "showBreak", verdict: kept.name } } };
 }
@@ -88,27 +88,27 @@ function buildLossTrace({ past, facts, losses }: StoryContext, holder: ReplicaId
 }
 
 /** The story for writes that no replica will keep. */
-function narratePermanentLoss(scene: StoryContext): Story {
-  const lost = scene.losses.total;
-  const heldBy = findDurabilityVerdict(scene)?.heldBy;
+function narratePermanentLoss(context: StoryContext): Story {
+  const lost = context.losses.total;
+  const heldBy = findDurabilityVerdict(context)?.heldBy;
   const holder = heldBy?.length === 1 ? heldBy[0] : undefined;
   const [were, them] = lost === 1 ? ["was", "it"] : ["were", "them"];
-  const chosen = holder === undefined ? undefined : findSuccessor(scene, holder);
+  const chosen = holder === undefined ? undefined : findSuccessor(context, holder);
 
   return {
     sentence: `${formatWriteCount(lost, "acknowledged")} ${were} lost.`,
     readsLogs: true,
-    ...buildLossTrace(scene, holder),
+    ...buildLossTrace(context, holder),
     reason:
       holder === undefined
-        ? (describeLateLosses(scene.facts.requests, lost) ?? TOLD_TEXT)
+        ? (describeLateLosses(context.facts.requests, lost) ?? TOLD_TEXT)
         : withLateLosses(
             `Only ${nameOf(holder)} had ${them}${chosen === undefined ? "" : ", and the new leader's log wins"}.`,
-            scene.facts.requests,
+            context.facts.requests,
             lost,
           ),
-    ...offerShowLoss(scene),
-    ...suggestNextStep(scene, holder),
+    ...offerShowLoss(context),
+    ...suggestNextStep(context, holder),
   };
 }
 
@@ -141,15 +141,15 @@ function narrateDoomedWrites(
 }
 
 /** The story of acknowledged writes that are lost, or that the leader lacks; undefined without a recent loss. */
-export function narrateLostWrites(scene: StoryContext, leader: ReplicaSummary): Story | undefined {
-  const { facts, situation, losses, past } = scene;
+export function narrateLostWrites(context: StoryContext, leader: ReplicaSummary): Story | undefined {
+  const { facts, situation, losses, past } = context;
   if (losses.doomed > 0) {
     const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
     const reached = findReachableReplicas(situation, leader);
     const isBack = holders.some((holder) => isResponsive(holder) && reached.includes(holder));
     // A replica discards these writes as soon as it hears from the new leader.
-    if (isBack) return narratePermanentLoss(scene);
-    if (holders.length > 0) return narrateDoomedWrites(scene, leader, holders);
+    if (isBack) return narratePermanentLoss(context);
+    if (holders.length > 0) return narrateDoomedWrites(context, leader, holders);
   }
-  return findRecentLoss(past) === undefined ? undefined : narratePermanentLoss(scene);
+  return findRecentLoss(past) === undefined ? undefined : narratePermanentLoss(context);
 }

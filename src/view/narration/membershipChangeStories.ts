@@ -74,17 +74,17 @@ function createRecoveryButton({ facts }: StoryContext, ids: readonly ReplicaId[]
   return away && createRecoverButton(away);
 }
 
-function suggestRestoring(scene: StoryContext, ids: readonly ReplicaId[]): StorySuggestion {
-  const step = createRecoveryButton(scene, ids);
+function suggestRestoring(context: StoryContext, ids: readonly ReplicaId[]): StorySuggestion {
+  const step = createRecoveryButton(context, ids);
   return step
     ? { question: "What if more replicas responded?", step }
-    : suggestWaiting(scene, "How will this end?", "Watch the replicas.");
+    : suggestWaiting(context, "How will this end?", "Watch the replicas.");
 }
 
 /** Asks about a step that takes a few round trips. Offers faster playback if those are slow, as between regions. */
-function suggestBriefWait(scene: StoryContext, question: string, note: string): StorySuggestion {
-  const step = scene.facts.playing ? offerSpeedUp(scene, toSeconds(scene.config.electionTimeout.max)) : undefined;
-  return step === undefined ? suggestWaiting(scene, question, note) : { question, step };
+function suggestBriefWait(context: StoryContext, question: string, note: string): StorySuggestion {
+  const step = context.facts.playing ? offerSpeedUp(context, toSeconds(context.config.electionTimeout.max)) : undefined;
+  return step === undefined ? suggestWaiting(context, question, note) : { question, step };
 }
 
 /** Offers to cancel the first request. A request that removes a non-voter cannot be cancelled. */
@@ -95,10 +95,10 @@ function offerCancel({ orders: [order], members }: MembershipFrame): Pick<Story,
 }
 
 /** The story while a rolling restart waits to protect the quorum; undefined if another problem is more urgent. */
-function describeBlockedRestart(scene: StoryContext, group: MembershipFrame): Story | undefined {
-  const { situation, losses } = scene;
+function describeBlockedRestart(context: StoryContext, group: MembershipFrame): Story | undefined {
+  const { situation, losses } = context;
   const [leader, rival] = situation.leaders;
-  const step = createRecoveryButton(scene, group.members.voters);
+  const step = createRecoveryButton(context, group.members.voters);
   const acceptsWrites = leader !== undefined && rival === undefined && canAcknowledgeWrites(situation, leader);
   if (step === undefined || !acceptsWrites || losses.doomed > 0) return undefined;
   return {
@@ -112,12 +112,12 @@ function describeBlockedRestart(scene: StoryContext, group: MembershipFrame): St
 }
 
 function narrateRollingRestart(
-  scene: StoryContext,
+  context: StoryContext,
   group: MembershipFrame,
   { stopped, plan, isBlocked }: RollingRestartRequest,
 ): Story | undefined {
-  if (isBlocked) return describeBlockedRestart(scene, group);
-  const { facts, situation, losses } = scene;
+  if (isBlocked) return describeBlockedRestart(context, group);
+  const { facts, situation, losses } = context;
   const { replicas } = situation.facts;
   const last = replicas.find(({ replicaId }) => replicaId === stopped.at(-1));
   if (!replicas.every((one) => one === last || isResponsive(one))) return undefined;
@@ -142,17 +142,17 @@ function narrateRollingRestart(
     sentence: "A rolling restart is in progress.",
     reason: down === undefined ? "All replicas are up at the moment." : `${nameOf(down.replicaId)} is restarting.`,
     ...offerCancel(group),
-    ...suggestWaiting(scene, "Will the clients notice?", "Watch the clients."),
+    ...suggestWaiting(context, "Will the clients notice?", "Watch the clients."),
   };
 }
 
 function joining(
-  scene: StoryContext,
+  context: StoryContext,
   group: MembershipFrame,
   newcomer: ReplicaSummary,
   leader?: ReplicaSummary,
 ): Story {
-  const { facts, situation, config } = scene;
+  const { facts, situation, config } = context;
   const { replicaId: about } = newcomer;
   const who = nameOf(about);
   const isHeard = isResponsive(newcomer) && isConnected(facts.cuts, about, leader?.replicaId ?? about);
@@ -164,7 +164,7 @@ function joining(
       reason: isWaitedFor
         ? "Writes have stopped because they must reach it too."
         : "It cannot catch up until it responds.",
-      ...suggestRestoring(scene, [about]),
+      ...suggestRestoring(context, [about]),
     };
   }
   if (leader === undefined) {
@@ -172,51 +172,51 @@ function joining(
       about,
       sentence: `${who} is catching up before it joins the quorum.`,
       reason: "It is fetching the existing data. New writes must reach it too.",
-      ...suggestBriefWait(scene, `What changes once ${who} has joined?`, "Watch it catch up."),
+      ...suggestBriefWait(context, `What changes once ${who} has joined?`, "Watch it catch up."),
     };
   }
   if (newcomer.membership !== "learner" && leader.goesBy?.learners.includes(about) !== true) {
     return {
       sentence: `${who} is waiting to join.`,
       reason: "A majority must agree first.",
-      ...suggestBriefWait(scene, "Will they agree?", "Watch the replicas."),
+      ...suggestBriefWait(context, "Will they agree?", "Watch the replicas."),
     };
   }
   return {
     about,
     sentence: `${who} is catching up as a learner.`,
     reason: `A learner cannot vote until it has caught up. ${describeRequiredReplicas(situation.total, countRequiredReplicas(config, situation.total))}`,
-    ...suggestBriefWait(scene, `What changes once ${who} can vote?`, "Watch it catch up."),
+    ...suggestBriefWait(context, `What changes once ${who} can vote?`, "Watch it catch up."),
   };
 }
 
 /** Without a leader: why the removal of `leaving` waits, and what would help; undefined if it can continue. */
-function explainBlockedRemoval(scene: StoryContext, { members }: MembershipFrame, leaving: readonly ReplicaId[]) {
-  const { replicas, cuts, group } = scene.facts;
+function explainBlockedRemoval(context: StoryContext, { members }: MembershipFrame, leaving: readonly ReplicaId[]) {
+  const { replicas, cuts, group } = context.facts;
   const voters = replicas.filter(({ replicaId }) => votersOf(members).includes(replicaId));
-  const cause = findRemovalBlocker(group?.asSet ?? scene.config, voters, cuts, leaving.slice(0, 1));
+  const cause = findRemovalBlocker(group?.asSet ?? context.config, voters, cuts, leaving.slice(0, 1));
   if (cause === undefined) return undefined;
   if (cause === "cut") {
     return {
       reason: "The replicas must exchange their data first, but a partition prevents it.",
-      ...suggestRestoring(scene, []),
+      ...suggestRestoring(context, []),
     };
   }
   const away = cause.map(({ replicaId }) => replicaId);
   const reason = `More replicas must respond first, but ${formatNames(away)} ${isOrAre(away)} unavailable.`;
-  return { reason, ...suggestRestoring(scene, away) };
+  return { reason, ...suggestRestoring(context, away) };
 }
 
 /** The story for a request that is in progress. Omit `leader` in a leaderless cluster. */
 function narrateChangeProgress(
-  scene: StoryContext,
+  context: StoryContext,
   group: MembershipFrame,
   order: MembershipRequest,
   leader?: ReplicaSummary,
 ): Story {
-  const { facts, situation, config, past } = scene;
+  const { facts, situation, config, past } = context;
   const { voters, outgoing } = leader?.goesBy ?? group.members;
-  const next = suggestBriefWait(scene, "Who will the members be?", "Watch the replicas.");
+  const next = suggestBriefWait(context, "Who will the members be?", "Watch the replicas.");
   if (leader !== undefined && outgoing !== undefined) {
     const most = ({ length }: readonly ReplicaId[]) =>
       `${spellNumber(countVotesToElect(length))} of ${spellNumber(length)}`;
@@ -226,7 +226,7 @@ function narrateChangeProgress(
   const newcomer = facts.replicas.find(
     ({ replicaId }) => order.joining.includes(replicaId) && !voters.includes(replicaId),
   );
-  if (newcomer !== undefined) return joining(scene, group, newcomer, leader);
+  if (newcomer !== undefined) return joining(context, group, newcomer, leader);
   const leaving = order.leaving.filter((id) => allMembersOf(group.members).includes(id));
   const before = past.events.findLast(({ fact }) => fact.kind === "orderEnded")?.fact;
   const joined =
@@ -235,7 +235,7 @@ function narrateChangeProgress(
       : [];
   const removed = `${formatNames(leaving)} ${isOrAre(leaving)} being removed.`;
   const changing = "A membership change is in progress.";
-  const held = leader === undefined && leaving.length > 0 ? explainBlockedRemoval(scene, group, leaving) : undefined;
+  const held = leader === undefined && leaving.length > 0 ? explainBlockedRemoval(context, group, leaving) : undefined;
   if (held !== undefined)
     return { explains: "someFailures", sentence: pickFittingHeadline(removed, changing), ...held };
   if (joined.length === 1 && leaving.length > 0) {
@@ -257,11 +257,15 @@ function narrateChangeProgress(
 }
 
 /** The story when most voters are down. Undefined if a majority is up, or if no survivor could continue alone. */
-function narrateLostMajority(scene: StoryContext, group: MembershipFrame, leader?: ReplicaSummary): Story | undefined {
-  const { alive, dead, total, majority } = scene.situation;
+function narrateLostMajority(
+  context: StoryContext,
+  group: MembershipFrame,
+  leader?: ReplicaSummary,
+): Story | undefined {
+  const { alive, dead, total, majority } = context.situation;
   const able = alive.filter(canVote).toSorted((a, b) => a.lagEntries - b.lagEntries);
   const [survivor, gone] = [able.find((one) => one === leader) ?? able[0], dead.at(-1)];
-  if (hasElectionQuorum(scene.situation, alive) || survivor === undefined || gone === undefined) return undefined;
+  if (hasElectionQuorum(context.situation, alive) || survivor === undefined || gone === undefined) return undefined;
   const left = (who: string) => `Of ${spellNumber(total)} replicas, only ${who} ${isOrAre(alive)} left.`;
   const told: Omit<Story, "reason"> = {
     explains: "writeOutage",
@@ -269,7 +273,7 @@ function narrateLostMajority(scene: StoryContext, group: MembershipFrame, leader
     more: createRestartButton(gone.replicaId),
   };
   // A removal is committed under the new configuration, whose majority may be one smaller.
-  const mayShrink = scene.config.changeCounts !== "committed" && alive.length === countVotesToElect(total - 1);
+  const mayShrink = context.config.changeCounts !== "committed" && alive.length === countVotesToElect(total - 1);
   if (leader !== undefined && mayShrink && group.orders.length === 0) {
     const question = `What if ${nameOf(gone.replicaId)} were removed?`;
     return {
@@ -290,12 +294,12 @@ function narrateLostMajority(scene: StoryContext, group: MembershipFrame, leader
 }
 
 function narrateDisjointLeaders(
-  scene: StoryContext,
+  context: StoryContext,
   group: MembershipFrame,
   leaders: readonly ReplicaSummary[],
 ): Story {
   const haveMost = leaders.every(
-    (leader) => isResponsive(leader) && findMissingMajority(scene, group, leader) === undefined,
+    (leader) => isResponsive(leader) && findMissingMajority(context, group, leader) === undefined,
   );
   return {
     explains: "someFailures",
@@ -307,28 +311,28 @@ function narrateDisjointLeaders(
       ? "Each has a majority in its own list of members."
       : "Each replica counts votes using its own list of members.",
     ...suggestRestoring(
-      scene,
+      context,
       leaders.map(({ replicaId }) => replicaId),
     ),
   };
 }
 
-function narrateLeaderBasedChange(scene: StoryContext, group: MembershipFrame): Story | undefined {
-  const { facts, situation } = scene;
+function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame): Story | undefined {
+  const { facts, situation } = context;
   const [order] = group.orders;
   const leaders = findLeaders(facts.replicas);
   const [leader] = leaders;
   const deciding = leader === undefined ? situation.alive : leaders;
   const areSettled = deciding.every((one) => usesCommittedConfig(group, one)) && group.members.outgoing === undefined;
-  if (leaders.length > 1) return areSettled ? undefined : narrateDisjointLeaders(scene, group, leaders);
-  const lacking = leader && findMissingMajority(scene, group, leader);
+  if (leaders.length > 1) return areSettled ? undefined : narrateDisjointLeaders(context, group, leaders);
+  const lacking = leader && findMissingMajority(context, group, leader);
   const isWorking = leader !== undefined && isResponsive(leader) && lacking === undefined;
   if (isWorking && order?.kind === "members" && (leader.handsOverTo === undefined || !areSettled)) {
-    return { ...narrateChangeProgress(scene, group, order, leader), ...offerCancel(group) };
+    return { ...narrateChangeProgress(context, group, order, leader), ...offerCancel(group) };
   }
   if (areSettled) {
     const saves = leader !== undefined && order === undefined && canAcknowledgeWrites(situation, leader);
-    return saves ? undefined : narrateLostMajority(scene, group, leader);
+    return saves ? undefined : narrateLostMajority(context, group, leader);
   }
   const everyone = facts.replicas.flatMap((one) => (one.membership === "removed" ? [] : [one.replicaId]));
   if (leader === undefined || lacking === undefined) {
@@ -339,7 +343,7 @@ function narrateLeaderBasedChange(scene: StoryContext, group: MembershipFrame): 
           ? "There is no leader, and replicas disagree on membership."
           : "The replicas don't agree on the membership yet.",
       reason: "Each replica counts votes using its own list of members.",
-      ...suggestRestoring(scene, everyone),
+      ...suggestRestoring(context, everyone),
     };
   }
   const { among: voters, needed, reached: answering } = lacking;
@@ -349,19 +353,19 @@ function narrateLeaderBasedChange(scene: StoryContext, group: MembershipFrame): 
     explains: "writeOutage",
     sentence: `The leader ${nameOf(leader.replicaId)} cannot reach a majority.`,
     reason: `It needs ${spellNumber(needed)} of ${spellNumber(voters.length)} members, but ${heard}.`,
-    ...suggestRestoring(scene, voters),
+    ...suggestRestoring(context, voters),
     ...offerCancel(group),
   };
 }
 
 /** Returns undefined if no request is in progress and the replicas agree, or if another story takes priority. */
-export function narrateMembershipChange(scene: StoryContext): Story | undefined {
-  const { group } = scene.facts;
+export function narrateMembershipChange(context: StoryContext): Story | undefined {
+  const { group } = context.facts;
   if (group === undefined) return undefined;
   const [order] = group.orders;
-  const restarts = order?.kind === "restarts" ? narrateRollingRestart(scene, group, order) : undefined;
+  const restarts = order?.kind === "restarts" ? narrateRollingRestart(context, group, order) : undefined;
   if (restarts !== undefined) return restarts;
-  if (kindOfCluster(scene.config) === "led") return narrateLeaderBasedChange(scene, group);
-  if (order?.kind !== "members" || scene.situation.alive.length === 0) return undefined;
-  return { ...narrateChangeProgress(scene, group, order), ...offerCancel(group) };
+  if (kindOfCluster(context.config) === "led") return narrateLeaderBasedChange(context, group);
+  if (order?.kind !== "members" || context.situation.alive.length === 0) return undefined;
+  return { ...narrateChangeProgress(context, group, order), ...offerCancel(group) };
 }

@@ -92,13 +92,13 @@ function suggestNextFault(
   return victim === undefined ? {} : { question: "What if one dies now?", step: createKillButton(victim.replicaId) };
 }
 
-function narrateCompletedChange(scene: StoryContext, order: MembershipRequest): Story {
-  const { situation, config, past } = scene;
+function narrateCompletedChange(context: StoryContext, order: MembershipRequest): Story {
+  const { situation, config, past } = context;
   const { total } = situation;
   const { joining, leaving } = order;
   const spareOf = (voters: number) => voters - countRequiredReplicas(config, voters);
   const share = describeRequiredReplicas(total, countRequiredReplicas(config, total));
-  const next = suggestNextFault(scene, order);
+  const next = suggestNextFault(context, order);
   const given = past.done.findLast(({ command }) => command.kind !== "transfer")?.command;
   if (given?.kind === "replaceReplica" && leaving.includes(given.replicaId)) {
     const reason = `A new replica has replaced ${nameOf(given.replicaId)} and has all the data.`;
@@ -123,8 +123,8 @@ function narrateCompletedChange(scene: StoryContext, order: MembershipRequest): 
 }
 
 /** Says what clients saw of the rolling restart that finished with the event `end`. */
-function narrateCompletedRestart(scene: StoryContext, end: ClusterEvent): Story {
-  const { past, situation, config, losses, facts } = scene;
+function narrateCompletedRestart(context: StoryContext, end: ClusterEvent): Story {
+  const { past, situation, config, losses, facts } = context;
   const start = past.events.findLast(
     ({ fact, sequence }) =>
       sequence < end.sequence &&
@@ -135,26 +135,26 @@ function narrateCompletedRestart(scene: StoryContext, end: ClusterEvent): Story 
   return {
     sentence: `The rolling restart is complete.${losses.total === 0 ? " Nothing was lost." : ""}`,
     reason: [outages, needsAll ? "Writes need every replica." : ""].join(" ").trim(),
-    ...suggestNextFault(scene, { leaving: [] }),
+    ...suggestNextFault(context, { leaving: [] }),
   };
 }
 
 /**
  * Narrates how the last membership request ended, until the next command. Undefined if a loss or fault takes priority.
  */
-export function narrateMembershipOutcome(scene: StoryContext): Story | undefined {
-  const { facts, past, situation, losses, config } = scene;
+export function narrateMembershipOutcome(context: StoryContext): Story | undefined {
+  const { facts, past, situation, losses, config } = context;
   if (facts.group?.orders.length !== 0 || losses.doomed > 0 || findRecentLoss(past) !== undefined) return undefined;
   const isWell =
     facts.cuts.length === 0 && situation.facts.replicas.every((one) => canVote(one) && !one.conditions.refusesWrites);
-  const stray = isWell ? narrateDisruptiveReplica(scene) : undefined;
+  const stray = isWell ? narrateDisruptiveReplica(context) : undefined;
   if (stray !== undefined) return stray;
   const end = past.events.findLast(({ fact }) => fact.kind === "orderEnded");
   if (end?.fact.kind !== "orderEnded" || end.sequence < (past.done.at(-1)?.event.sequence ?? 0)) return undefined;
   const { order, how } = end.fact;
   const isLed = kindOfCluster(config) !== "led" || situation.leaders.length === 1;
   if (!isLed) return undefined;
-  if (how === "refused" && order.kind === "members") return narrateRejectedChange(scene, order);
+  if (how === "refused" && order.kind === "members") return narrateRejectedChange(context, order);
   if (how !== "done" || !isWell || facts.travelled.scriptEnd !== undefined) return undefined;
-  return order.kind === "members" ? narrateCompletedChange(scene, order) : narrateCompletedRestart(scene, end);
+  return order.kind === "members" ? narrateCompletedChange(context, order) : narrateCompletedRestart(context, end);
 }

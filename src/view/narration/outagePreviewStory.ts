@@ -15,8 +15,8 @@ import { pickFittingHeadline, spellQuantity } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
 
 /** Returns undefined unless the user is previewing a failure. */
-export function narrateOutagePreview(scene: ShardedStoryContext): Story | undefined {
-  const { facts, store, cluster } = scene;
+export function narrateOutagePreview(context: ShardedStoryContext): Story | undefined {
+  const { facts, store, cluster } = context;
   const death = predictOutage(store, cluster, facts.clients, facts.supposed);
   if (death === undefined) return undefined;
   const { machines, zone, fates, seconds } = death;
@@ -27,7 +27,7 @@ export function narrateOutagePreview(scene: ShardedStoryContext): Story | undefi
   const healing = facts.config && predictRepairs(store, facts.config, machines);
   const isRepaired = healing?.isComplete === true && healing.newCopies.length > 0;
   // A shard that is holding an election would recover by itself, so it does not count as already stopped.
-  const already = scene.stuck.flatMap(({ shard, situation }) =>
+  const already = context.stuck.flatMap(({ shard, situation }) =>
     acceptsClientWrites(situation, "next") ? [] : [shard],
   );
   const stopped = listStoppedShards(fates).filter((shard) => !already.includes(shard));

@@ -39,17 +39,17 @@ function describeRestartProgress(restarts: Restarts): string {
 }
 
 /** The story during a rolling restart while every shard still accepts writes. */
-export function narrateShardedRestart(scene: ShardedStoryContext, restarts: Restarts): Story {
-  const { store, dead, paused, machines, facts } = scene;
+export function narrateShardedRestart(context: ShardedStoryContext, restarts: Restarts): Story {
+  const { store, dead, paused, machines, facts } = context;
   const isInBatch = ({ id }: Pick<MachineSummary, "id">) => restarts.turn.includes(id);
   const awaited = {
     dead: dead.filter(isInBatch),
     paused: paused.filter(isInBatch),
-    store: isCatchUpPartitioned(scene, restarts.turn) ? store : { ...store, cuts: [] },
+    store: isCatchUpPartitioned(context, restarts.turn) ? store : { ...store, cuts: [] },
   };
-  const catchingUp = isCatchingUp(restarts) ? pickBestRecoveryButton({ ...scene, ...awaited }) : undefined;
-  const remedy = isProtectingQuorum(restarts) ? pickBestRecoveryButton(scene) : catchingUp;
-  const away = describeUnavailableMachines(scene);
+  const catchingUp = isCatchingUp(restarts) ? pickBestRecoveryButton({ ...context, ...awaited }) : undefined;
+  const remedy = isProtectingQuorum(restarts) ? pickBestRecoveryButton(context) : catchingUp;
+  const away = describeUnavailableMachines(context);
   const told = {
     sentence: remedy === undefined ? "A rolling restart is in progress." : "The rolling restart has stalled.",
     reason: joinReasonsIfShort(away === "" ? "" : `${away}.`, describeRestartProgress(restarts)),

@@ -55,7 +55,7 @@ function summarizeShardedCluster({ shards, config }: ShardedClusterFrame): Story
   };
 }
 
-const STORIES: Readonly<Record<ClusterKind, (scene: StoryContext) => Story>> = {
+const STORIES: Readonly<Record<ClusterKind, (context: StoryContext) => Story>> = {
   led: narrateLeaderBasedCluster,
   leaderless: narrateLeaderlessCluster,
 };
@@ -76,10 +76,12 @@ function buildStory(facts: StoryState): Story {
   if (stopped !== undefined) return stopped;
   if (isComputingRun(facts)) return COMPUTING_STORY;
   if (facts.store !== undefined) return summarizeShardedCluster(facts.store);
-  const scene = createStoryContext(facts, config);
+  const context = createStoryContext(facts, config);
   const story =
-    narrateMembershipChange(scene) ?? narrateMembershipOutcome(scene) ?? STORIES[kindOfCluster(config.cluster)](scene);
+    narrateMembershipChange(context) ??
+    narrateMembershipOutcome(context) ??
+    STORIES[kindOfCluster(config.cluster)](context);
   return facts.requests === undefined
     ? story
-    : putFailingClientsFirst(story, assessClientExperience(scene, facts.requests));
+    : putFailingClientsFirst(story, assessClientExperience(context, facts.requests));
 }

@@ -13,8 +13,8 @@ import type { Story } from "./storyTypes.ts";
 const SATURATED_SHARE = 0.9;
 
 /** Considers the shard `only`, or else the whole cluster. */
-export function assessShardedExperience(scene: ShardedStoryContext, run: RunConfig, only?: number): ClientExperience {
-  const { store, cluster, facts } = scene;
+export function assessShardedExperience(context: ShardedStoryContext, run: RunConfig, only?: number): ClientExperience {
+  const { store, cluster, facts } = context;
   const shards = only === undefined ? store.shards.map((_, shard) => shard) : [only];
   const copies = shards.flatMap((shard) => store.shards[shard]?.copies ?? []);
   return {
@@ -28,16 +28,16 @@ export function assessShardedExperience(scene: ShardedStoryContext, run: RunConf
       if (conditions === undefined || !isUp || isPaused) return [];
       return { id, name: machineName(id), conditions, isOverloaded: busy >= SATURATED_SHARE };
     }),
-    recovery: pickBestRecoveryButton(scene),
+    recovery: pickBestRecoveryButton(context),
     showQueues: undefined,
   };
 }
 
 /** A search that some shard fails to answer still succeeds, so the cluster's own count does not reveal it. */
-export function putShardedClientsFirst(story: Story, scene: ShardedStoryContext, run: RunConfig): Story {
-  const experience = assessShardedExperience(scene, run);
+export function putShardedClientsFirst(story: Story, context: ShardedStoryContext, run: RunConfig): Story {
+  const experience = assessShardedExperience(context, run);
   const told = putFailingClientsFirst(story, experience);
-  const [searches] = scene.store.shards
+  const [searches] = context.store.shards
     .map(({ requests }) => requests.searches)
     .sort((a, b) => (b.lastFailedAt ?? 0) - (a.lastFailedAt ?? 0));
   if (told !== story || story.explains === "writeOutage" || searches === undefined) return told;

@@ -43,7 +43,7 @@ const TOO_FEW = "Too few of their replicas accept writes.";
 /** The parts of these stories that differ between leader-based and leaderless shards. */
 interface KindSpecifics {
   /** The machine that the first button kills; undefined when no machine runs. */
-  readonly victim: (scene: ShardedStoryContext) => MachineId | undefined;
+  readonly victim: (context: ShardedStoryContext) => MachineId | undefined;
   /** The keyboard shortcut that kills the same machine; empty if no key does that. */
   readonly killKey: Pick<StoryButton, "key">;
   /** A sentence ending that says which replicas of a shard accept writes. */
@@ -74,9 +74,9 @@ const KINDS: Readonly<Record<ClusterKind, KindSpecifics>> = {
 };
 
 /** A button that kills a machine; undefined when no machine runs. */
-function createKillMachineButton(scene: ShardedStoryContext, more: "" | " too" = ""): StoryButton | undefined {
-  const { victim, killKey } = KINDS[kindOfCluster(scene.cluster)];
-  const id = victim(scene);
+function createKillMachineButton(context: ShardedStoryContext, more: "" | " too" = ""): StoryButton | undefined {
+  const { victim, killKey } = KINDS[kindOfCluster(context.cluster)];
+  const id = victim(context);
   return id && { ...createKillButton(id, `Kill ${machineName(id)}${more}`), ...killKey };
 }
 
@@ -107,11 +107,11 @@ function describeOtherShards({ stuck, store, cluster, facts }: ShardedStoryConte
 }
 
 /** The story when some shards accept no writes. A shard that only lacks a leader recovers by itself. */
-function narrateUnavailableShards(scene: ShardedStoryContext): Story {
-  const { stuck, store, facts } = scene;
+function narrateUnavailableShards(context: ShardedStoryContext): Story {
+  const { stuck, store, facts } = context;
   const names = formatList(stuck.map(({ shard }) => shardName(shard)));
   const others = store.shards.length - stuck.length;
-  const away = describeUnavailableMachines(scene);
+  const away = describeUnavailableMachines(context);
   const electing = stuck.every(({ situation }) => acceptsClientWrites(situation, "next"));
   const told = {
     sentence: pickFittingHeadline(
@@ -121,15 +121,15 @@ function narrateUnavailableShards(scene: ShardedStoryContext): Story {
       `${plural(stuck.length, "shard")} cannot accept writes.`,
     ),
     reason:
-      joinReasonsIfShort(away === "" ? "" : `${away}.`, describeUnreached(scene) ?? describeOtherShards(scene)) ||
-      explainUnavailableShards(scene),
+      joinReasonsIfShort(away === "" ? "" : `${away}.`, describeUnreached(context) ?? describeOtherShards(context)) ||
+      explainUnavailableShards(context),
   };
   if (electing) {
     const question = "Who takes over?";
     if (facts.playing) return { ...told, question, note: "The replicas are holding an election." };
     return { ...told, question, step: { label: "Continue", action: { kind: "play" } } };
   }
-  const step = pickBestRecoveryButton(scene);
+  const step = pickBestRecoveryButton(context);
   const isBeyondRepair = store.missing.some(({ obstacle }) => obstacle === "majority");
   const note = isBeyondRepair ? { note: "A shard without a majority cannot rebuild its replicas." } : {};
   if (step !== undefined) return { ...told, question: "How can writes resume?", step, ...note };
@@ -137,8 +137,8 @@ function narrateUnavailableShards(scene: ShardedStoryContext): Story {
 }
 
 /** The story when some machines are unavailable but every shard still accepts writes. */
-function narrateUnavailableMachines(scene: ShardedStoryContext, away: string): Story {
-  const { dead, cutOff, paused, store, facts } = scene;
+function narrateUnavailableMachines(context: ShardedStoryContext, away: string): Story {
+  const { dead, cutOff, paused, store, facts } = context;
   const missing = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));
   const isAway = ({ machine }: ShardReplicaFrame) => machine !== undefined && missing.has(machine);
   const hit = store.shards.filter(({ copies }) => copies.some(isAway)).length;
@@ -162,13 +162,13 @@ function narrateUnavailableMachines(scene: ShardedStoryContext, away: string): S
     const step = createCommandButton("Add a machine", { kind: "addMachine" });
     return { sentence, reason, question: "Which replicas would a new machine get?", step };
   }
-  const next = missing.size === 1 && dead.length === 1 ? createKillMachineButton(scene, " too") : undefined;
+  const next = missing.size === 1 && dead.length === 1 ? createKillMachineButton(context, " too") : undefined;
   if (next !== undefined) return { sentence, reason, question: "What if a second machine dies?", step: next };
   return {
     sentence,
     reason,
     question: "What happens after recovery?",
-    step: pickBestRecoveryButton(scene) ?? createShowShardButton(0),
+    step: pickBestRecoveryButton(context) ?? createShowShardButton(0),
   };
 }
 
@@ -181,19 +181,19 @@ function createSplitButton({ machines, facts, store }: ShardedStoryContext): Sto
   return createRealTimeButton("Partition the network", { kind: "partition", groups });
 }
 
-function suggestExperiment(scene: ShardedStoryContext): Pick<Story, "question" | "step"> {
-  const { store } = scene;
+function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question" | "step"> {
+  const { store } = context;
   const wasDone = (...kinds: readonly string[]) => store.commands.some(({ command }) => kinds.includes(command.kind));
-  const first = createKillMachineButton(scene);
+  const first = createKillMachineButton(context);
   if (first !== undefined && !wasDone("crash")) return { question: "What stops if one machine dies?", step: first };
   if (store.machines.length > 1 && !wasDone("partition", "isolate"))
-    return { question: "What if the network splits in half?", step: createSplitButton(scene) };
+    return { question: "What if the network splits in half?", step: createSplitButton(context) };
   return { question: "What is inside one shard?", step: createShowShardButton(0) };
 }
 
 /** The story after acknowledged writes were lost. */
-function narrateShardLosses(scene: ShardedStoryContext): Story | undefined {
-  const lost = scene.store.shards.map((shard) => countLostWrites(shard).total);
+function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
+  const lost = context.store.shards.map((shard) => countLostWrites(shard).total);
   const total = lost.reduce((sum, one) => sum + one, 0);
   const lossy = lost.flatMap((one, shard) => (one > 0 ? [shard] : []));
   const [first] = lossy;
@@ -205,7 +205,7 @@ function narrateShardLosses(scene: ShardedStoryContext): Story | undefined {
     sentence: `${where} lost ${many}.`,
     reason: withLateLosses(
       others === 0 ? "Every shard lost writes." : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
-      scene.store.requests,
+      context.store.requests,
       total,
     ),
     question: "What is happening inside a shard?",
@@ -213,15 +213,15 @@ function narrateShardLosses(scene: ShardedStoryContext): Story | undefined {
   };
 }
 
-function narrateHealthyShards(scene: ShardedStoryContext): Story {
-  const { store, cluster } = scene;
+function narrateHealthyShards(context: ShardedStoryContext): Story {
+  const { store, cluster } = context;
   const [shards, machines] = [store.shards.length, store.machines.length];
   const copies = spellQuantity(cluster.replicaCount, "replica", "replicas");
   const asking = `A search queries ${describeNprobe(store.config.nprobe)}.`;
   return {
     sentence: `The data is split into ${spellQuantity(shards, "shard")} on ${spellQuantity(machines, "machine")}.`,
     reason: `Each shard has ${copies}${KINDS[kindOfCluster(cluster)].savers}. ${asking}`,
-    ...suggestExperiment(scene),
+    ...suggestExperiment(context),
   };
 }
 
@@ -235,29 +235,29 @@ function offerRealTime({ store, facts: { playbackRate = 1 } }: ShardedStoryConte
 export function narrateShardOverview(facts: ShardedStoryState): Story | undefined {
   const { store, config } = facts;
   if (store === undefined || config === undefined) return undefined;
-  const scene = createShardedStoryContext(facts, store, config.cluster);
+  const context = createShardedStoryContext(facts, store, config.cluster);
   return (
-    narrateOutagePreview(scene) ??
-    narrateRebalancePreview(scene) ??
-    putShardedClientsFirst(narrateMachines(scene), scene, config)
+    narrateOutagePreview(context) ??
+    narrateRebalancePreview(context) ??
+    putShardedClientsFirst(narrateMachines(context), context, config)
   );
 }
 
-function narrateMachines(scene: ShardedStoryContext): Story {
-  const { store } = scene;
-  if (scene.stuck.length > 0)
+function narrateMachines(context: ShardedStoryContext): Story {
+  const { store } = context;
+  if (context.stuck.length > 0)
     return withRestartProgress(
-      { explains: "writeOutage", ...narrateUnavailableShards(scene), ...offerRealTime(scene) },
+      { explains: "writeOutage", ...narrateUnavailableShards(context), ...offerRealTime(context) },
       store.restarts,
     );
-  if (store.restarts !== undefined) return narrateShardedRestart(scene, store.restarts);
-  const away = describeUnavailableMachines(scene);
+  if (store.restarts !== undefined) return narrateShardedRestart(context, store.restarts);
+  const away = describeUnavailableMachines(context);
   return away === ""
-    ? (narrateRestartOutcome(scene) ??
-        narrateShardLosses(scene) ??
-        narrateRebalance(scene) ??
-        narrateHealthyShards(scene))
-    : { explains: "strayRequests", ...narrateUnavailableMachines(scene, away), ...offerRealTime(scene) };
+    ? (narrateRestartOutcome(context) ??
+        narrateShardLosses(context) ??
+        narrateRebalance(context) ??
+        narrateHealthyShards(context))
+    : { explains: "strayRequests", ...narrateUnavailableMachines(context, away), ...offerRealTime(context) };
 }
 
 /** The story of the single shard that the stage shows. */
@@ -275,10 +275,10 @@ function narrateSingleShard(facts: ShardedStoryState): Story | undefined {
     question: "What are the other shards doing?",
     step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
   };
-  const scene = createShardedStoryContext(facts, store, config.cluster);
+  const context = createShardedStoryContext(facts, store, config.cluster);
   const { sentence, reason, explains } = putFailingClientsFirst(
     story,
-    assessShardedExperience(scene, config, store.shown),
+    assessShardedExperience(context, config, store.shown),
   );
   const failing = explains && { explains, sentence: `${name}: ${sentence.toLowerCase()}`, reason };
   return withRestartProgress({ ...story, ...failing }, store.restarts);

@@ -52,8 +52,8 @@ function largestGroup(situation: ClusterHealth): number {
  * Picks the action that reconnects the most replicas in the unavailable shards, or in all shards if none is
  * unavailable. If clients cannot reach a shard, always picks healing the network.
  */
-export function pickBestRecoveryButton(scene: ShardedStoryContext): StoryButton | undefined {
-  const { stuck, store, cluster, facts } = scene;
+export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButton | undefined {
+  const { stuck, store, cluster, facts } = context;
   if (stuck.some(({ situation }) => isUnreachableByClients(situation))) return HEAL_BUTTON;
   const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : store.shards.map((_, shard) => shard);
   const gain = ({ after }: Remedy) =>
@@ -62,7 +62,7 @@ export function pickBestRecoveryButton(scene: ShardedStoryContext): StoryButton 
   const separatesReplicas = (shard: number) =>
     getShardBlockedLinks(store, shard).some(({ from, to }) => ![from, to].some(isClient));
   const canHelp = ({ step }: Remedy) => step !== HEAL_BUTTON || stuck.length === 0 || shards.some(separatesReplicas);
-  return listRemedies(scene)
+  return listRemedies(context)
     .filter(canHelp)
     .toSorted((a, b) => gain(b) - gain(a))[0]?.step;
 }

@@ -99,9 +99,9 @@ function narrateSlowReplicas(
 const resetLink = (from: Address, to: Address): UserCommand => ({ kind: "setLink", from, to, quality: undefined });
 
 /** Returns undefined if nothing is slow. Omit `leader` in a leaderless cluster. */
-export function narrateSlowdown(scene: StoryContext, leader?: ReplicaSummary): Story | undefined {
-  const slow = scene.situation.alive.filter(isSlow);
-  const links = findSlowLinks(scene);
+export function narrateSlowdown(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
+  const slow = context.situation.alive.filter(isSlow);
+  const links = findSlowLinks(context);
   const [first, ...others] = [
     ...slow.map(({ replicaId }): UserCommand => ({ kind: "slow", replicaId, factor: 1 })),
     ...links.flatMap(([from, to]) => [resetLink(from, to), resetLink(to, from)]),
@@ -109,9 +109,9 @@ export function narrateSlowdown(scene: StoryContext, leader?: ReplicaSummary): S
   if (first === undefined) return undefined;
   const told =
     links.length === 0
-      ? narrateSlowReplicas(scene, slow, leader)
+      ? narrateSlowReplicas(context, slow, leader)
       : slow.length === 0
-        ? narrateSlowLinks(scene, links)
+        ? narrateSlowLinks(context, links)
         : { sentence: "Some replicas and links are slow.", reason: "Messages take longer on a slow link." };
   return {
     ...told,

@@ -67,12 +67,12 @@ function isStillValid(
   return isSealed && !isRewound && replica.lagEntries > 0 && past.done.every(({ event }) => event.at <= at);
 }
 
-export function narrateStaleAnswer(scene: StoryContext, replica: ReplicaSummary): Story | undefined {
-  const { comparison, question, replicas, cuts } = scene.facts;
+export function narrateStaleAnswer(context: StoryContext, replica: ReplicaSummary): Story | undefined {
+  const { comparison, question, replicas, cuts } = context.facts;
   const { replicaId } = replica;
   if (question.vector === undefined || comparison === undefined) return undefined;
-  if (!answersClient(scene, replica) || !isStillValid(scene, replica, comparison)) return undefined;
-  const answer = getAnswerViaReplica(comparison, { replicas, cuts, config: scene.run }, replicaId);
+  if (!answersClient(context, replica) || !isStillValid(context, replica, comparison)) return undefined;
+  const answer = getAnswerViaReplica(comparison, { replicas, cuts, config: context.run }, replicaId);
   if (answer === undefined || !isWrong(comparison, answer)) return undefined;
   const who = nameOf(replicaId);
   return {

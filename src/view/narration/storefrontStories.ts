@@ -86,17 +86,17 @@ function receivesWrites({ situation }: StoryContext, server: ReplicaSummary): bo
     .some((source) => source === server || findReachableReplicas(situation, source).includes(server));
 }
 
-function describeMissingWrites(scene: StoryContext, server: ReplicaSummary, behind: ReplicaLag): string {
+function describeMissingWrites(context: StoryContext, server: ReplicaSummary, behind: ReplicaLag): string {
   const who = nameOf(server.replicaId);
   const all = formatWriteCount(behind.entries);
-  if (!receivesWrites(scene, server)) return `${who} is missing ${all}.`;
+  if (!receivesWrites(context, server)) return `${who} is missing ${all}.`;
   if (!isResponsive(server)) return `${who} is paused and is missing ${all}.`;
-  return PROPAGATION[kindOfCluster(scene.config)].notYet(who, behind);
+  return PROPAGATION[kindOfCluster(context.config)].notYet(who, behind);
 }
 
 /** After a wrong or missing answer, suggests querying an up-to-date replica or fixing the fault. */
 function better(
-  scene: StoryContext,
+  context: StoryContext,
   { better: other, isInstead }: StorefrontContext,
   server?: ReplicaSummary,
 ): StorySuggestion {
@@ -104,8 +104,8 @@ function better(
   if (isInstead) return { step: createAskReplicaButton("Ask the client’s own replica", undefined) };
   if (server?.alive === false) return { step: createRestartButton(server.replicaId) };
   if (server?.conditions.paused === true) return { step: createResumeButton(server.replicaId) };
-  if (scene.facts.cuts.length > 0) return { step: createHealButton() };
-  return { step: scene.facts.playing ? createCompareAnswersButton() : PLAY_BUTTON };
+  if (context.facts.cuts.length > 0) return { step: createHealButton() };
+  return { step: context.facts.playing ? createCompareAnswersButton() : PLAY_BUTTON };
 }
 
 /** Says why the replica cannot answer the client, or returns undefined if it can. */
@@ -115,21 +115,21 @@ function whySilent({ facts }: StoryContext, shop: ClientId, server: ReplicaSumma
 }
 
 /** The story when the client gets no answer, or the replica that the user chose is down. */
-function narrateNoAnswer(scene: StoryContext, watching: StorefrontContext): Story {
+function narrateNoAnswer(context: StoryContext, watching: StorefrontContext): Story {
   if (watching.isInstead && watching.server !== undefined) {
     const sentence = `${nameOf(watching.server)} is down.`;
-    return { sentence, reason: "It cannot answer searches.", ...better(scene, watching) };
+    return { sentence, reason: "It cannot answer searches.", ...better(context, watching) };
   }
-  const { clients, replicas } = scene.facts;
+  const { clients, replicas } = context.facts;
   const home = clients.find(({ clientId }) => clientId === watching.shop)?.home;
   const server = replicas.find(({ replicaId }) => replicaId === home);
   const sentence = `No replica is answering ${formatClientName(watching.shop)}.`;
-  const next = better(scene, watching, server);
-  const state = server && whySilent(scene, watching.shop, server);
+  const next = better(context, watching, server);
+  const state = server && whySilent(context, watching.shop, server);
   if (server === undefined || state === undefined) {
     return { sentence, reason: "The replicas it asks cannot answer right now.", ...next };
   }
-  const more = offerSpeedUp(scene);
+  const more = offerSpeedUp(context);
   return {
     sentence,
     reason: `${nameOf(server.replicaId)} is ${state}. After a timeout, the client tries another replica.`,
@@ -141,20 +141,20 @@ function narrateNoAnswer(scene: StoryContext, watching: StorefrontContext): Stor
 const isFixedByCatchUp = (mark: SearchMark) => mark === "missing" || mark === "outdated" || mark === "ghost";
 
 function narrateWrongAnswer(
-  scene: StoryContext,
+  context: StoryContext,
   server: ReplicaSummary,
   watching: StorefrontContext,
   marks: ReadonlySet<SearchMark>,
 ): Story {
   const who = nameOf(server.replicaId);
-  const next = better(scene, watching, server);
+  const next = better(context, watching, server);
   if ([...marks].some(isFixedByCatchUp)) {
     const { behind } = watching;
     return {
       sentence:
         behind === undefined
           ? `${who} is missing an acknowledged write.`
-          : describeMissingWrites(scene, server, behind),
+          : describeMissingWrites(context, server, behind),
       reason: "The customer sees stale results.",
       ...next,
     };
@@ -187,20 +187,20 @@ function isTakingWrites({ situation, facts, run }: StoryContext, servers: readon
 
 /** Suggests a next step when the answer is correct despite a partition. */
 function suggestDuringPartition(
-  scene: StoryContext,
+  context: StoryContext,
   server: ReplicaSummary,
   { isInstead }: StorefrontContext,
 ): StorySuggestion {
-  const { situation, facts } = scene;
+  const { situation, facts } = context;
   const who = nameOf(server.replicaId);
-  const unheard = findWriteMissedBy(scene, server);
+  const unheard = findWriteMissedBy(context, server);
   if (unheard !== undefined && unheard.id !== facts.question.itemId) {
     const step = createSearchButton("Search for the new write", server.replicaId, unheard.sequence);
     return { question: "What has changed since then?", step };
   }
   const beyond = findUnreachableReplicas(situation, server).filter(isResponsive);
-  if (unheard === undefined && isTakingWrites(scene, beyond))
-    return suggestWaitingForWrite(scene, `What will ${who} miss?`, WAIT_FOR_WRITE_NOTE);
+  if (unheard === undefined && isTakingWrites(context, beyond))
+    return suggestWaitingForWrite(context, `What will ${who} miss?`, WAIT_FOR_WRITE_NOTE);
   const [other] = beyond;
   if (other === undefined || isInstead)
     return { question: "What happens when the partition heals?", step: createHealButton() };
@@ -212,48 +212,48 @@ function suggestDuringPartition(
 }
 
 /** The next suggestion while the displayed answer is right. */
-function suggestNextStep(scene: StoryContext, server: ReplicaSummary, watching: StorefrontContext): StorySuggestion {
-  const { situation, facts } = scene;
+function suggestNextStep(context: StoryContext, server: ReplicaSummary, watching: StorefrontContext): StorySuggestion {
+  const { situation, facts } = context;
   const { replicaId } = server;
   const who = nameOf(replicaId);
   if (situation.total === 1)
     return { question: `What can clients do if ${who} dies?`, step: createKillButton(replicaId) };
-  if (facts.cuts.length > 0) return suggestDuringPartition(scene, server, watching);
+  if (facts.cuts.length > 0) return suggestDuringPartition(context, server, watching);
   if (watching.isInstead) return { step: createAskReplicaButton("Ask the client’s own replica", undefined) };
   // The user has just seen a partition hide a product, so do not suggest the same experiment again.
-  const isTold = scene.past.done.at(-1)?.command.kind === "heal" && facts.question.itemId !== undefined;
+  const isTold = context.past.done.at(-1)?.command.kind === "heal" && facts.question.itemId !== undefined;
   return isTold
     ? { question: "What else is there to try?", step: { label: "Back to the tour", action: { kind: "closeWindow" } } }
     : { question: `What if ${who} is isolated?`, step: createIsolateButton(replicaId, facts.clients) };
 }
 
-function narrateCorrectAnswer(scene: StoryContext, server: ReplicaSummary, watching: StorefrontContext): Story {
+function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, watching: StorefrontContext): Story {
   const who = nameOf(server.replicaId);
   const isAhead = watching.answer?.marks.has("unconfirmed") === true;
   return {
     sentence: `${who}’s results for this search are up to date.`,
     reason: isAhead
       ? "They even include a write that is not acknowledged yet."
-      : watching.behind !== undefined && !receivesWrites(scene, server)
+      : watching.behind !== undefined && !receivesWrites(context, server)
         ? `The writes that ${who} is missing do not affect these results.`
         : "They include every acknowledged write to these products.",
-    ...suggestNextStep(scene, server, watching),
+    ...suggestNextStep(context, server, watching),
   };
 }
 
 /** Says whether the storefront's results are correct and why, and suggests a next step. */
-export function narrateStorefront(scene: StoryContext, watching: StorefrontContext): Story {
+export function narrateStorefront(context: StoryContext, watching: StorefrontContext): Story {
   const { server: id, answer, waits, shop } = watching;
-  const server = scene.situation.facts.replicas.find(({ replicaId }) => replicaId === id);
+  const server = context.situation.facts.replicas.find(({ replicaId }) => replicaId === id);
   if (server !== undefined && waits) {
     return {
       sentence: `${nameOf(server.replicaId)} is making ${formatClientName(shop)} wait.`,
       reason: "It will answer once it can satisfy the read policy.",
-      ...better(scene, watching, server),
+      ...better(context, watching, server),
     };
   }
-  if (server === undefined || answer === undefined) return narrateNoAnswer(scene, watching);
+  if (server === undefined || answer === undefined) return narrateNoAnswer(context, watching);
   return answer.isWrong
-    ? narrateWrongAnswer(scene, server, watching, answer.marks)
-    : narrateCorrectAnswer(scene, server, watching);
+    ? narrateWrongAnswer(context, server, watching, answer.marks)
+    : narrateCorrectAnswer(context, server, watching);
 }

@@ -57,10 +57,10 @@ export function offerSpeedUp(
  * replica, which takes most of a minute in slow motion. In that case this offers faster playback, with a question to
  * match.
  */
-export function suggestWaitingForWrite(scene: StoryContext, question: string, note: string): StorySuggestion {
-  const step = offerSpeedUp(scene, CLIENT_FAILOVER_SECONDS + 1 / scene.run.workload.writesPerSecond);
+export function suggestWaitingForWrite(context: StoryContext, question: string, note: string): StorySuggestion {
+  const step = offerSpeedUp(context, CLIENT_FAILOVER_SECONDS + 1 / context.run.workload.writesPerSecond);
   return step === undefined
-    ? suggestWaiting(scene, question, note)
+    ? suggestWaiting(context, question, note)
     : { question: "What happens to the next write?", step, note: "At this speed that may take a while." };
 }
 

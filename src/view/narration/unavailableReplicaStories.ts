@@ -92,7 +92,7 @@ function explainWriteAvailability({ situation, facts }: StoryContext, leader: Re
 }
 
 function suggestNextStep(
-  scene: StoryContext,
+  context: StoryContext,
   { dead, cutOff, paused, refusing }: UnavailableReplicas,
 ): StorySuggestion {
   const [first] = [...dead, ...cutOff, ...paused, ...refusing];
@@ -100,7 +100,7 @@ function suggestNextStep(
   const about = first.replicaId;
   return refusing.includes(first)
     ? { about, question: `What is ${nameOf(about)} missing by now?`, step: createAcceptWritesButton(about) }
-    : suggestRecovery(scene, first, cutOff.includes(first));
+    : suggestRecovery(context, first, cutOff.includes(first));
 }
 
 /** The story for a clean failover: the previous leader crashed, no replica has failed since, and nothing was lost. */
@@ -142,8 +142,8 @@ function canReplace({ facts, situation }: StoryContext): boolean {
 }
 
 /** Returns undefined if every replica is available to `leader`. */
-export function narrateUnavailableReplicas(scene: StoryContext, leader: ReplicaSummary): Story | undefined {
-  const { situation } = scene;
+export function narrateUnavailableReplicas(context: StoryContext, leader: ReplicaSummary): Story | undefined {
+  const { situation } = context;
   const away = groupUnavailable(situation, leader);
   const words = describeUnavailable(away);
   if (words === undefined) return undefined;
@@ -161,28 +161,28 @@ export function narrateUnavailableReplicas(scene: StoryContext, leader: ReplicaS
     };
   }
   const [first] = away.cutOff;
-  const old = first === undefined ? undefined : narrateStaleAnswer(scene, first);
+  const old = first === undefined ? undefined : narrateStaleAnswer(context, first);
   if (old !== undefined) return old;
-  const chosen = narrateFailover(scene, leader);
-  const isReached = scene.facts.clients.length === 0 || isReachableByClient(situation, leader);
+  const chosen = narrateFailover(context, leader);
+  const isReached = context.facts.clients.length === 0 || isReachableByClient(situation, leader);
   const effect = isReached ? "Writes continue." : "No client can write.";
   const goesOn = pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect);
   const told: Story = chosen ?? {
     explains: isReached ? "someFailures" : "writeOutage",
     sentence: goesOn,
-    reason: explainWriteAvailability(scene, leader),
+    reason: explainWriteAvailability(context, leader),
   };
   const [dead] = away.dead;
   // The guided tour suggests restarting the crashed leader until the user has tried that.
   const isGuided =
-    chosen !== undefined && !hasExecuted(scene.past, ({ kind }) => kind === "restart") && !scene.facts.group;
-  if (dead === undefined || absent > away.dead.length || !canReplace(scene))
-    return { ...told, ...suggestNextStep(scene, away) };
+    chosen !== undefined && !hasExecuted(context.past, ({ kind }) => kind === "restart") && !context.facts.group;
+  if (dead === undefined || absent > away.dead.length || !canReplace(context))
+    return { ...told, ...suggestNextStep(context, away) };
   const { replicaId: about } = dead;
   const isLast = situation.alive.length === countRequiredAcks(situation, leader) && situation.alive.length > 1;
   if (isGuided) {
     const note = isLast ? "One more failure would stop writes." : `${nameOf(about)} may never come back.`;
-    return { ...told, ...suggestNextStep(scene, away), note, otherStep: createReplaceButton(about) };
+    return { ...told, ...suggestNextStep(context, away), note, otherStep: createReplaceButton(about) };
   }
   const lastWords = `${formatReplicaNames(situation.alive)} remain. One more failure would stop writes.`;
   return {

@@ -102,16 +102,16 @@ function isolatedReplicas({ cuts, replicas }: Frame): ReadonlySet<ReplicaId> {
 export function buildLeaderlessViewModel(
   replica: ReplicaFrame,
   peer: LeaderlessFrame,
-  scene: LeaderlessContext,
+  context: LeaderlessContext,
 ): LeaderlessViewModel {
   const { replicaId, alive } = replica;
   const name = nameOf(replicaId);
-  const { written, replicaCount, cluster } = scene;
+  const { written, replicaCount, cluster } = context;
   const own = newestOf(
     written.filter(({ version, copies }) => version.stamp?.coordinator === replicaId && copies < replicaCount),
   );
   const hintCount = peer.hints.reduce((sum, hint) => sum + hint.count, 0);
-  const isCutOff = scene.cutOff.has(replicaId);
+  const isCutOff = context.cutOff.has(replicaId);
   const apart = describeNonVoter(replica, []);
   const story = {
     apart,
@@ -122,19 +122,19 @@ export function buildLeaderlessViewModel(
     hue: coordinatorHue(replicaId, cluster),
     isUnsettled: own !== undefined,
     state: !alive ? "down" : isCutOff ? "isolated" : apart === undefined ? "" : apart.isRemoved ? "removed" : "joining",
-    lastTask: lastTaskOf(replicaId, own, scene),
-    copies: own === undefined ? undefined : { held: own.copies, all: replicaCount, needed: scene.needed },
+    lastTask: lastTaskOf(replicaId, own, context),
+    copies: own === undefined ? undefined : { held: own.copies, all: replicaCount, needed: context.needed },
     hints: hintCount === 0 ? undefined : { count: hintCount, whose: receiversOf(peer) },
     note: alive ? `${formatCount(replica.status.vectorCount)} vectors` : `${formatCount(peer.lacks)} missing on disk`,
-    cells: written.map((item, at) => cellOf(item, peer.standings[at] ?? "missing", name, scene)),
+    cells: written.map((item, at) => cellOf(item, peer.standings[at] ?? "missing", name, context)),
     faults: listMachineFaults(replica),
   };
-  return { ...story, accessibleName: accessibleName(story, isCutOff, own, peer, scene) };
+  return { ...story, accessibleName: accessibleName(story, isCutOff, own, peer, context) };
 }
 
-function lastTaskOf(replicaId: ReplicaId, own: WrittenItem | undefined, scene: LeaderlessContext): string {
+function lastTaskOf(replicaId: ReplicaId, own: WrittenItem | undefined, context: LeaderlessContext): string {
   if (own !== undefined) return own.id.length > MAX_ID_LENGTH ? "coordinator" : `wrote ${own.id}`;
-  const client = scene.asking.get(replicaId);
+  const client = context.asking.get(replicaId);
   return client === undefined ? "" : `serving ${client}`;
 }
 
@@ -152,10 +152,10 @@ const STATE_DESCRIPTIONS: Readonly<Record<ItemStatus, string>> = {
   missing: "does not have it",
 };
 
-function cellOf(item: WrittenItem, standing: ItemStatus, name: string, scene: LeaderlessContext): RecentItemCell {
+function cellOf(item: WrittenItem, standing: ItemStatus, name: string, context: LeaderlessContext): RecentItemCell {
   const { id, version, copies, isDeleted, isOverwritten } = item;
   const writer = version.stamp?.coordinator;
-  const isTaken = standing === "newest" && scene.needed !== undefined && copies < scene.needed;
+  const isTaken = standing === "newest" && context.needed !== undefined && copies < context.needed;
   const look: ItemCellState = isTaken ? "taken" : standing;
   const standingWords =
     standing === "everywhere" ? STATE_DESCRIPTIONS.everywhere : `${name} ${STATE_DESCRIPTIONS[standing]}`;
@@ -163,7 +163,7 @@ function cellOf(item: WrittenItem, standing: ItemStatus, name: string, scene: Le
   return {
     id,
     look,
-    hue: writer === undefined ? 0 : coordinatorHue(writer, scene.cluster),
+    hue: writer === undefined ? 0 : coordinatorHue(writer, context.cluster),
     isDeleted,
     isOverwritten,
     title: `${called}${isDeleted ? ", deleted" : ""}: ${standingWords}${isOverwritten ? "; an acknowledged write to it was lost" : ""}`,
@@ -175,7 +175,7 @@ function accessibleName(
   isCutOff: boolean,
   own: WrittenItem | undefined,
   { ranges, standings, hints }: LeaderlessFrame,
-  scene: LeaderlessContext,
+  context: LeaderlessContext,
 ): string {
   const parts = [`replica ${story.name}`];
   if (story.isDown) parts.push("down");
@@ -184,7 +184,7 @@ function accessibleName(
   const differing = ranges.filter((agrees) => !agrees).length;
   if (differing > 0) parts.push(`differs in ${differing} of ${ranges.length} hash ranges`);
   if (own !== undefined)
-    parts.push(`coordinated the write of ${own.id}, now on ${own.copies} of ${scene.replicaCount} replicas`);
+    parts.push(`coordinated the write of ${own.id}, now on ${own.copies} of ${context.replicaCount} replicas`);
   const conflicts = standings.filter((standing) => standing === "conflict").length;
   if (conflicts > 0) parts.push(`has conflicting versions of ${plural(conflicts, "item")}`);
   if (story.hints !== undefined) {

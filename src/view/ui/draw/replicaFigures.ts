@@ -51,13 +51,13 @@ export class ReplicaFigures {
 
   #drawPeers(frame: Frame, attentionOf: AttentionOf): void {
     const { buildContext, buildViewModel } = this.#requireLeaderless();
-    const scene = buildContext(frame);
+    const context = buildContext(frame);
     for (const replica of frame.replicas) {
       const { replicaId, peer } = replica;
       if (peer === undefined) continue;
       const attention = attentionOf(replicaId);
-      const marked = attention.isUnhurried ? scene.newest?.id : undefined;
-      this.#peers.of(replicaId)?.draw(buildViewModel(replica, peer, scene), marked, attention);
+      const marked = attention.isUnhurried ? context.newest?.id : undefined;
+      this.#peers.of(replicaId)?.draw(buildViewModel(replica, peer, context), marked, attention);
     }
   }
 
