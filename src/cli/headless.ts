@@ -126,9 +126,9 @@ function measure(scenario: ScenarioRun, run: Run, others: readonly Observer[]): 
   const isSharded = run instanceof ShardedRun;
   const ignored: string[] = [];
   if (isSharded) {
-    const { store } = run;
-    store.onIgnored = (command, problem) => {
-      ignored.push(describeIgnoredAction({ at: store.state.now, command, problem }, store.state.config));
+    const { sharded } = run;
+    sharded.onIgnored = (command, problem) => {
+      ignored.push(describeIgnoredAction({ at: sharded.state.now, command, problem }, sharded.state.config));
     };
   }
   const reportNow = measureRun(run, scenario.title, [isSharded ? { ofShard } : first.observer, ...others]);
@@ -136,14 +136,14 @@ function measure(scenario: ScenarioRun, run: Run, others: readonly Observer[]): 
   return () => {
     for (const observer of others) observer.finished?.();
     const inClusters = clusters.flatMap(({ state, lines }, shard) => {
-      const rebuild = isSharded ? run.store.state.healing.rebuilds.find((one) => one.shard === shard) : undefined;
+      const rebuild = isSharded ? run.sharded.state.healing.rebuilds.find((one) => one.shard === shard) : undefined;
       const warnings = [...lines, ...listPendingChanges(state, rebuild)];
       return isSharded ? warnings.map((line) => `shard ${shardName(shard)}: ${line}`) : warnings;
     });
     const measured = reportNow((performance.now() - start) / 1_000);
     const stalled = measured.report.healing?.stalled ?? 0;
     const inMachines = isSharded
-      ? [...listEarlierStalls(run.store, stalled), ...listPendingMachineWork(run.store.state)]
+      ? [...listEarlierStalls(run.sharded, stalled), ...listPendingMachineWork(run.sharded.state)]
       : [];
     return { ...measured, state: first.state, leftOut: [...ignored, ...inMachines, ...inClusters] };
   };

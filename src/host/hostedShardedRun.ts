@@ -40,7 +40,7 @@ export type AnyHostedRun = Omit<Pick<HostedRun, keyof HostedRun>, "commands" | "
 };
 
 export class HostedShardedRun implements AnyHostedRun {
-  readonly store: ShardedCluster;
+  readonly sharded: ShardedCluster;
   readonly #runs: readonly HostedRun[];
   /** The locally replayed run, or undefined once its replicas have moved to the hosts. */
   #localRun: ShardedRun | undefined;
@@ -55,7 +55,7 @@ export class HostedShardedRun implements AnyHostedRun {
       const own = { ...inputs, config: shard.state.config, commands: [] };
       return new HostedRun(present(hosts[at], "a shard's host"), scheduling, own, shard);
     });
-    this.store = run.store;
+    this.sharded = run.sharded;
     this.#localRun = run;
     this.#inputs = inputs;
     this.#barrier = run.nextCommandAt;
@@ -66,7 +66,7 @@ export class HostedShardedRun implements AnyHostedRun {
   }
 
   storeParts(playbackRate: number): Partial<Frame> {
-    return buildShardedFrame(this.store, this.#selectedShard, playbackRate, this.#inputs.commands);
+    return buildShardedFrame(this.sharded, this.#selectedShard, playbackRate, this.#inputs.commands);
   }
 
   get #selectedRun(): HostedRun {
@@ -74,7 +74,7 @@ export class HostedShardedRun implements AnyHostedRun {
   }
 
   get clusters(): HostedRun["clusters"] {
-    return this.store.clusters.map((state) => ({ state }));
+    return this.sharded.clusters.map((state) => ({ state }));
   }
 
   get state(): ClusterState {
@@ -82,7 +82,7 @@ export class HostedShardedRun implements AnyHostedRun {
   }
 
   get at(): Micros {
-    return this.store.state.now;
+    return this.sharded.state.now;
   }
 
   get fact(): number {
@@ -94,7 +94,7 @@ export class HostedShardedRun implements AnyHostedRun {
   }
 
   get dueAt(): Micros {
-    const decided = earlier(earlier(this.store.nextAskAt, this.store.nextMoveAt), this.#next?.at ?? NEVER);
+    const decided = earlier(earlier(this.sharded.nextAskAt, this.sharded.nextMoveAt), this.#next?.at ?? NEVER);
     return this.#runs.reduce((due, run) => earlier(due, run.dueAt), decided);
   }
 
@@ -103,7 +103,7 @@ export class HostedShardedRun implements AnyHostedRun {
   }
 
   get scriptEnd(): Micros | undefined {
-    return findScriptEndTime(this.#inputs, this.store.state.commands.length);
+    return findScriptEndTime(this.#inputs, this.sharded.state.commands.length);
   }
 
   inputs(): { readonly inputs: RunInputs; readonly at: Micros } {
@@ -111,7 +111,7 @@ export class HostedShardedRun implements AnyHostedRun {
   }
 
   get #next(): TimedCommand | undefined {
-    return this.#inputs.commands[this.store.state.commands.length];
+    return this.#inputs.commands[this.sharded.state.commands.length];
   }
 
   async handOver(): Promise<void> {
@@ -128,13 +128,13 @@ export class HostedShardedRun implements AnyHostedRun {
     for (;;) {
       const next = this.#next;
       if (next !== undefined && next.at <= this.#barrier) {
-        await this.#applyLifecycle(this.store.apply(next));
+        await this.#applyLifecycle(this.sharded.apply(next));
       } else if (this.#barrier >= until) {
         return true;
-      } else if (this.store.nextMoveAt <= this.#barrier) {
-        await this.#applyLifecycle(this.store.moveOn());
-      } else if (this.store.nextAskAt <= this.#barrier) {
-        this.store.deal();
+      } else if (this.sharded.nextMoveAt <= this.#barrier) {
+        await this.#applyLifecycle(this.sharded.moveOn());
+      } else if (this.sharded.nextAskAt <= this.#barrier) {
+        this.sharded.deal();
       } else {
         await this.#advanceAll(earlier(until, this.#nextStop()));
         if (shouldStop()) return false;
@@ -144,19 +144,19 @@ export class HostedShardedRun implements AnyHostedRun {
 
   /** The next time at which a cluster-wide decision may be due. Shards can run in parallel until then. */
   #nextStop(): Micros {
-    const { nextAskAt, nextMoveAt, nextSecondAt, hasWork } = this.store;
+    const { nextAskAt, nextMoveAt, nextSecondAt, hasWork } = this.sharded;
     const decided = earlier(earlier(nextAskAt, nextMoveAt), later(nextSecondAt, after(this.#barrier, TICK)));
     const stop = earlier(earlier(this.#next?.at ?? NEVER, decided), after(this.#barrier, SLICE));
     if (!hasWork) return stop;
     const first = this.#runs.reduce((due, run) => earlier(due, run.dueAt), NEVER);
     const window = this.#runs.map(({ state }) => lookahead(state.config.network)).reduce(earlier);
     // When a paused replica resumes, the work queued on its machine changes.
-    const nextFaultChange = this.store.clusters.map(nextScheduledFaultAt).reduce(earlier, NEVER);
+    const nextFaultChange = this.sharded.clusters.map(nextScheduledFaultAt).reduce(earlier, NEVER);
     return earlier(earlier(stop, nextFaultChange), after(first, window));
   }
 
   async #advanceAll(stop: Micros): Promise<void> {
-    if (this.store.hasWork) this.store.lineUp(stop);
+    if (this.sharded.hasWork) this.sharded.lineUp(stop);
     if (stop <= after(this.#barrier, TICK)) {
       // Shards that need the same machine at the same time must run in a fixed order.
       for (const run of this.#runs) await run.advance(stop);
@@ -164,7 +164,7 @@ export class HostedShardedRun implements AnyHostedRun {
       await Promise.all(this.#runs.map((run) => run.advance(stop)));
     }
     this.#barrier = stop;
-    this.store.state.now = stop;
+    this.sharded.state.now = stop;
   }
 
   async #applyLifecycle(all: readonly ShardLifecycle[]): Promise<void> {
@@ -183,24 +183,24 @@ export class HostedShardedRun implements AnyHostedRun {
       const next = this.#next?.at ?? NEVER;
       const due = this.#runs.map(({ dueAt }) => dueAt);
       const first = due.reduce(earlier, NEVER);
-      const { nextMoveAt } = this.store;
-      const at = earlier(earlier(first, this.store.nextAskAt), nextMoveAt);
+      const { nextMoveAt } = this.sharded;
+      const at = earlier(earlier(first, this.sharded.nextAskAt), nextMoveAt);
       if (next <= at || at >= end) {
         await this.advance(earlier(next, end));
         return;
       }
       if (nextMoveAt <= at) {
         await this.#advanceAll(at);
-        await this.#applyLifecycle(this.store.moveOn());
+        await this.#applyLifecycle(this.sharded.moveOn());
         continue;
       }
       this.#barrier = after(at, TICK);
-      this.store.state.now = at;
-      if (this.store.nextAskAt <= first) {
-        this.store.deal();
+      this.sharded.state.now = at;
+      if (this.sharded.nextAskAt <= first) {
+        this.sharded.deal();
         continue;
       }
-      if (this.store.hasWork) this.store.lineUp(this.#barrier);
+      if (this.sharded.hasWork) this.sharded.lineUp(this.#barrier);
       await this.#runs[due.indexOf(first)]?.step(this.#barrier);
     }
   }
@@ -215,13 +215,13 @@ export class HostedShardedRun implements AnyHostedRun {
     shard?: number,
   ): Promise<RecordedOutcome> {
     await this.settle();
-    const problem = this.store.problemOf(command, shard);
+    const problem = this.sharded.problemOf(command, shard);
     if (problem !== undefined) return { taken: false, problem };
     beforeApply();
-    const before = this.store.state.commands.length;
+    const before = this.sharded.state.commands.length;
     const recorded = { at: this.at, command, ...(shard === undefined ? {} : { shard }) };
     this.#inputs = withUserCommand(this.#inputs, before, recorded);
-    await this.#applyLifecycle(this.store.apply(recorded));
+    await this.#applyLifecycle(this.sharded.apply(recorded));
     return { taken: true, recorded, before };
   }
 
@@ -229,7 +229,7 @@ export class HostedShardedRun implements AnyHostedRun {
     // Do not advance if a step stopped between simultaneous events.
     const isMidTick = this.#runs.some(({ dueAt }) => dueAt < this.#barrier);
     if (!isMidTick && (this.#localRun === undefined || this.#barrier > this.at)) await this.settle();
-    return { at: this.at, runHash: this.store.hash() };
+    return { at: this.at, runHash: this.sharded.hash() };
   }
 
   look: AnyHostedRun["look"] = (id, name, ...about) => this.#selectedRun.look(id, name, ...about);

@@ -81,7 +81,7 @@ export async function computePreview(
   const own = buildFrame(way.run.state, { ...stands, runId, travelled: travel.travelled(way.run) });
   const frame = { ...own, virtualNow: at, preview: key };
   if (way.run instanceof ShardedRun)
-    return { frame: { ...frame, ...buildShardedFrame(way.run.store, 0, 1, inputs.commands) }, answers: {} };
+    return { frame: { ...frame, ...buildShardedFrame(way.run.sharded, 0, 1, inputs.commands) }, answers: {} };
   const past = await createHistoryQueries(request, { at, event: way.run.event, fact: way.run.fact }, clock);
   // A message diagram needs no searches, so release the run. Each replica that has searched holds a WebAssembly memory,
   // and Chromium takes nearly a second to allocate another when many exist.

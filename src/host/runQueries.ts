@@ -46,7 +46,7 @@ export class RunQueryHandler implements RunQueryHandlers {
   readonly #queue: SerialQueue;
   readonly #clock: RealClock;
   readonly #getTarget: () => QueryTarget;
-  #ledger: { readonly runId: number; readonly of: number | "store"; readonly ledger: ItemLedger } | undefined;
+  #ledger: { readonly runId: number; readonly of: number | "sharded"; readonly ledger: ItemLedger } | undefined;
   #ledgers = 0;
 
   /** `asked` returns the open run, or throws while no run is open. */
@@ -125,7 +125,7 @@ export class RunQueryHandler implements RunQueryHandlers {
 
   async storeItems(known: HoldingsCursor): Promise<ShardedItems> {
     return await this.#lookUp(
-      () => "store",
+      () => "sharded",
       (ledger, { at, clusters }) => {
         const truths = clusters.map(({ state }) => monitorOf(state).truth);
         return ledger.storeItems(at, truths, known);
@@ -135,7 +135,7 @@ export class RunQueryHandler implements RunQueryHandlers {
 
   /** Asks the ledger, which gives each item a number for the page. Another run or another shard gets a new ledger. */
   async #lookUp<Found extends Holdings | ShardedItems>(
-    of: (run: AnyHostedRun) => number | "store",
+    of: (run: AnyHostedRun) => number | "sharded",
     look: (ledger: ItemLedger, run: AnyHostedRun) => Found,
   ): Promise<Found> {
     const { ItemLedger, transferablesOf } = itemQueriesModule.loaded ?? (await itemQueriesModule.load());

@@ -22,7 +22,7 @@ export class ShardHosts {
   }
 
   /** Returns one host per shard, reusing the current hosts if possible. Throws if there is no factory. */
-  of({ store: { state } }: ShardedRun): readonly ReplicaHost[] {
+  of({ sharded: { state } }: ShardedRun): readonly ReplicaHost[] {
     const make = this.#make;
     if (make === undefined) throw new Error("a sharded cluster cannot run here");
     this.#state = state;

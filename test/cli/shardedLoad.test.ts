@@ -60,7 +60,7 @@ function medianAtPeak(seed: number, routing: string): number {
     run.runUntil(at);
     run.command(command);
   }
-  run.store.onAnswer = ({ askedAt, endedAt }) => waits.push(toMillis(between(askedAt, endedAt)));
+  run.sharded.onAnswer = ({ askedAt, endedAt }) => waits.push(toMillis(between(askedAt, endedAt)));
   run.runUntil(peak.until);
   run.hash();
   return quantilesOf(waits).p50 ?? 0;

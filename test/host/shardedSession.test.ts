@@ -41,7 +41,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     const session = await opened({ ...inputs, commands: [scripted] });
     await session.command({ kind: "crash", replicaId: replicaId(2) });
     const frame = await session.pull();
-    const { allShards } = aggregateShards(frame, present(frame.store, "a store"), { ...frame, allShards: undefined });
+    const { allShards } = aggregateShards(frame, present(frame.sharded, "a store"), { ...frame, allShards: undefined });
     const said = allShards?.marks.map((mark) => describeTimelineMark(mark, { leaderships: [] }));
     expect(said).toEqual([expect.stringMatching(/^The script killed m1/), expect.stringMatching(/^You killed m2/)]);
   });
@@ -64,7 +64,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     const stepped = await session.pull();
     await session.seek(seconds(2.5));
     const before = await session.pull();
-    expect(before).toMatchObject({ virtualNow: seconds(2.5), store: { shown: 0 } });
+    expect(before).toMatchObject({ virtualNow: seconds(2.5), sharded: { shown: 0 } });
     expect(before.runHash).toBe(replay(kept.inputs, tinyDataset, seconds(2.5)).hash());
     await session.runTo(seconds(3));
     expect(await session.ask("hashNow")).toEqual(there);
@@ -87,7 +87,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     expect(await session.command({ kind: "addMachine" })).toMatchObject({ taken: true });
     await session.step();
     await session.runTo(seconds(1.02));
-    expect((await session.pull()).store?.moves).toMatchObject([{ to: 5, phase: "copies" }]);
+    expect((await session.pull()).sharded?.moves).toMatchObject([{ to: 5, phase: "copies" }]);
     await session.runTo(seconds(2));
     expect(await session.command({ kind: "removeMachine", machine: replicaId(1) })).toMatchObject({ taken: true });
     expect(await session.command({ kind: "removeMachine", machine: replicaId(2) })).toMatchObject({ taken: true });
@@ -97,8 +97,8 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     const there = await session.ask("hashNow");
     const kept = await session.inputs();
     expect(there.runHash).toBe(replay(kept.inputs, tinyDataset, seconds(4)).hash());
-    const { store } = await session.pull();
-    expect(store?.machines.map(({ id }) => id)).toEqual([3, 4, 5]);
+    const { sharded } = await session.pull();
+    expect(sharded?.machines.map(({ id }) => id)).toEqual([3, 4, 5]);
     // Seek into the middle of the moves, then run forward again.
     await session.seek(seconds(1.03));
     expect((await session.pull()).runHash).toBe(replay(kept.inputs, tinyDataset, seconds(1.03)).hash());
@@ -116,7 +116,7 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     for (let steps = 0; steps < 20; steps += 1) await session.step();
     await session.runTo(seconds(2.5));
     const there = await session.ask("hashNow");
-    expect((await session.pull()).store?.rebuilt).toHaveLength(2);
+    expect((await session.pull()).sharded?.rebuilt).toHaveLength(2);
     expect(there.runHash).toBe(replay((await session.inputs()).inputs, tinyDataset, seconds(2.5)).hash());
     await session.seek(seconds(1.55));
     await session.runTo(seconds(2.5));
@@ -189,9 +189,9 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     const session = await opened();
     await session.command({ kind: "crash", replicaId: replicaId(2) });
     await session.showShard(1);
-    const { store, replicas, config: own } = await session.pull();
+    const { sharded, replicas, config: own } = await session.pull();
     expect(
-      store?.shards.map(({ copies }) => copies.map(({ machine, alive }) => (alive ? machine : -Number(machine)))),
+      sharded?.shards.map(({ copies }) => copies.map(({ machine, alive }) => (alive ? machine : -Number(machine)))),
     ).toEqual([
       [1, -2, 3],
       [-2, 3, 4],

@@ -294,8 +294,8 @@ describe("a sharded cluster", () => {
     await session.runTo(seconds(1.5));
     await session.command({ kind: "crash", replicaId: replicaId(4) });
     expect(live.names).toEqual(["event loop", "m1", "m2", "m3"]);
-    const { store } = await session.pull();
-    const down = store?.shards.flatMap(({ copies }) => copies).filter(({ alive }) => !alive);
+    const { sharded } = await session.pull();
+    const down = sharded?.shards.flatMap(({ copies }) => copies).filter(({ alive }) => !alive);
     expect(down?.map(({ machine }) => machine)).toEqual([4, 4, 4]);
     await session.runTo(seconds(2.5));
     await session.command({ kind: "restart", replicaId: replicaId(4) });

@@ -23,7 +23,7 @@ export function assertValidLifecycles(run: ShardedRun): void {
 }
 
 /** Throws if a machine hosts two replicas of one shard, or a replica is on an unknown machine. */
-export function assertValidPlacement({ store: { state } }: ShardedRun): void {
+export function assertValidPlacement({ sharded: { state } }: ShardedRun): void {
   const there = new Set(state.machines.map(({ id }) => id));
   for (const places of state.table) {
     const copies = places.filter((machine) => machine !== undefined);
@@ -38,7 +38,7 @@ const KINDS = ["addMachine", "removeMachine", "crash", "restart", "wipe", "pause
 /** Picks a random command. Returns undefined if it is not valid right now. */
 function pickChange(run: ShardedRun, draw: (below: number) => number, isKind: (kind: Command["kind"]) => boolean) {
   const kind = KINDS[draw(KINDS.length)] ?? "crash";
-  const { machines } = run.store.state;
+  const { machines } = run.sharded.state;
   const machine = present(machines[draw(machines.length)], "a machine").id;
   const half = machines.map(({ id }) => id).filter(() => draw(2) === 0);
   const rest = machines.map(({ id }) => id).filter((id) => !half.includes(id));
@@ -52,7 +52,7 @@ function pickChange(run: ShardedRun, draw: (below: number) => number, isKind: (k
           : kind === "pause"
             ? { kind, replicaId: machine, lasts: millis(1 + draw(300)) }
             : { kind, replicaId: machine };
-  return isKind(kind) && run.store.problemOf(command) === undefined ? command : undefined;
+  return isKind(kind) && run.sharded.problemOf(command) === undefined ? command : undefined;
 }
 
 /** Injects several changes per second until `until`. `isKind` filters them, and `give` applies them. */
@@ -74,7 +74,7 @@ export function changeMachinesAtRandom(
 
 /** Heals the network and restarts every machine. Returns whether all moves finish within `timeout`. */
 export function healAndAwaitMoves(run: ShardedRun, timeout: Micros): boolean {
-  const { state } = run.store;
+  const { state } = run.sharded;
   run.command({ kind: "heal" });
   for (const { id, isUp } of state.machines) if (!isUp) run.command({ kind: "restart", replicaId: replicaId(id) });
   const end = after(run.at, timeout);

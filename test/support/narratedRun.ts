@@ -34,7 +34,7 @@ export class NarratedRun {
   /** Ignores a command that does not apply at the moment. */
   give(command: Command): void {
     const { run } = this;
-    const problem = run instanceof InlineRun ? validateUserCommand(run.state, command) : run.store.problemOf(command);
+    const problem = run instanceof InlineRun ? validateUserCommand(run.state, command) : run.sharded.problemOf(command);
     if (problem === undefined) run.command(command);
   }
 

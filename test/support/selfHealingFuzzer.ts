@@ -52,7 +52,7 @@ export function healingConfig(seed: number): ShardedConfig {
   return shardedTestConfig(seed, shards, { cluster, workload });
 }
 
-function anyFault(rng: RngState, { store: { state } }: ShardedRun, wipes: boolean): Command {
+function anyFault(rng: RngState, { sharded: { state } }: ShardedRun, wipes: boolean): Command {
   const ids = state.machines.map(({ id }) => id);
   const [one, other] = [pick(rng, ids), pick(rng, ids)];
   const down = state.machines.filter(({ isUp }) => !isUp);
@@ -88,10 +88,10 @@ export function runSelfHealingFuzz(
     // Aim half of the commands at a rebuild in progress, if there is one.
     const [end, isEager] = [after(run.at, millis(pick(rng, [30, 300, 800, 1_500]))), nextChance(rng, 0.5)];
     do run.runUntil(after(run.at, millis(30)));
-    while (run.at < end && !(isEager && run.store.state.healing.rebuilds.length > 0));
+    while (run.at < end && !(isEager && run.sharded.state.healing.rebuilds.length > 0));
     look?.(run);
     const command = anyFault(rng, run, wipes);
-    if (run.store.problemOf(command) === undefined) run.command(command);
+    if (run.sharded.problemOf(command) === undefined) run.command(command);
     assertValidPlacement(run);
     look?.(run);
   }
@@ -100,7 +100,7 @@ export function runSelfHealingFuzz(
 
 /** Heals every fault, lets the cluster settle, and lists whatever is still wrong. */
 export function healAndFindViolations(run: ShardedRun): readonly string[] {
-  const { state, clusters } = run.store;
+  const { state, clusters } = run.sharded;
   run.command({ kind: "heal" });
   for (const { id, isUp } of state.machines) if (!isUp) run.command({ kind: "restart", replicaId: id });
   run.runUntil(after(run.at, seconds(3)));

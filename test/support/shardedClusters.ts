@@ -50,7 +50,7 @@ export function captureShardedFrame(run: ShardedRun, shown = 0): Frame {
   const cluster = run.shards[shown];
   if (cluster === undefined) throw new Error("There is no such shard.");
   const picture = captureRunFrame(cluster);
-  const parts = buildShardedFrame(run.store, shown, picture.playbackRate);
+  const parts = buildShardedFrame(run.sharded, shown, picture.playbackRate);
   return { ...picture, ...parts, travelled: { ...picture.travelled, end: parts.virtualNow } };
 }
 

@@ -418,11 +418,11 @@ export function crossValidateScenario(file: ScenarioFile): Problem {
   });
   const actionProblem = (path: JsonPath, action: ActionFile) =>
     shardProblem(file, path, action) ?? leftOutProblem(path, action) ?? verbProblem(topologyFor(action), path, action);
-  const store = file.shards && {
+  const sharded = file.shards && {
     shards: buildShardsConfig(file.shards).count,
     machines: machinesIn(file, file.shards),
   };
-  const named = { replicas: ever.replicas, clients: topology.clients, store };
+  const named = { replicas: ever.replicas, clients: topology.clients, sharded };
   return (
     clusterProblem(file, topology) ??
     validateOverloadOptions(file) ??

@@ -141,7 +141,7 @@ const shardedPaths: ReadonlyMap<string, MetricUnit> = new Map(
 export interface TopologySize {
   readonly replicas: number;
   readonly clients: number;
-  readonly store?: { readonly shards: number; readonly machines: number } | undefined;
+  readonly sharded?: { readonly shards: number; readonly machines: number } | undefined;
 }
 
 /** Replaces replica, client, machine and shard names with `r1`, `c1`, `m1` and `A`, as in the tables above. */
@@ -162,13 +162,13 @@ export function reportMetricUnit(path: string): MetricUnit | undefined {
 /** Returns the metric's unit or, if this topology has no such metric, an error message and the offending name. */
 export function resolveMetric(
   path: string,
-  { replicas, clients, store }: TopologySize,
+  { replicas, clients, sharded }: TopologySize,
 ): MetricUnit | readonly [string, string?] {
-  const paths = store === undefined ? clusterPaths : shardedPaths;
+  const paths = sharded === undefined ? clusterPaths : shardedPaths;
   const common = canonicalPath(path);
   const unit = paths.get(common);
   if (unit === undefined) {
-    if (store === undefined && shardedPaths.has(common))
+    if (sharded === undefined && shardedPaths.has(common))
       return ['only a sharded cluster reports this figure. Add "shards" to the scenario, or remove the limit.'];
     return [`unknown report figure. Did you mean "${nearestWord(path, [...paths.keys()])}"?`];
   }
@@ -178,9 +178,9 @@ export function resolveMetric(
   const [, client] = /\.c(\d+)\./.exec(path) ?? [];
   if (Number(client) > clients) return [`must name one of the clients c1 to c${clients}`, `c${client}`];
   if (Number(replica) > replicas) return [`must name one of the replicas r1 to r${replicas}`, `r${replica}`];
-  if (store === undefined) return unit;
-  if (Number(machine) > store.machines)
-    return [`must name one of the machines m1 to m${store.machines}`, `m${machine}`];
-  if (shard === undefined || shardNamed(shard) < store.shards) return unit;
-  return [`must name one of the shards A to ${shardName(store.shards - 1)}`, shard];
+  if (sharded === undefined) return unit;
+  if (Number(machine) > sharded.machines)
+    return [`must name one of the machines m1 to m${sharded.machines}`, `m${machine}`];
+  if (shard === undefined || shardNamed(shard) < sharded.shards) return unit;
+  return [`must name one of the shards A to ${shardName(sharded.shards - 1)}`, shard];
 }

@@ -321,7 +321,7 @@ export interface Frame {
   readonly runHash: HashText;
   readonly config: RunConfig;
   /** The whole sharded cluster, if the run has shards. The rest of the frame then describes one shard. */
-  readonly store?: ShardedClusterFrame | undefined;
+  readonly sharded?: ShardedClusterFrame | undefined;
   /** Every replica that the run has had, by slot: also those that have left. */
   readonly replicas: readonly ReplicaFrame[];
   /** The membership; undefined before the first operator request, when all `replicas` are voters. */

@@ -52,7 +52,7 @@ function measureCluster(
 }
 
 function measureShardedCluster(
-  { store, clusters }: ShardedRun,
+  { sharded, clusters }: ShardedRun,
   title: string,
   others: readonly Observer[],
 ): Reporter<Reported> {
@@ -66,25 +66,25 @@ function measureShardedCluster(
     const reportNow = measureCluster(cluster, `${title}, shard ${shardName(shard)}`, observers);
     return (wallSeconds) => ({ ...reportNow(wallSeconds), exposure });
   });
-  store.beforeChange = (at) => {
+  sharded.beforeChange = (at) => {
     for (const exposure of exposures) exposure.advanceTo(at);
   };
-  store.onAnswer = (answer) => {
+  sharded.onAnswer = (answer) => {
     counts.note(answer);
     for (const other of others) other.merged?.(answer);
   };
-  store.onMove = (news) => {
-    counts.noteMove(news, store);
+  sharded.onMove = (news) => {
+    counts.noteMove(news, sharded);
     for (const other of others) other.moved?.(news);
   };
-  store.onRebuild = (news) => {
+  sharded.onRebuild = (news) => {
     counts.noteRebuild(news);
     for (const other of others) other.rebuilt?.(news);
   };
   return (wallSeconds) => {
-    store.settle();
+    sharded.settle();
     const shards = reporters.map((reportNow) => reportNow(wallSeconds));
-    const report = buildShardedReport(store, shards, counts, { title, wallSeconds });
+    const report = buildShardedReport(sharded, shards, counts, { title, wallSeconds });
     return { report, latencies: mergeShardLatencies(shards, counts) };
   };
 }

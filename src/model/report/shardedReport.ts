@@ -134,21 +134,21 @@ export function mergeShardLatencies(shards: readonly MeasuredShard[], { waits }:
 
 /** The report on a sharded cluster in its current state. */
 export function buildShardedReport(
-  store: ShardedCluster,
+  sharded: ShardedCluster,
   shards: readonly MeasuredShard[],
   counts: ShardedCounts,
   { title, wallSeconds }: Pick<Report, "title" | "wallSeconds">,
 ): Report {
-  const { config, now } = store.state;
+  const { config, now } = sharded.state;
   const reports = shards.map(({ report }) => report);
   const total = (of: (report: Report) => number) => sum(shards, ({ report }) => of(report));
-  const clients = buildClientsReport(collectRequestStreams(store), now);
+  const clients = buildClientsReport(collectRequestStreams(sharded), now);
   const searches = clients.searches.succeeded;
   const { mean: recall, least: leastRecall } = counts.recall;
   return {
     title,
     seed: config.seed,
-    runHash: store.hash(),
+    runHash: sharded.hash(),
     virtualSeconds: toSeconds(now),
     wallSeconds,
     events: total(({ events }) => events),
@@ -201,7 +201,7 @@ export function buildShardedReport(
     moves: counts.moves,
     healing: { ...counts.healing, stalled: sum(shards, ({ exposure }) => countStalledRebuilds(exposure)) },
     exposure: summarizeExposure(shards.map(({ exposure }) => exposure)),
-    machines: machinesOf(store),
+    machines: machinesOf(sharded),
     shards: Object.fromEntries(reports.map((report, shard) => [shardName(shard), report])),
   };
 }

@@ -124,15 +124,15 @@ const PROCESS_COMMANDS: ReadonlySet<Command["kind"]> = new Set(["crash", "pause"
  * The command that one shard of a sharded cluster gets because of `command`; undefined if it does not concern the
  * shard.
  */
-export function commandForShard(store: TranslationContext, command: Command, shard: number): Command | undefined {
-  const { clusters, state } = store;
+export function commandForShard(sharded: TranslationContext, command: Command, shard: number): Command | undefined {
+  const { clusters, state } = sharded;
   const { table, moves } = state;
   if (CLUSTER_LEVEL_COMMANDS.has(command.kind)) return undefined;
   if (command.kind === "write") {
     const { draft } = command;
-    if (shardOfWrite(store, draft.id, draft.kind === "put" ? draft.values : undefined) !== shard) return undefined;
+    if (shardOfWrite(sharded, draft.id, draft.kind === "put" ? draft.values : undefined) !== shard) return undefined;
   }
-  if (command.kind === "search" && !searchedShards(store, command.values).includes(shard)) return undefined;
+  if (command.kind === "search" && !searchedShards(sharded, command.values).includes(shard)) return undefined;
   const own = translateCommand(present(table[shard], "the machines of a shard"), command);
   const hasStopped = (copy: ReplicaId) =>
     moves.some((move) => move.shard === shard && move.copy === copy && move.phase === "stopped");
@@ -150,11 +150,11 @@ export function commandForShard(store: TranslationContext, command: Command, sha
 
 /** For each shard, the command that it gets because of `command`, if any. If `shard` is given, no other gets one. */
 export function commandsByShard(
-  store: TranslationContext,
+  sharded: TranslationContext,
   command: Command | SelectorCommand,
   shard?: number,
 ): readonly (Command | SelectorCommand | undefined)[] {
-  const { table } = store.state;
+  const { table } = sharded.state;
   if (shard !== undefined) return table.map((_, at) => (at === shard ? command : undefined));
   if (command.kind === "leftOut") {
     return table.map((copies) => {
@@ -164,7 +164,7 @@ export function commandsByShard(
   }
   // If the sharded cluster found no machine for the command, no shard finds a replica either, and each reports that.
   if (command.kind === "aimed" || command.kind === "nextMessage") return table.map(() => command);
-  return table.map((_, at) => commandForShard(store, command, at));
+  return table.map((_, at) => commandForShard(sharded, command, at));
 }
 
 const FIXED_REPLICA_COUNT = 'Every shard has the number of replicas given by "cluster.replicas"';

@@ -85,8 +85,8 @@ export function placementRulesOf({ config }: ShardedState): PlacementRules {
 }
 
 /** The cluster state for the placement algorithm, without the replicas that are being removed. */
-export function placementStateOf(store: ShardedWorld, missing = listUnresponsiveReplicas(store)): PlacementState {
-  const { state, clusters } = store;
+export function placementStateOf(sharded: ShardedWorld, missing = listUnresponsiveReplicas(sharded)): PlacementState {
+  const { state, clusters } = sharded;
   const { moves, now, healing } = state;
   const table = clusters.map((cluster, shard) => {
     const rebuild = healing.rebuilds.find((one) => one.shard === shard);
@@ -101,7 +101,7 @@ export function placementStateOf(store: ShardedWorld, missing = listUnresponsive
     moves,
     missing,
     rebuilds: healing.rebuilds,
-    leads: leaderMachinesOf(store),
+    leads: leaderMachinesOf(sharded),
     reaches: (from, to) => reaches(state, from, to),
   };
 }
@@ -122,13 +122,13 @@ function findRebuildTime(
 }
 
 /** The missing replicas that are not being replaced yet, each with the machine that would host its replacement. */
-export function findMissingReplicas(store: ShardedWorld): readonly MissingReplica[] {
-  const unheard = listUnresponsiveReplicas(store);
+export function findMissingReplicas(sharded: ShardedWorld): readonly MissingReplica[] {
+  const unheard = listUnresponsiveReplicas(sharded);
   if (unheard.length === 0) return [];
-  const healed = placeMissingReplicas(placementRulesOf(store.state), placementStateOf(store, unheard));
+  const healed = placeMissingReplicas(placementRulesOf(sharded.state), placementStateOf(sharded, unheard));
   return unheard.map((one) => {
     const to = healed[one.shard]?.[slotOf(one.copy)];
     if (to === one.machine) return { ...one, to: undefined, obstacle: one.obstacle ?? "room" };
-    return { ...one, to, givenUpAt: findRebuildTime(store.state, one, to) };
+    return { ...one, to, givenUpAt: findRebuildTime(sharded.state, one, to) };
   });
 }

@@ -39,16 +39,16 @@ function leaderContactsOf({ state }: ShardedWorld, shard: number): LeaderContact
 }
 
 /** Records a new phase of a replacement, and reports it to the run hash and to the observer. */
-function report(store: ShardedWorld, rebuild: Rebuild, what: RebuildEvent["what"]): void {
-  const { hash, now: at, healing } = store.state;
+function report(sharded: ShardedWorld, rebuild: Rebuild, what: RebuildEvent["what"]): void {
+  const { hash, now: at, healing } = sharded.state;
   const { phase: _, ...told } = rebuild;
   const { shard, copy, from, to } = rebuild;
   healing.rebuilds = [...healing.rebuilds.filter((one) => one.shard !== shard), rebuild];
   feedInteger(hash, at);
   for (const number of [HashCode[what], shard, copy, from, to]) feedUint32(hash, number);
-  const news = { ...told, at, what, bytes: bytesOfDisk(memberOf(clusterOf(store, shard), copy).disk) };
+  const news = { ...told, at, what, bytes: bytesOfDisk(memberOf(clusterOf(sharded, shard), copy).disk) };
   if (what === "rebuilt") healing.rebuilt.push(news);
-  store.onRebuild?.(news);
+  sharded.onRebuild?.(news);
 }
 
 function setMachine(state: ShardedState, shard: number, copy: ReplicaId, machine: MachineId | undefined): void {
@@ -56,9 +56,9 @@ function setMachine(state: ShardedState, shard: number, copy: ReplicaId, machine
 }
 
 /** Starts a new replica on the machine `to`, and requests that it replace a lost replica. */
-function beginReplacement(store: ShardedWorld, { shard, copy: lost, machine: from }: MissingReplica, to: MachineId) {
-  const { state } = store;
-  const cluster = clusterOf(store, shard);
+function beginReplacement(sharded: ShardedWorld, { shard, copy: lost, machine: from }: MissingReplica, to: MachineId) {
+  const { state } = sharded;
+  const cluster = clusterOf(sharded, shard);
   const copy = replicaId(cluster.members.length + 1);
   // The lost replica may come back after the new replica becomes a voter, and may even become leader.
   const order = { kind: "replaceReplica", replicaId: lost, handOver: true, stepwise: true } as const;
@@ -66,8 +66,8 @@ function beginReplacement(store: ShardedWorld, { shard, copy: lost, machine: fro
   setMachine(state, shard, copy, to);
   syncShardNetwork(state, shard, cluster);
   inheritMachineFaults(state, cluster, shard, copy);
-  leaderContactsOf(store, shard).heardAt[slotOf(copy)] = state.now;
-  report(store, { shard, lost, from, copy, to, begunAt: state.now, phase: "learns" }, "begun");
+  leaderContactsOf(sharded, shard).heardAt[slotOf(copy)] = state.now;
+  report(sharded, { shard, lost, from, copy, to, begunAt: state.now, phase: "learns" }, "begun");
   return started;
 }
 
@@ -75,11 +75,11 @@ function beginReplacement(store: ShardedWorld, { shard, copy: lost, machine: fro
  * Tracks a replacement until it is a voter. Cancels it if the lost replica responds first, or if the replacement is
  * lost too.
  */
-function followLearner(store: ShardedWorld, rebuild: Rebuild, healAfter: Micros): void {
+function followLearner(sharded: ShardedWorld, rebuild: Rebuild, healAfter: Micros): void {
   const { shard, lost, copy, begunAt } = rebuild;
-  const [cluster, hearing] = [clusterOf(store, shard), leaderContactsOf(store, shard)];
+  const [cluster, hearing] = [clusterOf(sharded, shard), leaderContactsOf(sharded, shard)];
   if (membershipOf(cluster, copy) === "voter") {
-    report(store, { ...rebuild, phase: "votes" }, "rebuilt");
+    report(sharded, { ...rebuild, phase: "votes" }, "rebuilt");
     return;
   }
   const written = liveLeader(cluster)?.status.members;
@@ -89,22 +89,22 @@ function followLearner(store: ShardedWorld, rebuild: Rebuild, healAfter: Micros)
   const isLostToo = isSettled(hearing, cluster) && between(heardAt(copy), cluster.now) >= healAfter;
   if (hasOrder && heardAt(lost) <= begunAt && !isLostToo) return;
   if (hasOrder) executeCommand(cluster, { kind: "cancelOrder" }, { by: "order" });
-  report(store, { ...rebuild, phase: "calledOff" }, "calledOff");
+  report(sharded, { ...rebuild, phase: "calledOff" }, "calledOff");
 }
 
 /**
  * Completes a replacement once the outgoing replica is no longer a member. Repeats the removal request if the leader
  * rejected it.
  */
-function followLeaver(store: ShardedWorld, rebuild: Rebuild): void {
-  const { healing } = store.state;
-  const cluster = clusterOf(store, rebuild.shard);
+function followLeaver(sharded: ShardedWorld, rebuild: Rebuild): void {
+  const { healing } = sharded.state;
+  const cluster = clusterOf(sharded, rebuild.shard);
   const hasOrder = (cluster.group?.orders.length ?? 0) > 0;
   const [members, leaver] = [committedMembers(cluster), leavingReplicaOf(rebuild)];
   if (rebuild.phase === "votes" && !members.voters.includes(rebuild.copy)) {
     // After wipes, an election can roll back the new replica's promotion. The lost replica then remains a member.
     if (hasOrder) executeCommand(cluster, { kind: "cancelOrder" }, { by: "order" });
-    report(store, { ...rebuild, phase: "calledOff" }, "calledOff");
+    report(sharded, { ...rebuild, phase: "calledOff" }, "calledOff");
     return;
   }
   if (hasOrder) return;
@@ -116,12 +116,12 @@ function followLeaver(store: ShardedWorld, rebuild: Rebuild): void {
 }
 
 /** Frees the machines of removed replicas. A partitioned replica keeps running until the partition heals. */
-function releaseRemovedReplicas(store: ShardedWorld, shard: number): readonly LifecycleRequest[] {
-  const { state } = store;
-  const cluster = clusterOf(store, shard);
+function releaseRemovedReplicas(sharded: ShardedWorld, shard: number): readonly LifecycleRequest[] {
+  const { state } = sharded;
+  const cluster = clusterOf(sharded, shard);
   const { group } = cluster;
   if (group === undefined) return [];
-  const lead = leaderMachinesOf(store)[shard];
+  const lead = leaderMachinesOf(sharded)[shard];
   return cluster.members.flatMap((member) => {
     const { id, alive, conditions } = member;
     const [machine, membership] = [state.table[shard]?.[slotOf(id)], membershipOf(cluster, id)];
@@ -135,56 +135,56 @@ function releaseRemovedReplicas(store: ShardedWorld, shard: number): readonly Li
 }
 
 /** True if no other replacement is using this sender or this receiver. Shards without a majority do not count. */
-function areMachinesIdle(store: ShardedWorld, sender: MachineId | undefined, taker: MachineId): boolean {
-  const leads = leaderMachinesOf(store);
-  return !store.state.healing.rebuilds.some(
+function areMachinesIdle(sharded: ShardedWorld, sender: MachineId | undefined, taker: MachineId): boolean {
+  const leads = leaderMachinesOf(sharded);
+  return !sharded.state.healing.rebuilds.some(
     ({ shard, to, phase }) =>
       phase === "learns" &&
-      leaderContactsOf(store, shard).majoritySince !== undefined &&
-      machineOf(store.state, to)?.isUp === true &&
+      leaderContactsOf(sharded, shard).majoritySince !== undefined &&
+      machineOf(sharded.state, to)?.isUp === true &&
       (to === taker || leads[shard] === sender),
   );
 }
 
 /** Starts to replace a missing replica, if its timeout has passed and nothing blocks the replacement. */
-function replaceIfDue(store: ShardedWorld, missing: MissingReplica): readonly ShardLifecycle[] {
-  const { state } = store;
+function replaceIfDue(sharded: ShardedWorld, missing: MissingReplica): readonly ShardLifecycle[] {
+  const { state } = sharded;
   const { shard, copy, givenUpAt, to } = missing;
-  const [cluster, hearing] = [clusterOf(store, shard), leaderContactsOf(store, shard)];
+  const [cluster, hearing] = [clusterOf(sharded, shard), leaderContactsOf(sharded, shard)];
   if (to === undefined || givenUpAt > state.now || !hearing.silent.includes(copy)) return [];
   const move = state.moves.find((one) => one.shard === shard);
   if (move !== undefined) {
     // A replica that stopped for a move that cannot finish is not lost. It restarts on its old machine.
     hearing.heardAt[slotOf(move.copy)] = state.now;
-    return cancelMove(store, move, true);
+    return cancelMove(sharded, move, true);
   }
   const isChanging =
     state.healing.rebuilds.some((one) => one.shard === shard) || (cluster.group?.orders.length ?? 0) > 0;
   if (isChanging || !isSettled(hearing, cluster) || state.table[shard]?.includes(to) === true) return [];
-  if (!hasCapacity(state, to) || !areMachinesIdle(store, leaderMachinesOf(store)[shard], to)) return [];
-  return [{ shard, orders: beginReplacement(store, missing, to) }];
+  if (!hasCapacity(state, to) || !areMachinesIdle(sharded, leaderMachinesOf(sharded)[shard], to)) return [];
+  return [{ shard, orders: beginReplacement(sharded, missing, to) }];
 }
 
 /** Polls every shard and schedules the next poll. All earlier events must have been processed. */
-export function pollShardHealth(store: ShardedWorld): readonly ShardLifecycle[] {
-  const { state, clusters } = store;
+export function pollShardHealth(sharded: ShardedWorld): readonly ShardLifecycle[] {
+  const { state, clusters } = sharded;
   const { healing, config, now, table } = state;
   const healAfter = present(healingTime(config), "the time after which a store heals");
   healing.nextAt = after(now, micros(HEARTBEATS_PER_POLL * config.cluster.heartbeatInterval));
-  for (const [shard, cluster] of clusters.entries()) pollLeader(leaderContactsOf(store, shard), cluster);
+  for (const [shard, cluster] of clusters.entries()) pollLeader(leaderContactsOf(sharded, shard), cluster);
   for (const rebuild of healing.rebuilds) {
-    if (rebuild.phase === "learns") followLearner(store, rebuild, healAfter);
-    else followLeaver(store, rebuild);
+    if (rebuild.phase === "learns") followLearner(sharded, rebuild, healAfter);
+    else followLeaver(sharded, rebuild);
   }
-  const ended = clusters.map((_, shard) => ({ shard, orders: releaseRemovedReplicas(store, shard) }));
-  const missing = findMissingReplicas(store);
-  const begun = missing.flatMap((one) => replaceIfDue(store, one));
+  const ended = clusters.map((_, shard) => ({ shard, orders: releaseRemovedReplicas(sharded, shard) }));
+  const missing = findMissingReplicas(sharded);
+  const begun = missing.flatMap((one) => replaceIfDue(sharded, one));
   const damage = [
     ...missing.map(({ shard, copy, obstacle }) => [shard, copy, obstacle]),
     ...healing.rebuilds.map(({ shard, copy, phase }) => [shard, copy, phase]),
   ].join();
-  const replanned = damage === healing.damage && table === state.table ? [] : planRebalancing(store);
+  const replanned = damage === healing.damage && table === state.table ? [] : planRebalancing(sharded);
   healing.damage = damage;
-  settleMachines(store);
+  settleMachines(sharded);
   return [...ended, ...begun, ...replanned].filter(({ orders }) => orders.length > 0);
 }

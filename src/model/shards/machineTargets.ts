@@ -17,20 +17,20 @@ type CommandPredicate = (command: Command) => boolean;
  * Returns the command with its selector resolved to a machine, or unchanged if it has no selector or nothing matches.
  */
 export function resolveMachineTarget(
-  store: ShardedWorld,
+  sharded: ShardedWorld,
   command: Command | SelectorCommand,
   isOpen: CommandPredicate,
 ): Command | SelectorCommand {
   if (command.kind !== "aimed") return command;
   const { aim, label, verb, was } = command;
-  const { aims, config } = store.state;
+  const { aims, config } = sharded.state;
   const { found } = aims;
   const machine =
     aim === "same"
       ? found.get(label)
       : aim === "random"
-        ? pickRandomMachine(store, verb, isOpen)
-        : LEADER_RESOLVERS[kindOfCluster(config.cluster)](store, was);
+        ? pickRandomMachine(sharded, verb, isOpen)
+        : LEADER_RESOLVERS[kindOfCluster(config.cluster)](sharded, was);
   if (machine === undefined) {
     found.delete(label);
     return command;
@@ -59,13 +59,13 @@ export function leaderMachinesOf({ clusters, state: { table } }: ShardedWorld): 
 
 /** The machine for a command that is aimed at the leader. `was` is the machine that it hit when the user gave it. */
 const LEADER_RESOLVERS: Readonly<
-  Record<ClusterKind, (store: ShardedWorld, was: MachineId | undefined) => MachineId | undefined>
-> = { led: machineWithMostLeaders, leaderless: (store, was) => was ?? lastWriter(store) };
+  Record<ClusterKind, (sharded: ShardedWorld, was: MachineId | undefined) => MachineId | undefined>
+> = { led: machineWithMostLeaders, leaderless: (sharded, was) => was ?? lastWriter(sharded) };
 
 /** The machine on which the most shards have their leader; of several, the machine with the lowest number. */
-function machineWithMostLeaders(store: ShardedWorld): MachineId | undefined {
-  const leads = leaderMachinesOf(store);
-  const ranked = store.state.machines.map(({ id }) => ({ id, shards: leads.filter((one) => one === id).length }));
+function machineWithMostLeaders(sharded: ShardedWorld): MachineId | undefined {
+  const leads = leaderMachinesOf(sharded);
+  const ranked = sharded.state.machines.map(({ id }) => ({ id, shards: leads.filter((one) => one === id).length }));
   const [first] = ranked.sort((a, b) => b.shards - a.shards || a.id - b.id);
   return first === undefined || first.shards === 0 ? undefined : first.id;
 }

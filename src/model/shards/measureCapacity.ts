@@ -65,9 +65,9 @@ function measureWriteThroughput(config: RunConfig, dataset: DatasetContent, size
 function measureSearchLatency(config: RunConfig, dataset: DatasetContent, size: ShardedClusterSize): number {
   const run = new ShardedRun(createBenchmarkConfig(config, size, { searchesPerSecond: 2 }), dataset);
   const times: number[] = [];
-  run.store.onAnswer = ({ askedAt, endedAt }) => times.push(toMillis(between(askedAt, endedAt)));
+  run.sharded.onAnswer = ({ askedAt, endedAt }) => times.push(toMillis(between(askedAt, endedAt)));
   run.runUntil(micros(END * 4));
-  run.store.settle();
+  run.sharded.settle();
   return quantilesOf(times).p50 ?? 0;
 }
 

@@ -21,16 +21,16 @@ const REACHABILITY_COMMANDS: ReadonlySet<Command["kind"]> = new Set([
 ]);
 
 /** Applies a command to the machines. Returns instructions to restart replicas whose move was cancelled. */
-export function applyToMachines(store: ShardedWorld, command: Command, numbers: FaultIds): readonly ShardLifecycle[] {
-  const { state } = store;
+export function applyToMachines(sharded: ShardedWorld, command: Command, numbers: FaultIds): readonly ShardLifecycle[] {
+  const { state } = sharded;
   if (command.kind === "addMachine") {
     admitMachine(state);
     state.healing.joinedAt.set(replicaId(state.lastMachine), state.now);
-    return planRebalancing(store);
+    return planRebalancing(sharded);
   }
   if (command.kind === "removeMachine") {
     present(machineOf(state, command.machine), "the machine that leaves").isLeaving = true;
-    return planRebalancing(store);
+    return planRebalancing(sharded);
   }
   recordOnMachines(state, command, numbers);
   if (!REACHABILITY_COMMANDS.has(command.kind)) return [];
@@ -38,28 +38,28 @@ export function applyToMachines(store: ShardedWorld, command: Command, numbers: 
   if (state.healing.nextAt < NEVER) state.healing.nextAt = state.now;
   const struck = command.kind === "crash" || command.kind === "wipe" ? command.replicaId : undefined;
   const stopped = state.moves.filter(({ from, to }) => from === struck || to === struck);
-  const orders = stopped.flatMap((move) => cancelMove(store, move, move.to === struck));
-  return [...orders, ...planRebalancing(store)];
+  const orders = stopped.flatMap((move) => cancelMove(sharded, move, move.to === struck));
+  return [...orders, ...planRebalancing(sharded)];
 }
 
 /** Recomputes the target placement, and cancels the moves that it makes pointless. */
-export function planRebalancing(store: ShardedWorld): readonly ShardLifecycle[] {
-  const { state } = store;
+export function planRebalancing(sharded: ShardedWorld): readonly ShardLifecycle[] {
+  const { state } = sharded;
   const { moves, table } = state;
-  const aim = computeTargetPlacement(placementRulesOf(state), placementStateOf(store));
+  const aim = computeTargetPlacement(placementRulesOf(state), placementStateOf(sharded));
   const wanted = table.map((places, shard) => places.map((machine, slot) => aim[shard]?.[slot] ?? machine));
   state.wanted = deepEqual(wanted, table) ? table : wanted;
   const isInVain = ({ shard, copy, to, phase }: Move) =>
     phase !== "stopped" && state.wanted[shard]?.[slotOf(copy)] !== to;
-  return moves.filter(isInVain).flatMap((move) => cancelMove(store, move, false));
+  return moves.filter(isInVain).flatMap((move) => cancelMove(sharded, move, false));
 }
 
 /** Cancels a move. With `startsAgain`, a replica that had stopped for the move is restarted. */
-export function cancelMove(store: ShardedWorld, move: Move, startsAgain: boolean): readonly ShardLifecycle[] {
-  const { state, clusters } = store;
+export function cancelMove(sharded: ShardedWorld, move: Move, startsAgain: boolean): readonly ShardLifecycle[] {
+  const { state, clusters } = sharded;
   const { shard, copy, from, phase } = move;
   state.moves = state.moves.filter((one) => one !== move);
-  reportMove(store, move, "calledOff");
+  reportMove(sharded, move, "calledOff");
   if (!startsAgain || phase !== "stopped" || machineOf(state, from)?.isUp !== true) return [];
   return [{ shard, orders: startMovedReplica(state, present(clusters[shard], "a shard"), shard, copy) }];
 }
@@ -81,8 +81,8 @@ function listUnstartedMoves({
 }
 
 /** Removes machines that are no longer needed, and begins every move that can begin. Called after every change. */
-export function settleMachines(store: ShardedWorld): void {
-  const { state } = store;
+export function settleMachines(sharded: ShardedWorld): void {
+  const { state } = sharded;
   if (state.machines.some(({ isLeaving }) => isLeaving)) {
     const isUsed = (id: MachineId) => hostsReplicas(state.table, id) || state.moves.some(({ to }) => to === id);
     state.machines = state.machines.filter(({ id, isLeaving }) => !isLeaving || isUsed(id));
@@ -91,7 +91,7 @@ export function settleMachines(store: ShardedWorld): void {
   for (const way of listUnstartedMoves(state)) {
     const { shard, from, to } = way;
     const isFree = !state.moves.some((move) => move.shard === shard) && state.table[shard]?.includes(to) === false;
-    if (isFree && hasCapacity(state, to) && reaches(state, from, to)) beginMove(store, way);
+    if (isFree && hasCapacity(state, to) && reaches(state, from, to)) beginMove(sharded, way);
   }
 }
 
@@ -106,11 +106,11 @@ export function nextMoveAt({ state, clusters }: ShardedWorld): Micros {
 }
 
 /** Continues the moves that are due. Everything before this instant must have happened in every shard. */
-export function continueMoves(store: ShardedWorld): readonly ShardLifecycle[] {
-  const { moves, now } = store.state;
+export function continueMoves(sharded: ShardedWorld): readonly ShardLifecycle[] {
+  const { moves, now } = sharded.state;
   const due = moves.filter(({ nextAt }) => nextAt <= now);
-  const orders = due.map((move) => ({ shard: move.shard, orders: continueMove(store, move) }));
-  settleMachines(store);
+  const orders = due.map((move) => ({ shard: move.shard, orders: continueMove(sharded, move) }));
+  settleMachines(sharded);
   return orders;
 }
 

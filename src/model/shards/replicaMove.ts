@@ -38,18 +38,18 @@ const DRAIN_DELAY = millis(60);
 const HashCode = { begun: 1, arrived: 2, calledOff: 3 } as const;
 
 /** Reports an event of a move to the run hash and to the observer. */
-export function reportMove(store: ShardedWorld, { shard, copy, from, to }: Move, what: MoveEvent["what"]): void {
-  const { hash, now: at } = store.state;
+export function reportMove(sharded: ShardedWorld, { shard, copy, from, to }: Move, what: MoveEvent["what"]): void {
+  const { hash, now: at } = sharded.state;
   feedInteger(hash, at);
   for (const number of [HashCode[what], shard, copy, from, to]) feedUint32(hash, number);
   const news: MoveEvent = { at, what, shard, copy, from, to };
-  if (what === "arrived") store.state.arrived.push(news);
-  store.onMove?.(news);
+  if (what === "arrived") sharded.state.arrived.push(news);
+  sharded.onMove?.(news);
 }
 
 /** Starts moving a replica to another machine. */
-export function beginMove(store: ShardedWorld, way: Pick<ReplicaMove, "shard" | "copy" | "from" | "to">): void {
-  const { state, clusters } = store;
+export function beginMove(sharded: ShardedWorld, way: Pick<ReplicaMove, "shard" | "copy" | "from" | "to">): void {
+  const { state, clusters } = sharded;
   const { shard, copy, from, to } = way;
   state.movesBegun += 1;
   // Each move has its own random streams.
@@ -72,19 +72,20 @@ export function beginMove(store: ShardedWorld, way: Pick<ReplicaMove, "shard" | 
     committed: undefined,
   };
   state.moves = [...state.moves, move].sort((a, b) => a.shard - b.shard);
-  reportMove(store, move, "begun");
+  reportMove(sharded, move, "begun");
 }
 
 /** Continues a move that is due. Everything before this instant must have happened in every shard. */
-export function continueMove(store: ShardedWorld, move: Move): readonly LifecycleRequest[] {
-  const { state, clusters } = store;
+export function continueMove(sharded: ShardedWorld, move: Move): readonly LifecycleRequest[] {
+  const { state, clusters } = sharded;
   const cluster = present(clusters[move.shard], "a shard");
   const isThere = move.underWay !== undefined;
   move.left -= move.underWay ?? 0;
   move.underWay = undefined;
   move.isWaiting = false;
   if (!canTransfer(state, move)) return look(state, move);
-  if (move.phase === "stopped") return isThere ? completeMove(store, cluster, move) : sendChunk(state, move, move.left);
+  if (move.phase === "stopped")
+    return isThere ? completeMove(sharded, cluster, move) : sendChunk(state, move, move.left);
   const chunk = bytesOfItems(state, ITEMS_PER_CHUNK);
   const wasLost = move.phase === "copies" && !isThere;
   if (!move.isCopied || wasLost || move.left > chunk) {
@@ -97,7 +98,7 @@ export function continueMove(store: ShardedWorld, move: Move): readonly Lifecycl
   if (cluster.members.length > 1) {
     if (liveLeader(cluster)?.id === move.copy) {
       move.phase = "handsOver";
-      handOver(store, cluster, move);
+      handOver(sharded, cluster, move);
       return look(state, move);
     }
     if (move.phase === "handsOver") {
@@ -188,11 +189,11 @@ function sendChunk({ now, config }: ShardedState, move: Move, bytes: number): re
  * Transfers leadership to a reachable replica on a machine with few leaders. If that fails, the next call tries another
  * replica.
  */
-function handOver(store: ShardedWorld, cluster: ClusterState, move: Move): void {
-  const { state } = store;
+function handOver(sharded: ShardedWorld, cluster: ClusterState, move: Move): void {
+  const { state } = sharded;
   const { shard, copy, asked } = move;
   if (memberOf(cluster, copy).status.handsOverTo !== undefined) return;
-  const leads = leaderMachinesOf(store);
+  const leads = leaderMachinesOf(sharded);
   const ranked = votersIn(cluster)
     .filter(({ id, alive, conditions }) => id !== copy && alive && !conditions.paused)
     .filter(({ id }) => !isDisconnected(cluster.network, copy, id) && !isDisconnected(cluster.network, id, copy))
@@ -242,14 +243,14 @@ function stopForMove(state: ShardedState, cluster: ClusterState, move: Move): re
 }
 
 /** Completes a move by starting the replica on its new machine. */
-function completeMove(store: ShardedWorld, cluster: ClusterState, move: Move): readonly LifecycleRequest[] {
-  const { state } = store;
+function completeMove(sharded: ShardedWorld, cluster: ClusterState, move: Move): readonly LifecycleRequest[] {
+  const { state } = sharded;
   const { shard, copy, to } = move;
   state.table = state.table.map((copies, at) =>
     at === shard ? copies.map((machine, slot) => (slot === slotOf(copy) ? to : machine)) : copies,
   );
   state.moves = state.moves.filter((one) => one !== move);
-  reportMove(store, move, "arrived");
+  reportMove(sharded, move, "arrived");
   syncShardNetwork(state, shard, cluster);
   return startMovedReplica(state, cluster, shard, copy);
 }

@@ -88,17 +88,17 @@ function expectedWait(last: LoadReport | undefined, open: number, now: Micros): 
 }
 
 /** Chooses a replica in each of `shards` for the client's next read or search. */
-export function chooseReplicas(store: RoutingContext, id: ClientId, shards: readonly number[]): void {
+export function chooseReplicas(sharded: RoutingContext, id: ClientId, shards: readonly number[]): void {
   const {
     config,
     now,
     table,
     routing: { rng, told },
-  } = store.state;
+  } = sharded.state;
   const { routing } = config.shards;
-  const open = routing === "leastBusy" ? countOpenByMachine(store, id) : new Map<MachineId, number>();
+  const open = routing === "leastBusy" ? countOpenByMachine(sharded, id) : new Map<MachineId, number>();
   for (const shard of shards) {
-    const client = present(store.clusters[shard], "a shard").clients[clientSlotOf(id)];
+    const client = present(sharded.clusters[shard], "a shard").clients[clientSlotOf(id)];
     // A command may name a client that does not exist. The shards refuse it, and say why.
     if (client === undefined) return;
     const { home, readsAt = home } = client;

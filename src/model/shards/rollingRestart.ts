@@ -71,12 +71,15 @@ export function recordCrashDuringRestart(
 }
 
 /** The remaining batches of running machines. With `leaderLast`, the batch that leads the fewest shards comes first. */
-function remainingBatches(store: ShardedWorld, { plan, open }: RollingRestartState): readonly (readonly MachineId[])[] {
-  const { state } = store;
+function remainingBatches(
+  sharded: ShardedWorld,
+  { plan, open }: RollingRestartState,
+): readonly (readonly MachineId[])[] {
+  const { state } = sharded;
   const running = open.filter((id) => machineOf(state, id)?.isUp === true);
   const zoneAt = (id: MachineId) => (plan.byZone ? zoneOf(state.config.shards, id) : undefined);
   const turns = running.map((id) => running.filter((one) => one === id || zoneAt(id)?.machines.includes(one)));
-  const leads = leaderMachinesOf(store);
+  const leads = leaderMachinesOf(sharded);
   const led = (turn: readonly MachineId[]) => leads.filter((lead) => lead !== undefined && turn.includes(lead)).length;
   return plan.leaderLast ? turns.toSorted((a, b) => led(a) - led(b)) : turns;
 }
@@ -93,9 +96,9 @@ function wouldStopShard({ state, clusters }: ShardedWorld, turn: readonly Machin
  * Transfers leadership away from the machines that restart next, preferably to machines that have already restarted.
  * Returns true if any transfer began.
  */
-function handOver(store: ShardedWorld, { turn, open }: RollingRestartState): boolean {
-  const { state, clusters } = store;
-  const leads = leaderMachinesOf(store);
+function handOver(sharded: ShardedWorld, { turn, open }: RollingRestartState): boolean {
+  const { state, clusters } = sharded;
+  const leads = leaderMachinesOf(sharded);
   const asked = clusters.filter((cluster, shard) => {
     const lead = leads[shard];
     if (lead === undefined || !turn.includes(lead)) return false;
@@ -142,34 +145,34 @@ function abandon({ state, clusters, onIgnored }: ShardedWorld, restarts: Rolling
 }
 
 /** Starts the next batch unless the restart has to wait, and returns the time of the next step. */
-function beginBatch(store: ShardedWorld, restarts: RollingRestartState): Micros {
-  const { state } = store;
+function beginBatch(sharded: ShardedWorld, restarts: RollingRestartState): Micros {
+  const { state } = sharded;
   const { plan, open } = restarts;
   const { now } = state;
-  const turns = remainingBatches(store, restarts);
+  const turns = remainingBatches(sharded, restarts);
   if (turns.length === 0) {
     endRestart(state, restarts);
     return now;
   }
-  const isBehind = plan.caughtUp && !haveCaughtUp(store, restarts);
-  const turn = isBehind ? undefined : turns.find((one) => !plan.caughtUp || !wouldStopShard(store, one));
+  const isBehind = plan.caughtUp && !haveCaughtUp(sharded, restarts);
+  const turn = isBehind ? undefined : turns.find((one) => !plan.caughtUp || !wouldStopShard(sharded, one));
   if (turn === undefined) {
     if (!isBehind) Object.assign(restarts, { phase: "spares", turn: [] });
-    if (between(restarts.waitsFrom, now) >= ROLLING_RESTART_TIMEOUT) abandon(store, restarts);
+    if (between(restarts.waitsFrom, now) >= ROLLING_RESTART_TIMEOUT) abandon(sharded, restarts);
     return after(now, state.config.cluster.heartbeatInterval);
   }
   Object.assign(restarts, { phase: "handsOver", turn, open: open.filter((id) => !turn.includes(id)), targets: [] });
-  return plan.handOver && handOver(store, restarts) ? after(now, DELAY_AFTER_HANDOVER) : now;
+  return plan.handOver && handOver(sharded, restarts) ? after(now, DELAY_AFTER_HANDOVER) : now;
 }
 
 /** Goes to the next phase if this one is over, and returns the time of the next step. */
-function advance(store: ShardedWorld, restarts: RollingRestartState): Micros {
+function advance(sharded: ShardedWorld, restarts: RollingRestartState): Micros {
   const { plan, phase, turn } = restarts;
-  const { now } = store.state;
-  if (phase === "catchesUp" || phase === "spares") return beginBatch(store, restarts);
+  const { now } = sharded.state;
+  if (phase === "catchesUp" || phase === "spares") return beginBatch(sharded, restarts);
   restarts.waitsFrom = now;
-  const isGuarded = plan.caughtUp && store.state.config.cluster.rollingRestart === "safe";
-  if (phase === "handsOver" && isGuarded && wouldStopShard(store, turn)) {
+  const isGuarded = plan.caughtUp && sharded.state.config.cluster.rollingRestart === "safe";
+  if (phase === "handsOver" && isGuarded && wouldStopShard(sharded, turn)) {
     // Another machine failed during the handover.
     const open = restarts.isCancelled ? [] : [...turn, ...restarts.open];
     Object.assign(restarts, { phase: "spares", turn: [], open });
@@ -184,14 +187,14 @@ function advance(store: ShardedWorld, restarts: RollingRestartState): Micros {
 }
 
 /** Takes the step that is due, and returns the command for a machine that the sharded cluster gives now, if any. */
-export function advanceRollingRestart(store: ShardedWorld, restarts: RollingRestartState): Command | undefined {
+export function advanceRollingRestart(sharded: ShardedWorld, restarts: RollingRestartState): Command | undefined {
   const [command, ...more] = restarts.waiting;
-  if (command === undefined) restarts.nextAt = advance(store, restarts);
+  if (command === undefined) restarts.nextAt = advance(sharded, restarts);
   else restarts.waiting = more;
-  if (command?.kind === "crash" && machineOf(store.state, command.replicaId)?.isUp === true) {
+  if (command?.kind === "crash" && machineOf(sharded.state, command.replicaId)?.isUp === true) {
     restarts.stopped = [...restarts.stopped, command.replicaId];
   }
-  if (command?.kind !== "restart" || store.state.config.cluster.rollingRestart !== "safe") return command;
+  if (command?.kind !== "restart" || sharded.state.config.cluster.rollingRestart !== "safe") return command;
   const hasCrashed = !restarts.stopped.includes(command.replicaId);
   restarts.stopped = restarts.stopped.filter((id) => id !== command.replicaId);
   return hasCrashed ? undefined : command;

@@ -107,25 +107,25 @@ function listShardMessages(cluster: ClusterState, playbackRate: number): readonl
  * about.
  */
 export function buildShardedFrame(
-  store: ShardedCluster,
+  sharded: ShardedCluster,
   shown: number,
   playbackRate: number,
   inputs: readonly TimedCommand[] = [],
-): Pick<Frame, "virtualNow" | "runHash" | "config" | "shardFlights" | "store"> {
+): Pick<Frame, "virtualNow" | "runHash" | "config" | "shardFlights" | "sharded"> {
   const { config, now, machines, lastMachine, arrived, answers, served, table, commands, network, restarts } =
-    store.state;
-  const shards = table.map((_, shard) => shardFrame(store, shard));
+    sharded.state;
+  const shards = table.map((_, shard) => shardFrame(sharded, shard));
   return {
     virtualNow: now,
-    runHash: store.hash(),
+    runHash: sharded.hash(),
     // The frame shows the seed and the cluster of the run; each shard has its own, derived from them.
     config: {
-      ...present(store.clusters[shown], "the shard that is shown").config,
+      ...present(sharded.clusters[shown], "the shard that is shown").config,
       seed: config.seed,
       cluster: config.cluster,
     },
-    shardFlights: store.clusters.map((cluster) => listShardMessages(cluster, playbackRate)),
-    store: {
+    shardFlights: sharded.clusters.map((cluster) => listShardMessages(cluster, playbackRate)),
+    sharded: {
       config: config.shards,
       shown,
       machines: machines.map((machine) => {
@@ -136,29 +136,29 @@ export function buildShardedFrame(
         return { id, busy, waiting, isUp, isLeaving, isPaused: isPaused(machine, now), slowFactor };
       }),
       lastMachine,
-      moves: listPendingMoves(store.state),
+      moves: listPendingMoves(sharded.state),
       arrived: arrived.slice(),
-      missing: findMissingReplicas(store),
-      rebuilds: store.state.healing.rebuilds,
-      rebuilt: store.state.healing.rebuilt.slice(),
+      missing: findMissingReplicas(sharded),
+      rebuilds: sharded.state.healing.rebuilds,
+      rebuilt: sharded.state.healing.rebuilt.slice(),
       ...(restarts && { restarts: { open: restarts.open, turn: restarts.turn, phase: restarts.phase } }),
-      ...summarizeLastRestart(store),
+      ...summarizeLastRestart(sharded),
       shards: shards.map(({ frame }) => frame),
       verdicts: verdictsOfAll(shards.map(({ verdicts }) => verdicts)),
-      cuts: listDisconnectedLinks(store),
+      cuts: listDisconnectedLinks(sharded),
       groups: network.groups,
       // Only the inputs of the run say which commands are the script's.
       commands: commands.flatMap((taken, at) =>
-        COMMANDS_WITHOUT_MARKER.has(taken.command.kind) || store.state.skippedCommands.has(at)
+        COMMANDS_WITHOUT_MARKER.has(taken.command.kind) || sharded.state.skippedCommands.has(at)
           ? []
           : [inputs[at] ?? taken],
       ),
       answers: answers.slice(-MAX_ANSWERS_PER_FRAME),
-      lastLacking: store.state.lastLacking,
+      lastLacking: sharded.state.lastLacking,
       served,
       requests: buildRequestsFrame(
-        collectRequestStreams(store),
-        store.clusters.map((cluster) => monitorOf(cluster).requests),
+        collectRequestStreams(sharded),
+        sharded.clusters.map((cluster) => monitorOf(cluster).requests),
         now,
         shards.reduce((sum, { frame }) => sum + frame.requests.lostAfterTimeout, 0),
       ),

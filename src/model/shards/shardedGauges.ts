@@ -58,7 +58,7 @@ function countModuloMoves({ state }: ShardedCluster): number {
   return countMovedReplicas(before, after);
 }
 
-function shardedGauge(store: ShardedCluster, gauged: GaugeRequest): ShardedGauge | undefined {
+function shardedGauge(sharded: ShardedCluster, gauged: GaugeRequest): ShardedGauge | undefined {
   const { measure, span } = gauged;
   switch (measure.of) {
     case "whole":
@@ -70,41 +70,41 @@ function shardedGauge(store: ShardedCluster, gauged: GaugeRequest): ShardedGauge
     case "recall":
       return createSearchGauge(span, meanRecall);
     case "unled":
-      return { read: () => store.clusters.filter((cluster) => liveLeader(cluster) === undefined).length };
+      return { read: () => sharded.clusters.filter((cluster) => liveLeader(cluster) === undefined).length };
     case "stopped": {
-      const saved = store.clusters.map((cluster) =>
+      const saved = sharded.clusters.map((cluster) =>
         createGauge(cluster, { measure: { of: "saved" }, span }, undefined),
       );
       return { parts: saved, read: () => saved.filter((shard) => shard.read() === 0).length };
     }
     case "moves":
-      return createMoveGauge(store);
+      return createMoveGauge(sharded);
     case "moduloMoves":
-      return { read: () => countModuloMoves(store) };
+      return { read: () => countModuloMoves(sharded) };
     default:
       return undefined;
   }
 }
 
-function sumOverShards(store: ShardedCluster, gauged: GaugeRequest): ShardedGauge {
-  const parts = store.clusters.map((cluster) => createGauge(cluster, gauged, undefined));
+function sumOverShards(sharded: ShardedCluster, gauged: GaugeRequest): ShardedGauge {
+  const parts = sharded.clusters.map((cluster) => createGauge(cluster, gauged, undefined));
   return { parts, read: () => parts.reduce((sum, part) => sum + (part.read() ?? 0), 0) };
 }
 
 /** Starts a measurement for each element of `wanted`. Measures of a single cluster are added up over the shards. */
-export function shardedGauges(store: ShardedCluster, wanted: readonly GaugeRequest[]): readonly Gauge[] {
-  const own = wanted.map((one) => shardedGauge(store, one) ?? sumOverShards(store, one));
-  for (const [shard, cluster] of store.clusters.entries()) {
+export function shardedGauges(sharded: ShardedCluster, wanted: readonly GaugeRequest[]): readonly Gauge[] {
+  const own = wanted.map((one) => shardedGauge(sharded, one) ?? sumOverShards(sharded, one));
+  for (const [shard, cluster] of sharded.clusters.entries()) {
     const parts = own.flatMap(({ parts: all }) => all?.[shard] ?? []);
     cluster.observer = combineObservers(parts.map(({ observer }) => observer));
   }
-  store.onAnswer = (answer) => {
+  sharded.onAnswer = (answer) => {
     for (const gauge of own) gauge.answered?.(answer);
   };
   return own.map((gauge) => ({
     ...gauge,
     read: () => {
-      store.settle();
+      sharded.settle();
       return gauge.read();
     },
   }));

@@ -21,17 +21,17 @@ import { configOfShard, createShardedState, type ShardedState } from "./state.ts
 
 /** The whole state of a sharded cluster at one instant, from which a run can continue. */
 interface ShardedSnapshot extends RunSnapshot {
-  readonly store: ShardedState;
+  readonly sharded: ShardedState;
   readonly shards: readonly ClusterSnapshot[];
 }
 
 function isShardedSnapshot(standing: RunSnapshot): standing is ShardedSnapshot {
-  return "store" in standing;
+  return "sharded" in standing;
 }
 
 /** A run of a sharded cluster in the calling thread. */
 export class ShardedRun implements Run {
-  readonly store: ShardedCluster;
+  readonly sharded: ShardedCluster;
   readonly shards: readonly InlineRun[];
   /** Number of the shard that is shown. */
   shown = 0;
@@ -39,13 +39,13 @@ export class ShardedRun implements Run {
   #amidInstant: boolean;
 
   constructor(config: ShardedConfig, dataset: DatasetContent, standing?: ShardedSnapshot) {
-    const state = standing?.store ?? createShardedState(config, dataset);
+    const state = standing?.sharded ?? createShardedState(config, dataset);
     const homes = createShardingScheme(config, dataset);
     this.shards = splitDataset(dataset, homes).map((part, shard) => {
       const own = standing?.shards[shard];
       return new InlineRun(own?.state.config ?? configOfShard(state, homes, shard), part, "event", undefined, own);
     });
-    this.store = new ShardedCluster(
+    this.sharded = new ShardedCluster(
       state,
       this.shards.map((run) => run.state),
       homes,
@@ -70,7 +70,7 @@ export class ShardedRun implements Run {
   }
 
   get at(): Micros {
-    return this.store.state.now;
+    return this.sharded.state.now;
   }
 
   get event(): number {
@@ -82,34 +82,34 @@ export class ShardedRun implements Run {
   }
 
   get commands(): readonly TimedCommand[] {
-    return this.store.state.commands;
+    return this.sharded.state.commands;
   }
 
   get dueAt(): Micros {
-    const decided = earlier(this.store.nextAskAt, this.store.nextMoveAt);
+    const decided = earlier(this.sharded.nextAskAt, this.sharded.nextMoveAt);
     return this.shards.reduce((due, shard) => earlier(due, shard.dueAt), decided);
   }
 
   runUntil(until: Micros, enough: () => boolean = () => false): boolean {
-    const { store, shards } = this;
+    const { sharded, shards } = this;
     const due = shards.map(({ dueAt }) => dueAt);
     for (;;) {
       let first = 0;
       for (let shard = 1; shard < due.length; shard += 1)
         if ((due[shard] ?? NEVER) < (due[first] ?? NEVER)) first = shard;
       const dueAt = due[first] ?? NEVER;
-      const { nextAskAt, nextMoveAt } = store;
+      const { nextAskAt, nextMoveAt } = sharded;
       const at = earlier(earlier(dueAt, nextAskAt), nextMoveAt);
       if (at >= until) break;
-      store.state.now = at;
+      sharded.state.now = at;
       if (nextMoveAt <= at) {
         for (const shard of shards) shard.runUntil(at);
-        for (const { shard, orders } of store.moveOn()) shards[shard]?.obey(orders);
+        for (const { shard, orders } of sharded.moveOn()) shards[shard]?.obey(orders);
         for (const [shard, run] of shards.entries()) due[shard] = run.dueAt;
         continue;
       }
       if (nextAskAt <= dueAt) {
-        for (const shard of store.deal()) due[shard] = at;
+        for (const shard of sharded.deal()) due[shard] = at;
         continue;
       }
       const run = shards[first];
@@ -121,7 +121,7 @@ export class ShardedRun implements Run {
       return false;
     }
     for (const shard of shards) shard.runUntil(until);
-    store.state.now = until;
+    sharded.state.now = until;
     this.#amidInstant = false;
     return true;
   }
@@ -129,8 +129,8 @@ export class ShardedRun implements Run {
   step(): boolean {
     if (this.dueAt === NEVER) return false;
     // The operator and healing poll forever, even if no further event will occur.
-    if (this.store.nextAskAt === NEVER && this.shards.every(({ state }) => nextEventAt(state) === NEVER)) {
-      if (this.store.state.moves.length === 0) return this.runUntil(after(this.dueAt, micros(1)));
+    if (this.sharded.nextAskAt === NEVER && this.shards.every(({ state }) => nextEventAt(state) === NEVER)) {
+      if (this.sharded.state.moves.length === 0) return this.runUntil(after(this.dueAt, micros(1)));
     }
     const before = this.event;
     return !this.runUntil(NEVER, () => this.event > before);
@@ -142,8 +142,8 @@ export class ShardedRun implements Run {
 
   take(next: NextCommand): void {
     if (this.#amidInstant) this.runUntil(this.nextCommandAt);
-    const { store, shards } = this;
-    for (const { shard, orders } of store.apply(next)) shards[shard]?.obey(orders);
+    const { sharded, shards } = this;
+    for (const { shard, orders } of sharded.apply(next)) shards[shard]?.obey(orders);
   }
 
   /** Executes a command for machines or for the whole sharded cluster now, like {@link take}. */
@@ -152,13 +152,13 @@ export class ShardedRun implements Run {
   }
 
   hash(): HashText {
-    return this.store.hash();
+    return this.sharded.hash();
   }
 
   standing(): ShardedSnapshot {
-    this.store.settle();
+    this.sharded.settle();
     const shards = this.shards.map((run) => run.standing());
-    return { store: this.store.state, shards, amidInstant: this.#amidInstant };
+    return { sharded: this.sharded.state, shards, amidInstant: this.#amidInstant };
   }
 }
 
@@ -166,10 +166,10 @@ registerShardedFactory({
   begin: (config, dataset) => new ShardedRun(config, dataset),
   gauges: (run, wanted) => {
     if (!(run instanceof ShardedRun)) throw new InvariantError("this run has no shards");
-    return shardedGauges(run.store, wanted);
+    return shardedGauges(run.sharded, wanted);
   },
   goOn: (standing, dataset) => {
     if (!isShardedSnapshot(standing)) throw new InvariantError("this is the standing of no run");
-    return new ShardedRun(standing.store.config, dataset, standing);
+    return new ShardedRun(standing.sharded.config, dataset, standing);
   },
 });

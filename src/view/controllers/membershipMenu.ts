@@ -28,11 +28,11 @@ export interface MembershipMenuItem {
   readonly perform: (services: AppServices) => Promise<void>;
 }
 
-export type MembershipMenuState = Pick<ViewState, "config" | "cuts" | "group" | "replicas" | "store">;
+export type MembershipMenuState = Pick<ViewState, "config" | "cuts" | "group" | "replicas" | "sharded">;
 
 /** Selects only the state that the menu needs, to avoid unnecessary renders. */
-export function selectMembershipMenuState({ config, cuts, group, replicas, store }: ViewState): MembershipMenuState {
-  return { config, cuts, group, replicas, store };
+export function selectMembershipMenuState({ config, cuts, group, replicas, sharded }: ViewState): MembershipMenuState {
+  return { config, cuts, group, replicas, sharded };
 }
 
 /** Turns a story button into a menu item. Unlike the button, the item does not resume a paused run. */
@@ -69,8 +69,8 @@ export function buildReplicaMembershipItems(
   replica: ReplicaSummary,
   facts: MembershipMenuState,
 ): readonly MembershipMenuItem[] {
-  const { config, group, replicas, store } = facts;
-  if (config === undefined || store !== undefined) return [];
+  const { config, group, replicas, sharded } = facts;
+  if (config === undefined || sharded !== undefined) return [];
   const { replicaId: id, alive, role } = replica;
   const voters = filterVoters(replicas);
   const rules = quorumRulesAmong(config.cluster, listReplicaIds(voters));
@@ -131,8 +131,8 @@ export const ROLLING_RESTART_COMMAND = {
 
 /** Cluster-wide items: add a replica, and start a rolling restart. */
 export function buildClusterMembershipItems(facts: MembershipMenuState): readonly MembershipMenuItem[] {
-  const { config, store } = facts;
-  if (config === undefined || store !== undefined) return [];
+  const { config, sharded } = facts;
+  if (config === undefined || sharded !== undefined) return [];
   const restarting = createRealTimeButton("Rolling restart", ROLLING_RESTART_COMMAND);
   return [
     createChangeItem(facts, "add", createMembershipButton("Add a replica", { kind: "addReplica" }), {
@@ -153,7 +153,7 @@ export function buildResizeItem(
   given: number,
 ): MembershipMenuItem | undefined {
   const voters = filterVoters(facts.replicas);
-  if (facts.store !== undefined || count === voters.length || (facts.group?.orders.length ?? 0) > 0) return undefined;
+  if (facts.sharded !== undefined || count === voters.length || (facts.group?.orders.length ?? 0) > 0) return undefined;
   const rank = ({ alive, role }: ReplicaSummary) => (!alive ? 2 : role === "leader" ? 0 : 1);
   const inTurn = voters.toSorted((a, b) => rank(a) - rank(b) || a.replicaId - b.replicaId).map((one) => one.replicaId);
   const fresh = Array.from({ length: Math.max(0, count - voters.length) }, (_, at) => replicaId(given + at + 1));

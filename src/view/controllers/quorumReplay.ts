@@ -66,10 +66,10 @@ const MAX_WHAT_IF_DURATION = seconds(300);
  * unsuitable.
  */
 export function createQuorumWhatIf(facts: RunState, cause: Micros): WhatIfOffer | undefined {
-  const { config, verdicts, virtualNow: now, group, store } = facts;
+  const { config, verdicts, virtualNow: now, group, sharded } = facts;
   const start = verdicts.find(({ name }) => name === "AcknowledgedWritesKept")?.needed;
   // Quorum sizes are not comparable across membership changes.
-  if (config === undefined || start === undefined || (group ?? store) !== undefined || now > MAX_WHAT_IF_DURATION)
+  if (config === undefined || start === undefined || (group ?? sharded) !== undefined || now > MAX_WHAT_IF_DURATION)
     return undefined;
   // Each preview would need its own copy of the imported vectors.
   if (isImportedDataset(config.workload.dataset)) return undefined;

@@ -93,7 +93,7 @@ export async function stepBack({ session, store }: AppServices): Promise<void> {
 async function seekToKeyEvent(services: AppServices, turn: ClusterEvent): Promise<void> {
   const { store } = services;
   const { at, sequence } = turn;
-  const { store: shards } = store.getState();
+  const { sharded: shards } = store.getState();
   // Sequence numbers are per shard, so a sharded run seeks by time alone.
   await seekTo(services, shards === undefined ? { at, sequence } : at);
   const words = describeEvent(turn, store.getState().lanes);

@@ -19,7 +19,8 @@ import type { AppServices } from "./services.ts";
 
 /** True if the layout has space for the storefront. In the shard overview, a lesson or puzzle takes that space. */
 export function canShowStorefront(state: ViewState): boolean {
-  const hasRoom = state.store === undefined || (isShardOverview(state) && !isLessonOpen(state) && !isPuzzleOpen(state));
+  const hasRoom =
+    state.sharded === undefined || (isShardOverview(state) && !isLessonOpen(state) && !isPuzzleOpen(state));
   return !state.showsAll && state.picture === "stage" && state.clients.length > 0 && hasRoom;
 }
 
@@ -32,8 +33,8 @@ export function isStorefrontOpen(state: ViewState): boolean {
  * True if the storefront may search as soon as it opens. A sharded search is a command, so it must not start a branch
  * or resume a paused run.
  */
-export function canAutoSearch({ store, playing, virtualNow, travelled }: ViewState): boolean {
-  return store === undefined || (playing && virtualNow >= travelled.end);
+export function canAutoSearch({ sharded, playing, virtualNow, travelled }: ViewState): boolean {
+  return sharded === undefined || (playing && virtualNow >= travelled.end);
 }
 
 /** Shorter lag is ignored, because every replica is briefly behind after each write. */

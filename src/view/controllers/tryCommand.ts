@@ -73,7 +73,7 @@ async function sendAndRecord(
     storeSearch: storeSearch !== undefined && storeSearch.at > at ? undefined : storeSearch,
   }));
   if (isStep)
-    notifyAfterCommand(services, given, currentBranch.name, says ?? (shown.store && getShardedCommandHint(command)));
+    notifyAfterCommand(services, given, currentBranch.name, says ?? (shown.sharded && getShardedCommandHint(command)));
   return outcome;
 }
 

@@ -91,8 +91,8 @@ async function computeRuns(
 }
 
 /** True while a dialog or view is open that can show only the real run, not a preview. */
-function blocksPreview({ dialog, picture, store }: ViewState): boolean {
-  return dialog !== undefined || (isStandaloneView(picture) && !isDiagramName(picture) && store === undefined);
+function blocksPreview({ dialog, picture, sharded }: ViewState): boolean {
+  return dialog !== undefined || (isStandaloneView(picture) && !isDiagramName(picture) && sharded === undefined);
 }
 
 /** Enables the what-if controls of `offer`. Returns a function that removes them. */

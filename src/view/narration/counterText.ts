@@ -24,7 +24,7 @@ function listFailures(failed: FailedRequests): readonly string[] {
   return REQUEST_KINDS.flatMap((kind) => (failed[kind] > 0 ? plural(failed[kind], SINGULAR[kind], kind) : []));
 }
 
-export function describeFailedQueries(state: Pick<RunState, "requests" | "counters" | "store">): string | undefined {
+export function describeFailedQueries(state: Pick<RunState, "requests" | "counters" | "sharded">): string | undefined {
   const failures = listFailures({ ...countFailedRequests(state), writes: 0 });
   return failures.length === 0 ? undefined : `${formatList(failures)} failed.`;
 }

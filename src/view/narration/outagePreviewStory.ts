@@ -16,15 +16,15 @@ import type { Story } from "./storyTypes.ts";
 
 /** Returns undefined unless the user is previewing a failure. */
 export function narrateOutagePreview(context: ShardedStoryContext): Story | undefined {
-  const { facts, store, cluster } = context;
-  const death = predictOutage(store, cluster, facts.clients, facts.supposed);
+  const { facts, sharded, cluster } = context;
+  const death = predictOutage(sharded, cluster, facts.clients, facts.supposed);
   if (death === undefined) return undefined;
   const { machines, zone, fates, seconds } = death;
   const [machine, ...others] = machines;
   if (machine === undefined) return undefined;
   const name = machineName(machine);
   const dies = zone === undefined ? `${name} dies` : `zone ${zone} fails`;
-  const healing = facts.config && predictRepairs(store, facts.config, machines);
+  const healing = facts.config && predictRepairs(sharded, facts.config, machines);
   const isRepaired = healing?.isComplete === true && healing.newCopies.length > 0;
   // A shard that is holding an election would recover by itself, so it does not count as already stopped.
   const already = context.stuck.flatMap(({ shard, situation }) =>
@@ -49,13 +49,13 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
   const key = pickMachineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
   const zoneOutageButton = createCommandButton("Power off the zone", crash(machine), ...others.map(crash));
-  const tooFew = `Too few replicas would be ${store.cuts.length === 0 ? "left" : "reachable"}.`;
+  const tooFew = `Too few replicas would be ${sharded.cuts.length === 0 ? "left" : "reachable"}.`;
   const usual = stopped.length === 0 ? "Its shards have replicas elsewhere." : tooFew;
   return {
     sentence:
       stopped.length === 0
         ? `If ${dies}, ${already.length === 0 ? "all shards stay available" : "no more shards stop"}.`
-        : listStoppedShards(fates).length === store.shards.length
+        : listStoppedShards(fates).length === sharded.shards.length
           ? pickFittingHeadline(`If ${dies}, all writes stop.`, "All writes would stop.")
           : pickFittingHeadline(
               `If ${dies}, writes to ${formatList(stopped.map(shardName))} stop.`,

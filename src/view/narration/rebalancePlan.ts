@@ -42,13 +42,13 @@ export interface RebalancePlan {
 
 /** True if the machine is not already leaving and the others have capacity for all replicas. */
 export function canRemoveMachine(
-  store: Pick<ShardedClusterFrame, "machines" | "config"> | undefined,
+  sharded: Pick<ShardedClusterFrame, "machines" | "config"> | undefined,
   cluster: Pick<ClusterConfig, "replicaCount"> | undefined,
   machine: MachineId,
 ): boolean {
-  const staying = store?.machines.filter(({ isLeaving }) => !isLeaving) ?? [];
-  if (store === undefined || cluster === undefined || !staying.some(({ id }) => id === machine)) return false;
-  const { count, room = count } = store.config;
+  const staying = sharded?.machines.filter(({ isLeaving }) => !isLeaving) ?? [];
+  if (sharded === undefined || cluster === undefined || !staying.some(({ id }) => id === machine)) return false;
+  const { count, room = count } = sharded.config;
   return (staying.length - 1) * Math.min(room, count) >= count * cluster.replicaCount;
 }
 
@@ -89,17 +89,17 @@ function buildPlacementTable({ shards, rebuilds }: ShardedClusterFrame): Placeme
 }
 
 /** Builds the input of the placement algorithm. `joining` is a machine about to be added. */
-export function getPlacementState(store: ShardedClusterFrame, joining?: MachineId): PlacementState {
-  const { machines, moves, missing, rebuilds, shards } = store;
+export function getPlacementState(sharded: ShardedClusterFrame, joining?: MachineId): PlacementState {
+  const { machines, moves, missing, rebuilds, shards } = sharded;
   const added = joining === undefined ? [] : [{ id: joining, isLeaving: false, isPaused: false }];
   return {
     machines: [...machines, ...added],
-    table: buildPlacementTable(store),
+    table: buildPlacementTable(sharded),
     moves,
     missing,
     rebuilds,
     leads: shards.map(({ copies, leader }) => leader && copies[slotOf(leader)]?.machine),
-    reaches: createReachabilityCheck(store, joining),
+    reaches: createReachabilityCheck(sharded, joining),
   };
 }
 
@@ -118,23 +118,23 @@ let cachedPlan: { readonly key: string; readonly plan: RebalancePlan } | undefin
 
 /** Plans the machine addition or removal that the user is previewing. Undefined if it is not possible. */
 export function planRebalance(
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   config: RunConfig,
   supposed: HypotheticalChange | undefined,
 ): RebalancePlan | undefined {
   if (supposed === undefined || supposed.what === "dies" || supposed.what === "dark") return undefined;
-  const before = store.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
+  const before = sharded.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
   const joins = supposed.what === "joins";
-  if (joins && !canAddMachine(store)) return undefined;
-  const machine = joins ? replicaId(store.lastMachine + 1) : supposed.machine;
+  if (joins && !canAddMachine(sharded)) return undefined;
+  const machine = joins ? replicaId(sharded.lastMachine + 1) : supposed.machine;
   const after = joins ? [...before, machine] : before.filter((id) => id !== machine);
   const { replicaCount } = config.cluster;
-  if (joins ? after.length < replicaCount : !canRemoveMachine(store, config.cluster, machine)) return undefined;
-  const now = getPlacementState(store, joins ? machine : undefined);
+  if (joins ? after.length < replicaCount : !canRemoveMachine(sharded, config.cluster, machine)) return undefined;
+  const now = getPlacementState(sharded, joins ? machine : undefined);
   const { table, leads } = now;
-  const { moves: known, cuts, groups, rebuilds } = store;
-  const missing = store.missing.map(({ givenUpAt: _, ...copy }) => copy);
-  const standing = store.machines.map(({ id, isUp, isLeaving, isPaused }) => [id, isUp, isLeaving, isPaused]);
+  const { moves: known, cuts, groups, rebuilds } = sharded;
+  const missing = sharded.missing.map(({ givenUpAt: _, ...copy }) => copy);
+  const standing = sharded.machines.map(({ id, isUp, isLeaving, isPaused }) => [id, isUp, isLeaving, isPaused]);
   const ways = known.map(({ shard, copy, to, phase }) => [shard, copy, to, phase]);
   const key = JSON.stringify([
     config.seed,
@@ -142,7 +142,7 @@ export function planRebalance(
     machine,
     table,
     leads,
-    store.config,
+    sharded.config,
     standing,
     ways,
     cuts,
@@ -151,8 +151,8 @@ export function planRebalance(
     rebuilds,
   ]);
   if (cachedPlan?.key === key) return cachedPlan.plan;
-  const running = store.machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map(({ id }) => id);
-  const settings = joins ? withMachine(store.config, machine, running) : store.config;
+  const running = sharded.machines.filter(({ isUp, isLeaving }) => isUp && !isLeaving).map(({ id }) => id);
+  const settings = joins ? withMachine(sharded.config, machine, running) : sharded.config;
   const placing = { ...settings, seed: config.seed, copies: replicaCount };
   const machines = now.machines.map((one) => ({ ...one, isLeaving: one.isLeaving || (!joins && one.id === machine) }));
   const wanted = computeTargetPlacement(placing, { ...now, machines });

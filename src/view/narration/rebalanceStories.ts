@@ -18,15 +18,15 @@ function formatMoveCount(count: number, more: "" | "more " = ""): string {
 const SHARDS_UNCHANGED_TEXT = "Every item stays in the same shard.";
 
 /** The story while the user previews adding or removing a machine. */
-export function narrateRebalancePreview({ facts, store }: ShardedStoryContext): Story | undefined {
-  const plan = facts.config && planRebalance(store, facts.config, facts.supposed);
+export function narrateRebalancePreview({ facts, sharded }: ShardedStoryContext): Story | undefined {
+  const plan = facts.config && planRebalance(sharded, facts.config, facts.supposed);
   if (plan === undefined) return undefined;
   const { joins, machine, moves, takes } = plan;
   const name = machineName(machine);
-  const ids = store.machines.map(({ id }) => id);
-  const beside = sideToJoin(store.groups, ids);
-  const isApart = joins && beside.length < store.machines.length;
-  const moved = formatMoveCount(moves.length, store.moves.length > 0 ? "more " : "");
+  const ids = sharded.machines.map(({ id }) => id);
+  const beside = sideToJoin(sharded.groups, ids);
+  const isApart = joins && beside.length < sharded.machines.length;
+  const moved = formatMoveCount(moves.length, sharded.moves.length > 0 ? "more " : "");
   const taking = `it takes ${spellQuantity(takes.length, "missing replica")}`;
   const command = joins ? ({ kind: "addMachine" } as const) : ({ kind: "removeMachine", machine } as const);
   return {
@@ -44,8 +44,8 @@ export function narrateRebalancePreview({ facts, store }: ShardedStoryContext): 
 }
 
 /** The story while replicas are moving between machines. */
-export function narrateRebalance({ store, machines }: ShardedStoryContext): Story | undefined {
-  const { moves } = store;
+export function narrateRebalance({ sharded, machines }: ShardedStoryContext): Story | undefined {
+  const { moves } = sharded;
   const [first] = moves;
   if (first === undefined) return undefined;
   const leaving = machines.filter(({ isLeaving }) => isLeaving);

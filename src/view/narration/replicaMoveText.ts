@@ -25,9 +25,9 @@ function findBlockingMachine(
 }
 
 /** The progress of a move in a few words, such as "40%" or "waiting for m3". */
-export function describeMoveProgress(store: Places, move: ReplicaMove): string {
+export function describeMoveProgress(sharded: Places, move: ReplicaMove): string {
   const { phase, done } = move;
-  const machine = phase === "stopped" ? undefined : findBlockingMachine(store, move);
+  const machine = phase === "stopped" ? undefined : findBlockingMachine(sharded, move);
   if (machine !== undefined) return `waiting for ${machineName(machine)}`;
   switch (phase) {
     case "waits":

@@ -40,12 +40,12 @@ function describeRestartProgress(restarts: Restarts): string {
 
 /** The story during a rolling restart while every shard still accepts writes. */
 export function narrateShardedRestart(context: ShardedStoryContext, restarts: Restarts): Story {
-  const { store, dead, paused, machines, facts } = context;
+  const { sharded, dead, paused, machines, facts } = context;
   const isInBatch = ({ id }: Pick<MachineSummary, "id">) => restarts.turn.includes(id);
   const awaited = {
     dead: dead.filter(isInBatch),
     paused: paused.filter(isInBatch),
-    store: isCatchUpPartitioned(context, restarts.turn) ? store : { ...store, cuts: [] },
+    sharded: isCatchUpPartitioned(context, restarts.turn) ? sharded : { ...sharded, cuts: [] },
   };
   const catchingUp = isCatchingUp(restarts) ? pickBestRecoveryButton({ ...context, ...awaited }) : undefined;
   const remedy = isProtectingQuorum(restarts) ? pickBestRecoveryButton(context) : catchingUp;
@@ -69,8 +69,8 @@ export function narrateShardedRestart(context: ShardedStoryContext, restarts: Re
 }
 
 /** Summarises what the last rolling restart cost the clients, until the next command. */
-export function narrateRestartOutcome({ store }: ShardedStoryContext): Story | undefined {
-  const { lastRestart, commands, requests, shards } = store;
+export function narrateRestartOutcome({ sharded }: ShardedStoryContext): Story | undefined {
+  const { lastRestart, commands, requests, shards } = sharded;
   if (lastRestart === undefined || commands.some(({ at }) => at >= lastRestart.to)) return undefined;
   const { from, to, isComplete, failed, lost } = lastRestart;
   const loss = lost === 0 ? "Nothing was lost." : `${formatWriteCount(lost)} ${lost === 1 ? "was" : "were"} lost.`;

@@ -75,7 +75,7 @@ function buildStory(facts: StoryState): Story {
   const stopped = narrateFailure(facts);
   if (stopped !== undefined) return stopped;
   if (isComputingRun(facts)) return COMPUTING_STORY;
-  if (facts.store !== undefined) return summarizeShardedCluster(facts.store);
+  if (facts.sharded !== undefined) return summarizeShardedCluster(facts.sharded);
   const context = createStoryContext(facts, config);
   const story =
     narrateMembershipChange(context) ??

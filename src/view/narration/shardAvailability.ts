@@ -26,7 +26,7 @@ import {
 import { findCatchUpSources, findWritableReplicas, type When } from "./writeAvailability.ts";
 
 /** The view state that stories about a sharded cluster depend on. */
-export type ShardedStoryState = Pick<ViewState, "store" | "config" | "clients" | "lanes" | "playing" | "virtualNow"> &
+export type ShardedStoryState = Pick<ViewState, "sharded" | "config" | "clients" | "lanes" | "playing" | "virtualNow"> &
   Partial<Pick<ViewState, "supposed" | "playbackRate">>;
 
 export type ClientSummaries = ShardedStoryState["clients"];
@@ -34,7 +34,7 @@ export type ClientSummaries = ShardedStoryState["clients"];
 export type ShardReplicaFrame = ShardedClusterFrame["shards"][number]["copies"][number];
 
 export interface ShardedStoryContext {
-  readonly store: ShardedClusterFrame;
+  readonly sharded: ShardedClusterFrame;
   readonly cluster: ClusterConfig;
   readonly facts: ShardedStoryState;
   readonly machines: readonly MachineSummary[];
@@ -47,14 +47,14 @@ export interface ShardedStoryContext {
 
 /** Assesses one shard as if its replicas were a cluster of their own. */
 export function assessShardHealth(
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   shard: number,
   cluster: ClusterConfig,
   shops: ClientSummaries,
 ): ClusterHealth {
-  const replicas = getShardVoters(store, shard);
+  const replicas = getShardVoters(sharded, shard);
   return assessClusterHealth(
-    { replicas, clients: shops, cuts: getShardBlockedLinks(store, shard) },
+    { replicas, clients: shops, cuts: getShardBlockedLinks(sharded, shard) },
     clusterOfSize(cluster, replicas.length),
   );
 }
@@ -94,11 +94,11 @@ export function isUnreachableByClients(situation: ClusterHealth): boolean {
 
 /** True if a partition separates a replica on one of `machines` from a replica that it may need to catch up from. */
 export function isCatchUpPartitioned(
-  { store, cluster, facts }: ShardedStoryContext,
+  { sharded, cluster, facts }: ShardedStoryContext,
   machines: readonly MachineId[],
 ): boolean {
-  return store.shards.some(({ copies }, shard) => {
-    const situation = assessShardHealth(store, shard, cluster, facts.clients);
+  return sharded.shards.some(({ copies }, shard) => {
+    const situation = assessShardHealth(sharded, shard, cluster, facts.clients);
     const sources = findCatchUpSources(situation);
     const there = situation.alive.filter((one) => machines.some((id) => id === copies[slotOf(one.replicaId)]?.machine));
     return sources.some((source) => there.some((one) => !findReachableReplicas(situation, source).includes(one)));
@@ -108,20 +108,20 @@ export function isCatchUpPartitioned(
 /** Derives the input to every sharded story: the unavailable machines and shards. */
 export function createShardedStoryContext(
   facts: ShardedStoryState,
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
 ): ShardedStoryContext {
-  const machines = summarizeMachines(store);
+  const machines = summarizeMachines(sharded);
   return {
-    store,
+    sharded,
     cluster,
     facts,
     machines,
     dead: machines.filter(({ isUp }) => !isUp),
     paused: machines.filter(({ isUp, isPaused }) => isUp && isPaused),
-    cutOff: findPartitionSides(store).slice(1).flat(),
-    stuck: store.shards
-      .map((_, shard) => ({ shard, situation: assessShardHealth(store, shard, cluster, facts.clients) }))
+    cutOff: findPartitionSides(sharded).slice(1).flat(),
+    stuck: sharded.shards
+      .map((_, shard) => ({ shard, situation: assessShardHealth(sharded, shard, cluster, facts.clients) }))
       .filter(({ situation }) => !acceptsClientWrites(situation, "now")),
   };
 }
@@ -134,25 +134,25 @@ export type ShardImpact = "same" | "elects" | "stuck" | "silent";
 
 /** Applies `change` to every replica on the machines `ids`. */
 export function mapReplicasOnMachines(
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   ids: readonly MachineId[],
   change: (copy: ShardReplicaFrame) => ShardReplicaFrame,
 ): ShardedClusterFrame {
-  const shards = store.shards.map((shard) => ({
+  const shards = sharded.shards.map((shard) => ({
     ...shard,
     copies: shard.copies.map((copy) => (ids.some((id) => id === copy.machine) ? change(copy) : copy)),
   }));
-  return { ...store, shards };
+  return { ...sharded, shards };
 }
 
 /** Predicts the effect on each shard if these machines fail, allowing for elections. */
 function predictShardImpacts(
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
   shops: ClientSummaries,
   dead: readonly MachineId[],
 ): readonly ShardImpact[] {
-  const after = mapReplicasOnMachines(store, dead, (copy) => ({ ...copy, alive: false }));
+  const after = mapReplicasOnMachines(sharded, dead, (copy) => ({ ...copy, alive: false }));
   return after.shards.map((_, shard) => {
     const situation = assessShardHealth(after, shard, cluster, shops);
     if (!situation.alive.some(isResponsive)) return "silent";
@@ -183,32 +183,32 @@ export function listStoppedShards(fates: readonly ShardImpact[]): readonly numbe
  * Predicts the failure that the user is previewing. Undefined for a machine that is already down or hosts no replicas.
  */
 export function predictOutage(
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
   shops: ClientSummaries,
   supposed: HypotheticalChange | undefined,
 ): OutageForecast | undefined {
   if (supposed?.what === "dark") {
     const { zone } = supposed;
-    const machines = getRunningMachinesInZone(store, zone);
-    const fates = predictShardImpacts(store, cluster, shops, machines);
+    const machines = getRunningMachinesInZone(sharded, zone);
+    const fates = predictShardImpacts(sharded, cluster, shops, machines);
     return machines.length === 0 ? undefined : { machines, zone, fates, seconds: [], pairs: { all: 0, bad: 0 } };
   }
   const machine = supposed?.what === "dies" ? supposed.machine : undefined;
-  const up = summarizeMachines(store)
+  const up = summarizeMachines(sharded)
     .filter(({ isUp, shards }) => isUp && shards.length > 0)
     .map(({ id }) => id);
   if (machine === undefined || !up.includes(machine)) return undefined;
-  const already = listStoppedShards(predictShardImpacts(store, cluster, shops, []));
+  const already = listStoppedShards(predictShardImpacts(sharded, cluster, shops, []));
   const stoppedBy = (pair: readonly MachineId[]) =>
-    listStoppedShards(predictShardImpacts(store, cluster, shops, pair)).filter((shard) => !already.includes(shard));
+    listStoppedShards(predictShardImpacts(sharded, cluster, shops, pair)).filter((shard) => !already.includes(shard));
   const pairs = up.flatMap((one, at) =>
     up.slice(at + 1).map((other) => ({ pair: [one, other], stopped: stoppedBy([one, other]) })),
   );
   return {
     machines: [machine],
     zone: undefined,
-    fates: predictShardImpacts(store, cluster, shops, [machine]),
+    fates: predictShardImpacts(sharded, cluster, shops, [machine]),
     seconds: pairs.flatMap(({ pair, stopped }) => {
       const other = pair.find((id) => id !== machine);
       return pair.includes(machine) && other !== undefined ? [{ machine: other, stopped }] : [];

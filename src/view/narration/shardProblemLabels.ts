@@ -53,12 +53,12 @@ function labelReplicaProblem(situation: ClusterHealth, copy: ReplicaSummary): st
 
 /** Returns the problems of every shard, in shard order. */
 export function diagnoseShards(
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   cluster: ClusterConfig,
   shops: ClientSummaries,
 ): readonly ShardProblems[] {
-  return store.shards.map(({ copies }, shard) => {
-    const situation = assessShardHealth(store, shard, cluster, shops);
+  return sharded.shards.map(({ copies }, shard) => {
+    const situation = assessShardHealth(sharded, shard, cluster, shops);
     const voters = copies.map((_, slot) =>
       situation.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot),
     );

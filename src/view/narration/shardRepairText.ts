@@ -58,16 +58,16 @@ function describeUpcomingRepairs({ missing, rebuilds }: ShardedClusterFrame, hea
  * disabled.
  */
 export function describeUnderReplication(
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   config: RunConfig,
   away: readonly MachineId[],
 ): string | undefined {
-  const healAfter = healingTime({ ...config, shards: store.config });
+  const healAfter = healingTime({ ...config, shards: sharded.config });
   if (healAfter === undefined) return undefined;
-  const all = store.shards.map(({ strength }, shard) => ({ ...strength, name: shardName(shard) }));
+  const all = sharded.shards.map(({ strength }, shard) => ({ ...strength, name: shardName(shard) }));
   const short = all.filter(({ together, voters }) => together < Math.max(voters, config.cluster.replicaCount));
   if (short.length === 0) {
-    const { length } = store.rebuilt.filter(({ from }) => away.includes(from));
+    const { length } = sharded.rebuilt.filter(({ from }) => away.includes(from));
     const made = capitalize(spellQuantity(length, "replica was", "replicas were"));
     return `Every shard is fully replicated.${length === 0 ? "" : ` ${made} rebuilt.`}`;
   }
@@ -78,7 +78,7 @@ export function describeUnderReplication(
       ? `${capitalize(spellQuantity(short.length, "shard is", "shards are"))} missing a replica.`
       : `One more failure can stop ${isAny ? "any shard" : formatList(brink, "or")}.`;
   const hasSilent = short.some(({ together, voters }) => together < voters);
-  return hasSilent || store.rebuilds.length > 0 ? `${danger} ${describeUpcomingRepairs(store, healAfter)}` : danger;
+  return hasSilent || sharded.rebuilds.length > 0 ? `${danger} ${describeUpcomingRepairs(sharded, healAfter)}` : danger;
 }
 
 /** The repairs that would follow the failure of some machines. */
@@ -93,30 +93,30 @@ export interface RepairForecast {
 
 /** Predicts the repairs if the machines `dying` failed. Undefined if repair is disabled. */
 export function predictRepairs(
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   config: RunConfig,
   dying: readonly MachineId[],
 ): RepairForecast | undefined {
-  const healAfter = healingTime({ ...config, shards: store.config });
+  const healAfter = healingTime({ ...config, shards: sharded.config });
   if (healAfter === undefined) return undefined;
-  const now = getPlacementState(store);
+  const now = getPlacementState(sharded);
   const missing = now.table.flatMap((places, shard) => {
     const lost = places.flatMap((machine, slot) => {
-      const isMissing = store.missing.some((one) => one.shard === shard && slotOf(one.copy) === slot);
+      const isMissing = sharded.missing.some((one) => one.shard === shard && slotOf(one.copy) === slot);
       return machine && (isMissing || dying.includes(machine)) ? [{ shard, copy: replicaId(slot + 1), machine }] : [];
     });
-    const { voters = 0 } = store.shards[shard]?.strength ?? {};
+    const { voters = 0 } = sharded.shards[shard]?.strength ?? {};
     const isLearning = (one: Rebuild) => one.shard === shard && one.phase === "learns" && !dying.includes(one.to);
-    const hasMajority = voters - lost.length - store.rebuilds.filter(isLearning).length >= countVotesToElect(voters);
+    const hasMajority = voters - lost.length - sharded.rebuilds.filter(isLearning).length >= countVotesToElect(voters);
     return lost.map((one) => ({ ...one, obstacle: hasMajority ? undefined : ("majority" as const) }));
   });
   const reaches = (from: MachineId, to: MachineId) => !dying.includes(to) && now.reaches(from, to);
-  const placing = { ...store.config, seed: config.seed, copies: config.cluster.replicaCount };
+  const placing = { ...sharded.config, seed: config.seed, copies: config.cluster.replicaCount };
   const newCopies = diffPlacements(now.table, placeMissingReplicas(placing, { ...now, missing, reaches }));
   const hit = missing.filter(({ machine }) => dying.includes(machine));
   const homeOf = ({ shard, machine }: (typeof hit)[number]) =>
     newCopies.find((one) => one.shard === shard && one.from === machine)?.to;
-  const outlooks = store.shards.map((_, shard) => {
+  const outlooks = sharded.shards.map((_, shard) => {
     const own = hit.filter((one) => one.shard === shard);
     const homes = own.flatMap((one) => homeOf(one) ?? []);
     if (own.length === 0) return undefined;

@@ -14,16 +14,16 @@ const SATURATED_SHARE = 0.9;
 
 /** Considers the shard `only`, or else the whole cluster. */
 export function assessShardedExperience(context: ShardedStoryContext, run: RunConfig, only?: number): ClientExperience {
-  const { store, cluster, facts } = context;
-  const shards = only === undefined ? store.shards.map((_, shard) => shard) : [only];
-  const copies = shards.flatMap((shard) => store.shards[shard]?.copies ?? []);
+  const { sharded, cluster, facts } = context;
+  const shards = only === undefined ? sharded.shards.map((_, shard) => shard) : [only];
+  const copies = shards.flatMap((shard) => sharded.shards[shard]?.copies ?? []);
   return {
     run,
-    requests: ((only === undefined ? undefined : store.shards[only]) ?? store).requests,
+    requests: ((only === undefined ? undefined : sharded.shards[only]) ?? sharded).requests,
     now: facts.virtualNow,
-    changedAt: later(store.commands.at(-1)?.at ?? ZERO, store.lastRestart?.to ?? ZERO),
-    groups: shards.map((shard) => assessShardHealth(store, shard, cluster, facts.clients)),
-    hosts: store.machines.flatMap(({ id, isUp, isPaused, busy }) => {
+    changedAt: later(sharded.commands.at(-1)?.at ?? ZERO, sharded.lastRestart?.to ?? ZERO),
+    groups: shards.map((shard) => assessShardHealth(sharded, shard, cluster, facts.clients)),
+    hosts: sharded.machines.flatMap(({ id, isUp, isPaused, busy }) => {
       const conditions = copies.find(({ machine }) => machine === id)?.status.conditions;
       if (conditions === undefined || !isUp || isPaused) return [];
       return { id, name: machineName(id), conditions, isOverloaded: busy >= SATURATED_SHARE };
@@ -37,7 +37,7 @@ export function assessShardedExperience(context: ShardedStoryContext, run: RunCo
 export function putShardedClientsFirst(story: Story, context: ShardedStoryContext, run: RunConfig): Story {
   const experience = assessShardedExperience(context, run);
   const told = putFailingClientsFirst(story, experience);
-  const [searches] = context.store.shards
+  const [searches] = context.sharded.shards
     .map(({ requests }) => requests.searches)
     .sort((a, b) => (b.lastFailedAt ?? 0) - (a.lastFailedAt ?? 0));
   if (told !== story || story.explains === "writeOutage" || searches === undefined) return told;

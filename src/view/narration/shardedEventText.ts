@@ -18,12 +18,12 @@ function inShard(shard: number | undefined, words: string): string {
 
 /** Names a command for the branch list. In a sharded cluster the name includes the machine or shard. */
 export function formatRoutedCommandName(
-  { store }: ShardSelection,
+  { sharded }: ShardSelection,
   { command, shard }: RoutedCommand,
   at: Micros,
   context: NarrationContext,
 ): string {
-  if (store === undefined || command.kind === "write") return formatBranchName(command, at, context);
+  if (sharded === undefined || command.kind === "write") return formatBranchName(command, at, context);
   const name = formatBranchName(command, at, { ...context, leaderships: [] });
   return shard === undefined ? withMachineNames(name) : inShard(shard, name);
 }
@@ -39,8 +39,8 @@ export function describeTimelineMark({ event, words, ofStore }: LaneMark, contex
 export function describeShardedKeyEvent(
   at: Micros,
   words: string,
-  { allShards, store }: Pick<RunState, "allShards" | "store">,
+  { allShards, sharded }: Pick<RunState, "allShards" | "sharded">,
 ): string {
   const mark = allShards?.marks.find((one) => one.at === at);
-  return mark === undefined ? inShard(store?.shown, words) : describeTimelineMark(mark, { leaderships: [] });
+  return mark === undefined ? inShard(sharded?.shown, words) : describeTimelineMark(mark, { leaderships: [] });
 }

@@ -88,19 +88,19 @@ function explainUnavailableShards({ stuck, cluster }: ShardedStoryContext): stri
 }
 
 /** Names the shards that would accept writes if a client could reach them. */
-function describeUnreached({ stuck, store }: ShardedStoryContext): string | undefined {
+function describeUnreached({ stuck, sharded }: ShardedStoryContext): string | undefined {
   const names = stuck.flatMap(({ shard, situation }) => (isUnreachableByClients(situation) ? [shardName(shard)] : []));
   if (names.length === 0) return undefined;
-  return `${names.length === store.shards.length ? "No" : `In ${formatList(names)}, no`} client can reach a replica that accepts writes.`;
+  return `${names.length === sharded.shards.length ? "No" : `In ${formatList(names)}, no`} client can reach a replica that accepts writes.`;
 }
 
 /** Describes the shards that still accept writes. Empty if there are none. */
-function describeOtherShards({ stuck, store, cluster, facts }: ShardedStoryContext): string {
-  const partial = store.shards.filter((_, shard) =>
-    isPartlyReachable(assessShardHealth(store, shard, cluster, facts.clients)),
+function describeOtherShards({ stuck, sharded, cluster, facts }: ShardedStoryContext): string {
+  const partial = sharded.shards.filter((_, shard) =>
+    isPartlyReachable(assessShardHealth(sharded, shard, cluster, facts.clients)),
   ).length;
   if (partial > 0) return `Only some clients can write to ${spellQuantity(partial, "other shard")}.`;
-  const others = store.shards.length - stuck.length;
+  const others = sharded.shards.length - stuck.length;
   return others === 0
     ? ""
     : `${capitalize(spellQuantity(others, "other shard is", "other shards are"))} still available.`;
@@ -108,9 +108,9 @@ function describeOtherShards({ stuck, store, cluster, facts }: ShardedStoryConte
 
 /** The story when some shards accept no writes. A shard that only lacks a leader recovers by itself. */
 function narrateUnavailableShards(context: ShardedStoryContext): Story {
-  const { stuck, store, facts } = context;
+  const { stuck, sharded, facts } = context;
   const names = formatList(stuck.map(({ shard }) => shardName(shard)));
-  const others = store.shards.length - stuck.length;
+  const others = sharded.shards.length - stuck.length;
   const away = describeUnavailableMachines(context);
   const electing = stuck.every(({ situation }) => acceptsClientWrites(situation, "next"));
   const told = {
@@ -130,7 +130,7 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
     return { ...told, question, step: { label: "Continue", action: { kind: "play" } } };
   }
   const step = pickBestRecoveryButton(context);
-  const isBeyondRepair = store.missing.some(({ obstacle }) => obstacle === "majority");
+  const isBeyondRepair = sharded.missing.some(({ obstacle }) => obstacle === "majority");
   const note = isBeyondRepair ? { note: "A shard without a majority cannot rebuild its replicas." } : {};
   if (step !== undefined) return { ...told, question: "How can writes resume?", step, ...note };
   return { ...told, question: "What is happening inside a shard?", step: createShowShardButton(stuck[0]?.shard ?? 0) };
@@ -138,27 +138,27 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
 
 /** The story when some machines are unavailable but every shard still accepts writes. */
 function narrateUnavailableMachines(context: ShardedStoryContext, away: string): Story {
-  const { dead, cutOff, paused, store, facts } = context;
+  const { dead, cutOff, paused, sharded, facts } = context;
   const missing = new Set([...dead, ...paused].map(({ id }) => id).concat(cutOff));
   const isAway = ({ machine }: ShardReplicaFrame) => machine !== undefined && missing.has(machine);
-  const hit = store.shards.filter(({ copies }) => copies.some(isAway)).length;
+  const hit = sharded.shards.filter(({ copies }) => copies.some(isAway)).length;
   const sentence = pickFittingHeadline(
     `${away}. All shards are available.`,
     `All shards are available without ${plural(missing.size, "machine")}.`,
   );
-  const bare = store.shards.flatMap(({ copies }, shard) =>
+  const bare = sharded.shards.flatMap(({ copies }, shard) =>
     copies.every((copy) => isAway(copy) || copy.machine === undefined) ? [shardName(shard)] : [],
   );
   const spread =
     hit === 0
       ? "No shard has a replica there."
-      : `${capitalize(spellNumber(hit))} of ${spellNumber(store.shards.length)} shards ${hit === 1 ? "has" : "have"} a replica there, and others elsewhere.`;
-  const healing = facts.config && describeUnderReplication(store, facts.config, [...missing]);
+      : `${capitalize(spellNumber(hit))} of ${spellNumber(sharded.shards.length)} shards ${hit === 1 ? "has" : "have"} a replica there, and others elsewhere.`;
+  const healing = facts.config && describeUnderReplication(sharded, facts.config, [...missing]);
   const reason =
     bare.length > 0
       ? `Every replica of ${formatList(bare)} is separated from the other machines.`
       : (healing ?? spread);
-  if (store.missing.some(({ obstacle }) => obstacle === "room") && canAddMachine(store)) {
+  if (sharded.missing.some(({ obstacle }) => obstacle === "room") && canAddMachine(sharded)) {
     const step = createCommandButton("Add a machine", { kind: "addMachine" });
     return { sentence, reason, question: "Which replicas would a new machine get?", step };
   }
@@ -173,27 +173,27 @@ function narrateUnavailableMachines(context: ShardedStoryContext, away: string):
 }
 
 /** Partitions the machines into two halves. Each client stays with its own machine. */
-function createSplitButton({ machines, facts, store }: ShardedStoryContext): StoryButton {
+function createSplitButton({ machines, facts, sharded }: ShardedStoryContext): StoryButton {
   const half = machines.slice(0, Math.floor(machines.length / 2)).map(({ id }) => id);
   const clients = facts.clients.map(({ clientId }) => clientId);
   const rest = machines.slice(half.length).map(({ id }) => id);
-  const groups = [half, rest].map((group) => withAttachedClients(group, clients, store));
+  const groups = [half, rest].map((group) => withAttachedClients(group, clients, sharded));
   return createRealTimeButton("Partition the network", { kind: "partition", groups });
 }
 
 function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question" | "step"> {
-  const { store } = context;
-  const wasDone = (...kinds: readonly string[]) => store.commands.some(({ command }) => kinds.includes(command.kind));
+  const { sharded } = context;
+  const wasDone = (...kinds: readonly string[]) => sharded.commands.some(({ command }) => kinds.includes(command.kind));
   const first = createKillMachineButton(context);
   if (first !== undefined && !wasDone("crash")) return { question: "What stops if one machine dies?", step: first };
-  if (store.machines.length > 1 && !wasDone("partition", "isolate"))
+  if (sharded.machines.length > 1 && !wasDone("partition", "isolate"))
     return { question: "What if the network splits in half?", step: createSplitButton(context) };
   return { question: "What is inside one shard?", step: createShowShardButton(0) };
 }
 
 /** The story after acknowledged writes were lost. */
 function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
-  const lost = context.store.shards.map((shard) => countLostWrites(shard).total);
+  const lost = context.sharded.shards.map((shard) => countLostWrites(shard).total);
   const total = lost.reduce((sum, one) => sum + one, 0);
   const lossy = lost.flatMap((one, shard) => (one > 0 ? [shard] : []));
   const [first] = lossy;
@@ -205,7 +205,7 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
     sentence: `${where} lost ${many}.`,
     reason: withLateLosses(
       others === 0 ? "Every shard lost writes." : `${capitalize(spellQuantity(others, "shard"))} lost nothing.`,
-      context.store.requests,
+      context.sharded.requests,
       total,
     ),
     question: "What is happening inside a shard?",
@@ -214,10 +214,10 @@ function narrateShardLosses(context: ShardedStoryContext): Story | undefined {
 }
 
 function narrateHealthyShards(context: ShardedStoryContext): Story {
-  const { store, cluster } = context;
-  const [shards, machines] = [store.shards.length, store.machines.length];
+  const { sharded, cluster } = context;
+  const [shards, machines] = [sharded.shards.length, sharded.machines.length];
   const copies = spellQuantity(cluster.replicaCount, "replica", "replicas");
-  const asking = `A search queries ${describeNprobe(store.config.nprobe)}.`;
+  const asking = `A search queries ${describeNprobe(sharded.config.nprobe)}.`;
   return {
     sentence: `The data is split into ${spellQuantity(shards, "shard")} on ${spellQuantity(machines, "machine")}.`,
     reason: `Each shard has ${copies}${KINDS[kindOfCluster(cluster)].savers}. ${asking}`,
@@ -226,16 +226,16 @@ function narrateHealthyShards(context: ShardedStoryContext): Story {
 }
 
 /** Offers real-time playback while a repair delay is running, which takes minutes in slow motion. */
-function offerRealTime({ store, facts: { playbackRate = 1 } }: ShardedStoryContext): Pick<Story, "more"> {
-  const isWaiting = playbackRate < 1 && store.missing.some(({ obstacle }) => obstacle === undefined);
+function offerRealTime({ sharded, facts: { playbackRate = 1 } }: ShardedStoryContext): Pick<Story, "more"> {
+  const isWaiting = playbackRate < 1 && sharded.missing.some(({ obstacle }) => obstacle === undefined);
   return isWaiting ? { more: REAL_TIME_BUTTON } : {};
 }
 
 /** The story for the overview of all shards. Undefined if the run is not sharded. */
 export function narrateShardOverview(facts: ShardedStoryState): Story | undefined {
-  const { store, config } = facts;
-  if (store === undefined || config === undefined) return undefined;
-  const context = createShardedStoryContext(facts, store, config.cluster);
+  const { sharded, config } = facts;
+  if (sharded === undefined || config === undefined) return undefined;
+  const context = createShardedStoryContext(facts, sharded, config.cluster);
   return (
     narrateOutagePreview(context) ??
     narrateRebalancePreview(context) ??
@@ -244,13 +244,13 @@ export function narrateShardOverview(facts: ShardedStoryState): Story | undefine
 }
 
 function narrateMachines(context: ShardedStoryContext): Story {
-  const { store } = context;
+  const { sharded } = context;
   if (context.stuck.length > 0)
     return withRestartProgress(
       { explains: "writeOutage", ...narrateUnavailableShards(context), ...offerRealTime(context) },
-      store.restarts,
+      sharded.restarts,
     );
-  if (store.restarts !== undefined) return narrateShardedRestart(context, store.restarts);
+  if (sharded.restarts !== undefined) return narrateShardedRestart(context, sharded.restarts);
   const away = describeUnavailableMachines(context);
   return away === ""
     ? (narrateRestartOutcome(context) ??
@@ -262,10 +262,10 @@ function narrateMachines(context: ShardedStoryContext): Story {
 
 /** The story of the single shard that the stage shows. */
 function narrateSingleShard(facts: ShardedStoryState): Story | undefined {
-  const { store, config } = facts;
-  if (store === undefined || config === undefined) return undefined;
-  const name = `Shard ${shardName(store.shown)}`;
-  const { copies = [], leader } = store.shards[store.shown] ?? {};
+  const { sharded, config } = facts;
+  if (sharded === undefined || config === undefined) return undefined;
+  const name = `Shard ${shardName(sharded.shown)}`;
+  const { copies = [], leader } = sharded.shards[sharded.shown] ?? {};
   const places = copies.flatMap(({ machine, membership }, slot) =>
     machine && membership !== "removed" ? `r${slot + 1} on ${machineName(machine)}` : [],
   );
@@ -275,13 +275,13 @@ function narrateSingleShard(facts: ShardedStoryState): Story | undefined {
     question: "What are the other shards doing?",
     step: { label: "Back to all shards", key: "Escape", action: { kind: "showShard", shard: undefined } },
   };
-  const context = createShardedStoryContext(facts, store, config.cluster);
+  const context = createShardedStoryContext(facts, sharded, config.cluster);
   const { sentence, reason, explains } = putFailingClientsFirst(
     story,
-    assessShardedExperience(context, config, store.shown),
+    assessShardedExperience(context, config, sharded.shown),
   );
   const failing = explains && { explains, sentence: `${name}: ${sentence.toLowerCase()}`, reason };
-  return withRestartProgress({ ...story, ...failing }, store.restarts);
+  return withRestartProgress({ ...story, ...failing }, sharded.restarts);
 }
 
 /** Returns the story for whichever is displayed: the overview or a single shard. */

@@ -22,15 +22,15 @@ interface Remedy {
 
 const HEAL_BUTTON: StoryButton = { ...createHealButton(), key: "h" };
 
-function listRemedies({ store, dead, paused }: ShardedStoryContext): readonly Remedy[] {
-  const healed = store.cuts.length === 0 ? [] : [{ step: HEAL_BUTTON, after: { ...store, cuts: [] } }];
+function listRemedies({ sharded, dead, paused }: ShardedStoryContext): readonly Remedy[] {
+  const healed = sharded.cuts.length === 0 ? [] : [{ step: HEAL_BUTTON, after: { ...sharded, cuts: [] } }];
   const started = dead.map(({ id }) => ({
     step: createCommandButton(`Restart ${machineName(id)}`, { kind: "restart", replicaId: id }),
-    after: mapReplicasOnMachines(store, [id], (copy) => ({ ...copy, alive: true })),
+    after: mapReplicasOnMachines(sharded, [id], (copy) => ({ ...copy, alive: true })),
   }));
   const resumed = paused.map(({ id }) => ({
     step: createCommandButton(`Resume ${machineName(id)}`, { kind: "resume", replicaId: id }),
-    after: mapReplicasOnMachines(store, [id], ({ status, ...copy }) => ({
+    after: mapReplicasOnMachines(sharded, [id], ({ status, ...copy }) => ({
       ...copy,
       status: { ...status, conditions: { ...status.conditions, paused: false } },
     })),
@@ -53,14 +53,14 @@ function largestGroup(situation: ClusterHealth): number {
  * unavailable. If clients cannot reach a shard, always picks healing the network.
  */
 export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButton | undefined {
-  const { stuck, store, cluster, facts } = context;
+  const { stuck, sharded, cluster, facts } = context;
   if (stuck.some(({ situation }) => isUnreachableByClients(situation))) return HEAL_BUTTON;
-  const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : store.shards.map((_, shard) => shard);
+  const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : sharded.shards.map((_, shard) => shard);
   const gain = ({ after }: Remedy) =>
     shards.reduce((sum, shard) => sum + largestGroup(assessShardHealth(after, shard, cluster, facts.clients)), 0);
   // Healing helps only if the partition separates replicas of an unavailable shard.
   const separatesReplicas = (shard: number) =>
-    getShardBlockedLinks(store, shard).some(({ from, to }) => ![from, to].some(isClient));
+    getShardBlockedLinks(sharded, shard).some(({ from, to }) => ![from, to].some(isClient));
   const canHelp = ({ step }: Remedy) => step !== HEAL_BUTTON || stuck.length === 0 || shards.some(separatesReplicas);
   return listRemedies(context)
     .filter(canHelp)

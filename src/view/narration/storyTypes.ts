@@ -112,4 +112,4 @@ export type StoryState = Pick<
   | "comparison"
   | "lanes"
 > &
-  Partial<Pick<ViewState, "store" | "group">>;
+  Partial<Pick<ViewState, "sharded" | "group">>;

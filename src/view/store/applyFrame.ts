@@ -112,14 +112,14 @@ function truncateAtBranch(before: RunState, cut: BranchStart): Pick<RunState, "f
 
 /** Returns totals over all shards in the shard overview, and otherwise the values of the visible shard or cluster. */
 function shardFacts(before: RunState & ShardSelection, frame: Frame) {
-  const { store, counters, doomedWrites, verdicts, cuts } = frame;
-  const isWhole = store !== undefined && isShardOverview({ store, shard: before.shard });
-  const all = isWhole ? aggregateShards(frame, store, before) : undefined;
+  const { sharded, counters, doomedWrites, verdicts, cuts } = frame;
+  const isWhole = sharded !== undefined && isShardOverview({ sharded, shard: before.shard });
+  const all = isWhole ? aggregateShards(frame, sharded, before) : undefined;
   return {
-    store: keepIfEqual(before.store, store),
+    sharded: keepIfEqual(before.sharded, sharded),
     allShards: keepIfEqual(before.allShards, all?.allShards),
     counters: keepIfEqual(before.counters, all?.counters ?? counters),
-    requests: keepIfEqual(before.requests, (all && store?.requests) ?? frame.requests),
+    requests: keepIfEqual(before.requests, (all && sharded?.requests) ?? frame.requests),
     doomedWrites: all?.doomedWrites ?? doomedWrites,
     verdicts: keepIfEqual(before.verdicts, all?.verdicts ?? verdicts),
     cuts: keepIfEqual(before.cuts, all?.cuts ?? cuts),
@@ -169,7 +169,7 @@ function longestLag(samples: readonly LagSample[]): number {
 
 /** The highest numbers of bad answers and failed writes, and the longest lag so far. A new branch starts again from `past`. */
 function updatePeaks(before: RunState, past: LaneSeries, { frame, cut, lanes }: FrameBatch): PeakMetrics {
-  const whole = { counters: frame.counters, store: frame.store, requests: (frame.store ?? frame).requests };
+  const whole = { counters: frame.counters, sharded: frame.sharded, requests: (frame.sharded ?? frame).requests };
   const now = {
     stale: frame.customers?.stale ?? 0,
     empty: countFailedSearches(whole),
@@ -203,7 +203,7 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     shopItem: undefined,
     writeTarget: undefined,
     // In a sharded cluster, an open storefront sends a search that changes the run, so only the user may open it.
-    ...(before.store === undefined && frame.store !== undefined ? { watched: undefined } : {}),
+    ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
     ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, historyItem: undefined } : {}),
   };
 }
@@ -233,7 +233,7 @@ class HistoryCache {
       if (state.preview === undefined) this.#behindPreview = own;
       return frame.preview === undefined ? this.#behindPreview : noHistory();
     }
-    const [shown, next] = [state.store?.shown, frame.store?.shown];
+    const [shown, next] = [state.sharded?.shown, frame.sharded?.shown];
     if (shown === next || shown === undefined || next === undefined) return own;
     this.#byShard.set(shown, own);
     return this.#byShard.get(next) ?? noHistory();

@@ -10,10 +10,10 @@ export function countFailedWrites({ requests }: Pick<RunState, "requests">): num
 export function countFailedSearches({
   requests,
   counters,
-  store,
-}: Pick<RunState, "requests" | "counters" | "store">): number {
+  sharded,
+}: Pick<RunState, "requests" | "counters" | "sharded">): number {
   if (requests === undefined || counters === undefined) return 0;
-  return store === undefined
+  return sharded === undefined
     ? counters.searchesEmpty + requests.searches.skipped
     : countUnsuccessful(requests.searches);
 }
@@ -22,7 +22,7 @@ export type FailedRequests = Readonly<Record<RequestKind, number>>;
 
 export const NO_FAILED_REQUESTS: FailedRequests = { writes: 0, reads: 0, searches: 0 };
 
-export function countFailedRequests(state: Pick<RunState, "requests" | "counters" | "store">): FailedRequests {
+export function countFailedRequests(state: Pick<RunState, "requests" | "counters" | "sharded">): FailedRequests {
   if (state.requests === undefined) return NO_FAILED_REQUESTS;
   return {
     writes: countFailedWrites(state),

@@ -53,10 +53,10 @@ const cache = new WeakMap<object, Pick<Frame, "config" | "replicas">>();
  * Prepares a frame for display: drops replicas that have left, sets N, W and R for the current voters, and fills in
  * each replica's view of the membership. A sharded cluster keeps its target N.
  */
-export function withCurrentMembers<Part extends Pick<Frame, "config" | "replicas" | "group" | "store">>(
+export function withCurrentMembers<Part extends Pick<Frame, "config" | "replicas" | "group" | "sharded">>(
   frame: Part,
 ): Part {
-  const { config, group, store } = frame;
+  const { config, group, sharded } = frame;
   if (group === undefined) return frame;
   const known = cache.get(frame);
   if (known !== undefined) return { ...frame, ...known };
@@ -67,7 +67,7 @@ export function withCurrentMembers<Part extends Pick<Frame, "config" | "replicas
   const isThere = (id: ReplicaId) => replicas.some(({ replicaId }) => replicaId === id);
   const among = restrictConfig(config, group.members.voters.length, isThere);
   const cluster: DisplayedClusterConfig = { ...among.cluster, elders: group.elders };
-  const now = { replicas, config: store ? config : { ...among, cluster } };
+  const now = { replicas, config: sharded ? config : { ...among, cluster } };
   cache.set(frame, now);
   return { ...frame, ...now };
 }

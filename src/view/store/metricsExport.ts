@@ -8,7 +8,7 @@ type ExportedFacts = Pick<
   RunState,
   "lanes" | "counters" | "requests" | "doomedWrites" | "customers" | "replicas" | "virtualNow"
 > &
-  Partial<Pick<RunState, "config" | "store">>;
+  Partial<Pick<RunState, "config" | "sharded">>;
 
 /** Latency and availability of writes in one interval of time, which the caller chooses. */
 export interface IntervalStats {
@@ -132,17 +132,17 @@ function totals(facts: ExportedFacts): readonly Metric[] {
 }
 
 /** The current replication health of a sharded cluster. */
-function collectShardMetrics({ store, virtualNow }: ExportedFacts): readonly Metric[] {
-  if (store === undefined) return [];
+function collectShardMetrics({ sharded, virtualNow }: ExportedFacts): readonly Metric[] {
+  if (sharded === undefined) return [];
   const now = (name: string, kind: Metric["kind"], help: string, { length }: readonly unknown[]) =>
     single(virtualNow, kind, name, help, length);
-  const strengths = store.shards.map(({ strength }) => strength);
+  const strengths = sharded.shards.map(({ strength }) => strength);
   const short = strengths.filter(({ together, voters }) => together < voters);
   const stopped = strengths.filter(({ together, needed }) => together < needed);
   return [
     now("shards_underreplicated", "gauge", "Shards with a replica that is down, paused or isolated.", short),
     now("shards_unavailable", "gauge", "Shards with too few connected replicas to accept writes.", stopped),
-    now("replicas_rebuilt_total", "counter", "Replicas rebuilt to replace lost ones.", store.rebuilt),
+    now("replicas_rebuilt_total", "counter", "Replicas rebuilt to replace lost ones.", sharded.rebuilt),
   ];
 }
 

@@ -31,11 +31,11 @@ export function createOutageCollector(): (batch: FrameBatch, isOverview: boolean
     const isReal = frame.preview === undefined;
     const source = isReal && furthest !== undefined && isLaterOnSameBranch(furthest, batch) ? furthest : frame;
     if (isReal) furthest = source;
-    const { store, virtualNow } = source;
-    const { requests } = (isOverview ? store : frame.store && store?.shards[frame.store.shown]) ?? source;
+    const { sharded, virtualNow } = source;
+    const { requests } = (isOverview ? sharded : frame.sharded && sharded?.shards[frame.sharded.shown]) ?? source;
     return {
       overall: requests.writeOutages,
-      byShard: isOverview && store !== undefined ? store.shards.map((shard) => shard.requests.writeOutages) : [],
+      byShard: isOverview && sharded !== undefined ? sharded.shards.map((shard) => shard.requests.writeOutages) : [],
       omitted: requests.omittedOutages,
       knownUntil: virtualNow < frame.travelled.end ? virtualNow : undefined,
     };

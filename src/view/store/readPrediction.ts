@@ -43,12 +43,12 @@ export interface ReadPrediction {
   readonly waits: "no" | "perhaps" | "yes";
 }
 
-type PolicyFacts = Pick<Frame, "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "store" | "group">;
+type PolicyFacts = Pick<Frame, "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "sharded" | "group">;
 
 /** The reason why a client asks a replica that is not the nearest one. */
-function explainRouting({ store }: PolicyFacts, { clientId, home }: ClientFrame, asked: string): string {
+function explainRouting({ sharded }: PolicyFacts, { clientId, home }: ClientFrame, asked: string): string {
   const me = nameOf(clientId);
-  switch (store?.config.routing) {
+  switch (sharded?.config.routing) {
     case "random":
       return `${me} asks a random replica, most recently ${asked}`;
     case "leastBusy":

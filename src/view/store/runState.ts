@@ -157,7 +157,7 @@ export interface RunState {
   /** Id of the run on this page; 0 before the first frame. */
   readonly runId: number;
   /** Set if the cluster is sharded. `replicas`, `feed` and `lanes` then describe the displayed shard. */
-  readonly store: ShardedClusterFrame | undefined;
+  readonly sharded: ShardedClusterFrame | undefined;
   /** Set while the overview of all shards is displayed. */
   readonly allShards: ShardOverviewState | undefined;
   /** The settings, with the N, W and R of the current voters. */
@@ -229,7 +229,7 @@ export const MAX_OLDER_ELECTION_EVENTS = 1_000;
 export function createEmptyRunState(): RunState {
   return {
     runId: 0,
-    store: undefined,
+    sharded: undefined,
     allShards: undefined,
     config: undefined,
     group: undefined,

@@ -3,9 +3,9 @@
 import type { RunState } from "./runState.ts";
 import type { UiState } from "./uiState.ts";
 
-export type ShardSelection = Partial<Pick<RunState, "store"> & Pick<UiState, "shard">>;
+export type ShardSelection = Partial<Pick<RunState, "sharded"> & Pick<UiState, "shard">>;
 
 /** Stays true after a shard is selected, until the first frame for that shard arrives. */
-export function isShardOverview({ store, shard }: ShardSelection): boolean {
-  return store !== undefined && store.shown !== shard;
+export function isShardOverview({ sharded, shard }: ShardSelection): boolean {
+  return sharded !== undefined && sharded.shown !== shard;
 }

@@ -33,18 +33,18 @@ export function getMachinesInZone(
   return machines.filter(({ id }) => zoneOf(config, id)?.name === zone);
 }
 
-export function getRunningMachinesInZone(store: ShardedClusterFrame, zone: string): readonly MachineId[] {
-  return getMachinesInZone(store, zone).flatMap(({ id, isUp }) => (isUp ? [id] : []));
+export function getRunningMachinesInZone(sharded: ShardedClusterFrame, zone: string): readonly MachineId[] {
+  return getMachinesInZone(sharded, zone).flatMap(({ id, isUp }) => (isUp ? [id] : []));
 }
 
 /** The machine that the key K kills: the one with most leaders, else the one that took the shown shard's last write. */
-export function pickMachineToKill({ store, lanes }: Pick<RunState, "store" | "lanes">): MachineId | undefined {
-  if (store === undefined) return undefined;
-  const up = summarizeMachines(store).filter(({ isUp, shards }) => isUp && shards.length > 0);
+export function pickMachineToKill({ sharded, lanes }: Pick<RunState, "sharded" | "lanes">): MachineId | undefined {
+  if (sharded === undefined) return undefined;
+  const up = summarizeMachines(sharded).filter(({ isUp, shards }) => isUp && shards.length > 0);
   const most = Math.max(0, ...up.map(({ leads }) => leads.length));
   if (most > 0) return up.find(({ leads }) => leads.length === most)?.id;
   const writer = lanes.writes.at(-1)?.writer;
-  const last = writer === undefined ? undefined : store.shards[store.shown]?.copies[slotOf(writer)]?.machine;
+  const last = writer === undefined ? undefined : sharded.shards[sharded.shown]?.copies[slotOf(writer)]?.machine;
   return (up.find(({ id }) => id === last) ?? up[0])?.id;
 }
 
@@ -151,21 +151,21 @@ function marksOf({ commands }: ShardedClusterFrame): readonly LaneMark[] {
 /** Computes cluster-wide values for the fields that a frame reports for only one shard. */
 export function aggregateShards(
   frame: Pick<Frame, "counters" | "runId" | "virtualNow" | "travelled">,
-  store: ShardedClusterFrame,
+  sharded: ShardedClusterFrame,
   before: Pick<RunState, "runId" | "travelled" | "allShards">,
 ): Pick<Frame, "counters" | "doomedWrites" | "verdicts" | "cuts"> & Pick<RunState, "allShards"> {
   const { counters, virtualNow, travelled } = frame;
   const sum = (of: (counters: Counters) => number) =>
-    store.shards.reduce((total, shard) => total + of(shard.counters), 0);
+    sharded.shards.reduce((total, shard) => total + of(shard.counters), 0);
   // After rewinding, a frame lacks later history, so keep what is already known.
   const isSame = before.runId === frame.runId && before.travelled.branch === travelled.branch;
   const known = isSame && virtualNow < travelled.end ? before.allShards : undefined;
-  const leaders = store.shards.map(({ leaderships, copies }, shard) =>
+  const leaders = sharded.shards.map(({ leaderships, copies }, shard) =>
     leaderships.map((span) => {
       const { replicaId: copy, from } = span;
-      const replaced = store.rebuilt.find((one) => one.shard === shard && one.lost === copy);
+      const replaced = sharded.rebuilt.find((one) => one.shard === shard && one.lost === copy);
       const now = copies[slotOf(copy)]?.machine ?? replaced?.from ?? copy;
-      return { ...span, machine: machineAt(store.arrived, { shard, copy }, from, now) };
+      return { ...span, machine: machineAt(sharded.arrived, { shard, copy }, from, now) };
     }),
   );
   return {
@@ -175,10 +175,10 @@ export function aggregateShards(
       acknowledgedWritesLost: sum(({ acknowledgedWritesLost }) => acknowledgedWritesLost),
       eventsProcessed: sum(({ eventsProcessed }) => eventsProcessed),
     },
-    doomedWrites: store.shards.reduce((total, { doomedWrites }) => total + doomedWrites, 0),
-    verdicts: store.verdicts,
-    cuts: store.cuts,
-    allShards: { worst: findWorstShards(store), ...(known ?? { leaders, marks: marksOf(store) }) },
+    doomedWrites: sharded.shards.reduce((total, { doomedWrites }) => total + doomedWrites, 0),
+    verdicts: sharded.verdicts,
+    cuts: sharded.cuts,
+    allShards: { worst: findWorstShards(sharded), ...(known ?? { leaders, marks: marksOf(sharded) }) },
   };
 }
 

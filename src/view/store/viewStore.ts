@@ -87,8 +87,8 @@ const UNSUPPORTED_WHEN_SHARDED: ReadonlySet<OpenDialog["kind"] | MainViewName> =
 ]);
 
 /** True if the open run is sharded and this dialog or view does not support shards. */
-export function isUnsupportedWhenSharded({ store }: ViewState, what: OpenDialog["kind"] | MainViewName): boolean {
-  return store !== undefined && UNSUPPORTED_WHEN_SHARDED.has(what);
+export function isUnsupportedWhenSharded({ sharded }: ViewState, what: OpenDialog["kind"] | MainViewName): boolean {
+  return sharded !== undefined && UNSUPPORTED_WHEN_SHARDED.has(what);
 }
 
 /** Applies `next`, or shows a notification if `what` is unavailable because the run is sharded. */

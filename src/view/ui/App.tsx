@@ -156,7 +156,7 @@ function MainView() {
 function StageNarration() {
   const isTaught = useView((state) => hasLessonText(state) || state.presents);
   const isShopOpen = useView(isStorefrontOpen);
-  const isStore = useView(({ store }) => store !== undefined);
+  const isStore = useView(({ sharded }) => sharded !== undefined);
   if (isShopOpen && isStore) return <ShardCustomer />;
   if (isTaught) return null;
   if (isShopOpen) return <CustomerText />;
@@ -166,7 +166,7 @@ function StageNarration() {
 /** The random-faults badge and, in a lesson or presentation, the button that returns from one shard to the overview. */
 function StageTags() {
   const isTaught = useView((state) => hasLessonText(state) || state.presents);
-  const isStore = useView(({ store }) => store !== undefined);
+  const isStore = useView(({ sharded }) => sharded !== undefined);
   const hasStage = useView((state) => !isShardOverview(state) && state.picture !== "spacetime");
   return (
     <div className="stage-tags row">
@@ -194,7 +194,7 @@ function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
 /** The counters on the stage. A lesson hides them except while the user is experimenting with its run. */
 function VisibleCounters() {
   const isTaught = useView((state) => hasLessonText(state) && !isExploringLesson(state));
-  const isShopOpen = useView((state) => isStorefrontOpen(state) && state.store === undefined);
+  const isShopOpen = useView((state) => isStorefrontOpen(state) && state.sharded === undefined);
   if (isTaught) return null;
   return isShopOpen ? <CustomerCounters /> : <StageCounters />;
 }
@@ -223,7 +223,7 @@ function Page({ services }: { readonly services: AppServices }) {
   const words = useTextLayout();
   const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
   const isShopOpen = useView(isStorefrontOpen);
-  const hasWindow = useView((state) => isStorefrontOpen(state) && state.store === undefined);
+  const hasWindow = useView((state) => isStorefrontOpen(state) && state.sharded === undefined);
   const isPuzzle = useView(isPuzzleOpen);
   // A presented puzzle or diagram story keeps its own panel and the normal shortcuts.
   const isPresented = useView((state) => state.presents && !hasDiagramStory(state)) && !isPuzzle;

@@ -110,7 +110,7 @@ describe("faults that end by themselves", () => {
       fc.property(fc.array(ofMachines, { minLength: 2, maxLength: 6 }), (actions) => {
         const run = play(runOf(actions, { shards: { count: 3, machines: 5 }, cluster: { replicas: 3 } }));
         if (!(run instanceof ShardedRun)) throw new Error("This run has no shards.");
-        const { machines, network, lasting } = run.store.state;
+        const { machines, network, lasting } = run.sharded.state;
         expect(machines.map(({ isUp, conditions }) => ({ isUp, conditions }))).toEqual(
           machines.map(() => ({ isUp: true, conditions: HEALTHY })),
         );

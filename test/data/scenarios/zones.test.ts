@@ -23,20 +23,20 @@ function simulate(actions: readonly object[], options: object = {}) {
   if (config.shards === undefined) throw new Error("The scenario has no shards.");
   const run = createMonitoredShardedRun({ ...config, shards: config.shards }, tinyDataset);
   const ignored: string[] = [];
-  run.store.onIgnored = (_, { message }) => ignored.push(message);
+  run.sharded.onIgnored = (_, { message }) => ignored.push(message);
   for (const command of commands) {
     run.runUntil(command.at);
     run.take(command);
   }
   run.runUntil(until);
-  const { machines, network } = run.store.state;
+  const { machines, network } = run.sharded.state;
   const ids = machines.map(({ id }) => id);
   return {
     ids,
     ignored,
     down: machines.filter(({ isUp }) => !isUp).map(({ id }) => id),
     unreachableFromM3: ids.filter((id) => isDisconnected(network, replicaId(3), id)),
-    marks: buildShardedFrame(run.store, 0, 1).store?.commands.length,
+    marks: buildShardedFrame(run.sharded, 0, 1).sharded?.commands.length,
     hash: run.hash(),
   };
 }

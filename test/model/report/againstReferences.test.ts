@@ -25,7 +25,7 @@ function runWithReferences(file: object) {
   const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
   const dataset = datasetByName(config.workload.dataset);
   const run = replay(inputs, dataset, micros(-1), createRun(inputs, dataset, REPORT_MONITORING));
-  const busy = run instanceof ShardedRun ? new ReferenceBusy(run.store) : undefined;
+  const busy = run instanceof ShardedRun ? new ReferenceBusy(run.sharded) : undefined;
   const shards = run.clusters.map((cluster) => ({
     cluster,
     losses: new ReferenceLosses(cluster),

@@ -16,12 +16,12 @@ interface Machine {
 }
 
 export class ReferenceBusy {
-  readonly #store: ShardedCluster;
+  readonly #sharded: ShardedCluster;
   readonly #machines = new Map<MachineId, Machine>();
 
-  constructor(store: ShardedCluster) {
-    this.#store = store;
-    for (const [shard, cluster] of store.clusters.entries()) {
+  constructor(sharded: ShardedCluster) {
+    this.#sharded = sharded;
+    for (const [shard, cluster] of sharded.clusters.entries()) {
       const original = present(cluster.surroundings, "a shard's surroundings");
       // Observers hear of a message when it is handled, which is too late if the machine crashes before that.
       cluster.surroundings = {
@@ -51,7 +51,7 @@ export class ReferenceBusy {
 
   /** Lets a time pass in which no event happens. */
   pass(from: number, to: number): void {
-    for (const { id, isUp } of this.#store.state.machines) {
+    for (const { id, isUp } of this.#sharded.state.machines) {
       const machine = this.#machine(id);
       if (isUp) machine.uptime += to - from;
       else machine.backlog = 0;
@@ -62,7 +62,7 @@ export class ReferenceBusy {
   }
 
   addUp(): Record<string, { readonly busy: number; readonly peakBusy: number }> {
-    const { machines, now } = this.#store.state;
+    const { machines, now } = this.#sharded.state;
     return Object.fromEntries(
       machines.map(({ id }) => {
         const { uptime, busySpans } = this.#machine(id);
@@ -78,7 +78,7 @@ export class ReferenceBusy {
   }
 
   #hostOf(shard: number, slot: number): Machine {
-    return this.#machine(present(this.#store.state.table[shard]?.[slot], "a replica's machine"));
+    return this.#machine(present(this.#sharded.state.table[shard]?.[slot], "a replica's machine"));
   }
 
   #machine(id: MachineId): Machine {

@@ -12,7 +12,7 @@ import { tinyDataset } from "../../support/tinyDataset.ts";
 const m = replicaId;
 
 function verdictOn(run: ShardedRun, name: string) {
-  return captureShardedFrame(run).store?.verdicts.find((verdict) => verdict.name === name);
+  return captureShardedFrame(run).sharded?.verdicts.find((verdict) => verdict.name === name);
 }
 
 describe("liveness while replicas move", () => {
@@ -37,7 +37,7 @@ describe("liveness while replicas move", () => {
     run.runUntil(seconds(2));
     given([1, 2].map((machine) => ({ kind: "removeMachine", machine: m(machine) })));
     run.runUntil(seconds(15));
-    expect(new Set(run.store.state.table.flat())).toEqual(new Set([3, 4]));
+    expect(new Set(run.sharded.state.table.flat())).toEqual(new Set([3, 4]));
     return { before, after: verdictOn(run, "Liveness") };
   };
 
@@ -64,7 +64,7 @@ describe("the combined verdict", () => {
     expect(verdictOn(run, "ElectionSafety")).toMatchObject({ promised: true, withdrawnBy: "" });
     run.command({ kind: "wipe", replicaId: m(4) });
     run.runUntil(seconds(2));
-    expect(run.store.state.table[0]).not.toContain(4);
+    expect(run.sharded.state.table[0]).not.toContain(4);
     expect(verdictOn(run, "ElectionSafety")).toMatchObject({
       promised: false,
       withdrawnBy: "r3 was wiped in shard B",

@@ -36,7 +36,7 @@ describe("a write to a shard without items", () => {
       "an id of an empty shard",
     );
     const { dimension } = dataset;
-    expect(run.store.problemOf(write(id, new Float32Array(dimension + 1).fill(1)))?.field).toBe("vector");
+    expect(run.sharded.problemOf(write(id, new Float32Array(dimension + 1).fill(1)))?.field).toBe("vector");
     run.command(write(id, new Float32Array(2 * dimension).fill(1)));
     const operation = run.clusters[shardByHash(id, 6)]?.state.writes[0]?.operation;
     expect(operation?.kind === "put" && operation.embedding.values.length).toBe(dimension);
@@ -47,9 +47,9 @@ describe("a write under k-means sharding", () => {
   it("pins its item to a shard only if accepted", () => {
     const run = new ShardedRun(shardedTestConfig(1, { by: "nearness", count: 3 }), tinyDataset);
     run.command(write("new", Float32Array.of(1, 0), 50));
-    expect(run.store.state.settled.size).toBe(0);
+    expect(run.sharded.state.settled.size).toBe(0);
     run.command(write("new", Float32Array.of(1, 0)));
-    expect(run.store.state.settled.size).toBe(1);
+    expect(run.sharded.state.settled.size).toBe(1);
   });
 });
 
@@ -57,10 +57,10 @@ describe("a search by a client that does not exist", () => {
   it("is refused with a reason, and the run continues", () => {
     const run = new ShardedRun(shardedTestConfig(1), tinyDataset);
     const reasons: string[] = [];
-    run.store.onIgnored = (_, { message }) => reasons.push(message);
+    run.sharded.onIgnored = (_, { message }) => reasons.push(message);
     run.command({ kind: "search", client: clientId(50), values: Float32Array.of(1, 0), k: 3 });
     expect(reasons).toEqual(["There is no c50 in this cluster."]);
-    expect(run.store.state.router.open).toEqual([]);
+    expect(run.sharded.state.router.open).toEqual([]);
     expect(run.runUntil(seconds(1))).toBe(true);
   });
 });
@@ -82,7 +82,7 @@ describe("the number of shards that a search asks", () => {
       { kind: "stepLeftOut", holds: chosen },
       { kind: "commandIgnored", problem: { field: "nprobe" } },
     ]);
-    expect(run.store.state.config.shards.nprobe).toBe(2);
+    expect(run.sharded.state.config.shards.nprobe).toBe(2);
   });
 });
 
@@ -90,7 +90,7 @@ describe("replica routing", () => {
   it("can change during a run, but only in a sharded cluster", () => {
     const run = new ShardedRun(shardedTestConfig(1, {}, { workload: { searchesPerSecond: 20 } }), tinyDataset);
     const asked = new Set<number>();
-    run.store.onAnswer = ({ client, parts }) => {
+    run.sharded.onAnswer = ({ client, parts }) => {
       for (const {
         asked: [first],
       } of parts)
@@ -115,8 +115,8 @@ describe("replica routing", () => {
       run.command({ kind: "crash", replicaId: replicaId(4) });
       run.runUntil(seconds(6));
       run.hash();
-      expect(run.store.state.answers.at(-1)?.outcome).toBe("whole");
-      return run.store.state.lastLacking?.outcome;
+      expect(run.sharded.state.answers.at(-1)?.outcome).toBe("whole");
+      return run.sharded.state.lastLacking?.outcome;
     };
     expect(lacking(ZERO)).toBe("partial");
     expect(lacking(millis(60))).toBeUndefined();

@@ -31,7 +31,7 @@ function healing(shards: Partial<ShardsConfig> = {}, parts: Parameters<typeof sh
     tinyDataset,
   );
   const news: RebuildEvent[] = [];
-  run.store.onRebuild = (one) => news.push(one);
+  run.sharded.onRebuild = (one) => news.push(one);
   run.runUntil(seconds(1));
   const told = (what: RebuildEvent["what"]) =>
     news.filter((one) => one.what === what).map(({ shard, to }) => `${shardName(shard)} m${to}`);
@@ -41,8 +41,8 @@ function healing(shards: Partial<ShardsConfig> = {}, parts: Parameters<typeof sh
   return { run, news, told, runToFirst };
 }
 
-const obstacles = ({ store }: ShardedRun) =>
-  findMissingReplicas(store).map(({ shard, obstacle }) => `${shardName(shard)} ${obstacle}`);
+const obstacles = ({ sharded }: ShardedRun) =>
+  findMissingReplicas(sharded).map(({ shard, obstacle }) => `${shardName(shard)} ${obstacle}`);
 
 describe("a self-healing cluster", () => {
   it("has the same hash as without healing if every replica returns in time", () => {
@@ -64,11 +64,11 @@ describe("a self-healing cluster", () => {
     expect(news).toEqual([]);
     run.runUntil(seconds(3));
     expect(told("rebuilt").toSorted()).toEqual(["A m4", "E m2", "F m3"]);
-    expect(run.store.state.table[0]).toEqual([undefined, 2, 3, 4]);
-    expect(run.store.clusters.map((cluster) => `${committedMembers(cluster).voters}`)[0]).toBe("2,3,4");
+    expect(run.sharded.state.table[0]).toEqual([undefined, 2, 3, 4]);
+    expect(run.sharded.clusters.map((cluster) => `${committedMembers(cluster).voters}`)[0]).toBe("2,3,4");
     // The machine returns empty and takes its share of the replicas.
     expect(healAndFindViolations(run)).toEqual([]);
-    expect(run.store.state.table.flat().filter((machine) => machine === 1)).toHaveLength(3);
+    expect(run.sharded.state.table.flat().filter((machine) => machine === 1)).toHaveLength(3);
   });
 
   it("cancels a rebuild if the lost replica returns first", () => {
@@ -82,7 +82,7 @@ describe("a self-healing cluster", () => {
 
   it("shuts down an isolated, replaced replica only when the partition heals", () => {
     const { run } = healing();
-    const [first] = run.store.clusters;
+    const [first] = run.sharded.clusters;
     run.command({ kind: "isolate", replicaId: m(3) });
     run.runUntil(seconds(3));
     const leaders = first?.counters.leaderChanges;
@@ -128,7 +128,7 @@ describe("a self-healing cluster", () => {
     run.command({ kind: "crash", replicaId: m(1) });
     run.command({ kind: "addMachine" });
     run.runUntil(seconds(4));
-    expect([told("rebuilt").toSorted(), run.store.state.movesBegun]).toEqual([["A m7", "E m7", "F m7"], 0]);
+    expect([told("rebuilt").toSorted(), run.sharded.state.movesBegun]).toEqual([["A m7", "E m7", "F m7"], 0]);
   });
 
   it("unblocks synchronous shards and leaves leaderless shards alone", () => {
@@ -155,7 +155,7 @@ describe("a self-healing cluster", () => {
 
 describe("zones", () => {
   const zones = buildZones([1, 2], [3, 4], [5, 6]);
-  const spread = ({ store: { state } }: ShardedRun) =>
+  const spread = ({ sharded: { state } }: ShardedRun) =>
     state.table.map((places) => new Set(places.flatMap((id) => (id && zoneOf(state.config.shards, id)) ?? [])).size);
 
   it.each(["emptiest", "ring", "modulo"] as const)(
@@ -178,7 +178,7 @@ describe("zones", () => {
     expect(new Set(news.map(({ to }) => to))).toEqual(new Set([2]));
     expect(spread(run)).toEqual([3, 3, 3, 3, 3, 3]);
     run.command({ kind: "addMachine" });
-    expect(zoneOf(run.store.state.config.shards, m(7))?.name).toBe("a");
+    expect(zoneOf(run.sharded.state.config.shards, m(7))?.name).toBe("a");
   });
 
   it("regain their replicas after a long outage", () => {
@@ -199,7 +199,7 @@ describe("random crashes, partitions and joins with healing enabled", () => {
     const runs = seeds(caseCount(100, 2));
     const faults = runs.flatMap((seed) => {
       const run = runSelfHealingFuzz(seed, caseCount(20, 10));
-      rebuilt += run.store.state.healing.rebuilt.length;
+      rebuilt += run.sharded.state.healing.rebuilt.length;
       return healAndFindViolations(run).map((fault) => `seed ${seed}, ${fault}`);
     });
     expect(faults).toEqual([]);
@@ -220,7 +220,7 @@ describe("random crashes, partitions and joins with healing enabled", () => {
       for (const { at, ...next } of run.commands) {
         again.runUntil(at);
         again.take(next);
-        if (!(again instanceof ShardedRun) || again.store.state.healing.rebuilds.length === 0) continue;
+        if (!(again instanceof ShardedRun) || again.sharded.state.healing.rebuilds.length === 0) continue;
         again = copyRun(again, tinyDataset);
         copied += 1;
       }

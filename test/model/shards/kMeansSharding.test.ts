@@ -70,7 +70,7 @@ describe("centroids", () => {
 /** Runs to `until` seconds and returns the merged answers. */
 function answersOf(run: ShardedRun, until: number): readonly MergedAnswer[] {
   const answers: MergedAnswer[] = [];
-  run.store.onAnswer = (answer) => answers.push(answer);
+  run.sharded.onAnswer = (answer) => answers.push(answer);
   run.runUntil(seconds(until));
   run.hash();
   return answers;
@@ -136,7 +136,7 @@ describe("a search of the nearest shards", () => {
     const [often, once] = [10, 2_000].map((step) => {
       const run = createMonitoredShardedRun(shardedTestConfig(4, { by: "nearness", count: 3 }, busy), tinyDataset);
       const answers: MergedAnswer[] = [];
-      run.store.onAnswer = (answer) => answers.push(answer);
+      run.sharded.onAnswer = (answer) => answers.push(answer);
       while (run.at < seconds(2)) run.runUntil(after(run.at, millis(step)));
       run.hash();
       return answers.map(({ near }) => near);
@@ -164,14 +164,14 @@ describe("a search of the nearest shards", () => {
       run.runUntil(after(run.at, seconds(1)));
     }
     expect(homes()).toHaveLength(1);
-    expect(run.store.state.settled.get("new")).toBe(homes()[0]);
+    expect(run.sharded.state.settled.get("new")).toBe(homes()[0]);
   });
 
   it("is rejected under hash sharding", () => {
     const run = createMonitoredShardedRun(shardedTestConfig(1), tinyDataset);
-    expect(run.store.problemOf({ kind: "setNprobe", nprobe: 1 })?.field).toBe("nprobe");
+    expect(run.sharded.problemOf({ kind: "setNprobe", nprobe: 1 })?.field).toBe("nprobe");
     const near = createMonitoredShardedRun(shardedTestConfig(1, { by: "nearness" }), tinyDataset);
-    expect(near.store.problemOf({ kind: "setNprobe", nprobe: 7 })?.message).toMatch(/from 1 to 6/);
-    expect(near.store.problemOf({ kind: "setNprobe", nprobe: 6 })).toBeUndefined();
+    expect(near.sharded.problemOf({ kind: "setNprobe", nprobe: 7 })?.message).toMatch(/from 1 to 6/);
+    expect(near.sharded.problemOf({ kind: "setNprobe", nprobe: 6 })).toBeUndefined();
   });
 });

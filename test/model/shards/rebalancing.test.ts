@@ -27,7 +27,7 @@ function watched(...parts: Parameters<typeof shardedTestConfig>): {
   for (const { state } of run.clusters) attachMonitor(state, MINIMAL_MONITORING);
   assertValidLifecycles(run);
   const news: MoveEvent[] = [];
-  run.store.onMove = (one) => news.push(one);
+  run.sharded.onMove = (one) => news.push(one);
   return { run, news };
 }
 
@@ -43,7 +43,7 @@ describe("a machine that joins", () => {
       ["arrived", 7],
       ["arrived", 7],
     ]);
-    expect(run.store.state.table.flat().filter((machine) => machine === 7)).toHaveLength(2);
+    expect(run.sharded.state.table.flat().filter((machine) => machine === 7)).toHaveLength(2);
     for (const { state } of run.clusters) {
       expect(state.members.every(({ alive }) => alive)).toBe(true);
       expect(countTimedOutWrites(state)).toBe(0);
@@ -64,20 +64,20 @@ describe("a machine that joins during a partition", () => {
     run.command({ kind: "partition", groups: halves });
     run.runUntil(seconds(2));
     run.command({ kind: "addMachine" });
-    expect(run.store.state.network.groups.at(-1)).toEqual([4, 5, 6, 7]);
+    expect(run.sharded.state.network.groups.at(-1)).toEqual([4, 5, 6, 7]);
     run.runUntil(seconds(4));
     // Only shard D has all its replicas on that side.
     expect(news.filter(({ what }) => what === "arrived")).toMatchObject([{ shard: 3, to: 7 }]);
     run.command({ kind: "heal" });
     run.runUntil(seconds(8));
-    expect(run.store.state.table.flat().filter((machine) => machine === 7)).toHaveLength(2);
+    expect(run.sharded.state.table.flat().filter((machine) => machine === 7)).toHaveLength(2);
   });
 
   it("joins the unlisted side if the partition lists only one", () => {
     const { run } = watched(1);
     run.command({ kind: "partition", groups: [[m(1), m(2), m(3), m(4)]] });
     run.command({ kind: "addMachine" });
-    expect(run.store.state.network.groups).toEqual([[1, 2, 3, 4]]);
+    expect(run.sharded.state.network.groups).toEqual([[1, 2, 3, 4]]);
   });
 });
 
@@ -87,7 +87,7 @@ describe("a machine that leaves", () => {
     run.runUntil(seconds(2));
     run.command({ kind: "removeMachine", machine: replicaId(1) });
     run.runUntil(seconds(4));
-    const { machines, table } = run.store.state;
+    const { machines, table } = run.sharded.state;
     expect(machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6]);
     expect(table.flat()).not.toContain(1);
     // Nobody had to wait for an election.
@@ -97,7 +97,7 @@ describe("a machine that leaves", () => {
 
 describe("a leader that has to move", () => {
   const m = replicaId;
-  const leaderOfFirst = ({ store }: ShardedRun) => leaderMachinesOf(store)[0];
+  const leaderOfFirst = ({ sharded }: ShardedRun) => leaderMachinesOf(sharded)[0];
 
   it("hands over to one that it reaches, and its shard continues writing", () => {
     const { run } = watched(1);
@@ -109,7 +109,7 @@ describe("a leader that has to move", () => {
     expect(leaderOfFirst(run)).toBe(3);
     run.command({ kind: "heal" });
     run.runUntil(seconds(6));
-    expect(run.store.state.machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6]);
+    expect(run.sharded.state.machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6]);
   });
 
   it("asks another one where the first does not take over", () => {
@@ -133,12 +133,12 @@ describe("a replica move", () => {
     run.runUntil(seconds(1));
     run.command({ kind: "addMachine" });
     run.runUntil(seconds(1.01));
-    const all = run.store.state.machines.map(({ id }) => id);
+    const all = run.sharded.state.machines.map(({ id }) => id);
     for (const replicaId of all) run.command({ kind: "pause", replicaId });
     run.runUntil(seconds(3));
-    expect(run.store.nextMoveAt).toBe(NEVER);
+    expect(run.sharded.nextMoveAt).toBe(NEVER);
     for (const replicaId of all) run.command({ kind: "resume", replicaId });
-    expect(run.store.nextMoveAt).toBe(seconds(3));
+    expect(run.sharded.nextMoveAt).toBe(seconds(3));
     run.runUntil(seconds(5));
     const arrivals = news.filter(({ what }) => what === "arrived");
     expect(arrivals).toHaveLength(2);
@@ -151,8 +151,8 @@ describe("a replica move", () => {
     run.command({ kind: "addMachine" });
     run.command({ kind: "isolate", replicaId: replicaId(7) });
     let looks = 0;
-    const moveOn = run.store.moveOn.bind(run.store);
-    run.store.moveOn = () => {
+    const moveOn = run.sharded.moveOn.bind(run.sharded);
+    run.sharded.moveOn = () => {
       looks += 1;
       return moveOn();
     };
@@ -160,7 +160,7 @@ describe("a replica move", () => {
     expect(looks).toBeGreaterThan(20);
     expect(looks).toBeLessThan(200);
     run.command({ kind: "heal" });
-    expect(run.store.nextMoveAt).toBeLessThanOrEqual(seconds(31.01));
+    expect(run.sharded.nextMoveAt).toBeLessThanOrEqual(seconds(31.01));
     run.runUntil(seconds(33));
     expect(news.filter(({ what }) => what === "arrived")).toHaveLength(2);
   });
@@ -172,7 +172,7 @@ describe("a replica move", () => {
     const run = new ShardedRun(shardedTestConfig(1, { count: 1, machines: 4 }, parts), datasetByName("products"));
     run.runUntil(seconds(3));
     run.command({ kind: "removeMachine", machine: replicaId(1) });
-    const { state } = run.store;
+    const { state } = run.sharded;
     let waited = 0;
     for (; state.moves[0]?.phase === "copies"; waited += 1) run.runUntil(after(run.at, millis(1)));
     run.runUntil(after(run.at, seconds(5)));
@@ -192,7 +192,7 @@ describe("a replica move", () => {
     const { run, news } = watched(1);
     run.runUntil(seconds(1));
     run.command({ kind: "addMachine" });
-    const stopped = () => run.store.state.moves.find(({ phase }) => phase === "stopped");
+    const stopped = () => run.sharded.state.moves.find(({ phase }) => phase === "stopped");
     while (stopped() === undefined) run.runUntil(after(run.at, millis(1)));
     const { shard, copy, from } = present(stopped(), "a copy that has stopped");
     run.take({ command: { kind: "restart", replicaId: from }, script: true });
@@ -208,7 +208,7 @@ describe("changing machines during faults", () => {
   it("explains why a machine cannot be removed", () => {
     const { run } = watched(1, { machines: 4 });
     const whyNot = (machine: number) =>
-      run.store.problemOf({ kind: "removeMachine", machine: replicaId(machine) })?.message;
+      run.sharded.problemOf({ kind: "removeMachine", machine: replicaId(machine) })?.message;
     expect(whyNot(9)).toBe("There is no m9 in this cluster.");
     run.command({ kind: "crash", replicaId: replicaId(2) });
     expect(whyNot(2)).toBe("m2 is down. Restart or wipe it first, so that its replicas can move.");
@@ -223,14 +223,14 @@ describe("changing machines during faults", () => {
     run.command({ kind: "addMachine" });
     run.command({ kind: "crash", replicaId: replicaId(7) });
     run.command({ kind: "removeMachine", machine: replicaId(1) });
-    expect(run.store.state.wanted.flat()).not.toContain(7);
+    expect(run.sharded.state.wanted.flat()).not.toContain(7);
     run.runUntil(seconds(4));
-    expect(run.store.state.machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6, 7]);
+    expect(run.sharded.state.machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6, 7]);
     run.command({ kind: "restart", replicaId: replicaId(7) });
-    expect(run.store.state.wanted.flat()).toContain(7);
+    expect(run.sharded.state.wanted.flat()).toContain(7);
     run.command({ kind: "crash", replicaId: replicaId(7) });
     run.command({ kind: "removeMachine", machine: replicaId(7) });
-    expect(run.store.state.machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6]);
+    expect(run.sharded.state.machines.map(({ id }) => id)).toEqual([2, 3, 4, 5, 6]);
   });
 
   it("cancels moves to a machine that dies and resumes them when it restarts", () => {
@@ -241,10 +241,10 @@ describe("changing machines during faults", () => {
     run.command({ kind: "crash", replicaId: replicaId(7) });
     run.runUntil(seconds(2));
     expect(news.map(({ what }) => what)).toEqual(["begun", "begun", "calledOff", "calledOff"]);
-    expect(listPendingMoves(run.store.state)).toEqual([]);
+    expect(listPendingMoves(run.sharded.state)).toEqual([]);
     run.command({ kind: "restart", replicaId: replicaId(7) });
     run.runUntil(seconds(3));
-    expect(run.store.state.table.flat().filter((machine) => machine === 7)).toHaveLength(2);
+    expect(run.sharded.state.table.flat().filter((machine) => machine === 7)).toHaveLength(2);
   });
 });
 

@@ -26,14 +26,14 @@ interface Asked {
 /** The first replica queried for each shard request, after a five-second warm-up. */
 function firstAsked(run: ShardedRun, until: number): readonly Asked[] {
   const answers: MergedAnswer[] = [];
-  run.store.onAnswer = (answer) => answers.push(answer);
+  run.sharded.onAnswer = (answer) => answers.push(answer);
   run.runUntil(seconds(until));
   run.hash();
   return answers
     .filter(({ askedAt }) => askedAt >= seconds(5))
     .flatMap(({ client, parts }) =>
       parts.flatMap(({ shard, asked: [first] }) => {
-        const machine = first && run.store.state.table[shard]?.[first.copy - 1];
+        const machine = first && run.sharded.state.table[shard]?.[first.copy - 1];
         return first === undefined || machine === undefined
           ? []
           : [{ home: homeReplicaOf(client, 3), shard, copy: first.copy, machine }];

@@ -20,11 +20,11 @@ function restarted(plan: Partial<RestartPlan>, isTakenBack = false) {
     shardedTestConfig(1, shards, { workload: { searchesPerSecond: 0 } }),
     tinyDataset,
   );
-  const { state, clusters } = run.store;
+  const { state, clusters } = run.sharded;
   const order = { kind: "restartAll", ...CAREFUL, ...plan } as const;
   run.runUntil(millis(200));
   run.command(order);
-  expect(run.store.problemOf(order)?.message).toBe("A rolling restart is already in progress.");
+  expect(run.sharded.problemOf(order)?.message).toBe("A rolling restart is already in progress.");
   const down = new Set<string>();
   let [fewest, unled] = [3, 0];
   while (state.restarts !== undefined && run.at < seconds(20)) {
@@ -44,7 +44,7 @@ describe("a restart of all machines", () => {
   it("takes each down once, and leaves no shard without a leader or with a single copy", () => {
     const { run, ...seen } = restarted({});
     expect(seen).toEqual({ down: ["1", "2", "3", "4", "5", "6"], fewest: 2, unled: 0 });
-    expect([healAndFindViolations(run), run.store.state.healing.rebuilt]).toEqual([[], []]);
+    expect([healAndFindViolations(run), run.sharded.state.healing.rebuilt]).toEqual([[], []]);
   });
 
   it("goes zone by zone, and costs elections where nobody hands over", () => {
@@ -62,21 +62,21 @@ describe("a restart of all machines", () => {
     };
     const run = new ShardedRun(shardedTestConfig(1, { count: 1, machines: 3 }, parts), tinyDataset);
     const told: string[] = [];
-    run.store.onIgnored = (_, { message }) => told.push(message);
+    run.sharded.onIgnored = (_, { message }) => told.push(message);
     run.runUntil(seconds(1));
     run.command(fault);
     run.command({ kind: "restartAll", ...CAREFUL });
-    const starts = () => run.store.clusters[0]?.members.map(({ incarnation }) => incarnation);
+    const starts = () => run.sharded.clusters[0]?.members.map(({ incarnation }) => incarnation);
     return { run, told, starts };
   }
 
   it("waits for a dead machine rather than break the majority", () => {
     const { run, told, starts } = orderedAfter({ kind: "crash", replicaId: m(3) });
     run.runUntil(seconds(5));
-    expect([run.store.state.restarts?.phase, starts()]).toEqual(["spares", [1, 1, 1]]);
+    expect([run.sharded.state.restarts?.phase, starts()]).toEqual(["spares", [1, 1, 1]]);
     run.command({ kind: "restart", replicaId: m(3) });
     run.runUntil(seconds(20));
-    expect([run.store.state.restarts, starts(), told]).toEqual([undefined, [2, 2, 3], []]);
+    expect([run.sharded.state.restarts, starts(), told]).toEqual([undefined, [2, 2, 3], []]);
   });
 
   it.each([
@@ -93,12 +93,12 @@ describe("a restart of all machines", () => {
     run.runUntil(seconds(30));
     expect(told).toEqual([]);
     run.runUntil(seconds(33));
-    expect([run.store.state.restarts, told]).toEqual([undefined, [sentence]]);
+    expect([run.sharded.state.restarts, told]).toEqual([undefined, [sentence]]);
   });
 
   it("stops after the current machine when cancelled", () => {
     const { run, down } = restarted({}, true);
     expect(down).toHaveLength(1);
-    expect(run.store.problemOf({ kind: "cancelOrder" })?.field).toBe("order");
+    expect(run.sharded.problemOf({ kind: "cancelOrder" })?.field).toBe("order");
   });
 });

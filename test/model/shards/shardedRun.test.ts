@@ -78,7 +78,7 @@ describe("merged answers", () => {
       const { shards: _, ...alone } = config;
       const store = new ShardedRun(config, products);
       const merged: MergedAnswer[] = [];
-      store.store.onAnswer = (answer) => merged.push(answer);
+      store.sharded.onAnswer = (answer) => merged.push(answer);
       store.runUntil(seconds(10));
       store.hash();
       const one = answersOf(new InlineRun(alone, products), 10);
@@ -118,7 +118,7 @@ describe("merged answers", () => {
     run.command({ kind: "search", client: clientId(2), values: near.embedding, k: 100 });
     run.runUntil(after(run.at, millis(40)));
     run.hash();
-    const [answer] = run.store.state.answers;
+    const [answer] = run.sharded.state.answers;
     expect(answer?.outcome).toBe("whole");
     expect(answer?.neighbours.filter(({ fault }) => fault !== undefined)).toMatchObject([
       { id: inA.id, shard: 0, fault: "outdated" },
@@ -138,7 +138,7 @@ describe("merged answers", () => {
       for (const machine of [3, 4, 5]) run.command({ kind: "crash", replicaId: replicaId(machine) });
       run.runUntil(seconds(6));
       run.hash();
-      const { answers } = run.store.state;
+      const { answers } = run.sharded.state;
       expect(answers.length).toBeGreaterThan(10);
       // Shard B has one replica left, which clients find after backing off from the others.
       expect(answers.at(-1)?.parts.map(({ outcome }) => outcome)).toEqual(["answered", "answered", "silent"]);
@@ -171,7 +171,7 @@ describe("the layer above the shards", () => {
     const run = new ShardedRun(shardedTestConfig(6, { count: 3, machines: 3 }, { workload }), tinyDataset);
     run.runUntil(seconds(5));
     run.hash();
-    expect(run.store.state.router.open.length).toBeLessThan(2);
+    expect(run.sharded.state.router.open.length).toBeLessThan(2);
   });
 
   it.each([
@@ -191,10 +191,10 @@ describe("the layer above the shards", () => {
   });
 
   it("lets the user delete an item of any shard", () => {
-    const { store } = new ShardedRun(shardedTestConfig(1), tinyDataset);
+    const { sharded } = new ShardedRun(shardedTestConfig(1), tinyDataset);
     for (const { id } of tinyDataset.items.slice(0, tinyDataset.initialCount)) {
       const draft = { kind: "delete", id } as const;
-      expect(store.problemOf({ kind: "write", client: clientId(1), draft })).toBeUndefined();
+      expect(sharded.problemOf({ kind: "write", client: clientId(1), draft })).toBeUndefined();
     }
   });
 });
@@ -207,7 +207,7 @@ describe("a client of several shards", () => {
     const config = shardedTestConfig(1, { count: 6 }, { workload, network: { ...DEFAULT_NETWORK, quality } });
     const run = new ShardedRun(config, tinyDataset);
     let [parts, secondly] = [0, 0];
-    run.store.onAnswer = (answer) => {
+    run.sharded.onAnswer = (answer) => {
       parts += answer.parts.length;
       // A read can be hedged more than once, and each hedge is charged to the budget.
       for (const { asked } of answer.parts) secondly += asked.length - 1;
@@ -223,11 +223,11 @@ describe("a client of several shards", () => {
 describe("a setting that the shards refuse", () => {
   it("does not change the cluster's configuration", () => {
     const run = new ShardedRun(shardedTestConfig(1), tinyDataset);
-    const { config } = run.store.state;
+    const { config } = run.sharded.state;
     run.command({ kind: "setQuorum", writeQuorum: 9, readQuorum: 2 });
-    expect(run.store.state.config).toEqual(config);
+    expect(run.sharded.state.config).toEqual(config);
     run.command({ kind: "setQuorum", writeQuorum: 3, readQuorum: 2 });
-    expect(run.store.state.config.cluster.writeQuorum).toBe(3);
+    expect(run.sharded.state.config.cluster.writeQuorum).toBe(3);
   });
 });
 
@@ -269,7 +269,7 @@ describe("a machine with replicas of several shards", () => {
         state.queue
           .unordered()
           .filter((queued) => queued.kind === "message" && queued.arrivedAt !== undefined)
-          .filter(({ to }) => isReplica(to) && run.store.state.table[shard]?.[slotOf(to)] === 2),
+          .filter(({ to }) => isReplica(to) && run.sharded.state.table[shard]?.[slotOf(to)] === 2),
       ).length;
     run.runUntil(seconds(2));
     expect(waiting()).toBeGreaterThan(0);
@@ -283,7 +283,7 @@ describe("a machine with replicas of several shards", () => {
     const slowest = (machines: number) => {
       const run = new ShardedRun(shardedTestConfig(3, { count: 6, machines }, { cluster, workload }), tinyDataset);
       const waits: number[] = [];
-      run.store.onAnswer = ({ askedAt, endedAt }) => waits.push(endedAt - askedAt);
+      run.sharded.onAnswer = ({ askedAt, endedAt }) => waits.push(endedAt - askedAt);
       run.runUntil(seconds(20));
       run.hash();
       return waits.reduce((sum, wait) => sum + wait, 0) / waits.length;

@@ -21,10 +21,10 @@ describe("adding or removing a machine", () => {
       const run = createMonitoredShardedRun(shardedTestConfig(2, { placement }), tinyDataset);
       run.runUntil(seconds(1));
       const before = captureShardedFrame(run);
-      const plan = before.store && planRebalance(before.store, before.config, supposed);
+      const plan = before.sharded && planRebalance(before.sharded, before.config, supposed);
       expect(plan?.moves.length).toBe(plan?.moved[placement]);
       run.command(supposed.what === "joins" ? { kind: "addMachine" } : { kind: "removeMachine", machine: m3 });
-      const ways = captureShardedFrame(run).store?.moves.map(({ shard, copy, from, to }) => ({
+      const ways = captureShardedFrame(run).sharded?.moves.map(({ shard, copy, from, to }) => ({
         shard,
         copy,
         from,
@@ -41,14 +41,14 @@ describe("adding or removing a machine", () => {
       const placement = placements[seed % 3] ?? "emptiest";
       const run = createMonitoredShardedRun(shardedTestConfig(seed, { placement, count: 3, machines: 4 }), tinyDataset);
       const waysNow = () =>
-        listPendingMoves(run.store.state).map(({ shard, copy, from, to }) => [shard, copy, from, to].join(" "));
+        listPendingMoves(run.sharded.state).map(({ shard, copy, from, to }) => [shard, copy, from, to].join(" "));
       changeMachinesAtRandom(
         run,
         seed,
         seconds(1.2),
         () => true,
         (command) => {
-          const { store, config } = captureShardedFrame(run);
+          const { sharded, config } = captureShardedFrame(run);
           const before = waysNow();
           const supposed: HypotheticalChange | undefined =
             command.kind === "addMachine"
@@ -56,12 +56,12 @@ describe("adding or removing a machine", () => {
               : command.kind === "removeMachine"
                 ? { what: "leaves", machine: command.machine }
                 : undefined;
-          const isShown = store !== undefined && (command.kind !== "addMachine" || canAddMachine(store));
-          const plan = isShown ? planRebalance(store, config, supposed) : undefined;
+          const isShown = sharded !== undefined && (command.kind !== "addMachine" || canAddMachine(sharded));
+          const plan = isShown ? planRebalance(sharded, config, supposed) : undefined;
           run.command(command);
-          const { machines, wanted } = run.store.state;
+          const { machines, wanted } = run.sharded.state;
           const isUp = (id: MachineId) => machines.some((machine) => machine.id === id && machine.isUp);
-          for (const { shard, to } of listPendingMoves(run.store.state)) {
+          for (const { shard, to } of listPendingMoves(run.sharded.state)) {
             const free = machines.filter(({ id, isLeaving }) => !isLeaving && wanted[shard]?.includes(id) !== true);
             if (!isUp(to))
               expect(
@@ -87,18 +87,18 @@ describe("adding or removing a machine", () => {
     run.runUntil(seconds(2));
     run.command({ kind: "addMachine" });
     run.runUntil(seconds(4));
-    const { store } = captureShardedFrame(run);
+    const { sharded } = captureShardedFrame(run);
     // The shard also has a replica on m3, which is partitioned and missing recent writes.
-    expect(store?.moves.map((move) => describeMoveProgress(store, move))).toEqual(["waiting for m3"]);
+    expect(sharded?.moves.map((move) => describeMoveProgress(sharded, move))).toEqual(["waiting for m3"]);
     run.command({ kind: "heal" });
     run.runUntil(seconds(6));
-    expect(captureShardedFrame(run).store?.moves).toEqual([]);
+    expect(captureShardedFrame(run).sharded?.moves).toEqual([]);
   });
 
   it("is not planned if fewer machines than replicas would remain", () => {
-    const { store, config } = captureShardedFrame(
+    const { sharded, config } = captureShardedFrame(
       createMonitoredShardedRun(shardedTestConfig(1, { machines: 3 }), tinyDataset),
     );
-    expect(store && planRebalance(store, config, { what: "leaves", machine: m3 })).toBeUndefined();
+    expect(sharded && planRebalance(sharded, config, { what: "leaves", machine: m3 })).toBeUndefined();
   });
 });

@@ -30,10 +30,10 @@ describe("a machine failure", () => {
   it("stops some shard for 12 of the 15 pairs of six machines", () => {
     const run = createMonitoredShardedRun(shardedTestConfig(1), tinyDataset);
     run.runUntil(seconds(1));
-    const { store, config } = captureShardedFrame(run);
-    if (store === undefined) throw new Error("The frame is about no store.");
+    const { sharded, config } = captureShardedFrame(run);
+    if (sharded === undefined) throw new Error("The frame is about no store.");
     expect(
-      predictOutage(store, config.cluster, listClientSummaries(run), { what: "dies", machine: replicaId(1) })?.pairs,
+      predictOutage(sharded, config.cluster, listClientSummaries(run), { what: "dies", machine: replicaId(1) })?.pairs,
     ).toEqual({
       all: 15,
       bad: 12,
@@ -49,11 +49,11 @@ describe("a machine failure", () => {
       groups: [[...[1, 2, 3].map(replicaId), ...shops.map(({ clientId }) => clientId)]],
     });
     run.runUntil(seconds(3));
-    const { store, config } = captureShardedFrame(run);
-    if (store === undefined) throw new Error("The frame is about no store.");
-    const { fates } = predictOutage(store, config.cluster, shops, { what: "dies", machine: replicaId(6) }) ?? {};
+    const { sharded, config } = captureShardedFrame(run);
+    if (sharded === undefined) throw new Error("The frame is about no store.");
+    const { fates } = predictOutage(sharded, config.cluster, shops, { what: "dies", machine: replicaId(6) }) ?? {};
     expect(fates).toEqual(["same", "same", "stuck", "stuck", "stuck", "same"]);
-    const troubles = diagnoseShards(store, config.cluster, shops);
+    const troubles = diagnoseShards(sharded, config.cluster, shops);
     expect(troubles.map(({ why = "" }) => why)).toEqual(["", "", "no client", "no client", "no client", ""]);
     expect(troubles.every(({ works }) => works)).toBe(true);
   });
@@ -65,10 +65,18 @@ describe("a machine failure", () => {
     run.command({ kind: "partition", groups: [[replicaId(6)]] });
     run.runUntil(seconds(3));
     expect(stuckIn(run)).toEqual([]);
-    const { store, config } = captureShardedFrame(run);
+    const { sharded, config } = captureShardedFrame(run);
     const { lanes } = createViewStore().getState();
     const supposed = { what: "dies", machine: replicaId(5) } as const;
-    const story = narrateShardOverview({ store, config, clients, lanes, playing: true, virtualNow: run.at, supposed });
+    const story = narrateShardOverview({
+      sharded,
+      config,
+      clients,
+      lanes,
+      playing: true,
+      virtualNow: run.at,
+      supposed,
+    });
     run.command({ kind: "crash", replicaId: supposed.machine });
     run.runUntil(seconds(5));
     const stopped = formatList(stuckIn(run).map(shardName));
@@ -84,8 +92,8 @@ describe("a machine failure", () => {
     run.runUntil(seconds(1));
     const shops = listClientSummaries(run);
     run.command({ kind: "partition", groups: [[...replicaIds(3), ...shops.map(({ clientId }) => clientId)]] });
-    const { store, config } = captureShardedFrame(run);
-    const troubles = store && diagnoseShards(store, config.cluster, shops);
+    const { sharded, config } = captureShardedFrame(run);
+    const troubles = sharded && diagnoseShards(sharded, config.cluster, shops);
     expect(troubles?.at(-1)).toMatchObject({ why: "no client", works: true });
   });
 
@@ -100,9 +108,9 @@ describe("a machine failure", () => {
       [4, 1],
     ]) {
       const [first, second] = [replicaId(one ?? 0), replicaId(other ?? 0)];
-      const { store, config } = captureShardedFrame(run);
+      const { sharded, config } = captureShardedFrame(run);
       const death =
-        store && predictOutage(store, config.cluster, listClientSummaries(run), { what: "dies", machine: first });
+        sharded && predictOutage(sharded, config.cluster, listClientSummaries(run), { what: "dies", machine: first });
       run.command({ kind: "crash", replicaId: first });
       run.runUntil(after(run.at, seconds(2)));
       const stopped = death?.fates.flatMap((fate, shard) => (fate === "stuck" || fate === "silent" ? [shard] : []));

@@ -19,7 +19,7 @@ function searches(): readonly MergedAnswer[] {
   const searching = { workload: { writesPerSecond: 0, searchesPerSecond: 20 } };
   const run = createMonitoredShardedRun(shardedTestConfig(1, { by: "nearness", nprobe: 1 }, searching), tinyDataset);
   const answers: MergedAnswer[] = [];
-  run.store.onAnswer = (answer) => answers.push(answer);
+  run.sharded.onAnswer = (answer) => answers.push(answer);
   run.runUntil(seconds(2));
   return answers;
 }

@@ -39,10 +39,10 @@ function healing(shards: Partial<ShardsConfig> = {}): ShardedRun {
 }
 
 function seen(run: ShardedRun, supposed?: HypotheticalChange) {
-  const { store, config } = captureShardedFrame(run);
+  const { sharded, config } = captureShardedFrame(run);
   const story = present(
     narrateShardOverview({
-      store,
+      sharded,
       config,
       clients: listClientSummaries(run),
       lanes,
@@ -53,7 +53,7 @@ function seen(run: ShardedRun, supposed?: HypotheticalChange) {
     }),
     "a story",
   );
-  return { store: present(store, "a store"), config, story, said: `${story.sentence} ${story.reason}` };
+  return { sharded: present(sharded, "a store"), config, story, said: `${story.sentence} ${story.reason}` };
 }
 
 function kill(run: ShardedRun, machines: readonly number[], wait: number): void {
@@ -83,8 +83,8 @@ describe("the story of a cluster with automatic repair", () => {
   it("excludes already stopped shards from the forecast of a second failure", () => {
     const run = healing({ healAfter: seconds(60) });
     kill(run, [1, 2], 0.7);
-    const { store, config } = seen(run);
-    const death = predictOutage(store, config.cluster, listClientSummaries(run), { what: "dies", machine: m(4) });
+    const { sharded, config } = seen(run);
+    const death = predictOutage(sharded, config.cluster, listClientSummaries(run), { what: "dies", machine: m(4) });
     // A and F have stopped. C on m3 to m5 and D on m4 to m6 are whole; B needs m3 and m4, and E needs m5 and m6.
     expect(death?.seconds.map(({ stopped }) => stopped.map(shardName).join(""))).toEqual(["BC", "BCDE", "BDE"]);
   });
@@ -92,7 +92,7 @@ describe("the story of a cluster with automatic repair", () => {
   it("exports metrics for under-replicated shards, unavailable shards and rebuilt replicas", () => {
     const run = healing();
     const series = () =>
-      collectMetrics({ ...createEmptyRunState(), store: seen(run).store }, [])
+      collectMetrics({ ...createEmptyRunState(), sharded: seen(run).sharded }, [])
         .filter(({ name }) => /^shards_|rebuilt/.test(name))
         .map(({ name, values }) => `${name} ${values[0]?.value}`);
     kill(run, [1, 2], 0.2);
@@ -104,7 +104,7 @@ describe("the story of a cluster with automatic repair", () => {
   it("suggests adding a machine when capacity runs out, and predicts what it will host", () => {
     const run = healing({ room: 3 });
     kill(run, [1], 1.5);
-    const { story, store, config } = seen(run);
+    const { story, sharded, config } = seen(run);
     expect([story.reason.split(". ")[1], story.step?.label]).toEqual([
       "No machine can take a new replica.",
       "Add a machine",
@@ -112,15 +112,15 @@ describe("the story of a cluster with automatic repair", () => {
     expect(seen(run, { what: "joins" }).story.sentence).toBe("If a machine joins, it takes three missing replicas.");
     run.command({ kind: "addMachine" });
     kill(run, [], 1.5);
-    expect(ways(planRebalance(store, config, { what: "joins" })?.takes ?? [])).toEqual(
-      ways(run.store.state.healing.rebuilt),
+    expect(ways(planRebalance(sharded, config, { what: "joins" })?.takes ?? [])).toEqual(
+      ways(run.sharded.state.healing.rebuilt),
     );
   });
 
   it("predicts which shards stop and which are repaired after a zone outage", () => {
     const run = healing({ zones: buildZones([1, 2, 3], [4, 5, 6]) });
-    const { story, store, config } = seen(run, { what: "dark", zone: "a" });
-    const repair = predictRepairs(store, config, [m(1), m(2), m(3)]);
+    const { story, sharded, config } = seen(run, { what: "dark", zone: "a" });
+    const repair = predictRepairs(sharded, config, [m(1), m(2), m(3)]);
     expect(story.sentence).toBe("If zone a fails, writes to A, B and F stop.");
     kill(run, [1, 2, 3], 2.5);
     expect(seen(run).story).toMatchObject({
@@ -128,7 +128,7 @@ describe("the story of a cluster with automatic repair", () => {
       note: "A shard without a majority cannot rebuild its replicas.",
     });
     expect(repair?.outlooks[0]).toBe("cannot rebuild");
-    expect(ways(repair?.newCopies ?? [])).toEqual(ways(run.store.state.healing.rebuilt));
+    expect(ways(repair?.newCopies ?? [])).toEqual(ways(run.sharded.state.healing.rebuilt));
   });
 
   it("does not offer to heal a partition unrelated to the unavailable shards", () => {
@@ -144,10 +144,10 @@ describe("the story of a cluster with automatic repair", () => {
   });
 
   it("does not call a shard healthy when it has too few voters", () => {
-    const { store, config } = seen(healing());
+    const { sharded, config } = seen(healing());
     const strength = { voters: 2, together: 2, needed: 2 };
-    const shards = store.shards.map((shard, at) => (at === 1 ? { ...shard, strength } : shard));
-    expect(describeUnderReplication({ ...store, shards }, config, [])).toBe("One more failure can stop B.");
+    const shards = sharded.shards.map((shard, at) => (at === 1 ? { ...shard, strength } : shard));
+    expect(describeUnderReplication({ ...sharded, shards }, config, [])).toBe("One more failure can stop B.");
   });
 
   it("does not blame a failure for shards that have already stopped", () => {
@@ -167,7 +167,7 @@ describe("the story of a cluster with automatic repair", () => {
         const { story } = seen(run);
         const supposed = [{ what: "dies", machine: m(2) }, { what: "joins" }, { what: "dark", zone: "a" }] as const;
         expect([story, ...supposed.map((one) => seen(run, one).story)].flatMap(findStyleProblems)).toEqual([]);
-        const lacking = run.store.clusters.flatMap((cluster, shard) =>
+        const lacking = run.sharded.clusters.flatMap((cluster, shard) =>
           committedMembers(cluster).voters.some((id) => cluster.members[slotOf(id)]?.alive !== true)
             ? shardName(shard)
             : [],
@@ -176,7 +176,7 @@ describe("the story of a cluster with automatic repair", () => {
         const [, named] = /can stop ([^.]+)\./.exec(story.reason) ?? [];
         if (named === undefined) return;
         told += 1;
-        const all = run.store.clusters.map((_, shard) => shardName(shard));
+        const all = run.sharded.clusters.map((_, shard) => shardName(shard));
         expect(named === "any shard" ? all : named.split(/, | or /)).toEqual(expect.arrayContaining(lacking));
       });
     }
@@ -190,7 +190,7 @@ describe("the story of a rolling restart", () => {
 
   it("names the restarting machine, and offers to cancel until it is cancelled", () => {
     const run = healing({ healAfter: seconds(10) });
-    expect(seen(run).store).not.toHaveProperty("restarts");
+    expect(seen(run).sharded).not.toHaveProperty("restarts");
     run.command(RESTART);
     kill(run, [], 0.8);
     const { story, said } = seen(run);
@@ -204,7 +204,7 @@ describe("the story of a rolling restart", () => {
     expect(seen(run).story.reason).toContain("The restart ends with");
     expect(seen(run).story.more).toBeUndefined();
     kill(run, [], 1);
-    expect(seen(run).store).not.toHaveProperty("restarts");
+    expect(seen(run).sharded).not.toHaveProperty("restarts");
   });
 
   it("says that it waits for an isolated machine", () => {
@@ -234,7 +234,7 @@ describe("the story of a rolling restart", () => {
   }
 
   function untilCatchingUp(run: ShardedRun): ShardedRun {
-    while (present(run.store.state.restarts, "a restart").phase !== "catchesUp") kill(run, [], 0.001);
+    while (present(run.sharded.state.restarts, "a restart").phase !== "catchesUp") kill(run, [], 0.001);
     return run;
   }
 
@@ -246,8 +246,8 @@ describe("the story of a rolling restart", () => {
 
   it("is blocked only by a disconnection between the restarted machine and a leader", () => {
     const run = disconnectDuringFirstRestart(1, []);
-    const { store, config } = seen(run);
-    const links = store.shards.flatMap(({ copies, leader }) => {
+    const { sharded, config } = seen(run);
+    const links = sharded.shards.flatMap(({ copies, leader }) => {
       const machines = copies.flatMap(({ machine }) => machine ?? []);
       const leads = leader && copies[slotOf(leader)]?.machine;
       return machines.flatMap((from) => machines.map((to) => ({ from, to, isNeeded: from === leads && to === m(1) })));
@@ -260,7 +260,7 @@ describe("the story of a rolling restart", () => {
           { from: to, to: from },
         ];
         const story = narrateShardOverview({
-          store: { ...store, cuts },
+          sharded: { ...sharded, cuts },
           config,
           clients: listClientSummaries(run),
           lanes,
@@ -310,6 +310,6 @@ describe("the story of a rolling restart", () => {
     expect(findStyleProblems(story)).toEqual([]);
     run.command({ kind: "cancelOrder" });
     kill(run, [], 0.2);
-    expect(seen(run).store).not.toHaveProperty("restarts");
+    expect(seen(run).sharded).not.toHaveProperty("restarts");
   });
 });

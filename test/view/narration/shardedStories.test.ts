@@ -54,7 +54,7 @@ class ShardedGroundTruth {
 
   /** Whether `holds` is true for every replica on machine `m`. */
   each(m: number, holds: (truth: ClusterOracle, copy: number) => boolean): boolean {
-    return this.run.store.state.table.every((machines, shard) => {
+    return this.run.sharded.state.table.every((machines, shard) => {
       const slot = machines.map(Number).indexOf(m);
       const truth = this.shards[shard];
       return slot < 0 || truth === undefined || holds(truth, slot + 1);
@@ -116,7 +116,7 @@ const CLAIMS: readonly Claim[] = [
   [
     /^(\w+) of six shards ha(?:s|ve) a replica there, and others elsewhere$/,
     (t, [many = ""]) =>
-      t.run.store.state.table.filter((machines) =>
+      t.run.sharded.state.table.filter((machines) =>
         machines.some((m) => ["down", "paused", "isolated"].some((what) => m !== undefined && t.is(m, what))),
       ).length >= parseNumberWord(many),
   ],
@@ -156,10 +156,10 @@ function wrongIn({ sentence, reason, note = "" }: Story, truth: ShardedGroundTru
 function storyOf(run: ShardedRun): Story {
   const facts = createViewStore().getState();
   const frame = captureShardedFrame(run);
-  const store = present(frame.store, "a store");
-  const { cuts } = aggregateShards(frame, store, facts);
+  const sharded = present(frame.sharded, "a store");
+  const { cuts } = aggregateShards(frame, sharded, facts);
   const told = {
-    store: { ...store, cuts },
+    sharded: { ...sharded, cuts },
     config: frame.config,
     clients: listClientSummaries(run),
     lanes: facts.lanes,
@@ -188,7 +188,7 @@ describe("the story of a sharded cluster", () => {
   it("says when a crashed machine hosted no replica", () => {
     const run = createMonitoredShardedRun(shardedTestConfig(1, { count: 1 }), tinyDataset);
     run.runUntil(seconds(1));
-    const [empty] = replicaIds(6).filter((machine) => !run.store.state.table.flat().includes(machine));
+    const [empty] = replicaIds(6).filter((machine) => !run.sharded.state.table.flat().includes(machine));
     run.command({ kind: "crash", replicaId: present(empty, "a machine without a copy") });
     expect(storyOf(run).reason).toBe("No shard has a replica there.");
   });
@@ -252,7 +252,7 @@ describe("the story of a sharded cluster", () => {
         if (
           due.command.kind !== "aimed" &&
           due.command.kind !== "leftOut" &&
-          run.store.problemOf(due.command) === undefined
+          run.sharded.problemOf(due.command) === undefined
         )
           run.command(due.command);
       }

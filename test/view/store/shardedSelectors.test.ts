@@ -22,9 +22,9 @@ describe("the sides of a partitioned cluster", () => {
     const cluster = { ...DEFAULT_CLUSTER, replicaCount, writeQuorum: 2 };
     const run = createMonitoredShardedRun(shardedTestConfig(1, {}, { cluster }), tinyDataset);
     const sidesNow = () => {
-      const { store } = captureShardedFrame(run);
-      if (store === undefined) throw new Error("The frame is about no store.");
-      return findPartitionSides(store);
+      const { sharded } = captureShardedFrame(run);
+      if (sharded === undefined) throw new Error("The frame is about no store.");
+      return findPartitionSides(sharded);
     };
     expect(sidesNow()).toEqual([machines]);
     for (let chosen = 1; chosen < 2 ** 5; chosen += 1) {
@@ -45,9 +45,9 @@ describe("machines that join and leave", () => {
     run.runUntil(seconds(1));
     run.command({ kind: "addMachine" });
     const now = () => {
-      const { store, config, virtualNow } = captureShardedFrame(run);
-      if (store === undefined) throw new Error("The frame is about no store.");
-      return { store, config, virtualNow };
+      const { sharded, config, virtualNow } = captureShardedFrame(run);
+      if (sharded === undefined) throw new Error("The frame is about no store.");
+      return { sharded, config, virtualNow };
     };
     return { run, now };
   }
@@ -55,19 +55,19 @@ describe("machines that join and leave", () => {
   it("can be paused while empty, and never reuse an id", () => {
     const { run, now } = withSeventh();
     run.command({ kind: "pause", replicaId: replicaId(7) });
-    expect(summarizeMachines(now().store).at(-1)).toMatchObject({ id: 7, shards: [], isPaused: true });
+    expect(summarizeMachines(now().sharded).at(-1)).toMatchObject({ id: 7, shards: [], isPaused: true });
     run.command({ kind: "resume", replicaId: replicaId(7) });
     run.command({ kind: "removeMachine", machine: replicaId(7) });
     run.runUntil(seconds(3));
-    const { store, config } = now();
-    expect(store.machines.map(({ id }) => id)).toEqual(machines);
-    expect(planRebalance(store, config, { what: "joins" })?.machine).toBe(8);
+    const { sharded, config } = now();
+    expect(sharded.machines.map(({ id }) => id)).toEqual(machines);
+    expect(planRebalance(sharded, config, { what: "joins" })?.machine).toBe(8);
   });
 
   it("pass their clients to the next machine, so that a partition includes every client", () => {
-    const { store } = captureShardedFrame(createMonitoredShardedRun(shardedTestConfig(1), tinyDataset));
-    if (store === undefined) throw new Error("The frame is about no store.");
-    const left = { machines: store.machines.slice(1) };
+    const { sharded } = captureShardedFrame(createMonitoredShardedRun(shardedTestConfig(1), tinyDataset));
+    if (sharded === undefined) throw new Error("The frame is about no store.");
+    const left = { machines: sharded.machines.slice(1) };
     const shops = clientIds(3);
     const sides = [machines.slice(1, 3), machines.slice(3)].map((side) => withAttachedClients(side, shops, left));
     expect(sides).toEqual([
@@ -80,13 +80,13 @@ describe("machines that join and leave", () => {
     const { run, now } = withSeventh();
     const past = now();
     run.runUntil(seconds(3));
-    const [moved] = run.store.state.arrived;
+    const [moved] = run.sharded.state.arrived;
     if (moved === undefined) throw new Error("No copy has moved.");
     run.take({ command: { kind: "promote", replicaId: moved.copy }, shard: moved.shard });
     run.runUntil(seconds(4));
     const factsAt = (frame: Frame, end: Micros, before: Parameters<typeof aggregateShards>[2]) => {
-      if (frame.store === undefined) throw new Error("The frame is about no store.");
-      return aggregateShards({ ...frame, travelled: { ...frame.travelled, end } }, frame.store, before).allShards;
+      if (frame.sharded === undefined) throw new Error("The frame is about no store.");
+      return aggregateShards({ ...frame, travelled: { ...frame.travelled, end } }, frame.sharded, before).allShards;
     };
     const newest = captureShardedFrame(run);
     const { runId, travelled } = newest;
@@ -97,9 +97,9 @@ describe("machines that join and leave", () => {
 
   it("are resolved correctly for a replica before and after it moves", () => {
     const { run, now } = withSeventh();
-    const before = now().store.shards;
+    const before = now().sharded.shards;
     run.runUntil(seconds(3));
-    const { arrived, shards } = now().store;
+    const { arrived, shards } = now().sharded;
     expect(arrived).toHaveLength(2);
     for (const [shard, { copies }] of shards.entries()) {
       for (const [slot, { machine = replicaId(50) }] of copies.entries()) {

@@ -192,10 +192,10 @@ describe("a sharded cluster", () => {
 
   it("shows writes as at risk, not lost, while some replica has them", async () => {
     const frame = captureShardedFrame(shardedRunWith());
-    const { store } = frame;
-    if (store === undefined) throw new Error("There is no store.");
-    const shards = store.shards.map((shard, at) => (at === 3 ? { ...shard, doomedWrites: 2 } : shard));
-    const { emit } = await renderApp({ frame: { ...frame, store: { ...store, shards } }, shows: "plain" });
+    const { sharded } = frame;
+    if (sharded === undefined) throw new Error("There is no store.");
+    const shards = sharded.shards.map((shard, at) => (at === 3 ? { ...shard, doomedWrites: 2 } : shard));
+    const { emit } = await renderApp({ frame: { ...frame, sharded: { ...sharded, shards } }, shows: "plain" });
     await grid();
     await emit();
     expect(await screen.findByRole("button", { name: /^2 at risk only on some replicas/ })).toBeVisible();
@@ -300,7 +300,7 @@ describe("a sharded cluster", () => {
     const frame = captureShardedFrame(shardedRunWith(4));
     const { user, store } = await renderApp({ frame });
     await user.click(await screen.findByRole("tab", { name: "Shop" }));
-    const { served, answers } = frame.store ?? {};
+    const { served, answers } = frame.sharded ?? {};
     const right = (await screen.findByText("correct", { selector: "dt" })).parentElement;
     expect(right).toHaveTextContent(`correct${served?.right}`);
     const [first] = answers ?? [];
@@ -334,7 +334,7 @@ describe("a sharded cluster", () => {
     for (const dead of [5, 6]) run.command({ kind: "crash", replicaId: replicaId(dead) });
     run.runUntil(seconds(6));
     const frame = captureShardedFrame(run);
-    const answer = frame.store?.answers.findLast(({ missing = [] }) => missing.some(({ why }) => why === "silent"));
+    const answer = frame.sharded?.answers.findLast(({ missing = [] }) => missing.some(({ why }) => why === "silent"));
     const { user, store } = await renderApp({ frame, shows: "plain" });
     await grid();
     await user.keyboard("/");
@@ -349,7 +349,7 @@ describe("a sharded cluster", () => {
 
   it("never reports a search as correct if no shard answered", async () => {
     const frame = captureShardedFrame(shardedRunWith());
-    const answer = present(frame.store?.answers.at(-1), "a search");
+    const answer = present(frame.sharded?.answers.at(-1), "a search");
     const { user, store } = await renderApp({ frame: { ...frame, playing: false }, shows: "plain" });
     await grid();
     await user.keyboard("/");
@@ -468,7 +468,7 @@ describe("a sharded cluster", () => {
     const held = await waitFor(() => present(store.getState().heldAnswer, "a search"));
     run.runUntil(seconds(2));
     await emit({ ...captureShardedFrame(run), playing: true });
-    expect(store.getState().store?.answers.at(-1)?.number).toBeGreaterThan(held.number);
+    expect(store.getState().sharded?.answers.at(-1)?.number).toBeGreaterThan(held.number);
     expect(store.getState().heldAnswer).toBe(held);
     await emit({ ...captureShardedFrame(run), playing: false });
     await waitFor(() => expect(store.getState().heldAnswer?.number).toBeGreaterThan(held.number));

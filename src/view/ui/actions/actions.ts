@@ -138,8 +138,8 @@ const timeActions: readonly Ungrouped[] = [
   },
 ];
 
-function isAnyUp({ store }: ViewState): boolean {
-  return store?.shards.some(({ copies }) => copies.some(({ alive }) => alive)) === true;
+function isAnyUp({ sharded }: ViewState): boolean {
+  return sharded?.shards.some(({ copies }) => copies.some(({ alive }) => alive)) === true;
 }
 
 const faultActions: readonly Ungrouped[] = [
@@ -252,7 +252,7 @@ const selectActions: readonly Ungrouped[] = replicaIds(MAX_INTERFACE_REPLICAS).m
   key: String(replicaId),
   isAllowed: (state) =>
     isShardOverview(state)
-      ? state.store?.machines.some(({ id }) => id === replicaId) === true
+      ? state.sharded?.machines.some(({ id }) => id === replicaId) === true
       : state.replicas.some((replica) => replica.replicaId === replicaId),
   perform: ({ store }) => {
     if (isShardOverview(store.getState())) {
@@ -355,7 +355,7 @@ const viewActions: readonly Ungrouped[] = [
       const before = supposed?.what === "dies" ? supposed.machine : undefined;
       // A machine that has died since it was marked counts as not marked, so another one is marked.
       const isOpen =
-        state.store !== undefined && summarizeMachines(state.store).some(({ id, isUp }) => isUp && id === before);
+        state.sharded !== undefined && summarizeMachines(state.sharded).some(({ id, isUp }) => isUp && id === before);
       const machine = isOpen ? undefined : pickMachineToKill(state);
       store.setState({ supposed: machine && { what: "dies", machine } });
     },

@@ -78,7 +78,7 @@ function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
 }
 
 export default function BackupsDiagram() {
-  const isSupported = useView((state) => state.store === undefined && selectClusterKind(state) === "led");
+  const isSupported = useView((state) => state.sharded === undefined && selectClusterKind(state) === "led");
   const hasStory = useView(hasDiagramStory) && !isEmbedded();
   if (isSupported) return <RecordedBackups hasStory={hasStory} />;
   return (

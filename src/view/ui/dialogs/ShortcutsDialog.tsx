@@ -27,7 +27,7 @@ function formatActionShortcut({ id, key = "" }: Action): string {
 
 /** The keys that select a replica, or a machine while all shards are shown. */
 function selectRow(shown: ViewState): KeyRow {
-  const machines = isShardOverview(shown) ? shown.store?.machines.length : undefined;
+  const machines = isShardOverview(shown) ? shown.sharded?.machines.length : undefined;
   const count =
     machines ?? shown.group?.members.voters.at(-1) ?? shown.config?.cluster.replicaCount ?? MAX_INTERFACE_REPLICAS;
   const key = `1 – ${Math.min(count, MAX_INTERFACE_REPLICAS)}`;

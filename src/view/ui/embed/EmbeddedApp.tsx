@@ -84,7 +84,7 @@ export default function EmbeddedApp() {
   );
   const isPuzzle = useView(isPuzzleOpen);
   const isMap = useView(({ picture }) => picture === "map");
-  const isStore = useView(({ store }) => store !== undefined);
+  const isStore = useView(({ sharded }) => sharded !== undefined);
   const isOfShards = useView(isShardOverview);
   useRootAttribute("computing", useView(isComputingRun) ? "" : undefined);
   const [whole] = useState(() => toFullPageUrl(location.href));

@@ -9,7 +9,7 @@ import { hidesTakenArcs, showsModulo } from "./ringReveal.ts";
 import "./hashRing.css";
 
 export default function HashRingDiagram() {
-  const frame = useView(({ store }) => store);
+  const frame = useView(({ sharded }) => sharded);
   const config = useView((state) => state.config);
   const play = useView(selectLessonProgress);
   useReportViewReady(config !== undefined);

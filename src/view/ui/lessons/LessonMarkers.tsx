@@ -103,7 +103,7 @@ function NumberPins({ layout }: { readonly layout: StageLayout }) {
 export default function LessonMarkers({ layout }: { readonly layout: StageLayout }) {
   const play = useView(selectLessonProgress);
   // Lessons on a sharded cluster refer to machines, which the shard grid highlights instead.
-  const isStore = useView(({ store }) => store !== undefined);
+  const isStore = useView(({ sharded }) => sharded !== undefined);
   // The markers describe the lesson's own run, so hide them during a preview.
   const isPreview = useView(({ preview }) => preview !== undefined);
   const ring = play === undefined || isStore || isPreview ? undefined : ringAround(layout, getHighlightedMember(play));

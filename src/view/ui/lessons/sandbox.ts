@@ -189,11 +189,11 @@ async function kill(services: AppServices): Promise<void> {
 
 /** Isolates a replica or machine together with its local clients. */
 function buildIsolateCommand(id: ReplicaId, state: ViewState): UserCommand | undefined {
-  const { store, config, clients } = state;
+  const { sharded, config, clients } = state;
   // The view's config describes one shard, so it does not list every machine.
-  if (store !== undefined && isShardOverview(state)) {
+  if (sharded !== undefined && isShardOverview(state)) {
     const shops = clients.map(({ clientId }) => clientId);
-    return { kind: "partition", groups: [withAttachedClients([id], shops, store)] };
+    return { kind: "partition", groups: [withAttachedClients([id], shops, sharded)] };
   }
   return config && compileButtonActions([{ do: "partition", groups: [[nameOf(id)]] }], config)[0];
 }

@@ -53,7 +53,7 @@ function getNthQuery(state: ViewState, count: number): SearchQuery {
  * Identifies the map or message diagram that replaces the stage in this step, if any. Undefined for a sharded cluster.
  */
 function getStepViewKey(state: ViewState): string | undefined {
-  if (state.store !== undefined) return undefined;
+  if (state.sharded !== undefined) return undefined;
   if (isSceneOnMap(state)) return "map";
   // The embedded app has no message diagram.
   return isEmbedded() ? undefined : JSON.stringify(selectMessageDiagramSpan({ ...state, preview: undefined }));

@@ -71,8 +71,8 @@ async function buildSentences(
 }
 
 /** Identifies the run, branch and shard, each of which numbers its events separately. */
-function getHistoryKey({ runId, travelled, store }: Pick<RunState, "runId" | "travelled" | "store">): string {
-  return `${runId} ${travelled.branch} ${store?.shown}`;
+function getHistoryKey({ runId, travelled, sharded }: Pick<RunState, "runId" | "travelled" | "sharded">): string {
+  return `${runId} ${travelled.branch} ${sharded?.shown}`;
 }
 
 /** True if the run, branch, shard or search query has changed. */

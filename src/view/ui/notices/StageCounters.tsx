@@ -38,7 +38,7 @@ const COUNTERS: readonly Counter[] = [
     singularNote: "search result",
     meaning: "Results that missed an acknowledged write: a product was absent, out of date or already deleted.",
     value: (state) =>
-      selectVisibleMetrics(state).outdated && state.store === undefined ? (state.customers?.stale ?? 0) : undefined,
+      selectVisibleMetrics(state).outdated && state.sharded === undefined ? (state.customers?.stale ?? 0) : undefined,
   },
   {
     name: "failed searches",
@@ -46,7 +46,7 @@ const COUNTERS: readonly Counter[] = [
     meaning: "Searches that found nothing or timed out, or were not sent because too many requests were waiting.",
     value: (state) => {
       const isShown =
-        state.store === undefined
+        state.sharded === undefined
           ? selectVisibleMetrics(state).empty
           : isShardOverview(state) && state.furthest.empty > 0;
       return isShown ? countFailedSearches(state) : undefined;

@@ -48,7 +48,7 @@ function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
 }
 
 export default function LoadDiagram() {
-  const isSupported = useView((state) => state.store === undefined && selectClusterKind(state) === "led");
+  const isSupported = useView((state) => state.sharded === undefined && selectClusterKind(state) === "led");
   const hasStory = useView(hasDiagramStory) && !isEmbedded();
   if (isSupported) return <MeasuredLoad hasStory={hasStory} />;
   return (

@@ -22,7 +22,7 @@ function selectItemsKey(state: ViewState): string {
   return JSON.stringify([
     ACTIONS.map((action) => getUnavailableReason(action, state)),
     state.replicas.map(({ alive, role, membership, conditions }) => [alive, role, membership, conditions]),
-    state.store?.machines.map(({ isUp }) => isUp),
+    state.sharded?.machines.map(({ isUp }) => isUp),
     state.cuts,
   ]);
 }

@@ -92,20 +92,20 @@ function flattenMenu(menu: readonly MenuGroup[], target: string): readonly Palet
 }
 
 function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly PaletteItem[] {
-  const { store, config, replicas } = state;
-  if (store === undefined || !isShardOverview(state)) {
+  const { sharded, config, replicas } = state;
+  if (sharded === undefined || !isShardOverview(state)) {
     return [
       ...buildClusterMembershipItems(state).flatMap((entry) => flattenEntry(entry)),
       ...replicas.flatMap(({ replicaId }) => flattenMenu(buildReplicaMenu(replicaId, state, frame), nameOf(replicaId))),
     ];
   }
-  const warning = rollingRestartWarning(store);
-  const machines = summarizeMachines(store).flatMap((machine) => {
-    const canLeave = canRemoveMachine(store, config?.cluster, machine.id);
+  const warning = rollingRestartWarning(sharded);
+  const machines = summarizeMachines(sharded).flatMap((machine) => {
+    const canLeave = canRemoveMachine(sharded, config?.cluster, machine.id);
     return flattenMenu(buildMachineMenu(machine, { isHealable: false, canLeave, warning }), machineName(machine.id));
   });
-  const zones = (store.config.zones ?? []).flatMap(({ name }) =>
-    flattenMenu(buildZoneMenu(store, name), `zone ${name}`),
+  const zones = (sharded.config.zones ?? []).flatMap(({ name }) =>
+    flattenMenu(buildZoneMenu(sharded, name), `zone ${name}`),
   );
   return [...machines, ...zones.map((item) => ({ ...item, family: undefined }))];
 }

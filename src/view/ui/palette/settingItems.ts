@@ -76,7 +76,7 @@ const SETTINGS: readonly Setting[] = [
 function getUnavailableReason(needs: readonly Requirement[], state: ViewState): string | undefined {
   if (state.config === undefined) return UNAVAILABLE.noRun;
   if (needs.includes("noPuzzle") && isPuzzleOpen(state)) return UNAVAILABLE.puzzle;
-  if (needs.includes("unsharded") && state.store !== undefined) return UNAVAILABLE.sharded;
+  if (needs.includes("unsharded") && state.sharded !== undefined) return UNAVAILABLE.sharded;
   const kind = selectClusterKind(state);
   if (needs.includes("leaderless") && kind === "led") return UNAVAILABLE.needsLeaderless;
   if (needs.includes("led") && kind === "leaderless") return "Switch to a mode with a leader first.";

@@ -24,7 +24,7 @@ export function MoveList({ lesson, moves, isOver }: MovesProps) {
   const services = useServices();
   const presents = useView((state) => state.presents);
   const hint = isOverloadPuzzle(lesson.puzzle) ? OVERLOAD_MOVE_HINT : MOVE_HINT;
-  const how = useView(({ store }) => (store === undefined ? hint : SHARDED_MOVE_HINT));
+  const how = useView(({ sharded }) => (sharded === undefined ? hint : SHARDED_MOVE_HINT));
   const { puzzle } = lesson;
   const numbers = Array.from({ length: Math.max(moves.length, isOver ? 0 : puzzle.moves) }, (_, place) => place + 1);
   if (numbers.length === 0) return null;

@@ -152,7 +152,7 @@ function PuzzleControls({ hints, onHint, ...played }: PuzzleControlsProps) {
   const services = useServices();
   const { lesson, place, tried, stage } = played;
   const { openDialog, setPanel, showPicture } = services.store.getState();
-  const isCluster = useView(({ store }) => store === undefined);
+  const isCluster = useView(({ sharded }) => sharded === undefined);
   const [say, go] = getPrimaryAction(services, played);
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const goOn = () => {

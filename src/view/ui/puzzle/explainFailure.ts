@@ -111,14 +111,14 @@ function explainRequirement(
   { from }: Puzzle,
   state: ViewState,
 ): string | undefined {
-  const { store, verdicts, config, replicas, lanes } = state;
+  const { sharded, verdicts, config, replicas, lanes } = state;
   if ("verdict" in missed) return verdicts.find(({ name }) => name === missed.verdict)?.message || undefined;
   const [, wanted] = /(r\d+)\.ownWritesFound$/.exec(missed.figure) ?? [];
   if (wanted !== undefined) return explainSearch(wanted, state);
   if (config === undefined || config.cluster.mode === "leaderless") return undefined;
   const { cluster } = config;
   const miss = `${missed.figure} ${reading < (missed.least ?? reading) ? "low" : "high"}`;
-  if (store === undefined) {
+  if (sharded === undefined) {
     const led = lanes.leaderships.findLast((leadership) => leadership.from < from);
     const first = replicas.find(({ replicaId }) => replicaId === led?.replicaId);
     return CAUSES.get(miss)?.({ situation: assessClusterHealth(state, cluster), first, reading });
@@ -129,7 +129,7 @@ function explainRequirement(
   }
   const waitsForAll = miss === "writes.acknowledged low" && cluster.mode === "synchronous";
   const isShort =
-    !cluster.synchronousDegrades && store.shards.some((shard) => shard.copies.some(({ alive }) => !alive));
+    !cluster.synchronousDegrades && sharded.shards.some((shard) => shard.copies.some(({ alive }) => !alive));
   return waitsForAll && isShort ? "Writes now wait for every replica, even those that are down." : undefined;
 }
 

@@ -118,8 +118,8 @@ function describeMoveAction(move: PuzzleMove, state: ViewState): string {
   const command = given.at(-1);
   if (command === undefined || command.kind === "aimed" || command.kind === "leftOut") return "A move";
   if (command.kind === "setMode") return `Switched to ${command.mode}`;
-  if (command.kind === "partition" && state.store === undefined) return describePartition(command.groups);
-  if (command.kind === "cut" && move.length > 1 && state.store === undefined) {
+  if (command.kind === "partition" && state.sharded === undefined) return describePartition(command.groups);
+  if (command.kind === "cut" && move.length > 1 && state.sharded === undefined) {
     return `Disconnected ${formatStageNames([command.to, command.from])}`;
   }
   const name = formatRoutedCommandName(state, { command, ...(shard === undefined ? {} : { shard }) }, at, state.lanes);

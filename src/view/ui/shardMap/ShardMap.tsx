@@ -37,7 +37,7 @@ function MapCommands() {
   const services = useServices();
   useSearchOnQueryChange("map");
   useDigitKeys((digit) => {
-    const { by, count } = services.store.getState().store?.config ?? { by: "hash", count: 0 };
+    const { by, count } = services.store.getState().sharded?.config ?? { by: "hash", count: 0 };
     if (by === "hash" || digit > count) return false;
     void dispatchCommand(services, { kind: "setNprobe", nprobe: digit === count ? undefined : digit });
     return true;
@@ -58,7 +58,7 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const look = useMemo(() => new ShardMapRenderer(scene), [scene]);
   const showsList = useStore(scene.store, (state) => state.showsList);
   useStore(scene.store, (state) => state.version);
-  const config = useView(({ store }) => store?.config);
+  const config = useView(({ sharded }) => sharded?.config);
   const isOwn = useView((state) => selectUserSearch(state) !== undefined);
   const isTold = useView((state) => selectLessonProgress(state) !== undefined);
   const isScene = useView((state) => isTold && isSceneOnMap(state));

@@ -19,7 +19,7 @@ import { useMessageLegend } from "./useMessageLegend.ts";
 
 interface GridFooterProps {
   readonly ref: Ref<HTMLDivElement>;
-  readonly store: ShardedClusterFrame;
+  readonly sharded: ShardedClusterFrame;
   readonly supposed: HypotheticalChange["what"] | undefined;
   /** The searches shown beside the grid. */
   readonly answers: readonly MergedAnswer[];
@@ -31,20 +31,20 @@ interface GridFooterProps {
   readonly hasMoved: boolean;
 }
 
-function WhatIfButtons({ store, supposed }: Pick<GridFooterProps, "store" | "supposed">) {
+function WhatIfButtons({ sharded, supposed }: Pick<GridFooterProps, "sharded" | "supposed">) {
   const services = useServices();
   const suppose = actionById("suppose");
   // During lessons and presentations the key means something else, and on an embedded page it does nothing.
   const hasKey = useView((state) => !(isEmbedded() || state.presents || isLessonOpen(state)));
   const join = createWhatIfAction(supposed === "joins" ? undefined : { what: "joins" });
-  const zone = store.config.zones?.find(({ name }) => getRunningMachinesInZone(store, name).length > 0)?.name;
+  const zone = sharded.config.zones?.find(({ name }) => getRunningMachinesInZone(sharded, name).length > 0)?.name;
   const darken = createWhatIfAction(supposed === "dark" || zone === undefined ? undefined : { what: "dark", zone });
   return (
     <>
       <Button aria-pressed={supposed === "dies"} onClick={() => void performAction(suppose, services)}>
         What if one fails? {hasKey ? <kbd>{formatShortcut(suppose?.key ?? "")}</kbd> : null}
       </Button>
-      {canAddMachine(store) ? (
+      {canAddMachine(sharded) ? (
         <Button aria-pressed={supposed === "joins"} onClick={() => join(services)}>
           What if one joins?
         </Button>
@@ -66,14 +66,14 @@ function hasMissed({ missing = [] }: MergedAnswer): boolean {
   return missing.some(({ why }) => why === "notAsked");
 }
 
-export function GridFooter({ ref, store, supposed, answers, isCompared, hasNewCopies, hasMoved }: GridFooterProps) {
+export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNewCopies, hasMoved }: GridFooterProps) {
   const { copySign } = useView(selectClusterKindText);
   const isOpen = useView(hasOpenQuestion);
   // A presented lesson asks its own what-if questions and needs the space.
   const hasButtons = useView((state) => !(state.presents && selectLessonProgress(state) !== undefined));
-  const size = messagesPerSquare(store);
+  const size = messagesPerSquare(sharded);
   const { hasVotes, hasPieces, mostCounted } = useMessageLegend();
-  const hasCandidate = store.shards.some(({ copies }) => copies.some((copy) => shapeOfRole(copy) === "candidate"));
+  const hasCandidate = sharded.shards.some(({ copies }) => copies.some((copy) => shapeOfRole(copy) === "candidate"));
   const rings = [...(hasNewCopies ? ["new replica"] : []), ...(hasMoved ? ["replica moved away"] : [])];
   const signs = [
     [copySign.sign, copySign.words, true],
@@ -82,14 +82,18 @@ export function GridFooter({ ref, store, supposed, answers, isCompared, hasNewCo
     ["missed", "near, but missed", !isOpen && answers.some(hasMissed)],
     ["waited", "no response", answers.some(hasWaited)],
     ["new", rings.join(", or "), rings.length > 0],
-    ["pile", size === 1 ? "1 queued message" : `${size} queued messages`, store.machines.some(({ busy }) => busy > 0)],
+    [
+      "pile",
+      size === 1 ? "1 queued message" : `${size} queued messages`,
+      sharded.machines.some(({ busy }) => busy > 0),
+    ],
     ["votes", "election", hasCandidate || hasVotes],
     ["piece", "snapshot chunk", hasPieces],
     ["counted", `×${mostCounted}: writes in one message`, mostCounted > 0],
   ] as const;
   return (
     <div ref={ref} className="shards-foot row wrap quiet pad-y-1">
-      {hasButtons ? <WhatIfButtons store={store} supposed={supposed} /> : null}
+      {hasButtons ? <WhatIfButtons sharded={sharded} supposed={supposed} /> : null}
       <ul className="line gap-4 wrap" aria-hidden="true">
         {signs.map(([sign, words, isUsed]) =>
           isUsed ? (

@@ -8,7 +8,7 @@ import { MenuEntryList } from "../stage/StageMenu.tsx";
 interface HeaderMenuButtonProps extends ComponentProps<"button"> {
   /** The name of the machine or zone. */
   readonly name: string;
-  readonly entriesIn: (store: ShardedClusterFrame) => readonly MenuGroup[];
+  readonly entriesIn: (sharded: ShardedClusterFrame) => readonly MenuGroup[];
   /** If given, a press calls this and opens no menu. */
   readonly onChoose: (() => void) | undefined;
 }
@@ -16,7 +16,7 @@ interface HeaderMenuButtonProps extends ComponentProps<"button"> {
 export function HeaderMenuButton({ name, entriesIn, onChoose, ...others }: HeaderMenuButtonProps) {
   const button = useRef<HTMLButtonElement>(null);
   const [opened, setOpened] = useState<"pointer" | "key">();
-  const store = useView((state) => opened && state.store);
+  const sharded = useView((state) => opened && state.sharded);
   const { current: element } = button;
   const hasMenu = onChoose === undefined;
   return (
@@ -30,10 +30,10 @@ export function HeaderMenuButton({ name, entriesIn, onChoose, ...others }: Heade
         onClick={onChoose ?? (({ detail }) => setOpened(detail === 0 ? "key" : "pointer"))}
         {...others}
       />
-      {store === undefined || element === null ? null : (
+      {sharded === undefined || element === null ? null : (
         <MenuEntryList
           name={name}
-          entries={entriesIn(store)}
+          entries={entriesIn(sharded)}
           element={element}
           anchor={element}
           isByKey={opened === "key"}

@@ -78,9 +78,9 @@ interface MachineHeaderProps {
 export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, supposed }: MachineHeaderProps) {
   const { store } = useServices();
   const isHealable = useView(({ cuts }) => cuts.length > 0);
-  const isSpare = useView(({ store, config }) => canRemoveMachine(store, config?.cluster, machine.id));
-  const left = useView(({ store, virtualNow }) =>
-    secondsUntilRepair(store?.missing.filter((one) => one.machine === machine.id) ?? [], virtualNow),
+  const isSpare = useView(({ sharded, config }) => canRemoveMachine(sharded, config?.cluster, machine.id));
+  const left = useView(({ sharded, virtualNow }) =>
+    secondsUntilRepair(sharded?.missing.filter((one) => one.machine === machine.id) ?? [], virtualNow),
   );
   const name = machineName(machine.id);
   const fate = supposed !== undefined && "machine" in supposed ? supposed : undefined;

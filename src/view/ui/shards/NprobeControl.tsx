@@ -56,8 +56,8 @@ function RecallCurve({ probes, asked, onAsk }: CurveProps) {
 /** nprobe applies only when items are sharded by similarity. Otherwise this offers to switch to that scheme. */
 export function NprobeControl() {
   const services = useServices();
-  const shards = useView(({ store }) => store?.config);
-  const answers = useView(({ store }) => store?.answers);
+  const shards = useView(({ sharded }) => sharded?.config);
+  const answers = useView(({ sharded }) => sharded?.answers);
   const isOnMap = useView(({ picture }) => picture === "map");
   const probes = useMemo(() => probeResults(answers ?? []), [answers]);
   if (shards === undefined || shards.count === 1) return null;

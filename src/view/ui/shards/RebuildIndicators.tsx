@@ -6,7 +6,7 @@ import { useView } from "../hooks/appContext.ts";
 
 /** Says how many replicas a shard has left, and when it will get a new one. */
 export function UnderReplicatedLabel({ shard, strength }: { readonly shard: number; readonly strength: QuorumHealth }) {
-  const outlook = useView(({ store, virtualNow }) => store && describeRepairStatus(store, shard, virtualNow));
+  const outlook = useView(({ sharded, virtualNow }) => sharded && describeRepairStatus(sharded, shard, virtualNow));
   return (
     <span className="shards-state if-room late">
       <span>

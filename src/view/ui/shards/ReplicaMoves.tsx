@@ -25,7 +25,7 @@ export function MovePath({ move, machines }: MovePathProps) {
 
 /** Marks the destination cell, with the progress unless the move is only a preview. */
 export function MoveDestination({ move, isPlanned }: { readonly move: ReplicaMove; readonly isPlanned: boolean }) {
-  const words = useView(({ store }) => (store === undefined ? "" : describeMoveProgress(store, move)));
+  const words = useView(({ sharded }) => (sharded === undefined ? "" : describeMoveProgress(sharded, move)));
   return (
     <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": move.done } as CSSProperties}>
       <span aria-hidden="true" />

@@ -10,7 +10,7 @@ const ROUTINGS: readonly Routing[] = ["nearest", "random", "leastBusy", "next"];
 
 export function RoutingField() {
   const services = useServices();
-  const routing = useView(({ store }) => store?.config.routing);
+  const routing = useView(({ sharded }) => sharded?.config.routing);
   const policy = useView(({ config }) => config && effectiveReadPolicy(config.cluster));
   if (routing === undefined) return null;
   if (policy === "leader" || policy === "linearizable")

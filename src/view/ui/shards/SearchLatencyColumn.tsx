@@ -14,7 +14,7 @@ import { useView } from "../hooks/appContext.ts";
 /** Names the client or query, and the outcome. */
 export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer | undefined }) {
   const own = useView((state) => state.storeSearch);
-  const asked = useView(({ store }) => describeNprobe(store?.config.nprobe));
+  const asked = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
   if (answer === undefined)
     return <span className="quiet">{own === undefined ? "No search yet" : `Querying ${asked}…`}</span>;
   const [first, mark, ...more] = describeShardResponses(answer).split(/([:,] )/);
@@ -106,7 +106,7 @@ function SkippedShard({ shard, answer }: { readonly shard: number; readonly answ
  * shard.
  */
 export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatencyBarProps) {
-  const arrived = useView(({ store }) => store?.arrived);
+  const arrived = useView(({ sharded }) => sharded?.arrived);
   const part = answer.parts.find((one) => one.shard === shard);
   if (part === undefined) return <SkippedShard shard={shard} answer={answer} />;
   const { askedAt, endedAt } = answer;

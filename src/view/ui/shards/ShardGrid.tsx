@@ -59,14 +59,14 @@ function moveInGrid(event: KeyboardEvent<HTMLElement>): void {
 function PartitionHandle({ after }: { readonly after: MachineId }) {
   const services = useServices();
   const cut = () => {
-    const { store, clients } = services.store.getState();
-    if (store === undefined) return;
-    const ids = store.machines.map(({ id }) => id);
+    const { sharded, clients } = services.store.getState();
+    if (sharded === undefined) return;
+    const ids = sharded.machines.map(({ id }) => id);
     const shops = clients.map(({ clientId }) => clientId);
     const sides = [ids.filter((id) => id <= after), ids.filter((id) => id > after)];
     void dispatchCommand(services, {
       kind: "partition",
-      groups: sides.map((side) => withAttachedClients(side, shops, store)),
+      groups: sides.map((side) => withAttachedClients(side, shops, sharded)),
     });
   };
   return (
@@ -176,7 +176,7 @@ function renderSideCell(aside: SideColumn, shard: number, rows: number): ReactNo
 
 export default function ShardGrid() {
   const services = useServices();
-  const store = useView((state) => state.store);
+  const sharded = useView((state) => state.sharded);
   const config = useView((state) => state.config);
   const shops = useView((state) => state.clients);
   const supposed = useView((state) => state.supposed);
@@ -187,45 +187,47 @@ export default function ShardGrid() {
   const table = useRef<HTMLTableElement>(null);
   useRovingTabIndex(table);
   const [foot, footHeight] = useFooterHeight();
-  const plan = store && config && planRebalance(store, config, supposed);
-  const rows = store?.shards.length ?? 0;
-  const columns = (store?.machines.length ?? 0) + (plan?.joins === true ? 1 : 0);
-  useMessages(field, store !== undefined);
-  const states = store?.machines.map(({ id, isUp, isLeaving }) => `${id} ${isUp} ${isLeaving}`).join();
+  const plan = sharded && config && planRebalance(sharded, config, supposed);
+  const rows = sharded?.shards.length ?? 0;
+  const columns = (sharded?.machines.length ?? 0) + (plan?.joins === true ? 1 : 0);
+  useMessages(field, sharded !== undefined);
+  const states = sharded?.machines.map(({ id, isUp, isLeaving }) => `${id} ${isUp} ${isLeaving}`).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies(states): a considered change ends when machines really change
   useEffect(() => () => services.store.setState({ supposed: undefined }), [services, states]);
   const death = useMemo(
     () =>
-      store === undefined || config === undefined ? undefined : predictOutage(store, config.cluster, shops, supposed),
-    [store, config, shops, supposed],
+      sharded === undefined || config === undefined
+        ? undefined
+        : predictOutage(sharded, config.cluster, shops, supposed),
+    [sharded, config, shops, supposed],
   );
-  if (store === undefined || config === undefined) return null;
-  const standing = summarizeMachines(store);
+  if (sharded === undefined || config === undefined) return null;
+  const standing = summarizeMachines(sharded);
   const machines = [...standing.map(({ id }) => id), ...(plan?.joins === true ? [plan.machine] : [])];
-  const moves = plan?.moves ?? (isHidden ? [] : store.moves);
+  const moves = plan?.moves ?? (isHidden ? [] : sharded.moves);
   const isPreviewing = death !== undefined || plan !== undefined;
   const showsWork = standing.some(({ busy }) => busy > 0);
-  const troubles = isHidden ? undefined : diagnoseShards(store, config.cluster, shops);
-  const moved = isHidden || hidesMoved || isPreviewing ? [] : sinceLastCommand(store, store.arrived);
-  const heals = healingTime({ ...config, shards: store.config }) !== undefined;
-  const repairs = death && predictRepairs(store, config, death.machines);
-  const kept = repairs?.newCopies ?? plan?.takes ?? (isHidden ? [] : store.missing);
-  const rebuilt = isHidden || isPreviewing ? [] : sinceLastCommand(store, store.rebuilt);
+  const troubles = isHidden ? undefined : diagnoseShards(sharded, config.cluster, shops);
+  const moved = isHidden || hidesMoved || isPreviewing ? [] : sinceLastCommand(sharded, sharded.arrived);
+  const heals = healingTime({ ...config, shards: sharded.config }) !== undefined;
+  const repairs = death && predictRepairs(sharded, config, death.machines);
+  const kept = repairs?.newCopies ?? plan?.takes ?? (isHidden ? [] : sharded.missing);
+  const rebuilt = isHidden || isPreviewing ? [] : sinceLastCommand(sharded, sharded.rebuilt);
   const marked = death?.machines ?? (plan === undefined ? [] : [plan.machine]);
   const hasSecond = death !== undefined && death.zone === undefined;
-  const { lastLacking } = store;
+  const { lastLacking } = sharded;
   const before = hasTwoSearches && !isPreviewing && lastLacking?.number !== answer?.number ? lastLacking : undefined;
   // During a question about the next search, hide the latest search, which could be mistaken for the answer.
   const now = isPreviewing || (isHidden && before !== undefined) ? undefined : answer;
   const { writesPerSecond, searchesPerSecond } = config.workload;
   const onlySaves = answer === undefined && !isSearching && searchesPerSecond === 0 && writesPerSecond > 0;
-  const single = (death && buildFailureColumn(death, repairs)) ?? (plan && buildMovesColumn(store, plan));
+  const single = (death && buildFailureColumn(death, repairs)) ?? (plan && buildMovesColumn(sharded, plan));
   const asides = single
     ? [single]
     : onlySaves
-      ? [buildThroughputColumn(store, writesPerSecond)]
-      : buildSearchColumns(store, before, now);
-  const sides = findPartitionSides(store);
+      ? [buildThroughputColumn(sharded, writesPerSecond)]
+      : buildSearchColumns(sharded, before, now);
+  const sides = findPartitionSides(sharded);
   const sideOf = (id: MachineId) => sides.findIndex((side) => side.includes(id));
   return (
     <section
@@ -234,7 +236,7 @@ export default function ShardGrid() {
       style={{ "--rows": rows, "--columns": columns, "--foot-height": `${footHeight}px` } as CSSProperties}
       aria-label="Shards and machines"
       data-supposing={hasSecond ? "" : undefined}
-      data-zoned={store.config.zones === undefined ? undefined : ""}
+      data-zoned={sharded.config.zones === undefined ? undefined : ""}
       data-working={showsWork ? "" : undefined}
       data-compared={before === undefined ? undefined : ""}
       onKeyDown={moveInGrid}
@@ -244,10 +246,10 @@ export default function ShardGrid() {
           Rows are shards and columns are machines. Use the arrow keys to move between them.
         </caption>
         <thead>
-          {store.config.zones === undefined ? null : (
+          {sharded.config.zones === undefined ? null : (
             <ZoneRow
-              store={store}
-              config={plan?.config ?? store.config}
+              sharded={sharded}
+              config={plan?.config ?? sharded.config}
               machines={machines}
               asides={asides.map(({ name }) => name)}
               supposed={isPreviewing ? supposed : undefined}
@@ -276,7 +278,7 @@ export default function ShardGrid() {
                     isCutOff={sideOf(id) > 0}
                     isDying={dying.includes(id)}
                     isHidden={isHidden}
-                    square={showsWork ? messagesPerSquare(store) : undefined}
+                    square={showsWork ? messagesPerSquare(sharded) : undefined}
                     supposed={isPreviewing ? supposed : undefined}
                   />
                   {next === undefined || sides.length > 1 ? null : <PartitionHandle after={id} />}
@@ -296,7 +298,7 @@ export default function ShardGrid() {
           </tr>
         </thead>
         <tbody>
-          {store.shards.map((frame, shard) => (
+          {sharded.shards.map((frame, shard) => (
             <ShardRow
               key={shardName(shard)}
               shard={shard}
@@ -310,7 +312,7 @@ export default function ShardGrid() {
               healing={
                 heals
                   ? {
-                      rebuild: store.rebuilds.find((one) => one.shard === shard),
+                      rebuild: sharded.rebuilds.find((one) => one.shard === shard),
                       kept: kept.flatMap((one) => (one.shard === shard ? (one.to ?? []) : [])),
                       fresh: rebuilt.filter((one) => one.shard === shard).map(({ copy }) => copy),
                     }
@@ -330,7 +332,7 @@ export default function ShardGrid() {
       </table>
       <GridFooter
         ref={foot}
-        store={store}
+        sharded={sharded}
         supposed={isPreviewing ? supposed?.what : undefined}
         answers={[before ?? [], now ?? []].flat()}
         isCompared={before !== undefined}

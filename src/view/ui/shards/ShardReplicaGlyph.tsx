@@ -30,8 +30,8 @@ export function ShardReplicaGlyph({ shard, slot, isAsked, slide }: ShardReplicaG
     if (element === null) return undefined;
     const figure = createReplicaGlyph(element);
     figure.resize(SIZES);
-    const draw = ({ store, virtualNow }: Frame) => {
-      const copy = store?.shards[shard]?.copies[slot];
+    const draw = ({ sharded, virtualNow }: Frame) => {
+      const copy = sharded?.shards[shard]?.copies[slot];
       if (copy === undefined) return;
       const { alive, status } = copy;
       const isPeer = status.role === "peer";

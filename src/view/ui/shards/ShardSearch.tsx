@@ -58,7 +58,7 @@ export default function ShardSearch() {
   const { store } = services;
   const dataset = useView(selectDataset);
   const own = useView((state) => state.storeSearch);
-  const asked = useView((state) => describeNprobe(state.store?.config.nprobe));
+  const asked = useView((state) => describeNprobe(state.sharded?.config.nprobe));
   const answer = useDisplayedSearch();
   const wanted = useView((state) => state.searchFocus);
   const [example] = getExampleQueries(dataset);

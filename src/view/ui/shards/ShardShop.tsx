@@ -31,9 +31,9 @@ function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
 }
 
 export default function ShardShop() {
-  const served = useView(({ store }) => store?.served);
-  const answers = useView(({ store }) => store?.answers);
-  const asked = useView(({ store }) => describeNprobe(store?.config.nprobe));
+  const served = useView(({ sharded }) => sharded?.served);
+  const answers = useView(({ sharded }) => sharded?.answers);
+  const asked = useView(({ sharded }) => describeNprobe(sharded?.config.nprobe));
   if (served === undefined || answers === undefined) return null;
   const { right, wrong, partial, none } = served;
   const figures = [

@@ -82,7 +82,7 @@ function ClientPicker({ asked }: { readonly asked: number | undefined }) {
 
 /** Each search here is a command, so it is recorded in the run. */
 export default function ShardedCustomerWindow() {
-  const asked = useView((state) => describeNprobe(state.store?.config.nprobe));
+  const asked = useView((state) => describeNprobe(state.sharded?.config.nprobe));
   const isAsking = useView((state) => selectUserSearch(state) !== undefined);
   const answer = useDisplayedSearch();
   const isOwn = useView((state) => answer !== undefined && matchesCurrentQuery(answer, state));

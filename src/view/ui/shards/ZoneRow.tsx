@@ -8,7 +8,7 @@ import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
 import { buildZoneMenu } from "./machineMenus.ts";
 
 interface ZoneProps {
-  readonly store: ShardedClusterFrame;
+  readonly sharded: ShardedClusterFrame;
   readonly supposed: HypotheticalChange | undefined;
 }
 
@@ -21,10 +21,10 @@ interface BracketProps extends ZoneProps {
 /**
  * A click opens the zone's menu. During an outage preview for another zone, it moves the preview to this one instead.
  */
-function Bracket({ store, supposed, zone, isNarrow }: BracketProps) {
+function Bracket({ sharded, supposed, zone, isNarrow }: BracketProps) {
   const services = useServices();
   const isSupposed = supposed?.what === "dark" && supposed.zone === zone;
-  const isChoice = supposed?.what === "dark" && !isSupposed && getRunningMachinesInZone(store, zone).length > 0;
+  const isChoice = supposed?.what === "dark" && !isSupposed && getRunningMachinesInZone(sharded, zone).length > 0;
   const choose = () => services.store.setState({ supposed: { what: "dark", zone } });
   return (
     <HeaderMenuButton

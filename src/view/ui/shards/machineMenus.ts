@@ -40,14 +40,15 @@ function wouldLoseQuorum({ shards }: ShardedClusterFrame, batch: readonly Machin
 
 /** Warns if a rolling restart would block writes or may have to wait. By default, each batch is one machine. */
 export function rollingRestartWarning(
-  store: ShardedClusterFrame,
-  batches = store.machines.map(({ id }): readonly MachineId[] => [id]),
+  sharded: ShardedClusterFrame,
+  batches = sharded.machines.map(({ id }): readonly MachineId[] => [id]),
 ): string | undefined {
-  if (store.restarts !== undefined) return undefined;
-  if (batches.some((batch) => wouldLoseQuorum(store, batch))) return "Some shards will briefly stop accepting writes.";
-  const cutOff = findPartitionSides(store).slice(1).flat();
+  if (sharded.restarts !== undefined) return undefined;
+  if (batches.some((batch) => wouldLoseQuorum(sharded, batch)))
+    return "Some shards will briefly stop accepting writes.";
+  const cutOff = findPartitionSides(sharded).slice(1).flat();
   const isAway = ({ id, isUp, isPaused }: MachineSummary) => !isUp || isPaused || cutOff.includes(id);
-  const isRisky = summarizeMachines(store).some((one) => one.shards.length > 0 && isAway(one));
+  const isRisky = summarizeMachines(sharded).some((one) => one.shards.length > 0 && isAway(one));
   return isRisky ? "A machine is unavailable. The restart may have to wait for it." : undefined;
 }
 
@@ -107,7 +108,7 @@ export function buildMachineMenu(
 }
 
 /** Each entry is a single undo step, however many machines it affects. */
-export function buildZoneMenu(store: ShardedClusterFrame, zone: string): readonly MenuGroup[] {
+export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): readonly MenuGroup[] {
   const entry = (id: string, name: string, [first, ...more]: readonly Command[]): readonly MenuEntry[] =>
     first === undefined
       ? []
@@ -118,22 +119,22 @@ export function buildZoneMenu(store: ShardedClusterFrame, zone: string): readonl
             perform: (services) => performStoryAction(services, { kind: "give", commands: [first, ...more] }),
           },
         ];
-  const all = getMachinesInZone(store, zone).map(({ id }) => id);
-  const up = getRunningMachinesInZone(store, zone);
+  const all = getMachinesInZone(sharded, zone).map(({ id }) => id);
+  const up = getRunningMachinesInZone(sharded, zone);
   const kills = up.map((replicaId) => ({ kind: "crash", replicaId }) as const);
   const restarts = all.filter((id) => !up.includes(id)).map((replicaId) => ({ kind: "restart", replicaId }) as const);
-  const zones = (store.config.zones ?? []).map(({ name }) => getMachinesInZone(store, name).map(({ id }) => id));
+  const zones = (sharded.config.zones ?? []).map(({ name }) => getMachinesInZone(sharded, name).map(({ id }) => id));
   const groups = [
     [
       ...entry("kill", "Kill its machines", kills),
       ...entry("restart", "Restart its machines", restarts),
       ...entry("isolate", "Isolate", [{ kind: "partition", groups: [all] }]),
-      ...entry("heal", "Heal the network", store.cuts.length === 0 ? [] : [{ kind: "heal" }]),
+      ...entry("heal", "Heal the network", sharded.cuts.length === 0 ? [] : [{ kind: "heal" }]),
     ],
     [
       ...entry("restartAll", "Rolling restart by zone", [{ ...ROLLING_RESTART_COMMAND, byZone: true }]).map((one) => ({
         ...one,
-        note: rollingRestartWarning(store, zones),
+        note: rollingRestartWarning(sharded, zones),
       })),
     ],
     up.length === 0

@@ -34,7 +34,7 @@ export function matchesCurrentQuery(
 /** Returns undefined until the chosen search has completed. */
 export function useDisplayedSearch(): MergedAnswer | undefined {
   const { store } = useServices();
-  const answers = useView((state) => state.store?.answers);
+  const answers = useView((state) => state.sharded?.answers);
   const own = useView(selectUserSearch);
   const held = useView((state) => state.heldAnswer);
   const now = useView((state) => state.virtualNow);

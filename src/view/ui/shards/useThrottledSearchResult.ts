@@ -8,7 +8,7 @@ const MIN_DISPLAY_MS = 4_000;
 /** Updates `heldAnswer` at most once per `MIN_DISPLAY_MS` during playback. */
 export function useThrottledSearchResult(): void {
   const { store } = useServices();
-  const last = useView((state) => findLatestSearch(state.store?.answers));
+  const last = useView((state) => findLatestSearch(state.sharded?.answers));
   const isPlaying = useView((state) => state.playing);
   const since = useRef(0);
   useEffect(() => {

@@ -21,8 +21,8 @@ import type { AppServices } from "../hooks/appContext.ts";
 import { commandMenuEntry, type MenuGroup } from "./menuEntry.ts";
 
 /** Explains why this run's replicas cannot be moved. Undefined if they can. */
-function immovableReason({ store, config }: ViewState): string | undefined {
-  if (store !== undefined) return "Machines in a sharded cluster cannot be moved.";
+function immovableReason({ sharded, config }: ViewState): string | undefined {
+  if (sharded !== undefined) return "Machines in a sharded cluster cannot be moved.";
   return config?.cluster.regions.length
     ? "These replicas are in regions. Change their latencies in Settings."
     : undefined;

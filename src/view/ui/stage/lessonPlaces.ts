@@ -12,7 +12,7 @@ export function reserveLessonPlaces(
   frame: Frame,
 ): ReservedPlaces | undefined {
   const lesson = state.lesson?.chapter === undefined ? state.lesson?.within?.lesson : state.lesson;
-  if (lesson === undefined || frame.store !== undefined) return undefined;
+  if (lesson === undefined || frame.sharded !== undefined) return undefined;
   const initial = lesson.inputs.config.cluster.replicaCount;
   let total = initial;
   let removes = false;

@@ -114,7 +114,7 @@ function isUserCommand({ fact }: ClusterEvent): boolean {
 
 /** True if the frames show different shards or different previews. */
 function hasOtherHistory(before: Frame | undefined, now: Frame): boolean {
-  return before?.store?.shown !== now.store?.shown || before?.preview !== now.preview;
+  return before?.sharded?.shown !== now.sharded?.shown || before?.preview !== now.preview;
 }
 
 /** True if a user action took effect between the two frames. */

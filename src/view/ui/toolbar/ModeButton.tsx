@@ -51,7 +51,7 @@ interface ModeButtonProps {
 
 export function ModeButton({ cluster, isNarrow, hasWords }: ModeButtonProps) {
   const hasNumbers = useView((state) => selectVisibleMetrics(state).quorums && !state.showsAll) && !isNarrow;
-  const shards = useView((state) => state.store?.config.count);
+  const shards = useView((state) => state.sharded?.config.count);
   return (
     <div className="kind row">
       <PopupButton className="kind-button kind-open" opens="dialog" popup={ModePopup}>

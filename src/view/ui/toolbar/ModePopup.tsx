@@ -81,7 +81,7 @@ function Choice({ ref, name, words, digit, isChosen, onChoose, children }: Choic
 export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps) {
   const services = useServices();
   const cluster = useView((state) => state.config?.cluster);
-  const shards = useView((state) => state.store?.config);
+  const shards = useView((state) => state.sharded?.config);
   const chosen = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);

@@ -30,9 +30,9 @@ function runChange(placement: Placement, seed: number, virtualNodes: number, com
   for (const command of commands) run.command(command);
   run.runUntil(seconds(4));
   const frame = captureShardedFrame(run);
-  const store = present(frame.store, "a sharded frame");
-  expect(store.moves).toEqual([]);
-  return { run, frame, arrived: store.arrived, ring: buildHashRing(store, frame.config) };
+  const sharded = present(frame.sharded, "a sharded frame");
+  expect(sharded.moves).toEqual([]);
+  return { run, frame, arrived: sharded.arrived, ring: buildHashRing(sharded, frame.config) };
 }
 
 function listOwners(arcs: readonly RingArc[], position: number) {
@@ -60,8 +60,8 @@ describe.each([
   it("the modulo column and the measure equal a real run with modulo placement", () => {
     const { ring, run } = runChange("ring", seed, virtualNodes, commands);
     const real = runChange("modulo", seed, virtualNodes, commands);
-    expect(ring.modulo.after).toEqual(real.run.store.state.table);
-    const [gauge] = shardedGauges(run.store, [
+    expect(ring.modulo.after).toEqual(real.run.sharded.state.table);
+    const [gauge] = shardedGauges(run.sharded, [
       { measure: { of: "moduloMoves" }, span: { from: ZERO, to: seconds(4) } },
     ]);
     expect(gauge?.read()).toBe(real.arrived.length);

@@ -96,7 +96,7 @@ export function MembershipSection({ cluster }: { readonly cluster: ClusterConfig
       replicas.flatMap((one) => (one.membership === "removed" && !one.alive ? [one.replicaId] : [])),
     ),
   );
-  const isOneLedGroup = useView(({ store }) => store === undefined) && kindOfCluster(cluster) === "led";
+  const isOneLedGroup = useView(({ sharded }) => sharded === undefined) && kindOfCluster(cluster) === "led";
   if (!isOneLedGroup) return null;
   return (
     <Section title="Membership">

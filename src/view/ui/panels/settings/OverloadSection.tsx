@@ -79,7 +79,7 @@ function explainUnavailable({ cluster }: RunConfig, isSharded: boolean): string 
 }
 
 export function OverloadSection({ config }: { readonly config: RunConfig }) {
-  const isSharded = useView((state) => state.store !== undefined);
+  const isSharded = useView((state) => state.sharded !== undefined);
   const unavailable = explainUnavailable(config, isSharded);
   return (
     <Section title="Retries and queues">

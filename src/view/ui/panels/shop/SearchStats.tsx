@@ -26,7 +26,7 @@ export function SearchStats() {
   const customers = useView((state) => state.customers);
   const unanswered = useView(({ requests }) => (requests === undefined ? 0 : countUnsuccessful(requests.searches)));
   const now = useView((state) => state.virtualNow);
-  const isPart = useView(({ store }) => store !== undefined);
+  const isPart = useView(({ sharded }) => sharded !== undefined);
   if (customers === undefined) return null;
   const { right, wrong, empty, lastRightAt, missing, outdated, ghost, skipped } = customers;
   const kinds = [
