@@ -178,22 +178,23 @@ export function resolvePresenterAction(state: LectureState, press: PresenterButt
   if (isLessonLoading(state)) return "wait";
   if (press === "less" || press === "more" || press === "otherNumber") return press;
   if (isExploringLesson(state) && (press === "next" || press === "back")) return "backToLesson";
-  const play = selectLessonProgress(state);
-  if (press === "try") return play?.step === "answered" ? "tryMistake" : "wait";
+  const progress = selectLessonProgress(state);
+  if (press === "try") return progress?.step === "answered" ? "tryMistake" : "wait";
   // At a stop the run does not move, so it cannot be paused or slowed down.
-  if (press === "pause" || press === "slow") return play === undefined || isPlayingToStop(play) ? press : "wait";
-  if (press === "back") return play === undefined ? "turnBefore" : "sceneBefore";
-  if (play === undefined) return "nextTurn";
-  if (play.step === "asking") return "reveal";
-  if (play.step === "over") return "nextChapter";
-  return isPlayingToStop(play) ? "arrive" : "nextScene";
+  if (press === "pause" || press === "slow")
+    return progress === undefined || isPlayingToStop(progress) ? press : "wait";
+  if (press === "back") return progress === undefined ? "turnBefore" : "sceneBefore";
+  if (progress === undefined) return "nextTurn";
+  if (progress.step === "asking") return "reveal";
+  if (progress.step === "over") return "nextChapter";
+  return isPlayingToStop(progress) ? "arrive" : "nextScene";
 }
 
 /** Key of the open question, or of the last one that was answered; undefined when there is none. */
 export function questionKey(state: LectureState): string | undefined {
-  const play = selectLessonProgress(state);
-  if (play === undefined || play.step === "over" || getSceneQuestion(play) === undefined) return undefined;
-  return `${state.lesson?.name} ${play.at}`;
+  const progress = selectLessonProgress(state);
+  if (progress === undefined || progress.step === "over" || getSceneQuestion(progress) === undefined) return undefined;
+  return `${state.lesson?.name} ${progress.at}`;
 }
 
 const NO_VOTES: Votes = { first: [], second: undefined, talkingSince: undefined };

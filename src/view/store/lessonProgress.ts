@@ -61,14 +61,14 @@ export function selectLessonProgress({ lesson, course }: LessonState): LessonPro
 export function isSceneOnMap(
   state: LessonState & { readonly lesson: { readonly within?: InterruptedLesson | undefined } | undefined },
 ): boolean {
-  const play = selectLessonProgress(state) ?? state.lesson?.within?.left;
-  return play?.chapter.scenes[play.at]?.picture === "map";
+  const progress = selectLessonProgress(state) ?? state.lesson?.within?.left;
+  return progress?.chapter.scenes[progress.at]?.picture === "map";
 }
 
 /** The diagram that replaces the stage in the current scene of the open lesson, if any. */
 export function selectSceneDiagram(state: LessonState): DiagramName | undefined {
-  const play = selectLessonProgress(state);
-  const picture = play && getCurrentScene(play)?.picture;
+  const progress = selectLessonProgress(state);
+  const picture = progress && getCurrentScene(progress)?.picture;
   return isDiagramName(picture) ? picture : undefined;
 }
 
@@ -100,10 +100,10 @@ export function getLessonPauseReason(state: LessonState): string | undefined {
 
 /** True while a question of the lesson is still to be answered, here or in a later scene. */
 export function hasOpenQuestion(state: LessonState): boolean {
-  const play = selectLessonProgress(state);
-  if (play === undefined || play.step === "over") return false;
-  const isAnswered = (at: number) => at < play.at || (at === play.at && play.step === "answered");
-  return play.plan.some(({ answer }, at) => answer !== undefined && !isAnswered(at));
+  const progress = selectLessonProgress(state);
+  if (progress === undefined || progress.step === "over") return false;
+  const isAnswered = (at: number) => at < progress.at || (at === progress.at && progress.step === "answered");
+  return progress.plan.some(({ answer }, at) => answer !== undefined && !isAnswered(at));
 }
 
 /** The reason why runs cannot be compared now: that would give away an answer. Undefined when it is allowed. */
@@ -120,8 +120,8 @@ export function isAwaitingGuess(state: LessonState): boolean {
 
 /** True if the user answers the current question by clicking a replica. */
 export function asksForReplica(state: LessonState): boolean {
-  const play = selectLessonProgress(state);
-  return play?.step === "asking" && getSceneQuestion(play)?.kind === "pick";
+  const progress = selectLessonProgress(state);
+  return progress?.step === "asking" && getSceneQuestion(progress)?.kind === "pick";
 }
 
 /** Returns the initial progress, which plays up to the first scene. */
@@ -135,9 +135,9 @@ export function resumeLessonProgress(
   left: Pick<LessonProgress, "at" | "step" | "guesses">,
 ): LessonProgress {
   const at = Math.min(left.at, begun.chapter.scenes.length - 1);
-  const play = { ...begun, at, guesses: begun.guesses.map((_, scene) => left.guesses[scene]) };
-  const isShown = left.step === "over" || (left.step === "answered" && hasAnswerableQuestion(play));
-  return isShown ? { ...play, step: left.step } : arriveAtStop(play);
+  const progress = { ...begun, at, guesses: begun.guesses.map((_, scene) => left.guesses[scene]) };
+  const isShown = left.step === "over" || (left.step === "answered" && hasAnswerableQuestion(progress));
+  return isShown ? { ...progress, step: left.step } : arriveAtStop(progress);
 }
 
 export function getCurrentScene({ chapter, at }: LessonProgress): Scene | undefined {
@@ -146,13 +146,13 @@ export function getCurrentScene({ chapter, at }: LessonProgress): Scene | undefi
 
 /** The item that the map points at, until a question of the scene is answered. */
 export function selectSceneItem(state: LessonState): string | undefined {
-  const play = selectLessonProgress(state);
-  return play?.step === "said" || play?.step === "asking" ? getCurrentScene(play)?.item : undefined;
+  const progress = selectLessonProgress(state);
+  return progress?.step === "said" || progress?.step === "asking" ? getCurrentScene(progress)?.item : undefined;
 }
 
 /** The question of the current scene, whether it is open or answered; undefined if the scene has none. */
-export function getSceneQuestion(play: LessonProgress): SceneQuestion | undefined {
-  return getCurrentScene(play)?.ask;
+export function getSceneQuestion(progress: LessonProgress): SceneQuestion | undefined {
+  return getCurrentScene(progress)?.ask;
 }
 
 /** The answer to the scene's question. It must stay hidden until the run reaches its reveal time. */
@@ -161,14 +161,14 @@ export function getSceneAnswer({ plan, at }: LessonProgress): SceneAnswer | unde
 }
 
 /** True when the current scene has a question that the run answers. If the awaited event never happens, it has none. */
-export function hasAnswerableQuestion(play: LessonProgress): boolean {
-  return getSceneQuestion(play) !== undefined && getSceneAnswer(play) !== undefined;
+export function hasAnswerableQuestion(progress: LessonProgress): boolean {
+  return getSceneQuestion(progress) !== undefined && getSceneAnswer(progress) !== undefined;
 }
 
 /** Returns the time of the current or next stop, or undefined after the last scene. */
-export function getStopTime(play: LessonProgress): Micros | undefined {
-  const planned = play.plan[play.at];
-  switch (play.step) {
+export function getStopTime(progress: LessonProgress): Micros | undefined {
+  const planned = progress.plan[progress.at];
+  switch (progress.step) {
     case "coming":
     case "said":
     case "asking":
@@ -186,21 +186,21 @@ export function selectMessageDiagramSpan(
   state: LessonState & Parameters<typeof selectPreviewSpan>[0],
 ): { readonly from: Micros; readonly to: Micros } | undefined {
   if (state.preview !== undefined) return selectPreviewSpan(state);
-  const play = selectLessonProgress(state);
-  if (play === undefined) return undefined;
-  const { plan, at, step } = play;
-  const isTimed = step === "answered" && getSceneQuestion(play)?.measure.of === "writeTime";
-  if (!isTimed && (step !== "said" || getCurrentScene(play)?.picture !== "messages")) return undefined;
-  const [from, to] = [isTimed ? plan[at]?.at : (plan[at - 1]?.at ?? ZERO), getStopTime(play)];
+  const progress = selectLessonProgress(state);
+  if (progress === undefined) return undefined;
+  const { plan, at, step } = progress;
+  const isTimed = step === "answered" && getSceneQuestion(progress)?.measure.of === "writeTime";
+  if (!isTimed && (step !== "said" || getCurrentScene(progress)?.picture !== "messages")) return undefined;
+  const [from, to] = [isTimed ? plan[at]?.at : (plan[at - 1]?.at ?? ZERO), getStopTime(progress)];
   return from === undefined || to === undefined ? undefined : { from, to };
 }
 
 /**
  * Reports the run as still playing until the stop has been drawn, so that the text does not get ahead of the display.
  */
-export function getNarratedProgress(play: LessonProgress, awaitsPicture: boolean): LessonProgress {
-  if (!awaitsPicture || !canAdvanceScene(play)) return play;
-  return { ...play, step: play.step === "answered" ? "watching" : "coming" };
+export function getNarratedProgress(progress: LessonProgress, awaitsPicture: boolean): LessonProgress {
+  if (!awaitsPicture || !canAdvanceScene(progress)) return progress;
+  return { ...progress, step: progress.step === "answered" ? "watching" : "coming" };
 }
 
 /** True while the run plays towards the next stop of the lesson. */
@@ -209,45 +209,46 @@ export function isPlayingToStop({ step }: LessonProgress): boolean {
 }
 
 /** The progress after the run has reached its stop. */
-export function arriveAtStop(play: LessonProgress): LessonProgress {
-  if (play.step === "watching") return { ...play, step: "answered" };
-  if (play.step !== "coming") return play;
-  return { ...play, step: hasAnswerableQuestion(play) ? "asking" : "said" };
+export function arriveAtStop(progress: LessonProgress): LessonProgress {
+  if (progress.step === "watching") return { ...progress, step: "answered" };
+  if (progress.step !== "coming") return progress;
+  return { ...progress, step: hasAnswerableQuestion(progress) ? "asking" : "said" };
 }
 
 /** Updates the progress after the user changes the run. Questions about later times are asked again. */
 export function applyNewPlan(
-  play: LessonProgress,
+  progress: LessonProgress,
   { plan, isChanged }: Pick<LessonProgress, "plan" | "isChanged">,
   now: Micros,
 ): LessonProgress {
-  const next = { ...play, plan, isChanged };
-  const [first, planned] = [plan[0]?.at, plan[play.at]];
+  const next = { ...progress, plan, isChanged };
+  const [first, planned] = [plan[0]?.at, plan[progress.at]];
   const isBefore = planned?.at === undefined || now < planned.at;
-  if (isBefore && first !== undefined && now < first) return { ...createLessonProgress(play.chapter, plan), isChanged };
+  if (isBefore && first !== undefined && now < first)
+    return { ...createLessonProgress(progress.chapter, plan), isChanged };
   if (isBefore) {
     return { ...withGuess(next, undefined), step: "coming" };
   }
-  if (play.step === "said" || play.step === "asking")
+  if (progress.step === "said" || progress.step === "asking")
     return { ...next, step: hasAnswerableQuestion(next) ? "asking" : "said" };
   const reveal = planned.answer?.reveal;
-  if (reveal === undefined && play.step === "watching") return { ...next, step: "said" };
-  const isShown = play.step === "answered" || play.step === "over";
+  if (reveal === undefined && progress.step === "watching") return { ...next, step: "said" };
+  const isShown = progress.step === "answered" || progress.step === "over";
   return isShown && reveal !== undefined && now < reveal ? { ...next, step: "watching" } : next;
 }
 
-function withGuess(play: LessonProgress, guess: Guess | undefined): LessonProgress {
-  return { ...play, guesses: play.guesses.map((known, at) => (at === play.at ? guess : known)) };
+function withGuess(progress: LessonProgress, guess: Guess | undefined): LessonProgress {
+  return { ...progress, guesses: progress.guesses.map((known, at) => (at === progress.at ? guess : known)) };
 }
 
 /** The progress after a curve was drawn that is not yet submitted as the answer. */
-export function saveSketch(play: LessonProgress, curve: Guess): LessonProgress {
-  return play.step === "asking" ? withGuess(play, curve) : play;
+export function saveSketch(progress: LessonProgress, curve: Guess): LessonProgress {
+  return progress.step === "asking" ? withGuess(progress, curve) : progress;
 }
 
 /** The progress after a guess, or after the decision to watch without one. The run continues to the answer. */
-export function submitGuess(play: LessonProgress, guess: Guess | undefined): LessonProgress {
-  return play.step === "asking" ? { ...withGuess(play, guess), step: "watching" } : play;
+export function submitGuess(progress: LessonProgress, guess: Guess | undefined): LessonProgress {
+  return progress.step === "asking" ? { ...withGuess(progress, guess), step: "watching" } : progress;
 }
 
 /** True when the button "next" has an effect. An open question must be answered first. */
@@ -256,18 +257,18 @@ export function canAdvanceScene({ step }: LessonProgress): boolean {
 }
 
 /** The progress after the button "next": the next scene, or the conclusion after the last one. */
-export function nextScene(play: LessonProgress): LessonProgress {
-  if (!canAdvanceScene(play)) return play;
-  const isLast = play.at + 1 >= play.chapter.scenes.length;
-  return isLast ? { ...play, step: "over" } : { ...play, at: play.at + 1, step: "coming" };
+export function nextScene(progress: LessonProgress): LessonProgress {
+  if (!canAdvanceScene(progress)) return progress;
+  const isLast = progress.at + 1 >= progress.chapter.scenes.length;
+  return isLast ? { ...progress, step: "over" } : { ...progress, at: progress.at + 1, step: "coming" };
 }
 
 /** The progress after the button "back": from an answer to its question, otherwise to the previous scene. */
-export function previousScene(play: LessonProgress): LessonProgress {
-  if (play.step === "over") return { ...play, step: hasAnswerableQuestion(play) ? "answered" : "said" };
-  if (play.step === "watching" || play.step === "answered") return { ...play, step: "asking" };
-  if (play.at === 0) return { ...play, step: hasAnswerableQuestion(play) ? "asking" : "said" };
-  const before = { ...play, at: play.at - 1 };
+export function previousScene(progress: LessonProgress): LessonProgress {
+  if (progress.step === "over") return { ...progress, step: hasAnswerableQuestion(progress) ? "answered" : "said" };
+  if (progress.step === "watching" || progress.step === "answered") return { ...progress, step: "asking" };
+  if (progress.at === 0) return { ...progress, step: hasAnswerableQuestion(progress) ? "asking" : "said" };
+  const before = { ...progress, at: progress.at - 1 };
   return { ...before, step: hasAnswerableQuestion(before) ? "answered" : "said" };
 }
 
@@ -279,12 +280,12 @@ const MAX_PLAYBACK_RATE = 100;
 
 /** Chooses the start time and playback rate for reaching `goal`. A long stretch is sped up, or its start is skipped. */
 export function planPlaybackToStop(
-  play: LessonProgress,
+  progress: LessonProgress,
   now: Micros,
   goal: Micros,
 ): { readonly from: Micros; readonly rate: number } {
-  const { scenes } = play.chapter;
-  const left = play.step === "watching" ? play.at : Math.max(0, play.at - 1);
+  const { scenes } = progress.chapter;
+  const left = progress.step === "watching" ? progress.at : Math.max(0, progress.at - 1);
   const distance = Math.max(0, toSeconds(goal) - toSeconds(now));
   const limit = scenes[left]?.picture === "load" ? MAX_LOAD_PLAYBACK_SECONDS : MAX_PLAYBACK_SECONDS;
   const rate = Math.min(MAX_PLAYBACK_RATE, Math.max(scenes[left]?.speed ?? 1, distance / limit));

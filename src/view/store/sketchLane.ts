@@ -19,14 +19,18 @@ const VISIBLE_PHASES: ReadonlySet<LessonProgress["step"]> = new Set(["asking", "
 
 /** Returns undefined unless the current question asks for a sketch of lag or queue depth. */
 export function selectSketchLane(state: Parameters<typeof selectLessonProgress>[0]): SketchLane | undefined {
-  const play = selectLessonProgress(state);
-  if (play === undefined || !VISIBLE_PHASES.has(play.step)) return undefined;
-  const [question, truth, from] = [getSceneQuestion(play), getSceneAnswer(play), play.plan[play.at]?.at];
+  const progress = selectLessonProgress(state);
+  if (progress === undefined || !VISIBLE_PHASES.has(progress.step)) return undefined;
+  const [question, truth, from] = [
+    getSceneQuestion(progress),
+    getSceneAnswer(progress),
+    progress.plan[progress.at]?.at,
+  ];
   if (question?.kind !== "draw" || truth === undefined || from === undefined) return undefined;
   const { measure } = question;
   if (measure.of !== "lag" && measure.of !== "queue") return undefined;
   // While the question is open, the scale must not depend on the answer.
-  const reached = play.step === "asking" ? [] : [truth.value, ...truth.curve];
+  const reached = progress.step === "asking" ? [] : [truth.value, ...truth.curve];
   const highest = Math.max(question.highest, ...reached.filter((value) => !Number.isNaN(value)));
   return { lane: measure.of, replica: measure.replica, from, to: truth.reveal, highest };
 }

@@ -5,7 +5,7 @@ import type { ViewState } from "./viewStore.ts";
 
 /** If the projector shows search results that the phones will show next, returns the key of the phones' shop. */
 export function getUpcomingShopKey(state: ViewState): string | undefined {
-  const [classSession, play] = [state.presenting?.classSession, selectLessonProgress(state)];
+  const [classSession, progress] = [state.presenting?.classSession, selectLessonProgress(state)];
   if (
     !state.presents ||
     classSession === undefined ||
@@ -13,8 +13,8 @@ export function getUpcomingShopKey(state: ViewState): string | undefined {
     classSession.whyVotesOnly !== undefined
   )
     return undefined;
-  if (state.watched === undefined || play?.step !== "answered") return undefined;
-  return getCurrentScene(play)?.customers === undefined ? undefined : questionKey(state);
+  if (state.watched === undefined || progress?.step !== "answered") return undefined;
+  return getCurrentScene(progress)?.customers === undefined ? undefined : questionKey(state);
 }
 
 /** Whether the lecturer has marked the projector's stale results. Undefined if they are marked automatically. */

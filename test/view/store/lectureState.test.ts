@@ -127,12 +127,12 @@ describe("a presenter button", () => {
   });
 
   it("advances a lesson from its first stop to its end", () => {
-    let play = arriveAtStop(createLessonProgress(chapter, plan));
+    let progress = arriveAtStop(createLessonProgress(chapter, plan));
     const seen: string[] = [];
-    while (play.step !== "over") {
-      const deed = resolvePresenterAction({ ...at("said"), course: play }, "next");
+    while (progress.step !== "over") {
+      const deed = resolvePresenterAction({ ...at("said"), course: progress }, "next");
       seen.push(deed);
-      play = arriveAtStop(deed === "reveal" ? submitGuess(play, undefined) : nextScene(play));
+      progress = arriveAtStop(deed === "reveal" ? submitGuess(progress, undefined) : nextScene(progress));
     }
     expect(seen).toEqual(["nextScene", "reveal", "nextScene"]);
   });

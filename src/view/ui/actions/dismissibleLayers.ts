@@ -27,8 +27,8 @@ export function stopPresenting({ store }: Pick<AppServices, "store">): void {
  * True if another view replaces the stage. A map opened by a lesson does not count, because it closes with the lesson.
  */
 function isOverStage(state: ViewState): boolean {
-  const play = selectLessonProgress(state) ?? state.lesson?.within?.left;
-  return state.picture !== "stage" && state.picture !== play?.chapter.scenes[play.at]?.picture;
+  const progress = selectLessonProgress(state) ?? state.lesson?.within?.left;
+  return state.picture !== "stage" && state.picture !== progress?.chapter.scenes[progress.at]?.picture;
 }
 
 /** Everything that can be closed, the topmost first. */

@@ -11,18 +11,18 @@ import "./hashRing.css";
 export default function HashRingDiagram() {
   const frame = useView(({ sharded }) => sharded);
   const config = useView((state) => state.config);
-  const play = useView(selectLessonProgress);
+  const progress = useView(selectLessonProgress);
   useReportViewReady(config !== undefined);
   if (config === undefined) return null;
   if (frame?.config.placement !== "ring") {
     return <p className="centre rows quiet">This cluster does not use consistent hashing, so it has no ring.</p>;
   }
   const ring = buildHashRing(frame, config);
-  const hasModulo = showsModulo(play);
+  const hasModulo = showsModulo(progress);
   return (
     <section className="hash-ring" aria-label="Hash ring">
       <div className="hash-ring-frame" data-compared={hasModulo ? "" : undefined}>
-        <RingFigure ring={hidesTakenArcs(play) ? { ...ring, takenArcs: [] } : ring} />
+        <RingFigure ring={hidesTakenArcs(progress) ? { ...ring, takenArcs: [] } : ring} />
         <HostTable ring={ring} hasModulo={hasModulo} />
       </div>
     </section>

@@ -2,11 +2,11 @@
 import { getCurrentScene, getSceneQuestion, type LessonProgress } from "../../store/lessonProgress.ts";
 
 /** True if the visible text measures modulo placement, and no question about modulo placement is still to come. */
-export function showsModulo(play: LessonProgress | undefined): boolean {
-  const scene = play && getCurrentScene(play);
-  if (play === undefined || scene === undefined) return false;
-  const isAnswered = play.step === "answered" || play.step === "over";
-  const unanswered = play.chapter.scenes.slice(play.at + (isAnswered ? 1 : 0));
+export function showsModulo(progress: LessonProgress | undefined): boolean {
+  const scene = progress && getCurrentScene(progress);
+  if (progress === undefined || scene === undefined) return false;
+  const isAnswered = progress.step === "answered" || progress.step === "over";
+  const unanswered = progress.chapter.scenes.slice(progress.at + (isAnswered ? 1 : 0));
   if (unanswered.some(({ ask }) => ask?.measure.of === "moduloMoves")) return false;
   const { ask, provided = [] } = scene;
   const ofAnswer = ask !== undefined && isAnswered ? [ask, ...(ask.provided ?? [])] : [];
@@ -14,6 +14,8 @@ export function showsModulo(play: LessonProgress | undefined): boolean {
 }
 
 /** True until the student has guessed how many replicas move, because the marked arcs contain the answer. */
-export function hidesTakenArcs(play: LessonProgress | undefined): boolean {
-  return (play?.step === "coming" || play?.step === "asking") && getSceneQuestion(play)?.measure.of === "moves";
+export function hidesTakenArcs(progress: LessonProgress | undefined): boolean {
+  return (
+    (progress?.step === "coming" || progress?.step === "asking") && getSceneQuestion(progress)?.measure.of === "moves"
+  );
 }

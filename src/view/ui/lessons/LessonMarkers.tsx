@@ -26,10 +26,10 @@ interface Pin {
  * Labels the guessed and the correct replica. They appear only after the reveal, so the class cannot see the guess
  * early.
  */
-function getAnswerPins(play: LessonProgress): readonly Pin[] {
-  const [question, truth] = [getSceneQuestion(play), getSceneAnswer(play)];
-  if (play.step !== "answered" || question?.kind !== "pick" || truth === undefined) return [];
-  const guess = play.guesses[play.at];
+function getAnswerPins(progress: LessonProgress): readonly Pin[] {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
+  if (progress.step !== "answered" || question?.kind !== "pick" || truth === undefined) return [];
+  const guess = progress.guesses[progress.at];
   const right = { replica: truth.value, say: guess === truth.value ? "✓ your guess" : "✓ leader", isRight: true };
   if (typeof guess !== "number" || guess === truth.value) return [right];
   return [right, { replica: guess, say: "your guess", isRight: false }];
@@ -58,12 +58,12 @@ export function placePins<Placed extends Pick<Pin, "replica">>(layout: StageLayo
 /**
  * Returns the replica or client to highlight: the scene's subject or, after the reveal, the evidence for the answer.
  */
-export function getHighlightedMember(play: LessonProgress): Address | undefined {
-  const [question, truth] = [getSceneQuestion(play), getSceneAnswer(play)];
-  if (play.step === "said" || play.step === "asking") return getCurrentScene(play)?.look;
-  if (play.step !== "answered" || question === undefined || truth === undefined) return undefined;
+export function getHighlightedMember(progress: LessonProgress): Address | undefined {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
+  if (progress.step === "said" || progress.step === "asking") return getCurrentScene(progress)?.look;
+  if (progress.step !== "answered" || question === undefined || truth === undefined) return undefined;
   if (!explanationHolds(question, truth)) return undefined;
-  return explainWrongGuess(question, truth, play.guesses[play.at])?.look ?? question.look;
+  return explainWrongGuess(question, truth, progress.guesses[progress.at])?.look ?? question.look;
 }
 
 /** Outer radius of the ring in CSS pixels. With enough space, the ring is between the replica and its name. */
@@ -101,24 +101,25 @@ function NumberPins({ layout }: { readonly layout: StageLayout }) {
 
 /** The marks of a lesson on the stage. Screen readers skip them, because the text of the lesson says the same. */
 export default function LessonMarkers({ layout }: { readonly layout: StageLayout }) {
-  const play = useView(selectLessonProgress);
+  const progress = useView(selectLessonProgress);
   // Lessons on a sharded cluster refer to machines, which the shard grid highlights instead.
   const isStore = useView(({ sharded }) => sharded !== undefined);
   // The markers describe the lesson's own run, so hide them during a preview.
   const isPreview = useView(({ preview }) => preview !== undefined);
-  const ring = play === undefined || isStore || isPreview ? undefined : ringAround(layout, getHighlightedMember(play));
+  const ring =
+    progress === undefined || isStore || isPreview ? undefined : ringAround(layout, getHighlightedMember(progress));
   useRootAttribute("ringed", ring === undefined ? undefined : "");
-  if (play === undefined || isStore) return null;
+  if (progress === undefined || isStore) return null;
   return (
     <div className="course-marks" aria-hidden="true">
       {ring === undefined ? null : (
         <span
           className="course-look"
-          data-shows={play.step === "answered" ? "" : undefined}
+          data-shows={progress.step === "answered" ? "" : undefined}
           style={{ ...placeAt(ring), width: toScaledPx(ring.width), height: toScaledPx(ring.height) }}
         />
       )}
-      {placePins(layout, isPreview ? [] : getAnswerPins(play)).map(({ replica, say, isRight, room }) => (
+      {placePins(layout, isPreview ? [] : getAnswerPins(progress)).map(({ replica, say, isRight, room }) => (
         <span
           key={replica}
           className="course-pin inverts medium strong unbroken ink box"

@@ -32,16 +32,16 @@ interface StepText {
 }
 
 /** The text for an answer: after a wrong guess the fact that contradicts it, otherwise the explanation. */
-function describeOutcome(play: LessonProgress): StepText {
-  const [question, truth] = [getSceneQuestion(play), getSceneAnswer(play)];
+function describeOutcome(progress: LessonProgress): StepText {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
   if (question === undefined || truth === undefined || Number.isNaN(truth.value))
     return { title: "The question has no answer in this run.", more: question?.words ?? "" };
-  const reason = explainWrongGuess(question, truth, play.guesses[play.at]);
+  const reason = explainWrongGuess(question, truth, progress.guesses[progress.at]);
   if (reason !== undefined && reason.fact !== "") return { title: reason.fact, more: reason.cost };
   if (!explanationHolds(question, truth))
     return { title: `In this run the answer is: ${formatSceneAnswer(question, truth)}.`, more: "" };
   // Some lessons have only a general explanation for the most common wrong guess.
-  const guess = play.guesses[play.at];
+  const guess = progress.guesses[progress.at];
   const isMissed = question.wrong === undefined && guess !== undefined && !isCorrectGuess(question, truth, guess);
   return { title: formatAnswerExplanation(question, truth), more: isMissed ? explainTemptingAnswer(question) : "" };
 }
@@ -55,21 +55,23 @@ export function getSceneSentence({ chapter, plan }: LessonProgress, at: number):
 }
 
 /** The lesson's own text for this step; empty when the author has not written one yet. */
-function getAuthoredText(play: LessonProgress): StepText {
-  const [scene, question] = [getCurrentScene(play), getSceneQuestion(play)];
-  if (play.step === "over") return { title: play.chapter.facts.takeHome, more: "" };
+function getAuthoredText(progress: LessonProgress): StepText {
+  const [scene, question] = [getCurrentScene(progress), getSceneQuestion(progress)];
+  if (progress.step === "over") return { title: progress.chapter.facts.takeHome, more: "" };
   if (scene === undefined) return { title: "", more: "" };
   // A scene's sentence is true only once the run has reached the scene.
-  if (play.step === "coming")
-    return { title: play.at === 0 ? play.chapter.facts.question : "The run continues.", more: "" };
-  if (getStopTime(play) === undefined)
+  if (progress.step === "coming")
+    return { title: progress.at === 0 ? progress.chapter.facts.question : "The run continues.", more: "" };
+  if (getStopTime(progress) === undefined)
     return { title: "The lesson’s next event does not happen in this run.", more: "" };
-  const say = getSceneSentence(play, play.at);
-  if (question !== undefined && !hasAnswerableQuestion(play))
+  const say = getSceneSentence(progress, progress.at);
+  if (question !== undefined && !hasAnswerableQuestion(progress))
     return { title: say, more: "The question is skipped because it has no answer in this run." };
-  if (question === undefined || play.step === "said") return { title: say, more: "" };
-  if (play.step === "asking") return { premise: say, title: question.words, more: "" };
-  return play.step === "watching" ? { premise: say, title: question.words, more: "Watch." } : describeOutcome(play);
+  if (question === undefined || progress.step === "said") return { title: say, more: "" };
+  if (progress.step === "asking") return { premise: say, title: question.words, more: "" };
+  return progress.step === "watching"
+    ? { premise: say, title: question.words, more: "Watch." }
+    : describeOutcome(progress);
 }
 
 /** Texts for the steps of a lesson whose author has not written any yet. */
@@ -83,11 +85,11 @@ const FALLBACK_TITLES: Readonly<Record<LessonPhase, string>> = {
 };
 
 /** Returns the text for the current step. The answer appears only after the user has guessed or skipped. */
-export function describeLessonStep(play: LessonProgress): StepText {
-  const text = getAuthoredText(play);
+export function describeLessonStep(progress: LessonProgress): StepText {
+  const text = getAuthoredText(progress);
   if (text.title !== "") return text;
   // A lesson can be played before all its texts are written.
-  return { title: text.premise || text.more || FALLBACK_TITLES[play.step], more: "" };
+  return { title: text.premise || text.more || FALLBACK_TITLES[progress.step], more: "" };
 }
 
 /** Longer titles use a smaller font. */
@@ -96,9 +98,13 @@ const LONG_TITLE_CHARS = 56;
 const LONG_QUESTION_CHARS = 130;
 
 /** Says whether the guess was right. Empty before the reveal. */
-function describeGuessResult(play: LessonProgress): string {
-  const [question, truth, guess] = [getSceneQuestion(play), getSceneAnswer(play), play.guesses[play.at]];
-  if (play.step !== "answered" || question === undefined || truth === undefined || guess === undefined) return "";
+function describeGuessResult(progress: LessonProgress): string {
+  const [question, truth, guess] = [
+    getSceneQuestion(progress),
+    getSceneAnswer(progress),
+    progress.guesses[progress.at],
+  ];
+  if (progress.step !== "answered" || question === undefined || truth === undefined || guess === undefined) return "";
   if (Number.isNaN(truth.value)) return "";
   return isCorrectGuess(question, truth, guess) ? "Your guess was right." : "Your guess was wrong.";
 }
@@ -123,9 +129,9 @@ export function LessonHeading({ premise = "", title, more, verdict = "" }: StepT
 }
 
 export default function LessonNarration() {
-  const play = useView(selectLessonProgress);
+  const progress = useView(selectLessonProgress);
   const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
-  if (play === undefined) return null;
-  const told = getNarratedProgress(play, isAwaited);
+  if (progress === undefined) return null;
+  const told = getNarratedProgress(progress, isAwaited);
   return <LessonHeading {...describeLessonStep(told)} verdict={describeGuessResult(told)} />;
 }

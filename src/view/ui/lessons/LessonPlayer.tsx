@@ -42,10 +42,10 @@ import { openSandbox, tryLessonSuggestion } from "./sandbox.ts";
 import { useLessonLayout } from "./sceneView.ts";
 
 /** The progress bar, with buttons to present or leave the lesson. */
-function LessonHeader({ play }: { readonly play: LessonProgress }) {
+function LessonHeader({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
-  const { scenes } = play.chapter;
-  const place = play.step === "over" ? "The end" : `scene ${play.at + 1} of ${scenes.length}`;
+  const { scenes } = progress.chapter;
+  const place = progress.step === "over" ? "The end" : `scene ${progress.at + 1} of ${scenes.length}`;
   return (
     <>
       <p className="gap-1 line grow">
@@ -55,7 +55,7 @@ function LessonHeader({ play }: { readonly play: LessonProgress }) {
             key={`${at} ${scene.say}`}
             className="course-dot grow round"
             aria-hidden="true"
-            data-done={at <= play.at ? "" : undefined}
+            data-done={at <= progress.at ? "" : undefined}
           />
         ))}
       </p>
@@ -75,17 +75,17 @@ function LessonHeader({ play }: { readonly play: LessonProgress }) {
 /** The toolbar shows the mode and the write quorum, which would give away questions about these measures. */
 const MEASURES_REVEALED_BY_TOOLBAR: ReadonlySet<string> = new Set(["copies", "writeTime", "downAtSave"]);
 
-function shouldHideSettings(play: LessonProgress): boolean {
-  return play.step === "asking" && MEASURES_REVEALED_BY_TOOLBAR.has(getSceneQuestion(play)?.measure.of ?? "");
+function shouldHideSettings(progress: LessonProgress): boolean {
+  return progress.step === "asking" && MEASURES_REVEALED_BY_TOOLBAR.has(getSceneQuestion(progress)?.measure.of ?? "");
 }
 
 /** Goes to the next step or, at the end, to the next lesson or the lesson list. */
-function NextButton({ play }: { readonly play: LessonProgress }) {
+function NextButton({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
   const returns = useView((state) => getLessonToReturnTo(state) !== undefined);
   const isLast = useView((state) => getNextLessonName(state) === undefined);
-  const isOver = play.step === "over";
-  if (!isOver && !canAdvanceScene(play)) return null;
+  const isOver = progress.step === "over";
+  if (!isOver && !canAdvanceScene(progress)) return null;
   const after = isLast ? "All lessons" : "Next lesson";
   return (
     <Button
@@ -102,12 +102,12 @@ function NextButton({ play }: { readonly play: LessonProgress }) {
 }
 
 /** Links to go back, open the sandbox, skip the question, or skip ahead to the next stop. */
-function NavigationLinks({ play }: { readonly play: LessonProgress }) {
+function NavigationLinks({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
-  const { step } = play;
-  const isComing = isPlayingToStop(play);
+  const { step } = progress;
+  const isComing = isPlayingToStop(progress);
   const ways: readonly (readonly [say: string, isOpen: boolean, go: () => void])[] = [
-    ["Back", play.at > 0 || step === "answered" || step === "over", () => goToPreviousLessonStep(services)],
+    ["Back", progress.at > 0 || step === "answered" || step === "over", () => goToPreviousLessonStep(services)],
     ["What if…", !isEmbedded() && !isComing, () => void openSandbox(services)],
     ["Just watch", step === "asking", () => answerLessonQuestion(services, undefined)],
     [
@@ -136,8 +136,8 @@ function ChangedRunNote() {
   );
 }
 
-function Hint({ play }: { readonly play: LessonProgress }) {
-  const hint = play.step === "asking" ? (getSceneQuestion(play)?.hint ?? "") : "";
+function Hint({ progress }: { readonly progress: LessonProgress }) {
+  const hint = progress.step === "asking" ? (getSceneQuestion(progress)?.hint ?? "") : "";
   if (hint === "") return null;
   return (
     <details className="course-hint">
@@ -148,18 +148,18 @@ function Hint({ play }: { readonly play: LessonProgress }) {
 }
 
 /** The run's answer to a question, with links to try more; after the last scene, a suggestion with a link. */
-function FollowUp({ play }: { readonly play: LessonProgress }) {
+function FollowUp({ progress }: { readonly progress: LessonProgress }) {
   const services = useServices();
-  const [question, truth] = [getSceneQuestion(play), getSceneAnswer(play)];
-  const { tryThis } = play.chapter.facts;
-  if (play.step === "over" && tryThis !== "" && !isEmbedded())
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
+  const { tryThis } = progress.chapter.facts;
+  if (progress.step === "over" && tryThis !== "" && !isEmbedded())
     return (
       <p className="large">
         Try this: <LinkButton onPress={() => tryLessonSuggestion(services)}>{tryThis}</LinkButton>
       </p>
     );
-  if (play.step !== "answered" || question === undefined || truth === undefined) return null;
-  const outcome = { question, truth, guess: play.guesses[play.at] };
+  if (progress.step !== "answered" || question === undefined || truth === undefined) return null;
+  const outcome = { question, truth, guess: progress.guesses[progress.at] };
   return (
     <>
       <QuestionOutcome {...outcome} />
@@ -168,8 +168,8 @@ function FollowUp({ play }: { readonly play: LessonProgress }) {
   );
 }
 
-function ActiveLesson({ play }: { readonly play: LessonProgress }) {
-  const question = play.step === "asking" ? getSceneQuestion(play) : undefined;
+function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
+  const question = progress.step === "asking" ? getSceneQuestion(progress) : undefined;
   const name = useView(({ lesson }) => lesson?.name);
   // Focus a new lesson, except in an iframe, where that would steal the focus from the host page.
   useEffect(() => {
@@ -183,9 +183,9 @@ function ActiveLesson({ play }: { readonly play: LessonProgress }) {
         <LessonNarration />
         <SceneMetricDisplay />
         <LessonSearchResults />
-        <Hint play={play} />
-        <FollowUp play={play} />
-        {play.isChanged ? <ChangedRunNote /> : null}
+        <Hint progress={progress} />
+        <FollowUp progress={progress} />
+        {progress.isChanged ? <ChangedRunNote /> : null}
       </WhatIfAnswer>
       {isEmbedded() ? null : <LessonWhatIf />}
     </>
@@ -193,17 +193,17 @@ function ActiveLesson({ play }: { readonly play: LessonProgress }) {
   return (
     <LessonPanel
       name="Lesson"
-      step={play.step}
-      place={`${play.at} ${play.step}`}
-      covers={shouldHideSettings(play)}
-      head={<LessonHeader play={play} />}
+      step={progress.step}
+      place={`${progress.at} ${progress.step}`}
+      covers={shouldHideSettings(progress)}
+      head={<LessonHeader progress={progress} />}
       told={told}
     >
-      {question === undefined ? null : <AnswerControls key={play.at} question={question} />}
+      {question === undefined ? null : <AnswerControls key={progress.at} question={question} />}
       <div className="row wrap gap-4">
-        <NextButton play={play} />
+        <NextButton progress={progress} />
         <div className="row wrap gap-4">
-          <NavigationLinks play={play} />
+          <NavigationLinks progress={progress} />
         </div>
       </div>
     </LessonPanel>
@@ -220,13 +220,13 @@ function LoadingLesson() {
 /** Renders the active lesson, its sandbox, or a placeholder while it loads. */
 export default function LessonPlayer() {
   const services = useServices();
-  const play = useView(selectLessonProgress);
+  const progress = useView(selectLessonProgress);
   const isAwaited = useView(({ awaitsPicture }) => awaitsPicture);
   const isFree = useView(isExploringLesson);
-  const isPlayed = play !== undefined;
+  const isPlayed = progress !== undefined;
   useLessonLayout();
   useEffect(() => (isPlayed ? syncLessonWithRun(services) : undefined), [services, isPlayed]);
   useEffect(() => (isEmbedded() ? undefined : installLessonShortcuts(services)), [services]);
-  if (play !== undefined) return <ActiveLesson play={getNarratedProgress(play, isAwaited)} />;
+  if (progress !== undefined) return <ActiveLesson progress={getNarratedProgress(progress, isAwaited)} />;
   return isFree ? <SandboxPanel /> : <LoadingLesson />;
 }

@@ -20,10 +20,10 @@ interface LocalSearch extends RevealedSearch {
 }
 
 /** The search that the question is about. Undefined where the read policy may send it to another replica. */
-function findLocalSearch(state: ViewState, play: LessonProgress): LocalSearch | undefined {
+function findLocalSearch(state: ViewState, progress: LessonProgress): LocalSearch | undefined {
   const cluster = configForNewRun(state)?.cluster;
   if (cluster === undefined || (kindOfCluster(cluster) === "led" && cluster.readPolicy !== "any")) return undefined;
-  const found = findStepSearch(state, play);
+  const found = findStepSearch(state, progress);
   return found && { ...found, server: homeReplicaOf(found.shop, cluster.replicaCount) };
 }
 
@@ -73,10 +73,10 @@ export function LessonSearchResults() {
 function MissingProduct() {
   const sought = useView(
     useShallow((state) => {
-      const play = selectLessonProgress(state);
-      if (play?.step !== "answered" || getSceneAnswer(play)?.value !== 0) return undefined;
-      const own = findStepSearch(state, play)?.sought;
-      return own?.note === NOT_FOUND_NOTE && findLocalSearch(state, play) !== undefined ? undefined : own;
+      const progress = selectLessonProgress(state);
+      if (progress?.step !== "answered" || getSceneAnswer(progress)?.value !== 0) return undefined;
+      const own = findStepSearch(state, progress)?.sought;
+      return own?.note === NOT_FOUND_NOTE && findLocalSearch(state, progress) !== undefined ? undefined : own;
     }),
   );
   if (sought === undefined) return null;
@@ -91,8 +91,10 @@ function MissingProduct() {
 function LocalResults() {
   const { session, store } = useServices();
   const place = useView((state) => {
-    const play = selectLessonProgress(state);
-    return play === undefined || findLocalSearch(state, play) === undefined ? undefined : `${state.runId} ${play.at}`;
+    const progress = selectLessonProgress(state);
+    return progress === undefined || findLocalSearch(state, progress) === undefined
+      ? undefined
+      : `${state.runId} ${progress.at}`;
   });
   const [found, setFound] = useState<{
     readonly place: string;
@@ -101,8 +103,8 @@ function LocalResults() {
     readonly rows: readonly Row[];
   }>();
   useEffect(() => {
-    const play = selectLessonProgress(store.getState());
-    const asked = play && findLocalSearch(store.getState(), play);
+    const progress = selectLessonProgress(store.getState());
+    const asked = progress && findLocalSearch(store.getState(), progress);
     if (place === undefined || asked === undefined) return;
     const { server, question, k } = asked;
     if (question.vector === undefined) return;
@@ -136,8 +138,8 @@ function hitToRow({ name, fault, isLost }: UserSearchHit, isShown: boolean): Row
 function PreviewResults() {
   const { search, text } = useView(
     useShallow((state) => {
-      const play = selectLessonProgress(state);
-      const asked = play && findStepSearch(state, play);
+      const progress = selectLessonProgress(state);
+      const asked = progress && findStepSearch(state, progress);
       return { search: state.searches.find(({ clientId }) => clientId === asked?.shop), text: asked?.question.text };
     }),
   );

@@ -8,17 +8,18 @@ import { WhatIfPrompt } from "../whatIf/WhatIfPrompt.tsx";
 
 export function LessonWhatIf() {
   const services = useServices();
-  const play = useView((state) => {
+  const progress = useView((state) => {
     const open = selectLessonProgress(state);
     // Offer the values only on the original run. The user's own changes could override them and make their text false.
     return open?.step === "answered" && !open.isChanged ? open : undefined;
   });
   const isAwaited = useView(({ awaitsPicture, dragging }) => awaitsPicture && dragging === undefined);
   useEffect(() => {
-    const [question, from] = [play && getSceneQuestion(play), play?.plan[play.at]?.at];
+    const [question, from] = [progress && getSceneQuestion(progress), progress?.plan[progress.at]?.at];
     const { drag } = question ?? {};
-    if (play === undefined || question === undefined || drag === undefined || from === undefined || isAwaited) return;
-    const { until: end } = play.chapter;
+    if (progress === undefined || question === undefined || drag === undefined || from === undefined || isAwaited)
+      return;
+    const { until: end } = progress.chapter;
     const until = drag.until ?? question.until;
     return startWhatIf(services, {
       drag,
@@ -27,6 +28,6 @@ export function LessonWhatIf() {
       end,
       inputsOf: (open, choice) => buildWhatIfInputs(open, drag, choice, end),
     });
-  }, [services, play, isAwaited]);
-  return play === undefined ? null : <WhatIfPrompt />;
+  }, [services, progress, isAwaited]);
+  return progress === undefined ? null : <WhatIfPrompt />;
 }

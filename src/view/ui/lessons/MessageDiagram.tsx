@@ -169,8 +169,8 @@ function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
 function Diagram({ way }: { readonly way: MessageSequence }) {
   const cluster = useView(({ config }) => config?.cluster);
   const looked = useView((state) => {
-    const play = selectLessonProgress(state);
-    return play && state.preview === undefined ? getHighlightedMember(play) : undefined;
+    const progress = selectLessonProgress(state);
+    return progress && state.preview === undefined ? getHighlightedMember(progress) : undefined;
   });
   const { arrows, length, waited, search } = way;
   const members = sequenceParticipants(way);

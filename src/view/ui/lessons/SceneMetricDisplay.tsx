@@ -32,11 +32,11 @@ function formatMetricValue(state: ViewState, { of, replica }: SceneMetric): stri
  * Returns the scene's metric, or undefined while an answer is shown or the view state has not caught up with the scene.
  */
 export function getVisibleMetric(state: ViewState): SceneMetric | undefined {
-  const play = selectLessonProgress(state);
+  const progress = selectLessonProgress(state);
   // A curve question already plots this metric.
-  if (play === undefined || play.step === "answered" || selectSketchLane(state) !== undefined) return undefined;
-  const isKnown = play.step === "coming" || state.travelled.end >= (play.plan[play.at]?.at ?? 0);
-  return isKnown ? getCurrentScene(play)?.figure : undefined;
+  if (progress === undefined || progress.step === "answered" || selectSketchLane(state) !== undefined) return undefined;
+  const isKnown = progress.step === "coming" || state.travelled.end >= (progress.plan[progress.at]?.at ?? 0);
+  return isKnown ? getCurrentScene(progress)?.figure : undefined;
 }
 
 export function SceneMetricDisplay() {

@@ -32,10 +32,10 @@ export function openNextLesson(services: AppServices): void {
 /** Repeats the current question on a different run, and then resumes the lesson at its next scene. */
 export async function askAboutAnotherRun(services: AppServices): Promise<void> {
   const state = services.store.getState();
-  const [{ lesson }, play] = [state, selectLessonProgress(state)];
-  const name = play?.chapter.facts.another;
-  if (lesson === undefined || play === undefined || name === undefined) return;
+  const [{ lesson }, progress] = [state, selectLessonProgress(state)];
+  const name = progress?.chapter.facts.another;
+  if (lesson === undefined || progress === undefined || name === undefined) return;
   const other = loadBuiltInLesson(name);
   if ("problem" in other) return state.notify(other.problem);
-  await playLesson(services, { ...other, within: { lesson, left: nextScene(play) } });
+  await playLesson(services, { ...other, within: { lesson, left: nextScene(progress) } });
 }

@@ -42,26 +42,26 @@ function formatGuesses({ chapter, guesses }: LessonProgress): readonly string[] 
 }
 
 /** Shows a step and moves the run to its stop time. */
-function showStep(services: AppServices, play: LessonProgress): Promise<void> {
+function showStep(services: AppServices, progress: LessonProgress): Promise<void> {
   const { store } = services;
   // If the event for which a scene waits never happens in this run, only the text of the scene is shown.
-  store.setState({ course: getStopTime(play) === undefined ? arriveAtStop(play) : play });
-  if (play.step === "over") saveCompletedLesson(store.getState().lesson?.name ?? "", formatGuesses(play));
-  return moveRun(services, play);
+  store.setState({ course: getStopTime(progress) === undefined ? arriveAtStop(progress) : progress });
+  if (progress.step === "over") saveCompletedLesson(store.getState().lesson?.name ?? "", formatGuesses(progress));
+  return moveRun(services, progress);
 }
 
 /** Plays or seeks to the step's stop time, and holds the run there. */
-async function moveRun({ session, store, frames }: AppServices, play: LessonProgress): Promise<void> {
-  const goal = getStopTime(play);
+async function moveRun({ session, store, frames }: AppServices, progress: LessonProgress): Promise<void> {
+  const goal = getStopTime(progress);
   await session.hold(goal);
   if (goal === undefined) return;
   const now = frames.own?.virtualNow ?? store.getState().virtualNow;
-  if (!isPlayingToStop(play)) {
+  if (!isPlayingToStop(progress)) {
     // If the run is already at its stop, it is not moved, so that the effect of the last change stays visible.
     if (now !== goal || frames.latest?.playing === true) await session.seek(goal);
     return;
   }
-  const { from, rate } = planPlaybackToStop(play, now, goal);
+  const { from, rate } = planPlaybackToStop(progress, now, goal);
   // A run that has just opened is already playing, and may have passed the stop since the last frame.
   if (from !== now || frames.latest?.playing === true) await session.seek(from);
   await session.setPlaybackRate(rate);
@@ -142,11 +142,11 @@ async function continueFrom(
   begun: LessonProgress,
   left: ResumePoint | undefined,
 ): Promise<void> {
-  const play = left === undefined ? begun : resumeLessonProgress(begun, left);
+  const progress = left === undefined ? begun : resumeLessonProgress(begun, left);
   await notifyOnError(services, async () => {
     // Move the run first, or the step would show metrics from time zero. A finished lesson stays at its last stop.
-    if (left !== undefined) await moveRun(services, play.step === "over" ? previousScene(play) : play);
-    if (services.store.getState().lesson?.chapter === play.chapter) await showStep(services, play);
+    if (left !== undefined) await moveRun(services, progress.step === "over" ? previousScene(progress) : progress);
+    if (services.store.getState().lesson?.chapter === progress.chapter) await showStep(services, progress);
   });
 }
 
@@ -182,8 +182,8 @@ async function recomputeAnswers(services: AppServices, abortSignal: AbortSignal)
   const isNewest = () => store.getState().undoRuns === undoRuns && store.getState().lesson === lesson;
   try {
     const { at, ...found } = await planCurrentRun(services, lesson, abortSignal);
-    const play = selectLessonProgress(store.getState());
-    if (play !== undefined && isNewest()) await showStep(services, applyNewPlan(play, found, at));
+    const progress = selectLessonProgress(store.getState());
+    if (progress !== undefined && isNewest()) await showStep(services, applyNewPlan(progress, found, at));
   } catch (error) {
     if (!isNewest()) return;
     await session.hold(undefined);
@@ -201,18 +201,18 @@ export async function restoreLessonRun(services: AppServices): Promise<void> {
 }
 
 /** Applies a state transition to the current lesson. */
-function step(services: AppServices, move: (play: LessonProgress) => LessonProgress): void {
-  const play = selectLessonProgress(services.store.getState());
-  const next = play && move(play);
-  if (next === undefined || next === play) return;
+function step(services: AppServices, move: (progress: LessonProgress) => LessonProgress): void {
+  const progress = selectLessonProgress(services.store.getState());
+  const next = progress && move(progress);
+  if (next === undefined || next === progress) return;
   services.store.getState().leaveNotice();
   void notifyOnError(services, () => showStep(services, next));
 }
 
 /** Returns the parent lesson once a side run has reached its last step. */
 export function getLessonToReturnTo(state: ViewState): LoadedScenario["within"] {
-  const play = selectLessonProgress(state);
-  const isAtEnd = play !== undefined && canAdvanceScene(play) && nextScene(play).step === "over";
+  const progress = selectLessonProgress(state);
+  const isAtEnd = progress !== undefined && canAdvanceScene(progress) && nextScene(progress).step === "over";
   return isAtEnd ? state.lesson?.within : undefined;
 }
 
@@ -233,13 +233,13 @@ async function jumpTo({ session }: AppServices, goal: Micros): Promise<void> {
 export function goToNextLessonStep(services: AppServices): void {
   // The current step's view has not rendered yet.
   if (services.store.getState().awaitsPicture) return;
-  const play = selectLessonProgress(services.store.getState());
+  const progress = selectLessonProgress(services.store.getState());
   const within = getLessonToReturnTo(services.store.getState());
   if (within !== undefined) {
     void playLesson(services, { ...within.lesson, chapter: within.left.chapter }, within.left);
     return;
   }
-  const goal = play && isPlayingToStop(play) ? getStopTime(play) : undefined;
+  const goal = progress && isPlayingToStop(progress) ? getStopTime(progress) : undefined;
   if (goal === undefined) step(services, nextScene);
   else void notifyOnError(services, () => jumpTo(services, goal));
 }
@@ -250,7 +250,7 @@ export function goToPreviousLessonStep(services: AppServices): void {
 
 /** Answers the question with `guess`; undefined skips the question. */
 export function answerLessonQuestion(services: AppServices, guess: Guess | undefined): void {
-  step(services, (play) => submitGuess(play, guess));
+  step(services, (progress) => submitGuess(progress, guess));
 }
 
 /**
@@ -261,18 +261,18 @@ export function syncLessonWithRun(services: AppServices): () => void {
   const { store } = services;
   let planning: AbortController | undefined;
   return store.subscribe((state, before) => {
-    const play = selectLessonProgress(state);
-    if (play === undefined) return;
+    const progress = selectLessonProgress(state);
+    if (progress === undefined) return;
     // Every change to a run is undoable, so watching the undo stack detects them all.
-    if (state.undoRuns !== before.undoRuns && selectLessonProgress(before)?.chapter === play.chapter) {
+    if (state.undoRuns !== before.undoRuns && selectLessonProgress(before)?.chapter === progress.chapter) {
       planning?.abort();
       planning = new AbortController();
       const { signal } = planning;
       void notifyOnError(services, () => recomputeAnswers(services, signal));
     }
-    if (!isPlayingToStop(play) || state.preview !== undefined) return;
-    const goal = getStopTime(play);
+    if (!isPlayingToStop(progress) || state.preview !== undefined) return;
+    const goal = getStopTime(progress);
     if (goal !== undefined && state.virtualNow >= goal && !state.playing)
-      store.setState({ course: arriveAtStop(play) });
+      store.setState({ course: arriveAtStop(progress) });
   });
 }

@@ -21,8 +21,8 @@ const PRESSABLE_SELECTOR = "button, a[href], [role=button], [role=tab], summary"
 /** The answer that a digit key gives to the open question; undefined if the key gives none. */
 function digitToGuess(services: AppServices, digit: number): number | undefined {
   const state = services.store.getState();
-  const play = selectLessonProgress(state);
-  const question = play === undefined || play.step !== "asking" ? undefined : getSceneQuestion(play);
+  const progress = selectLessonProgress(state);
+  const question = progress === undefined || progress.step !== "asking" ? undefined : getSceneQuestion(progress);
   if (question?.kind === "choose") return question.choices[digit - 1] === undefined ? undefined : digit - 1;
   if (question?.kind === "pick")
     return digit === 0 || state.replicas.some(({ replicaId }) => replicaId === digit) ? digit : undefined;

@@ -24,15 +24,17 @@ const SINGLE_WRITE_MEASURES: ReadonlySet<Measure["of"]> = new Set(["copies", "wr
 /** Plays the lesson's run in `mode` until the current question is answered, and then offers a return to the lesson. */
 export async function replayQuestionInMode(services: AppServices, mode: ReplicationMode): Promise<void> {
   const { lesson } = services.store.getState();
-  const play = selectLessonProgress(services.store.getState());
-  const { ask, speed = 1 } = (play && getCurrentScene(play)) ?? {};
-  if (lesson === undefined || play === undefined || ask === undefined) return;
+  const progress = selectLessonProgress(services.store.getState());
+  const { ask, speed = 1 } = (progress && getCurrentScene(progress)) ?? {};
+  if (lesson === undefined || progress === undefined || ask === undefined) return;
   const { config, commands } = lesson.inputs;
   const inputs = { ...lesson.inputs, config: { ...config, cluster: { ...config.cluster, mode } } };
-  const { scenes, until } = play.chapter;
-  const plan = await notifyOnError(services, () => services.planScenes(inputs, scenes.slice(0, play.at + 1), until));
-  if (plan === undefined || selectLessonProgress(services.store.getState()) !== play) return;
-  const { at: stop, answer } = plan[play.at] ?? {};
+  const { scenes, until } = progress.chapter;
+  const plan = await notifyOnError(services, () =>
+    services.planScenes(inputs, scenes.slice(0, progress.at + 1), until),
+  );
+  if (plan === undefined || selectLessonProgress(services.store.getState()) !== progress) return;
+  const { at: stop, answer } = plan[progress.at] ?? {};
   if (stop === undefined || answer === undefined)
     return services.store
       .getState()

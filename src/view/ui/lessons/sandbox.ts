@@ -71,8 +71,8 @@ interface SandboxOptions {
 async function startSandbox(services: AppServices, { at, speed, about, actions = [] }: SandboxOptions): Promise<void> {
   const { session, store } = services;
   const { lesson } = store.getState();
-  const play = selectLessonProgress(store.getState());
-  if (lesson === undefined || play === undefined) return;
+  const progress = selectLessonProgress(store.getState());
+  if (lesson === undefined || progress === undefined) return;
   await notifyOnError(services, async () => {
     // Lesson actions name machines. Inside a single shard the same names would mean replicas, so return to the overview
     // first.
@@ -81,7 +81,14 @@ async function startSandbox(services: AppServices, { at, speed, about, actions =
     await session.pause();
     if (at !== undefined) await session.seek(at);
     await session.setPlaybackRate(speed);
-    const free = { ...lesson, at: at ?? lesson.at, speed, about, chapter: undefined, within: { lesson, left: play } };
+    const free = {
+      ...lesson,
+      at: at ?? lesson.at,
+      speed,
+      about,
+      chapter: undefined,
+      within: { lesson, left: progress },
+    };
     store.setState({ lesson: free, course: undefined, hidesLesson: false, historyItem: undefined });
     store.getState().leaveNotice();
     // The view's config may predate the seek, and in a sharded cluster it describes only one shard.
@@ -103,9 +110,9 @@ function getQuestionTiming({ plan, chapter }: LessonProgress, at: number) {
 
 /** Opens the sandbox at the current time. */
 export async function openSandbox(services: AppServices): Promise<void> {
-  const play = selectLessonProgress(services.store.getState());
-  if (play === undefined) return;
-  const { speed } = getQuestionTiming(play, play.at);
+  const progress = selectLessonProgress(services.store.getState());
+  if (progress === undefined) return;
+  const { speed } = getQuestionTiming(progress, progress.at);
   await startSandbox(services, { speed, about: "" });
 }
 
@@ -115,11 +122,11 @@ export async function openSandbox(services: AppServices): Promise<void> {
  */
 export async function tryGuess(services: AppServices, trial: GuessTrial): Promise<void> {
   const { lesson } = services.store.getState();
-  const play = selectLessonProgress(services.store.getState());
-  const scene = play && getCurrentScene(play);
-  if (lesson === undefined || play === undefined || scene === undefined) return;
-  const { at, speed } = getQuestionTiming(play, play.at);
-  const run = buildGuessTrialRun({ inputs: lesson.inputs, until: play.chapter.until }, scene, at, trial);
+  const progress = selectLessonProgress(services.store.getState());
+  const scene = progress && getCurrentScene(progress);
+  if (lesson === undefined || progress === undefined || scene === undefined) return;
+  const { at, speed } = getQuestionTiming(progress, progress.at);
+  const run = buildGuessTrialRun({ inputs: lesson.inputs, until: progress.chapter.until }, scene, at, trial);
   if (run === undefined) await startSandbox(services, { at, speed, about: trial.say, actions: trial.actions });
   else await playSideRun(services, run, at);
 }
@@ -130,12 +137,12 @@ export async function tryGuess(services: AppServices, trial: GuessTrial): Promis
  */
 export async function tryLessonSuggestion(services: AppServices): Promise<void> {
   const { store } = services;
-  const play = selectLessonProgress(store.getState());
-  if (play === undefined) return;
-  const last = play.plan.findLastIndex(({ answer }) => answer !== undefined);
-  const { tryThis: about, firstStep, tryFrom } = play.chapter.facts;
-  const { at, speed } = getQuestionTiming(play, Math.max(0, last));
-  const end = play.plan.at(-1);
+  const progress = selectLessonProgress(store.getState());
+  if (progress === undefined) return;
+  const last = progress.plan.findLastIndex(({ answer }) => answer !== undefined);
+  const { tryThis: about, firstStep, tryFrom } = progress.chapter.facts;
+  const { at, speed } = getQuestionTiming(progress, Math.max(0, last));
+  const end = progress.plan.at(-1);
   const from = tryFrom === "end" ? (end?.answer?.reveal ?? end?.at) : at;
   await startSandbox(services, { at: from, speed, about, actions: firstStep });
   const panel = findMentionedPanel(about);

@@ -21,16 +21,16 @@ function fromSavedScene({ at, step, guesses }: SavedLessonProgress): ResumePoint
 /** Adds the open puzzle, or the progress in the current lesson, to a run that is about to be saved. */
 export function attachLessonProgress(content: RunContent, state: ViewState): RunContent {
   const { lesson } = state;
-  const play = selectLessonProgress(state);
+  const progress = selectLessonProgress(state);
   const within = lesson?.within;
   if (lesson === undefined) return content;
   if (lesson.puzzle !== undefined) return { ...content, puzzle: lesson.puzzle };
-  if (play === undefined) {
+  if (progress === undefined) {
     if (within === undefined || lesson.chapter !== undefined) return content;
     const chapter = { ...within.left.chapter, title: lesson.title };
     return { ...content, chapter, scene: { ...toSavedScene(within.left), step: "free" } };
   }
-  const own = { ...content, chapter: { ...play.chapter, title: lesson.title }, scene: toSavedScene(play) };
+  const own = { ...content, chapter: { ...progress.chapter, title: lesson.title }, scene: toSavedScene(progress) };
   return within === undefined
     ? own
     : { ...own, within: { lesson: within.lesson.name, scene: toSavedScene(within.left) } };

@@ -25,11 +25,16 @@ import { useWaitForView } from "../hooks/useViewReady.ts";
 
 /** Number of searches in the run up to now; 0 while the newest search would give away an answer. */
 function countVisibleSearches(state: ViewState): number {
-  const play = selectLessonProgress(state);
-  if (play === undefined || getCurrentScene(play)?.picture !== "map" || play.step === "asking" || isPlayingToStop(play))
+  const progress = selectLessonProgress(state);
+  if (
+    progress === undefined ||
+    getCurrentScene(progress)?.picture !== "map" ||
+    progress.step === "asking" ||
+    isPlayingToStop(progress)
+  )
     return 0;
-  const planned = play.plan[play.at];
-  const until = getStopTime(play) ?? planned?.answer?.reveal ?? planned?.at ?? 0;
+  const planned = progress.plan[progress.at];
+  const until = getStopTime(progress) ?? planned?.answer?.reveal ?? planned?.at ?? 0;
   const commands = state.lesson?.inputs.commands ?? [];
   return commands.filter(({ at, command }) => command.kind === "search" && at <= until).length;
 }

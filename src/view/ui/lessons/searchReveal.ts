@@ -68,8 +68,8 @@ function findExpectedProduct({ lesson }: Pick<ViewState, "lesson">, shop: Client
 }
 
 /** Returns undefined if the step is not about a search, or its question is still unanswered. */
-export function findStepSearch(state: Pick<ViewState, "lesson">, play: LessonProgress): RevealedSearch | undefined {
-  const { measure, from, to } = findSearchWindow(play) ?? {};
+export function findStepSearch(state: Pick<ViewState, "lesson">, progress: LessonProgress): RevealedSearch | undefined {
+  const { measure, from, to } = findSearchWindow(progress) ?? {};
   if (measure === undefined || from === undefined || to === undefined || !isSearchMeasure(measure)) return undefined;
   const shop = measure.client;
   const found = listClientSearches(state, shop).find(({ at }) => at >= from && at <= to)?.command;
@@ -102,18 +102,18 @@ export function useSearchReveal(): boolean {
   // A presentation has no text column, so the shop fits in a smaller viewport.
   const hasRoom = useView(({ presents }) => isLarge && (presents || !isCramped)) && !isEmbedded();
   const place = useView((state) => {
-    const play = selectLessonProgress(state);
+    const progress = selectLessonProgress(state);
     // The map already shows the products, and a what-if message diagram needs the space.
     if (isSceneOnMap(state) || selectPreviewSpan(state) !== undefined) return undefined;
     // Above the shop window the stage is too short to draw regions, and the replicas would leave their places.
     if (state.config?.cluster.regions?.length) return undefined;
-    if (!hasRoom || play === undefined || findStepSearch(state, play) === undefined) return undefined;
-    return `${state.runId} ${play.at}`;
+    if (!hasRoom || progress === undefined || findStepSearch(state, progress) === undefined) return undefined;
+    return `${state.runId} ${progress.at}`;
   });
   useEffect(() => {
     const { searchK, ask } = store.getState();
-    const play = selectLessonProgress(store.getState());
-    const found = play && findStepSearch(store.getState(), play);
+    const progress = selectLessonProgress(store.getState());
+    const found = progress && findStepSearch(store.getState(), progress);
     if (place === undefined || found === undefined) return undefined;
     store.setState({ watched: { shop: found.shop, sought: found.sought, isBare: true }, searchK: found.k });
     ask(found.question);

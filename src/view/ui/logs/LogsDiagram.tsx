@@ -43,8 +43,8 @@ function Entry({ cell }: { readonly cell: LogTableCell }) {
 
 function Row({ row }: { readonly row: LogRow }) {
   const isHighlighted = useView((state) => {
-    const play = selectLessonProgress(state);
-    return play !== undefined && state.preview === undefined && getHighlightedMember(play) === row.replicaId;
+    const progress = selectLessonProgress(state);
+    return progress !== undefined && state.preview === undefined && getHighlightedMember(progress) === row.replicaId;
   });
   return (
     <div

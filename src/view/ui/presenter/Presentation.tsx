@@ -46,8 +46,8 @@ import "./present.css";
 function LessonControls({ lecture }: { readonly lecture: LectureView }) {
   const services = useServices();
   const { next, otherVote } = lecture;
-  const play = useView(selectLessonProgress);
-  const answered = play?.step === "answered" ? getSceneQuestion(play) : undefined;
+  const progress = useView(selectLessonProgress);
+  const answered = progress?.step === "answered" ? getSceneQuestion(progress) : undefined;
   const canMark = useView((state) => getUpcomingShopKey(state) !== undefined);
   const isHeld = useView((state) => getLessonPauseReason(state) !== undefined);
   return (
@@ -104,8 +104,9 @@ function VoteResults({ lecture }: { readonly lecture: LectureView }) {
 
 /** What-if values apply only to a lesson's original run, and orders from phones change that run. */
 function WhatIfUnavailableNote() {
-  const play = useView(selectLessonProgress);
-  if (play?.step !== "answered" || !play.isChanged || getSceneQuestion(play)?.drag === undefined) return null;
+  const progress = useView(selectLessonProgress);
+  if (progress?.step !== "answered" || !progress.isChanged || getSceneQuestion(progress)?.drag === undefined)
+    return null;
   return <p className="small quiet">The class has changed this run. Restart the lesson to try its what-if numbers.</p>;
 }
 

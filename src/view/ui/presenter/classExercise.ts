@@ -29,23 +29,23 @@ export interface ClassExercise extends ExerciseResponses {
   /** Unique per lecture, so that a new lecture on the same server starts with no submissions. */
   readonly id: string;
   readonly task: string;
-  readonly play: LessonProgress;
+  readonly progress: LessonProgress;
   readonly placed: ScheduledExercise;
 }
 
 function findExercise(
   { presenting }: ViewState,
   lesson: LoadedScenario,
-  play: LessonProgress | undefined,
+  progress: LessonProgress | undefined,
 ): ClassExercise | undefined {
-  if (presenting === undefined || play?.step !== "said") return undefined;
-  const [turn, from] = [getCurrentScene(play)?.turn, play.plan[play.at]?.at];
+  if (presenting === undefined || progress?.step !== "said") return undefined;
+  const [turn, from] = [getCurrentScene(progress)?.turn, progress.plan[progress.at]?.at];
   if (turn === undefined || from === undefined) return undefined;
   const hash = createHash();
-  feedText(hash, JSON.stringify([presenting.lecture, lesson.name, play.at, from, turn]));
+  feedText(hash, JSON.stringify([presenting.lecture, lesson.name, progress.at, from, turn]));
   const id = hashText(hash);
   const taken = presenting.turns?.[id] ?? NO_RESULTS;
-  return { ...taken, id, task: turn.task, play, placed: scheduleExercise(lesson.inputs, turn, from) };
+  return { ...taken, id, task: turn.task, progress, placed: scheduleExercise(lesson.inputs, turn, from) };
 }
 
 /** Returns the current scene's exercise, if it has one. */
@@ -115,20 +115,20 @@ export function handleExerciseInput(store: ViewStore, effect: PresenterAction): 
  */
 export function reopenUpcomingExercise(store: ViewStore): void {
   const state = store.getState();
-  const play = selectLessonProgress(state);
+  const progress = selectLessonProgress(state);
   const turn =
-    play?.step === "coming" && state.lesson ? findExercise(state, state.lesson, arriveAtStop(play)) : undefined;
+    progress?.step === "coming" && state.lesson ? findExercise(state, state.lesson, arriveAtStop(progress)) : undefined;
   if (turn?.isRevealed === true) updateExercise(store, turn.id, () => ({ isRevealed: false }));
 }
 
 /** Plays one submission on the stage, as a side run that returns to the chart. */
 export async function playSubmission(
   services: AppServices,
-  { placed, play }: ClassExercise,
+  { placed, progress }: ClassExercise,
   press: ExercisePress,
 ): Promise<void> {
   await notifyOnError(services, () => {
-    const run = buildPressReplay(placed, press, play.chapter.until);
+    const run = buildPressReplay(placed, press, progress.chapter.until);
     return playSideRun(services, run, run.at);
   });
 }

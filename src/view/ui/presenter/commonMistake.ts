@@ -19,8 +19,8 @@ interface Mistake {
  * lesson has no explanation for that answer.
  */
 export function findCommonMistake(state: ViewState): Mistake | undefined {
-  const play = selectLessonProgress(state);
-  const [question, truth] = play?.step === "answered" ? [getSceneQuestion(play), getSceneAnswer(play)] : [];
+  const progress = selectLessonProgress(state);
+  const [question, truth] = progress?.step === "answered" ? [getSceneQuestion(progress), getSceneAnswer(progress)] : [];
   if (question === undefined || truth === undefined) return undefined;
   const { first, second } = tallyVotes(selectVotes(state));
   const count = [second, first].find((vote) => sumVotes(vote) !== undefined);

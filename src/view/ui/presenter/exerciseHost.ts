@@ -20,13 +20,13 @@ export function buildPhoneExercise(state: ViewState): OfferedExercise | null {
   const turn = getPhoneExercise(state);
   const classSession = state.presenting?.classSession;
   if (turn === undefined || classSession === undefined || classSession.whyVotesOnly !== undefined) return null;
-  const { id, task, play, isRevealed } = turn;
+  const { id, task, progress, isRevealed } = turn;
   const { inputs, from, pressSteps, steps } = turn.placed;
   const link = links.get(inputs) ?? createPhoneRunLink(inputs);
   links.set(inputs, link);
   if (link.length > MAX_EXERCISE_LINK_LENGTH) return null;
   const actions = turn.placed.actions.map((action) => ({ ...action, actions: [...action.actions] }));
-  const words = { task, more: getSceneSentence(play, play.at), actions, measures: [...turn.placed.measures] };
+  const words = { task, more: getSceneSentence(progress, progress.at), actions, measures: [...turn.placed.measures] };
   return { id, isOpen: !isRevealed, link, from, pressSteps, steps, ...words };
 }
 

@@ -91,7 +91,7 @@ export function withExerciseText(state: ViewState, lecture: LectureView): Lectur
   const more = state.notice?.text ?? "Choose one action, and when to take it.";
   const waits = {
     ...lecture,
-    premise: getSceneSentence(exercise.play, exercise.play.at),
+    premise: getSceneSentence(exercise.progress, exercise.progress.at),
     title: exercise.task,
     more,
     actions,

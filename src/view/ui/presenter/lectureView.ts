@@ -37,10 +37,10 @@ import { adviseLecturer, buildClassSessionView, describeHandCount, summarizeVote
 import type { LectureOption, LectureView } from "./windowChannel.ts";
 import { getPresentedStory } from "./withoutLesson.ts";
 
-function buildOptions(state: ViewState, play: LessonProgress): LectureOption[] {
-  const question = getSceneQuestion(play);
-  if (question === undefined || (play.step !== "asking" && play.step !== "answered")) return [];
-  const truth = play.step === "answered" ? getSceneAnswer(play) : undefined;
+function buildOptions(state: ViewState, progress: LessonProgress): LectureOption[] {
+  const question = getSceneQuestion(progress);
+  if (question === undefined || (progress.step !== "asking" && progress.step !== "answered")) return [];
+  const truth = progress.step === "answered" ? getSceneAnswer(progress) : undefined;
   const votes = selectVotes(state);
   const { first, second } = tallyVotes(votes);
   return buildVoteOptions(question, state.replicas).map(({ digit, say, curve, isRight }, at) => ({
@@ -69,10 +69,10 @@ const NEXT_LABELS: Readonly<Partial<Record<PresenterAction, string>>> = {
 
 const VOTE_LABELS = { first: "First vote", second: "Vote again", none: "" } as const;
 
-function describeUpcoming(play: LessonProgress, name: string | undefined): string {
-  const { chapter, at, step } = play;
+function describeUpcoming(progress: LessonProgress, name: string | undefined): string {
+  const { chapter, at, step } = progress;
   const next = step === "over" ? undefined : chapter.scenes[at + 1];
-  if (next !== undefined) return `${getSceneSentence(play, at + 1)} ${next.ask?.words ?? ""}`.trim();
+  if (next !== undefined) return `${getSceneSentence(progress, at + 1)} ${next.ask?.words ?? ""}`.trim();
   if (step !== "over") return `Takeaway: ${chapter.facts.takeHome}`;
   return getNextLectureLesson(name)?.chapter.facts.question ?? "This was the last lesson.";
 }
@@ -134,19 +134,19 @@ function buildMistakeView(state: ViewState, { step }: LessonProgress) {
   return isCrowded(state) ? { refutation: "", trial, note: text } : { refutation: text, trial, note: "" };
 }
 
-function buildLessonView(state: ViewState, play: LessonProgress) {
-  const { chapter, at, step } = play;
-  const [question, truth, votes] = [getSceneQuestion(play), getSceneAnswer(play), selectVotes(state)];
-  const options = buildOptions(state, play);
-  const words = describeLessonStep(play);
+function buildLessonView(state: ViewState, progress: LessonProgress) {
+  const { chapter, at, step } = progress;
+  const [question, truth, votes] = [getSceneQuestion(progress), getSceneAnswer(progress), selectVotes(state)];
+  const options = buildOptions(state, progress);
+  const words = describeLessonStep(progress);
   const hasPhones = (state.presenting?.classSession?.here ?? 0) > 0;
   const hands =
     step === "asking" ? describeHandCount(votes, hasPhones) : step === "answered" ? summarizeVotes(votes, options) : "";
   const invitation = question?.kind === "draw" ? "Which curve is closest?" : "";
-  const sentence = step === "asking" || step === "watching" ? getSceneSentence(play, at) : "";
+  const sentence = step === "asking" || step === "watching" ? getSceneSentence(progress, at) : "";
   const status = isCrowded(state) && step === "answered" ? "" : hands;
-  const { note, ...mistake } = buildMistakeView(state, play);
-  const notes = [getCurrentScene(play)?.notes, status === "" ? hands : "", note];
+  const { note, ...mistake } = buildMistakeView(state, progress);
+  const notes = [getCurrentScene(progress)?.notes, status === "" ? hands : "", note];
   if (step === "asking" && question)
     notes.push(explainTemptingAnswer(question), hands === "" && !hasPhones ? HOW_TO_COUNT : "");
   return {
@@ -156,14 +156,14 @@ function buildLessonView(state: ViewState, play: LessonProgress) {
     more: state.notice?.text ?? (status || (step === "asking" ? invitation : words.more)),
     place: step === "over" ? "The end" : `Scene ${at + 1} of ${chapter.scenes.length}`,
     options,
-    advice: step === "asking" ? adviseLecturer(state, play) : "",
-    truth: getRevealedCurve(play),
+    advice: step === "asking" ? adviseLecturer(state, progress) : "",
+    truth: getRevealedCurve(progress),
     curveTop: question?.kind === "draw" ? `${question.highest} ${curveUnit(question)}` : "",
     answer: step === "over" || question === undefined || truth === undefined ? "" : formatSceneAnswer(question, truth),
     notes: step === "over" ? "" : notes.filter(Boolean).join(" "),
     coming:
       getLessonToReturnTo(state) === undefined
-        ? describeUpcoming(play, state.lesson?.name)
+        ? describeUpcoming(progress, state.lesson?.name)
         : "The lesson resumes where you left it.",
   };
 }
@@ -180,12 +180,12 @@ export function buildLectureView(state: ViewState): LectureView | undefined {
   if (presenting === undefined) return undefined;
   const course = state.course && getNarratedProgress(state.course, state.awaitsPicture);
   const told = { ...state, course, presenting: { ...presenting, isBlack: false, classSession: undefined } };
-  const play = isLessonLoading(state) ? undefined : selectLessonProgress(told);
+  const progress = isLessonLoading(state) ? undefined : selectLessonProgress(told);
   const votes = selectVotes(state);
   const free = isLessonLoading(state) ? buildLoadingView : buildRunView;
   const effect = resolvePresenterAction(told, "next");
   const next = NEXT_LABELS[getLessonToReturnTo(told) === undefined ? effect : "backToLesson"] ?? "";
-  const view = play === undefined ? free(state) : buildLessonView(state, play);
+  const view = progress === undefined ? free(state) : buildLessonView(state, progress);
   const moved = selectActiveWhatIf(state);
   return withExerciseText(state, {
     ...view,
@@ -193,14 +193,14 @@ export function buildLectureView(state: ViewState): LectureView | undefined {
     ...(moved && { ...describeWhatIfResult(moved), options: [], refutation: "", trial: "" }),
     numbers: state.dragging === undefined ? "" : describeWhatIfKeys(state.dragging),
     room: buildClassSessionView(state, votes, isVoting(state) ? 0 : view.options.length),
-    lesson: play === undefined ? "" : (state.lesson?.name ?? ""),
+    lesson: progress === undefined ? "" : (state.lesson?.name ?? ""),
     question: questionKey(state) ?? "",
     isVoting: isVoting(state),
     hasSecond: votes.second !== undefined,
     otherVote: VOTE_LABELS[getOtherVotingRound(state) ?? "none"],
     talkingSince: isVoting(state) && sumVotes(votes.second) === undefined ? (votes.talkingSince ?? null) : null,
     ...getLectureTiming(presenting, selectLessonProgress(state)),
-    next: play?.step === "over" && getNextLectureLesson(state.lesson?.name) === undefined ? "" : next,
+    next: progress?.step === "over" && getNextLectureLesson(state.lesson?.name) === undefined ? "" : next,
     isBlack: presenting.isBlack,
   });
 }

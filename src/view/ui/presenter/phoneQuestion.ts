@@ -16,20 +16,20 @@ import { describeLessonStep, getSceneSentence } from "../lessons/LessonNarration
 import { buildVoteOptions, type VoteOption } from "./voteOptions.ts";
 
 /** SVG path of the run's curve; empty while it would give away the answer. */
-export function getRevealedCurve(play: LessonProgress): string {
-  const [question, truth] = [getSceneQuestion(play), getSceneAnswer(play)];
-  if (play.step !== "answered" || question?.kind !== "draw" || truth === undefined) return "";
+export function getRevealedCurve(progress: LessonProgress): string {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
+  if (progress.step !== "answered" || question?.kind !== "draw" || truth === undefined) return "";
   return curvePath(truth.curve, question.highest);
 }
 
-function buildOutcome(play: LessonProgress, answers: readonly VoteOption[]): AskedQuestion["outcome"] {
-  const [question, truth] = [getSceneQuestion(play), getSceneAnswer(play)];
-  if (play.step !== "answered" || question === undefined || truth === undefined) return null;
+function buildOutcome(progress: LessonProgress, answers: readonly VoteOption[]): AskedQuestion["outcome"] {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
+  if (progress.step !== "answered" || question === undefined || truth === undefined) return null;
   const verdicts = answers.map(({ isRight, guess }) => {
     const { fact = "", cost = "" } = (isRight(truth) ? undefined : explainWrongGuess(question, truth, guess)) ?? {};
     return { isRight: isRight(truth), fact, cost };
   });
-  return { words: describeLessonStep({ ...play, guesses: [] }).title, curve: getRevealedCurve(play), verdicts };
+  return { words: describeLessonStep({ ...progress, guesses: [] }).title, curve: getRevealedCurve(progress), verdicts };
 }
 
 /**
@@ -37,9 +37,10 @@ function buildOutcome(play: LessonProgress, answers: readonly VoteOption[]): Ask
  */
 export function buildPhoneQuestion(state: ViewState): AskedQuestion | null {
   const [open, key] = [isLessonLoading(state) ? undefined : selectLessonProgress(state), questionKey(state)];
-  const play = open && getNarratedProgress(open, state.awaitsPicture);
-  const question = play && getSceneQuestion(play);
-  if (play === undefined || question === undefined || play.step === "coming" || play.step === "said") return null;
+  const progress = open && getNarratedProgress(open, state.awaitsPicture);
+  const question = progress && getSceneQuestion(progress);
+  if (progress === undefined || question === undefined || progress.step === "coming" || progress.step === "said")
+    return null;
   if (key === undefined) return null;
   const answers = buildVoteOptions(question, state.replicas);
   // Include the lecture id, so that a new lecture on the same server starts with no answers.
@@ -48,10 +49,10 @@ export function buildPhoneQuestion(state: ViewState): AskedQuestion | null {
   return {
     id: hashText(id),
     vote: selectVotes(state).second === undefined ? 1 : 2,
-    isOpen: play.step === "asking",
+    isOpen: progress.step === "asking",
     words: question.words,
-    more: getSceneSentence(play, play.at),
+    more: getSceneSentence(progress, progress.at),
     answers: answers.map(({ digit, say, curve }) => ({ digit, say, curve })),
-    outcome: buildOutcome(play, answers),
+    outcome: buildOutcome(progress, answers),
   };
 }

@@ -20,10 +20,10 @@ export interface PhoneShop extends Omit<PhoneShopState, "isTold"> {
 export const MANUAL_SHOP_KEY = "sent";
 
 /** A scene's shop is open from its stop to the next one, except while its question is on the phones. */
-function getSceneShop(lesson: string | undefined, play: LessonProgress): PhoneShop | undefined {
-  const { chapter, step } = play;
-  if (hasAnswerableQuestion(play) && step !== "coming" && step !== "over") return undefined;
-  const at = step === "coming" ? play.at - 1 : play.at;
+function getSceneShop(lesson: string | undefined, progress: LessonProgress): PhoneShop | undefined {
+  const { chapter, step } = progress;
+  if (hasAnswerableQuestion(progress) && step !== "coming" && step !== "over") return undefined;
+  const at = step === "coming" ? progress.at - 1 : progress.at;
   const customers = chapter.scenes[at]?.customers;
   if (customers === undefined) return undefined;
   return { key: `${lesson} ${at}`, search: phoneSearchFor(customers.search), takesOrders: customers.orders === true };
@@ -35,8 +35,8 @@ export function getPhoneShop(state: ViewState): PhoneShop | undefined {
   const classSession = presenting?.classSession;
   if (classSession === undefined || classSession.whyVotesOnly !== undefined || isLessonLoading(state)) return undefined;
   if (config === undefined || !hasProductClients(config.workload)) return undefined;
-  const play = selectLessonProgress(state);
-  if (play !== undefined) return getSceneShop(lesson?.name, play);
+  const progress = selectLessonProgress(state);
+  if (progress !== undefined) return getSceneShop(lesson?.name, progress);
   if (classSession.sentSearch !== undefined) {
     // Refuse orders while the run is rewound, because they would start a new branch.
     return {

@@ -61,17 +61,19 @@ function capturePosition(state: ViewState, realNow: number) {
   const { presenting } = state;
   const within = selectLessonProgress(state) && state.lesson?.within;
   // A reload during a side run resumes the parent lesson.
-  const [lesson, play] =
+  const [lesson, progress] =
     within === undefined ? [state.lesson, selectLessonProgress(state)] : [within.lesson, within.left];
-  if (lesson === undefined || play === undefined) return null;
+  if (lesson === undefined || progress === undefined) return null;
   return {
     name: lesson.name,
     seed: lesson.inputs.config.seed,
     text:
-      "problem" in loadBuiltInLesson(lesson.name) ? serializeRunDocument(serializeLesson(lesson, play.chapter)) : null,
-    at: play.at,
-    step: play.step,
-    guesses: play.guesses,
+      "problem" in loadBuiltInLesson(lesson.name)
+        ? serializeRunDocument(serializeLesson(lesson, progress.chapter))
+        : null,
+    at: progress.at,
+    step: progress.step,
+    guesses: progress.guesses,
     began: presenting?.chapter?.began ?? realNow,
   };
 }

@@ -42,8 +42,8 @@ function endOfScene({ chapter, at, step }: LessonProgress, minutes: number): num
 /**
  * Builds the timetable for a lecture that started at minute `joined` of the plan. Undefined for a lesson outside it.
  */
-function buildLecturePlan(play: LessonProgress, joined: number): LecturePlan | undefined {
-  const { lecture } = play.chapter.facts;
+function buildLecturePlan(progress: LessonProgress, joined: number): LecturePlan | undefined {
+  const { lecture } = progress.chapter.facts;
   // The lecturer may have gone back to a lesson before the one that started the clock.
   if (lecture === undefined || lecture.low < joined) return undefined;
   const all = getTimedLessons().flatMap(({ chapter: { facts } }) => {
@@ -53,7 +53,7 @@ function buildLecturePlan(play: LessonProgress, joined: number): LecturePlan | u
       : [{ say: String(facts.chapter ?? ""), until: until - joined, isOpen: until === lecture.high }];
   });
   return {
-    scene: lecture.low - joined + endOfScene(play, lecture.high - lecture.low),
+    scene: lecture.low - joined + endOfScene(progress, lecture.high - lecture.low),
     whole: Math.max(...all.map(({ until }) => until)),
     chapters: all,
   };
@@ -64,12 +64,12 @@ function buildLecturePlan(play: LessonProgress, joined: number): LecturePlan | u
  */
 export function getLectureTiming(
   { began, chapter, course }: Lecture,
-  play: LessonProgress | undefined,
+  progress: LessonProgress | undefined,
 ): Pick<LectureView, "began" | "plan"> {
-  if (play === undefined) return { began, plan: null };
-  const plan = course && buildLecturePlan(play, course.minute);
+  if (progress === undefined) return { began, plan: null };
+  const plan = course && buildLecturePlan(progress, course.minute);
   if (course !== undefined && plan !== undefined) return { began: course.began, plan };
-  const { minutes } = play.chapter.facts;
-  const alone = { scene: endOfScene(play, minutes), whole: minutes, chapters: [] };
+  const { minutes } = progress.chapter.facts;
+  const alone = { scene: endOfScene(progress, minutes), whole: minutes, chapters: [] };
   return { began: chapter?.began ?? began, plan: alone };
 }

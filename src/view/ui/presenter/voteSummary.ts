@@ -72,8 +72,8 @@ function suggestNextStep(rightShare: number, isSecond: boolean): string {
 }
 
 /** Returns an empty string until votes have been counted. */
-export function adviseLecturer(state: ViewState, play: LessonProgress): string {
-  const [question, truth] = [getSceneQuestion(play), getSceneAnswer(play)];
+export function adviseLecturer(state: ViewState, progress: LessonProgress): string {
+  const [question, truth] = [getSceneQuestion(progress), getSceneAnswer(progress)];
   const { first, second } = tallyVotes(selectVotes(state));
   const all = sumVotes(second ?? first) ?? 0;
   if (question === undefined || truth === undefined || all === 0) return "";

@@ -29,20 +29,20 @@ function measuresNoMoves({ provided = [], ask }: Scene): boolean {
 }
 
 export function useLessonMarks(): LessonMarks {
-  const play = useView(selectLessonProgress);
+  const progress = useView(selectLessonProgress);
   const script = useView(({ lesson }) => lesson?.inputs.commands) ?? [];
-  const stop = play?.step === "asking" ? getStopTime(play) : undefined;
+  const stop = progress?.step === "asking" ? getStopTime(progress) : undefined;
   const dying = script.flatMap(({ at, command }) =>
     command.kind === "crash" && stop !== undefined && at > stop && between(stop, at) <= IMMINENT_CRASH_WINDOW
       ? [command.replicaId]
       : [],
   );
-  const looked = play && getHighlightedMember(play);
-  const scene = play && getCurrentScene(play);
+  const looked = progress && getHighlightedMember(progress);
+  const scene = progress && getCurrentScene(progress);
   return {
-    isHidden: play?.step === "asking",
+    isHidden: progress?.step === "asking",
     dying,
-    lookedAt: (machine) => (machine === looked || dying.includes(machine) ? play?.step : undefined),
+    lookedAt: (machine) => (machine === looked || dying.includes(machine) ? progress?.step : undefined),
     hasTwoSearches: scene?.picture === "twoSearches",
     hidesMoved: scene !== undefined && measuresNoMoves(scene),
   };

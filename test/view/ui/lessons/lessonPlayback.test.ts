@@ -35,10 +35,10 @@ async function begun(): Promise<HeadlessPage> {
 async function waitForStep({ store }: HeadlessPage, scene: number, step: LessonPhase) {
   return await vi.waitFor(() => {
     const state = store.getState();
-    const play = selectLessonProgress(state);
-    expect(play).toMatchObject({ at: scene, step });
-    expect(state).toMatchObject({ playing: false, virtualNow: play && getStopTime(play) });
-    return play;
+    const progress = selectLessonProgress(state);
+    expect(progress).toMatchObject({ at: scene, step });
+    expect(state).toMatchObject({ playing: false, virtualNow: progress && getStopTime(progress) });
+    return progress;
   });
 }
 
@@ -47,8 +47,8 @@ it("narrates, asks, reveals the answer and ends with the takeaway", async () => 
   const first = await waitForStep(page, 0, "said");
   const asked = first?.chapter.scenes.findIndex(({ ask }) => ask !== undefined) ?? 0;
   for (let scene = 0; scene < asked; scene += 1) {
-    const play = await waitForStep(page, scene, "said");
-    expect(play && getCurrentScene(play)?.ask).toBeUndefined();
+    const progress = await waitForStep(page, scene, "said");
+    expect(progress && getCurrentScene(progress)?.ask).toBeUndefined();
     goToNextLessonStep(page);
   }
   const asking = await waitForStep(page, asked, "asking");

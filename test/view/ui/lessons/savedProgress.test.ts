@@ -19,9 +19,9 @@ import { createHeadlessPage, type HeadlessPage } from "../../../support/headless
 async function waitForStep(page: HeadlessPage, expected: object): Promise<void> {
   await vi.waitFor(() => {
     const state = page.store.getState();
-    const play = selectLessonProgress(state);
-    expect(play).toMatchObject(expected);
-    expect(state).toMatchObject({ playing: false, virtualNow: play && getStopTime(play) });
+    const progress = selectLessonProgress(state);
+    expect(progress).toMatchObject(expected);
+    expect(state).toMatchObject({ playing: false, virtualNow: progress && getStopTime(progress) });
   });
 }
 

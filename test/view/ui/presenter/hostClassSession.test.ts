@@ -53,8 +53,8 @@ it("reopens a revealed exercise when the run reaches it again", async () => {
   const { store } = services;
   handlePresenterInput(services, "next");
   expect(told().at(-1)?.isOpen).toBe(false);
-  const play = present(store.getState().course, "a chapter");
-  store.setState({ course: { ...play, step: "coming" } });
-  store.setState({ course: play });
+  const progress = present(store.getState().course, "a chapter");
+  store.setState({ course: { ...progress, step: "coming" } });
+  store.setState({ course: progress });
   expect([getProjectedExercise(store.getState())?.isRevealed, told().at(-1)?.isOpen]).toEqual([false, true]);
 });
