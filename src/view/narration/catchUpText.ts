@@ -18,7 +18,7 @@ function isLagging({ config }: StoryContext, leader: ReplicaSummary, follower: R
 
 /** Returns undefined if every follower keeps up. */
 export function describeLaggingFollowers(context: StoryContext, leader: ReplicaSummary): string | undefined {
-  const lagging = context.situation.alive.filter((one) => isLagging(context, leader, one));
+  const lagging = context.health.alive.filter((one) => isLagging(context, leader, one));
   return lagging.length === 0 ? undefined : `${formatReplicaNames(lagging)} ${isOrAre(lagging)} behind the leader.`;
 }
 

@@ -26,7 +26,7 @@ function isOverloaded(
 }
 
 export function assessClientExperience(
-  { run, facts, situation, past }: StoryContext,
+  { run, facts, health, past }: StoryContext,
   requests: RequestsFrame,
 ): ClientExperience {
   return {
@@ -34,14 +34,14 @@ export function assessClientExperience(
     requests,
     now: facts.virtualNow,
     changedAt: past.done.at(-1)?.event.at ?? ZERO,
-    groups: [situation],
-    hosts: situation.alive.filter(isResponsive).map((one) => ({
+    groups: [health],
+    hosts: health.alive.filter(isResponsive).map((one) => ({
       id: one.replicaId,
       name: nameOf(one.replicaId),
       conditions: one.conditions,
       isOverloaded: isOverloaded(run, one),
     })),
-    recovery: suggestFix(situation, (after) => findWritableReplicas(after, "now").length > 0)?.step,
+    recovery: suggestFix(health, (after) => findWritableReplicas(after, "now").length > 0)?.step,
     showQueues: kindOfCluster(run.cluster) === "led" ? SHOW_QUEUES_BUTTON : undefined,
   };
 }

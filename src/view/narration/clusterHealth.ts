@@ -90,26 +90,26 @@ function canReplicate({ config }: ClusterHealth, leader: ReplicaSummary, followe
 }
 
 /** The replicas that can store a write from `leader`, including the leader itself. */
-export function findStoringReplicas(situation: ClusterHealth, leader: ReplicaSummary): readonly ReplicaId[] {
+export function findStoringReplicas(health: ClusterHealth, leader: ReplicaSummary): readonly ReplicaId[] {
   if (!isResponsive(leader)) return [];
   return listReplicaIds(
-    findReachableReplicas(situation, leader).filter((replica) => canReplicate(situation, leader, replica)),
+    findReachableReplicas(health, leader).filter((replica) => canReplicate(health, leader, replica)),
   );
 }
 
-export function countAvailableAcks(situation: ClusterHealth, leader: ReplicaSummary): number {
-  return findStoringReplicas(situation, leader).length;
+export function countAvailableAcks(health: ClusterHealth, leader: ReplicaSummary): number {
+  return findStoringReplicas(health, leader).length;
 }
 
 /** How many replicas must store a write from `leader` at the moment. */
-export function countRequiredAcks(situation: ClusterHealth, leader: ReplicaSummary): number {
-  const storing = findStoringReplicas(situation, leader);
-  return tallyQuorum(situation.rules.writeQuorum(leader.replicaId, storing), storing).needed;
+export function countRequiredAcks(health: ClusterHealth, leader: ReplicaSummary): number {
+  const storing = findStoringReplicas(health, leader);
+  return tallyQuorum(health.rules.writeQuorum(leader.replicaId, storing), storing).needed;
 }
 
 /** True if a write on `leader` can reach its quorum. */
-export function canAcknowledgeWrites(situation: ClusterHealth, leader: ReplicaSummary): boolean {
-  return situation.rules.canAcknowledge(leader.replicaId, findStoringReplicas(situation, leader));
+export function canAcknowledgeWrites(health: ClusterHealth, leader: ReplicaSummary): boolean {
+  return health.rules.canAcknowledge(leader.replicaId, findStoringReplicas(health, leader));
 }
 
 /** True if the votes of `replicas` would elect a leader. */
@@ -117,6 +117,6 @@ export function hasElectionQuorum({ rules }: ClusterHealth, replicas: readonly R
   return meetsQuorum(rules.electionQuorum(), listReplicaIds(replicas));
 }
 
-export function canWinElection(situation: ClusterHealth, replica: ReplicaSummary): boolean {
-  return canVote(replica) && hasElectionQuorum(situation, findReachableReplicas(situation, replica).filter(canVote));
+export function canWinElection(health: ClusterHealth, replica: ReplicaSummary): boolean {
+  return canVote(replica) && hasElectionQuorum(health, findReachableReplicas(health, replica).filter(canVote));
 }

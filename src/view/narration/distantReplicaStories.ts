@@ -57,21 +57,21 @@ function describeWriteLatency(context: StoryContext, about: ReplicaSummary): str
 }
 
 /** True if distance alone determines which replicas a write waits for. */
-function isOnlyDistance({ run, facts, situation }: StoryContext): boolean {
+function isOnlyDistance({ run, facts, health }: StoryContext): boolean {
   const isSlowed = ({ conditions }: ReplicaSummary) => conditions.slowFactor > 1 || conditions.extraDiskSync > 0;
   return (
     run.network.overrides.length === 0 &&
     run.cluster.regions.length === 0 &&
     facts.cuts.length === 0 &&
-    !situation.alive.some(isSlowed)
+    !health.alive.some(isSlowed)
   );
 }
 
 /** Returns undefined unless a replica is distant and writes still succeed. Omit `leader` in a leaderless cluster. */
 export function narrateDistantReplicas(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
-  const { situation, past, config } = context;
-  const [first, ...others] = situation.alive.filter(isFar);
-  if (first === undefined || !(leader ? canAcknowledgeWrites(situation, leader) : canAllCoordinateWrites(situation)))
+  const { health, past, config } = context;
+  const [first, ...others] = health.alive.filter(isFar);
+  if (first === undefined || !(leader ? canAcknowledgeWrites(health, leader) : canAllCoordinateWrites(health)))
     return undefined;
   const far = [first, ...others] as const;
   const moved = past.done.findLast(({ command }) => command.kind === "distance")?.command;
@@ -83,7 +83,7 @@ export function narrateDistantReplicas(context: StoryContext, leader?: ReplicaSu
     return { sentence: `${nameOf(leader.replicaId)} is far away, and every write goes through it.`, ...back };
   }
   if (!isOnlyDistance(context)) return { sentence: `${who}.`, ...back };
-  if (!canWriteWithout(situation, leader, isFar)) {
+  if (!canWriteWithout(health, leader, isFar)) {
     const sentence =
       others.length === 0
         ? `${who}, and every write waits for it.`
@@ -92,7 +92,7 @@ export function narrateDistantReplicas(context: StoryContext, leader?: ReplicaSu
   }
   const sentence = `${who}. Writes don't wait for ${them}.`;
   const ofAll = { ...config, mode: "synchronous", synchronousDegrades: false } as const;
-  if (leader === undefined || !canAcknowledgeWrites(assessClusterHealth(situation.facts, ofAll), leader))
+  if (leader === undefined || !canAcknowledgeWrites(assessClusterHealth(health.facts, ofAll), leader))
     return { sentence, ...back };
   const step = createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" });
   return { sentence, reason, question: "What if writes waited for every replica?", step };
@@ -105,10 +105,10 @@ export function wasReplicaJustMoved({ past }: StoryContext): boolean {
 
 /** Explains an election whose votes may arrive after the election timeout. Undefined if they can arrive in time. */
 export function explainSlowVotes({
-  situation,
+  health,
   config,
 }: StoryContext): (StorySuggestion & Pick<Story, "reason">) | undefined {
-  const { alive, majority } = situation;
+  const { alive, majority } = health;
   const [first, ...others] = alive.filter(isFar);
   const distances = alive.map(({ conditions }) => conditions.distance ?? ZERO).sort((a, b) => a - b);
   // The best case: the nearest replica is the candidate, and waits for the last vote of a majority.

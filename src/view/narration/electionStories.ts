@@ -12,12 +12,12 @@ import { formatReplicaCount, formatReplicaNames, isOrAre, pickFittingHeadline, s
 import type { Story, StorySuggestion } from "./storyTypes.ts";
 import { suggestFix } from "./suggestFix.ts";
 
-function canElect(situation: ClusterHealth): boolean {
-  return situation.alive.some((replica) => canWinElection(situation, replica));
+function canElect(health: ClusterHealth): boolean {
+  return health.alive.some((replica) => canWinElection(health, replica));
 }
 
 /** The story when every replica is down, in any replication mode. */
-export function narrateAllDown({ situation: { dead, total } }: StoryContext): Story {
+export function narrateAllDown({ health: { dead, total } }: StoryContext): Story {
   const [first] = dead;
   return {
     explains: "writeOutage",
@@ -37,24 +37,24 @@ function describeVotesNeeded({ majority, total }: ClusterHealth): string {
 }
 
 function explainBlockedElection(context: StoryContext): Pick<Story, "sentence" | "reason"> {
-  const { situation } = context;
-  const { alive, dead, total } = situation;
+  const { health } = context;
+  const { alive, dead, total } = health;
   if (total === 1) {
     return {
       sentence: "Writes have stopped: the only replica cannot lead.",
       reason: "It is either paused, or corrupted with no replica to repair it.",
     };
   }
-  const needs = describeVotesNeeded(situation);
-  if (!hasElectionQuorum(situation, alive)) {
+  const needs = describeVotesNeeded(health);
+  if (!hasElectionQuorum(health, alive)) {
     return {
       sentence: `Writes have stopped: ${spellNumber(dead.length)} of ${spellNumber(total)} replicas ${isOrAre(dead)} down.`,
       reason: `${needs}, but only ${formatReplicaCount(alive.length)} ${isOrAre(alive)} left.`,
     };
   }
   const voters = alive.filter(canVote);
-  if (!hasElectionQuorum(situation, voters)) {
-    const silent = situation.facts.replicas.filter((replica) => !voters.includes(replica));
+  if (!hasElectionQuorum(health, voters)) {
+    const silent = health.facts.replicas.filter((replica) => !voters.includes(replica));
     return {
       sentence: pickFittingHeadline(
         `Writes have stopped: ${formatReplicaNames(silent)} cannot vote.`,
@@ -66,21 +66,21 @@ function explainBlockedElection(context: StoryContext): Pick<Story, "sentence" |
   return { sentence: "Writes have stopped: no side has a majority.", reason: `${needs}, all on one side.` };
 }
 
-export function describeCandidates({ situation }: StoryContext): string {
-  const candidates = situation.candidates.filter((candidate) => canWinElection(situation, candidate));
+export function describeCandidates({ health }: StoryContext): string {
+  const candidates = health.candidates.filter((candidate) => canWinElection(health, candidate));
   const [front] = candidates;
   if (front === undefined) return "Writes must wait for a new leader.";
   const rivals = candidates.filter(({ term }) => term === front.term);
   if (rivals.length > 1) return `${formatReplicaNames(rivals)} are competing for votes. The vote may be split.`;
   if (front.role === "preCandidate")
     return `${formatReplicaNames([front])} is checking whether it could win (pre-vote).`;
-  return `${formatReplicaNames([front])} is a candidate and needs ${spellNumber(situation.majority)} of ${spellNumber(situation.total)} votes.`;
+  return `${formatReplicaNames([front])} is a candidate and needs ${spellNumber(health.majority)} of ${spellNumber(health.total)} votes.`;
 }
 
 function narrateElection(context: StoryContext): Story {
-  const { dead } = context.situation;
+  const { dead } = context.health;
   const isFirst = !context.past.events.some(({ fact }) => fact.kind === "becameLeader") && dead.length === 0;
-  if (context.situation.total === 1) {
+  if (context.health.total === 1) {
     return {
       sentence: "The only replica is about to become leader.",
       reason: "Writes must wait until then.",
@@ -88,7 +88,7 @@ function narrateElection(context: StoryContext): Story {
     };
   }
   const former = context.facts.lanes.leaderships.at(-1)?.replicaId;
-  const isRemoved = former !== undefined && context.situation.facts.replicas.every((one) => one.replicaId !== former);
+  const isRemoved = former !== undefined && context.health.facts.replicas.every((one) => one.replicaId !== former);
   const reelection = isRemoved
     ? `The leader ${nameOf(former)} was removed. The followers hold an election.`
     : "The replicas are electing a new leader.";
@@ -121,13 +121,13 @@ function suggestPromotion({ alive }: ClusterHealth): StorySuggestion {
 
 /** Explains why there is no leader and how to restore writes. */
 export function narrateMissingLeader(context: StoryContext): Story {
-  const { situation } = context;
-  if (situation.alive.length === 0) return narrateAllDown(context);
-  if (canElect(situation)) return narrateElection(context);
+  const { health } = context;
+  if (health.alive.length === 0) return narrateAllDown(context);
+  if (canElect(health)) return narrateElection(context);
   const { sentence, reason } = explainBlockedElection(context);
   return {
     sentence,
     reason,
-    ...(suggestFix(situation, canElect) ?? suggestPromotion(situation)),
+    ...(suggestFix(health, canElect) ?? suggestPromotion(health)),
   };
 }

@@ -150,11 +150,11 @@ function narrateAsynchronous(context: StoryContext, leader: ReplicaSummary): Sto
   };
 }
 
-function narrateSynchronous({ situation, config, past }: StoryContext, leader: ReplicaSummary): Story {
-  const other = situation.alive.find((replica) => replica !== leader);
+function narrateSynchronous({ health, config, past }: StoryContext, leader: ReplicaSummary): Story {
+  const other = health.alive.find((replica) => replica !== leader);
   const hasKilled = hasExecuted(past, ({ kind }) => kind === "crash");
   return {
-    sentence: `Every write waits for all ${formatReplicaCount(situation.total)}.`,
+    sentence: `Every write waits for all ${formatReplicaCount(health.total)}.`,
     reason: "The slowest replica determines how long a client waits.",
     ...(hasKilled || other === undefined
       ? { question: "What if a majority were enough?", step: createMajorityQuorumButton(config) }
@@ -189,7 +189,7 @@ function suggestExperiment(context: StoryContext, leader: ReplicaSummary): Story
 
 /** A sentence about the last command, if it repaired or changed something; otherwise undefined. */
 function describeLastChange(context: StoryContext, leader: ReplicaSummary): string | undefined {
-  const { past, losses, config, facts, situation } = context;
+  const { past, losses, config, facts, health } = context;
   const done = past.done.at(-1);
   if (done === undefined) return undefined;
   const last = done.command;
@@ -197,7 +197,7 @@ function describeLastChange(context: StoryContext, leader: ReplicaSummary): stri
     return `A write now needs ${formatReplicaCount(replicasToAcknowledge(config))}.`;
   }
   if (last.kind === "restart") {
-    const restarted = situation.alive.find(({ replicaId }) => replicaId === last.replicaId);
+    const restarted = health.alive.find(({ replicaId }) => replicaId === last.replicaId);
     if (restarted !== leader) return restarted && describeRestartedFollower(context, leader, restarted, done.event.at);
     const hasLed = facts.lanes.leaderships.some((one) => one.replicaId === leader.replicaId && one.term < leader.term);
     return `${nameOf(leader.replicaId)} is back and is the leader ${hasLed ? "again" : "now"}.`;
@@ -207,8 +207,8 @@ function describeLastChange(context: StoryContext, leader: ReplicaSummary): stri
 
 /** The story when there is a leader and every replica is participating. */
 export function narrateHealthyCluster(context: StoryContext, leader: ReplicaSummary): Story {
-  const { situation, config, losses } = context;
-  const { total } = situation;
+  const { health, config, losses } = context;
+  const { total } = health;
   if (total === 1) return narrateSingleReplica(leader);
   const sentence =
     describeLastChange(context, leader) ??

@@ -38,21 +38,21 @@ function narrateLeadershipTransfer(context: StoryContext, { replicaId }: Replica
 }
 
 function narrateSingleLeader(context: StoryContext, leader: ReplicaSummary): Story {
-  const { situation } = context;
+  const { health } = context;
   const about = leader.replicaId;
   if (!isResponsive(leader)) return { about, explains: "writeOutage", ...narratePausedLeader(context, leader) };
-  const reached = findReachableReplicas(situation, leader);
-  const isCutOff = !hasElectionQuorum(situation, reached) && reached.length < situation.alive.length;
-  const explains = canAcknowledgeWrites(situation, leader) ? "someFailures" : "writeOutage";
+  const reached = findReachableReplicas(health, leader);
+  const isCutOff = !hasElectionQuorum(health, reached) && reached.length < health.alive.length;
+  const explains = canAcknowledgeWrites(health, leader) ? "someFailures" : "writeOutage";
   if (isCutOff)
     return { about, explains, ...(narrateStaleAnswer(context, leader) ?? narrateIsolatedLeader(context, leader)) };
-  const isChallenger = (one: ReplicaSummary) => one.term > leader.term && canWinElection(situation, one);
-  if (situation.candidates.some(isChallenger)) return narrateChallengedLeader(context, leader);
+  const isChallenger = (one: ReplicaSummary) => one.term > leader.term && canWinElection(health, one);
+  if (health.candidates.some(isChallenger)) return narrateChallengedLeader(context, leader);
   const told = narrateRejectedWrite(context) ?? narrateLossInSearch(context);
   if (told !== undefined) return told;
   const far = narrateDistantReplicas(context, leader);
   if (far !== undefined && wasReplicaJustMoved(context)) return far;
-  const lost = canAcknowledgeWrites(situation, leader) ? narrateLostWrites(context, leader) : undefined;
+  const lost = canAcknowledgeWrites(health, leader) ? narrateLostWrites(context, leader) : undefined;
   return (
     lost ??
     narrateUnavailableReplicas(context, leader) ??
@@ -66,7 +66,7 @@ function narrateSingleLeader(context: StoryContext, leader: ReplicaSummary): Sto
 }
 
 export function narrateLeaderBasedCluster(context: StoryContext): Story {
-  const [leader, next, ...others] = context.situation.leaders;
+  const [leader, next, ...others] = context.health.leaders;
   if (leader === undefined) return { explains: "writeOutage", ...narrateMissingLeader(context) };
   if (leader.handsOverTo !== undefined && isResponsive(leader))
     return narrateLeadershipTransfer(context, leader, leader.handsOverTo);

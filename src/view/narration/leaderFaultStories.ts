@@ -38,21 +38,21 @@ import type { Story, StorySuggestion } from "./storyTypes.ts";
 import { suggestFix } from "./suggestFix.ts";
 
 /** Says how many replicas a write needs and how many `leader` can reach. */
-export function explainMissingQuorum(situation: ClusterHealth, leader: ReplicaSummary): string {
+export function explainMissingQuorum(health: ClusterHealth, leader: ReplicaSummary): string {
   const who = nameOf(leader.replicaId);
-  const had = countAvailableAcks(situation, leader);
+  const had = countAvailableAcks(health, leader);
   const gets = had === 1 ? `${who} is alone` : `${who} can only write to ${spellNumber(had)}`;
-  return `A write needs ${formatReplicaCount(countRequiredAcks(situation, leader))}, and ${gets}.`;
+  return `A write needs ${formatReplicaCount(countRequiredAcks(health, leader))}, and ${gets}.`;
 }
 
 /** Finds the first write since the last partition that was acknowledged on the other side from `replica`. */
 export function findWriteMissedBy(
-  { past, situation }: StoryContext,
+  { past, health }: StoryContext,
   replica: ReplicaSummary,
 ): { readonly id: string; readonly sequence: number } | undefined {
   const cut = past.done.findLast(({ command }) => isPartitionCommand(command));
-  const side = findReachableReplicas(situation, replica).map(({ replicaId }) => replicaId);
-  const [leader] = situation.leaders;
+  const side = findReachableReplicas(health, replica).map(({ replicaId }) => replicaId);
+  const [leader] = health.leaders;
   if (cut === undefined) return undefined;
   for (const { at, fact, sequence } of past.events) {
     if (fact.kind !== "writeAcknowledged" || fact.operation.kind !== "put") continue;
@@ -72,8 +72,8 @@ function suggestForIsolated(context: StoryContext, replica: ReplicaSummary): Sto
   const question = replica.role === "leader" ? "What does a search there find?" : `What does a search on ${who} find?`;
   // After a long rewind, the feed no longer has the clients' events, so waiting would not reveal a write.
   const isForgotten = context.facts.feedOmitted > 0 && context.past.events.every(({ source }) => source !== "client");
-  const canMissWrite = findUnreachableReplicas(context.situation, replica).some((one) =>
-    isReachableByClient(context.situation, one),
+  const canMissWrite = findUnreachableReplicas(context.health, replica).some((one) =>
+    isReachableByClient(context.health, one),
   );
   if (unheard === undefined && canMissWrite && !isForgotten && context.run.workload.writesPerSecond > 0) {
     return suggestWaitingForWrite(context, question, WAIT_FOR_WRITE_NOTE);
@@ -95,8 +95,8 @@ export function suggestRecovery(context: StoryContext, replica: ReplicaSummary, 
 }
 
 /** Finds the clients that can reach `leader` but no replica on the other side of the partition. */
-function findIsolatedClients({ facts, situation }: StoryContext, leader: ReplicaSummary): readonly ClientSummary[] {
-  const beyond = findUnreachableReplicas(situation, leader);
+function findIsolatedClients({ facts, health }: StoryContext, leader: ReplicaSummary): readonly ClientSummary[] {
+  const beyond = findUnreachableReplicas(health, leader);
   return facts.clients.filter(
     ({ clientId }) =>
       isConnected(facts.cuts, clientId, leader.replicaId) &&
@@ -105,8 +105,8 @@ function findIsolatedClients({ facts, situation }: StoryContext, leader: Replica
 }
 
 /** True if `shops` are the only blocked clients and no other client shares their replicas. */
-function areAllThatWait({ facts, situation }: StoryContext, shops: readonly ClientSummary[]): boolean {
-  const saving = situation.leaders.filter((leader) => canAcknowledgeWrites(situation, leader));
+function areAllThatWait({ facts, health }: StoryContext, shops: readonly ClientSummary[]): boolean {
+  const saving = health.leaders.filter((leader) => canAcknowledgeWrites(health, leader));
   return facts.clients.every((one) => {
     if (shops.includes(one)) return true;
     const saves = saving.some(({ replicaId }) => isConnected(facts.cuts, one.clientId, replicaId));
@@ -116,8 +116,8 @@ function areAllThatWait({ facts, situation }: StoryContext, shops: readonly Clie
 
 function describeIsolatedLeader(context: StoryContext, leader: ReplicaSummary): string {
   const who = nameOf(leader.replicaId);
-  if (canAcknowledgeWrites(context.situation, leader)) {
-    return `${who} is isolated ${isReachableByClient(context.situation, leader) ? "but still acknowledges writes" : "and no client can reach it"}.`;
+  if (canAcknowledgeWrites(context.health, leader)) {
+    return `${who} is isolated ${isReachableByClient(context.health, leader) ? "but still acknowledges writes" : "and no client can reach it"}.`;
   }
   const shops = findIsolatedClients(context, leader);
   if (shops.length === 0 || context.losses.total > 0) return `${who} is isolated and cannot acknowledge writes.`;
@@ -128,9 +128,9 @@ function describeIsolatedLeader(context: StoryContext, leader: ReplicaSummary): 
 
 /** The story when the only leader cannot reach a majority. */
 export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSummary): Story {
-  const { situation, facts } = context;
+  const { health, facts } = context;
   const who = nameOf(leader.replicaId);
-  const beyond = findUnreachableReplicas(situation, leader);
+  const beyond = findUnreachableReplicas(health, leader);
   const sentence = describeIsolatedLeader(context, leader);
   const hears = beyond.some(
     ({ replicaId }) => !facts.cuts.some(({ from, to }) => from === leader.replicaId && to === replicaId),
@@ -143,11 +143,11 @@ export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSumm
       ...back,
     };
   }
-  if (!beyond.some((replica) => canWinElection(situation, replica))) {
+  if (!beyond.some((replica) => canWinElection(health, replica))) {
     const reason = "Too few followers are left to elect a new leader.";
     // If other replicas are down, healing the partition may not be the fix that restores writes.
-    const isShort = situation.dead.length > 0 && !canAcknowledgeWrites(situation, leader);
-    const remedy = isShort ? suggestFix(situation, (after) => canAcknowledgeWrites(after, leader)) : undefined;
+    const isShort = health.dead.length > 0 && !canAcknowledgeWrites(health, leader);
+    const remedy = isShort ? suggestFix(health, (after) => canAcknowledgeWrites(after, leader)) : undefined;
     return { sentence, reason, ...(remedy ?? back) };
   }
   return {
@@ -160,9 +160,7 @@ export function narrateIsolatedLeader(context: StoryContext, leader: ReplicaSumm
 /** The story when the only leader is paused. */
 export function narratePausedLeader(context: StoryContext, leader: ReplicaSummary): Story {
   const who = nameOf(leader.replicaId);
-  const others = context.situation.alive.some(
-    (replica) => replica !== leader && canWinElection(context.situation, replica),
-  );
+  const others = context.health.alive.some((replica) => replica !== leader && canWinElection(context.health, replica));
   const sentence = `Writes have stopped: the leader ${who} is paused.`;
   return others
     ? {
@@ -223,7 +221,7 @@ function narrateConnectedLeaders(context: StoryContext, leader: ReplicaSummary, 
   const lost = narrateLostWrites(context, leader);
   if (lost !== undefined) return lost;
   // After a partition heals, the stale leader steps down within moments, which needs no story.
-  if (context.past.done.at(-1)?.command.kind === "heal" && context.situation.dead.length === 0)
+  if (context.past.done.at(-1)?.command.kind === "heal" && context.health.dead.length === 0)
     return narrateHealthyCluster(context, leader);
   return {
     explains: "someFailures",
@@ -241,13 +239,13 @@ export function narrateMultipleLeaders(
 ): Story {
   const rivals = older.filter(({ term }) => term === leader.term);
   if (rivals.length > 0) return narrateSameTermLeaders([leader, ...rivals]);
-  const stale = older.find((replica) => canAcknowledgeWrites(context.situation, replica)) ?? older[0];
+  const stale = older.find((replica) => canAcknowledgeWrites(context.health, replica)) ?? older[0];
   return { about: stale.replicaId, ...narrateStaleLeader(context, leader, stale) };
 }
 
 /** The story while the deposed leader `stale` still believes that it leads. */
 function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale: ReplicaSummary): Story {
-  const { situation, run } = context;
+  const { health, run } = context;
   const [now, before] = [nameOf(leader.replicaId), nameOf(stale.replicaId)];
   if (!isResponsive(stale)) {
     return {
@@ -258,10 +256,10 @@ function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale
       step: createResumeButton(stale.replicaId),
     };
   }
-  if (findReachableReplicas(situation, leader).includes(stale)) return narrateConnectedLeaders(context, leader, stale);
+  if (findReachableReplicas(health, leader).includes(stale)) return narrateConnectedLeaders(context, leader, stale);
   const sentence = describeIsolatedLeader(context, stale);
   const unaware = `It doesn't know that ${now} is now leader.`;
-  if (canAcknowledgeWrites(situation, stale)) {
+  if (canAcknowledgeWrites(health, stale)) {
     const isAboutTo =
       stale.doomedCount === 0 && run.workload.writesPerSecond > 0 && findIsolatedClients(context, stale).length > 0;
     const back = "What happens when the partition heals?";
@@ -274,16 +272,16 @@ function narrateStaleLeader(context: StoryContext, leader: ReplicaSummary, stale
         }
       : { explains: "someFailures", sentence, reason: unaware, question: back, step: createHealButton() };
   }
-  if (!canAcknowledgeWrites(situation, leader)) {
+  if (!canAcknowledgeWrites(health, leader)) {
     return {
       explains: "writeOutage",
       sentence: `${now} and ${before} both act as leader. Neither has a quorum.`,
-      reason: explainMissingQuorum(situation, isResponsive(leader) ? leader : stale),
+      reason: explainMissingQuorum(health, isResponsive(leader) ? leader : stale),
       question: "How can writes resume?",
       step: createHealButton(),
     };
   }
-  const reason = explainMissingQuorum(situation, stale);
+  const reason = explainMissingQuorum(health, stale);
   const { clients, cuts } = context.facts;
   const told = clients.every(({ clientId }) => isConnected(cuts, clientId, leader.replicaId))
     ? { sentence: `${now} is now the leader. Writes continue.`, reason: `${sentence} ${reason}` }

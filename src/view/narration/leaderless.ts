@@ -62,10 +62,10 @@ function createSettingButton(label: string, { config }: StoryContext, change: Pa
 }
 
 /** Finds the live replicas outside the largest connected group. */
-function findMinorityReplicas(situation: ClusterHealth): readonly ReplicaSummary[] {
-  const { alive } = situation;
+function findMinorityReplicas(health: ClusterHealth): readonly ReplicaSummary[] {
+  const { alive } = health;
   const [most = []] = alive
-    .map((replica) => findReachableReplicas(situation, replica))
+    .map((replica) => findReachableReplicas(health, replica))
     .sort((a, b) => b.length - a.length);
   return alive.filter((replica) => !most.includes(replica));
 }
@@ -88,7 +88,7 @@ function narrateWriteOutage(context: StoryContext, outlooks: readonly ClientAvai
     explains: "writeOutage",
     sentence: "Writes have stopped: too few replicas respond.",
     reason: explainWriteFailure(context, first),
-    ...suggestFix(context.situation, (after) => assessClientAvailability(after).some(({ canSave }) => canSave)),
+    ...suggestFix(context.health, (after) => assessClientAvailability(after).some(({ canSave }) => canSave)),
   };
 }
 
@@ -104,9 +104,9 @@ function describeRepair({ config }: StoryContext): string {
 
 /** The story when some replicas are unavailable or some clients cannot write, while others still can. */
 function narrateDegradedCluster(context: StoryContext, outlooks: readonly ClientAvailability[]): Story | undefined {
-  const { situation, facts, config } = context;
-  const { dead, alive, total } = situation;
-  const cutOff = findMinorityReplicas(situation);
+  const { health, facts, config } = context;
+  const { dead, alive, total } = health;
+  const cutOff = findMinorityReplicas(health);
   const paused = alive.filter((replica) => !isResponsive(replica) && !cutOff.includes(replica));
   const away = [...dead, ...paused, ...cutOff];
   const [first] = away;
@@ -132,7 +132,7 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
         "Some clients cannot write.",
       ),
       reason: explainWriteFailure(context, failing),
-      ...(back ?? suggestFix(situation, (after) => assessClientAvailability(after).every(({ canSave }) => canSave))),
+      ...(back ?? suggestFix(health, (after) => assessClientAvailability(after).every(({ canSave }) => canSave))),
     };
   }
   const many = capitalize(`${spellNumber(away.length)} of ${formatReplicaCount(total)} are unavailable`);
@@ -152,7 +152,7 @@ function narrateDegradedCluster(context: StoryContext, outlooks: readonly Client
 
 /** The story when replicas are missing writes and no background repair will deliver them. */
 function narrateDivergence(context: StoryContext): Story | undefined {
-  const { alive, config } = context.situation;
+  const { alive, config } = context.health;
   const lacking = alive.filter(({ lag }) => lag >= HINT_AFTER);
   const { antiEntropy } = leaderlessConfigOf(config);
   const isKept = context.facts.replicas.some(({ keeps }) => keeps.length > 0);
@@ -191,7 +191,7 @@ function narrateLoss(context: StoryContext): Story | undefined {
 }
 
 /** Finds replicas with a skewed clock, provided that clocks decide which write wins. */
-function findSkewedClocks({ situation: { alive, config } }: StoryContext): readonly ReplicaSummary[] {
+function findSkewedClocks({ health: { alive, config } }: StoryContext): readonly ReplicaSummary[] {
   const isWide = config.writeQuorum + config.readQuorum > config.replicaCount;
   const { conflictRule, askBeforeWriting } = leaderlessConfigOf(config);
   if (conflictRule !== "lastWrite" || (askBeforeWriting && isWide && !usesRegionalQuorums(config))) return [];
@@ -259,10 +259,10 @@ function getTriedFaults(past: StoryHistory): { readonly hasKilled: boolean; read
 }
 
 function suggestExperiment(context: StoryContext): Pick<Story, "question" | "step"> {
-  const { past, losses, config, situation, facts } = context;
+  const { past, losses, config, health, facts } = context;
   const conflictDemo = suggestConflictDemo(context);
   if (conflictDemo !== undefined) return conflictDemo;
-  const [first] = situation.alive;
+  const [first] = health.alive;
   const { hasKilled, hasCut } = getTriedFaults(past);
   if (first !== undefined && !hasKilled) {
     return { question: "What is lost if one dies?", step: createKillButton(first.replicaId) };
@@ -338,9 +338,9 @@ function narrateConflict(context: StoryContext): Story | undefined {
 
 /** Chooses the highest-priority story for a leaderless cluster. */
 export function narrateLeaderlessCluster(context: StoryContext): Story {
-  const { situation } = context;
-  if (situation.alive.length === 0) return narrateAllDown(context);
-  const outlooks = assessClientAvailability(situation);
+  const { health } = context;
+  if (health.alive.length === 0) return narrateAllDown(context);
+  const outlooks = assessClientAvailability(health);
   const far = narrateDistantReplicas(context);
   return (
     narrateWriteOutage(context, outlooks) ??

@@ -27,10 +27,10 @@ export interface ClientAvailability {
   readonly asksElsewhere: boolean;
 }
 
-function assessCoordinator(situation: ClusterHealth, replica: ReplicaSummary): Coordinator {
-  const { rules } = situation;
+function assessCoordinator(health: ClusterHealth, replica: ReplicaSummary): Coordinator {
+  const { rules } = health;
   const { replicaId } = replica;
-  const responding = findReachableReplicas(situation, replica).filter(isResponsive);
+  const responding = findReachableReplicas(health, replica).filter(isResponsive);
   const storing = listReplicaIds(responding.filter(({ conditions }) => !conditions.refusesWrites));
   return {
     replicaId,
@@ -41,11 +41,11 @@ function assessCoordinator(situation: ClusterHealth, replica: ReplicaSummary): C
 }
 
 function assessClient(
-  situation: ClusterHealth,
+  health: ClusterHealth,
   coordinators: readonly Coordinator[],
   { clientId, home }: ClientSummary,
 ): ClientAvailability {
-  const { facts } = situation;
+  const { facts } = health;
   const reached = coordinators.filter(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId));
   const able = reached.find(({ canWrite }) => canWrite);
   return {
@@ -57,18 +57,18 @@ function assessClient(
 }
 
 /** The replicas that can complete a write, whether or not a client can reach them. */
-export function findWritableCoordinators(situation: ClusterHealth): readonly ReplicaSummary[] {
-  return situation.alive.filter((replica) => isResponsive(replica) && assessCoordinator(situation, replica).canWrite);
+export function findWritableCoordinators(health: ClusterHealth): readonly ReplicaSummary[] {
+  return health.alive.filter((replica) => isResponsive(replica) && assessCoordinator(health, replica).canWrite);
 }
 
 /** True if at least one replica is running and every running replica can complete a write. */
-export function canAllCoordinateWrites(situation: ClusterHealth): boolean {
-  const awake = situation.alive.filter(isResponsive);
-  return awake.length > 0 && awake.every((replica) => assessCoordinator(situation, replica).canWrite);
+export function canAllCoordinateWrites(health: ClusterHealth): boolean {
+  const awake = health.alive.filter(isResponsive);
+  return awake.length > 0 && awake.every((replica) => assessCoordinator(health, replica).canWrite);
 }
 
 /** Determines for each client whether it can write through any replica that it reaches. */
-export function assessClientAvailability(situation: ClusterHealth): readonly ClientAvailability[] {
-  const coordinators = situation.alive.filter(isResponsive).map((replica) => assessCoordinator(situation, replica));
-  return situation.facts.clients.map((client) => assessClient(situation, coordinators, client));
+export function assessClientAvailability(health: ClusterHealth): readonly ClientAvailability[] {
+  const coordinators = health.alive.filter(isResponsive).map((replica) => assessCoordinator(health, replica));
+  return health.facts.clients.map((client) => assessClient(health, coordinators, client));
 }

@@ -142,10 +142,10 @@ function narrateDoomedWrites(
 
 /** The story of acknowledged writes that are lost, or that the leader lacks; undefined without a recent loss. */
 export function narrateLostWrites(context: StoryContext, leader: ReplicaSummary): Story | undefined {
-  const { facts, situation, losses, past } = context;
+  const { facts, health, losses, past } = context;
   if (losses.doomed > 0) {
     const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
-    const reached = findReachableReplicas(situation, leader);
+    const reached = findReachableReplicas(health, leader);
     const isBack = holders.some((holder) => isResponsive(holder) && reached.includes(holder));
     // A replica discards these writes as soon as it hears from the new leader.
     if (isBack) return narratePermanentLoss(context);

@@ -96,10 +96,10 @@ function offerCancel({ orders: [order], members }: MembershipFrame): Pick<Story,
 
 /** The story while a rolling restart waits to protect the quorum; undefined if another problem is more urgent. */
 function describeBlockedRestart(context: StoryContext, group: MembershipFrame): Story | undefined {
-  const { situation, losses } = context;
-  const [leader, rival] = situation.leaders;
+  const { health, losses } = context;
+  const [leader, rival] = health.leaders;
   const step = createRecoveryButton(context, group.members.voters);
-  const acceptsWrites = leader !== undefined && rival === undefined && canAcknowledgeWrites(situation, leader);
+  const acceptsWrites = leader !== undefined && rival === undefined && canAcknowledgeWrites(health, leader);
   if (step === undefined || !acceptsWrites || losses.doomed > 0) return undefined;
   return {
     explains: "someFailures",
@@ -117,15 +117,15 @@ function narrateRollingRestart(
   { stopped, plan, isBlocked }: RollingRestartRequest,
 ): Story | undefined {
   if (isBlocked) return describeBlockedRestart(context, group);
-  const { facts, situation, losses } = context;
-  const { replicas } = situation.facts;
+  const { facts, health, losses } = context;
+  const { replicas } = health.facts;
   const last = replicas.find(({ replicaId }) => replicaId === stopped.at(-1));
   if (!replicas.every((one) => one === last || isResponsive(one))) return undefined;
   if (facts.cuts.length > 0) {
-    const [leader, rival] = situation.leaders;
-    if (leader === undefined || rival !== undefined || !canAcknowledgeWrites(situation, leader) || losses.doomed > 0)
+    const [leader, rival] = health.leaders;
+    if (leader === undefined || rival !== undefined || !canAcknowledgeWrites(health, leader) || losses.doomed > 0)
       return undefined;
-    if (plan.caughtUp && last?.alive === true && !findReachableReplicas(situation, leader).includes(last)) {
+    if (plan.caughtUp && last?.alive === true && !findReachableReplicas(health, leader).includes(last)) {
       const who = nameOf(last.replicaId);
       return {
         explains: "someFailures",
@@ -137,7 +137,7 @@ function narrateRollingRestart(
       };
     }
   }
-  const [down] = situation.dead;
+  const [down] = health.dead;
   return {
     sentence: "A rolling restart is in progress.",
     reason: down === undefined ? "All replicas are up at the moment." : `${nameOf(down.replicaId)} is restarting.`,
@@ -152,7 +152,7 @@ function joining(
   newcomer: ReplicaSummary,
   leader?: ReplicaSummary,
 ): Story {
-  const { facts, situation, config } = context;
+  const { facts, health, config } = context;
   const { replicaId: about } = newcomer;
   const who = nameOf(about);
   const isHeard = isResponsive(newcomer) && isConnected(facts.cuts, about, leader?.replicaId ?? about);
@@ -185,7 +185,7 @@ function joining(
   return {
     about,
     sentence: `${who} is catching up as a learner.`,
-    reason: `A learner cannot vote until it has caught up. ${describeRequiredReplicas(situation.total, countRequiredReplicas(config, situation.total))}`,
+    reason: `A learner cannot vote until it has caught up. ${describeRequiredReplicas(health.total, countRequiredReplicas(config, health.total))}`,
     ...suggestBriefWait(context, `What changes once ${who} can vote?`, "Watch it catch up."),
   };
 }
@@ -214,7 +214,7 @@ function narrateChangeProgress(
   order: MembershipRequest,
   leader?: ReplicaSummary,
 ): Story {
-  const { facts, situation, config, past } = context;
+  const { facts, health, config, past } = context;
   const { voters, outgoing } = leader?.goesBy ?? group.members;
   const next = suggestBriefWait(context, "Who will the members be?", "Watch the replicas.");
   if (leader !== undefined && outgoing !== undefined) {
@@ -239,7 +239,7 @@ function narrateChangeProgress(
   if (held !== undefined)
     return { explains: "someFailures", sentence: pickFittingHeadline(removed, changing), ...held };
   if (joined.length === 1 && leaving.length > 0) {
-    const share = describeRequiredReplicas(situation.total, countRequiredReplicas(config, situation.total));
+    const share = describeRequiredReplicas(health.total, countRequiredReplicas(config, health.total));
     return {
       sentence: `${formatNames(joined)} ${leader === undefined ? "has joined" : "can now vote"}. ${share}`,
       reason: removed,
@@ -262,10 +262,10 @@ function narrateLostMajority(
   group: MembershipFrame,
   leader?: ReplicaSummary,
 ): Story | undefined {
-  const { alive, dead, total, majority } = context.situation;
+  const { alive, dead, total, majority } = context.health;
   const able = alive.filter(canVote).toSorted((a, b) => a.lagEntries - b.lagEntries);
   const [survivor, gone] = [able.find((one) => one === leader) ?? able[0], dead.at(-1)];
-  if (hasElectionQuorum(context.situation, alive) || survivor === undefined || gone === undefined) return undefined;
+  if (hasElectionQuorum(context.health, alive) || survivor === undefined || gone === undefined) return undefined;
   const left = (who: string) => `Of ${spellNumber(total)} replicas, only ${who} ${isOrAre(alive)} left.`;
   const told: Omit<Story, "reason"> = {
     explains: "writeOutage",
@@ -318,11 +318,11 @@ function narrateDisjointLeaders(
 }
 
 function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame): Story | undefined {
-  const { facts, situation } = context;
+  const { facts, health } = context;
   const [order] = group.orders;
   const leaders = findLeaders(facts.replicas);
   const [leader] = leaders;
-  const deciding = leader === undefined ? situation.alive : leaders;
+  const deciding = leader === undefined ? health.alive : leaders;
   const areSettled = deciding.every((one) => usesCommittedConfig(group, one)) && group.members.outgoing === undefined;
   if (leaders.length > 1) return areSettled ? undefined : narrateDisjointLeaders(context, group, leaders);
   const lacking = leader && findMissingMajority(context, group, leader);
@@ -331,7 +331,7 @@ function narrateLeaderBasedChange(context: StoryContext, group: MembershipFrame)
     return { ...narrateChangeProgress(context, group, order, leader), ...offerCancel(group) };
   }
   if (areSettled) {
-    const saves = leader !== undefined && order === undefined && canAcknowledgeWrites(situation, leader);
+    const saves = leader !== undefined && order === undefined && canAcknowledgeWrites(health, leader);
     return saves ? undefined : narrateLostMajority(context, group, leader);
   }
   const everyone = facts.replicas.flatMap((one) => (one.membership === "removed" ? [] : [one.replicaId]));
@@ -366,6 +366,6 @@ export function narrateMembershipChange(context: StoryContext): Story | undefine
   const restarts = order?.kind === "restarts" ? narrateRollingRestart(context, group, order) : undefined;
   if (restarts !== undefined) return restarts;
   if (kindOfCluster(context.config) === "led") return narrateLeaderBasedChange(context, group);
-  if (order?.kind !== "members" || context.situation.alive.length === 0) return undefined;
+  if (order?.kind !== "members" || context.health.alive.length === 0) return undefined;
   return { ...narrateChangeProgress(context, group, order), ...offerCancel(group) };
 }

@@ -54,7 +54,7 @@ function narrateDisruptiveReplica({ facts, config, past }: StoryContext): Story 
 }
 
 function narrateRejectedChange(
-  { past, situation: { dead } }: StoryContext,
+  { past, health: { dead } }: StoryContext,
   { joining, leaving }: MembershipRequest,
 ): Story | undefined {
   const fact = past.events.findLast((event) => event.fact.kind === "changeRefused")?.fact;
@@ -80,21 +80,21 @@ function narrateRejectedChange(
 }
 
 function suggestNextFault(
-  { facts, situation }: StoryContext,
+  { facts, health }: StoryContext,
   { leaving }: Pick<MembershipRequest, "leaving">,
 ): StorySuggestion {
   const spent = facts.replicas.find(({ replicaId, alive }) => leaving.includes(replicaId) && !alive);
-  if (spent !== undefined && situation.leaders.length > 0) {
+  if (spent !== undefined && health.leaders.length > 0) {
     const { replicaId: about } = spent;
     return { about, question: `What if someone restarts ${nameOf(about)}?`, step: createRestartButton(about) };
   }
-  const victim = situation.leaders[0] ?? situation.alive[0];
+  const victim = health.leaders[0] ?? health.alive[0];
   return victim === undefined ? {} : { question: "What if one dies now?", step: createKillButton(victim.replicaId) };
 }
 
 function narrateCompletedChange(context: StoryContext, order: MembershipRequest): Story {
-  const { situation, config, past } = context;
-  const { total } = situation;
+  const { health, config, past } = context;
+  const { total } = health;
   const { joining, leaving } = order;
   const spareOf = (voters: number) => voters - countRequiredReplicas(config, voters);
   const share = describeRequiredReplicas(total, countRequiredReplicas(config, total));
@@ -124,14 +124,14 @@ function narrateCompletedChange(context: StoryContext, order: MembershipRequest)
 
 /** Says what clients saw of the rolling restart that finished with the event `end`. */
 function narrateCompletedRestart(context: StoryContext, end: ClusterEvent): Story {
-  const { past, situation, config, losses, facts } = context;
+  const { past, health, config, losses, facts } = context;
   const start = past.events.findLast(
     ({ fact, sequence }) =>
       sequence < end.sequence &&
       (fact.kind === "orderEnded" || (fact.kind === "commandDone" && fact.command.kind === "restartAll")),
   );
   const outages = facts.requests && describeWriteOutages(facts.requests, start?.at ?? end.at, end.at);
-  const needsAll = countRequiredReplicas(config, situation.total) === situation.total;
+  const needsAll = countRequiredReplicas(config, health.total) === health.total;
   return {
     sentence: `The rolling restart is complete.${losses.total === 0 ? " Nothing was lost." : ""}`,
     reason: [outages, needsAll ? "Writes need every replica." : ""].join(" ").trim(),
@@ -143,16 +143,16 @@ function narrateCompletedRestart(context: StoryContext, end: ClusterEvent): Stor
  * Narrates how the last membership request ended, until the next command. Undefined if a loss or fault takes priority.
  */
 export function narrateMembershipOutcome(context: StoryContext): Story | undefined {
-  const { facts, past, situation, losses, config } = context;
+  const { facts, past, health, losses, config } = context;
   if (facts.group?.orders.length !== 0 || losses.doomed > 0 || findRecentLoss(past) !== undefined) return undefined;
   const isWell =
-    facts.cuts.length === 0 && situation.facts.replicas.every((one) => canVote(one) && !one.conditions.refusesWrites);
+    facts.cuts.length === 0 && health.facts.replicas.every((one) => canVote(one) && !one.conditions.refusesWrites);
   const stray = isWell ? narrateDisruptiveReplica(context) : undefined;
   if (stray !== undefined) return stray;
   const end = past.events.findLast(({ fact }) => fact.kind === "orderEnded");
   if (end?.fact.kind !== "orderEnded" || end.sequence < (past.done.at(-1)?.event.sequence ?? 0)) return undefined;
   const { order, how } = end.fact;
-  const isLed = kindOfCluster(config) !== "led" || situation.leaders.length === 1;
+  const isLed = kindOfCluster(config) !== "led" || health.leaders.length === 1;
   if (!isLed) return undefined;
   if (how === "refused" && order.kind === "members") return narrateRejectedChange(context, order);
   if (how !== "done" || !isWell || facts.travelled.scriptEnd !== undefined) return undefined;

@@ -27,9 +27,7 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
   const healing = facts.config && predictRepairs(sharded, facts.config, machines);
   const isRepaired = healing?.isComplete === true && healing.newCopies.length > 0;
   // A shard that is holding an election would recover by itself, so it does not count as already stopped.
-  const already = context.stuck.flatMap(({ shard, situation }) =>
-    acceptsClientWrites(situation, "next") ? [] : [shard],
-  );
+  const already = context.stuck.flatMap(({ shard, health }) => (acceptsClientWrites(health, "next") ? [] : [shard]));
   const stopped = listStoppedShards(fates).filter((shard) => !already.includes(shard));
   const before =
     already.length === 0

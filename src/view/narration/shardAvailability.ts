@@ -42,7 +42,7 @@ export interface ShardedStoryContext {
   readonly paused: readonly MachineSummary[];
   readonly cutOff: readonly MachineId[];
   /** The shards that no client can currently write to. */
-  readonly stuck: readonly { readonly shard: number; readonly situation: ClusterHealth }[];
+  readonly stuck: readonly { readonly shard: number; readonly health: ClusterHealth }[];
 }
 
 /** Assesses one shard as if its replicas were a cluster of their own. */
@@ -60,24 +60,24 @@ export function assessShardHealth(
 }
 
 /** True if some replica of the shard can complete a write now. */
-export function isShardWritable(situation: ClusterHealth): boolean {
-  return findWritableReplicas(situation, "now").length > 0;
+export function isShardWritable(health: ClusterHealth): boolean {
+  return findWritableReplicas(health, "now").length > 0;
 }
 
 /** True if the shard can elect a leader that would be able to complete writes. */
-export function canElectWritableLeader(situation: ClusterHealth): boolean {
-  return findWritableReplicas(situation, "next").length > 0;
+export function canElectWritableLeader(health: ClusterHealth): boolean {
+  return findWritableReplicas(health, "next").length > 0;
 }
 
 /** True if some client can write to the shard, either now or after its next election. */
-export function acceptsClientWrites(situation: ClusterHealth, when: When): boolean {
-  return findWritableReplicas(situation, when).some((copy) => isReachableByClient(situation, copy));
+export function acceptsClientWrites(health: ClusterHealth, when: When): boolean {
+  return findWritableReplicas(health, when).some((copy) => isReachableByClient(health, copy));
 }
 
 /** True if a partition lets some of the clients write to the shard, but not all. */
-export function isPartlyReachable(situation: ClusterHealth): boolean {
-  const { clients, cuts } = situation.facts;
-  const writable = findWritableReplicas(situation, "now");
+export function isPartlyReachable(health: ClusterHealth): boolean {
+  const { clients, cuts } = health.facts;
+  const writable = findWritableReplicas(health, "now");
   const served = clients.filter(({ clientId }) =>
     writable.some(({ replicaId }) => isConnected(cuts, clientId, replicaId)),
   );
@@ -87,9 +87,9 @@ export function isPartlyReachable(situation: ClusterHealth): boolean {
 /**
  * True if the shard could complete writes, now or after an election, but no client can reach the replicas that would.
  */
-export function isUnreachableByClients(situation: ClusterHealth): boolean {
-  const couldSave = isShardWritable(situation) || canElectWritableLeader(situation);
-  return couldSave && !acceptsClientWrites(situation, "now") && !acceptsClientWrites(situation, "next");
+export function isUnreachableByClients(health: ClusterHealth): boolean {
+  const couldSave = isShardWritable(health) || canElectWritableLeader(health);
+  return couldSave && !acceptsClientWrites(health, "now") && !acceptsClientWrites(health, "next");
 }
 
 /** True if a partition separates a replica on one of `machines` from a replica that it may need to catch up from. */
@@ -98,10 +98,10 @@ export function isCatchUpPartitioned(
   machines: readonly MachineId[],
 ): boolean {
   return sharded.shards.some(({ copies }, shard) => {
-    const situation = assessShardHealth(sharded, shard, cluster, facts.clients);
-    const sources = findCatchUpSources(situation);
-    const there = situation.alive.filter((one) => machines.some((id) => id === copies[slotOf(one.replicaId)]?.machine));
-    return sources.some((source) => there.some((one) => !findReachableReplicas(situation, source).includes(one)));
+    const health = assessShardHealth(sharded, shard, cluster, facts.clients);
+    const sources = findCatchUpSources(health);
+    const there = health.alive.filter((one) => machines.some((id) => id === copies[slotOf(one.replicaId)]?.machine));
+    return sources.some((source) => there.some((one) => !findReachableReplicas(health, source).includes(one)));
   });
 }
 
@@ -121,8 +121,8 @@ export function createShardedStoryContext(
     paused: machines.filter(({ isUp, isPaused }) => isUp && isPaused),
     cutOff: findPartitionSides(sharded).slice(1).flat(),
     stuck: sharded.shards
-      .map((_, shard) => ({ shard, situation: assessShardHealth(sharded, shard, cluster, facts.clients) }))
-      .filter(({ situation }) => !acceptsClientWrites(situation, "now")),
+      .map((_, shard) => ({ shard, health: assessShardHealth(sharded, shard, cluster, facts.clients) }))
+      .filter(({ health }) => !acceptsClientWrites(health, "now")),
   };
 }
 
@@ -154,10 +154,10 @@ function predictShardImpacts(
 ): readonly ShardImpact[] {
   const after = mapReplicasOnMachines(sharded, dead, (copy) => ({ ...copy, alive: false }));
   return after.shards.map((_, shard) => {
-    const situation = assessShardHealth(after, shard, cluster, shops);
-    if (!situation.alive.some(isResponsive)) return "silent";
-    if (acceptsClientWrites(situation, "now")) return "same";
-    return acceptsClientWrites(situation, "next") ? "elects" : "stuck";
+    const health = assessShardHealth(after, shard, cluster, shops);
+    if (!health.alive.some(isResponsive)) return "silent";
+    if (acceptsClientWrites(health, "now")) return "same";
+    return acceptsClientWrites(health, "next") ? "elects" : "stuck";
   });
 }
 

@@ -30,24 +30,24 @@ export interface ShardProblems {
   readonly copies: readonly (string | undefined)[];
 }
 
-function labelShardProblem(situation: ClusterHealth): string | undefined {
-  if (acceptsClientWrites(situation, "now")) return undefined;
-  if (isShardWritable(situation) || isUnreachableByClients(situation)) return "no client";
-  const { alive, total } = situation;
-  const most = Math.max(0, ...alive.map((copy) => countAvailableAcks(situation, asNextLeader(situation, copy))));
-  return canElectWritableLeader(situation) || most === total ? "no leader" : `${most} of ${total}`;
+function labelShardProblem(health: ClusterHealth): string | undefined {
+  if (acceptsClientWrites(health, "now")) return undefined;
+  if (isShardWritable(health) || isUnreachableByClients(health)) return "no client";
+  const { alive, total } = health;
+  const most = Math.max(0, ...alive.map((copy) => countAvailableAcks(health, asNextLeader(health, copy))));
+  return canElectWritableLeader(health) || most === total ? "no leader" : `${most} of ${total}`;
 }
 
-function labelReplicaProblem(situation: ClusterHealth, copy: ReplicaSummary): string | undefined {
+function labelReplicaProblem(health: ClusterHealth, copy: ReplicaSummary): string | undefined {
   if (!copy.alive) return undefined;
   if (copy.conditions.paused) return "paused";
   if (copy.conditions.refusesWrites && copy.role !== "leader") return "rejects";
   if (copy.quarantined) return "no vote";
-  if (copy.role === "leader" && canAcknowledgeWrites(situation, copy)) return undefined;
-  const awake = situation.alive.filter(isResponsive);
-  const group = findReachableReplicas(situation, copy).filter(isResponsive).length;
-  if (group < awake.length && group < situation.majority) return "isolated";
-  if (isShardWritable(situation) || canElectWritableLeader(situation)) return undefined;
+  if (copy.role === "leader" && canAcknowledgeWrites(health, copy)) return undefined;
+  const awake = health.alive.filter(isResponsive);
+  const group = findReachableReplicas(health, copy).filter(isResponsive).length;
+  if (group < awake.length && group < health.majority) return "isolated";
+  if (isShardWritable(health) || canElectWritableLeader(health)) return undefined;
   return group === 1 ? "alone" : "too few";
 }
 
@@ -58,14 +58,12 @@ export function diagnoseShards(
   shops: ClientSummaries,
 ): readonly ShardProblems[] {
   return sharded.shards.map(({ copies }, shard) => {
-    const situation = assessShardHealth(sharded, shard, cluster, shops);
-    const voters = copies.map((_, slot) =>
-      situation.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot),
-    );
+    const health = assessShardHealth(sharded, shard, cluster, shops);
+    const voters = copies.map((_, slot) => health.facts.replicas.find(({ replicaId }) => slotOf(replicaId) === slot));
     return {
-      why: labelShardProblem(situation),
-      works: isShardWritable(situation),
-      copies: voters.map((copy) => copy && labelReplicaProblem(situation, copy)),
+      why: labelShardProblem(health),
+      works: isShardWritable(health),
+      copies: voters.map((copy) => copy && labelReplicaProblem(health, copy)),
     };
   });
 }

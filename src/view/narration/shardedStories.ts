@@ -82,14 +82,14 @@ function createKillMachineButton(context: ShardedStoryContext, more: "" | " too"
 
 /** Explains why shards cannot accept writes although every machine is available. */
 function explainUnavailableShards({ stuck, cluster }: ShardedStoryContext): string {
-  return stuck.every(({ situation }) => situation.leaders.length === 0)
+  return stuck.every(({ health }) => health.leaders.length === 0)
     ? KINDS[kindOfCluster(cluster)].noLeaderReason
     : TOO_FEW;
 }
 
 /** Names the shards that would accept writes if a client could reach them. */
 function describeUnreached({ stuck, sharded }: ShardedStoryContext): string | undefined {
-  const names = stuck.flatMap(({ shard, situation }) => (isUnreachableByClients(situation) ? [shardName(shard)] : []));
+  const names = stuck.flatMap(({ shard, health }) => (isUnreachableByClients(health) ? [shardName(shard)] : []));
   if (names.length === 0) return undefined;
   return `${names.length === sharded.shards.length ? "No" : `In ${formatList(names)}, no`} client can reach a replica that accepts writes.`;
 }
@@ -112,7 +112,7 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
   const names = formatList(stuck.map(({ shard }) => shardName(shard)));
   const others = sharded.shards.length - stuck.length;
   const away = describeUnavailableMachines(context);
-  const electing = stuck.every(({ situation }) => acceptsClientWrites(situation, "next"));
+  const electing = stuck.every(({ health }) => acceptsClientWrites(health, "next"));
   const told = {
     sentence: pickFittingHeadline(
       others === 0

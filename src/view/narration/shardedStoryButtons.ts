@@ -39,12 +39,10 @@ function listRemedies({ sharded, dead, paused }: ShardedStoryContext): readonly 
 }
 
 /** The most running replicas that any one of them can reach, including itself. */
-function largestGroup(situation: ClusterHealth): number {
+function largestGroup(health: ClusterHealth): number {
   return Math.max(
     0,
-    ...situation.alive
-      .filter(isResponsive)
-      .map((one) => findReachableReplicas(situation, one).filter(isResponsive).length),
+    ...health.alive.filter(isResponsive).map((one) => findReachableReplicas(health, one).filter(isResponsive).length),
   );
 }
 
@@ -54,7 +52,7 @@ function largestGroup(situation: ClusterHealth): number {
  */
 export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButton | undefined {
   const { stuck, sharded, cluster, facts } = context;
-  if (stuck.some(({ situation }) => isUnreachableByClients(situation))) return HEAL_BUTTON;
+  if (stuck.some(({ health }) => isUnreachableByClients(health))) return HEAL_BUTTON;
   const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : sharded.shards.map((_, shard) => shard);
   const gain = ({ after }: Remedy) =>
     shards.reduce((sum, shard) => sum + largestGroup(assessShardHealth(after, shard, cluster, facts.clients)), 0);

@@ -29,9 +29,9 @@ function isSlow({ alive, conditions }: ReplicaSummary): boolean {
 const SLOW_LINK_FACTOR = 1.05;
 
 /** Considers links within a region, and links between a client and its own replica. */
-function findSlowLinks({ run: { network, cluster }, facts, situation }: StoryContext): readonly Link[] {
+function findSlowLinks({ run: { network, cluster }, facts, health }: StoryContext): readonly Link[] {
   const regionOf = (id: Address) => cluster.regions.findIndex(({ replicas }) => replicas.some((one) => one === id));
-  const ids = situation.facts.replicas.map(({ replicaId }) => replicaId);
+  const ids = health.facts.replicas.map(({ replicaId }) => replicaId);
   const near = ids.flatMap((id, at) => ids.slice(at + 1).map((other) => [id, other] as const));
   const links = [
     ...near.filter(([id, other]) => regionOf(id) === regionOf(other)),
@@ -53,24 +53,24 @@ function narrateSlowLinks({ facts }: StoryContext, links: readonly Link[]): Stor
 
 /** True if a write can reach its quorum without the replicas that satisfy `isLate`. */
 export function canWriteWithout(
-  situation: ClusterHealth,
+  health: ClusterHealth,
   leader: ReplicaSummary | undefined,
   isLate: (replica: ReplicaSummary) => boolean,
 ): boolean {
-  const { facts, config } = situation;
+  const { facts, config } = health;
   const replicas = facts.replicas.map((replica) =>
     isLate(replica) ? { ...replica, conditions: { ...replica.conditions, paused: true } } : replica,
   );
   const quick = assessClusterHealth({ ...facts, replicas }, config);
   if (leader === undefined) return canAllCoordinateWrites(quick);
-  const quorum = situation.rules.writeQuorum(leader.replicaId, findStoringReplicas(situation, leader));
+  const quorum = health.rules.writeQuorum(leader.replicaId, findStoringReplicas(health, leader));
   return meetsQuorum(quorum, findStoringReplicas(quick, leader));
 }
 
 const MAX_NAMED_REPLICAS = 3;
 
 function narrateSlowReplicas(
-  { situation, facts }: StoryContext,
+  { health, facts }: StoryContext,
   slow: readonly ReplicaSummary[],
   leader?: ReplicaSummary,
 ): Story {
@@ -83,7 +83,7 @@ function narrateSlowReplicas(
       reason: "It is the leader, so every write goes through it.",
     };
   }
-  if (!canWriteWithout(situation, leader, isSlow)) {
+  if (!canWriteWithout(health, leader, isSlow)) {
     return { sentence: `${who}, and so are writes.`, reason: "Writes must wait for a slow replica to respond." };
   }
   const shops = facts.clients.filter(({ home }) => slow.some(({ replicaId }) => replicaId === home));
@@ -100,7 +100,7 @@ const resetLink = (from: Address, to: Address): UserCommand => ({ kind: "setLink
 
 /** Returns undefined if nothing is slow. Omit `leader` in a leaderless cluster. */
 export function narrateSlowdown(context: StoryContext, leader?: ReplicaSummary): Story | undefined {
-  const slow = context.situation.alive.filter(isSlow);
+  const slow = context.health.alive.filter(isSlow);
   const links = findSlowLinks(context);
   const [first, ...others] = [
     ...slow.map(({ replicaId }): UserCommand => ({ kind: "slow", replicaId, factor: 1 })),

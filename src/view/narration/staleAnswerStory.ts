@@ -26,8 +26,8 @@ function isWrong({ truth, standing }: SearchComparison, answer: ReplicaAnswer): 
 }
 
 /** True if a client asks the isolated `replica`, and the read policy is certain to let it answer. */
-function answersClient({ facts, config, situation }: StoryContext, replica: ReplicaSummary): boolean {
-  const beyond = findUnreachableReplicas(situation, replica);
+function answersClient({ facts, config, health }: StoryContext, replica: ReplicaSummary): boolean {
+  const beyond = findUnreachableReplicas(health, replica);
   const own = facts.clients.filter(
     ({ clientId, home }) => home === replica.replicaId && isConnected(facts.cuts, clientId, home),
   );
@@ -41,9 +41,9 @@ function answersClient({ facts, config, situation }: StoryContext, replica: Repl
         own.some(({ clientId }) => beyond.every(({ replicaId }) => !isConnected(facts.cuts, clientId, replicaId)))
       );
     case "quorum":
-      return situation.rules.canRead(
+      return health.rules.canRead(
         replica.replicaId,
-        listReplicaIds(findReachableReplicas(situation, replica).filter(canVote)),
+        listReplicaIds(findReachableReplicas(health, replica).filter(canVote)),
       );
     case "session":
     case "bounded":
@@ -54,12 +54,12 @@ function answersClient({ facts, config, situation }: StoryContext, replica: Repl
 
 /** Results are refreshed only while they are visible. They stay valid as long as no write can reach `replica`. */
 function isStillValid(
-  { facts, past, situation }: StoryContext,
+  { facts, past, health }: StoryContext,
   replica: ReplicaSummary,
   { at }: SearchComparison,
 ): boolean {
-  const side = findReachableReplicas(situation, replica);
-  const isSealed = findUnreachableReplicas(situation, replica).every((outside) =>
+  const side = findReachableReplicas(health, replica);
+  const isSealed = findUnreachableReplicas(health, replica).every((outside) =>
     side.every((inside) => facts.cuts.some(({ from, to }) => from === outside.replicaId && to === inside.replicaId)),
   );
   // During playback, results can be slightly newer than the last frame.

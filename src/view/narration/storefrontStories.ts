@@ -50,11 +50,11 @@ export interface StorefrontContext {
 
 interface Propagation {
   /** The replicas that replicate writes to `server`. */
-  readonly sources: (situation: ClusterHealth, server: ReplicaSummary) => readonly ReplicaSummary[];
+  readonly sources: (health: ClusterHealth, server: ReplicaSummary) => readonly ReplicaSummary[];
   /** Describes writes that are not blocked but have not yet reached the replica `who`. */
   readonly notYet: (who: string, behind: ReplicaLag) => string;
   /** True if one of these replicas can accept writes, now or after winning an election. */
-  readonly canSave: (situation: ClusterHealth, servers: readonly ReplicaSummary[]) => boolean;
+  readonly canSave: (health: ClusterHealth, servers: readonly ReplicaSummary[]) => boolean;
 }
 
 const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
@@ -64,26 +64,26 @@ const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
       queued === 0
         ? `${who} has not applied ${formatWriteCount(entries)} yet.`
         : `${formatWriteCount(queued)} ${queued === 1 ? "is" : "are"} still on ${queued === 1 ? "its" : "their"} way to ${who}.`,
-    canSave: (situation, servers) =>
+    canSave: (health, servers) =>
       servers.some(
-        (one) => (one.role === "leader" || canWinElection(situation, one)) && canAcknowledgeWrites(situation, one),
+        (one) => (one.role === "leader" || canWinElection(health, one)) && canAcknowledgeWrites(health, one),
       ),
   },
   leaderless: {
     sources: ({ alive }, server) => alive.filter((one) => one !== server),
     notYet: (who, { entries }) => `${who} has not received ${formatWriteCount(entries)}.`,
-    canSave: (situation, servers) =>
-      assessClientAvailability(situation).some(
+    canSave: (health, servers) =>
+      assessClientAvailability(health).some(
         ({ best, canSave }) => canSave && servers.some(({ replicaId }) => replicaId === best?.replicaId),
       ),
   },
 };
 
 /** True if acknowledged writes can currently reach this replica. */
-function receivesWrites({ situation }: StoryContext, server: ReplicaSummary): boolean {
-  return PROPAGATION[kindOfCluster(situation.config)]
-    .sources(situation, server)
-    .some((source) => source === server || findReachableReplicas(situation, source).includes(server));
+function receivesWrites({ health }: StoryContext, server: ReplicaSummary): boolean {
+  return PROPAGATION[kindOfCluster(health.config)]
+    .sources(health, server)
+    .some((source) => source === server || findReachableReplicas(health, source).includes(server));
 }
 
 function describeMissingWrites(context: StoryContext, server: ReplicaSummary, behind: ReplicaLag): string {
@@ -176,12 +176,12 @@ function narrateWrongAnswer(
 }
 
 /** True if the workload generates writes and some client can write through one of these replicas. */
-function isTakingWrites({ situation, facts, run }: StoryContext, servers: readonly ReplicaSummary[]): boolean {
+function isTakingWrites({ health, facts, run }: StoryContext, servers: readonly ReplicaSummary[]): boolean {
   const isAsked = facts.clients.some(({ clientId }) =>
     servers.some(({ replicaId }) => isConnected(facts.cuts, clientId, replicaId)),
   );
   return (
-    isAsked && run.workload.writesPerSecond > 0 && PROPAGATION[kindOfCluster(run.cluster)].canSave(situation, servers)
+    isAsked && run.workload.writesPerSecond > 0 && PROPAGATION[kindOfCluster(run.cluster)].canSave(health, servers)
   );
 }
 
@@ -191,14 +191,14 @@ function suggestDuringPartition(
   server: ReplicaSummary,
   { isInstead }: StorefrontContext,
 ): StorySuggestion {
-  const { situation, facts } = context;
+  const { health, facts } = context;
   const who = nameOf(server.replicaId);
   const unheard = findWriteMissedBy(context, server);
   if (unheard !== undefined && unheard.id !== facts.question.itemId) {
     const step = createSearchButton("Search for the new write", server.replicaId, unheard.sequence);
     return { question: "What has changed since then?", step };
   }
-  const beyond = findUnreachableReplicas(situation, server).filter(isResponsive);
+  const beyond = findUnreachableReplicas(health, server).filter(isResponsive);
   if (unheard === undefined && isTakingWrites(context, beyond))
     return suggestWaitingForWrite(context, `What will ${who} miss?`, WAIT_FOR_WRITE_NOTE);
   const [other] = beyond;
@@ -213,11 +213,10 @@ function suggestDuringPartition(
 
 /** The next suggestion while the displayed answer is right. */
 function suggestNextStep(context: StoryContext, server: ReplicaSummary, watching: StorefrontContext): StorySuggestion {
-  const { situation, facts } = context;
+  const { health, facts } = context;
   const { replicaId } = server;
   const who = nameOf(replicaId);
-  if (situation.total === 1)
-    return { question: `What can clients do if ${who} dies?`, step: createKillButton(replicaId) };
+  if (health.total === 1) return { question: `What can clients do if ${who} dies?`, step: createKillButton(replicaId) };
   if (facts.cuts.length > 0) return suggestDuringPartition(context, server, watching);
   if (watching.isInstead) return { step: createAskReplicaButton("Ask the client’s own replica", undefined) };
   // The user has just seen a partition hide a product, so do not suggest the same experiment again.
@@ -244,7 +243,7 @@ function narrateCorrectAnswer(context: StoryContext, server: ReplicaSummary, wat
 /** Says whether the storefront's results are correct and why, and suggests a next step. */
 export function narrateStorefront(context: StoryContext, watching: StorefrontContext): Story {
   const { server: id, answer, waits, shop } = watching;
-  const server = context.situation.facts.replicas.find(({ replicaId }) => replicaId === id);
+  const server = context.health.facts.replicas.find(({ replicaId }) => replicaId === id);
   if (server !== undefined && waits) {
     return {
       sentence: `${nameOf(server.replicaId)} is making ${formatClientName(shop)} wait.`,

@@ -13,7 +13,7 @@ export interface StoryContext {
   readonly facts: StoryState;
   readonly run: RunConfig;
   readonly config: ClusterConfig;
-  readonly situation: ClusterHealth;
+  readonly health: ClusterHealth;
   readonly past: StoryHistory;
   readonly losses: LossCounts;
 }
@@ -24,7 +24,7 @@ export function createStoryContext(facts: StoryState, run: RunConfig): StoryCont
     facts,
     run,
     config,
-    situation: assessClusterHealth(facts, config),
+    health: assessClusterHealth(facts, config),
     past: selectStoryHistory(facts),
     losses: countLostWrites(facts),
   };

@@ -37,10 +37,10 @@ function listRemedies({ facts, dead, alive }: ClusterHealth): readonly Remedy[] 
  * Suggests the first action whose result satisfies `works`, or else any recovery action. Undefined if there is none.
  */
 export function suggestFix(
-  situation: ClusterHealth,
+  health: ClusterHealth,
   works: (after: ClusterHealth) => boolean,
 ): StorySuggestion | undefined {
-  const remedies = listRemedies(situation);
-  const best = remedies.find(({ after }) => works(assessClusterHealth(after, situation.config))) ?? remedies[0];
+  const remedies = listRemedies(health);
+  const best = remedies.find(({ after }) => works(assessClusterHealth(after, health.config))) ?? remedies[0];
   return best && { question: "How can writes resume?", step: best.step };
 }

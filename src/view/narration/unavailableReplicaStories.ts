@@ -50,12 +50,12 @@ interface UnavailableReplicas {
 }
 
 /** Groups the replicas that are unavailable to `leader` by cause. The groups do not overlap. */
-function groupUnavailable(situation: ClusterHealth, leader: ReplicaSummary): UnavailableReplicas {
-  const near = findReachableReplicas(situation, leader).filter((replica) => replica !== leader);
+function groupUnavailable(health: ClusterHealth, leader: ReplicaSummary): UnavailableReplicas {
+  const near = findReachableReplicas(health, leader).filter((replica) => replica !== leader);
   const awake = near.filter(isResponsive);
   return {
-    dead: situation.dead,
-    cutOff: findUnreachableReplicas(situation, leader),
+    dead: health.dead,
+    cutOff: findUnreachableReplicas(health, leader),
     paused: near.filter((replica) => !isResponsive(replica)),
     refusing: awake.filter(({ conditions }) => conditions.refusesWrites),
     damaged: awake.filter(({ quarantined, conditions }) => quarantined && !conditions.refusesWrites),
@@ -77,7 +77,7 @@ function describeUnavailable(away: UnavailableReplicas): string | undefined {
 }
 
 /** Explains why writes still succeed, or which clients have to wait. */
-function explainWriteAvailability({ situation, facts }: StoryContext, leader: ReplicaSummary): string {
+function explainWriteAvailability({ health, facts }: StoryContext, leader: ReplicaSummary): string {
   const who = nameOf(leader.replicaId);
   const beyond = facts.clients.filter(({ clientId }) => !isConnected(facts.cuts, clientId, leader.replicaId));
   if (beyond.length > 0) {
@@ -85,10 +85,10 @@ function explainWriteAvailability({ situation, facts }: StoryContext, leader: Re
   }
   const stranded = facts.clients.filter(({ strandedAt }) => strandedAt !== undefined);
   if (stranded.length > 0) return describeWaitingClients(stranded, facts.clients);
-  const needed = countRequiredAcks(situation, leader);
+  const needed = countRequiredAcks(health, leader);
   return needed === 1
     ? `${who} acknowledges writes without waiting for a follower.`
-    : `A write needs ${formatReplicaCount(needed)}, and ${spellNumber(countAvailableAcks(situation, leader))} are available.`;
+    : `A write needs ${formatReplicaCount(needed)}, and ${spellNumber(countAvailableAcks(health, leader))} are available.`;
 }
 
 function suggestNextStep(
@@ -105,7 +105,7 @@ function suggestNextStep(
 
 /** The story for a clean failover: the previous leader crashed, no replica has failed since, and nothing was lost. */
 function narrateFailover(
-  { situation: { dead, majority }, facts, losses, past, config }: StoryContext,
+  { health: { dead, majority }, facts, losses, past, config }: StoryContext,
   leader: ReplicaSummary,
 ): Story | undefined {
   const former = facts.lanes.leaderships.findLast(({ term }) => term < leader.term);
@@ -132,8 +132,8 @@ function narrateFailover(
 }
 
 /** True if the UI can show one more replica and a majority is available to approve it. */
-function canReplace({ facts, situation }: StoryContext): boolean {
-  const { alive, rules, total } = situation;
+function canReplace({ facts, health }: StoryContext): boolean {
+  const { alive, rules, total } = health;
   return (
     meetsQuorum(rules.membershipQuorum(), listReplicaIds(alive)) &&
     total < MAX_INTERFACE_REPLICAS &&
@@ -143,28 +143,28 @@ function canReplace({ facts, situation }: StoryContext): boolean {
 
 /** Returns undefined if every replica is available to `leader`. */
 export function narrateUnavailableReplicas(context: StoryContext, leader: ReplicaSummary): Story | undefined {
-  const { situation } = context;
-  const away = groupUnavailable(situation, leader);
+  const { health } = context;
+  const away = groupUnavailable(health, leader);
   const words = describeUnavailable(away);
   if (words === undefined) return undefined;
   const absent = Object.values(away).reduce((sum: number, who: readonly ReplicaSummary[]) => sum + who.length, 0);
-  const many = capitalize(`${spellNumber(absent)} of ${formatReplicaCount(situation.total)} are unavailable`);
-  if (!canAcknowledgeWrites(situation, leader)) {
+  const many = capitalize(`${spellNumber(absent)} of ${formatReplicaCount(health.total)} are unavailable`);
+  if (!canAcknowledgeWrites(health, leader)) {
     return {
       explains: "writeOutage",
       sentence: pickFittingHeadline(
         `Writes have stopped: ${words}.`,
         "Writes have stopped: too few replicas are available.",
       ),
-      reason: explainMissingQuorum(situation, leader),
-      ...suggestFix(situation, (after) => after.leaders.some((one) => canAcknowledgeWrites(after, one))),
+      reason: explainMissingQuorum(health, leader),
+      ...suggestFix(health, (after) => after.leaders.some((one) => canAcknowledgeWrites(after, one))),
     };
   }
   const [first] = away.cutOff;
   const old = first === undefined ? undefined : narrateStaleAnswer(context, first);
   if (old !== undefined) return old;
   const chosen = narrateFailover(context, leader);
-  const isReached = context.facts.clients.length === 0 || isReachableByClient(situation, leader);
+  const isReached = context.facts.clients.length === 0 || isReachableByClient(health, leader);
   const effect = isReached ? "Writes continue." : "No client can write.";
   const goesOn = pickFittingHeadline(`${words}. ${effect}`, `${many}. ${effect}`, effect);
   const told: Story = chosen ?? {
@@ -179,12 +179,12 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
   if (dead === undefined || absent > away.dead.length || !canReplace(context))
     return { ...told, ...suggestNextStep(context, away) };
   const { replicaId: about } = dead;
-  const isLast = situation.alive.length === countRequiredAcks(situation, leader) && situation.alive.length > 1;
+  const isLast = health.alive.length === countRequiredAcks(health, leader) && health.alive.length > 1;
   if (isGuided) {
     const note = isLast ? "One more failure would stop writes." : `${nameOf(about)} may never come back.`;
     return { ...told, ...suggestNextStep(context, away), note, otherStep: createReplaceButton(about) };
   }
-  const lastWords = `${formatReplicaNames(situation.alive)} remain. One more failure would stop writes.`;
+  const lastWords = `${formatReplicaNames(health.alive)} remain. One more failure would stop writes.`;
   return {
     ...told,
     ...(isLast && isReached && chosen === undefined ? { sentence: pickFittingHeadline(lastWords, goesOn) } : {}),

@@ -15,21 +15,21 @@ import { findWritableCoordinators } from "./leaderlessAvailability.ts";
 /** None of these considers whether a client can reach the replicas. */
 interface WriteAvailability {
   /** The replicas that can complete a write now. */
-  readonly now: (situation: ClusterHealth) => readonly ReplicaSummary[];
+  readonly now: (health: ClusterHealth) => readonly ReplicaSummary[];
   /** The replicas that could win an election and then complete writes. */
-  readonly next: (situation: ClusterHealth) => readonly ReplicaSummary[];
+  readonly next: (health: ClusterHealth) => readonly ReplicaSummary[];
   /** The replicas from which a restarted replica catches up. */
-  readonly sources: (situation: ClusterHealth) => readonly ReplicaSummary[];
+  readonly sources: (health: ClusterHealth) => readonly ReplicaSummary[];
 }
 
 const WRITE_AVAILABILITY: Readonly<Record<ClusterKind, WriteAvailability>> = {
-  led: { now: findWritableLeaders, next: electable, sources: (situation) => newestOf(findWritableLeaders(situation)) },
+  led: { now: findWritableLeaders, next: electable, sources: (health) => newestOf(findWritableLeaders(health)) },
   // Any running replica may hold hints for another, and a sharded frame does not say which does.
   leaderless: { now: findWritableCoordinators, next: () => [], sources: ({ alive }) => alive },
 };
 
-function findWritableLeaders(situation: ClusterHealth): readonly ReplicaSummary[] {
-  return situation.leaders.filter((leader) => canAcknowledgeWrites(situation, leader));
+function findWritableLeaders(health: ClusterHealth): readonly ReplicaSummary[] {
+  return health.leaders.filter((leader) => canAcknowledgeWrites(health, leader));
 }
 
 function newestOf(leaders: readonly ReplicaSummary[]): readonly ReplicaSummary[] {
@@ -38,12 +38,12 @@ function newestOf(leaders: readonly ReplicaSummary[]): readonly ReplicaSummary[]
 
 export type When = "now" | "next";
 
-export function findWritableReplicas(situation: ClusterHealth, when: When): readonly ReplicaSummary[] {
-  return WRITE_AVAILABILITY[kindOfCluster(situation.config)][when](situation);
+export function findWritableReplicas(health: ClusterHealth, when: When): readonly ReplicaSummary[] {
+  return WRITE_AVAILABILITY[kindOfCluster(health.config)][when](health);
 }
 
-export function findCatchUpSources(situation: ClusterHealth): readonly ReplicaSummary[] {
-  return WRITE_AVAILABILITY[kindOfCluster(situation.config)].sources(situation);
+export function findCatchUpSources(health: ClusterHealth): readonly ReplicaSummary[] {
+  return WRITE_AVAILABILITY[kindOfCluster(health.config)].sources(health);
 }
 
 /** `copy` as it would be after it had won the next election. */
@@ -51,14 +51,14 @@ export function asNextLeader({ facts }: ClusterHealth, copy: ReplicaSummary): Re
   return { ...copy, role: "leader", term: term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1) };
 }
 
-function electable(situation: ClusterHealth): readonly ReplicaSummary[] {
-  return situation.alive.filter(canVote).filter((one) => {
-    const voting = findReachableReplicas(situation, one).filter(canVote);
+function electable(health: ClusterHealth): readonly ReplicaSummary[] {
+  return health.alive.filter(canVote).filter((one) => {
+    const voting = findReachableReplicas(health, one).filter(canVote);
     if (voting.some(({ role }) => role === "leader")) return false;
-    return situation.rules.canFailOver(
+    return health.rules.canFailOver(
       one.replicaId,
       listReplicaIds(voting),
-      findStoringReplicas(situation, asNextLeader(situation, one)),
+      findStoringReplicas(health, asNextLeader(health, one)),
     );
   });
 }

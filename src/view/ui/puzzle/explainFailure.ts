@@ -22,13 +22,13 @@ import type { PuzzleAttempt } from "./attempts.ts";
 
 /** The cluster at the end of an attempt, and the final value of the missed metric. */
 interface FinalState {
-  readonly situation: ClusterHealth;
+  readonly health: ClusterHealth;
   /** The leader at the start of the puzzle. */
   readonly first: ReplicaSummary | undefined;
   readonly reading: number;
 }
 
-function explainNoSplitBrain({ situation: { leaders }, first }: FinalState): string {
+function explainNoSplitBrain({ health: { leaders }, first }: FinalState): string {
   if (leaders.length > 1)
     return `${formatReplicaNames(leaders)} are acting as leaders, but have not overlapped for long enough.`;
   if (leaders.length === 0) return "There is no leader now.";
@@ -40,30 +40,30 @@ function explainNoSplitBrain({ situation: { leaders }, first }: FinalState): str
     : `${who} took over, but ${before} is down. A dead replica does not count as a leader.`;
 }
 
-function explainStillAvailable({ situation }: FinalState): string {
-  const saver = situation.leaders.find(
-    (leader) => canAcknowledgeWrites(situation, leader) && isReachableByClient(situation, leader),
+function explainStillAvailable({ health }: FinalState): string {
+  const saver = health.leaders.find(
+    (leader) => canAcknowledgeWrites(health, leader) && isReachableByClient(health, leader),
   );
   if (saver === undefined) return "Writes stopped, but not for long enough.";
-  return `${nameOf(saver.replicaId)} is leader and can store writes on ${plural(countAvailableAcks(situation, saver), "replica")}, which is enough.`;
+  return `${nameOf(saver.replicaId)} is leader and can store writes on ${plural(countAvailableAcks(health, saver), "replica")}, which is enough.`;
 }
 
 /** Explains why no acknowledged write was lost. Empty if there is no clear reason. */
-function explainNoLoss({ situation, first }: FinalState): string {
-  const { config } = situation;
+function explainNoLoss({ health, first }: FinalState): string {
+  const { config } = health;
   if (acknowledgesOnMajority(config))
     return `Each write waits for ${plural(replicasToAcknowledge(config), "replica")}, which is a majority.`;
   if (first === undefined) return "";
   const who = nameOf(first.replicaId);
   if (!first.alive) return `${who} is down, so it cannot acknowledge writes.`;
-  return isReachableByClient(situation, first)
+  return isReachableByClient(health, first)
     ? ""
     : `${who} is isolated from the clients, so it has no writes to acknowledge.`;
 }
 
 function explainTooFewLosses(ending: FinalState): string {
   if (ending.reading > 0) return "Some acknowledged writes were lost, but not enough.";
-  const [leader] = ending.situation.leaders;
+  const [leader] = ending.health.leaders;
   const holds =
     leader === undefined
       ? "Nothing was lost."
@@ -71,13 +71,13 @@ function explainTooFewLosses(ending: FinalState): string {
   return `${holds} ${explainNoLoss(ending)}`.trim();
 }
 
-function explainTooManyLosses({ situation: { leaders }, reading }: FinalState): string | undefined {
+function explainTooManyLosses({ health: { leaders }, reading }: FinalState): string | undefined {
   const [leader] = leaders;
   if (leader === undefined) return undefined;
   return `${nameOf(leader.replicaId)} is now leader and is missing ${plural(reading, "acknowledged write")}. The leader’s log wins.`;
 }
 
-function explainLowGoodput({ situation: { config }, reading }: FinalState): string {
+function explainLowGoodput({ health: { config }, reading }: FinalState): string {
   if (reading > 0) return "Some searches were answered in time during the last ten seconds, but not enough.";
   const cause = config.queueTimeout
     ? "The queue timeout must leave enough time to answer."
@@ -121,7 +121,7 @@ function explainRequirement(
   if (sharded === undefined) {
     const led = lanes.leaderships.findLast((leadership) => leadership.from < from);
     const first = replicas.find(({ replicaId }) => replicaId === led?.replicaId);
-    return CAUSES.get(miss)?.({ situation: assessClusterHealth(state, cluster), first, reading });
+    return CAUSES.get(miss)?.({ health: assessClusterHealth(state, cluster), first, reading });
   }
   if (miss === "writes.lost high") {
     const early = acknowledgesAtOnce(cluster) ? " Its leaders do not wait for followers." : "";
