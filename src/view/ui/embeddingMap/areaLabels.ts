@@ -27,9 +27,9 @@ export interface AreaLabelStyle {
    * Returns each point's label, or an empty string. `reach` is the radius of the shading around a point, in CSS pixels.
    */
   readonly islandsOf: (model: MapModel, points: readonly AreaPoint[], reach: number) => readonly string[];
-  readonly sizeOf: (paper: MapPaintContext, island: string) => { readonly width: number; readonly height: number };
+  readonly sizeOf: (context: MapPaintContext, island: string) => { readonly width: number; readonly height: number };
   /** Draws the name of an island. `left` is the left end of its baseline. */
-  readonly paint: (paper: MapPaintContext, island: string, left: Point) => void;
+  readonly paint: (context: MapPaintContext, island: string, left: Point) => void;
   /** True if every island needs its name, even where it covers points. */
   readonly isNeeded: boolean;
   /** Returns a cache key for labels that can change while the viewport and layout stay the same. */
@@ -53,11 +53,12 @@ export function categoryLabelAt(model: MapModel, position: number): string {
 
 export const CATEGORY_LABEL_STYLE: AreaLabelStyle = {
   islandsOf: (model, points) => points.map(({ position }) => categoryLabelAt(model, position)),
-  sizeOf: (paper, kind) => {
-    const size = sizeOn(paper);
-    return { width: measureTextWidth(paper, kind, { size }), height: size * 1.2 * paper.unit };
+  sizeOf: (context, kind) => {
+    const size = sizeOn(context);
+    return { width: measureTextWidth(context, kind, { size }), height: size * 1.2 * context.unit };
   },
-  paint: (paper, kind, left) => paintText(paper, kind, left, { size: sizeOn(paper), colour: paper.colours.ink }),
+  paint: (context, kind, left) =>
+    paintText(context, kind, left, { size: sizeOn(context), colour: context.colours.ink }),
   isNeeded: false,
 };
 
@@ -87,7 +88,7 @@ export class AreaLabels {
 
   /** The names of the islands, with their boxes for the current zoom and position of the map, and its `reach`. */
   at(
-    paper: MapPaintContext,
+    context: MapPaintContext,
     model: MapModel,
     map: NamedMap,
     fit: MapTransform,
@@ -99,7 +100,7 @@ export class AreaLabels {
     if (this.#home !== home || this.#key !== key) {
       this.#home = home;
       this.#key = key;
-      this.#names = this.#placed(paper, model, map);
+      this.#names = this.#placed(context, model, map);
     }
     const zoomed = ({ x, y }: Point) => ({
       x: ((x - home.shiftX) / home.scaleX) * fit.scaleX + fit.shiftX,
@@ -115,24 +116,24 @@ export class AreaLabels {
         x: x + name.x - anchor.x + (middle.x - anchor.x) * stretch,
         y: y + name.y - anchor.y + (middle.y - anchor.y) * stretch,
       };
-      const box = keepLabelVisible(moved, zoomed(island), paper);
+      const box = keepLabelVisible(moved, zoomed(island), context);
       return box === undefined ? [] : { ...name, ...box };
     });
   }
 
   /** Draws the names that do not overlap the boxes in `covered`, or all if needed. With `isQuiet` they are fainter. */
-  paint(paper: MapPaintContext, names: readonly PlacedMapLabel[], covered: readonly Box[], isQuiet: boolean): void {
+  paint(context: MapPaintContext, names: readonly PlacedMapLabel[], covered: readonly Box[], isQuiet: boolean): void {
     const { paint, isNeeded } = this.#style;
-    paper.context.globalAlpha = isQuiet && !isNeeded ? 0.66 : 1;
+    context.canvas.globalAlpha = isQuiet && !isNeeded ? 0.66 : 1;
     for (const { name, ...box } of names) {
       if (!isNeeded && covered.some((other) => overlapArea(box, other) > 0)) continue;
-      paint(paper, name, { x: box.x, y: box.y + box.height * BASELINE_RATIO });
+      paint(context, name, { x: box.x, y: box.y + box.height * BASELINE_RATIO });
     }
-    paper.context.globalAlpha = 1;
+    context.canvas.globalAlpha = 1;
   }
 
   #placed(
-    paper: MapPaintContext,
+    context: MapPaintContext,
     model: MapModel,
     { home, reach, taken, standings }: NamedMap,
   ): readonly AnchoredName[] {
@@ -141,9 +142,9 @@ export class AreaLabels {
       .map((position) => ({ ...itemPixel(model.places, position, home), position }));
     const islands = this.#style.islandsOf(model, shown, reach);
     const points = shown.map(({ x, y }, at) => ({ x, y, kind: islands[at] ?? "" }));
-    const { width, height } = paper;
+    const { width, height } = context;
     const room = { width, height, reach, taken, isNeeded: this.#style.isNeeded };
-    return placeCategoryLabels(points, room, (island) => this.#style.sizeOf(paper, island)).map((name) => {
+    return placeCategoryLabels(points, room, (island) => this.#style.sizeOf(context, island)).map((name) => {
       const own = points.filter(({ kind }) => kind === name.name);
       const [anchor = centreOf(name)] = own.sort((a, b) => distanceToBox(a, name) - distanceToBox(b, name));
       return { ...name, anchor, island: centroid(own) };

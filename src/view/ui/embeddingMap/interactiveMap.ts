@@ -350,43 +350,44 @@ export class InteractiveMap {
   #paint(model: MapModel): boolean {
     const { scene, look } = this.#parts;
     const { large, listed, dropped } = scene.store.getState();
-    const { context, width, height } = this.#canvas;
-    if (!model.isLaidOut || context === null) return false;
+    const { context: canvas, width, height } = this.#canvas;
+    if (!model.isLaidOut || canvas === null) return false;
     const fit = this.#fit(model);
     const home = this.#homeFit(model);
     const { k } = this.#transform;
     const unit = this.#unit;
-    const paper: MapPaintContext = { context, colours: this.#surface.palette, width, height, unit, mark: this.#mark };
+    const context: MapPaintContext = { canvas, colours: this.#surface.palette, width, height, unit, mark: this.#mark };
     // The colour dataset has no shaded areas, unless they show shards.
     const isBare = model.isOfColours && model.shards === undefined;
     const reach = isBare ? 0 : Math.min(this.#reachOf(model) * k, 90 * unit);
     const isUnfinished = this.#canvas.paint(look.points(model), fit, this.#moves, reach);
-    look.paintBetween?.(paper, model, fit);
+    look.paintBetween?.(context, model, fit);
     const asked = look.asked(model);
     const isHeld = dropped !== undefined && dropped.vector === undefined;
     const cross = this.#cross.towards(asked?.cross, isHeld || this.#surface.isStill, model.layouts);
     const crossAt = cross && pixelAt(cross, fit);
     const standings = model.standingsOf(large);
     const named = { home, reach: this.#reachOf(model), taken: this.#taken, standings };
-    const names = this.#names.at(paper, model, named, fit, isBare ? named.reach : reach);
+    const names = this.#names.at(context, model, named, fit, isBare ? named.reach : reach);
     const taken = look.names.isNeeded ? [...this.#taken, ...names] : this.#taken;
-    const laidOut = asked && crossAt && layOutQuery(paper, model, fit, asked, crossAt, taken);
-    const pointed = this.#pointedAt(paper, model, fit);
+    const laidOut = asked && crossAt && layOutQuery(context, model, fit, asked, crossAt, taken);
+    const pointed = this.#pointedAt(context, model, fit);
     const covered = [...(laidOut?.lit ?? []), ...(pointed === undefined ? [] : [pointed])].map(({ box }) => box);
-    this.#names.paint(paper, names, covered, laidOut !== undefined);
+    this.#names.paint(context, names, covered, laidOut !== undefined);
     if (laidOut !== undefined) {
       const hasWay = asked?.isOfWords === true && k === 1;
-      if (hasWay && this.#wordsEnd !== undefined) paintQueryConnector(paper, this.#wordsEnd, laidOut.crossAt, covered);
-      paintQueryNeighbours(paper, laidOut, (item) => look.paintLit(paper, model, item));
-      paintCross(paper, laidOut.crossAt);
+      if (hasWay && this.#wordsEnd !== undefined)
+        paintQueryConnector(context, this.#wordsEnd, laidOut.crossAt, covered);
+      paintQueryNeighbours(context, laidOut, (item) => look.paintLit(context, model, item));
+      paintCross(context, laidOut.crossAt);
     }
-    if (pointed !== undefined) paintHoveredItem(paper, pointed, model.standingAt(large, pointed.position));
+    if (pointed !== undefined) paintHoveredItem(context, pointed, model.standingAt(large, pointed.position));
     // While the map moves, nobody reads the list. It is updated when the movement ends.
     if (listed === "inSight" && !this.#moves) this.#lister.request();
     return isUnfinished || this.#cross.isMoving;
   }
 
-  #pointedAt(paper: MapPaintContext, model: MapModel, fit: MapTransform) {
+  #pointedAt(context: MapPaintContext, model: MapModel, fit: MapTransform) {
     const state = this.#parts.scene.services.store.getState();
     const id = state.pointedItem ?? selectSceneItem(state);
     const position = id === undefined ? undefined : model.positions.get(id);
@@ -394,7 +395,7 @@ export class InteractiveMap {
     const note = this.#parts.look.noteOf(model, position);
     return {
       position,
-      ...layOutHoveredItem(paper, itemPixel(model.places, position, fit), model.nameAt(position), note),
+      ...layOutHoveredItem(context, itemPixel(model.places, position, fit), model.nameAt(position), note),
     };
   }
 

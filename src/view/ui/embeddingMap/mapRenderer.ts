@@ -13,9 +13,9 @@ export interface MapRenderer {
   readonly points: (model: MapModel) => MapPoints;
   readonly asked: (model: MapModel) => QueryOverlay | undefined;
   /** Draws what belongs above the points and below the search, such as the path through an approximate index. */
-  readonly paintBetween?: (paper: MapPaintContext, model: MapModel, fit: MapTransform) => void;
+  readonly paintBetween?: (context: MapPaintContext, model: MapModel, fit: MapTransform) => void;
   /** Draws one of the nearest items at the point 0, 0. */
-  readonly paintLit: (paper: MapPaintContext, model: MapModel, item: HighlightedItem) => void;
+  readonly paintLit: (context: MapPaintContext, model: MapModel, item: HighlightedItem) => void;
   readonly noteOf: (model: MapModel, position: number) => string;
 }
 
@@ -29,19 +29,19 @@ export function createReplicaMapRenderer({ store, services }: MapScene): MapRend
       const { question, comparison } = services.store.getState();
       return buildQueryOverlay(model, shown(), { question, comparison, dropped: store.getState().dropped });
     },
-    paintBetween: (paper, model, fit) => {
+    paintBetween: (context, model, fit) => {
       const { way } = services.store.getState();
       if (way !== undefined && (shown() === "all" || shown() === way.replicaId)) {
-        paintSearchPath(paper, model, fit, way);
+        paintSearchPath(context, model, fit, way);
       }
     },
-    paintLit: (paper, model, { position, tone }) => {
+    paintLit: (context, model, { position, tone }) => {
       const colour = model.reembedded.has(position)
         ? REEMBEDDED_COLOUR
         : tone === "ink"
           ? undefined
-          : paper.colours.amberText;
-      paintNeighbour(paper, model.standingAt(shown(), position), colour);
+          : context.colours.amberText;
+      paintNeighbour(context, model.standingAt(shown(), position), colour);
     },
     noteOf: (model, position) => describeItemState(model, "all", position),
   };

@@ -17,11 +17,11 @@ export interface HoveredItemLayout {
 }
 
 /** Places the item's label beside it if it fits, and otherwise above it. */
-export function layOutHoveredItem(paper: MapPaintContext, at: Point, name: string, note: string): HoveredItemLayout {
-  const { width, unit } = paper;
+export function layOutHoveredItem(context: MapPaintContext, at: Point, name: string, note: string): HoveredItemLayout {
+  const { width, unit } = context;
   const wide = Math.max(
-    measureTextWidth(paper, name, { size: NAME_SIZE }),
-    measureTextWidth(paper, note, { size: NOTE_SIZE }),
+    measureTextWidth(context, name, { size: NAME_SIZE }),
+    measureTextWidth(context, note, { size: NOTE_SIZE }),
   );
   const beside = [at.x + 22 * unit, at.x - 22 * unit - wide].find((left) => left >= 4 && left + wide <= width - 4);
   const x = beside ?? Math.max(4, Math.min(at.x - wide / 2, width - 4 - wide));
@@ -32,19 +32,19 @@ export function layOutHoveredItem(paper: MapPaintContext, at: Point, name: strin
 
 /** Paints the item's icon, a ring around it and its label. */
 export function paintHoveredItem(
-  paper: MapPaintContext,
+  context: MapPaintContext,
   { at, name, note, box }: HoveredItemLayout,
   holding: ReplicaItemState,
 ): void {
-  const { context, colours, unit, mark } = paper;
-  context.translate(at.x, at.y);
-  paintStateIcon(context, holding, SIGN * mark, colours);
-  context.translate(-at.x, -at.y);
-  context.strokeStyle = colours.ink;
-  context.lineWidth = 2 * unit;
-  context.beginPath();
-  context.arc(at.x, at.y, RING * mark, 0, 2 * Math.PI);
-  context.stroke();
-  paintText(paper, name, { x: box.x, y: box.y + 18 * unit }, { size: NAME_SIZE });
-  if (note !== "") paintText(paper, note, { x: box.x, y: box.y + 38 * unit }, { size: NOTE_SIZE, weight: 500 });
+  const { canvas, colours, unit, mark } = context;
+  canvas.translate(at.x, at.y);
+  paintStateIcon(canvas, holding, SIGN * mark, colours);
+  canvas.translate(-at.x, -at.y);
+  canvas.strokeStyle = colours.ink;
+  canvas.lineWidth = 2 * unit;
+  canvas.beginPath();
+  canvas.arc(at.x, at.y, RING * mark, 0, 2 * Math.PI);
+  canvas.stroke();
+  paintText(context, name, { x: box.x, y: box.y + 18 * unit }, { size: NAME_SIZE });
+  if (note !== "") paintText(context, note, { x: box.x, y: box.y + 38 * unit }, { size: NOTE_SIZE, weight: 500 });
 }

@@ -19,13 +19,13 @@ interface Place {
   readonly at: Point;
 }
 
-function line(context: CanvasRenderingContext2D, places: readonly Place[]): void {
-  context.beginPath();
-  for (const { at } of places) context.lineTo(at.x, at.y);
-  context.stroke();
+function line(canvas: CanvasRenderingContext2D, places: readonly Place[]): void {
+  canvas.beginPath();
+  for (const { at } of places) canvas.lineTo(at.x, at.y);
+  canvas.stroke();
 }
 
-function nameLayers(paper: MapPaintContext, descent: readonly Place[]): void {
+function nameLayers(context: MapPaintContext, descent: readonly Place[]): void {
   const named: Point[] = [];
   for (const [position, { layer, at }] of descent.entries()) {
     if (descent[position - 1]?.layer === layer) continue;
@@ -33,45 +33,45 @@ function nameLayers(paper: MapPaintContext, descent: readonly Place[]): void {
     if (named.some((other) => Math.abs(other.x - x) < 4 * MIN_LABEL_GAP_PX && Math.abs(other.y - y) < MIN_LABEL_GAP_PX))
       continue;
     named.push(at);
-    paintText(paper, `layer ${layer}`, { x: x + NODE + 4, y: y + NODE + 12 }, { size: 13, weight: 450 });
+    paintText(context, `layer ${layer}`, { x: x + NODE + 4, y: y + NODE + 12 }, { size: 13, weight: 450 });
   }
 }
 
 export function paintSearchPath(
-  paper: MapPaintContext,
+  context: MapPaintContext,
   model: MapModel,
   fit: MapTransform,
   { steps }: SearchPath,
 ): void {
-  const { context, colours } = paper;
+  const { canvas, colours } = context;
   const places = steps.flatMap(({ layer, id }): Place[] => {
     const position = model.positions.get(id);
     return position === undefined ? [] : [{ layer, at: itemPixel(model.places, position, fit) }];
   });
   const lowest = places.findIndex(({ layer }) => layer === 0);
   const descent = places.slice(0, lowest + 1);
-  context.setLineDash([]);
-  context.lineJoin = "round";
+  canvas.setLineDash([]);
+  canvas.lineJoin = "round";
   for (const [colour, width] of [
     [colours.surface, 5],
     [colours.ink, 2],
   ] as const) {
-    context.strokeStyle = colour;
-    context.lineWidth = width;
-    line(context, descent);
+    canvas.strokeStyle = colour;
+    canvas.lineWidth = width;
+    line(canvas, descent);
   }
-  context.lineWidth = 1.5;
-  context.strokeStyle = colours.ink;
-  context.fillStyle = colours.surface;
+  canvas.lineWidth = 1.5;
+  canvas.strokeStyle = colours.ink;
+  canvas.fillStyle = colours.surface;
   for (const { at } of places.slice(1)) {
-    context.beginPath();
-    context.arc(at.x, at.y, NODE, 0, 2 * Math.PI);
-    context.fill();
-    context.stroke();
+    canvas.beginPath();
+    canvas.arc(at.x, at.y, NODE, 0, 2 * Math.PI);
+    canvas.fill();
+    canvas.stroke();
   }
   const [entry] = places;
   if (entry === undefined) return;
-  context.fillStyle = colours.ink;
-  context.fillRect(entry.at.x - ENTRY, entry.at.y - ENTRY, 2 * ENTRY, 2 * ENTRY);
-  nameLayers(paper, descent);
+  canvas.fillStyle = colours.ink;
+  canvas.fillRect(entry.at.x - ENTRY, entry.at.y - ENTRY, 2 * ENTRY, 2 * ENTRY);
+  nameLayers(context, descent);
 }

@@ -88,13 +88,15 @@ export class ShardMapRenderer implements MapRenderer {
     this.#scene = scene;
     this.names = {
       islandsOf: (model, points, reach) => this.#regionsOf(model, points, reach),
-      sizeOf: (paper, region) => {
-        const kinds = this.#kindsBeside(region, paper);
+      sizeOf: (context, region) => {
+        const kinds = this.#kindsBeside(region, context);
         const more =
-          kinds === "" ? 0 : LABEL_SIZES.gap * paper.unit + measureTextWidth(paper, kinds, { size: LABEL_SIZES.kinds });
-        return { width: discSize(paper) + more, height: discSize(paper) };
+          kinds === ""
+            ? 0
+            : LABEL_SIZES.gap * context.unit + measureTextWidth(context, kinds, { size: LABEL_SIZES.kinds });
+        return { width: discSize(context) + more, height: discSize(context) };
       },
-      paint: (paper, region, left) => this.#paintName(paper, region, left),
+      paint: (context, region, left) => this.#paintName(context, region, left),
       isNeeded: true,
       keyOf: () => `${this.#store?.isNear} ${this.#store?.hasKey}`,
     };
@@ -164,12 +166,12 @@ export class ShardMapRenderer implements MapRenderer {
   }
 
   /** A neighbour in a shard that was not queried gets a double ring, since it is neither stale nor lost. */
-  paintLit(paper: MapPaintContext, _: MapModel, { tone, note }: HighlightedItem): void {
+  paintLit(context: MapPaintContext, _: MapModel, { tone, note }: HighlightedItem): void {
     if (tone !== "ink" || note === "") {
-      paintNeighbour(paper, tone === "ink" ? "held" : "missing");
+      paintNeighbour(context, tone === "ink" ? "held" : "missing");
       return;
     }
-    const { context, colours, mark } = paper;
+    const { canvas, colours, mark } = context;
     for (const [radius, colour] of [
       [RINGS.outer + 2, colours.surface],
       [RINGS.outer, colours.ink],
@@ -177,10 +179,10 @@ export class ShardMapRenderer implements MapRenderer {
       [RINGS.inner, colours.ink],
       [RINGS.inner - RINGS.line, colours.surface],
     ] as const) {
-      context.fillStyle = colour;
-      context.beginPath();
-      context.arc(0, 0, radius * mark, 0, 2 * Math.PI);
-      context.fill();
+      canvas.fillStyle = colour;
+      canvas.beginPath();
+      canvas.arc(0, 0, radius * mark, 0, 2 * Math.PI);
+      canvas.fill();
     }
   }
 
@@ -223,26 +225,26 @@ export class ShardMapRenderer implements MapRenderer {
   }
 
   /** Draws the letter of a region on a disc, which is hollow if the search does not ask it, and its categories. */
-  #paintName(paper: MapPaintContext, region: string, { x, y }: Point): void {
-    const { context, colours, unit } = paper;
+  #paintName(context: MapPaintContext, region: string, { x, y }: Point): void {
+    const { canvas, colours, unit } = context;
     const shard = this.#named.get(region)?.shard ?? 0;
     const isAsked = this.#store?.search?.asked.includes(shard) ?? true;
-    const size = discSize(paper);
+    const size = discSize(context);
     const middle = { x: x + size / 2, y: y - BASELINE_RATIO * size + size / 2 };
-    context.beginPath();
-    context.arc(middle.x, middle.y, size / 2 - unit, 0, 2 * Math.PI);
-    context.fillStyle = isAsked ? shardColour(shard) : colours.surface;
-    context.fill();
-    context.strokeStyle = shardColour(shard);
-    context.lineWidth = 2 * unit;
-    context.stroke();
-    context.font = `750 ${Math.round(LETTER_SHARE * size)}px ${colours.font}`;
-    context.fillStyle = isAsked ? SHARD_TEXT_COLOUR : colours.ink3;
-    context.textAlign = "center";
-    context.fillText(shardName(shard), middle.x, middle.y + 0.36 * LETTER_SHARE * size);
-    context.textAlign = "left";
+    canvas.beginPath();
+    canvas.arc(middle.x, middle.y, size / 2 - unit, 0, 2 * Math.PI);
+    canvas.fillStyle = isAsked ? shardColour(shard) : colours.surface;
+    canvas.fill();
+    canvas.strokeStyle = shardColour(shard);
+    canvas.lineWidth = 2 * unit;
+    canvas.stroke();
+    canvas.font = `750 ${Math.round(LETTER_SHARE * size)}px ${colours.font}`;
+    canvas.fillStyle = isAsked ? SHARD_TEXT_COLOUR : colours.ink3;
+    canvas.textAlign = "center";
+    canvas.fillText(shardName(shard), middle.x, middle.y + 0.36 * LETTER_SHARE * size);
+    canvas.textAlign = "left";
     const left = { x: x + size + LABEL_SIZES.gap * unit, y: middle.y + 0.36 * LABEL_SIZES.kinds * unit };
     const type = { size: LABEL_SIZES.kinds, weight: isAsked ? 600 : 450, colour: isAsked ? colours.ink : colours.ink3 };
-    paintText(paper, this.#kindsBeside(region, paper), left, type);
+    paintText(context, this.#kindsBeside(region, context), left, type);
   }
 }
