@@ -36,7 +36,7 @@ const workerServices = {
   planScenes: planInWorker,
   planMany: planManyInWorker,
   measureStores: measureShardingInWorker,
-  measureTurns: measureExercisesInWorker,
+  measureExercises: measureExercisesInWorker,
   judgePuzzle: judgePuzzleInWorker,
   readElsewhere: readFileInWorker,
 };

@@ -116,11 +116,11 @@ it("simulates each submission once, keeps a phone's first one, and hides results
   const press = { action: 0, step: 20 };
   recordSubmissions(store, rosterOf(turn().id, [press, press]));
   recordSubmissions(store, rosterOf(turn().id, [{ action: 2, step: 0 }]));
-  const measureTurns = vi.fn(measureExercisesInline);
-  const stop = computeExerciseOutcomes({ store, measureTurns });
+  const measureExercises = vi.fn(measureExercisesInline);
+  const stop = computeExerciseOutcomes({ store, measureExercises });
   await vi.waitFor(() => expect(groupExerciseResults(turn())).toMatchObject([{ press, runs: 2 }]));
   stop();
-  expect(measureTurns.mock.calls.map(([runs]) => runs.length)).toEqual([1 + getSampleSubmissions(turn()).length]);
+  expect(measureExercises.mock.calls.map(([runs]) => runs.length)).toEqual([1 + getSampleSubmissions(turn()).length]);
   expect(buildLectureView(store.getState())).toMatchObject({
     title: turn().task,
     actions: offered().actions.map(({ say }) => say),
@@ -154,12 +154,12 @@ it("keeps its submissions and stays closed after a reload", () => {
 
 it("reports a simulation failure only once", async () => {
   const { store } = setUpExercise();
-  const measureTurns = vi.fn(() => Promise.reject(new Error("no thread")));
-  const stop = computeExerciseOutcomes({ store, measureTurns });
+  const measureExercises = vi.fn(() => Promise.reject(new Error("no thread")));
+  const stop = computeExerciseOutcomes({ store, measureExercises });
   await vi.waitFor(() => expect(store.getState().notice?.text).toContain("no thread"));
   store.getState().leaveNotice();
   stop();
-  expect(measureTurns).toHaveBeenCalledTimes(1);
+  expect(measureExercises).toHaveBeenCalledTimes(1);
 });
 
 it("compares the actions at equal times, whenever the students took them", () => {

@@ -30,7 +30,7 @@ export const inlineServices = {
   planScenes: planInline,
   planMany: planManyInline,
   measureStores: measureScalingInline,
-  measureTurns: measureExercisesInline,
+  measureExercises: measureExercisesInline,
   judgePuzzle: judgePuzzleInline,
   readElsewhere: readFileInline,
 };

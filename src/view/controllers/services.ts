@@ -19,7 +19,7 @@ export interface AppServices {
   readonly planScenes: PlanScenes;
   readonly planMany: PlanMany;
   readonly measureStores: MeasureCapacities;
-  readonly measureTurns: MeasureExercises;
+  readonly measureExercises: MeasureExercises;
   readonly judgePuzzle: JudgePuzzle;
   /** Parses a user's file in a worker. */
   readonly readElsewhere: ReadFileInWorker;

@@ -38,7 +38,7 @@ const services = {
   planScenes: planInWorker,
   measureStores: measureShardingInWorker,
   planMany: planManyInWorker,
-  measureTurns: measureExercisesInWorker,
+  measureExercises: measureExercisesInWorker,
   judgePuzzle: judgePuzzleInWorker,
   readElsewhere: readFileInWorker,
 };

@@ -41,7 +41,7 @@ export function recordSubmissions(store: ViewStore, { turn: id, phones }: Roster
 }
 
 /** Simulates submissions as they arrive. Returns a function that stops doing so. */
-export function computeExerciseOutcomes(services: Pick<AppServices, "store" | "measureTurns">): () => void {
+export function computeExerciseOutcomes(services: Pick<AppServices, "store" | "measureExercises">): () => void {
   const { store } = services;
   let isBusy = false;
   /** A failure is reported once, and retried on the next submission or reveal. */
@@ -56,7 +56,7 @@ export function computeExerciseOutcomes(services: Pick<AppServices, "store" | "m
     isBusy = true;
     const found = await notifyOnError(services, () => {
       const runs = due.map(([, press]) => inputsWithPress(placed, press));
-      return services.measureTurns(runs, toMeasurementPlan(placed));
+      return services.measureExercises(runs, toMeasurementPlan(placed));
     });
     isBusy = false;
     failedAt = found === undefined ? stateOf(turn) : "";

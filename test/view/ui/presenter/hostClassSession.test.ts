@@ -29,7 +29,7 @@ async function hostExercise() {
   services.store.setState({ presenting });
   vi.stubGlobal("window", new EventTarget());
   const send = vi.spyOn(ClassServerConnection.prototype, "send");
-  const stop = hostClassSession({ ...services, measureTurns: async () => [] });
+  const stop = hostClassSession({ ...services, measureExercises: async () => [] });
   onTestFinished(() => {
     stop();
     send.mockRestore();
