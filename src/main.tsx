@@ -38,7 +38,7 @@ const workerServices = {
   measureStores: measureShardingInWorker,
   measureExercises: measureExercisesInWorker,
   judgePuzzle: judgePuzzleInWorker,
-  readElsewhere: readFileInWorker,
+  readFileInWorker,
 };
 
 /** How long each startup step waits for the run requested in the URL. */

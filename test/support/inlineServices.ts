@@ -32,5 +32,5 @@ export const inlineServices = {
   measureStores: measureScalingInline,
   measureExercises: measureExercisesInline,
   judgePuzzle: judgePuzzleInline,
-  readElsewhere: readFileInline,
+  readFileInWorker: readFileInline,
 };

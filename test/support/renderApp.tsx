@@ -62,7 +62,7 @@ const compareInline: OpenComparison = (order) => {
 
 interface RenderAppOptions
   extends FakeSessionOptions,
-    Partial<Pick<AppServices, "openComparison" | "planScenes" | "measureStores" | "readElsewhere">> {
+    Partial<Pick<AppServices, "openComparison" | "planScenes" | "measureStores" | "readFileInWorker">> {
   /** "all" shows every control, as pressing I does. "plain" shows the first-visit view. */
   readonly shows?: "all" | "plain";
   /** Renders only this component. The stage alone is five times faster than the whole page. */
@@ -95,7 +95,7 @@ export async function renderApp(parts: RenderAppOptions = {}) {
     ...inlineServices,
     planScenes: parts.planScenes ?? inlineServices.planScenes,
     measureStores: parts.measureStores ?? inlineServices.measureStores,
-    readElsewhere: parts.readElsewhere ?? inlineServices.readElsewhere,
+    readFileInWorker: parts.readFileInWorker ?? inlineServices.readFileInWorker,
   };
   const collector = new FrameCollector();
   const apply = createFrameApplier(services.store);

@@ -22,5 +22,5 @@ export interface AppServices {
   readonly measureExercises: MeasureExercises;
   readonly judgePuzzle: JudgePuzzle;
   /** Parses a user's file in a worker. */
-  readonly readElsewhere: ReadFileInWorker;
+  readonly readFileInWorker: ReadFileInWorker;
 }

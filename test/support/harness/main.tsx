@@ -40,7 +40,7 @@ const services = {
   planMany: planManyInWorker,
   measureExercises: measureExercisesInWorker,
   judgePuzzle: judgePuzzleInWorker,
-  readElsewhere: readFileInWorker,
+  readFileInWorker,
 };
 services.store.setState({ theme: query.get("theme") === "dark" ? "dark" : "light" });
 services.store.getState().showAll(query.get("show") === "all", true);

@@ -20,7 +20,7 @@ async function aPage() {
   const openComparison: AppServices["openComparison"] = () => {
     throw new Error("nothing is compared here");
   };
-  const readElsewhere: AppServices["readElsewhere"] = () => {
+  const readFileInWorker: AppServices["readFileInWorker"] = () => {
     throw new Error("nothing is read here");
   };
   const services: AppServices = {
@@ -29,7 +29,7 @@ async function aPage() {
     store: createViewStore(),
     openComparison,
     ...inlineServices,
-    readElsewhere,
+    readFileInWorker,
   };
   const pictures = async (until: Promise<unknown>) => {
     let isDone = false;

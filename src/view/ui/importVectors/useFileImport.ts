@@ -68,7 +68,7 @@ const NO_CHOICES: FileChoices = {};
 
 /** Reads the file in `request`, or one that the user picks. Closing the dialog cancels the read. */
 export function useFileImport(request: VectorImportRequest | undefined): FileImport {
-  const { readElsewhere } = useServices();
+  const { readFileInWorker } = useServices();
   const wanted = request?.wanted?.data;
   const [phase, setPhase] = useState<ImportPhase>({ kind: "choose" });
   const [choices, setChoices] = useState<FileChoices>(NO_CHOICES);
@@ -89,7 +89,7 @@ export function useFileImport(request: VectorImportRequest | undefined): FileImp
     setPhase({ kind: "reading", name: file.name, share: undefined });
     const digest = wanted?.digest;
     const asked = digest === undefined ? chosen : { ...chosen, wanted: digest };
-    const begun = readElsewhere(file.file, file.name, asked, (share) => {
+    const begun = readFileInWorker(file.file, file.name, asked, (share) => {
       if (reading.current === begun) setPhase({ kind: "reading", name: file.name, share });
     });
     reading.current = begun;

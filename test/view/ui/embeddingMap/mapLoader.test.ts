@@ -71,7 +71,7 @@ async function openFeed(holdings: Holdings = two, frame: Partial<Frame> = {}) {
     openComparison: () => {
       throw new Error("nobody compares");
     },
-    readElsewhere: () => {
+    readFileInWorker: () => {
       throw new Error("nobody reads");
     },
   };

@@ -160,12 +160,12 @@ describe("the import dialog", () => {
 
   it("offers samples of a file that is too large", async () => {
     const asked: FileChoices[] = [];
-    const readElsewhere: ReadFileInWorker = (_file, _name, choices) => {
+    const readFileInWorker: ReadFileInWorker = (_file, _name, choices) => {
       asked.push(choices);
       const problem = { message: "Too many.", samples: [{ first: 12_500 }, { every: 5 }] };
       return { result: Promise.resolve({ ok: false, problem }), cancel: () => undefined };
     };
-    const app = await renderApp({ readElsewhere });
+    const app = await renderApp({ readFileInWorker });
     const dialog = await openDialog(app);
     await choose(app, jsonLines());
     await app.user.click(await dialog.findByRole("button", { name: "Import the first 12,500 rows" }));
@@ -177,14 +177,14 @@ describe("the import dialog", () => {
     let settle: (result: DataFileResult) => void = () => undefined;
     let tell: (share: number) => void = () => undefined;
     let cancelled = 0;
-    const readElsewhere: ReadFileInWorker = (_file, _name, _choices, onProgress) => {
+    const readFileInWorker: ReadFileInWorker = (_file, _name, _choices, onProgress) => {
       tell = onProgress;
       const result = new Promise<DataFileResult>((resolve) => {
         settle = resolve;
       });
       return { result, cancel: () => (cancelled += 1) };
     };
-    const app = await renderApp({ readElsewhere });
+    const app = await renderApp({ readFileInWorker });
     const dialog = await openDialog(app);
     await choose(app, jsonLines());
     expect(await dialog.findByText(/Reading items\.jsonl…/)).toBeVisible();
@@ -204,11 +204,11 @@ describe("the import dialog", () => {
   it("defaults to three replicas for a large file, with an option to keep more", async () => {
     const small = await readVectorTable("big.npy", sampleNumpyFile());
     const table = { ...small, data: { ...small.data, rows: 50_000, dimension: 384 } };
-    const readElsewhere: ReadFileInWorker = () => ({
+    const readFileInWorker: ReadFileInWorker = () => ({
       result: Promise.resolve({ ok: true, table, norms: new Float64Array([1]) }),
       cancel: () => undefined,
     });
-    const app = await renderApp({ frame: aFrame({ config: aConfig(5) }), readElsewhere });
+    const app = await renderApp({ frame: aFrame({ config: aConfig(5) }), readFileInWorker });
     const dialog = await openDialog(app);
     await choose(app, jsonLines("big.npy", "x"));
     expect(await dialog.findByText(/^Memory with 3 replicas$/)).toBeVisible();
