@@ -9,7 +9,7 @@ export const EVENT_TYPES = ["invoke", "ok", "fail", "info"] as const satisfies r
 
 /** An invalid line in a history. The message is shown to the user. */
 export class HistoryParseError extends Error {
-  override readonly name = "WrongLine";
+  override readonly name = "HistoryParseError";
   readonly line: number;
 
   constructor(line: number, message: string) {
