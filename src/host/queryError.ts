@@ -1,4 +1,4 @@
 /** A query about the run cannot be answered. The message is shown to the user. */
 export class QueryError extends Error {
-  override readonly name = "QuestionError";
+  override readonly name = "QueryError";
 }
