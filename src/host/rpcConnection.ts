@@ -9,7 +9,7 @@ type DisconnectReason = "broken" | "silent" | "closed";
 
 /** The connection ended before the call was answered. */
 export class RpcError extends Error {
-  override readonly name = "LineError";
+  override readonly name = "RpcError";
   readonly end: DisconnectReason;
 
   constructor(end: DisconnectReason, message: string) {
