@@ -47,7 +47,7 @@ export function createBrowserPlatform(): RunSaverPlatform {
 
 /** Thrown when a saved run needs a vector file that has not been imported. */
 export class MissingVectorsError extends Error {
-  override readonly name = "WantedError";
+  override readonly name = "MissingVectorsError";
   readonly wanted: RequiredDataset;
 
   constructor(message: string, wanted: RequiredDataset) {
