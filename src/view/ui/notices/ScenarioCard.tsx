@@ -14,25 +14,25 @@ export function ScenarioCard() {
   if (lesson === undefined) return null;
   const hide = () => services.store.setState({ hidesLesson: true });
   return (
-    <aside className="card lesson rows gap-0 one-column box pad-y-1 pad-x-2" aria-label="Lesson">
+    <aside className="card scenario-card rows gap-0 one-column box pad-y-1 pad-x-2" aria-label="Lesson">
       <div className="row apart">
         <button
           type="button"
           className="row strong grow narrow target"
           aria-expanded={isOpen}
-          aria-controls="lesson-about"
+          aria-controls="scenario-card-about"
           onClick={() => setOpen(!isOpen)}
         >
           <span className={isOpen ? undefined : "one-line"}>{lesson.title}</span>
           {isOpen ? <ChevronDown size={16} aria-hidden="true" /> : <ChevronUp size={16} aria-hidden="true" />}
         </button>
-        <div className="lesson-buttons row">
+        <div className="scenario-card-buttons row">
           <Button onClick={() => void leaveLessons(services)}>Leave lesson</Button>
           <IconButton className="fixed" name="Dismiss this note" Icon={X} size={16} onClick={hide} />
         </div>
       </div>
       {isOpen ? (
-        <p className="lesson-about quiet scroller pad-x-1" id="lesson-about">
+        <p className="scenario-card-about quiet scroller pad-x-1" id="scenario-card-about">
           {lesson.about}
         </p>
       ) : null}
