@@ -24,7 +24,7 @@ async function openAtWhatIf(page: Page, name: string): Promise<void> {
     if ((await page.locator(".course[data-step=answered]").count()) > 0) break;
     const before = await page.locator(".course-title").innerText();
     await onwards.click();
-    await expect(page.locator(".course-told")).not.toHaveText(before);
+    await expect(page.locator(".course-narration")).not.toHaveText(before);
   }
   await expect(inSentence(page).first()).toBeVisible();
 }

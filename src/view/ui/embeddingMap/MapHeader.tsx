@@ -38,7 +38,7 @@ interface MapHeaderProps {
 export function MapHeader({ title: [first, second], hint }: MapHeaderProps) {
   const isOwn = useView(hasOwnData);
   return (
-    <div className="map-told" data-over="">
+    <div className="map-narration" data-over="">
       <h2 className="map-title bold">
         {first} <span className="block">{second}</span>
       </h2>
@@ -104,7 +104,7 @@ export function ClusterMapHeader({ scene }: { readonly scene: MapScene }) {
 export function LessonMapHeader({ scene }: { readonly scene: MapScene }) {
   const text = useView((state) => state.question.text);
   return (
-    <div className="map-told" data-told="" data-over="">
+    <div className="map-narration" data-told="" data-over="">
       <p className="map-hint large strong" id={MAP_HINT_ID}>
         <span>{text === "" ? "" : `“${text}”`}</span>
       </p>

@@ -41,7 +41,7 @@ export function LessonPanel({ name, step, place = "", covers = false, head, told
   return (
     <section className="course column breaks tall low" aria-label={name} data-step={step}>
       <div className="row gap-1 fixed target">{head}</div>
-      <div className="course-told scroller rows gap-3" ref={text}>
+      <div className="course-narration scroller rows gap-3" ref={text}>
         {told}
         <span className="course-end" ref={end} />
       </div>

@@ -31,7 +31,7 @@ function defaultTitle(isNear: boolean): readonly [string, string] {
 function LessonSearchSummary({ search, words }: { readonly search: ShardMapSearch; readonly words: string }) {
   const [first, second] = formatShardMapTitle(search);
   return (
-    <div className="map-told map-result box large pad-x-3 pad-y-2" data-over="">
+    <div className="map-narration map-result box large pad-x-3 pad-y-2" data-over="">
       <p className="bold">{words === "" ? "A recent search" : `Search: “${words}”`}</p>
       <h2>
         {first} <span className="block">{second}</span>

@@ -57,7 +57,7 @@ function createOpeningText(): HTMLElement {
     "steps",
     createElement(
       "div",
-      "steps-told",
+      "steps-narration",
       createElement("h2", "steps-sentence", sentence),
       createElement("p", "steps-reason", reason),
     ),

@@ -60,7 +60,7 @@ export function StoryLayout({ story, below, instead }: StoryLayoutProps) {
   usePublishStory(instead === undefined ? story : { sentence, reason });
   return (
     <section className="steps" aria-label="What happens" ref={keepTextFitted}>
-      <div className="steps-told">
+      <div className="steps-narration">
         <WhatIfAnswer title="steps-sentence" more="steps-reason">
           <h2 className="steps-sentence">{sentence}</h2>
           <p className="steps-reason">
