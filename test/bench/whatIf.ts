@@ -17,7 +17,7 @@ async function openAtWhatIf(page: Page, address: string): Promise<number> {
   page.setDefaultTimeout(SLOW_STEP_TIMEOUT_MS);
   await page.goto(address);
   // The next lesson worker to start does the precomputation, so its lifetime is the duration.
-  await page.locator(".course[data-step=said]").waitFor();
+  await page.locator(".lesson[data-step=said]").waitFor();
   const computed = page
     .waitForEvent("worker", (worker) => worker.evaluate(() => self.name === "lesson"))
     .then(async (worker) => {
@@ -27,9 +27,9 @@ async function openAtWhatIf(page: Page, address: string): Promise<number> {
     });
   await page.waitForFunction(
     () => {
-      if (document.querySelector(".course[data-step=answered]") !== null)
+      if (document.querySelector(".lesson[data-step=answered]") !== null)
         return document.querySelector(".drag") !== null;
-      const buttons = [...document.querySelectorAll<HTMLElement>(".course-act button")];
+      const buttons = [...document.querySelectorAll<HTMLElement>(".lesson-actions button")];
       buttons.find(({ innerText }) => /^(Next|Just watch|Skip to)/.test(innerText))?.click();
       return false;
     },

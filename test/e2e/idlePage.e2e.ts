@@ -161,7 +161,7 @@ test("Compare shows placeholders, draws its runs and is then idle", { tag: "@lon
 
 test("a lesson is idle at its question, also when it is presented", { tag: "@long" }, async ({ page }) => {
   await page.goto("./?lesson=far-copy");
-  await expect(page.locator(".course[data-step]")).toBeVisible();
+  await expect(page.locator(".lesson[data-step]")).toBeVisible();
   await expectIdle(page);
   await page.keyboard.press("f");
   await expect(page.locator("html")).toHaveAttribute("data-presenter");

@@ -8,7 +8,7 @@ import { expect, test } from "./fixtures.ts";
 
 const editor = (page: Page) => page.getByRole("dialog", { name: "My lesson" });
 const lessonPanel = (page: Page) => page.getByRole("region", { name: "Lesson", exact: true });
-const title = (page: Page) => page.locator(".course-title");
+const title = (page: Page) => page.locator(".lesson-title");
 
 const SAYS = "The leader hears from two followers.";
 const BECAUSE = "it has the lowest number.";
@@ -105,5 +105,5 @@ test("a lesson file on the same site opens by URL and wraps very long words", as
   await expect(lessonPanel(page).getByText(`scene 1 of ${file.scenes.length}`)).toBeAttached();
   await expect(title(page)).toHaveText(word);
   expect(await title(page).evaluate((words) => words.scrollWidth - words.clientWidth)).toBe(0);
-  expect(await page.locator(".course").evaluate((card) => card.scrollWidth - card.clientWidth)).toBe(0);
+  expect(await page.locator(".lesson").evaluate((card) => card.scrollWidth - card.clientWidth)).toBe(0);
 });

@@ -9,7 +9,7 @@ import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
 
 const lessonPanel = (page: Page) => page.getByRole("region", { name: "Lesson" });
-const words = (page: Page) => lessonPanel(page).page().locator(".course-title");
+const words = (page: Page) => lessonPanel(page).page().locator(".lesson-title");
 const NEXT = { name: "Next", exact: true };
 
 /** Skips to the next stop and returns what kind of stop it is. */
@@ -227,7 +227,7 @@ test.describe("on a phone", () => {
     await expect(
       lessonPanel(page).getByRole("row", { name: /^Red trail shoe.*89\.00.*lost: €59\.00/ }),
     ).toBeInViewport();
-    const more = page.locator(".course-act[data-more]");
+    const more = page.locator(".lesson-actions[data-more]");
     for (const size of [
       { width: 844, height: 390 },
       { width: 360, height: 640 },

@@ -12,8 +12,8 @@ export async function playUntil(page: Page, goal: Locator): Promise<void> {
       expect(await onwards.or(goal).count()).toBeGreaterThan(0);
     }).toPass();
     if (await goal.isVisible()) return;
-    const before = await page.locator(".course-narration").textContent();
+    const before = await page.locator(".lesson-narration").textContent();
     await onwards.click();
-    await expect(page.locator(".course-narration")).not.toHaveText(before ?? "");
+    await expect(page.locator(".lesson-narration")).not.toHaveText(before ?? "");
   }
 }

@@ -43,7 +43,7 @@ test("the lesson's sandbox keeps and narrates the diagram, which fits a phone an
   await playUntil(page, page.getByRole("heading", { name: /drops the backlog/ }));
   await page.getByRole("button", { name: "What if…" }).click();
   await page.getByRole("button", { name: /Kill r1/ }).click();
-  await expect(page.locator(".course-narration")).toContainText("The replicas drop searches");
+  await expect(page.locator(".lesson-narration")).toContainText("The replicas drop searches");
   await expect(page.getByRole("button", { name: "Restart r1" })).toBeVisible();
   const diagram = page.getByRole("region", { name: "Queues and load" });
   await expect(diagram.locator(".overload-remedy")).toHaveText(["backoff", "retry budget", "queue timeout"]);

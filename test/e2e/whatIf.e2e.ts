@@ -21,10 +21,10 @@ async function openAtWhatIf(page: Page, name: string): Promise<void> {
     await expect(onwards.or(way)).toBeVisible();
     await skipAhead(page, "Enter");
     await expect(onwards).toBeVisible();
-    if ((await page.locator(".course[data-step=answered]").count()) > 0) break;
-    const before = await page.locator(".course-title").innerText();
+    if ((await page.locator(".lesson[data-step=answered]").count()) > 0) break;
+    const before = await page.locator(".lesson-title").innerText();
     await onwards.click();
-    await expect(page.locator(".course-narration")).not.toHaveText(before);
+    await expect(page.locator(".lesson-narration")).not.toHaveText(before);
   }
   await expect(inSentence(page).first()).toBeVisible();
 }
@@ -53,7 +53,7 @@ test("a value follows the mouse and keyboard without changing the lesson's run",
   await page.mouse.up();
   expect(await boxOf(inSentence(page).first())).toEqual(place);
   await expect(page.getByRole("slider", { name: "One-way latency to r3" })).toHaveAttribute("aria-valuetext", "40 ms");
-  await expectAccessible(page, "a number that was moved", { within: ".course" });
+  await expectAccessible(page, "a number that was moved", { within: ".lesson" });
 
   await page.keyboard.press("Escape");
   await expect(page.getByRole("img", { name: /Acknowledged after 53 ms/ })).toBeVisible();
@@ -126,7 +126,7 @@ test("the what-if controls fit below a wrong guess in a short window", { tag: "@
   await page.setViewportSize({ width: 1366, height: 625 });
   await openAtWhatIf(page, "forty-orders");
   await page.keyboard.press("b");
-  await page.locator(".course-act").getByRole("slider").press("End");
+  await page.locator(".lesson-actions").getByRole("slider").press("End");
   await page.keyboard.press("Enter");
   await skipAhead(page, "Enter");
   await expect(page.getByText("40 orders, your guess")).toBeVisible();

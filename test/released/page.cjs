@@ -118,7 +118,7 @@ async function answerOf(p) {
     else if (await skip.isVisible()) {
       isAsked = true;
       await skip.click();
-    } else if (isAsked) return (await p.locator(".course-title").innerText()).match(/r\d|\d+(\.\d+)?/g) ?? [];
+    } else if (isAsked) return (await p.locator(".lesson-title").innerText()).match(/r\d|\d+(\.\d+)?/g) ?? [];
     else await next.click();
   }
 }

@@ -102,13 +102,13 @@ it("limits :has() on large containers to children and siblings", () => {
 
 it("detects a :has() condition on deep descendants", () => {
   const deep = [
-    ".app:has(> .side, .course) .bar",
+    ".app:has(> .side, .lesson) .bar",
     ".app[data-few]:not(:has(> * > .foot)) p",
     ":is(.app, .embed):has(.lesson[data-step]) p",
     ".app:has(> .side[data-open]):has(.diagram) p",
     "body:has(:is(.one, .two)) p",
   ];
   const found = deep.flatMap((selector) => deepConditions(`${selector} { color: red; }`));
-  expect(found).toEqual([".course", "> * > .foot", ".lesson[data-step]", ".diagram", ":is(.one, .two)"]);
+  expect(found).toEqual([".lesson", "> * > .foot", ".lesson[data-step]", ".diagram", ":is(.one, .two)"]);
   expect(deepConditions(".tip-anchor:has(.sign), .app:has(> .side) { color: red; }")).toEqual([]);
 });

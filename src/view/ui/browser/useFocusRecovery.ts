@@ -13,8 +13,8 @@ function findCurrentElement(element: Element | undefined): Element | null {
 }
 
 /** Matches the story panel or the lesson panel. */
-const NARRATION_SELECTOR = ".steps, .course, .diagram-story";
-const HEADING_SELECTOR = ".steps-sentence, .course-title, .diagram-story-title";
+const NARRATION_SELECTOR = ".steps, .lesson, .diagram-story";
+const HEADING_SELECTOR = ".steps-sentence, .lesson-title, .diagram-story-title";
 
 function focusOn(element: Element | null): boolean {
   if (element instanceof HTMLElement || element instanceof SVGElement) element.focus({ preventScroll: true });

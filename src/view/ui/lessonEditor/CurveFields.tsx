@@ -2,7 +2,7 @@ import type { PlannedScene, SceneQuestion } from "../../../model/protocol/lesson
 import { NumberField } from "../controls/NumberField.tsx";
 import { CurveField, type DrawQuestion } from "../lessons/CurveField.tsx";
 import { curveUnit, resampleCurve } from "../lessons/drawnCurve.ts";
-import "../lessons/course.css";
+import "../lessons/lesson.css";
 
 interface CurveFieldsProps {
   readonly ask: DrawQuestion;
@@ -35,7 +35,7 @@ export function CurveFields({ ask, planned, onAsk }: CurveFieldsProps) {
       {at === undefined || answer === undefined ? null : (
         <div>
           <p className="small quiet">Common wrong curve</p>
-          <div className="course-field relative">
+          <div className="lesson-field relative">
             <CurveField
               question={{ ...ask, words: "Common wrong curve." }}
               from={at}

@@ -19,7 +19,7 @@ interface ChoiceButtonProps {
 /** A large button that shows its keyboard shortcut. Used for answers and for sandbox actions. */
 export function ChoiceButton({ sign, say, onChoose }: ChoiceButtonProps) {
   return (
-    <button type="button" className="course-choice row strong ink box large target" onClick={onChoose}>
+    <button type="button" className="lesson-choice row strong ink box large target" onClick={onChoose}>
       <kbd>{sign}</kbd>
       <span>{say}</span>
     </button>
@@ -79,7 +79,7 @@ function NumberAnswer({ question }: { readonly question: Extract<SceneQuestion, 
         />
         {high}
       </div>
-      <Button type="submit" className="large course-next at-start" kind="main">
+      <Button type="submit" className="large lesson-next at-start" kind="main">
         Guess {formatGuess(question, value)}{" "}
         <span aria-hidden="true">
           <kbd>↵</kbd>

@@ -34,7 +34,7 @@ function FieldFrame({ question, lane, children }: FieldFrameProps) {
           {lane.lane} of r{replica}
         </span>
       </p>
-      <div className="course-field relative">{children}</div>
+      <div className="lesson-field relative">{children}</div>
       <p className="apart quiet line gap-0" aria-hidden="true">
         <span>{toSeconds(from)} s</span>
         <span>{middle} s</span>
@@ -83,7 +83,7 @@ export function CurveAnswer({ question }: { readonly question: DrawQuestion }) {
         />
       </FieldFrame>
       <Button
-        className="large course-next at-start"
+        className="large lesson-next at-start"
         kind="main"
         disabled={drawn === undefined}
         onClick={() => submitCurve(services)}

@@ -13,7 +13,7 @@ import {
 import { useView } from "../hooks/appContext.ts";
 import { useRootAttribute } from "../hooks/useRootAttribute.ts";
 import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
-import "./course.css";
+import "./lesson.css";
 
 /** A label on a replica, after a question was answered. */
 interface Pin {
@@ -111,10 +111,10 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
   useRootAttribute("ringed", ring === undefined ? undefined : "");
   if (progress === undefined || isStore) return null;
   return (
-    <div className="course-marks" aria-hidden="true">
+    <div className="lesson-marks" aria-hidden="true">
       {ring === undefined ? null : (
         <span
-          className="course-look"
+          className="lesson-highlight"
           data-shows={progress.step === "answered" ? "" : undefined}
           style={{ ...placeAt(ring), width: toScaledPx(ring.width), height: toScaledPx(ring.height) }}
         />
@@ -122,7 +122,7 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
       {placePins(layout, isPreview ? [] : getAnswerPins(progress)).map(({ replica, say, isRight, room }) => (
         <span
           key={replica}
-          className="course-pin inverts medium strong unbroken ink box"
+          className="lesson-pin inverts medium strong unbroken ink box"
           data-right={isRight ? "" : undefined}
           style={placeAt(centreOf(room))}
         >

@@ -116,11 +116,11 @@ export function LessonHeading({ premise = "", title, more, verdict = "" }: StepT
     <div className="rows" role="status">
       {verdict === "" ? null : <p className="only-read">{verdict}</p>}
       {premise === "" ? null : (
-        <p className="course-premise large ink">
+        <p className="lesson-premise large ink">
           <UnbrokenText text={premise} />
         </p>
       )}
-      <h2 className="course-title bold balanced" data-long={isLong ? "" : undefined}>
+      <h2 className="lesson-title bold balanced" data-long={isLong ? "" : undefined}>
         <UnbrokenText text={title} />
       </h2>
       {more === "" ? null : <p className="large quiet balanced">{more}</p>}

@@ -1,6 +1,6 @@
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from "react";
 import { useRootAttribute } from "../hooks/useRootAttribute.ts";
-import "./course.css";
+import "./lesson.css";
 
 interface LessonPanelProps {
   readonly name: string;
@@ -39,13 +39,13 @@ export function LessonPanel({ name, step, place = "", covers = false, head, told
     if (text.current !== null) text.current.scrollTop = 0;
   }, [place]);
   return (
-    <section className="course column breaks tall low" aria-label={name} data-step={step}>
+    <section className="lesson column breaks tall low" aria-label={name} data-step={step}>
       <div className="row gap-1 fixed target">{head}</div>
-      <div className="course-narration scroller rows gap-3" ref={text}>
+      <div className="lesson-narration scroller rows gap-3" ref={text}>
         {told}
-        <span className="course-end" ref={end} />
+        <span className="lesson-end" ref={end} />
       </div>
-      <div className="course-act rows gap-3 fixed" data-more={isCut ? "" : undefined}>
+      <div className="lesson-actions rows gap-3 fixed" data-more={isCut ? "" : undefined}>
         {children}
       </div>
     </section>

@@ -53,7 +53,7 @@ function LessonHeader({ progress }: { readonly progress: LessonProgress }) {
         {scenes.map((scene, at) => (
           <span
             key={`${at} ${scene.say}`}
-            className="course-dot grow round"
+            className="lesson-dot grow round"
             aria-hidden="true"
             data-done={at <= progress.at ? "" : undefined}
           />
@@ -89,7 +89,7 @@ function NextButton({ progress }: { readonly progress: LessonProgress }) {
   const after = isLast ? "All lessons" : "Next lesson";
   return (
     <Button
-      className="large course-next"
+      className="large lesson-next"
       kind="main"
       onClick={() => (isOver ? openNextLesson : goToNextLessonStep)(services)}
     >
@@ -140,7 +140,7 @@ function Hint({ progress }: { readonly progress: LessonProgress }) {
   const hint = progress.step === "asking" ? (getSceneQuestion(progress)?.hint ?? "") : "";
   if (hint === "") return null;
   return (
-    <details className="course-hint">
+    <details className="lesson-hint">
       <summary className="link-button">Hint</summary>
       <p>{hint}</p>
     </details>
@@ -179,7 +179,7 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
   const told = (
     <>
       {" "}
-      <WhatIfAnswer className="rows gap-3" title="course-title drag-title bold balanced" more="large quiet balanced">
+      <WhatIfAnswer className="rows gap-3" title="lesson-title drag-title bold balanced" more="large quiet balanced">
         <LessonNarration />
         <SceneMetricDisplay />
         <LessonSearchResults />

@@ -164,7 +164,7 @@ function ResultsTable({ source, text, rows }: ResultsTableProps) {
     .filter(({ wrong }, at) => at < (wrong === "" ? DEFAULT_ROWS : MAX_ROWS));
   const more = rows.length - shown.length;
   return (
-    <table className="course-found medium facts wide">
+    <table className="lesson-found medium facts wide">
       <caption className="quiet">{text === "" ? source : `${source}: “${text}”`}</caption>
       <tbody>
         {shown.map(({ name, isShown, price, wrong }) => (

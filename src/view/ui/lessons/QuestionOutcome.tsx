@@ -53,7 +53,7 @@ function listAnswers({ question, truth, guess }: OutcomeProps): readonly Answer[
 
 function Results(props: OutcomeProps) {
   return (
-    <ul className="course-results line wrap" aria-label="Answers">
+    <ul className="lesson-results line wrap" aria-label="Answers">
       {listAnswers(props).map(({ say, isRight: holds, isYours }) => (
         <li
           key={`${say} ${isYours}`}
@@ -93,7 +93,7 @@ export function FollowUpLinks({ question, truth, guess }: OutcomeProps) {
   const isMissed = guess !== undefined && !isCorrectGuess(question, truth, guess);
   const trial = explainWrongGuess(question, truth, guess)?.trial;
   return (
-    <ul className="course-links">
+    <ul className="lesson-links">
       {trial === undefined ? null : (
         <li>
           <LinkButton onPress={() => tryGuess(services, trial)}>

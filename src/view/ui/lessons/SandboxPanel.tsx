@@ -39,7 +39,7 @@ function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
     return waitsForW(cluster) ? (
       <button
         type="button"
-        className="course-step box rows centre"
+        className="lesson-step box rows centre"
         aria-label={name}
         {...ariaButtonProps(canStep, () => void SANDBOX_ACTIONS[key](services))}
       >
@@ -48,7 +48,7 @@ function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
     ) : null;
   };
   return (
-    <fieldset className="course-copies row strong ink frame target">
+    <fieldset className="lesson-quorum row strong ink frame target">
       <legend className="only-read">Write quorum</legend>
       {step("-", "Decrease the write quorum", copies - 1)}
       <output className="grow to-middle unbroken">
@@ -129,7 +129,7 @@ export function SandboxPanel() {
       }
     >
       <div className="row wrap gap-4">
-        <Button className="large course-next" kind="main" onClick={() => void leaveSandbox(services)}>
+        <Button className="large lesson-next" kind="main" onClick={() => void leaveSandbox(services)}>
           Back to the lesson <kbd>X</kbd>
         </Button>
         <PlayLink />

@@ -44,7 +44,7 @@ export function SceneMetricDisplay() {
   const words = useView((state) => (figure === undefined ? "" : formatMetricValue(state, figure)));
   if (figure === undefined || words === "") return null;
   return (
-    <p className="course-figure large quiet">
+    <p className="lesson-figure large quiet">
       <strong className="ink bold">{words}</strong> {figure.label}
     </p>
   );

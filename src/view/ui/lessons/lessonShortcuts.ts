@@ -31,7 +31,7 @@ function digitToGuess(services: AppServices, digit: number): number | undefined 
 
 /** Advances the lesson. If the question has a slider, focuses it instead, so that the next Enter submits the answer. */
 function pressEnter(services: AppServices): void {
-  const scale = document.querySelector<HTMLElement>(".course-act :is(input[type=range], [role=slider])");
+  const scale = document.querySelector<HTMLElement>(".lesson-actions :is(input[type=range], [role=slider])");
   if (scale !== null) scale.focus();
   else if (selectLessonProgress(services.store.getState())?.step === "over") openNextLesson(services);
   else goToNextLessonStep(services);

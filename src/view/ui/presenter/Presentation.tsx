@@ -21,7 +21,7 @@ import { openSandbox } from "../lessons/sandbox.ts";
 import { UnbrokenText } from "../lessons/UnbrokenText.tsx";
 import StoryWhatIf from "../whatIf/StoryWhatIf.tsx";
 import { useRealRunView } from "../whatIf/useRealRunView.ts";
-import "../lessons/course.css";
+import "../lessons/lesson.css";
 import type { Story } from "../../narration/selectStory.ts";
 import { getUpcomingShopKey } from "../../store/staleMarks.ts";
 import { stopPresenting } from "../actions/dismissibleLayers.ts";

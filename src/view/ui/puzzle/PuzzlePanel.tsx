@@ -104,7 +104,7 @@ function TaskOrOutcome({ lesson: { puzzle }, tried, stage }: AttemptProps) {
         : [puzzle.task, puzzle.situation + friend];
   return (
     <div className="rows" role="status">
-      <h2 className="course-title bold balanced">{title}</h2>
+      <h2 className="lesson-title bold balanced">{title}</h2>
       <p className="puzzle-more quiet">{more}</p>
       {stage === "missed" && tried.outcome ? (
         <p className="only-read">{describeMissedGoals(puzzle, tried.outcome)}</p>
@@ -178,7 +178,7 @@ function PuzzleControls({ hints, onHint, ...played }: PuzzleControlsProps) {
   const isMain = stage === "waiting" ? tried.moves.length > 0 : stage === "solved" || stage === "missed";
   return (
     <div className="puzzle-act row wrap">
-      <Button className="large course-next" kind={isMain ? "main" : undefined} onClick={goOn}>
+      <Button className="large lesson-next" kind={isMain ? "main" : undefined} onClick={goOn}>
         {say}{" "}
         <span aria-hidden="true">
           <kbd>↵</kbd>

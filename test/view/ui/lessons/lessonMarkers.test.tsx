@@ -78,7 +78,7 @@ async function marksOfCluster(lesson: LoadedLesson) {
     const unasked = named.filter((name) => !asked.includes(name));
     const ring = ringed !== undefined && unasked.includes(nameOf(ringed)) ? [`${nameOf(ringed)} ring`] : [];
     if (picture !== "map")
-      await waitFor(() => expect(document.querySelector(".course-look[data-shows]")).not.toBeNull());
+      await waitFor(() => expect(document.querySelector(".lesson-highlight[data-shows]")).not.toBeNull());
     const marked = getHighlightedMember(answered);
     const hasSearch = findStepSearch({ lesson }, answered) !== undefined;
     found.push({
