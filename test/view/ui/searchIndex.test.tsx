@@ -264,7 +264,7 @@ describe("the search path", () => {
     const twice = { layer: 0, id: "p-007", score: 0.9, isDead: true };
     const way = await shown(() => Promise.resolve({ ...path, steps: [...path.steps, twice] }));
     const picture = await way.findByRole("img");
-    expect(picture.querySelectorAll(".way-mark")).toHaveLength(6);
+    expect(picture.querySelectorAll(".search-path-mark")).toHaveLength(6);
     expect(error).not.toHaveBeenCalled();
     error.mockRestore();
   });

@@ -1,5 +1,5 @@
 /** Shows the path of the current query through the layers of a replica's HNSW index, as a diagram and as text. */
-import "./searchWay.css";
+import "./searchPath.css";
 import { useEffect, useMemo, useState } from "react";
 import { errorMessage } from "../../../../base/formatText.ts";
 import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
@@ -52,7 +52,7 @@ function usePath(replicaId: ReplicaId | undefined, comparison: SearchComparison)
 function Mark({ mark }: { readonly mark: LayerMark }) {
   const { x, y, kind, id, score } = mark;
   return (
-    <g className="way-mark" data-kind={kind} transform={`translate(${x} ${y})`}>
+    <g className="search-path-mark" data-kind={kind} transform={`translate(${x} ${y})`}>
       {kind === "entry" ? <rect x={-4.5} y={-4.5} width={9} height={9} /> : <circle r={kind === "answer" ? 4 : 3} />}
       {kind === "dead" ? <path d="M-3 -3L3 3M-3 3L3 -3" /> : null}
       <title>{`${id}, ${score.toFixed(3)}`}</title>
@@ -64,7 +64,7 @@ function LayerDiagram({ path }: { readonly path: SearchPath }) {
   const picture = useMemo(() => layoutHnswDiagram(path, WIDTH), [path]);
   return (
     <svg
-      className="way-picture wide block"
+      className="search-path-picture wide block"
       viewBox={`0 0 ${picture.width} ${picture.height}`}
       role="img"
       aria-label={summary(path)}
@@ -72,7 +72,7 @@ function LayerDiagram({ path }: { readonly path: SearchPath }) {
       {picture.bands.map(({ layer, top, height }) => (
         <rect
           key={layer}
-          className="way-band"
+          className="search-path-band"
           x={0.5}
           y={top + 1.5}
           width={picture.width - 1}
@@ -80,9 +80,9 @@ function LayerDiagram({ path }: { readonly path: SearchPath }) {
           rx={3}
         />
       ))}
-      {picture.descent === "" ? null : <path className="way-descent" d={picture.descent} />}
+      {picture.descent === "" ? null : <path className="search-path-descent" d={picture.descent} />}
       {picture.bands.map(({ layer, nodes, top }) => (
-        <text key={layer} className="way-label fine" x={8} y={top + 15}>
+        <text key={layer} className="search-path-label fine" x={8} y={top + 15}>
           {`Layer ${layer}, ${nodes.toLocaleString("en-US")} ${nodes === 1 ? "node" : "nodes"}`}
         </text>
       ))}
