@@ -103,14 +103,14 @@ function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }
   const y = toPercent(heightOf(from) + reach * (heightOf(to) - heightOf(from)));
   const isCopy = reach === 1 && (shape === "entries" || shape === "copy");
   return (
-    <g className="way-arrow" data-decisive={isDecisive ? "" : undefined}>
-      {isCopy ? <rect className="way-copy" x={x} y={y} fill={`var(--term-${hueOf(term ?? 1)})`} /> : null}
+    <g className="message-diagram-arrow" data-decisive={isDecisive ? "" : undefined}>
+      {isCopy ? <rect className="message-diagram-entry" x={x} y={y} fill={`var(--term-${hueOf(term ?? 1)})`} /> : null}
       <line
         x1={toPercent(sent / length)}
         y1={toPercent(heightOf(from))}
         x2={x}
         y2={y}
-        markerEnd={reach === 1 && isDecisive ? "url(#way-head)" : undefined}
+        markerEnd={reach === 1 && isDecisive ? "url(#message-diagram-head)" : undefined}
       />
     </g>
   );
@@ -129,7 +129,7 @@ function ArrowLabel({ arrow, length, heightOf, gap }: ArrowProps & { readonly ga
   const isFirst = shape === "voteRequest" || shape === "write" || shape === "entries" || shape === "copy";
   return (
     <text
-      className="way-words bold"
+      className="message-diagram-words bold"
       x={toPercent((sent + part * (arrives - sent)) / length)}
       y={toPercent(heightOf(from) + part * rise)}
       dx={isFirst ? "-0.7em" : "0.7em"}
@@ -150,10 +150,10 @@ function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
   const x = toPercent(former / toMillis(length));
   const isRight = 2 * former > toMillis(length);
   return (
-    <g className="way-former">
+    <g className="message-diagram-previous">
       <line x1={x} x2={x} y2="100%" />
       <text
-        className="way-words"
+        className="message-diagram-words"
         x={x}
         y="100%"
         dx={isRight ? "-0.3em" : "0.3em"}
@@ -177,23 +177,31 @@ function Diagram({ way }: { readonly way: MessageSequence }) {
   const gap = 1 / members.length;
   const heightOf = (member: Address) => (members.indexOf(member) + 0.5) * gap;
   return (
-    <div className="way-frame" role="img" aria-label={describeDiagram(way)}>
-      <div className="way-names">
+    <div className="message-diagram-frame" role="img" aria-label={describeDiagram(way)}>
+      <div className="message-diagram-names">
         {members.map((member) => (
-          <p key={member} className="way-name" data-looked={member === looked ? "" : undefined}>
+          <p key={member} className="message-diagram-name" data-looked={member === looked ? "" : undefined}>
             <b className="bold">{memberName(member)}</b>{" "}
             <span className="quiet">{cluster && regionOf(member, cluster)}</span> <MemberWhatIfValues member={member} />
           </p>
         ))}
       </div>
-      <svg className="way-plot" aria-hidden="true">
-        <marker id="way-head" viewBox="0 0 10 10" refX="9" refY="5" markerWidth="4.5" markerHeight="4.5" orient="auto">
+      <svg className="message-diagram-plot" aria-hidden="true">
+        <marker
+          id="message-diagram-head"
+          viewBox="0 0 10 10"
+          refX="9"
+          refY="5"
+          markerWidth="4.5"
+          markerHeight="4.5"
+          orient="auto"
+        >
           <path d="M0 0L10 5L0 10Z" />
         </marker>
         {waited === undefined ? null : (
           <>
-            <rect className="way-wait" width={toPercent(waited / length)} height="100%" />
-            <text className="way-saved bold" y="-0.7em">
+            <rect className="message-diagram-wait" width={toPercent(waited / length)} height="100%" />
+            <text className="message-diagram-acknowledged bold" y="-0.7em">
               acknowledged after {ms(waited)}
             </text>
           </>
@@ -201,7 +209,7 @@ function Diagram({ way }: { readonly way: MessageSequence }) {
         <OriginalLatency length={length} />
         {search === undefined ? null : (
           <text
-            className="way-words bold"
+            className="message-diagram-words bold"
             x={toPercent(search.answered / length)}
             y={toPercent(heightOf(search.client))}
             dx="0.5em"
@@ -213,14 +221,21 @@ function Diagram({ way }: { readonly way: MessageSequence }) {
         {members.map((member) => (
           <line
             key={member}
-            className="way-line"
+            className="message-diagram-line"
             x2="100%"
             y1={toPercent(heightOf(member))}
             y2={toPercent(heightOf(member))}
           />
         ))}
         {ticks(0, length, 3).map((at) => (
-          <text key={at} className="way-tick" x={toPercent(at / length)} y="100%" dy="1em" textAnchor="middle">
+          <text
+            key={at}
+            className="message-diagram-tick"
+            x={toPercent(at / length)}
+            y="100%"
+            dy="1em"
+            textAnchor="middle"
+          >
             {ms(at)}
           </text>
         ))}
@@ -241,7 +256,7 @@ export default function MessageDiagram() {
   useReportViewReady(found !== undefined);
   if (found === undefined) return null;
   return (
-    <section className="way rows" aria-label="Messages over time">
+    <section className="message-diagram rows" aria-label="Messages over time">
       {found.way === undefined ? (
         <p className="centre rows quiet">No writes or votes have been sent since the last scene.</p>
       ) : (
