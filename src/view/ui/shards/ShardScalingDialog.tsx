@@ -11,7 +11,7 @@ import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { trackPointer } from "../controls/trackPointer.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
-import "./worth.css";
+import "./scaling.css";
 
 const SHARD_COUNTS = [1, 3, 6, 12] as const;
 
@@ -137,7 +137,7 @@ function ScalingChart({ name, unit, read, copies, measured, shown, onShow }: Sca
         {lines.map(({ shards, points }, line) => {
           const last = points.at(-1);
           return (
-            <g key={shards} className="worth-line" data-shown={shards === shown.shards ? "" : undefined}>
+            <g key={shards} className="scaling-line" data-shown={shards === shown.shards ? "" : undefined}>
               <polyline points={points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`).join(" ")} />
               {last === undefined ? null : (
                 <text x={last.x + 8} y={namesAt[line]}>
@@ -148,7 +148,7 @@ function ScalingChart({ name, unit, read, copies, measured, shown, onShow }: Sca
           );
         })}
         {present === undefined ? null : (
-          <g className="worth-shown" transform={`translate(${across(shown.machines)} ${down(read(present))})`}>
+          <g className="scaling-shown" transform={`translate(${across(shown.machines)} ${down(read(present))})`}>
             <circle r="6" />
             <text y="-12" textAnchor="middle">
               {Math.round(read(present))} {unit}
@@ -175,7 +175,7 @@ export default function ShardScalingDialog() {
       description={`The current cluster, split into shards across several machines. ${costs}`}
       wide
     >
-      <p className="worth-said large strong" role="status">
+      <p className="scaling-summary large strong" role="status">
         {describeShardingBenchmark(shown, measured[keyOf(shown, copies)])}
       </p>
       <div className="row wrap gap-4">
