@@ -17,7 +17,7 @@ export function renderExercise(
   onAction: (place: number) => void,
 ): void {
   const { title, more, figures, time, control, actions, foot } = screen;
-  renderIfChanged(requireElement("turn-words"), [title, more], () => [
+  renderIfChanged(requireElement("exercise-words"), [title, more], () => [
     createHtmlElement("h1", "", title),
     createHtmlElement("p", "quiet", more),
   ]);
@@ -45,6 +45,6 @@ export function renderExercise(
     action.setAttribute("aria-disabled", String(!screen.canPress));
     action.onclick = () => onAction(place);
   }
-  renderIfChanged(requireElement("turn-foot"), foot);
-  requireElement("turn-foot").toggleAttribute("data-warns", screen.warns);
+  renderIfChanged(requireElement("exercise-foot"), foot);
+  requireElement("exercise-foot").toggleAttribute("data-warns", screen.warns);
 }

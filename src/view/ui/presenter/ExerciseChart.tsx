@@ -7,7 +7,7 @@ import { createPortal } from "react-dom";
 import { useEqualView, useServices } from "../hooks/appContext.ts";
 import { type ClassExercise, getProjectedExercise, getSubmissionKey, playSubmission } from "./classExercise.ts";
 import { describeExerciseMark, type ExerciseMark, groupExerciseResults } from "./exerciseResults.ts";
-import "./turnChart.css";
+import "./exerciseChart.css";
 
 /** SVG paths for each action, by index, in a 20×20 box. */
 const SHAPES = [
@@ -29,7 +29,7 @@ function getMarkScale(runs: number): number {
 
 function Shape({ action }: { readonly action: number | null }) {
   return (
-    <svg className="turn-shape" viewBox="0 0 20 20" data-action={action ?? undefined} aria-hidden="true">
+    <svg className="exercise-shape" viewBox="0 0 20 20" data-action={action ?? undefined} aria-hidden="true">
       <path d={action === null ? NO_ACTION_SHAPE : SHAPES[action]} />
     </svg>
   );
@@ -48,7 +48,7 @@ function Legend({ turn: exercise, marks }: { readonly turn: ClassExercise; reado
     { say: "No action", action: null },
   ];
   return (
-    <ul className="turn-legend" aria-label="Runs per action">
+    <ul className="exercise-legend" aria-label="Runs per action">
       {all.map(({ say, action }) => (
         <li key={action ?? "none"}>
           <Shape action={action} />
@@ -76,15 +76,15 @@ function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
     event.currentTarget.parentElement?.querySelectorAll("button")[(at + by + marks.length) % marks.length]?.focus();
   };
   return (
-    <section className="turn-chart" aria-label="Exercise results">
-      <p className="turn-up bold">↑ {placed.measures[0]?.label}</p>
-      <div className="turn-field">
+    <section className="exercise-chart" aria-label="Exercise results">
+      <p className="exercise-up bold">↑ {placed.measures[0]?.label}</p>
+      <div className="exercise-field">
         <div className="quiet digits" aria-hidden="true">
           {up.ticks.map((tick) => (
-            <span key={tick} className="turn-level" style={{ bottom: up.place(tick) }} data-tick={tick} />
+            <span key={tick} className="exercise-level" style={{ bottom: up.place(tick) }} data-tick={tick} />
           ))}
           {across.ticks.map((tick) => (
-            <span key={tick} className="turn-tick" style={{ left: across.place(tick) }} data-tick={tick} />
+            <span key={tick} className="exercise-tick" style={{ left: across.place(tick) }} data-tick={tick} />
           ))}
         </div>
         {marks.map((mark, at) => {
@@ -96,7 +96,7 @@ function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
             <button
               key={getSubmissionKey(press)}
               type="button"
-              className="turn-mark"
+              className="exercise-mark"
               style={{
                 bottom: up.place(values[0]),
                 left: `calc(${across.place(values[1])} + ${aside} * var(--unit))`,
@@ -115,10 +115,10 @@ function Chart({ turn: exercise }: { readonly turn: ClassExercise }) {
           );
         })}
       </div>
-      <p className="turn-across bold">{placed.measures[1]?.label} →</p>
-      <div className="turn-side">
+      <p className="exercise-across bold">{placed.measures[1]?.label} →</p>
+      <div className="exercise-side">
         <Legend turn={exercise} marks={marks} />
-        <p className="turn-caption quiet" aria-hidden="true">
+        <p className="exercise-caption quiet" aria-hidden="true">
           {pointed === undefined
             ? "Select a mark to replay it. Larger marks represent more runs."
             : describeExerciseMark(placed, pointed)}
