@@ -42,7 +42,7 @@ function PendingWriteIcon({ version }: { readonly version: Version }) {
   const { stamp, term } = version;
   const ofTerm = useView(({ lanes }) => stableTermHues(lanes.leaderships)(term));
   const hue = stamp === undefined || cluster === undefined ? ofTerm : coordinatorHue(stamp.coordinator, cluster);
-  return <span className="seen-awaited" style={{ background: `var(--term-${hue})` }} aria-hidden="true" />;
+  return <span className="customer-awaited" style={{ background: `var(--term-${hue})` }} aria-hidden="true" />;
 }
 
 /** A stale price is prefixed with "sees", because two unlabelled prices would look like a discount. */

@@ -29,7 +29,7 @@ export function ProductCard({ name, payload, isShown, mark, worth, note, onPress
     <li className="narrow relative">
       <Card
         type={onPress && "button"}
-        className={`seen-product wide tall ink frame raised pad-x-3 ${mark === undefined ? "" : "marked"}`}
+        className={`customer-product wide tall ink frame raised pad-x-3 ${mark === undefined ? "" : "marked"}`}
         data-mark={mark}
         data-absent={isShown ? undefined : ""}
         onClick={onPress}
@@ -38,14 +38,14 @@ export function ProductCard({ name, payload, isShown, mark, worth, note, onPress
         <span className="narrow breaks">
           <Name className="block strong">{name}</Name> {worth}{" "}
           {note === undefined ? null : (
-            <span className={`seen-note strong ${mark === "lost" ? "lost" : ""}`}>{note}</span>
+            <span className={`customer-note strong ${mark === "lost" ? "lost" : ""}`}>{note}</span>
           )}
         </span>
         {onPress === undefined ? null : <span className="only-read">. Search for similar products</span>}
       </Card>
       {onShowHistory === undefined ? null : (
         <IconButton
-          className="seen-history"
+          className="customer-history"
           name={`History of ${name}`}
           title="History"
           Icon={History}
