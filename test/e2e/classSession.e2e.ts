@@ -51,7 +51,7 @@ test("phones vote twice, and no answer is lost to sleep, a missing network or a 
     expect(page.url()).not.toContain("lead");
     await answer(sleeper, "an error");
     await expect(answered(page)).toContainText("1 of 2 answered");
-    await expect(show(page).locator(".hands-bar")).toHaveCount(0);
+    await expect(show(page).locator(".votes-bar")).toHaveCount(0);
     await expectAccessible(sleeper, "a phone that has answered");
     await setAsleep(sleeper, true);
 

@@ -22,7 +22,7 @@ import {
   type LectureView,
   type WindowChannel,
 } from "./windowChannel.ts";
-import "./hands.css";
+import "./votes.css";
 import "./lecturer.css";
 
 /** The projector window's last message, and whether that window is still open. */

@@ -40,7 +40,7 @@ import { CommonMistakeNote, fillsOneColumn, VoteCountList } from "./VoteCountLis
 import { canDrawVoteFlow, VoteFlowChart } from "./VoteFlowChart.tsx";
 import type { LectureView } from "./windowChannel.ts";
 import { getPresentedStory, isWithoutLesson } from "./withoutLesson.ts";
-import "./hands.css";
+import "./votes.css";
 import "./present.css";
 
 function LessonControls({ lecture }: { readonly lecture: LectureView }) {

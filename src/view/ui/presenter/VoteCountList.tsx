@@ -41,7 +41,7 @@ function HandsField({ option, placeholder, onHands }: FieldProps) {
   const [typed, setTyped] = useState<string>();
   return (
     <input
-      className="hands-count field-input fixed strong to-right"
+      className="votes-count field-input fixed strong to-right"
       data-hands={option.digit}
       inputMode="numeric"
       autoComplete="off"
@@ -90,15 +90,15 @@ function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, full
   const votes = [{ vote: "first", hands: first ?? 0, all: full.first }];
   if (hasSecond) votes.push({ vote: "second", hands: second ?? 0, all: full.second });
   return (
-    <span className="hands-bar rows gap-0 relative">
+    <span className="votes-bar rows gap-0 relative">
       {votes.map(({ vote, hands, all }) => (
-        <span key={vote} className="hands-fill" style={{ width: `${(100 * hands) / all}%` }} />
+        <span key={vote} className="votes-fill" style={{ width: `${(100 * hands) / all}%` }} />
       ))}
       {isVoting && !hasPhones ? (
         // The slider is only for pointers. With the keyboard and with screen readers, users use the field beside it.
         <input
           type="range"
-          className="hands-drag wide"
+          className="votes-drag wide"
           tabIndex={-1}
           aria-hidden="true"
           min={0}
@@ -113,7 +113,7 @@ function Bar({ option: { first, second }, lecture: { isVoting, hasSecond }, full
 
 function CountOf({ vote, hands }: { readonly vote: string; readonly hands: number | null }) {
   return (
-    <span className="hands-count to-right" title={vote}>
+    <span className="votes-count to-right" title={vote}>
       <span className="only-read">{vote} </span>
       {hands ?? "–"}
     </span>
@@ -130,11 +130,11 @@ function Row(row: RowProps) {
       className={`row medium${isVoting ? " target" : ""}${isRight ? " bold" : ""}`}
       data-right={isRight ? "" : undefined}
     >
-      <span className="hands-digit quiet digits fixed to-middle">{digit}</span>
-      <span className="hands-say row gap-1 narrow">
+      <span className="votes-digit quiet digits fixed to-middle">{digit}</span>
+      <span className="votes-label row gap-1 narrow">
         {curve === "" ? null : (
-          <span className="hands-curve relative wide" aria-hidden="true">
-            <span className="hands-top small quiet">{curveTop}</span>
+          <span className="votes-curve relative wide" aria-hidden="true">
+            <span className="votes-top small quiet">{curveTop}</span>
             <CurvePlot drawn={curve} truth={truth} />
           </span>
         )}
@@ -173,7 +173,7 @@ export function VoteCountList({ lecture, isPublic = false, onCount }: VoteCountL
   const hasCounts = isVoting ? !isSecret : options.some(({ first, second }) => first !== null || second !== null);
   return (
     <ol
-      className={needsTwoColumns(options) ? "hands-halves rows halves gap-1" : "rows gap-1"}
+      className={needsTwoColumns(options) ? "votes-halves rows halves gap-1" : "rows gap-1"}
       aria-label="Answers"
       data-secret={isSecret ? "" : undefined}
     >

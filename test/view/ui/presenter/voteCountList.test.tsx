@@ -49,7 +49,7 @@ const bars = () =>
   screen
     .getAllByRole("listitem")
     .map((row) =>
-      [...row.querySelectorAll<HTMLElement>(".hands-fill")].map(({ style }) =>
+      [...row.querySelectorAll<HTMLElement>(".votes-fill")].map(({ style }) =>
         Math.round(Number.parseFloat(style.width)),
       ),
     );
