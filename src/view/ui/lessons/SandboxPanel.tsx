@@ -73,7 +73,7 @@ export function SandboxButtons() {
   const cut = isCut ? "Heal the network" : name && `Isolate ${name}`;
   const mode = cluster && getNextMode(cluster.mode);
   return (
-    <div className="what-if line wrap" role="group" aria-label="What if">
+    <div className="sandbox-controls line wrap" role="group" aria-label="What if">
       {name === undefined ? null : choice("k", `Kill ${name}`)}
       {cut === undefined ? null : choice("d", cut)}
       {showsLoad ? <RecoveryButtons /> : null}
