@@ -28,7 +28,7 @@ async function openAtWhatIf(page: Page, address: string): Promise<number> {
   await page.waitForFunction(
     () => {
       if (document.querySelector(".lesson[data-step=answered]") !== null)
-        return document.querySelector(".drag") !== null;
+        return document.querySelector(".what-if") !== null;
       const buttons = [...document.querySelectorAll<HTMLElement>(".lesson-actions button")];
       buttons.find(({ innerText }) => /^(Next|Just watch|Skip to)/.test(innerText))?.click();
       return false;
@@ -72,7 +72,7 @@ async function measureLesson(page: Page, name: string, address: string): Promise
   const computing = await openAtWhatIf(page, `${address}?lesson=${name}`);
   const figures = [{ what: `${name}: all runs computed`, unit: "ms", runs: [computing] }];
   const [taskTime, browser] = [await createCpuTimer(page), await page.context().newCDPSession(page)];
-  for (const slider of await page.locator(".drag input").all()) {
+  for (const slider of await page.locator(".what-if input").all()) {
     const label = `${name}, ${await slider.getAttribute("aria-label")}`;
     const timed = async (moves: boolean) => {
       const before = await taskTime();

@@ -9,8 +9,8 @@ import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { findLayoutProblems } from "./layoutProblems.ts";
 
-const answer = (page: Page) => page.locator(".drag-title");
-const inSentence = (page: Page) => page.locator(".drag .drag-number");
+const answer = (page: Page) => page.locator(".what-if-title");
+const inSentence = (page: Page) => page.locator(".what-if .what-if-number");
 
 /** Opens a lesson and advances to its first what-if question. */
 async function openAtWhatIf(page: Page, name: string): Promise<void> {
@@ -43,7 +43,7 @@ test("a value follows the mouse and keyboard without changing the lesson's run",
   await expect(page.getByRole("img", { name: /Acknowledged after 184 ms/ })).toBeVisible();
 
   // The value beside r3 in the diagram is linked to the value in the sentence.
-  const { middle, height } = await boxOf(page.locator(".message-diagram-name .drag-number"));
+  const { middle, height } = await boxOf(page.locator(".message-diagram-name .what-if-number"));
   const place = await boxOf(inSentence(page).first());
   await page.mouse.move(...middle);
   await page.mouse.down();
@@ -69,12 +69,12 @@ test("a lecturer changes values by keyboard, and the remote still advances the l
 }) => {
   await openAtWhatIf(page, "far-copy");
   await page.keyboard.press("f");
-  await expect(page.locator(".present .drag")).toBeVisible();
+  await expect(page.locator(".present .what-if")).toBeVisible();
   for (const key of ["n", ">"]) await page.keyboard.press(key);
   await expect(page.getByRole("heading", { level: 1, name: /184.ms \(was.53.ms\)/ })).toBeVisible();
   await inSentence(page).first().click();
   await page.keyboard.press("ArrowRight");
-  await expect(page.locator(".present .drag")).toHaveCount(0);
+  await expect(page.locator(".present .what-if")).toHaveCount(0);
 });
 
 test("dialogs and menus act on the real run, and changing that run removes the what-if controls", {
@@ -95,7 +95,7 @@ test("dialogs and menus act on the real run, and changing that run removes the w
   await page.locator('.stage-replica[data-replica="3"]').press("Enter");
   await expect(root).not.toHaveAttribute("data-preview");
   await page.getByRole("menuitem", { name: /^Kill/ }).first().click();
-  await expect(page.locator(".drag")).toHaveCount(0);
+  await expect(page.locator(".what-if")).toHaveCount(0);
 });
 
 test("during a story's preview, presenter buttons and the mode picker act on the real run", {
@@ -116,7 +116,7 @@ test("during a story's preview, presenter buttons and the mode picker act on the
   await expect(page.locator(".kind-list")).toHaveCount(0);
 
   await page.keyboard.press("f");
-  await expect(page.locator(".present .drag")).toBeVisible();
+  await expect(page.locator(".present .what-if")).toBeVisible();
   await page.keyboard.press(">");
   await expect(root).toHaveAttribute("data-preview");
   await expect(page.getByRole("group", { name: "What if" })).toContainText("Write quorum: 1 of 3");
@@ -130,7 +130,7 @@ test("the what-if controls fit below a wrong guess in a short window", { tag: "@
   await page.keyboard.press("Enter");
   await skipAhead(page, "Enter");
   await expect(page.getByText("40 orders, your guess")).toBeVisible();
-  await expect(page.locator(".drag-question")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".what-if-question")).toBeInViewport({ ratio: 1 });
 });
 
 test.describe("on a phone", () => {
@@ -169,7 +169,7 @@ for (const name of OTHERS) {
   test(`the view of “${name}” follows its what-if value and fits at every size`, { tag: "@long" }, async ({ page }) => {
     await openAtWhatIf(page, name);
     await page
-      .locator(".drag")
+      .locator(".what-if")
       .getByRole("slider")
       .first()
       .press(/^(cut|forty)/.test(name) ? "Home" : "End");

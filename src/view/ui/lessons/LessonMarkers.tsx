@@ -93,7 +93,7 @@ function NumberPins({ layout }: { readonly layout: StageLayout }) {
   const numbers = useView(({ dragging }) => dragging?.drag.numbers);
   const pins = [...new Set(numbers?.flatMap(({ look }) => look ?? []))].map((replica) => ({ replica }));
   return placePins(layout, pins).map(({ replica, room }) => (
-    <span key={replica} className="drag-pin large" style={placeAt(centreOf(room))}>
+    <span key={replica} className="what-if-pin large" style={placeAt(centreOf(room))}>
       <MemberWhatIfValues member={replica} />
     </span>
   ));

@@ -179,7 +179,7 @@ function ActiveLesson({ progress }: { readonly progress: LessonProgress }) {
   const told = (
     <>
       {" "}
-      <WhatIfAnswer className="rows gap-3" title="lesson-title drag-title bold balanced" more="large quiet balanced">
+      <WhatIfAnswer className="rows gap-3" title="lesson-title what-if-title bold balanced" more="large quiet balanced">
         <LessonNarration />
         <SceneMetricDisplay />
         <LessonSearchResults />

@@ -45,7 +45,7 @@ export function installLessonShortcuts(services: AppServices): () => void {
     // A what-if value or a slider in a diagram consumes only the arrow keys.
     const isOwn =
       focused?.closest(KEY_CONSUMER_SELECTOR) &&
-      (focused.closest(".drag-number, .diagram [role=slider]") === null || event.key.startsWith("Arrow"));
+      (focused.closest(".what-if-number, .diagram [role=slider]") === null || event.key.startsWith("Arrow"));
     if (services.store.getState().dialog !== undefined || isOwn) return;
     const { singleKeys, dragging } = services.store.getState();
     // Users can disable single-key shortcuts, because speech input may trigger them by mistake (WCAG 2.1.4).

@@ -57,7 +57,7 @@ function isKeyNeededByTarget(focused: Element | undefined, key: string, reachedB
     const isTyped = focused.matches("input[data-hands]");
     // A text field needs every letter and sign, however the focus got there. Escape closes the panel with the field.
     if (focused.matches("input[type=text]:not([data-hands])")) return !key.startsWith("Page") && key !== "Escape";
-    if (focused.closest(".drag-number, .diagram [role=slider]") !== null)
+    if (focused.closest(".what-if-number, .diagram [role=slider]") !== null)
       return !reachedByPointer && /^(Arrow|Home|End)/.test(key);
     if (!isTyped && reachedByPointer && key !== "Enter") return false;
     // A field for a number needs neither Space nor Page Down, so these keys still control the lecture.

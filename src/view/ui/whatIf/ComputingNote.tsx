@@ -1,9 +1,9 @@
-import "./numbers.css";
+import "./whatIf.css";
 
 /** Covers the view while a what-if preview is being computed. Screen readers get the same message from the headline. */
 export default function ComputingNote() {
   return (
-    <div className="drag-computing rows centre" aria-hidden="true">
+    <div className="what-if-computing rows centre" aria-hidden="true">
       <p className="box large strong pad-y-2 pad-x-4">Simulating…</p>
     </div>
   );

@@ -5,7 +5,7 @@ import { formatWhatIfValue } from "../../../data/scenarios/whatIfRuns.ts";
 import { updateWhatIf } from "../../controllers/closePreview.ts";
 import { setWhatIfValue } from "../../store/whatIfState.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
-import "./numbers.css";
+import "./whatIf.css";
 
 /** How far the pointer moves per value, as a multiple of the control's height. */
 const STEP_PER_HEIGHT = 0.8;
@@ -70,7 +70,7 @@ export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
   const longest = Math.max(...number.values.map((_, one) => formatWhatIfValue(number, one).length));
   return (
     <span
-      className="drag-number bold digits unbroken"
+      className="what-if-number bold digits unbroken"
       data-marked={isMarked && !isCopy ? "" : undefined}
       aria-hidden={isCopy ? true : undefined}
       onPointerDown={press}
@@ -81,9 +81,9 @@ export function DraggableNumber({ at, isCopy = false }: DraggableNumberProps) {
       }}
     >
       <ChevronLeft aria-hidden="true" data-end={place === 0 ? "" : undefined} />
-      <span className="drag-value" aria-hidden="true" style={{ minWidth: `${longest}ch` }}>
+      <span className="what-if-value" aria-hidden="true" style={{ minWidth: `${longest}ch` }}>
         {formatWhatIfValue(number, place)}
-        <span className="drag-places">
+        <span className="what-if-places">
           {number.values.map((value, one) => (
             <i key={value} data-chosen={one === place ? "" : undefined} />
           ))}

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { describeWhatIfResult } from "../../controllers/whatIfHeadline.ts";
 import { selectActiveWhatIf } from "../../store/whatIfState.ts";
 import { useView } from "../hooks/appContext.ts";
-import "./numbers.css";
+import "./whatIf.css";
 
 interface WhatIfAnswerProps {
   /** `className`, `title` and `more` are the CSS classes of the children's wrapper, the answer and its detail line. */
@@ -20,7 +20,7 @@ export function WhatIfAnswer({ className, title, more, children }: WhatIfAnswerP
   const moved = useView(selectActiveWhatIf);
   const words = moved && describeWhatIfResult(moved);
   return (
-    <div className="drag-words" data-moved={words === undefined ? undefined : ""}>
+    <div className="what-if-words" data-moved={words === undefined ? undefined : ""}>
       <div className={className}>{children}</div>
       <div className="rows" aria-live="polite" aria-atomic="true">
         {words === undefined ? null : (

@@ -15,7 +15,7 @@ function Hint({ isSeveral }: { readonly isSeveral: boolean }) {
   const keys = `Press < or >.${isSeveral ? " N switches numbers." : ""}`;
   const hint = presents ? keys : `Drag ${isSeveral ? "a" : "the"} number.`;
   return (
-    <p className="drag-below small quiet">
+    <p className="what-if-below small quiet">
       {isMoved ? <LinkButton onPress={() => resetWhatIfValues(services)}>Back to the original run</LinkButton> : hint}
     </p>
   );
@@ -47,8 +47,8 @@ export function WhatIfPrompt() {
   useRootAttribute("whatIf", drag === undefined ? undefined : "");
   if (drag === undefined) return null;
   return (
-    <div className="drag">
-      <p className="drag-question strong">
+    <div className="what-if">
+      <p className="what-if-question strong">
         <QuestionPieces pieces={splitWhatIfQuestion(drag)} />
       </p>
       <Hint isSeveral={drag.numbers.length > 1} />
