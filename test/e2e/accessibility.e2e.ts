@@ -28,7 +28,7 @@ test("a translated page keeps updating its story and keeps the focus there", { t
   await expect(page.locator(".only-read[aria-live]")).toHaveText(/r[23] is the new leader.*\?/);
   await page.keyboard.press("c");
   await page.getByRole("button", { name: /^«Asynchronous»/ }).click();
-  await expect(page.locator(".kind-button")).toHaveText("«Asynchronous»");
+  await expect(page.locator(".mode-button")).toHaveText("«Asynchronous»");
 });
 
 test("text typed before the search field loads does not trigger shortcuts", async ({ page }) => {

@@ -32,7 +32,7 @@ const WINDOWS = (
 
 async function setWriteQuorumToOne(page: Page): Promise<void> {
   const fewer = page.getByRole("button", { name: "Decrease W" });
-  if (!(await fewer.isVisible())) await page.locator(".kind-open").click();
+  if (!(await fewer.isVisible())) await page.locator(".mode-open").click();
   if (await fewer.isEnabled()) await fewer.click();
   await expect(page.locator(".bar-warning", { hasText: /^W is below a majority/ })).toBeInViewport({ ratio: 1 });
 }

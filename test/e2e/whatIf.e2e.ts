@@ -110,10 +110,10 @@ test("during a story's preview, presenter buttons and the mode picker act on the
   await expect(inSentence(page)).toBeVisible();
   await page.keyboard.press(">");
   await expect(root).toHaveAttribute("data-preview");
-  await page.locator(".kind-open").click();
+  await page.locator(".mode-open").click();
   await expect(page.getByRole("button", { name: /^Async/, pressed: true })).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(page.locator(".kind-list")).toHaveCount(0);
+  await expect(page.locator(".mode-list")).toHaveCount(0);
 
   await page.keyboard.press("f");
   await expect(page.locator(".present .what-if")).toBeVisible();

@@ -373,7 +373,7 @@ const viewActions: readonly Ungrouped[] = [
     key: "c",
     isAllowed: hasConfig,
     perform: () => {
-      const button = document.querySelector<HTMLButtonElement>(".kind-open");
+      const button = document.querySelector<HTMLButtonElement>(".mode-open");
       // The button buffers keys that are pressed while its popup is still loading.
       button?.focus();
       button?.click();

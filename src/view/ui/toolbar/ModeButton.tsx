@@ -14,7 +14,7 @@ const ModePopup = lazyPopup("The list of replication modes", () => import("./Mod
 /** An icon button that opens the mode popup, for use beside controls that already show the mode. */
 export function MoreModesButton() {
   return (
-    <PopupButton className="kind-open" kind="icon" name="All replication modes" opens="dialog" popup={ModePopup}>
+    <PopupButton className="mode-open" kind="icon" name="All replication modes" opens="dialog" popup={ModePopup}>
       <ChevronDown size={18} aria-hidden="true" />
     </PopupButton>
   );
@@ -53,8 +53,8 @@ export function ModeButton({ cluster, isNarrow, hasWords }: ModeButtonProps) {
   const hasNumbers = useView((state) => selectVisibleMetrics(state).quorums && !state.showsAll) && !isNarrow;
   const shards = useView((state) => state.sharded?.config.count);
   return (
-    <div className="kind row">
-      <PopupButton className="kind-button kind-open" opens="dialog" popup={ModePopup}>
+    <div className="mode row">
+      <PopupButton className="mode-button mode-open" opens="dialog" popup={ModePopup}>
         <ModeDots cluster={cluster} />
         <span>{formatModeLabel(cluster, shards, isNarrow)}</span>
         <ChevronDown size={16} aria-hidden="true" />

@@ -63,14 +63,14 @@ function Choice({ ref, name, words, digit, isChosen, onChoose, children }: Choic
       <button
         ref={ref}
         type="button"
-        className="kind-choice inverts row gap-4 wide round pad-y-2 pad-x-4"
+        className="mode-choice inverts row gap-4 wide round pad-y-2 pad-x-4"
         aria-pressed={isChosen}
         onClick={onChoose}
       >
         {children}
         <span className="grow">
           <strong className="large bold block">{name}</strong>
-          <span className="kind-choice-words">{words}</span>
+          <span className="mode-choice-words">{words}</span>
         </span>
         <kbd className="medium">{digit}</kbd>
       </button>
@@ -124,7 +124,7 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
       <Popover.Portal container={anchor.current?.closest("header")}>
         <Popover.Positioner className="popup-positioner" anchor={anchor} sideOffset={6} align="start">
           <Popover.Popup
-            className="popup kind-list pad-y-2 pad-x-2"
+            className="popup mode-list pad-y-2 pad-x-2"
             initialFocus={chosen}
             finalFocus={anchor}
             onKeyDown={onKeyDown}
@@ -156,7 +156,7 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
               </Choice>
             </ul>
             {shards === undefined ? null : (
-              <div className="kind-of-shards row wrap pad-y-2 pad-x-4">
+              <div className="mode-shards row wrap pad-y-2 pad-x-4">
                 <span aria-hidden="true">In each shard</span>
                 <ModeSelector label="In each shard" cluster={cluster} />
               </div>
@@ -165,7 +165,7 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
             <div className="row gap-4 wrap line-above pad-y-2 pad-x-4">
               <QuorumSteppers cluster={cluster} />
             </div>
-            <div className="kind-warnings raised pad-x-4">
+            <div className="mode-warnings raised pad-x-4">
               <QuorumWarningList cluster={cluster} />
             </div>
             <div className="row gap-4 wrap pad-y-2 pad-x-4">

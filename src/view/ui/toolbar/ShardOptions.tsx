@@ -15,7 +15,7 @@ export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
   return (
     <>
       {canHeal === undefined ? null : (
-        <div className="kind-of-shards row wrap pad-y-2 pad-x-4">
+        <div className="mode-shards row wrap pad-y-2 pad-x-4">
           <span aria-hidden="true">Rebuild lost replicas</span>
           <SegmentedControl
             label="Rebuild lost replicas"
@@ -30,7 +30,7 @@ export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
           />
         </div>
       )}
-      <div className="kind-of-shards row wrap pad-y-2 pad-x-4">
+      <div className="mode-shards row wrap pad-y-2 pad-x-4">
         <span aria-hidden="true">Zones</span>
         <SegmentedControl
           label="Zones"
