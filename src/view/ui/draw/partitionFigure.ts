@@ -19,10 +19,10 @@ export function createPartitionFigure(parent: Element, isHealed = false) {
     height: 6,
   });
   appendSvg(pattern, "rect", "", { width: 2.2, height: 6 });
-  const element = appendSvg(parent, "g", "stage-wall", { opacity: isHealed ? 0.3 : undefined });
+  const element = appendSvg(parent, "g", "stage-partition", { opacity: isHealed ? 0.3 : undefined });
   const solid = isHealed
     ? []
-    : [appendSvg(element, "path", "stage-wall-edge"), appendSvg(element, "path", "stage-wall-ground")];
+    : [appendSvg(element, "path", "stage-partition-edge"), appendSvg(element, "path", "stage-partition-ground")];
   const hatch = appendSvg(element, "path", "", { "stroke-opacity": 0.5 });
   writeStyle(hatch, "stroke", `url(#${hatchId})`);
 

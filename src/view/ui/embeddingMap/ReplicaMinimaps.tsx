@@ -36,7 +36,7 @@ export function ReplicaMinimaps({ scene }: { readonly scene: MapScene }) {
         {parts.map((part, at) => (
           <div className="line" key={part.map(({ replicaId }) => replicaId).join(" ")}>
             {at === 0 ? null : (
-              <p className="map-wall centre rows gap-0 fine">
+              <p className="map-partition centre rows gap-0 fine">
                 <span className="only-read">partitioned from each other</span>
               </p>
             )}

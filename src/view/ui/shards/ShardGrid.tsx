@@ -72,7 +72,7 @@ function PartitionHandle({ after }: { readonly after: MachineId }) {
   return (
     <button
       type="button"
-      className="shards-cut tall"
+      className="shards-partition tall"
       tabIndex={-1}
       aria-hidden="true"
       title="Partition the network here"
