@@ -145,7 +145,8 @@ export function findLayoutProblems(page: Page, parts = PARTS, chips = CHIPS): Pr
       range.selectNodeContents(node);
       const box = element instanceof SVGElement ? element.getBoundingClientRect() : range.getBoundingClientRect();
       if (box.width < 1) continue;
-      if (box.top >= (element.closest(".if-room")?.getBoundingClientRect().bottom ?? Infinity) - TOLERANCE_PX) continue;
+      if (box.top >= (element.closest(".if-space")?.getBoundingClientRect().bottom ?? Infinity) - TOLERANCE_PX)
+        continue;
       const by = hidden(element, box);
       if (by !== undefined) faults.push(`cut by ${by}: ${nameOf(element)}`);
     }

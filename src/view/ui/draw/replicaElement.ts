@@ -86,7 +86,7 @@ export function createReplicaElement<Glyph extends { readonly resize: (sizes: St
 const BADGE_TEXT_WIDTHS = [100, 300];
 
 function createFaultBadge(parent: Element) {
-  const room = appendHtml(parent, "div", "stage-fault-room", { "aria-hidden": "true" });
+  const room = appendHtml(parent, "div", "stage-fault-space", { "aria-hidden": "true" });
   const element = appendHtml(room, "div", "stage-fault box strong", { hidden: "" });
   const sign = appendSvg(appendSvg(element, "svg", "", { viewBox: "-9 -9 18 18" }), "path", "", { "stroke-width": 2 });
   const label = appendHtml(element, "span", "");

@@ -83,7 +83,7 @@ function ValueStrip({ history, layout, steps }: HistoryChartProps) {
   return (
     <ol className="history-strip relative" aria-label="Values of a single replica">
       {values.map(({ id, x, held }, index) => (
-        <li key={id} className="if-room strong" style={spanStyle(x, values[index + 1]?.x ?? layout.width, layout)}>
+        <li key={id} className="if-space strong" style={spanStyle(x, values[index + 1]?.x ?? layout.width, layout)}>
           <span>{formatValue(history, held)}</span>
         </li>
       ))}

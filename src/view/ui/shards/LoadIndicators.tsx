@@ -17,7 +17,7 @@ const LONG_QUEUE_MESSAGES = 10;
 /** A labelled number. Narrow columns drop the label. */
 function Amount({ className, amount, word }: Readonly<Record<"className" | "amount" | "word", string>>) {
   return (
-    <span className={`shards-amount if-room ${className}`}>
+    <span className={`shards-amount if-space ${className}`}>
       <span>{amount}</span>
       <span> {word}</span>
     </span>

@@ -43,7 +43,7 @@ function describeState({ isLeaving, leads, shards }: MachineSummary): string {
 function FaultTag({ trouble, left }: { readonly trouble: MachineFault; readonly left: number | undefined }) {
   const Sign = FAULT_ICONS[trouble];
   return (
-    <span className="shards-line shards-trouble if-room" title={trouble}>
+    <span className="shards-line shards-trouble if-space" title={trouble}>
       <span className="shards-sign strong" aria-hidden="true" data-left={left}>
         {left === undefined ? <Sign /> : null}
       </span>
@@ -102,7 +102,7 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
     >
       <strong className={machine.isUp ? "large bold block" : "large bold block faint"}>{name}</strong>{" "}
       {trouble === undefined || isSupposed ? (
-        <span className={`shards-line ${isSupposed ? "strong" : "quiet"} ${isSeen ? "if-room" : "block"}`}>
+        <span className={`shards-line ${isSupposed ? "strong" : "quiet"} ${isSeen ? "if-space" : "block"}`}>
           {state}
         </span>
       ) : (

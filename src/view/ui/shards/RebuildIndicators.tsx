@@ -8,7 +8,7 @@ import { useView } from "../hooks/appContext.ts";
 export function UnderReplicatedLabel({ shard, strength }: { readonly shard: number; readonly strength: QuorumHealth }) {
   const outlook = useView(({ sharded, virtualNow }) => sharded && describeRepairStatus(sharded, shard, virtualNow));
   return (
-    <span className="shards-state if-room late">
+    <span className="shards-state if-space late">
       <span>
         <b className="block">
           {strength.together} of {strength.voters}

@@ -24,14 +24,14 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
       {isOwn ? (
         <strong className="one-line block">“{own.label}”</strong>
       ) : (
-        <strong className="shards-whose if-room">
+        <strong className="shards-whose if-space">
           Search<span>{` by ${formatClientName(answer.client)}`}</span>
         </strong>
       )}{" "}
       <span className={answer.outcome === "whole" ? "quiet" : "late strong"}>
         {first}
         <span className="only-read">{mark}</span>
-        {more.length === 0 ? null : <span className="if-room">{more.join("")}</span>}
+        {more.length === 0 ? null : <span className="if-space">{more.join("")}</span>}
       </span>
     </>
   );
@@ -128,7 +128,7 @@ export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatency
           <span style={{ width: `${(100 * waited) / whole}%` }} data-waited="" />
           <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
         </span>
-        <span className={waited > 0 ? "shards-took if-room late strong" : "shards-took if-room"}>
+        <span className={waited > 0 ? "shards-took if-space late strong" : "shards-took if-space"}>
           <span>
             {first}
             {later.map((name) => (

@@ -287,7 +287,7 @@ export default function ShardGrid() {
             })}
             {plan?.joins === true ? (
               <th scope="col" className="shards-column to-middle" data-supposed="">
-                <strong className="large bold block unbroken">new</strong> <span className="if-room">if it joins</span>
+                <strong className="large bold block unbroken">new</strong> <span className="if-space">if it joins</span>
               </th>
             ) : null}
             {asides.map(({ name, head }) => (

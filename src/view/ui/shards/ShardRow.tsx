@@ -125,7 +125,7 @@ function ShardState({ shard, frame, trouble, healing }: RowProps) {
   const items = Math.max(0, ...(running.length > 0 ? running : frame.copies).map(({ status }) => status.vectorCount));
   const term = trouble && getShardTerm(frame);
   return (
-    <span className="shards-state if-room quiet">
+    <span className="shards-state if-space quiet">
       <span>
         <span className="block">{plural(items, "item")}</span> {term === undefined ? "" : `term ${term}`}
       </span>

@@ -35,7 +35,7 @@ it.each([
     const plates = replicas.map((replica) => {
       const surface = document.createElement("div");
       createReplicaElement(surface, replica.replicaId, () => ({ resize: () => undefined })).place(replica, sizes);
-      const { style } = present(surface.querySelector<HTMLElement>(".stage-fault-room"), "the room for the plate");
+      const { style } = present(surface.querySelector<HTMLElement>(".stage-fault-space"), "the room for the plate");
       const [x = 0, y = 0, across = 0, down = 0] = [style.left, style.top, style.width, style.height].map(
         Number.parseFloat,
       );
