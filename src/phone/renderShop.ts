@@ -74,7 +74,7 @@ export function renderShop(screen: ShopScreen, { order, isLost, onSearch, onOrde
       : [createHtmlElement("li", "quiet", nothing)],
   );
   const foot = isLost ? "The connection was lost, so the shop is not updating. Reconnecting…" : screen.foot;
-  const sign = server === "" ? [] : [createHtmlElement("b", "server", server)];
+  const sign = server === "" ? [] : [createHtmlElement("b", "replica", server)];
   sign[0]?.setAttribute("aria-hidden", "true");
   renderIfChanged(requireElement("shop-foot"), [server, foot], () => [...sign, createHtmlElement("span", "say", foot)]);
 }

@@ -28,7 +28,7 @@ export function ReplicaMinimaps({ scene }: { readonly scene: MapScene }) {
     return replica !== undefined;
   });
   return (
-    <div className="map-servers" data-over="" role="group" aria-label="Shown on the main map">
+    <div className="map-replicas" data-over="" role="group" aria-label="Shown on the main map">
       <h3 className="large strong">
         {replicas.length === 1 ? "The replica has its own map." : "Each replica has its own map."}
       </h3>

@@ -103,7 +103,7 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
       {isTold ? null : (
         <>
           <MapCommands />
-          <div className="map-servers map-probe box pad-x-3" data-over="">
+          <div className="map-replicas map-probe box pad-x-3" data-over="">
             <NprobeControl />
           </div>
         </>

@@ -54,7 +54,7 @@ export function ShardReplicaGlyph({ shard, slot, isAsked, slide }: ShardReplicaG
   }, [frames, shard, slot]);
   return (
     <svg
-      className="shards-copy wide relative block"
+      className="shards-replica wide relative block"
       data-slides={slide === 0 ? undefined : ""}
       style={{ "--slide": slide } as CSSProperties}
       viewBox={`${-SIDE / 2} ${-SIDE / 2} ${SIDE} ${SIDE}`}
