@@ -17,7 +17,7 @@ const PAGE_REGIONS = [
   ".stage-notes .box",
   ".steps > * > *",
   ".counters-lost",
-  ".game-day",
+  ".random-faults",
   ".time-transport",
 ].join(", ");
 
@@ -33,7 +33,7 @@ const PARTS = [
 ].join(", ");
 
 /** Parts that are read at a glance: two lines at most. */
-const CHIPS = ".bar button, .bar-warning, .lesson button, .stage-tag, .game-day, .stage-legend li";
+const CHIPS = ".bar button, .bar-warning, .lesson button, .stage-tag, .random-faults, .stage-legend li";
 
 /** Controls that must fit inside their containers without scrolling. */
 const FRAMED = ".card button, .counters button, .steps-button";

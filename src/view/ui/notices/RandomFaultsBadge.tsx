@@ -14,7 +14,7 @@ export function RandomFaultsBadge() {
   return (
     <button
       type="button"
-      className="game-day box row gap-3 small ink unbroken pad-x-2"
+      className="random-faults box row gap-3 small ink unbroken pad-x-2"
       aria-label={`Stop random faults, ${what}`}
       title={what}
       onClick={() => void dispatchCommand(services, { kind: "setGameDay", plan: undefined })}
