@@ -19,7 +19,7 @@ export function RandomFaultsBadge() {
       title={what}
       onClick={() => void dispatchCommand(services, { kind: "setGameDay", plan: undefined })}
     >
-      <span className="stage-tag-verb">stop</span> <strong>Random faults</strong>
+      <span className="stage-tag-action">stop</span> <strong>Random faults</strong>
     </button>
   );
 }

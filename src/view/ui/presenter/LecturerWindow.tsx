@@ -103,7 +103,7 @@ function ProjectorColumn({ lecture, say }: SideProps) {
       {classSession?.isPlaying === true ? (
         <p className="lecturer-advice">{`${classSession.answered} of ${classSession.here} submitted. Reveal closes the exercise.`}</p>
       ) : null}
-      <div className="lecturer-verbs rows halves gap-3">
+      <div className="lecturer-actions rows halves gap-3">
         <Button onClick={press("back")}>Back</Button>
         <Button className="large" kind="main" disabled={next === ""} onClick={press("next")}>
           {next || place || "Next"}
@@ -138,7 +138,7 @@ function Phones({ classSession, say }: { readonly classSession: ClassSessionView
         {classSession.trouble || classSession.following || describeAttendance(classSession)}
       </p>
       {classSession.customers === "" ? null : <p className="bold">{classSession.customers}</p>}
-      <div className="lecturer-verbs rows halves gap-3 pad-y-2">
+      <div className="lecturer-actions rows halves gap-3 pad-y-2">
         <Button onClick={() => say({ kind: "press", press: "code" })}>
           {classSession.showsCode ? "Hide the join code" : "Show the join code"}
         </Button>

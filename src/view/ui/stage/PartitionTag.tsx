@@ -36,7 +36,7 @@ export function PartitionTag({ layout }: { readonly layout: StageLayout | undefi
       aria-label={hasSentence ? `${verb}: ${sides}` : `${verb}: partition, ${sides}`}
       onClick={() => void dispatchCommand(services, { kind: "heal" })}
     >
-      <span className="stage-tag-verb">heal</span> <span>{shown}</span>
+      <span className="stage-tag-action">heal</span> <span>{shown}</span>
     </button>
   );
 }
