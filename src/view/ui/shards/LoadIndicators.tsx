@@ -55,7 +55,7 @@ export function WriteThroughputBars({ asked, saved }: { readonly asked: number; 
     ["acknowledged in the last second", saved],
   ] as const;
   return (
-    <dl className="shards-bars shards-saves gap-4 rows">
+    <dl className="shards-bars shards-writes gap-4 rows">
       {bars.map(([words, value]) => (
         <div key={words}>
           <dt>{words}</dt>
