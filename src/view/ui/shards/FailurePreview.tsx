@@ -48,7 +48,7 @@ export function SecondFailureRow({ death: { seconds, pairs }, machines }: Second
           </td>
         );
       })}
-      <td className="shards-part">
+      <td className="shards-aside">
         <span className="quiet">
           {pairs.bad} of {pairs.all} pairs <span className="shards-more">stop some writes</span>
         </span>

@@ -168,7 +168,7 @@ function buildSearchColumns(
 function renderSideCell(aside: SideColumn, shard: number, rows: number): ReactNode {
   if ("whole" in aside && shard > 0) return null;
   return (
-    <td key={aside.name} className="shards-part" rowSpan={"whole" in aside ? rows : undefined}>
+    <td key={aside.name} className="shards-aside" rowSpan={"whole" in aside ? rows : undefined}>
       {"whole" in aside ? aside.whole : aside.cell(shard)}
     </td>
   );
@@ -291,7 +291,7 @@ export default function ShardGrid() {
               </th>
             ) : null}
             {asides.map(({ name, head }) => (
-              <th key={name} scope="col" className="shards-part">
+              <th key={name} scope="col" className="shards-aside">
                 {head}
               </th>
             ))}

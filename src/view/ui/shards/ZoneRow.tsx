@@ -60,7 +60,7 @@ export function ZoneRow({ config, machines, asides, ...bracket }: ZoneRowProps) 
         </th>
       ))}
       {asides.map((name) => (
-        <td key={name} className="shards-part" />
+        <td key={name} className="shards-aside" />
       ))}
     </tr>
   );
