@@ -48,7 +48,7 @@ function ReplicationLine({ columns, hue, machines, moves, moved, growth }: Repli
   const used = columns.filter((column) => column >= 0);
   const ends = { "--first": Math.min(...used), "--last": Math.max(...used) } as CSSProperties;
   return (
-    <span className="shards-way tall" data-hue={hue} style={ends} aria-hidden="true">
+    <span className="shards-route tall" data-hue={hue} style={ends} aria-hidden="true">
       {moves.map((move) => (
         <MovePath key={move.copy} move={move} machines={machines} />
       ))}
