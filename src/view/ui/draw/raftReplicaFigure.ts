@@ -41,7 +41,7 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
     const isLate = story.late !== "";
     setVisible(queueLine, isPlain && queueDepth > 0 && first !== undefined);
     const d = `M${(first ?? 0) * cellWidth + 1} ${cellHeight + 4}H${(last + 1) * cellWidth - 1}`;
-    writeAttributes(queueLine, { d, class: isLate ? "late" : "faint", "stroke-width": isLate ? 4 : 3 });
+    writeAttributes(queueLine, { d, class: isLate ? "warning" : "faint", "stroke-width": isLate ? 4 : 3 });
     const said = `${story.shape} ${story.roleWords} ${story.votes?.held} ${story.note.kind} ${story.doomed} ${gone} ${story.apart?.isRemoved}`;
     if (!body.wordsWait(said, attention)) {
       // The name of the log follows its last cell, which is not always at the end of the row.

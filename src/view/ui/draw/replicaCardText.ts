@@ -44,7 +44,7 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
         text: story.shape === "dead" && story.apart?.isRemoved === false ? story.apart.words : "",
         look: "faint small",
       },
-      { text: late, look: "late small" },
+      { text: late, look: "warning small" },
       { text: depth, look: "faint small" },
       { text: story.answering.length === 1 ? `needs ${story.answering[0]?.needed}` : "", look: "faint small" },
     ],

@@ -89,7 +89,7 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
   const note = value === 1 ? (counter.singularNote ?? counter.note) : counter.note;
   const isAmber = counter.isWarning === true && value > 0;
   return (
-    <dl className={`counters-item ${isAmber ? "late" : ""}`}>
+    <dl className={`counters-item ${isAmber ? "warning" : ""}`}>
       <dt className={`counters-name ${isAmber ? "strong" : "quiet"}`}>
         <Tooltip text={meaning}>
           <button type="button" className="unbroken" aria-label={`${formatCount(value)} ${name}`}>
@@ -136,7 +136,7 @@ function LostCounter() {
   return (
     <button
       type="button"
-      className={`counters-lost to-right round ${isWhole ? "" : isOpen ? "late" : "lost"}`}
+      className={`counters-lost to-right round ${isWhole ? "" : isOpen ? "warning" : "lost"}`}
       aria-label={`${label}. Show the guarantees`}
       onClick={() => openDialog({ kind: "verdicts" })}
     >
@@ -178,7 +178,7 @@ export function StageCounters({ isWrong = false }: { readonly isWrong?: boolean 
       ))}
       {isWrong ? (
         <dl className="counters-item">
-          <dt className="counters-name late strong">wrong result</dt>
+          <dt className="counters-name warning strong">wrong result</dt>
           <dd className="counters-value row bold unbroken flagged">1</dd>
         </dl>
       ) : null}

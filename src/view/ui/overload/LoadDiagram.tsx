@@ -35,7 +35,7 @@ function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
             <ReplicaQueues queues={answer.queues} />
             <h2 className="overload-heading diagram-title bold">Requests per second</h2>
             <LoadChart samples={answer.samples} />
-            <p className={limit === undefined ? "only-read" : "late"} role="status">
+            <p className={limit === undefined ? "only-read" : "warning"} role="status">
               {limit}
             </p>
             {isExploring ? <OverloadSandboxStory load={answer} /> : null}

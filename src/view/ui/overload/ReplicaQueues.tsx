@@ -35,7 +35,7 @@ export function ReplicaQueues({ queues }: { readonly queues: readonly ReadQueue[
               </svg>
               <p className="whole-row column">
                 <b className="strong">{formatCount(waiting)} queued</b>{" "}
-                <span className={abandoned > 0 ? "late" : "quiet"}>{formatCount(abandoned)} abandoned</span>
+                <span className={abandoned > 0 ? "warning" : "quiet"}>{formatCount(abandoned)} abandoned</span>
               </p>
             </li>
           );
@@ -44,7 +44,7 @@ export function ReplicaQueues({ queues }: { readonly queues: readonly ReadQueue[
       <p className="overload-legend quiet" aria-hidden="true">
         <span>■ client is waiting</span>
         <span>
-          <b className="late bold">×</b> client gave up
+          <b className="warning bold">×</b> client gave up
         </span>
         {perMark > 1 ? <span>1 mark = {perMark} requests</span> : null}
       </p>

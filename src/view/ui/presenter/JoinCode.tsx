@@ -54,7 +54,7 @@ function Squares({ here, answered }: ClassSessionView) {
  */
 export function ResponseCount({ classSession }: { readonly classSession: ClassSessionView }) {
   const { address, here, answered, isDoorOpen, trouble, isPlaying } = classSession;
-  if (trouble !== "" && here === 0) return <p className="class-session-answering small late fixed">{trouble}</p>;
+  if (trouble !== "" && here === 0) return <p className="class-session-answering small warning fixed">{trouble}</p>;
   return (
     <section className="class-session-answering row gap-3 fixed" aria-label="Phones">
       {isDoorOpen && trouble === "" ? <JoinQrCode address={address} className="class-session-code fixed" /> : null}
@@ -67,7 +67,7 @@ export function ResponseCount({ classSession }: { readonly classSession: ClassSe
           </p>
         )}
         {trouble === "" && here > 0 ? <Squares {...classSession} /> : null}
-        <p className={trouble === "" ? "small breaks" : "small late"}>
+        <p className={trouble === "" ? "small breaks" : "small warning"}>
           {trouble || (isDoorOpen ? shortenUrl(address) : "The session is locked.")}
         </p>
       </div>

@@ -134,7 +134,7 @@ function Part({ title, children }: { readonly title: string; readonly children: 
 function Phones({ classSession, say }: { readonly classSession: ClassSessionView } & Pick<SideProps, "say">) {
   return (
     <Part title="Phones">
-      <p className={classSession.trouble === "" ? undefined : "late"}>
+      <p className={classSession.trouble === "" ? undefined : "warning"}>
         {classSession.trouble || classSession.following || describeAttendance(classSession)}
       </p>
       {classSession.customers === "" ? null : <p className="bold">{classSession.customers}</p>}

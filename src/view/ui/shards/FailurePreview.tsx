@@ -21,7 +21,7 @@ interface ShardImpactProps {
 export function ShardImpactLabel({ fate, outlook }: ShardImpactProps) {
   return fate === undefined ? null : (
     <>
-      <span className={fate === "stuck" || fate === "silent" ? "late bold" : "quiet"}>{IMPACT_LABELS[fate]}</span>{" "}
+      <span className={fate === "stuck" || fate === "silent" ? "warning bold" : "quiet"}>{IMPACT_LABELS[fate]}</span>{" "}
       {outlook === undefined ? null : <span className="shards-more quiet one-line block">{outlook}</span>}
     </>
   );
@@ -44,7 +44,7 @@ export function SecondFailureRow({ death: { seconds, pairs }, machines }: Second
         const names = shardNames(second?.stopped ?? []);
         return (
           <td key={id} className="to-middle">
-            {names.length > 0 ? <b className="late">{names.join(", ")}</b> : second === undefined ? "" : "none"}
+            {names.length > 0 ? <b className="warning">{names.join(", ")}</b> : second === undefined ? "" : "none"}
           </td>
         );
       })}

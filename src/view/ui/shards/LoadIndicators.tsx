@@ -36,7 +36,7 @@ export function MachineQueue({ machine, size }: { readonly machine: MachineSumma
         ))}
       </span>{" "}
       {waiting >= LONG_QUEUE_MESSAGES ? (
-        <Amount className="late strong" amount={formatCount(waiting)} word="queued" />
+        <Amount className="warning strong" amount={formatCount(waiting)} word="queued" />
       ) : (
         <Amount
           className="quiet"

@@ -8,7 +8,7 @@ import { useView } from "../hooks/appContext.ts";
 export function UnderReplicatedLabel({ shard, strength }: { readonly shard: number; readonly strength: QuorumHealth }) {
   const outlook = useView(({ sharded, virtualNow }) => sharded && describeRepairStatus(sharded, shard, virtualNow));
   return (
-    <span className="shards-state if-space late">
+    <span className="shards-state if-space warning">
       <span>
         <b className="block">
           {strength.together} of {strength.voters}
@@ -25,7 +25,7 @@ export function RebuildProgress({ done }: { readonly done: number | undefined })
     <span className="shards-arriving centre rows gap-0 cover" style={{ "--done": done ?? 0 } as CSSProperties}>
       <span aria-hidden="true" />
       <span className="only-read">{done === undefined ? "the target for a new replica" : "a new replica, "}</span>
-      {done === undefined ? null : <b className="unbroken late">{Math.round(done * 100)}%</b>}
+      {done === undefined ? null : <b className="unbroken warning">{Math.round(done * 100)}%</b>}
     </span>
   );
 }

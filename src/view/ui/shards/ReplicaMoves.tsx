@@ -32,7 +32,7 @@ export function MoveDestination({ move, isPlanned }: { readonly move: ReplicaMov
       {isPlanned ? (
         <span className="only-read">a replica would move here</span>
       ) : (
-        <b className={words.includes(" for ") ? "shards-awaited late" : "unbroken late"}>{words}</b>
+        <b className={words.includes(" for ") ? "shards-awaited warning" : "unbroken warning"}>{words}</b>
       )}
     </span>
   );

@@ -28,7 +28,7 @@ export function SearchColumnHeader({ answer }: { readonly answer: MergedAnswer |
           Search<span>{` by ${formatClientName(answer.client)}`}</span>
         </strong>
       )}{" "}
-      <span className={answer.outcome === "whole" ? "quiet" : "late strong"}>
+      <span className={answer.outcome === "whole" ? "quiet" : "warning strong"}>
         {first}
         <span className="only-read">{mark}</span>
         {more.length === 0 ? null : <span className="if-space">{more.join("")}</span>}
@@ -53,7 +53,7 @@ export function ComparedSearchHeader({
       <strong className="block">
         {when}: <span className="unbroken">{describeDuration(between(askedAt, endedAt))}</span>
       </strong>{" "}
-      <span className={heard < parts.length ? "late strong" : "quiet"}>
+      <span className={heard < parts.length ? "warning strong" : "quiet"}>
         {heard} of {parts.length} <span className="shards-more">shards</span>
       </span>
     </>
@@ -128,7 +128,7 @@ export function ShardLatencyBar({ shard, copies, answer, longest }: ShardLatency
           <span style={{ width: `${(100 * waited) / whole}%` }} data-waited="" />
           <span style={{ width: `${(100 * (took - waited)) / whole}%` }} />
         </span>
-        <span className={waited > 0 ? "shards-took if-space late strong" : "shards-took if-space"}>
+        <span className={waited > 0 ? "shards-took if-space warning strong" : "shards-took if-space"}>
           <span>
             {first}
             {later.map((name) => (

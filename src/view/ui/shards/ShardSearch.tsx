@@ -37,7 +37,7 @@ function Found({ answer }: { readonly answer: MergedAnswer }) {
               <td>
                 {names.get(id) ?? id}
                 {fault === undefined ? null : (
-                  <span className="late block">
+                  <span className="warning block">
                     {" "}
                     {isShown ? "" : "not found: "}
                     {RESULT_FAULT_TEXT[fault]}

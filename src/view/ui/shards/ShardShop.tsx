@@ -25,7 +25,7 @@ function RecentSearch({ answer }: { readonly answer: MergedAnswer }) {
       <button type="button" className="link-button" aria-pressed={isShown} onClick={show}>
         {name}, {formatClock(askedAt)}
       </button>{" "}
-      <span className={worth === "correct" ? undefined : "late block"}>{worth}</span>
+      <span className={worth === "correct" ? undefined : "warning block"}>{worth}</span>
     </li>
   );
 }

@@ -43,7 +43,7 @@ function Answer({ search }: { readonly search: UserSearch }) {
       {neighbours.length === 0 ? null : (
         <ol className="points quiet">
           {neighbours.map(({ id, name, fault }) => (
-            <li key={id} className={fault === undefined ? undefined : "late"}>
+            <li key={id} className={fault === undefined ? undefined : "warning"}>
               {name} {fault === undefined ? null : <b>{MARK_NAMES[fault]}</b>}
             </li>
           ))}

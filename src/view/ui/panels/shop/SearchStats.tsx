@@ -14,7 +14,7 @@ export function SearchCounters({ figures }: { readonly figures: readonly (readon
       {figures.map(([name, value], at) => (
         <div key={name} className="column upwards">
           <dt className="small quiet">{name}</dt>
-          <dd className={at > 0 && value > 0 ? "large bold late" : "large bold"}>{formatCount(value)}</dd>
+          <dd className={at > 0 && value > 0 ? "large bold warning" : "large bold"}>{formatCount(value)}</dd>
         </div>
       ))}
     </dl>
