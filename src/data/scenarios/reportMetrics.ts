@@ -137,7 +137,7 @@ const shardedPaths: ReadonlyMap<string, MetricUnit> = new Map(
   ]),
 );
 
-/** The replicas, clients, shards and machines that a run has. `store` is undefined for a single cluster. */
+/** The replicas, clients, shards and machines that a run has. `sharded` is undefined for a single cluster. */
 export interface TopologySize {
   readonly replicas: number;
   readonly clients: number;

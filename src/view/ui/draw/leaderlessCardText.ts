@@ -63,7 +63,7 @@ function replicationProgressSpan({ held, all, needed }: ReplicationProgress, hue
     text: `${held} of ${all} replicas`,
     look: "strong small",
     signs: {
-      kind: "copies",
+      kind: "replicas",
       width: left(all - 1) + 11,
       height: 16,
       filled: repeatPath(square, 1, 0, held),

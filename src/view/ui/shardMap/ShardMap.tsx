@@ -30,7 +30,7 @@ import { ShardMapList } from "./ShardMapList.tsx";
 import { ShardMapRenderer } from "./shardMapRenderer.ts";
 import { useColumnOverflow } from "./useColumnOverflow.ts";
 import "../embeddingMap/map.css";
-import "./storeMap.css";
+import "./shardMap.css";
 
 /** Enables searching from the map, and setting nprobe with keys 1 to 9. Both change the run, so lessons omit this. */
 function MapCommands() {

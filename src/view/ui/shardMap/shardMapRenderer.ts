@@ -121,7 +121,7 @@ export class ShardMapRenderer implements MapRenderer {
   }
 
   /**
-   * The current search as the map shows it. React passes a `store` that may be newer than the one of the last drawing.
+   * The current search as the map shows it. React passes a `sharded` frame that may be newer than the one of the last drawing.
    */
   asked(model: MapModel, store: ShardMapState | undefined = this.#store): QueryOverlay | undefined {
     const { store: mapStore, services } = this.#scene;
