@@ -9,8 +9,12 @@ import { dispatchCommand } from "../../../src/view/controllers/dispatchCommand.t
 import { restoreCluster } from "../../../src/view/controllers/restoreCluster.ts";
 import { narrateBackups } from "../../../src/view/narration/backupStories.ts";
 import { describeStrip, formatMoment } from "../../../src/view/narration/restoreText.ts";
-import { findNearestPoint, findPointForKey, listOfferedPoints } from "../../../src/view/ui/backups/restorePoints.ts";
-import { containsWrite } from "../../../src/view/ui/backups/stripLayout.ts";
+import {
+  findNearestPoint,
+  findPointForKey,
+  listOfferedPoints,
+} from "../../../src/view/ui/diagrams/backups/restorePoints.ts";
+import { containsWrite } from "../../../src/view/ui/diagrams/backups/stripLayout.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 
 async function openAndDelete(deleteAt = 26.1) {

@@ -13,7 +13,7 @@ import { redoRun, startDefaultRun, undoRun } from "../../../src/view/controllers
 import { openRushHour } from "../../../src/view/controllers/rushHour.ts";
 import { describeClientLimit, narrateOverload } from "../../../src/view/narration/overloadStories.ts";
 import { CURES } from "../../../src/view/ui/cures/cures.ts";
-import { describeLoadChart } from "../../../src/view/ui/overload/loadSeries.ts";
+import { describeLoadChart } from "../../../src/view/ui/diagrams/overload/loadSeries.ts";
 import { captureOpenRun, openRunContent } from "../../../src/view/ui/share/runContent.ts";
 import { createHeadlessPage } from "../../support/headlessPage.ts";
 

@@ -4,11 +4,11 @@ import type { DiagramName } from "../../../model/protocol/diagrams.ts";
 import { lazyComponent } from "../controls/lazyComponent.tsx";
 
 const DIAGRAMS: Readonly<Record<DiagramName, ComponentType>> = {
-  history: lazyComponent("The history", () => import("../history/HistoryDiagram.tsx")),
-  logs: lazyComponent("The logs", () => import("../logs/LogsDiagram.tsx")),
-  load: lazyComponent("The load diagram", () => import("../overload/LoadDiagram.tsx")),
-  backups: lazyComponent("The backups", () => import("../backups/BackupsDiagram.tsx")),
-  ring: lazyComponent("The hash ring", () => import("../hashRing/HashRingDiagram.tsx")),
+  history: lazyComponent("The history", () => import("./history/HistoryDiagram.tsx")),
+  logs: lazyComponent("The logs", () => import("./logs/LogsDiagram.tsx")),
+  load: lazyComponent("The load diagram", () => import("./overload/LoadDiagram.tsx")),
+  backups: lazyComponent("The backups", () => import("./backups/BackupsDiagram.tsx")),
+  ring: lazyComponent("The hash ring", () => import("./hashRing/HashRingDiagram.tsx")),
 };
 
 export function Diagram({ name }: { readonly name: DiagramName }) {

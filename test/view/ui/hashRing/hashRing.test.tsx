@@ -8,14 +8,14 @@ import type { Command } from "../../../../src/model/protocol/commands.ts";
 import type { Placement } from "../../../../src/model/protocol/shards.ts";
 import { shardedGauges } from "../../../../src/model/shards/shardedGauges.ts";
 import { createLessonProgress, type LessonPhase } from "../../../../src/view/store/lessonProgress.ts";
-import { buildHashRing, type RingArc } from "../../../../src/view/ui/hashRing/hashRing.ts";
-import { spreadLabels } from "../../../../src/view/ui/hashRing/spreadLabels.ts";
+import { buildHashRing, type RingArc } from "../../../../src/view/ui/diagrams/hashRing/hashRing.ts";
+import { spreadLabels } from "../../../../src/view/ui/diagrams/hashRing/spreadLabels.ts";
 import { loadBuiltInLesson } from "../../../../src/view/ui/lessons/builtInLessons.ts";
 import { mockDesktopViewport } from "../../../support/mockViewport.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 import { captureShardedFrame, createMonitoredShardedRun } from "../../../support/shardedClusters.ts";
 import { tinyDataset } from "../../../support/tinyDataset.ts";
-import "../../../../src/view/ui/hashRing/HashRingDiagram.tsx";
+import "../../../../src/view/ui/diagrams/hashRing/HashRingDiagram.tsx";
 
 const lesson = loadBuiltInLesson("hash-ring");
 if ("problem" in lesson) throw new Error(lesson.problem);

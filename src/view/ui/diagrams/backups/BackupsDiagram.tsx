@@ -1,0 +1,92 @@
+/** The replicas' products, and the writes and backups. It shows why replication is not a backup. */
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import { narrateBackups } from "../../../narration/backupStories.ts";
+import { DEFAULT_CATEGORY } from "../../../narration/restoreText.ts";
+import { selectClusterKind } from "../../../store/clusterKind.ts";
+import { hasDiagramStory } from "../../../store/diagramStory.ts";
+import { getSceneQuestion, isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
+import { isEmbedded } from "../../browser/embedUrl.ts";
+import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
+import { useView } from "../../hooks/appContext.ts";
+import { useRunQuery } from "../../hooks/useRunQuery.ts";
+import { SandboxStory } from "../parts/SandboxStory.ts";
+import { BackupStory, UnsupportedStory } from "./BackupStory.tsx";
+import { ReplicaItems } from "./ReplicaItems.tsx";
+import { RestoreControls } from "./RestoreControls.tsx";
+import { RestoreReplicaButton } from "./RestoreReplicaButton.tsx";
+import { RestoreResult } from "./RestoreResult.tsx";
+import { WriteStrip } from "./WriteStrip.tsx";
+import "./backups.css";
+
+const NAME = "Backups";
+
+const askBackups = (session: ClusterSession) => session.ask("backups", DEFAULT_CATEGORY);
+
+function isQuestionOpen(state: ViewState): boolean {
+  const progress = selectLessonProgress(state);
+  if (progress === undefined || getSceneQuestion(progress) === undefined) return false;
+  return progress.step !== "answered" && progress.step !== "over";
+}
+
+function canChangeRun(state: ViewState): boolean {
+  return (
+    selectLessonProgress(state) === undefined &&
+    state.opensLesson === undefined &&
+    state.preview === undefined &&
+    !isPuzzleOpen(state)
+  );
+}
+
+function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
+  const { answer, problem } = useRunQuery(askBackups);
+  const isExploring = useView(isExploringLesson);
+  const hidesContents = useView(isQuestionOpen);
+  // The story starts with a single button, which deletes the products.
+  const hasControls = useView(canChangeRun) && (!hasStory || answer?.deletion !== undefined);
+  return (
+    <>
+      <DiagramFrame name={NAME} title={`${answer?.category ?? DEFAULT_CATEGORY} on each replica`}>
+        {answer === undefined ? (
+          <p className="rows centre grow quiet" role="status">
+            {problem ?? "Replaying the run…"}
+          </p>
+        ) : (
+          <>
+            <ReplicaItems overview={answer} />
+            <div className="backup-panel column">
+              {hasControls ? (
+                <RestoreControls overview={answer}>
+                  {hasStory ? null : <RestoreReplicaButton overview={answer} />}
+                </RestoreControls>
+              ) : (
+                <>
+                  <h2 className="bold">Writes and backups</h2>
+                  <WriteStrip overview={answer} showsContents={!hidesContents} />
+                  <RestoreResult overview={answer} />
+                </>
+              )}
+            </div>
+          </>
+        )}
+      </DiagramFrame>
+      {isExploring && answer !== undefined ? <SandboxStory story={narrateBackups(answer)} /> : null}
+      {hasStory ? <BackupStory overview={answer} /> : null}
+    </>
+  );
+}
+
+export default function BackupsDiagram() {
+  const isSupported = useView((state) => state.sharded === undefined && selectClusterKind(state) === "led");
+  const hasStory = useView(hasDiagramStory) && !isEmbedded();
+  if (isSupported) return <RecordedBackups hasStory={hasStory} />;
+  return (
+    <>
+      <DiagramFrame name={NAME} title={NAME}>
+        <p role="status">Backups are simulated only in a cluster with a leader and without shards.</p>
+      </DiagramFrame>
+      {hasStory ? <UnsupportedStory /> : null}
+    </>
+  );
+}

@@ -1,0 +1,101 @@
+/** The writes, the backups and the bulk delete. It is separate from the time axis, because a restore does not rewind. */
+import type { ReactNode } from "react";
+import type { Micros } from "../../../../base/units.ts";
+import type { BackupOverview, RestorePoint } from "../../../../model/protocol/backups.ts";
+import { describeStrip, formatItems, formatMoment } from "../../../narration/restoreText.ts";
+import { chooseLabelledBackups, containsWrite, createStripScale } from "./stripLayout.ts";
+
+const FATES = ["kept", "replayed", "discarded"] as const;
+type Fate = (typeof FATES)[number];
+
+/** The marks differ in shape as well as in colour. Each path starts with its y coordinate. */
+const MARKS: Readonly<Record<Fate, string>> = { kept: "3v4", replayed: "1v8", discarded: "1v3m0 2v3" };
+
+interface WriteStripProps {
+  readonly overview: BackupOverview;
+  readonly showsContents: boolean;
+  /** The restore that the user is considering. Without it, the strip shows the latest completed restore. */
+  readonly planned?: RestorePoint | undefined;
+  /** The slider, which covers the strip. */
+  readonly children?: ReactNode;
+}
+
+/** Shifts a label so that it stays inside the strip at both ends. */
+const placeLabel = (percent: number) => ({ left: `${percent}%`, translate: `-${percent}%` });
+
+export function WriteStrip({ overview, showsContents, planned, children }: WriteStripProps) {
+  const { at, backups, deletion, category, clusterRestores, writeTimes } = overview;
+  const scale = createStripScale(overview);
+  const x = (time: Micros) => `${scale(time)}%`;
+  const point = planned ?? clusterRestores.at(-1);
+  const labelled = chooseLabelledBackups(backups, point?.backupAt ?? deletion?.at ?? at);
+  const getFate = (time: Micros): Fate => {
+    if (!containsWrite(clusterRestores, planned?.to ?? at, time)) return "discarded";
+    return point !== undefined && time > point.backupAt && time <= point.to ? "replayed" : "kept";
+  };
+  const groups = FATES.map((fate) => ({
+    fate,
+    times: writeTimes.filter((time) => scale(time) >= 0 && getFate(time) === fate),
+  })).filter(({ times }) => times.length > 0);
+  const deletedAt = deletion !== undefined && scale(deletion.at) >= 0 ? deletion.at : undefined;
+  return (
+    <>
+      <div className="backup-strip">
+        <div role="img" aria-label={describeStrip(overview, showsContents)}>
+          <div className="backup-cards">
+            {backups.length === 0 ? <span className="quiet">No backups yet</span> : null}
+            {labelled.map(({ to, items }) => (
+              <p key={to} data-chosen={to === point?.backupAt}>
+                <b className="strong">backup {formatMoment(to)}</b>
+                {showsContents ? <span>{formatItems(items, category)}</span> : null}
+              </p>
+            ))}
+          </div>
+          <svg className="backup-stems" aria-hidden="true">
+            {labelled.map(({ to }, index) => (
+              <line key={to} x1={`${(100 * (index + 0.5)) / labelled.length}%`} x2={x(to)} y2="85%" />
+            ))}
+            {backups.map(({ to }) => (
+              <circle key={to} cx={x(to)} cy="85%" r="0.22em" />
+            ))}
+          </svg>
+          <svg className="backup-writes" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
+            {groups.map(({ fate, times }) => (
+              <path key={fate} data-fate={fate} d={times.map((time) => `M${scale(time)} ${MARKS[fate]}`).join("")} />
+            ))}
+            {deletedAt === undefined ? null : <path className="backup-delete" d={`M${scale(deletedAt)} -1v12`} />}
+          </svg>
+          <div className="backup-labels strong">
+            {point === undefined || scale(point.to) < 0 ? null : (
+              <>
+                <i style={{ left: x(point.to) }} />
+                <span className="backup-point" style={placeLabel(scale(point.to))}>
+                  {planned === undefined ? `restored to ${formatMoment(point.to)}` : `‹ ${formatMoment(point.to)} ›`}
+                </span>
+              </>
+            )}
+          </div>
+        </div>
+        {children}
+      </div>
+      <p className="backup-legend quiet" aria-hidden="true">
+        {groups.map(({ fate }) => (
+          <span key={fate}>
+            <svg viewBox="0 0 10 10" aria-hidden="true">
+              <path data-fate={fate} d={[2, 5, 8].map((left) => `M${left} ${MARKS[fate]}`).join("")} />
+            </svg>
+            {fate === "kept" ? "writes" : fate}
+          </span>
+        ))}
+        {deletedAt === undefined ? null : (
+          <span>
+            <svg viewBox="0 0 10 10" aria-hidden="true">
+              <path className="backup-delete" d="M6 0v10" />
+            </svg>
+            bad delete
+          </span>
+        )}
+      </p>
+    </>
+  );
+}

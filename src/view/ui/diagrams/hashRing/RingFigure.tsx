@@ -1,0 +1,95 @@
+/** Draws the ring: shards outside, machines inside, and each arc as an arrow that points at its owner. */
+import { MAX_LABELLED_RING_POINTS } from "../../../../model/protocol/ringLimits.ts";
+import { machineName } from "../../../../model/protocol/shards.ts";
+import type { HashRing, RingArc } from "./hashRing.ts";
+import { spreadLabels } from "./spreadLabels.ts";
+
+/** Distances from the centre, in the units of the view box. */
+const RADIUS = { machineLabel: 108, machineLine: 126, bar: 133, ring: 146, shardLine: 170, shardLabel: 183 } as const;
+
+/** Fractions of the circle: between labels, between an arrow and a machine's point, and the shortest arrow. */
+const SHARD_LABEL_GAP = 0.03;
+const MACHINE_LABEL_GAP = 0.066;
+const ARROW_GAP = 0.009;
+const MIN_ARROW_LENGTH = 0.035;
+
+function toPoint(at: number, radius: number = RADIUS.ring): string {
+  const angle = 2 * Math.PI * at;
+  return `${(radius * Math.sin(angle)).toFixed(1)} ${(-radius * Math.cos(angle)).toFixed(1)}`;
+}
+
+/** Uses two halves, because one SVG arc cannot draw a full circle. */
+function traceArc(from: number, to: number): string {
+  const curve = `A${RADIUS.ring} ${RADIUS.ring} 0 0 1 `;
+  return `M${toPoint(from)}${curve}${toPoint((from + to) / 2)}${curve}${toPoint(to)}`;
+}
+
+function describeRing({ arcs, takenArcs, shards }: HashRing): string {
+  const describeArc = ({ from, at: to }: RingArc) => {
+    const names = shards.filter(({ at }) => (at > from && at <= to) || at - 1 > from).map(({ name }) => name);
+    return `${Math.round(100 * (to - from))}% of the ring, with ${names.join(", ") || "no shards"}.`;
+  };
+  return [
+    "The arcs of the hash ring, clockwise.",
+    ...arcs.map((arc) => `${machineName(arc.machine)} owns ${describeArc(arc)}`),
+    ...takenArcs.map((arc) => `${machineName(arc.machine)} took over ${describeArc(arc)}`),
+  ].join(" ");
+}
+
+function CentreText({ ring: { arcs, shards, takenArcs } }: { readonly ring: HashRing }) {
+  const moved = shards.filter(({ hasMoved }) => hasMoved).length;
+  const hasChanged = takenArcs.length > 0 || moved > 0;
+  return (
+    <>
+      <text className="bold" y={-14}>
+        {hasChanged ? `${moved} of ${shards.length}` : shards.length}
+      </text>
+      <text y={14}>{hasChanged ? "moved" : `shard${shards.length === 1 ? "" : "s"}`}</text>
+      {arcs.length > MAX_LABELLED_RING_POINTS ? <text y={50}>{arcs.length} unlabelled points</text> : null}
+    </>
+  );
+}
+
+export function RingFigure({ ring }: { readonly ring: HashRing }) {
+  const { arcs, takenArcs, shards } = ring;
+  return (
+    <svg className="hash-ring-figure" viewBox="-200 -200 400 400" role="img" aria-label={describeRing(ring)}>
+      {takenArcs.map(({ from, at }) => (
+        <path key={at} className="hash-ring-taken" d={traceArc(from, at)} />
+      ))}
+      <circle className="hash-ring-circle" r={RADIUS.ring} />
+      {arcs.map(({ from, at }) => (
+        <g key={at} transform={`rotate(${360 * at})`}>
+          <rect x={-4} y={-RADIUS.ring - 13} width={8} height={26} />
+          {at - from < MIN_ARROW_LENGTH ? null : (
+            <path transform={`rotate(${-360 * ARROW_GAP}) translate(0 ${-RADIUS.ring})`} d="M5 0L-8 -7V7Z" />
+          )}
+        </g>
+      ))}
+      {spreadLabels(arcs.length > MAX_LABELLED_RING_POINTS ? [] : arcs, MACHINE_LABEL_GAP).map(
+        ({ machine, at, labelAt }) => (
+          <g key={at}>
+            <path
+              className="hash-ring-line"
+              d={`M${toPoint(at, RADIUS.bar)}L${toPoint(labelAt, RADIUS.machineLine)}`}
+            />
+            <text className="bold" transform={`translate(${toPoint(labelAt, RADIUS.machineLabel)})`}>
+              {machineName(machine)}
+            </text>
+          </g>
+        ),
+      )}
+      {spreadLabels(shards, SHARD_LABEL_GAP).map(({ name, at, labelAt, hasMoved }) => (
+        <g key={name}>
+          <path className="hash-ring-line" d={`M${toPoint(at)}L${toPoint(labelAt, RADIUS.shardLine)}`} />
+          <circle className="hash-ring-dot" r={4.5} transform={`translate(${toPoint(at)})`} />
+          <g transform={`translate(${toPoint(labelAt, RADIUS.shardLabel)})`} data-moved={hasMoved ? "" : undefined}>
+            {hasMoved ? <circle r={16} /> : null}
+            <text>{name}</text>
+          </g>
+        </g>
+      ))}
+      <CentreText ring={ring} />
+    </svg>
+  );
+}

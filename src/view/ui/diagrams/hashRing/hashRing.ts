@@ -1,0 +1,78 @@
+/** Derives the hash ring from a sharded run. Positions are fractions of a full circle, clockwise from the top. */
+import { present } from "../../../../base/assert.ts";
+import { replicaIds } from "../../../../base/ids.ts";
+import type { RunConfig } from "../../../../model/protocol/config.ts";
+import type { ShardedClusterFrame } from "../../../../model/protocol/frame.ts";
+import {
+  computeModuloPlacements,
+  computePlacement,
+  countMovedReplicas,
+  hashShard,
+  listRingPoints,
+  type PlacementTable,
+} from "../../../../model/protocol/placement.ts";
+import { type MachineId, shardName } from "../../../../model/protocol/shards.ts";
+import { getPlacementState } from "../../../narration/rebalancePlan.ts";
+
+const HASH_RANGE = 2 ** 32;
+
+/** The stretch of the ring that ends at `at`. `from` is negative if the arc passes the top. */
+export interface RingArc {
+  readonly machine: MachineId;
+  readonly from: number;
+  readonly at: number;
+}
+
+/** The placement at the start of the run, and now. */
+export interface PlacementChange {
+  readonly before: PlacementTable;
+  readonly after: PlacementTable;
+}
+
+export interface HashRing {
+  /** Includes machines that have left the ring but still host replicas. */
+  readonly machines: readonly MachineId[];
+  /** One arc for each virtual node. */
+  readonly arcs: readonly RingArc[];
+  /** The stretches that had another owner at the start of the run. */
+  readonly takenArcs: readonly RingArc[];
+  readonly shards: readonly { readonly name: string; readonly at: number; readonly hasMoved: boolean }[];
+  readonly actual: PlacementChange;
+  readonly modulo: PlacementChange;
+}
+
+type RingPoint = Omit<RingArc, "from">;
+
+function findOwner(points: readonly RingPoint[], position: number): MachineId {
+  return present(points.find(({ at }) => at >= position) ?? points[0], "a point on the ring").machine;
+}
+
+function listArcs(points: readonly RingPoint[]): readonly RingArc[] {
+  return points.map((point, index) => ({
+    ...point,
+    from: present(points.at(index - 1), "the previous point").at - (index === 0 ? 1 : 0),
+  }));
+}
+
+export function buildHashRing(frame: ShardedClusterFrame, { seed, cluster }: RunConfig): HashRing {
+  const placing = { ...frame.config, seed, copies: cluster.replicaCount };
+  const locate = (machines: readonly MachineId[]) =>
+    listRingPoints(placing, machines).map(({ machine, at }) => ({ machine, at: at / HASH_RANGE }));
+  const staying = frame.machines.filter(({ isLeaving }) => !isLeaving).map(({ id }) => id);
+  const [initial, current] = [locate(replicaIds(placing.machines)), locate(staying)];
+  const boundaries = [...new Set([...initial, ...current].map(({ at }) => at))].sort((a, b) => a - b);
+  const stretches = listArcs(boundaries.map((at) => ({ at, machine: findOwner(current, at) })));
+  const [before, after] = [computePlacement(placing), getPlacementState(frame).table];
+  return {
+    machines: frame.machines.map(({ id }) => id),
+    arcs: listArcs(current),
+    takenArcs: stretches.filter(({ at, machine }) => findOwner(initial, at) !== machine),
+    shards: after.map((hosts, shard) => ({
+      name: shardName(shard),
+      at: hashShard(shard, seed) / HASH_RANGE,
+      hasMoved: countMovedReplicas(before.slice(shard, shard + 1), [hosts]) > 0,
+    })),
+    actual: { before, after },
+    modulo: computeModuloPlacements(placing, staying),
+  };
+}

@@ -1,0 +1,85 @@
+/** The labels and sentences of the history diagram. */
+import { formatClock } from "../../../../base/formatTime.ts";
+import { nameOf } from "../../../../base/ids.ts";
+import type { ItemPayload } from "../../../../model/protocol/item.ts";
+import {
+  type ItemHistory,
+  type ItemOperation,
+  MAX_RECORDED_OPERATIONS,
+} from "../../../../model/protocol/itemHistory.ts";
+import { type HistoryDot, isUnexplained, type SequenceStep } from "../../../layout/historyDots.ts";
+import { formatProductValue } from "../../../narration/productNotes.ts";
+import { formatList } from "../../../store/format.ts";
+
+function formatContent(payload: ItemPayload | undefined): string {
+  return payload === undefined ? "nothing" : formatProductValue(payload);
+}
+
+/** Names a value by its price. Versions that the price does not tell apart are numbered. */
+export function formatValue({ values }: ItemHistory, value: number): string {
+  const content = formatContent(values[value]);
+  const version = values.slice(0, value + 1).filter((other) => formatContent(other) === content).length;
+  if (content === "") return `version ${version}`;
+  return version === 1 ? content : `${content} v${version}`;
+}
+
+const WRITE_OUTCOMES: Readonly<Record<ItemOperation["outcome"], string>> = {
+  ok: "",
+  pending: ", no reply yet",
+  unknown: ", unconfirmed",
+  failed: ", rejected",
+};
+
+/** The label above a bar. */
+export function labelOperation(history: ItemHistory, { kind, value, outcome }: ItemOperation): string {
+  if (value === undefined) return outcome === "pending" ? "is reading…" : "gets no answer";
+  if (kind === "read") return `reads ${formatValue(history, value)}`;
+  const action = history.values[value] === undefined ? "deletes it" : `writes ${formatValue(history, value)}`;
+  return action + WRITE_OUTCOMES[outcome];
+}
+
+export function describeOperation(history: ItemHistory, operation: ItemOperation): string {
+  const { client, startedAt, endedAt } = operation;
+  const end = endedAt === undefined ? "onwards" : `to ${formatClock(endedAt)}`;
+  return `${nameOf(client)} ${labelOperation(history, operation)}, from ${formatClock(startedAt)} ${end}`;
+}
+
+function nameOperation(history: ItemHistory, { client, kind, value = 0 }: ItemOperation): string {
+  const isDelete = kind === "write" && history.values[value] === undefined;
+  return `${nameOf(client)}’s ${isDelete ? "delete" : `${kind} of ${formatValue(history, value)}`}`;
+}
+
+/** Tells a screen reader where a dot is in the sequence. */
+export function describeDot(history: ItemHistory, { bar }: HistoryDot, steps: readonly SequenceStep[]): string {
+  const index = steps.findIndex((step) => step.bar === bar);
+  const [step, previous] = [steps[index], steps[index - 1]];
+  if (step === undefined) return "Never takes effect";
+  const after = previous === undefined ? "" : `, after ${nameOperation(history, previous.bar.operation)}`;
+  const verdict = isUnexplained(step) ? ", not explained" : ", explained";
+  return `${index + 1} of ${steps.length}${after}${bar.operation.kind === "read" ? verdict : ""}`;
+}
+
+/** Judges the user's sequence, without saying whether a better one exists. */
+export function describeSequence(history: ItemHistory, steps: readonly SequenceStep[]): string {
+  if (history.solution.kind === "undecided")
+    return "Too many operations overlap to check this history. Choose another product.";
+  if (history.total === 0) return "No client has read or written this product yet.";
+  if (!steps.some(({ bar }) => bar.operation.kind === "read")) return "There is no read result to explain here.";
+  const wrong = steps.find(isUnexplained);
+  const checked = history.total >= MAX_RECORDED_OPERATIONS ? "the recorded part" : "the history so far";
+  if (wrong === undefined) return `This sequence explains every read, so ${checked} is linearizable.`;
+  const { client, value = 0 } = wrong.bar.operation;
+  return `${nameOf(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, wrong.held)}.`;
+}
+
+export function describeConflict(history: ItemHistory, conflict: readonly number[], isGuaranteed: boolean): string {
+  const names = history.operations.filter(({ id }) => conflict.includes(id)).map((one) => nameOperation(history, one));
+  return `${isGuaranteed ? "Guarantee violated" : "Not linearizable"}: no sequence explains ${formatList(names)}.`;
+}
+
+/** Says which operations are left out; empty if none are. */
+export function describeExcerpt({ operations, total }: ItemHistory): string {
+  if (operations.length === total) return "";
+  const limit = total >= MAX_RECORDED_OPERATIONS ? " Later operations are not recorded." : "";
+  return `Showing ${operations.length} of ${total} operations.${limit}`;
+}

@@ -1,0 +1,113 @@
+/** The replicas' logs, one above the other, as in Figures 7 and 8 of the Raft paper. */
+import { type CSSProperties, useEffect, useState } from "react";
+import { keepIfEqual } from "../../../../base/equality.ts";
+import { nameOf } from "../../../../base/ids.ts";
+import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { useServices, useView } from "../../hooks/appContext.ts";
+import { getHighlightedMember } from "../../lessons/LessonMarkers.tsx";
+import { buildLogTable, describeLogRow, type LogRow, type LogTable, type LogTableCell } from "./logTable.ts";
+import "./logsDiagram.css";
+
+type Style = CSSProperties & Readonly<Record<`--${string}`, string | number>>;
+
+/** Follows the frames, but renders again only when the table changes. */
+function useLogTable(): LogTable | undefined {
+  const { frames } = useServices();
+  const [table, setTable] = useState<LogTable>();
+  useEffect(() => {
+    let shown: LogTable | undefined;
+    return frames.subscribe((frame) => {
+      const next = buildLogTable(frame);
+      shown = shown === undefined ? next : keepIfEqual(shown, next);
+      setTable(shown);
+    });
+  }, [frames]);
+  return table;
+}
+
+function Entry({ cell }: { readonly cell: LogTableCell }) {
+  if (cell.kind === "empty" || cell.kind === "omitted")
+    return (
+      <span className="logs-entry" data-kind={cell.kind}>
+        {cell.kind === "omitted" ? "…" : null}
+      </span>
+    );
+  const hue = `--term-${cell.hue}`;
+  const style: Style = { "--fill": `var(${hue})`, "--edge": `var(${hue}-edge)`, "--on": `var(${hue}-on)` };
+  return (
+    <span className="logs-entry bold" data-kind={cell.kind} style={style}>
+      {cell.term}
+    </span>
+  );
+}
+
+function Row({ row }: { readonly row: LogRow }) {
+  const isHighlighted = useView((state) => {
+    const progress = selectLessonProgress(state);
+    return progress !== undefined && state.preview === undefined && getHighlightedMember(progress) === row.replicaId;
+  });
+  return (
+    <div
+      className="logs-row"
+      role="img"
+      aria-label={describeLogRow(row)}
+      data-role={row.role}
+      data-looked={isHighlighted ? "" : undefined}
+    >
+      <p className="logs-replica">
+        <span>
+          <b className="bold">{nameOf(row.replicaId)}</b> <span className="logs-role">{row.role}</span>
+        </span>
+        <span className="quiet">term {row.term}</span>
+        {row.note === undefined ? null : <span className="logs-note">{row.note}</span>}
+      </p>
+      {row.cells.map((cell) => (
+        <span key={cell.from} className="logs-cell" data-wide={cell.to > cell.from ? "" : undefined}>
+          <Entry cell={cell} />
+          {cell.from === row.nextIndex ? <span className="logs-next" /> : null}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+function Legend() {
+  return (
+    <p className="logs-legend quiet" aria-hidden="true">
+      <span>number = term</span>
+      <span>
+        <span className="logs-entry" data-kind="committed" /> committed
+      </span>
+      <span>
+        <span className="logs-entry" data-kind="uncommitted" /> uncommitted
+      </span>
+      <span>
+        <span className="logs-next" /> nextIndex
+      </span>
+    </p>
+  );
+}
+
+export default function LogsDiagram() {
+  const table = useLogTable();
+  if (table === undefined) return null;
+  const { columns, rows } = table;
+  const widths = columns.map(({ from, to }) => `minmax(min-content, ${from === to ? 2.1 : 6}em)`);
+  const style: Style = { "--rows": rows.length, "--columns": widths.join(" ") };
+  return (
+    <section className="logs" aria-label="The replicas’ logs">
+      <div className="logs-table" style={style}>
+        <div className="logs-indices quiet" aria-hidden="true">
+          <span>log index</span>
+          {columns.map(({ from, to }) => (
+            <span key={from}>{from === to ? from : `${from}–${to}`}</span>
+          ))}
+        </div>
+        {rows.map((row) => (
+          <Row key={row.replicaId} row={row} />
+        ))}
+        <Legend />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,122 @@
+/** Arranges the replicas' logs in a frame as a table, with a row for each replica and columns of log indices. */
+import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
+import type { Frame, ReplicaFrame } from "../../../../model/protocol/frame.ts";
+import type { Role } from "../../../../model/protocol/step.ts";
+import { stableTermHues } from "../../draw/termHues.ts";
+
+/** As many as fit on a phone. */
+export const MAX_LOG_COLUMNS = 12;
+
+/** Log indices at which no row changes. Both ends are included. */
+export interface LogColumn {
+  readonly from: number;
+  readonly to: number;
+}
+
+export type LogTableCell = LogColumn &
+  (
+    | { readonly kind: "empty" }
+    | { readonly kind: "omitted" }
+    | { readonly kind: "committed" | "uncommitted"; readonly term: number; readonly hue: number }
+  );
+
+export interface LogRow {
+  readonly replicaId: ReplicaId;
+  readonly role: string;
+  readonly term: number;
+  /** Why the replica is not taking entries, if it is running. */
+  readonly note: string | undefined;
+  /** The newest leader's `nextIndex` for this replica. */
+  readonly nextIndex: number | undefined;
+  readonly cells: readonly LogTableCell[];
+}
+
+export interface LogTable {
+  readonly columns: readonly LogColumn[];
+  readonly rows: readonly LogRow[];
+}
+
+const ROLE_NAMES: Readonly<Record<Role, string>> = {
+  leader: "leader",
+  follower: "follower",
+  candidate: "candidate",
+  preCandidate: "pre-candidate",
+  peer: "replica",
+};
+
+/** Short logs get a column for each index. Longer logs get a new column only where some row changes. */
+function chooseColumns(replicas: readonly ReplicaFrame[], nextIndices: readonly number[]): readonly LogColumn[] {
+  const end = Math.max(0, ...replicas.map(({ lastLogIndex }) => lastLogIndex)) + 1;
+  if (end <= MAX_LOG_COLUMNS) return Array.from({ length: end }, (_, at) => ({ from: at + 1, to: at + 1 }));
+  const changes = replicas.flatMap(({ termRanges, lastLogIndex, status }) => [
+    ...termRanges.map(({ from }) => from),
+    lastLogIndex + 1,
+    status.commitIndex + 1,
+  ]);
+  const starts = [...new Set([1, ...changes, ...nextIndices])].filter((index) => index > 0).sort((a, b) => a - b);
+  return starts.map((from, at) => ({ from, to: (starts[at + 1] ?? from + 1) - 1 })).slice(-MAX_LOG_COLUMNS);
+}
+
+function findNote(
+  { cuts, flights }: Frame,
+  replicas: readonly ReplicaFrame[],
+  replica: ReplicaFrame,
+): string | undefined {
+  const { replicaId: id, alive, status } = replica;
+  if (!alive) return undefined;
+  const isDisconnected = (from: ReplicaId, to: ReplicaId) => cuts.some((cut) => cut.from === from && cut.to === to);
+  const others = replicas.map(({ replicaId }) => replicaId).filter((other) => other !== id);
+  if (others.length > 0 && others.every((other) => isDisconnected(id, other) && isDisconnected(other, id)))
+    return "isolated";
+  if (status.conditions.paused) return "paused";
+  if (status.conditions.refusesWrites && status.role !== "leader") return "stalled";
+  const isRejecting = flights.some(
+    ({ from, shape, lostAt }) => from === id && shape === "refused" && lostAt === undefined,
+  );
+  return isRejecting && status.role === "follower" ? "rejects" : undefined;
+}
+
+export function buildLogTable(frame: Frame): LogTable {
+  const replicas = frame.replicas.filter(({ membership }) => membership !== "left");
+  const [leader] = replicas
+    .filter(({ alive, status }) => alive && status.role === "leader")
+    .sort((a, b) => b.status.currentTerm - a.status.currentTerm);
+  const nextIndices = new Map(leader?.status.progress.map(({ replicaId, nextIndex }) => [replicaId, nextIndex]));
+  const columns = chooseColumns(replicas, [...nextIndices.values()]);
+  // Cells show their term, so two terms may share a hue. A cell that turned grey would look overwritten.
+  const hueOf = stableTermHues(frame.leaderships);
+  const rows = replicas.map((replica): LogRow => {
+    const { replicaId, alive, status, termRanges, lastLogIndex } = replica;
+    const cells = columns.map((column): LogTableCell => {
+      const term = termRanges.find(({ from, to }) => from <= column.from && column.from <= to)?.term;
+      if (term === undefined) return { ...column, kind: column.from > lastLogIndex ? "empty" : "omitted" };
+      return { ...column, kind: column.to <= status.commitIndex ? "committed" : "uncommitted", term, hue: hueOf(term) };
+    });
+    return {
+      replicaId,
+      role: alive ? ROLE_NAMES[status.role] : "down",
+      term: status.currentTerm,
+      note: findNote(frame, replicas, replica),
+      nextIndex: nextIndices.get(replicaId),
+      cells,
+    };
+  });
+  return { columns, rows };
+}
+
+/** A row in words, for screen readers. Neighbouring cells that look alike are described together. */
+export function describeLogRow({ replicaId, role, term, note, nextIndex, cells }: LogRow): string {
+  const ranges: { readonly from: number; to: number; readonly text: string }[] = [];
+  for (const cell of cells) {
+    if (cell.kind === "empty") continue;
+    const text = cell.kind === "omitted" ? "not shown" : `term ${cell.term}, ${cell.kind}`;
+    const last = ranges.at(-1);
+    if (last?.text === text) last.to = cell.to;
+    else ranges.push({ from: cell.from, to: cell.to, text });
+  }
+  return [
+    `${nameOf(replicaId)}: ${role}, term ${term}${note === undefined ? "" : `, ${note}`}.`,
+    ...ranges.map(({ from, to, text }) => `${from === to ? `Entry ${from}` : `Entries ${from} to ${to}`}: ${text}.`),
+    ...(nextIndex === undefined ? [] : [`The leader’s nextIndex is ${nextIndex}.`]),
+  ].join(" ");
+}

@@ -1,0 +1,62 @@
+/** The replicas' queues and the chart of the load. It shows how retries keep a cluster overloaded. */
+
+import { OVERLOAD_UNSUPPORTED } from "../../../../model/protocol/overload.ts";
+import type { ClusterSession } from "../../../../model/protocol/session.ts";
+import { describeClientLimit } from "../../../narration/overloadStories.ts";
+import { selectClusterKind } from "../../../store/clusterKind.ts";
+import { hasDiagramStory } from "../../../store/diagramStory.ts";
+import { isExploringLesson } from "../../../store/lessonProgress.ts";
+import { isEmbedded } from "../../browser/embedUrl.ts";
+import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
+import { useView } from "../../hooks/appContext.ts";
+import { useRunQuery } from "../../hooks/useRunQuery.ts";
+import { LoadChart } from "./LoadChart.tsx";
+import { OverloadSandboxStory, OverloadStory, UnsupportedStory } from "./OverloadStory.tsx";
+import { ReplicaQueues } from "./ReplicaQueues.tsx";
+import "./overload.css";
+
+const NAME = "Queues and load";
+
+const askLoad = (session: ClusterSession) => session.ask("load");
+
+function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
+  const { answer, problem } = useRunQuery(askLoad);
+  const isExploring = useView(isExploringLesson);
+  const limit = useView(({ config }) => answer && config && describeClientLimit(answer, config.workload));
+  return (
+    <>
+      <DiagramFrame name={NAME} title="Queues">
+        {answer === undefined ? (
+          <p className="rows centre grow quiet" role="status">
+            {problem ?? "Replaying the run…"}
+          </p>
+        ) : (
+          <>
+            <ReplicaQueues queues={answer.queues} />
+            <h2 className="overload-heading diagram-title bold">Requests per second</h2>
+            <LoadChart samples={answer.samples} />
+            <p className={limit === undefined ? "only-read" : "warning"} role="status">
+              {limit}
+            </p>
+            {isExploring ? <OverloadSandboxStory load={answer} /> : null}
+          </>
+        )}
+      </DiagramFrame>
+      {hasStory ? <OverloadStory load={answer} /> : null}
+    </>
+  );
+}
+
+export default function LoadDiagram() {
+  const isSupported = useView((state) => state.sharded === undefined && selectClusterKind(state) === "led");
+  const hasStory = useView(hasDiagramStory) && !isEmbedded();
+  if (isSupported) return <MeasuredLoad hasStory={hasStory} />;
+  return (
+    <>
+      <DiagramFrame name={NAME} title={NAME}>
+        <p role="status">{OVERLOAD_UNSUPPORTED}</p>
+      </DiagramFrame>
+      {hasStory ? <UnsupportedStory /> : null}
+    </>
+  );
+}

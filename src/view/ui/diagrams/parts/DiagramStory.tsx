@@ -1,0 +1,39 @@
+/** The story column of a diagram. Render it next to the `DiagramFrame` while `hasDiagramStory` is true. */
+import type { ReactNode } from "react";
+import type { ShownStory } from "../../../store/viewStore.ts";
+import { stopPresenting } from "../../actions/dismissibleLayers.ts";
+import { LinkButton } from "../../controls/LinkButton.tsx";
+import { useServices, useView } from "../../hooks/appContext.ts";
+import { usePublishStory } from "../../hooks/shownStory.ts";
+import { ProjectorMode } from "../../presenter/ProjectorMode.ts";
+import "./diagramStory.css";
+
+interface DiagramStoryProps extends ShownStory {
+  readonly note?: string | undefined;
+  /** The buttons that answer the question. */
+  readonly children?: ReactNode;
+}
+
+export function DiagramStory({ note, children, ...story }: DiagramStoryProps) {
+  const services = useServices();
+  const presents = useView((state) => state.presents);
+  usePublishStory(story);
+  return (
+    <section className="diagram-story column" aria-label="What happens">
+      {/* The page's live region is silent during a presentation. */}
+      <div className="diagram-story-text fixed" aria-live={presents ? "polite" : undefined}>
+        <h2 className="diagram-story-title bold balanced unringed">{story.sentence}</h2>
+        <p className="quiet">{story.reason}</p>
+      </div>
+      {story.question === undefined ? null : <p className="strong">{story.question}</p>}
+      {children}
+      {note === undefined ? null : <p className="diagram-story-note quiet">{note}</p>}
+      {presents ? (
+        <p>
+          <ProjectorMode />
+          <LinkButton onPress={() => stopPresenting(services)}>End the presentation</LinkButton>
+        </p>
+      ) : null}
+    </section>
+  );
+}
