@@ -281,11 +281,7 @@ const createAppConfig = (mode: string): ViteUserConfig => ({
     modulePreload: { polyfill: false, ...(mode === "single" ? {} : { resolveDependencies: listPreloadFiles }) },
     rolldownOptions: {
       output: {
-        codeSplitting: defineChunks(
-          "index",
-          ["page", "/ui/startup/mountPage.tsx"],
-          ["opening", "/ui/share/initialRun.ts"],
-        ),
+        codeSplitting: defineChunks("index", ["page", "/ui/mountPage.tsx"], ["opening", "/ui/share/initialRun.ts"]),
       },
     },
     // Do not inline assets, because the CSP allows data: URLs only for images.

@@ -27,8 +27,8 @@ import { enableOfflineSupport } from "./view/ui/browser/offlineSupport.ts";
 import { retryWithBackoff } from "./view/ui/browser/retry.ts";
 import { installTranslationGuard } from "./view/ui/browser/translationGuard.ts";
 import { installUiScaling } from "./view/ui/browser/uiScale.ts";
+import { showStartupScreen } from "./view/ui/firstPicture.ts";
 import type { AppServices } from "./view/ui/hooks/appContext.ts";
-import { showStartupScreen } from "./view/ui/startup/firstPicture.ts";
 import { startFrameLoop } from "./view/ui/startup/frameLoop.ts";
 
 const workerServices = {
@@ -51,7 +51,7 @@ const BACKGROUND_WORK_DELAY_MS = 1_000;
 const MAX_LOAD_ATTEMPTS = 5;
 
 /** The full UI, including React. The default run is drawn before it arrives. */
-const importPage = () => import("./view/ui/startup/mountPage.tsx");
+const importPage = () => import("./view/ui/mountPage.tsx");
 
 /** The script of the lecturer's window, which shows no run and needs nothing else of the page. */
 const importLecturerWindow = () => import("./view/ui/presenter/LecturerWindow.tsx");

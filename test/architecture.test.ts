@@ -103,14 +103,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
 const foundationFolders = ["actions", "browser", "hooks", "startup"];
 
 /** The files that assemble the page. They may import all of the view. */
-const pageFiles = [
-  "App.tsx",
-  "app.css",
-  "aroundStage.css",
-  "startup/mountPage.tsx",
-  "startup/firstPicture.ts",
-  "startup/firstPicture.css",
-];
+const pageFiles = ["App.tsx", "app.css", "aroundStage.css", "mountPage.tsx", "firstPicture.ts", "firstPicture.css"];
 
 function uiLayer(path: string, imported: readonly string[]): Layer {
   // Forms are an edge: what users type is checked there with a schema.

@@ -55,7 +55,7 @@ describe("a leaderless replica", () => {
     await renderStage({ frame: leaderlessTrouble });
     const r2Figure = figure(/replica r2/);
     expect(within(r2Figure).getByText("1 of 3 replicas")).toBeInTheDocument();
-    expect(inside(r2Figure, ".stage-copies .filled").getAttribute("d")?.match(/M/g)).toHaveLength(1);
+    expect(inside(r2Figure, ".stage-replicas .filled").getAttribute("d")?.match(/M/g)).toHaveLength(1);
     expect(within(r2Figure).getByText("3 for r1")).toBeInTheDocument();
     expect(within(r2Figure).getByText("241 vectors")).toBeInTheDocument();
   });

@@ -1,21 +1,21 @@
 /** The startup screen. It draws the running cluster without React while the rest of the app loads. */
-import { DEFAULT_LANES, fullRows } from "../../layout/timelineRows.ts";
-import { OPENING_STORY } from "../../narration/openingStory.ts";
-import type { FrameSource } from "../../store/frameSource.ts";
-import { getInitialPanels } from "../browser/panelPreferences.ts";
-import { resolveTabStops } from "../draw/clusterFigure.ts";
-import { readUiScale } from "../draw/palette.ts";
-import { StagePainter } from "../stage/stagePainter.ts";
-import { keepTextFitted } from "../storyPanel/fitText.ts";
-import { FIRST_LESSON_INPUT, recordEarlyInput } from "./earlyInput.ts";
-import "../styles/page.css";
-import "../app.css";
-import "../aroundStage.css";
-import "../stage/stage.css";
-import "../stage/figures.css";
-import "../stage/nodes.css";
-import "../stage/legend.css";
-import "../storyPanel/steps.css";
+import { DEFAULT_LANES, fullRows } from "../layout/timelineRows.ts";
+import { OPENING_STORY } from "../narration/openingStory.ts";
+import type { FrameSource } from "../store/frameSource.ts";
+import { getInitialPanels } from "./browser/panelPreferences.ts";
+import { resolveTabStops } from "./draw/clusterFigure.ts";
+import { readUiScale } from "./draw/palette.ts";
+import { StagePainter } from "./stage/stagePainter.ts";
+import { FIRST_LESSON_INPUT, recordEarlyInput } from "./startup/earlyInput.ts";
+import { keepTextFitted } from "./storyPanel/fitText.ts";
+import "./styles/page.css";
+import "./app.css";
+import "./aroundStage.css";
+import "./stage/stage.css";
+import "./stage/figures.css";
+import "./stage/nodes.css";
+import "./stage/legend.css";
+import "./storyPanel/steps.css";
 import "./firstPicture.css";
 
 interface StartupScreen {

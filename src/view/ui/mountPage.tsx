@@ -1,12 +1,12 @@
 /** Replaces the startup screen with the React app, or with an error message. */
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { App } from "../App.tsx";
-import { stripContentParams } from "../browser/pageUrl.ts";
-import { Button } from "../controls/Button.tsx";
-import type { AppServices } from "../hooks/appContext.ts";
-import "../styles/page.css";
-import "../app.css";
+import { App } from "./App.tsx";
+import { stripContentParams } from "./browser/pageUrl.ts";
+import { Button } from "./controls/Button.tsx";
+import type { AppServices } from "./hooks/appContext.ts";
+import "./styles/page.css";
+import "./app.css";
 
 /** Loads the page again without its query, which may have caused the problem. */
 function tryAgain(): void {
