@@ -37,11 +37,11 @@ describe("a scenario's script", () => {
 
   it("can be ended, and is preserved by undo and as a branch", async () => {
     const page = await aLesson();
-    expect(actionById("endScript")?.isAllowed(page.store.getState())).toBe(true);
+    expect(actionById("endScript").isAllowed(page.store.getState())).toBe(true);
     await endScript(page);
     expect((await page.session.inputs()).inputs.commands).toEqual([]);
     expect(page.store.getState().branches).toMatchObject([{ inputs: { commands: page.script } }]);
-    await vi.waitFor(() => expect(actionById("endScript")?.isAllowed(page.store.getState())).toBe(false));
+    await vi.waitFor(() => expect(actionById("endScript").isAllowed(page.store.getState())).toBe(false));
     await undoRun(page);
     expect((await page.session.inputs()).inputs.commands).toEqual(page.script);
   });

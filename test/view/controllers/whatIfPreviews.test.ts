@@ -153,7 +153,7 @@ it("builds shortcut commands from the real run, not the preview", async () => {
   expect(page.store.getState().notice?.text).toMatch(/still wait for 1 of 3 replicas/);
   await move(page, 1, 1);
   const seen: (string | undefined)[] = [];
-  const kill = present(actionById("killLeader"), "the action");
+  const kill = actionById("killLeader");
   await performAction({ ...kill, perform: ({ store }) => void seen.push(store.getState().preview) }, page);
   expect(seen).toEqual([undefined]);
 });

@@ -3,7 +3,7 @@ import { act, screen, waitFor, within } from "@testing-library/react";
 import axe from "axe-core";
 import { describe, expect, it } from "vitest";
 import { ACTIONS } from "../../../src/view/ui/actions/actions.ts";
-import { ACTION_HELP } from "../../../src/view/ui/palette/actionHelp.ts";
+import { buildActionItems } from "../../../src/view/ui/palette/actionItems.ts";
 import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/paletteGroups.ts";
 import { rankMatches } from "../../../src/view/ui/palette/rankMatches.ts";
 import { buildSettingItems } from "../../../src/view/ui/palette/settingItems.ts";
@@ -106,9 +106,16 @@ describe("the palette's search", () => {
     expect(results.flatMap(({ items }) => items.map(({ item }) => item.title))).toEqual(expect.arrayContaining(titles));
   });
 
-  it("covers every action except those that only make sense as keys", () => {
-    const ids = ACTIONS.map(({ id }) => id).filter((id) => !/^(select-|less$|more$|escape$|palette$)/.test(id));
-    expect(Object.keys(ACTION_HELP).toSorted()).toEqual(ids.toSorted());
+  it("covers every action except those that only make sense as keys", async () => {
+    const { store } = await renderApp({ only: <div /> });
+    const titles = buildActionItems(store.getState(), undefined).map(({ title }) => title);
+    for (const { id, name } of ACTIONS) {
+      const isKeyOnly = /^(select-|less$|more$|escape$|palette$)/.test(id);
+      expect(
+        titles.filter((title) => title === name),
+        id,
+      ).toHaveLength(isKeyOnly ? 0 : 1);
+    }
   });
 
   it.each(["quorum", "leaderless"] as const)(

@@ -91,13 +91,13 @@ function listenToKeys(services: AppServices): () => void {
  */
 export async function replayEarlyInput(services: AppServices, pressed: string): Promise<void> {
   const search = actionById("search");
-  if (pressed[0] === search?.key) {
+  if (pressed[0] === search.key) {
     startTypeAhead(pressed.slice(1));
     return performAction(search, services);
   }
   const [first, digit] = pressed.length === 2 ? pressed : [pressed];
   const action = ACTIONS.find(({ key }) => key === first);
-  await performAction(action, services);
+  if (action !== undefined) await performAction(action, services);
   if (digit === undefined) return;
   document.activeElement?.dispatchEvent(new KeyboardEvent("keydown", { key: digit, bubbles: true }));
 }

@@ -24,7 +24,7 @@ export function usePaletteShortcut(services: AppServices): void {
     const onKey = (event: KeyboardEvent) => {
       const { dialog, overlays, closeDialog } = store.getState();
       if (dialog?.kind === "palette") bufferKey(event);
-      if (!(event.ctrlKey || event.metaKey) || toShortcutKey(event) !== action?.key) return;
+      if (!(event.ctrlKey || event.metaKey) || toShortcutKey(event) !== action.key) return;
       event.preventDefault();
       if (event.repeat) return;
       if (dialog?.kind === "palette") closeDialog();

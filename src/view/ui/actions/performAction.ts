@@ -4,13 +4,10 @@ import { afterPreview } from "../../controllers/closePreview.ts";
 import { getLatestState } from "../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { selectClusterKind } from "../../store/clusterKind.ts";
-import { getHistoryUnavailableReason } from "../../store/historyAvailability.ts";
-import { getCompareBlockedReason, getLessonPauseReason } from "../../store/lessonProgress.ts";
-import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isShardOverview, type ShardSelection } from "../../store/shardSelection.ts";
 import { isUnsupportedWhenSharded, type ViewState } from "../../store/viewStore.ts";
 import type { AppServices } from "../hooks/appContext.ts";
-import type { Action } from "./actions.ts";
+import type { Action } from "./actionTypes.ts";
 
 /** The name of an action, which can depend on the cluster type, and on whether all shards are shown. */
 export function getActionName(
@@ -22,28 +19,13 @@ export function getActionName(
 }
 
 /** False for an action that a sharded cluster does not support. Its shortcut then shows an explanation. */
-export function isActionAvailable({ id, opens }: Action, state: ViewState): boolean {
-  return id === "answers" ? !isShardOverview(state) : opens === undefined || !isUnsupportedWhenSharded(state, opens);
-}
-
-/** Actions that would show more of the run than a lesson has reached. */
-const ADVANCING_ACTIONS: ReadonlySet<string> = new Set(["playPause", "step", "turnAfter"]);
-
-/** Actions that could give away the answer to a question in a lesson. */
-const SPOILER_ACTIONS: ReadonlySet<string> = new Set(["compare", "rules", "suppose", "worth"]);
-
-/** Actions that leave a what-if preview open. */
-const PREVIEW_SAFE_ACTIONS: ReadonlySet<string> = new Set(["less", "more", "escape", "theme", "showAll", "spacetime"]);
-
-/** The shard map shows which items the last search missed, so it can give away an answer too. */
-function opensShardMap(action: Action, state: ViewState): boolean {
-  return action.id === "map" && state.picture !== "map" && isShardOverview(state);
+export function isActionAvailable({ isAvailable, opens }: Action, state: ViewState): boolean {
+  return isAvailable?.(state) !== false && (opens === undefined || !isUnsupportedWhenSharded(state, opens));
 }
 
 /** Executes an action if it is possible now. If a lesson prevents it, a notice gives the reason. */
-export async function performAction(action: Action | undefined, services: AppServices): Promise<void> {
-  if (action === undefined) return;
-  if (PREVIEW_SAFE_ACTIONS.has(action.id)) return await performNow(action, services);
+export async function performAction(action: Action, services: AppServices): Promise<void> {
+  if (action.keepsPreview === true) return await performNow(action, services);
   // A preview is always paused, so the button says "Play" even if the real run was playing.
   const isPlay = action.id === "playPause" && services.store.getState().preview !== undefined;
   await afterPreview(services, async () =>
@@ -51,19 +33,9 @@ export async function performAction(action: Action | undefined, services: AppSer
   );
 }
 
-/** Says why a puzzle, lesson or sharded cluster blocks the action, if it does. */
-export function getBlockedReason(action: Action, state: ViewState): string | undefined {
-  if (action.id === "compare" && isPuzzleOpen(state)) return "That could give away the puzzle’s solution.";
-  if (action.id === "history") return getHistoryUnavailableReason(state);
-  if (action.id === "answers" && isShardOverview(state))
-    return "Each shard has its own replicas. Open a shard to compare them.";
-  if (SPOILER_ACTIONS.has(action.id) || opensShardMap(action, state)) return getCompareBlockedReason(state);
-  return ADVANCING_ACTIONS.has(action.id) ? getLessonPauseReason(state) : undefined;
-}
-
 async function performNow(action: Action, services: AppServices): Promise<void> {
   const state = services.store.getState();
-  const why = getBlockedReason(action, state);
+  const why = action.whyBlocked?.(state);
   if (why !== undefined) return state.notify(why);
   if (action.isAllowed(getLatestState(services))) await notifyOnError(services, () => action.perform(services));
 }

@@ -1,5 +1,6 @@
 /** Buttons with tooltips, including buttons bound to a registered user action. */
 import { actionById } from "../actions/actions.ts";
+import type { ActionId } from "../actions/actionTypes.ts";
 import { formatShortcut, getActionName, isActionAvailable, performAction } from "../actions/performAction.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { ariaButtonProps } from "./ariaButtonProps.ts";
@@ -7,11 +8,11 @@ import { Button, type ButtonProps } from "./Button.tsx";
 import { Tooltip } from "./Tooltip.tsx";
 
 /** Returns an action, its current name, whether it is enabled, and a function that performs it. */
-export function useAction(id: string) {
+export function useAction(id: ActionId) {
   const services = useServices();
   const action = actionById(id);
-  const isAllowed = useView((state) => action?.isAllowed(state) === true && isActionAvailable(action, state));
-  const name = useView((state) => (action === undefined ? "" : getActionName(action, state)));
+  const isAllowed = useView((state) => action.isAllowed(state) && isActionAvailable(action, state));
+  const name = useView((state) => getActionName(action, state));
   return { action, name, isAllowed, perform: () => void performAction(action, services) };
 }
 
@@ -30,7 +31,7 @@ export function TooltipButton({ name, tip = name, ...rest }: TooltipButtonProps)
 }
 
 interface ActionButtonProps extends Omit<TooltipButtonProps, "name" | "tip"> {
-  readonly id: string;
+  readonly id: ActionId;
   /** Overrides the action's name. */
   readonly name?: string;
 }
@@ -39,6 +40,6 @@ interface ActionButtonProps extends Omit<TooltipButtonProps, "name" | "tip"> {
 export function ActionButton({ id, name, ...rest }: ActionButtonProps) {
   const { action, name: usual, isAllowed, perform } = useAction(id);
   const shown = name ?? usual;
-  const tip = action?.key === undefined ? shown : `${shown} (${formatShortcut(action.key)})`;
+  const tip = action.key === undefined ? shown : `${shown} (${formatShortcut(action.key)})`;
   return <TooltipButton name={shown} tip={tip} {...rest} {...ariaButtonProps(isAllowed, perform)} />;
 }

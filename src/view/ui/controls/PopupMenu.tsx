@@ -2,6 +2,7 @@
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import type { ReactNode } from "react";
+import type { ActionId } from "../actions/actionTypes.ts";
 import { formatShortcut } from "../actions/performAction.ts";
 import { useAction } from "./ActionButton.tsx";
 import { FocusFirstMenuItem } from "./FocusFirstMenuItem.tsx";
@@ -29,7 +30,7 @@ export function PopupMenu({ isOpen, anchor, onOpen, byKey, align = "end", childr
 }
 
 interface ActionItemsProps {
-  readonly ids: readonly string[];
+  readonly ids: readonly ActionId[];
   /** Whether to show keyboard shortcuts. False on a phone. */
   readonly hasKeys?: boolean;
 }
@@ -57,12 +58,12 @@ export function CheckItem({ checked, onChange, children }: CheckItemProps) {
   );
 }
 
-function ActionItem({ id, hasKeys }: { readonly id: string; readonly hasKeys: boolean }) {
+function ActionItem({ id, hasKeys }: { readonly id: ActionId; readonly hasKeys: boolean }) {
   const { action, name, isAllowed, perform } = useAction(id);
   return (
     <Menu.Item className="menu-item" disabled={!isAllowed} onClick={perform}>
       {name}
-      {action?.key === undefined || !hasKeys ? null : (
+      {action.key === undefined || !hasKeys ? null : (
         <span className="menu-item-key">{formatShortcut(action.key)}</span>
       )}
     </Menu.Item>

@@ -3,7 +3,8 @@ import { MAX_INTERFACE_REPLICAS } from "../../../model/protocol/config.ts";
 import { MODE_DISPLAY_ORDER } from "../../narration/replicationModeText.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { ACTIONS, type Action, type ActionGroup } from "../actions/actions.ts";
+import { ACTIONS } from "../actions/actions.ts";
+import type { Action, ActionGroup } from "../actions/actionTypes.ts";
 import { formatShortcut, getActionName, isActionAvailable } from "../actions/performAction.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SwitchField } from "../controls/SwitchField.tsx";
@@ -14,10 +15,6 @@ const groups: readonly ActionGroup[] = ["Time", "Faults", "View", "Run"];
 interface KeyRow {
   readonly key: string;
   readonly name: string;
-}
-
-function isSelecting({ id }: Action): boolean {
-  return id.startsWith("select-");
 }
 
 /** The `kind` action takes two keys: one opens the mode popup, and a digit chooses the mode. */
@@ -37,13 +34,10 @@ function selectRow(shown: ViewState): KeyRow {
 /** The shortcuts of a group. The keys that select a replica share one row. */
 function buildRows(group: ActionGroup, shown: ViewState): readonly KeyRow[] {
   const numbers = shown.dragging?.chosen.length ?? 0;
-  // Some shortcuts apply only in the shard overview, or only while what-if values are offered.
-  const isThere = ({ id }: Action) =>
-    id === "less" || id === "more" ? numbers > 0 : id !== "suppose" || isShardOverview(shown);
   const nameOf = (action: Action) =>
     action.key === "n" && numbers > 1 ? "Select the other number in the question" : getActionName(action, shown);
   const rows = ACTIONS.filter((action) => action.group === group && action.key !== undefined)
-    .filter((action) => !isSelecting(action) && isThere(action) && isActionAvailable(action, shown))
+    .filter((action) => action.isKeyListed?.(shown) !== false && isActionAvailable(action, shown))
     .map((action) => ({ key: formatActionShortcut(action), name: nameOf(action) }));
   return group === "View" ? [...rows, selectRow(shown)] : rows;
 }

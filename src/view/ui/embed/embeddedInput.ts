@@ -7,9 +7,7 @@ import { toShortcutKey } from "../actions/keyboard.ts";
 import { performAction } from "../actions/performAction.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 
-/** The other shortcuts open things that do not fit in an iframe. */
-const ALLOWED_ACTION_IDS: ReadonlySet<string> = new Set(["playPause", "killLeader", "heal"]);
-const ALLOWED_ACTIONS = ACTIONS.filter(({ id }) => ALLOWED_ACTION_IDS.has(id));
+const ALLOWED_ACTIONS = ACTIONS.filter((action) => action.keepsKeyWhenEmbedded);
 
 const KEY_CONSUMER_SELECTOR = "input, textarea, select, [role=menu], [role=dialog], [role=alertdialog], [role=slider]";
 const PRESSABLE_SELECTOR = "button, a[href], summary, [role=button]";

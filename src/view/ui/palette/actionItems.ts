@@ -9,22 +9,15 @@ import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { summarizeMachines } from "../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { type Action, actionById } from "../actions/actions.ts";
-import {
-  formatShortcut,
-  getActionName,
-  getBlockedReason,
-  isActionAvailable,
-  performAction,
-} from "../actions/performAction.ts";
+import { actionById } from "../actions/actions.ts";
+import { ACTION_IDS, type Action } from "../actions/actionTypes.ts";
+import { formatShortcut, getActionName, isActionAvailable, performAction } from "../actions/performAction.ts";
+import { UNAVAILABLE } from "../actions/unavailableReasons.ts";
 import { buildMachineMenu, buildZoneMenu, rollingRestartWarning } from "../shards/machineMenus.ts";
 import type { MenuEntry, MenuGroup } from "../stage/menuEntry.ts";
 import { buildReplicaMenu } from "../stage/replicaMenu.ts";
-import { ACTION_HELP, MENU_ENTRY_HELP } from "./actionHelp.ts";
-import { type PaletteItem, UNAVAILABLE } from "./paletteItem.ts";
-
-/** These actions need the toolbar, side panel or timeline, which a presentation hides. */
-const HIDDEN_WHEN_PRESENTING = ["kind", "settings", "write", "events", "search", "showAll", "jump"];
+import { MENU_ENTRY_HELP } from "./menuEntryHelp.ts";
+import type { PaletteItem } from "./paletteItem.ts";
 
 /** A presented puzzle keeps the normal controls and shortcuts. */
 export function hasPresenterControls(state: ViewState): boolean {
@@ -32,24 +25,23 @@ export function hasPresenterControls(state: ViewState): boolean {
 }
 
 export function getUnavailableReason(action: Action, state: ViewState): string | undefined {
-  const blocked = getBlockedReason(action, state);
+  const blocked = action.whyBlocked?.(state);
   if (blocked !== undefined) return blocked;
   if (!isActionAvailable(action, state)) return UNAVAILABLE.sharded;
-  if (hasPresenterControls(state) && HIDDEN_WHEN_PRESENTING.includes(action.id)) return UNAVAILABLE.presenting;
+  if (hasPresenterControls(state) && action.whenPresenting === "unavailable") return UNAVAILABLE.presenting;
   if (action.isAllowed(state)) return undefined;
-  const [, , reason = UNAVAILABLE.noRun] = ACTION_HELP[action.id] ?? [];
+  const reason = action.notAllowedReason ?? UNAVAILABLE.noRun;
   return state.failure === undefined ? reason : UNAVAILABLE.noRun;
 }
 
 function buildRegisteredItems(state: ViewState): readonly PaletteItem[] {
-  return Object.entries(ACTION_HELP).flatMap(([id, [description, synonyms]]): readonly PaletteItem[] => {
+  return ACTION_IDS.flatMap((id): readonly PaletteItem[] => {
     const action = actionById(id);
-    if (action === undefined) return [];
+    if (action.help === undefined) return [];
     return [
       {
         title: getActionName(action, state),
-        description,
-        synonyms,
+        ...action.help,
         badge: action.key === undefined || hasPresenterControls(state) ? undefined : formatShortcut(action.key),
         unavailable: getUnavailableReason(action, state),
         perform: (services) => performAction(action, services),

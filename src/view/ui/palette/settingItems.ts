@@ -7,9 +7,10 @@ import { selectClusterKind } from "../../store/clusterKind.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { UNAVAILABLE } from "../actions/unavailableReasons.ts";
 import { RULE_NOTES } from "../panels/settings/SafetyRulesSection.tsx";
 import { hasPresenterControls } from "./actionItems.ts";
-import { type PaletteItem, UNAVAILABLE } from "./paletteItem.ts";
+import type { PaletteItem } from "./paletteItem.ts";
 
 type Requirement = ClusterKind | "noPuzzle" | "unsharded";
 

@@ -8,7 +8,7 @@ import { setHistoryLectureId } from "../../storage/lectureStorage.ts";
 import { startLectureClocks } from "../../store/lectureState.ts";
 import { isExploringLesson, selectLessonProgress } from "../../store/lessonProgress.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { actionById } from "../actions/actions.ts";
+import { ACTIONS } from "../actions/actions.ts";
 import { closeTopmostLayer, stopPresenting } from "../actions/dismissibleLayers.ts";
 import { performAction } from "../actions/performAction.ts";
 import { type AppServices, useEqualView, useServices, useView } from "../hooks/appContext.ts";
@@ -44,7 +44,7 @@ const MIN_FONT_SIZE_PX = 15;
 const STAGE_FONT_SIZE_PX = 13;
 
 /** Actions of the page whose keys also work during a presentation. */
-const ALLOWED_ACTIONS = ["killLeader", "heal", "suppose", "theme", "compare"].map(actionById);
+const ALLOWED_ACTIONS = ACTIONS.filter((action) => action.whenPresenting === "keepsKey");
 
 /** Adapts the sizes of text to the size of the window. */
 function setSizes(): void {
@@ -85,7 +85,7 @@ function canSearch(state: ViewState): boolean {
 
 function onOtherKey(services: AppServices, key: string): boolean {
   const { lecture, isBlack = false, classSession } = services.store.getState().presenting ?? {};
-  const kept = ALLOWED_ACTIONS.find((action) => action?.key === key);
+  const kept = ALLOWED_ACTIONS.find((action) => action.key === key);
   // Panels are invisible behind a black screen, so there Escape ends the presentation instead of closing one.
   if (key === "Escape" && !isBlack && classSession?.showsCode === true) handlePresenterInput(services, "code");
   else if (key === "Escape") (isBlack ? stopPresenting : closeTopmostLayer)(services);

@@ -42,7 +42,7 @@ function WhatIfButtons({ sharded, supposed }: Pick<GridFooterProps, "sharded" | 
   return (
     <>
       <Button aria-pressed={supposed === "dies"} onClick={() => void performAction(suppose, services)}>
-        What if one fails? {hasKey ? <kbd>{formatShortcut(suppose?.key ?? "")}</kbd> : null}
+        What if one fails? {hasKey ? <kbd>{formatShortcut(suppose.key ?? "")}</kbd> : null}
       </Button>
       {canAddMachine(sharded) ? (
         <Button aria-pressed={supposed === "joins"} onClick={() => join(services)}>

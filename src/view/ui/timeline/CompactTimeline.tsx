@@ -4,6 +4,7 @@ import { useRef } from "react";
 import { kindOfCluster } from "../../../model/protocol/config.ts";
 import { isLessonOpen } from "../../store/lessonProgress.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
+import type { ActionId } from "../actions/actionTypes.ts";
 import { PHONE_VIEWPORT, SHORT_VIEWPORT } from "../browser/breakpoints.ts";
 import { ActionButton, useAction } from "../controls/ActionButton.tsx";
 import { ariaButtonProps } from "../controls/ariaButtonProps.ts";
@@ -42,7 +43,7 @@ function SpeedOrStepButtons() {
 }
 
 /** A button that causes or ends a fault. */
-function FaultButton({ id, children }: { readonly id: string; readonly children: string }) {
+function FaultButton({ id, children }: { readonly id: ActionId; readonly children: string }) {
   const { isAllowed, perform } = useAction(id);
   return <Button {...ariaButtonProps(isAllowed, perform)}>{children}</Button>;
 }

@@ -6,6 +6,7 @@ import { micros, seconds } from "../../../base/units.ts";
 import { seekBy, seekTo } from "../../controllers/seek.ts";
 import { cursorStep, type TimeWindow, timeToX, xToTime } from "../../layout/timeWindow.ts";
 import { actionById } from "../actions/actions.ts";
+import type { ActionId } from "../actions/actionTypes.ts";
 import { performAction } from "../actions/performAction.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import type { AxisStore, RowName } from "./axisStore.ts";
@@ -208,7 +209,7 @@ function cursorTime({ store, place }: GestureParts): number {
 }
 
 /** The ids of the page's actions that keys on the axis stand for. */
-const KEY_ACTIONS: Readonly<Record<string, string>> = {
+const KEY_ACTIONS: Readonly<Record<string, ActionId>> = {
   ArrowLeft: "stepBack",
   ArrowRight: "step",
   PageUp: "turnBefore",

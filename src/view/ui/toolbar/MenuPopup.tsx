@@ -70,7 +70,8 @@ export default function MenuPopup(props: PopupProps) {
       <Separator />
       <ActionItems ids={["killLeader", "partition", "heal", "gameDay"]} />
       <Separator />
-      <ActionItems ids={["lessons", "present", ...(isInLesson ? ["leaveLessons"] : [])]} />
+      <ActionItems ids={["lessons", "present"]} />
+      {isInLesson ? <ActionItems ids={["leaveLessons"]} /> : null}
       <Submenu name="Lesson editor">
         <ActionItems ids={["addScene", "ownLesson"]} />
       </Submenu>

@@ -12,6 +12,7 @@ import { describeReplicationMode, MODE_DISPLAY_ORDER } from "../../narration/rep
 import { MODE_TITLES } from "../../store/clusterKind.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { actionById } from "../actions/actions.ts";
+import type { ActionId } from "../actions/actionTypes.ts";
 import { performAction } from "../actions/performAction.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import type { PopupProps } from "../controls/PopupButton.tsx";
@@ -115,7 +116,7 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
   }, [services, isOpen]);
   if (cluster === undefined) return null;
   const chosenMode = shards === undefined ? cluster.mode : undefined;
-  const open = (id: string) => {
+  const open = (id: ActionId) => {
     onOpen(false);
     void performAction(actionById(id), services);
   };

@@ -1,0 +1,111 @@
+/** The ids of the user actions, and the record that describes each action. */
+
+import type { ClusterKind } from "../../../model/protocol/config.ts";
+import type { MainViewName, OpenDialog } from "../../store/uiState.ts";
+import type { ViewState } from "../../store/viewStore.ts";
+import type { AppServices } from "../hooks/appContext.ts";
+
+/** The command palette suggests the first few actions, and lists equally good matches in this order. */
+export const ACTION_IDS = [
+  "killLeader",
+  "partition",
+  "heal",
+  "gameDay",
+  "kind",
+  "settings",
+  "showAll",
+  "lessons",
+  "present",
+  "search",
+  "answers",
+  "write",
+  "events",
+  "guarantees",
+  "compare",
+  "databases",
+  "worth",
+  "badImport",
+  "rushHour",
+  "history",
+  "rules",
+  "suppose",
+  "load",
+  "spacetime",
+  "map",
+  "theme",
+  "playPause",
+  "slowReal",
+  "step",
+  "stepBack",
+  "turnBefore",
+  "turnAfter",
+  "jump",
+  "backToNow",
+  "branches",
+  "restartRun",
+  "startAfresh",
+  "seed",
+  "endScript",
+  "runs",
+  "share",
+  "undo",
+  "redo",
+  "leaveLessons",
+  "addScene",
+  "ownLesson",
+  "keys",
+  "glossary",
+  "about",
+  "palette",
+  "less",
+  "more",
+  "escape",
+] as const;
+
+export type ActionId = (typeof ACTION_IDS)[number];
+
+/** The groups in the list of keyboard shortcuts. */
+export type ActionGroup = "Time" | "Faults" | "View" | "Run";
+
+/** An action that the page offers by button, menu or key. */
+export interface ActionRecord {
+  readonly name: string;
+  /** Overrides `name` for particular kinds of cluster. */
+  readonly kindNames?: Readonly<Partial<Record<ClusterKind, string>>>;
+  /** Overrides `name` in the overview of a sharded cluster. */
+  readonly shardOverviewName?: string;
+  /** The keyboard shortcut, such as "Space", "k", "?" or "Mod+z". */
+  readonly key?: string;
+  readonly group: ActionGroup;
+  /** The text for the command palette. Undefined keeps the action out of the palette. */
+  readonly help: { readonly description: string; readonly synonyms: readonly string[] } | undefined;
+  /** The dialog or view that the action opens. Some are unavailable in a sharded cluster. */
+  readonly opens?: OpenDialog["kind"] | MainViewName;
+  /** False disables the action's controls and removes it from the list of shortcuts. Defaults to true. */
+  readonly isAvailable?: (state: ViewState) => boolean;
+  /** False while there is nothing to act on. The action's controls are then disabled, and its key does nothing. */
+  readonly isAllowed: (state: ViewState) => boolean;
+  /** Explains why `isAllowed` is false during a healthy run. */
+  readonly notAllowedReason?: string;
+  /** Says why a puzzle, a lesson or the cluster blocks the action. Trying the action shows the reason in a notice. */
+  readonly whyBlocked?: (state: ViewState) => string | undefined;
+  /** Whether the list of shortcuts shows the key now. Defaults to true. */
+  readonly isKeyListed?: (state: ViewState) => boolean;
+  /** True if the action leaves a what-if preview open. */
+  readonly keepsPreview?: boolean;
+  /**
+   * A presentation has its own keys, and ignores the action's key unless this is "keepsKey". An action is "unavailable"
+   * if it needs the toolbar, side panel or timeline, which a presentation hides.
+   */
+  readonly whenPresenting?: "keepsKey" | "unavailable";
+  /** True if the key also works in an iframe, which has no room for what most actions open. */
+  readonly keepsKeyWhenEmbedded?: boolean;
+  readonly perform: (services: AppServices) => void | Promise<void>;
+}
+
+export type ActionRecords = Partial<Record<ActionId, ActionRecord>>;
+
+export interface Action extends ActionRecord {
+  /** The actions that select a replica are generated, and only their keys refer to them. */
+  readonly id: ActionId | `select-r${number}`;
+}

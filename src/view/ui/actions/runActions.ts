@@ -1,0 +1,146 @@
+/** The actions that start, compare, save and share runs and lessons. */
+
+import {
+  endScript,
+  leaveLessons,
+  redoRun,
+  restartRun,
+  startDefaultRun,
+  undoRun,
+} from "../../controllers/runLifecycle.ts";
+import { getCompareBlockedReason } from "../../store/lessonProgress.ts";
+import { isPuzzleOpen } from "../../store/puzzle.ts";
+import { hasConfig, hasRun, opensDialog } from "./actionParts.ts";
+import type { ActionRecords } from "./actionTypes.ts";
+
+export const RUN_ACTIONS = {
+  lessons: {
+    name: "Lessons…",
+    key: "l",
+    group: "Run",
+    help: { description: "Browse lessons, puzzles and corner cases", synonyms: ["catalog", "course", "tutorial"] },
+    isAllowed: hasConfig,
+    ...opensDialog({ kind: "lessons" }),
+  },
+  addScene: {
+    name: "Add a scene…",
+    key: "a",
+    group: "Run",
+    help: { description: "Add this moment to your own lesson", synonyms: ["lesson editor", "create"] },
+    isAllowed: hasRun,
+    ...opensDialog({ kind: "ownLesson", first: "addScene" }),
+  },
+  ownLesson: {
+    name: "Edit my lesson…",
+    group: "Run",
+    help: { description: "Open the lesson editor", synonyms: [] },
+    isAllowed: ({ ownLesson }) => ownLesson !== undefined,
+    notAllowedReason: "Add a scene first.",
+    ...opensDialog({ kind: "ownLesson", first: "takeRun" }),
+  },
+  compare: {
+    name: "Compare modes…",
+    key: "m",
+    group: "Run",
+    help: { description: "Replay this run in every replication mode", synonyms: ["trade-off"] },
+    isAllowed: hasRun,
+    whyBlocked: (state) =>
+      isPuzzleOpen(state) ? "That could give away the puzzle’s solution." : getCompareBlockedReason(state),
+    whenPresenting: "keepsKey",
+    ...opensDialog({ kind: "compare" }),
+  },
+  databases: {
+    name: "Equivalent database settings…",
+    group: "Run",
+    help: { description: "Translate these settings to real databases", synonyms: ["configuration"] },
+    isAllowed: hasConfig,
+    ...opensDialog({ kind: "databases" }),
+  },
+  worth: {
+    name: "Measure the benefit of sharding…",
+    group: "Run",
+    help: { description: "Compare clusters of different sizes", synonyms: ["scaling", "throughput"] },
+    isAllowed: hasConfig,
+    whyBlocked: getCompareBlockedReason,
+    ...opensDialog({ kind: "worth" }),
+  },
+  share: {
+    name: "Share…",
+    key: "s",
+    group: "Run",
+    help: { description: "Create a link to this moment", synonyms: ["URL", "embed", "export"] },
+    isAllowed: hasConfig,
+    ...opensDialog({ kind: "share" }),
+  },
+  runs: {
+    name: "Save or open…",
+    key: "o",
+    group: "Run",
+    help: { description: "Manage saved runs and files", synonyms: ["export", "download", "load"] },
+    isAllowed: hasConfig,
+    ...opensDialog({ kind: "runs" }),
+  },
+  load: {
+    name: "Import vectors…",
+    group: "Run",
+    help: { description: "Use your own dataset", synonyms: ["load", "upload", "embeddings", "CSV", "Parquet"] },
+    isAllowed: hasConfig,
+    ...opensDialog({ kind: "load" }),
+  },
+  restartRun: {
+    name: "Restart run",
+    key: "r",
+    group: "Run",
+    help: { description: "Play the same run from the beginning", synonyms: ["replay"] },
+    isAllowed: hasConfig,
+    perform: restartRun,
+  },
+  startAfresh: {
+    name: "Reset cluster",
+    group: "Run",
+    help: { description: "Start again with three replicas", synonyms: ["new", "defaults"] },
+    isAllowed: hasConfig,
+    perform: startDefaultRun,
+  },
+  endScript: {
+    name: "Stop scripted events",
+    group: "Run",
+    help: { description: "Continue without the scenario’s script", synonyms: ["story"] },
+    isAllowed: (state) => hasRun(state) && state.travelled.scriptEnd !== undefined && !isPuzzleOpen(state),
+    notAllowedReason: "There is no script to stop.",
+    perform: endScript,
+  },
+  leaveLessons: {
+    name: "Leave lesson",
+    group: "Run",
+    help: { description: "Return to your own cluster", synonyms: ["exit", "quit"] },
+    isAllowed: ({ lesson }) => lesson !== undefined,
+    notAllowedReason: "No lesson is open.",
+    perform: leaveLessons,
+  },
+  seed: {
+    name: "Change seed…",
+    group: "Run",
+    help: { description: "Start a run with different random choices", synonyms: [] },
+    isAllowed: hasConfig,
+    ...opensDialog({ kind: "seed" }),
+  },
+  undo: {
+    name: "Undo",
+    key: "Mod+z",
+    group: "Run",
+    help: { description: "Revert your last change", synonyms: [] },
+    isAllowed: ({ undoRuns }) => undoRuns.length > 0,
+    notAllowedReason: "There is nothing to undo.",
+    perform: undoRun,
+  },
+  redo: {
+    name: "Redo",
+    key: "Mod+Shift+z",
+    group: "Run",
+    help: { description: "Repeat the change that you undid", synonyms: [] },
+    isAllowed: ({ redoRuns }) => redoRuns.length > 0,
+    notAllowedReason: "There is nothing to redo.",
+    perform: redoRun,
+  },
+} satisfies ActionRecords;

@@ -1,0 +1,23 @@
+/** The palette's descriptions and synonyms for the entries of the replica, machine and zone menus. */
+
+type EntryHelp = readonly [description: string, synonyms: readonly string[]];
+
+/** By entry id. A submenu's help also applies to its entries. */
+export const MENU_ENTRY_HELP: Readonly<Record<string, EntryHelp>> = {
+  kill: ["Crash it, so that only data on disk survives", ["crash", "node", "server", "replica"]],
+  restart: ["Start it again from disk", ["recover", "node", "server", "replica"]],
+  isolate: ["Separate it from the rest of the cluster", ["partition", "split", "cut off"]],
+  network: ["Change its network links", ["link"]],
+  pause: ["Freeze the process", ["garbage collection", "GC"]],
+  resume: ["End the pause", []],
+  slow: ["Change its processing speed", ["straggler"]],
+  power: ["Simulate a power failure", ["crash"]],
+  disk: ["Cause or end a disk fault", ["fsync", "storage"]],
+  clock: ["Change its clock", ["skew", "drift"]],
+  promote: ["Make it leader without an election", ["split brain", "failover"]],
+  transfer: ["Make it leader without waiting for a timeout", ["leadership", "hand over"]],
+  membership: ["Change the cluster’s membership", ["membership", "reconfiguration"]],
+  machine: ["Set its process, clock and disk faults", []],
+  add: ["Grow the cluster", ["node", "server", "membership", "learner"]],
+  restartAll: ["Restart the cluster in stages", ["upgrade", "deploy"]],
+};
