@@ -1,0 +1,203 @@
+/**
+ * Plays the open run in real time, does its background work while it is paused, and stops it if it throws. Timers go
+ * through the session's queue. Callers must hold that queue to call a method that advances or replaces the run.
+ */
+
+import { errorMessage } from "../base/formatText.ts";
+import type { ReplicaId } from "../base/ids.ts";
+import type { SerialQueue } from "../base/serialQueue.ts";
+import { earlier, type Micros, NEVER, ZERO } from "../base/units.ts";
+import { traceLines } from "../model/cluster/applyEffects.ts";
+import type { Failure, Frame } from "../model/protocol/frame.ts";
+import { ReplicaError } from "./hostedRun.ts";
+import type { AnyHostedRun } from "./hostedShardedRun.ts";
+import { clampPlaybackRate, Pacer } from "./pacer.ts";
+import type { RealClock } from "./realClock.ts";
+import type { RunNavigator } from "./runNavigator.ts";
+
+/** Wall-clock time to simulate before yielding. */
+const SLICE_MS = 8;
+/** How long a frame request may wait for the run to catch up. */
+const PULL_BUDGET_MS = 4;
+/** The tick interval while the run keeps up and no frames are requested. */
+const TICK_MS = 40;
+/** Time spent on checkpoints after each slice in which the run kept up. */
+const CHECKPOINT_BUDGET_MS = 2;
+/** The gap between slices of background work while paused. */
+const IDLE_WORK_DELAY_MS = 16;
+
+export interface OpenRun {
+  readonly run: AnyHostedRun;
+  readonly travel: RunNavigator;
+}
+
+interface PlayerOwner {
+  /** True while the run must wait, even if it is playing. Call {@link RunPlayer.beginPacing} when the wait ends. */
+  readonly isSuspended: () => boolean;
+  /** Cleans up after `run` threw. `replicaId` is the replica that threw, if it is known. */
+  readonly onFailure: (run: AnyHostedRun, replicaId: ReplicaId | undefined) => Promise<void>;
+}
+
+export class RunPlayer {
+  /** Playback pauses at this time. */
+  limit: Micros = NEVER;
+  readonly #queue: SerialQueue;
+  readonly #clock: RealClock;
+  readonly #owner: PlayerOwner;
+  readonly #pacer = new Pacer();
+  #opened: OpenRun | undefined;
+  #playing = true;
+  #isIdleWorkScheduled = false;
+  #failure: Failure | undefined;
+  #cancelTick: () => void = () => undefined;
+  /** Prevents more than one tick from being queued. */
+  #isTickQueued = false;
+  #closed = false;
+
+  constructor(queue: SerialQueue, clock: RealClock, owner: PlayerOwner) {
+    this.#queue = queue;
+    this.#clock = clock;
+    this.#owner = owner;
+  }
+
+  get opened(): OpenRun | undefined {
+    return this.#opened;
+  }
+
+  /** The exception that stopped the open run, if any. */
+  get failure(): Failure | undefined {
+    return this.#failure;
+  }
+
+  get rate(): number {
+    return this.#pacer.rate;
+  }
+
+  requireRun(): OpenRun {
+    if (this.#closed) throw new Error("the session is closed");
+    if (this.#opened === undefined) throw new Error("no run is open");
+    return this.#opened;
+  }
+
+  /** Replaces the open run, without changing whether the player is paused. */
+  load(opened: OpenRun): void {
+    this.#opened = opened;
+    this.#failure = undefined;
+    this.#scheduleIdleWork();
+  }
+
+  play(): void {
+    if (this.#opened !== undefined && this.#opened.run.at >= this.limit) return;
+    this.#playing = true;
+    this.beginPacing();
+  }
+
+  pause(): void {
+    this.#playing = false;
+    this.#scheduleIdleWork();
+    this.#cancelTick();
+  }
+
+  setRate(rate: number): void {
+    const wanted = Number.isFinite(rate) ? clampPlaybackRate(rate) : this.#pacer.rate;
+    this.#pacer.begin(this.#clock.now(), this.#opened?.run.at ?? ZERO, wanted);
+  }
+
+  /** Paces the run from this moment, so that it does not try to make up for the time that it stood still. */
+  beginPacing(): void {
+    if (this.#opened === undefined) return;
+    this.#pacer.begin(this.#clock.now(), this.#opened.run.at);
+    this.#tickIn(0);
+  }
+
+  /** Lets the run catch up briefly before a frame is built. */
+  async advanceForFrame(): Promise<void> {
+    const { run } = this.requireRun();
+    await this.#catchUp(run, PULL_BUDGET_MS, false);
+    if (run.indexing !== undefined) this.#scheduleIdleWork();
+  }
+
+  /** The state of playback, as a frame reports it. */
+  status(): Pick<Frame, "playing" | "playbackRate" | "reachedRate" | "failure"> {
+    const playing = this.#isMoving();
+    const reachedRate = playing ? this.#pacer.reachedRate(this.#clock.now(), this.#opened?.run.at ?? ZERO) : 0;
+    return { playing, playbackRate: this.#pacer.rate, reachedRate, failure: this.#failure };
+  }
+
+  /** Calls `work`. An exception stops the run and is reported in the next frame. */
+  async guard<Result>(run: AnyHostedRun, work: () => Promise<Result>): Promise<Result | undefined> {
+    try {
+      return await work();
+    } catch (error) {
+      const replicaId = error instanceof ReplicaError ? error.replicaId : undefined;
+      await this.#owner.onFailure(run, replicaId);
+      this.#failure = {
+        replicaId,
+        at: run.at,
+        seed: run.state.config.seed,
+        message: errorMessage(error),
+        trace: traceLines(run.state),
+      };
+      return undefined;
+    }
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#cancelTick();
+  }
+
+  #isMoving(): boolean {
+    return this.#playing && this.#failure === undefined && !this.#owner.isSuspended();
+  }
+
+  /**
+   * Advances towards the pacer's target for at most `budget` wall-clock milliseconds, then schedules the next tick.
+   * With `shouldYield`, it also stops as soon as another operation is queued.
+   */
+  async #catchUp(run: AnyHostedRun, budget: number, shouldYield: boolean): Promise<void> {
+    if (!this.#isMoving()) return;
+    const began = this.#clock.now();
+    const target = earlier(this.#pacer.targetAt(began, run.at), this.limit);
+    const shouldStop = () => (shouldYield && this.#queue.contended) || this.#clock.now() - began >= budget;
+    const arrived = await this.guard(run, async () => {
+      const there = await run.advance(target, shouldStop);
+      if (!there) await run.settle();
+      return there;
+    });
+    this.#pacer.note(this.#clock.now(), run.at);
+    if (run.at >= this.limit) this.pause();
+    if (arrived === true && !this.#queue.contended) this.#opened?.travel.catchUp(run.at, CHECKPOINT_BUDGET_MS);
+    this.#tickIn(arrived === true ? TICK_MS : 0);
+  }
+
+  #tickIn(delay: number): void {
+    if (this.#closed || this.#isTickQueued || !this.#isMoving()) return;
+    this.#cancelTick();
+    this.#cancelTick = this.#clock.after(delay, () => void this.#tick());
+  }
+
+  async #tick(): Promise<void> {
+    this.#isTickQueued = true;
+    await this.#queue.take(async () => {
+      this.#isTickQueued = false;
+      if (!this.#closed && this.#opened !== undefined) await this.#catchUp(this.#opened.run, SLICE_MS, true);
+    });
+  }
+
+  /** Schedules index building and checkpointing for while the run is paused. */
+  #scheduleIdleWork(): void {
+    if (this.#isIdleWorkScheduled || this.#closed) return;
+    this.#isIdleWorkScheduled = true;
+    this.#clock.after(IDLE_WORK_DELAY_MS, () => {
+      void this.#queue.take(async () => {
+        this.#isIdleWorkScheduled = false;
+        if (this.#closed || this.#opened === undefined || this.#isMoving() || this.#failure !== undefined) return;
+        const { run, travel } = this.#opened;
+        const end = this.#clock.now() + SLICE_MS;
+        const isBuilt = await this.guard(run, () => run.buildIndexes(() => this.#clock.now() >= end));
+        if (isBuilt !== true || !travel.catchUp(travel.travelled(run).end, SLICE_MS)) this.#scheduleIdleWork();
+      });
+    });
+  }
+}
