@@ -3,10 +3,10 @@
 import { transfer } from "comlink";
 import { type HashText, hashText } from "../base/hash.ts";
 import { type ReplicaId, slotOf } from "../base/ids.ts";
-import { lazyModule } from "../base/lazyModules.ts";
 import type { SerialQueue } from "../base/serialQueue.ts";
 import type { Micros } from "../base/units.ts";
-import type { ItemLedger } from "../model/observers/itemStates.ts";
+import { conflictsIn } from "../model/observers/conflictOutcomes.ts";
+import { ItemLedger } from "../model/observers/itemStates.ts";
 import { userWriteOutcomes } from "../model/observers/lostWrites.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import type { BackupOverview } from "../model/protocol/backups.ts";
@@ -16,20 +16,23 @@ import type { IndexReport, SearchPath } from "../model/protocol/indexReports.ts"
 import type { Item } from "../model/protocol/item.ts";
 import type { ItemHistory } from "../model/protocol/itemHistory.ts";
 import type { LoadHistory } from "../model/protocol/overload.ts";
-import type { Holdings, HoldingsCursor, ShardedItems } from "../model/protocol/replicaContents.ts";
+import {
+  type Holdings,
+  type HoldingsCursor,
+  type ShardedItems,
+  transferablesOf,
+} from "../model/protocol/replicaContents.ts";
 import type { SearchComparison } from "../model/protocol/searchComparison.ts";
 import type { RunProgress, RunQueryHandlers } from "../model/protocol/session.ts";
 import { createEmbedding } from "../model/vector/embedding.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";
+import { buildIndexReport } from "./indexReport.ts";
 import { QueryError } from "./queryError.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
-import type { RunNavigator } from "./runNavigator.ts";
+import type { OpenRun } from "./runPlayer.ts";
+import { compareSearch, listGroundTruthItems, normaliseQuery } from "./searchComparison.ts";
 
-const itemQueriesModule = lazyModule(() => import("./itemQueries.ts"));
-
-export interface QueryTarget {
-  readonly run: AnyHostedRun;
-  readonly travel: RunNavigator;
+interface QueryTarget extends OpenRun {
   /** Id of the run; it changes when another run is opened. */
   readonly runId: number;
   /** True if the run has stopped because something in it threw. */
@@ -75,14 +78,12 @@ export class RunQueryHandler implements RunQueryHandlers {
     return this.#withIndexes(async () => {
       const { run, hasFailed } = this.#getTarget();
       if (hasFailed) throw new QueryError("The run has stopped. Restart it to search.");
-      const { compareSearch } = itemQueriesModule.loaded ?? (await itemQueriesModule.load());
       return await compareSearch(run.state, run, query, k);
     });
   }
 
   /** Lists items with conflicting versions, now or at the past time `at`. */
   async conflicts({ at, id, told, query }: ConflictQuestion): Promise<Conflicts> {
-    const { conflictsIn, normaliseQuery } = itemQueriesModule.loaded ?? (await itemQueriesModule.load());
     const before = at === undefined ? undefined : await this.#requireUnsharded().travel.standing(at);
     return await this.#queue.take(async () => {
       const state = before ?? this.#getTarget().run.state;
@@ -93,22 +94,17 @@ export class RunQueryHandler implements RunQueryHandlers {
 
   /** All items in their newest acknowledged versions. */
   items(): Promise<readonly Item[]> {
-    return this.#queue.take(async () => {
-      const { listGroundTruthItems } = itemQueriesModule.loaded ?? (await itemQueriesModule.load());
-      return listGroundTruthItems(this.#getTarget().run.state);
-    });
+    return this.#queue.take(async () => listGroundTruthItems(this.#getTarget().run.state));
   }
 
-  async indexReport(): Promise<IndexReport> {
-    const { buildIndexReport } = itemQueriesModule.loaded ?? (await itemQueriesModule.load());
-    return await this.#withIndexes(() => buildIndexReport(this.#getTarget().run));
+  indexReport(): Promise<IndexReport> {
+    return this.#withIndexes(() => buildIndexReport(this.#getTarget().run));
   }
 
   /** The path of a search through a replica's index; undefined without an index or while the replica is down. */
   searchPath(id: ReplicaId, query: Float32Array, k: number): Promise<SearchPath | undefined> {
     return this.#withIndexes(async () => {
       const { run } = this.#getTarget();
-      const { normaliseQuery } = itemQueriesModule.loaded ?? (await itemQueriesModule.load());
       const question = { queries: [normaliseQuery(run.state, query, k)], k };
       const hasWay = !run.isExact && run.state.members[slotOf(id)]?.alive === true;
       return hasWay ? await run.look(id, "path", question) : undefined;
@@ -134,12 +130,11 @@ export class RunQueryHandler implements RunQueryHandlers {
   }
 
   /** Asks the ledger, which gives each item a number for the page. Another run or another shard gets a new ledger. */
-  async #lookUp<Found extends Holdings | ShardedItems>(
+  #lookUp<Found extends Holdings | ShardedItems>(
     of: (run: AnyHostedRun) => number | "sharded",
     look: (ledger: ItemLedger, run: AnyHostedRun) => Found,
   ): Promise<Found> {
-    const { ItemLedger, transferablesOf } = itemQueriesModule.loaded ?? (await itemQueriesModule.load());
-    return await this.#queue.take(async () => {
+    return this.#queue.take(async () => {
       const { run, runId } = this.#getTarget();
       if (this.#ledger?.runId !== runId || this.#ledger.of !== of(run)) {
         this.#ledgers += 1;
