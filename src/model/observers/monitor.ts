@@ -24,7 +24,6 @@ import type { ObservedState } from "../protocol/replicaWork.ts";
 import type { Effect } from "../protocol/step.ts";
 import type { Verdict } from "../protocol/verdict.ts";
 import { logEnd } from "../replica/log.ts";
-import { type AcknowledgedWrite, tallyWrites, type WriteTally } from "./acknowledgedWrite.ts";
 import {
   createVerdicts,
   updateAfterCommand,
@@ -37,22 +36,21 @@ import { type AnswerCountState, countClientAnswers, createAnswerCounts, keepRepl
 import { checkClient } from "./clientGuarantees.ts";
 import { MONITOR_PARTS_BY_TYPE } from "./clusterTypes.ts";
 import { conflictAfter } from "./concurrentVersions.ts";
-import { createDiscardedWrites, type DiscardedWrites, recheckDisks, recordAcknowledgement } from "./discardedWrites.ts";
+import { createDiscardedWrites, type DiscardedWrites, recordAcknowledgement } from "./discardedWrites.ts";
 import { beginElectedEpoch } from "./entryIds.ts";
 import { acknowledgeWithoutLeader, type GroundTruth } from "./groundTruth.ts";
 import { type DivergenceState, recordHeldVersions, recordReplacedDisk } from "./leaderlessDivergence.ts";
 import {
   itemsWritten,
-  markLostPredecessors,
   markLostWrites,
   recordHints,
   recordStoredWrite,
   recordTombstoneExpiry,
   recordWriteStart,
-  winnerOver,
 } from "./leaderlessTruth.ts";
 import { recordHealth } from "./livenessInputs.ts";
-import { computeLosses, dropLostSettledWrites } from "./lostWrites.ts";
+import { countLosses, countSettledLosses, recordLostWrites } from "./lossCounting.ts";
+import { computeLosses } from "./lostWrites.ts";
 import {
   mayChangeMembers,
   trackLeaderlessMembership,
@@ -78,20 +76,16 @@ import {
   createOutbox,
   INITIAL_VIEW_CURSOR,
   type Outbox,
-  reportToAll,
   SAMPLE_INTERVAL,
   type ViewCursor,
 } from "./viewOutbox.ts";
 import {
-  type CheckContext,
   checkDeleted,
   checkEverySecond,
   checkHeldVersions,
   checkReplica,
-  isAllowedResurrection,
+  hasCheckers,
   reportDirtyReads,
-  reportLostWrite,
-  reportResurrection,
   verdictsOf,
 } from "./violations.ts";
 import { afterDiskChange, afterDiskReplaced, createGroundTruth, recordAcknowledgedWrite } from "./writeDurability.ts";
@@ -101,8 +95,6 @@ import {
   recordClientFact,
   recordCopies,
   recordEntryId,
-  recordLoss,
-  recordRestoreOutcomes,
   recordStored,
 } from "./writeReceipts.ts";
 
@@ -124,10 +116,6 @@ export const MINIMAL_MONITORING: MonitorOptions = { verdicts: false, customers: 
 const LEADERSHIPS_LIMIT = 2_000;
 /** Maximum number of lost messages that are kept for the frame. */
 const LOST_FLIGHTS_LIMIT = 256;
-
-function hasCheckers(monitor: RunMonitor): monitor is RunMonitor & CheckContext {
-  return monitor.verdicts !== undefined;
-}
 
 export class RunMonitor implements Monitor {
   /** A restore replaces the truth and the checkers. */
@@ -255,14 +243,15 @@ export class RunMonitor implements Monitor {
     if (cluster.group !== undefined) {
       const { peers } = this;
       const { members } = this.truth;
-      this.losses(
+      recordLostWrites(
+        this,
         cluster,
         event.at,
         peers === undefined
           ? trackMembership(this, event, cluster)
           : trackLeaderlessMembership(this, peers, event, cluster),
       );
-      if (this.truth.members !== members) this.countSettledLosses(cluster);
+      if (this.truth.members !== members) countSettledLosses(this, cluster);
     }
     if (event.source === "client") this.clientFact(event.at, event.fact, event.sequence, cluster);
     else if (event.source === "replica") this.replicaFact(event.at, event.replicaId, event.fact, cluster);
@@ -284,8 +273,8 @@ export class RunMonitor implements Monitor {
     if (cluster.group !== undefined && this.verdicts !== undefined && mayChangeMembers(change)) {
       recordHealth(cluster, this.verdicts.health);
     }
-    this.losses(cluster, at, afterDiskChange(this.truth, change, removed, slotOf(member.id), member.disk));
-    if (change.kind === "truncate" || change.kind === "snapshot") this.countSettledLosses(cluster);
+    recordLostWrites(this, cluster, at, afterDiskChange(this.truth, change, removed, slotOf(member.id), member.disk));
+    if (change.kind === "truncate" || change.kind === "snapshot") countSettledLosses(this, cluster);
     const undone = removed.length === 0 ? removed : this.truth.lineage.undone(member.disk.snapshot, removed);
     if (undone.length > 0 && hasCheckers(this)) reportDirtyReads(this, cluster, member.id, undone, at);
     if (this.receipts.length > 0) recordCopies(this.receipts, member.id, change, undone);
@@ -301,21 +290,21 @@ export class RunMonitor implements Monitor {
       if (peers !== undefined) {
         recordHints(peers, member.id, { added: member.disk.peerDisk?.hints ?? [], gone: [] });
         const lost = itemsWritten(peers).flatMap((id) => markLostWrites(peers, withoutDepartedReplicas(cluster), id));
-        this.losses(cluster, cluster.now, lost);
+        recordLostWrites(this, cluster, cluster.now, lost);
       }
       return;
     }
-    this.losses(cluster, cluster.now, afterDiskReplaced(this.truth, slotOf(member.id), cluster.members));
-    this.countSettledLosses(cluster);
+    recordLostWrites(this, cluster, cluster.now, afterDiskReplaced(this.truth, slotOf(member.id), cluster.members));
+    countSettledLosses(this, cluster);
   }
 
   restored(snapshot: Snapshot, source: RestoreSource, cluster: ClusterView): void {
     // Writes that the old cluster was bound to lose are lost, not discarded.
     const { count, late, doomed } = computeLosses(cluster, this);
-    this.losses(cluster, cluster.now, [...doomed]);
+    recordLostWrites(this, cluster, cluster.now, [...doomed]);
     this.lostWrites = count;
     this.lostLateWrites = late;
-    this.countLosses(restartMonitor(this, snapshot, source, cluster));
+    countLosses(this, restartMonitor(this, snapshot, source, cluster));
   }
 
   started(cluster: ClusterView): void {
@@ -352,14 +341,14 @@ export class RunMonitor implements Monitor {
     if (change.kind === "letters") {
       // A hint may have been the last copy of a write that is lost now.
       for (const id of recordHints(truth, replica, change))
-        this.losses(cluster, at, markLostWrites(truth, withoutDepartedReplicas(cluster), id));
+        recordLostWrites(this, cluster, at, markLostWrites(truth, withoutDepartedReplicas(cluster), id));
       return;
     }
     const { id, held } = change;
     for (const stored of held) recordStoredWrite(truth, stored);
     if (held.length === 0) recordTombstoneExpiry(truth, id);
     recordHeldVersions(this.peers, withoutDepartedReplicas(cluster), replica, id, held, at);
-    this.losses(cluster, at, markLostWrites(truth, withoutDepartedReplicas(cluster), id));
+    recordLostWrites(this, cluster, at, markLostWrites(truth, withoutDepartedReplicas(cluster), id));
     if (hasCheckers(this)) {
       checkHeldVersions(this, cluster, held, at);
       checkDeleted(this, withoutDepartedReplicas(cluster), at, id);
@@ -425,45 +414,12 @@ export class RunMonitor implements Monitor {
     const { peers } = this.truth;
     if (peers !== undefined) {
       acknowledgeWithoutLeader(this.truth, peers, write);
-      this.losses(cluster, at, markLostWrites(peers, withoutDepartedReplicas(cluster), operation.id));
+      recordLostWrites(this, cluster, at, markLostWrites(peers, withoutDepartedReplicas(cluster), operation.id));
       if (hasCheckers(this)) checkDeleted(this, withoutDepartedReplicas(cluster), at, operation.id);
       return;
     }
     recordEntryId(this.receipts, requestId, recordAcknowledgement(this.discarded, fact, write.isLate, cluster));
-    this.losses(cluster, at, recordAcknowledgedWrite(this.truth, write, cluster.members));
-  }
-
-  private countSettledLosses(cluster: ClusterView): void {
-    const { newest, older } = dropLostSettledWrites(cluster, this.truth);
-    this.countLosses(older);
-    this.losses(cluster, cluster.now, newest);
-    this.countLosses(recheckDisks(this.discarded, cluster));
-    recordRestoreOutcomes(this.receipts, this.discarded);
-  }
-
-  private countLosses({ count, late }: WriteTally): void {
-    this.lostWrites += count;
-    this.lostLateWrites += late;
-  }
-
-  /** Counts and reports the acknowledged writes that are now lost. */
-  private losses(cluster: ClusterView, at: Micros, lost: readonly AcknowledgedWrite[]): void {
-    for (const write of lost) {
-      // If the tombstone lasted for its whole grace period, a returning item is a resurrection and not a lost write.
-      if (isAllowedResurrection(write, cluster, at)) {
-        if (hasCheckers(this)) reportResurrection(this, cluster, at, write);
-        continue;
-      }
-      const { requestId, version, operation } = write;
-      const { peers } = this.truth;
-      const predecessors = peers && markLostPredecessors(peers, withoutDepartedReplicas(cluster), operation.id);
-      this.countLosses(tallyWrites([write], predecessors));
-      recordLoss(this.receipts, requestId);
-      const to = this.peers && winnerOver(withoutDepartedReplicas(cluster), operation.id, version);
-      const loss = { kind: "writeLost", id: operation.id, version, requestId } as const;
-      reportToAll(this.outbox, cluster, at, to === undefined ? loss : { ...loss, to });
-      if (hasCheckers(this)) reportLostWrite(this, cluster, at, write, to);
-    }
+    recordLostWrites(this, cluster, at, recordAcknowledgedWrite(this.truth, write, cluster.members));
   }
 }
 

@@ -45,6 +45,13 @@ export interface CheckContext {
   readonly outbox: Outbox;
 }
 
+/** True if the monitor checks the guarantees, and can therefore serve as a {@link CheckContext}. */
+export function hasCheckers(monitor: {
+  readonly verdicts: Verdicts | undefined;
+}): monitor is Pick<CheckContext, "verdicts"> {
+  return monitor.verdicts !== undefined;
+}
+
 /** Judges a leaderless cluster. Call this after every virtual second. */
 export function checkEverySecond(
   judging: CheckContext,

@@ -1,0 +1,66 @@
+/** Adds writes to a monitor's counts at the moment when they are lost for good, and reports them. */
+
+import type { Micros } from "../../base/units.ts";
+import type { ClusterView } from "../cluster/observer.ts";
+import { type AcknowledgedWrite, tallyWrites, type WriteTally } from "./acknowledgedWrite.ts";
+import type { Verdicts } from "./activeGuarantees.ts";
+import { type DiscardedWrites, recheckDisks } from "./discardedWrites.ts";
+import type { GroundTruth } from "./groundTruth.ts";
+import type { DivergenceState } from "./leaderlessDivergence.ts";
+import { markLostPredecessors, winnerOver } from "./leaderlessTruth.ts";
+import { dropLostSettledWrites } from "./lostWrites.ts";
+import { withoutDepartedReplicas } from "./membershipTracking.ts";
+import { type Outbox, reportToAll } from "./viewOutbox.ts";
+import { hasCheckers, isAllowedResurrection, reportLostWrite, reportResurrection } from "./violations.ts";
+import { type ReceiptRecord, recordLoss, recordRestoreOutcomes } from "./writeReceipts.ts";
+
+/** The parts of a run's monitor that a loss reads or changes. */
+interface LossCounter {
+  readonly truth: GroundTruth;
+  readonly verdicts: Verdicts | undefined;
+  readonly peers: DivergenceState | undefined;
+  readonly discarded: DiscardedWrites;
+  readonly receipts: ReceiptRecord[];
+  readonly outbox: Outbox;
+  lostWrites: number;
+  lostLateWrites: number;
+}
+
+/** Counts the settled writes that no member has any more. Call this when a disk loses data or the members change. */
+export function countSettledLosses(monitor: LossCounter, cluster: ClusterView): void {
+  const { newest, older } = dropLostSettledWrites(cluster, monitor.truth);
+  countLosses(monitor, older);
+  recordLostWrites(monitor, cluster, cluster.now, newest);
+  countLosses(monitor, recheckDisks(monitor.discarded, cluster));
+  recordRestoreOutcomes(monitor.receipts, monitor.discarded);
+}
+
+export function countLosses(monitor: LossCounter, { count, late }: WriteTally): void {
+  monitor.lostWrites += count;
+  monitor.lostLateWrites += late;
+}
+
+/** Counts and reports the acknowledged writes that are now lost. */
+export function recordLostWrites(
+  monitor: LossCounter,
+  cluster: ClusterView,
+  at: Micros,
+  lost: readonly AcknowledgedWrite[],
+): void {
+  for (const write of lost) {
+    // If the tombstone lasted for its whole grace period, a returning item is a resurrection and not a lost write.
+    if (isAllowedResurrection(write, cluster, at)) {
+      if (hasCheckers(monitor)) reportResurrection(monitor, cluster, at, write);
+      continue;
+    }
+    const { requestId, version, operation } = write;
+    const { peers } = monitor.truth;
+    const predecessors = peers && markLostPredecessors(peers, withoutDepartedReplicas(cluster), operation.id);
+    countLosses(monitor, tallyWrites([write], predecessors));
+    recordLoss(monitor.receipts, requestId);
+    const to = monitor.peers && winnerOver(withoutDepartedReplicas(cluster), operation.id, version);
+    const loss = { kind: "writeLost", id: operation.id, version, requestId } as const;
+    reportToAll(monitor.outbox, cluster, at, to === undefined ? loss : { ...loss, to });
+    if (hasCheckers(monitor)) reportLostWrite(monitor, cluster, at, write, to);
+  }
+}
