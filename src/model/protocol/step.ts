@@ -1,4 +1,4 @@
-/** The contract of a replica: the inputs and effects of `step`, as plain data. */
+/** The contract of a replica: the inputs and effects of a step, as plain data. */
 
 import type { HashState } from "../../base/hash.ts";
 import type { Address, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
