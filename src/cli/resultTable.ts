@@ -1,4 +1,5 @@
 /** Formats the table of an experiment for a terminal or as Markdown. */
+import { escapeMarkdown } from "../data/markdown.ts";
 import type { ResultTable } from "./experiments/experiment.ts";
 import { layOutTable, TEXT_COLUMNS, wrapAtSpaces } from "./textLayout.ts";
 
@@ -18,10 +19,6 @@ export function formatTextTable({ header, rows, notes, conclusion, findings }: R
   }
   const paragraphs = [...notes, conclusion, ...findings].map((text) => wrapAtSpaces(text).join("\n"));
   return `${[...blocks, ...paragraphs].join("\n\n")}\n`;
-}
-
-function escapeMarkdown(text: string): string {
-  return text.replace(/[\\`*_[\]<>|&~]/g, "\\$&").replace(/\s+/g, " ");
 }
 
 /** Markdown allows only one header row, so the options share it. */

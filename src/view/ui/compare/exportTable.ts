@@ -2,6 +2,7 @@
 import { toSeconds } from "../../../base/units.ts";
 import { formatFindings } from "../../../data/comparisonSummary.ts";
 import { formatCsv } from "../../../data/csv.ts";
+import { escapeMarkdown } from "../../../data/markdown.ts";
 import { NOT_MEASURED } from "../../../data/metricText.ts";
 import type { ComparedSpan, ComparisonRequest } from "../../../model/protocol/comparison.ts";
 import { COMPARISON_METRICS, EXPORTED_SETTINGS, selectComparisonMetrics } from "./comparisonMetrics.ts";
@@ -53,10 +54,6 @@ export function tableAsCsv(runs: readonly NamedRun[], { from, to }: ComparedSpan
     ...last.map(({ value }) => value(run.measures)),
   ]);
   return formatCsv([head, ...lines]);
-}
-
-function escapeMarkdown(text: string): string {
-  return text.replace(/[\\|[\]]/g, "\\$&");
 }
 
 function formatRunLinks(runs: readonly NamedRun[], span: ComparedSpan, page: string): string {
