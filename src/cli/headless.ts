@@ -76,7 +76,7 @@ function watchSkippedRequests(state: ClusterState, messages: string[]): Observer
         write === undefined ? what : `${write.operation.kind === "put" ? "write" : "delete"} of ${write.operation.id}`;
       const { maxOpen } = state.config.workload;
       messages.push(
-        `${nameOf(event.clientId)} skipped the ${operation} at ${toSeconds(event.at)} s: it had reached its limit of open requests (${maxOpen}). Raise workload.maxOpen to allow more.`,
+        `${nameOf(event.clientId)} skipped the ${operation} at ${toSeconds(event.at)} s: it had reached its limit of open requests (${maxOpen}). Raise workload.maxInFlight to allow more.`,
       );
     },
   };
@@ -90,7 +90,7 @@ function watchLimitedRetries(state: ClusterState, messages: string[]): Observer 
       if (hasWarned || fact.kind !== "skipped" || fact.what === "write" || !state.config.workload.retries) return;
       hasWarned = true;
       messages.push(
-        `From ${toSeconds(at)} s, clients skipped requests because they had reached their limit of open requests (${state.config.workload.maxOpen}). This limits the load and can hide a retry storm. Raise workload.maxOpen to see the full demand.`,
+        `From ${toSeconds(at)} s, clients skipped requests because they had reached their limit of open requests (${state.config.workload.maxOpen}). This limits the load and can hide a retry storm. Raise workload.maxInFlight to see the full demand.`,
       );
     },
   };

@@ -1,5 +1,6 @@
 /** Formats the warning for a scenario action that could not be applied. */
 import { type Micros, toSeconds } from "../base/units.ts";
+import { currentSpelling } from "../data/scenarios/aliases.ts";
 import { commandsToActions } from "../data/scenarios/commandsToActions.ts";
 import type { Command, CommandProblem, SelectorCommand } from "../model/protocol/commands.ts";
 import type { RunConfig } from "../model/protocol/config.ts";
@@ -16,5 +17,5 @@ export function describeIgnoredAction({ at, command, problem }: IgnoredAction, c
   const [action] = commandsToActions([{ at, command }], config);
   const keys = ["machine", "replica", "from"].flatMap((key) => (action === undefined ? [] : Reflect.get(action, key)));
   const whose = keys.find((value) => typeof value === "string");
-  return `${action?.do}${whose === undefined ? "" : ` of ${whose}`} at ${toSeconds(at)} s was ignored: ${problem.message}`;
+  return `${currentSpelling(action?.do ?? command.kind)}${whose === undefined ? "" : ` of ${whose}`} at ${toSeconds(at)} s was ignored: ${problem.message}`;
 }

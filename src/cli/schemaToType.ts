@@ -11,8 +11,8 @@ function schemasIn(value: unknown): readonly Schema[] {
   return Array.isArray(value) ? value.filter(isSchema) : [];
 }
 
-function formatDocComment({ description }: Schema): string {
-  return typeof description === "string" ? `/** ${description} */ ` : "";
+function formatDocComment({ description, deprecated }: Schema): string {
+  return typeof description === "string" ? `/** ${deprecated === true ? "@deprecated " : ""}${description} */ ` : "";
 }
 
 function formatObjectType({ properties, required, additionalProperties }: Schema): string {

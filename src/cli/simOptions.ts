@@ -69,7 +69,7 @@ const EXAMPLE = `Save this scenario as failover.json. It crashes the leader and 
     "actions": [{ "at": "3s", "do": "crash", "replica": "leader" }],
     "require": [
       "AcknowledgedWritesKept",
-      { "clients.longestWriteOutageSeconds": { "most": "2s" } }
+      { "clients.longestWriteOutageSeconds": { "max": "2s" } }
     ],
     "until": "10s"
   }

@@ -109,8 +109,8 @@ describe("the report’s operations", () => {
     );
     expect(report.writes).toMatchObject({ attempted: 1, skipped: 1 });
     expect(leftOut).toEqual([
-      "c1 skipped the delete of coral at 2 s: it had reached its limit of open requests (16). Raise workload.maxOpen to allow more.",
-      "c2 skipped the search at 2 s: it had reached its limit of open requests (16). Raise workload.maxOpen to allow more.",
+      "c1 skipped the delete of coral at 2 s: it had reached its limit of open requests (16). Raise workload.maxInFlight to allow more.",
+      "c2 skipped the search at 2 s: it had reached its limit of open requests (16). Raise workload.maxInFlight to allow more.",
     ]);
   });
 });

@@ -8,6 +8,7 @@ import { SEARCH_OPTIONS } from "../../src/cli/searchOptions.ts";
 import { SERVE_OPTIONS } from "../../src/cli/serve.ts";
 import { SIM_OPTIONS } from "../../src/cli/simOptions.ts";
 import { buildGuaranteeTables, type GuaranteeGrid } from "../../src/data/guaranteeTables.ts";
+import { ALIASES } from "../../src/data/scenarios/aliases.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../src/model/checkers/ruleViolations.ts";
 import { ACTIONS } from "../../src/view/ui/actions/actions.ts";
 import type { Action } from "../../src/view/ui/actions/actionTypes.ts";
@@ -111,6 +112,12 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
     voidingFaults: formatTable(
       ["Fault", "No longer guaranteed"],
       guarantees.faults.map(({ what, verdicts }) => [capitalize(what), verdicts.join(", ")]),
+    ),
+  },
+  "docs/reference/compatibility.md": {
+    oldSpellings: formatTable(
+      ["Name", "Old spelling", "Used in"],
+      Object.entries(ALIASES).map(([name, { old, where }]) => [`\`${name}\``, `\`${old}\``, where]),
     ),
   },
   "docs/reference/safety-rules.md": {

@@ -5,7 +5,7 @@ import { checkScenario, compileScenario } from "../../src/data/scenarios/scenari
 import { createPicker, type Pick } from "./seededPicker.ts";
 
 /** The type makes the compiler ask for an example of each new action. */
-function exampleActions(pick: Pick, isSharded: boolean): Record<ActionFile["do"], object> {
+function exampleActions(pick: Pick, isSharded: boolean): Record<Exclude<ActionFile["do"], "gameDay">, object> {
   const [from, to] = pick([1, 2], [2, 3], [3, 1]).map((number) => `${isSharded ? "m" : "r"}${number}`);
   const target = isSharded ? { machine: from } : { replica: from };
   const brief = pick({}, { for: "300ms" }, { for: "900ms" });
@@ -52,14 +52,14 @@ function exampleActions(pick: Pick, isSharded: boolean): Record<ActionFile["do"]
     setSearchIndex: { kind: "none" },
     setNprobe: { nprobe: 1 },
     setRouting: { routing: "random" },
-    setAskAgain: { askAgainAfter: "90ms" },
+    setAskAgain: { hedgeAfter: "90ms" },
     setRetries: { retries: 2, retryBackoff: "100ms", retryBudget: 0.1 },
     setLoadBalancing: { loadBalancing: "roundRobin" },
     setQueueTimeout: { queueTimeout: "200ms" },
     setQueueOrder: { queueOrder: "readsLast" },
     setLeaderless: { askBeforeWriting: true },
     reembed: { perSecond: 5 },
-    gameDay: { fault: pick("crash", "pause", "isolate"), interval: "1s", lasts: "400ms" },
+    randomFaults: { fault: pick("crash", "pause", "isolate"), interval: "1s", lasts: "400ms" },
     addMachine: {},
     removeMachine: target,
     retry: { client: "c1", request: 1 },

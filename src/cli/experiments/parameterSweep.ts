@@ -1,5 +1,6 @@
 /** Expands flags such as `--set cluster.writeQuorum=1,2,3` into combinations, and applies them to a scenario. */
 import { replicaIds } from "../../base/ids.ts";
+import { currentSpelling, otherSpellingAt } from "../../data/scenarios/aliases.ts";
 import { suggestWord } from "../../data/scenarios/didYouMean.ts";
 import { checkScenario, type ScenarioResult } from "../../data/scenarios/scenario.ts";
 import { formatJsonSchema, type ScenarioFile } from "../../data/scenarios/schema.ts";
@@ -51,7 +52,8 @@ function checkKey(key: string): void {
     if (!known.has(name)) {
       const where = passed.length === 0 ? "a scenario" : passed.join(".");
       const near = suggestWord(name, [...known.keys()]);
-      throw new InputError(`--set ${key}: unknown option; ${where} has ${[...known.keys()].join(", ")}${near}`);
+      const listed = [...known.keys()].filter((option) => currentSpelling(option) === option);
+      throw new InputError(`--set ${key}: unknown option; ${where} has ${listed.join(", ")}${near}`);
     }
     schema = known.get(name);
     passed.push(name);
@@ -69,6 +71,21 @@ function readSetting(text: string): readonly SweptSetting[] {
   }
   checkKey(key);
   return parseValues(values).map((value) => ({ key, value }));
+}
+
+/** Throws if two flags set the same option, in either spelling. */
+function checkRepeatedKeys(keys: readonly string[]): void {
+  const seen = new Map<string, string>();
+  for (const key of keys) {
+    const option =
+      otherSpellingAt(key.split(".")) === undefined ? key : key.replace(/\w+$/, (last) => currentSpelling(last));
+    const earlier = seen.get(option);
+    if (earlier !== undefined) {
+      const problem = earlier === key ? "is given twice" : `is the same option as ${earlier}`;
+      throw new InputError(`--set ${key}: ${problem}. List all values in one flag, as in ${option}=1,2`);
+    }
+    seen.set(option, key);
+  }
 }
 
 function isByHash(settings: readonly SweptSetting[]): boolean {
@@ -95,10 +112,7 @@ function dropRedundantProbes(all: readonly (readonly SweptSetting[])[]): readonl
  */
 export function expandCombinations(sets: readonly string[], limit: number): readonly (readonly SweptSetting[])[] {
   const read = sets.map(readSetting);
-  const keys = read.map(([first]) => first?.key);
-  const twice = keys.find((key, at) => keys.indexOf(key) < at);
-  if (twice !== undefined)
-    throw new InputError(`--set ${twice}: is given twice. List all values in one flag, as in ${twice}=1,2`);
+  checkRepeatedKeys(read.flatMap(([first]) => first?.key ?? []));
   const count = read.reduce((product, { length }) => product * length, 1);
   if (count > limit)
     throw new InputError(`--set: makes ${count} combinations, but the limit is ${limit}. Try fewer values.`);
@@ -131,7 +145,9 @@ function setAtPath(value: unknown, path: readonly string[], leaf: unknown, depth
   const entries = typeof value === "object" && value !== null ? Object.entries(value) : [];
   if (isPosition && entries.length === 0) throw listPositionError(path, depth, 0);
   const inner = entries.find(([name]) => name === key)?.[1];
-  return Object.fromEntries([...entries, [key, setAtPath(inner, path, leaf, depth + 1)]]);
+  const overridden = otherSpellingAt(path.slice(0, depth + 1));
+  const kept = entries.filter(([name]) => name !== overridden);
+  return Object.fromEntries([...kept, [key, setAtPath(inner, path, leaf, depth + 1)]]);
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import * as z from "zod/mini";
 import { present } from "../../base/assert.ts";
+import { ALIASES, type AliasedName, findAliasesAmong, type OldSpelling } from "./aliases.ts";
 import { listSchema, strictRecord } from "./validators.ts";
 
 type Check = z.core.$ZodType;
@@ -99,6 +100,50 @@ export function withDefault<Of extends Part>(
   ) as Codec<never, never>;
 }
 
+/** Marks the old spelling of `name` in the JSON Schema, and so in the library's types. */
+export function deprecatedSpellingOf(name: AliasedName) {
+  return z.meta({ deprecated: true, description: `The old spelling of "${name}".` });
+}
+
+type AliasedField<Name extends AliasedName, Of> = Codec<z.ZodMiniOptional<CheckOf<Of>>, Decoded<Of>, WrittenOf<Of>> & {
+  readonly as: OldSpelling<Name>;
+};
+
+/** The two spellings of a field, to spread into the shape of an {@link objectCodec}. A file may use only one. */
+export function aliasedField<Name extends AliasedName, Of extends Part>(
+  name: Name,
+  part: Of,
+): Record<Name | OldSpelling<Name>, AliasedField<Name, Of>> {
+  const { old } = ALIASES[name];
+  const field = renamedField(old, optionalField(part));
+  const isRequired = !(toCodec(part).check instanceof z.ZodMiniOptional);
+  return {
+    [name]: { ...field, write: () => undefined, isRequired },
+    [old]: { ...field, check: field.check.check(deprecatedSpellingOf(name)) },
+  } as Record<string, unknown> as Record<string, never>;
+}
+
+/** Checks that an object has at most one spelling of each aliased field, and exactly one if the field is required. */
+function spellingChecks(shape: CodecShape) {
+  const fields = findAliasesAmong(Object.keys(shape)).map(({ name, old }) => {
+    const part = present(shape[name], name);
+    return { name, old, isRequired: "isRequired" in part && part.isRequired === true };
+  });
+  if (fields.length === 0) return [];
+  const check = z.check<Readonly<Record<string, unknown>>>(({ value, issues }) => {
+    for (const { name, old, isRequired } of fields) {
+      const count = [name, old].filter((key) => value[key] !== undefined).length;
+      const message = `has both "${name}" and its old spelling "${old}". Keep only "${name}".`;
+      if (count === 2) issues.push({ code: "custom", message, input: value });
+      if (count === 0 && isRequired) issues.push({ code: "custom", path: [name], message: "is missing", input: value });
+    }
+  });
+  const allOf = fields.map(({ name, old, isRequired }) =>
+    isRequired ? { oneOf: [{ required: [name] }, { required: [old] }] } : { not: { required: [name, old] } },
+  );
+  return [check, z.meta({ allOf })];
+}
+
 export function listCodec<Of extends Part>(
   part: Of,
   atLeast = 0,
@@ -133,7 +178,9 @@ export function objectCodec<Of extends CodecShape>(shape: Of, otherwise?: string
     }
     return file;
   };
-  const check = strictRecord(Object.fromEntries(parts.map((part) => [part.key, part.check])), otherwise);
+  const record = strictRecord(Object.fromEntries(parts.map((part) => [part.key, part.check])), otherwise);
+  const checks = spellingChecks(shape);
+  const check = checks.length === 0 ? record : record.check(...checks);
   return defineCodec(check, read, write) as Codec<never, never>;
 }
 

@@ -7,6 +7,7 @@ import { machineName, shardName, shardNamed } from "../../model/protocol/shards.
 import { UNSUPPORTED_COMMANDS } from "../../model/shards/commandTranslation.ts";
 import type { ActionFile, FileActionOf } from "./actionSchema.ts";
 import { highestReplica, setMembersProblem } from "./addedReplicas.ts";
+import { isRandomFaults } from "./aliases.ts";
 import { clientCountOf, defaultQuorum, replicaCountOf } from "./defaults.ts";
 import { suggestMemberName } from "./didYouMean.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
@@ -292,7 +293,7 @@ function indexProblem(topology: Topology, path: JsonPath, replicas: readonly str
 /** `leftOut` may list only settings that the action changes. */
 function leftOutProblem(path: JsonPath, action: ActionFile): Problem {
   if (!("leftOut" in action) || !Array.isArray(action.leftOut)) return undefined;
-  const kind = action.do === "link" ? "setLink" : action.do === "gameDay" ? "setGameDay" : action.do;
+  const kind = action.do === "link" ? "setLink" : isRandomFaults(action) ? "setGameDay" : action.do;
   const keys: readonly string[] = partsOf({ kind }).map(toOptionName);
   if (keys.length === 0) return problemAt([...path, "leftOut"], "must be true or false", action.leftOut);
   return findFirstProblem(action.leftOut, (key, at) =>

@@ -1,4 +1,6 @@
 /** Suggests corrections for unknown names in error messages. */
+
+import { currentSpelling } from "./aliases.ts";
 import { findSynonym } from "./synonyms.ts";
 
 /** Cost of removing or replacing a letter. Adding one costs only 1, because users shorten long names. */
@@ -51,7 +53,8 @@ export function suggestWord(given: string, words: readonly string[]): string {
   const letters = given.slice(0, MAX_COMPARED_LENGTH);
   const parts = letters.split(/[\s_-]+|(?=[A-Z][a-z])/);
   const [ofPart] = parts.flatMap((part) => findSynonym(part, words) ?? []);
-  return formatSuggestion(findSynonym(parts.join(""), words) ?? misspelled(letters, words) ?? ofPart);
+  const nearest = findSynonym(parts.join(""), words) ?? misspelled(letters, words) ?? ofPart;
+  return formatSuggestion(nearest && currentSpelling(nearest, words));
 }
 
 /** Suggests a name that matches `pattern`, such as "r1" for "node1". `words` lists other valid values. */

@@ -6,6 +6,7 @@ import type { RunConfig } from "../../model/protocol/config.ts";
 import { validateVector } from "../../model/vector/embedding.ts";
 import { datasetByName, datasetForWorkload } from "../dataset.ts";
 import type { ActionFile } from "./actionSchema.ts";
+import { spellingIn } from "./aliases.ts";
 import type { ScenarioStep } from "./requestActions.ts";
 import { type JsonPath, problemAt, type ScenarioProblem, VALUE_PLACEHOLDER, valueAt } from "./scenarioProblem.ts";
 
@@ -71,7 +72,7 @@ export function findImpossibleAction(
       invalidVectorProblem(config, command));
   if (found === undefined) return undefined;
   const { field, message } = found;
-  const keys = OPTION_PATHS.get(field) ?? [field];
+  const keys = OPTION_PATHS.get(field) ?? [spellingIn(action, field)];
   const value = valueAt(action, keys);
   const sentence = message.replace(/\.$/, "");
   const path = ["actions", position];

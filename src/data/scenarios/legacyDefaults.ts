@@ -5,6 +5,7 @@
 import { seconds } from "../../base/units.ts";
 import { MODEL_VERSION } from "../../model/protocol/config.ts";
 import type { ActionFile } from "./actionSchema.ts";
+import { currentSpelling, isRandomFaults, otherSpellingAt } from "./aliases.ts";
 import { workloadRates } from "./defaults.ts";
 import { offsetProblem, parseDuration } from "./duration.ts";
 import type { ScenarioFile, WorkloadFile } from "./schema.ts";
@@ -80,9 +81,19 @@ function exceedsLegacyLimits(action: ActionFile): boolean {
  */
 export function defaultToProcessCrashes(actions: readonly ActionFile[]): ActionFile[] {
   return actions.map((action) => {
-    const isCrash = action.do === "crash" || (action.do === "gameDay" && action.fault === "crash");
+    const isCrash = action.do === "crash" || (isRandomFaults(action) && action.fault === "crash");
     return isCrash && action.silent === undefined ? { ...action, silent: false } : action;
   });
+}
+
+/** Omits the options that the file gives under another spelling, because a file must not have both. */
+function legacyWorkloadFor(given: Readonly<Record<string, unknown>> = {}): WorkloadFile {
+  return Object.fromEntries(
+    Object.entries(LEGACY_WORKLOAD).filter(([key]) => {
+      const other = otherSpellingAt(["workload", key]);
+      return other === undefined || given[other] === undefined;
+    }),
+  );
 }
 
 /** Fills in the omitted options whose default depends on the file's era. */
@@ -102,9 +113,9 @@ export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): Scenario
   }
   // If the file has a `workload`, rates that it does not name are zero.
   const reach = file.reach ?? (file.actions?.some(exceedsLegacyLimits) === true ? "narrow" : undefined);
-  const has = (...verbs: readonly ActionFile["do"][]) => file.actions?.some((one) => verbs.includes(one.do)) === true;
+  const has = (verb: ActionFile["do"]) => file.actions?.some((one) => currentSpelling(one.do) === verb) === true;
   const clocks = file.clocks ?? (has("clock") ? "sinceZero" : undefined);
-  const faults = file.faults ?? (has("isolate", "gameDay") ? "together" : undefined);
+  const faults = file.faults ?? (has("isolate") || has("randomFaults") ? "together" : undefined);
   return {
     ...file,
     ...(reach === undefined ? {} : { reach }),
@@ -112,6 +123,6 @@ export function applyEraDefaults(file: ScenarioFile, era: DefaultsEra): Scenario
     cluster: { ...LEGACY_CLUSTER, ...file.cluster },
     ...(faults === undefined ? {} : { faults }),
     ...(file.shards === undefined ? {} : { shards: { ...LEGACY_SHARDS, ...file.shards } }),
-    workload: { ...LEGACY_WORKLOAD, ...workloadRates(file), ...file.workload },
+    workload: { ...legacyWorkloadFor(file.workload), ...workloadRates(file), ...file.workload },
   };
 }

@@ -14,7 +14,7 @@ const FEATURES: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /memory|\b(mem|ram|heap|oom|oomkill|swap)\b/,
-    'Memory is not simulated. Use "crash" for an out-of-memory kill, or "shards.room" to limit the replicas per machine.',
+    'Memory is not simulated. Use "crash" for an out-of-memory kill, or "shards.maxReplicasPerMachine" to limit the replicas per machine.',
   ],
   [/back ?up|\brestore\b|\bpitr\b/, BACKUP_ACTIONS_HINT],
   [

@@ -6,6 +6,8 @@ import * as z from "zod/mini";
 import { toMillis, toSeconds } from "../../base/units.ts";
 import type { MetricUnit, Requirement } from "../../model/protocol/requirement.ts";
 import { VERDICT_NAMES } from "../../model/protocol/verdict.ts";
+import { spellingIn } from "./aliases.ts";
+import { aliasedField, objectCodec } from "./codecs.ts";
 import { nearestWord } from "./didYouMean.ts";
 import { durationTextProblem, parseDuration } from "./duration.ts";
 import { reportMetricUnit, resolveMetric, type TopologySize } from "./reportMetrics.ts";
@@ -16,31 +18,34 @@ import {
   type ScenarioProblem,
   VALUE_PLACEHOLDER,
 } from "./scenarioProblem.ts";
-import { listSchema, oneOf, strictRecord } from "./validators.ts";
+import { listSchema, oneOf } from "./validators.ts";
 
 const bound = z.optional(
   z.union([z.number(), z.string()], { error: 'must be a number, or a duration such as "100ms"' }),
 );
 
-const limit = strictRecord({ most: bound, least: bound }, 'must be a limit such as { "most": 1 }');
+const limit = objectCodec(
+  { ...aliasedField("max", bound), ...aliasedField("min", bound) },
+  'must be a limit such as { "max": 1 }',
+);
 
 /** The error for an entry that is neither a guarantee name nor an object. */
 function entryProblem(input: unknown): string {
   if (typeof input !== "string")
-    return 'must be the name of a guarantee, or a limit such as { "writes.lost": { "most": 0 } }';
+    return 'must be the name of a guarantee, or a limit such as { "writes.lost": { "max": 0 } }';
   if (reportMetricUnit(input) !== undefined)
-    return `a report figure needs a limit. For example, write { ${VALUE_PLACEHOLDER}: { "most": 1 } }`;
+    return `a report figure needs a limit. For example, write { ${VALUE_PLACEHOLDER}: { "max": 1 } }`;
   return `unknown guarantee ${VALUE_PLACEHOLDER}. Did you mean "${nearestWord(input, VERDICT_NAMES)}"?`;
 }
 
 /** A list of guarantee names, and of limits keyed by metric path. */
 export const requirements = listSchema(
-  z.union([oneOf(VERDICT_NAMES), z.record(z.string(), limit)], { error: ({ input }) => entryProblem(input) }),
+  z.union([oneOf(VERDICT_NAMES), z.record(z.string(), limit.check)], { error: ({ input }) => entryProblem(input) }),
 );
 
 export type RequirementsFile = z.infer<typeof requirements>;
-type LimitFile = z.infer<typeof limit>;
-type Bound = LimitFile["most"];
+type LimitFile = z.infer<typeof limit.check>;
+type Bound = LimitFile["max"];
 
 const EXAMPLES: Readonly<Record<MetricUnit, string>> = {
   ms: 'must be a number of milliseconds, or a duration such as "100ms"',
@@ -63,19 +68,20 @@ function limitProblem(
 ): ScenarioProblem | undefined {
   const unit = resolveMetric(figure, named);
   if (typeof unit !== "string") return problemAt(path, ...unit);
-  for (const key of ["most", "least"] as const) {
-    const message = boundProblem(unit, given[key]);
-    if (message !== undefined) return problemAt([...path, key], message, given[key]);
+  for (const [key, value] of Object.entries(given)) {
+    const message = boundProblem(unit, value);
+    if (message !== undefined) return problemAt([...path, key], message, value);
   }
   const { most, least } = limitOf(unit, given);
   if (most === undefined && least === undefined) {
-    return problemAt(path, `the limit ${VALUE_PLACEHOLDER} is empty. Add "most" or "least".`, given);
+    return problemAt(path, `the limit ${VALUE_PLACEHOLDER} is empty. Add "max" or "min".`, given);
   }
   if ((least ?? 0) <= (most ?? Number.POSITIVE_INFINITY)) return undefined;
+  const [min, max] = [spellingIn(given, "min"), spellingIn(given, "max")];
   return problemAt(
-    [...path, "least"],
-    `${VALUE_PLACEHOLDER} is greater than "most". Lower "least" or raise "most".`,
-    given.least,
+    [...path, min],
+    `${VALUE_PLACEHOLDER} is greater than "${max}". Lower "${min}" or raise "${max}".`,
+    limit.read(given).least,
   );
 }
 
@@ -100,7 +106,8 @@ export function validateRequirements(
   });
 }
 
-function limitOf(unit: MetricUnit, { most, least }: LimitFile): { readonly most?: number; readonly least?: number } {
+function limitOf(unit: MetricUnit, given: LimitFile): { readonly most?: number; readonly least?: number } {
+  const { most, least } = limit.read(given);
   const inUnit = (value: number | string) => {
     if (typeof value === "number") return value;
     return unit === "ms" ? toMillis(parseDuration(value)) : toSeconds(parseDuration(value));
@@ -123,5 +130,5 @@ export function decodeRequirements(given: RequirementsFile): readonly Requiremen
 }
 
 export function encodeRequirements(all: readonly Requirement[]): RequirementsFile {
-  return all.map((one) => ("verdict" in one ? one.verdict : { [one.figure]: { most: one.most, least: one.least } }));
+  return all.map((one) => ("verdict" in one ? one.verdict : { [one.figure]: limit.write(one) }));
 }

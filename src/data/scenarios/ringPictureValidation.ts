@@ -1,5 +1,6 @@
 /** Checks that a scene shows the hash ring only if the ring explains the cluster's placement and can be read. */
 import { MAX_LABELLED_RING_POINTS, MAX_RING_SHARDS } from "../../model/protocol/ringLimits.ts";
+import { spellingIn } from "./aliases.ts";
 import { type JsonPath, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
 import { buildShardsConfig, type ShardsFile } from "./shardsSchema.ts";
 
@@ -8,7 +9,8 @@ export function validateRingPicture(path: JsonPath, shards: ShardsFile | undefin
   if (shards?.placement !== "ring") return refuse('requires consistent hashing. Set shards.placement to "ring".');
   const { count, machines, virtualNodes, zones, room } = buildShardsConfig(shards);
   if (zones !== undefined || room !== undefined) {
-    return refuse("cannot show shards.zones or shards.room, which override the ring. Remove them.");
+    const limit = spellingIn(shards, "maxReplicasPerMachine");
+    return refuse(`cannot show shards.zones or shards.${limit}, which override the ring. Remove them.`);
   }
   if (count > MAX_RING_SHARDS) return refuse(`can show at most ${MAX_RING_SHARDS} shards. Lower shards.count.`);
   const points = machines * virtualNodes;

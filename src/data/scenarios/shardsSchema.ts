@@ -10,7 +10,8 @@ import {
   type ShardsConfig,
   spreadOverZones,
 } from "../../model/protocol/shards.ts";
-import { defineCodec, objectCodec, optionalField } from "./codecs.ts";
+import { spellingIn } from "./aliases.ts";
+import { aliasedField, defineCodec, objectCodec, optionalField } from "./codecs.ts";
 import { findFirstProblem, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
 import { flag, integerWithin, listSchema, oneOf, orMissing } from "./validators.ts";
 import { durationCodec, machine } from "./valueCodecs.ts";
@@ -52,8 +53,8 @@ export const shardsCodec = objectCodec({
   healAfter: optionalField(durationCodec),
   /** Whether a machine that joins rebuilds missing replicas at once, or waits until `healAfter` has expired. */
   onJoin: z.optional(oneOf(["rebuild", "wait"])),
-  /** Maximum replicas per machine. Unlimited by default. */
-  room: z.optional(integerWithin(1, 50)),
+  /** Unlimited by default. */
+  ...aliasedField("maxReplicasPerMachine", z.optional(integerWithin(1, 50))),
   /** The machines of each zone by name, or a number of equal zones. Each shard is spread over the zones. */
   zones: optionalField(zones),
 });
@@ -131,7 +132,7 @@ export function validateShards(
   const least = Math.ceil((count * copies) / machines);
   if (room < least) {
     return problemAt(
-      ["shards", "room"],
+      ["shards", spellingIn(given, "maxReplicasPerMachine")],
       `must be at least ${least}, not ${room}. Otherwise the machines cannot hold all replicas.`,
       room,
     );

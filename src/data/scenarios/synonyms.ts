@@ -31,6 +31,8 @@ const SYNONYM_GROUPS: readonly (readonly string[])[] = [
   "workload load traffic",
   "latency delay ping",
   "loss drop packetloss",
+  "min minimum atleast",
+  "max maximum atmost",
   "writeQuorum w",
   "readQuorum r",
   "quorum raft paxos majority consensus",

@@ -5,6 +5,7 @@ import type { TimedCommand } from "../../model/protocol/commands.ts";
 import { kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
 import { anyMayAnswer, effectiveReadPolicy, waitsForR, waitsForW } from "../../model/protocol/effectiveConfig.ts";
 import { isSetting } from "../../model/protocol/settingParts.ts";
+import { currentSpelling, isRandomFaults } from "./aliases.ts";
 import { parseDuration } from "./duration.ts";
 import { formatScenarioProblem, type JsonPath, problemAt } from "./scenarioProblem.ts";
 import type { ScenarioFile } from "./schema.ts";
@@ -69,7 +70,7 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
     { isUsed: ({ cluster }) => cluster.searchIndex !== undefined, why: 'It applies only with a "searchIndex"' },
   ],
   [
-    "askAgainAfter",
+    "hedgeAfter",
     {
       isUsed: ({ cluster }) => anyMayAnswer(cluster),
       why: 'Reads are hedged only under the read policies "any", "session" and "bounded", in a cluster with a leader',
@@ -96,7 +97,7 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
 const OFF_VALUES: Readonly<Record<string, unknown>> = {
   findLeaderAfter: "0s",
   visitTime: "0s",
-  askAgainAfter: "0s",
+  hedgeAfter: "0s",
   retries: 0,
   retryBackoff: "0s",
   queueTimeout: "0s",
@@ -121,7 +122,7 @@ function listPeriods(first: RunConfig, commands: readonly TimedCommand[]): reado
 }
 
 function findRunFacts({ actions = [] }: ScenarioFile, periods: readonly Period[]): RunFacts {
-  const verbs = new Set(actions.map((action) => (action.do === "gameDay" ? action.fault : action.do)));
+  const verbs = new Set(actions.map((action) => (isRandomFaults(action) ? action.fault : action.do)));
   const configs = periods.map(({ config }) => config);
   const hasRate = configs.some(({ workload }) => workload.readsPerSecond + workload.searchesPerSecond > 0);
   const hasCost = configs.some(({ cluster }) =>
@@ -144,8 +145,8 @@ export function warnAboutUnusedOptions(
   const run = isInteractive ? { hasReads: true, hasQueues: true } : findRunFacts(file, periods);
   const check = (path: JsonPath, given: object, from: Micros = ZERO): readonly string[] =>
     Object.entries(given).flatMap(([key, value]) => {
-      if (value === undefined || value === OFF_VALUES[key]) return [];
-      const option = key === "on" && "do" in given && given.do === "setDegrade" ? "degrade" : key;
+      if (value === undefined || value === OFF_VALUES[currentSpelling(key)]) return [];
+      const option = key === "on" && "do" in given && given.do === "setDegrade" ? "degrade" : currentSpelling(key);
       const isMet = ({ isUsed }: OptionCondition): boolean =>
         periods.some((period) => period.until > from && isUsed(period.config, run, given));
       const [, unmet] = CONDITIONS.find(([name, condition]) => name === option && !isMet(condition)) ?? [];

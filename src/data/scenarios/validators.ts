@@ -1,6 +1,7 @@
 /** Zod validators for scenario values, with error messages written for the file's author. */
 import * as z from "zod/mini";
 import type { Limit } from "../../model/protocol/limits.ts";
+import { currentSpelling } from "./aliases.ts";
 import { formatSuggestion, suggestWord } from "./didYouMean.ts";
 import { explainNotSimulated } from "./notSimulated.ts";
 import { VALUE_PLACEHOLDER } from "./scenarioProblem.ts";
@@ -69,7 +70,7 @@ function innerKey(given: string, shape: z.core.$ZodShape): string | undefined {
   const paths = Object.entries(shape).flatMap(([outer, check]) => {
     const inner = check instanceof z.ZodMiniOptional ? check.def.innerType : check;
     const key = inner instanceof z.ZodMiniObject ? findSynonym(given, Object.keys(inner.shape)) : undefined;
-    return key === undefined ? [] : [`${outer}.${key}`];
+    return key === undefined ? [] : [`${outer}.${currentSpelling(key)}`];
   });
   return paths[0];
 }

@@ -96,5 +96,5 @@ export function describeClientLimit(
 ): string | undefined {
   if (measureRecentLoad(history).skipped === 0) return undefined;
   const effect = retries > 0 ? "can hide a retry storm" : "lowers the load";
-  return `Clients skip requests at their limit of ${formatCount(maxOpen)} in flight (workload.maxOpen). This ${effect}.`;
+  return `Clients skip requests at their limit of ${formatCount(maxOpen)} in flight (workload.maxInFlight). This ${effect}.`;
 }

@@ -208,7 +208,7 @@ describe("a scenario file", () => {
     [
       "a figure without a limit",
       { require: ["writes.lost"] },
-      'require[0]: a report figure needs a limit. For example, write { "writes.lost": { "most": 1 } }',
+      'require[0]: a report figure needs a limit. For example, write { "writes.lost": { "max": 1 } }',
     ],
     ...(
       [
@@ -220,7 +220,7 @@ describe("a scenario file", () => {
         ["p99", { most: 1 }, ': unknown report figure. Did you mean "latencyMs.read.p99"?'],
         ["replicas.r9.lagSeconds", { most: 1 }, ': must name one of the replicas r1 to r3, not "r9"'],
         ["writes.lost", { most: "1ms" }, '.most: must be a number, not "1ms"'],
-        ["writes.lost", {}, ': the limit {} is empty. Add "most" or "least".'],
+        ["writes.lost", {}, ': the limit {} is empty. Add "max" or "min".'],
         ["latencyMs.read.p50", { most: "100" }, ".most: needs a unit"],
         [
           "latencyMs.read.p50",
@@ -270,7 +270,7 @@ describe("a feature that is not simulated", () => {
   it.each<[object, string]>([
     [action({ do: "removeReplicas" }), "removeReplica"],
     [action({ do: "Restore" }), "restore"],
-    [{ shards: { rooms: 4 } }, "room"],
+    [{ shards: { rooms: 4 } }, "maxReplicasPerMachine"],
   ])("is not confused with a misspelling: %j", (parts, word) => {
     expect(problemWith(parts)).toContain(`Did you mean "${word}"?`);
   });

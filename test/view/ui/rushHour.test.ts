@@ -112,9 +112,9 @@ it("reopens a saved run with a cure at the same hash", async () => {
 it.each([
   [2, expect.stringMatching(/limit of 2 in flight.*can hide a retry storm/)],
   [1_000, undefined],
-])("says whether a maxOpen of %i limits the load", async (maxOpen, expected) => {
+])("says whether a maxInFlight of %i limits the load", async (maxInFlight, expected) => {
   const page = await createHeadlessPage();
-  const workload = { ...rushHour.workload, searchesPerSecond: 60, maxOpen };
+  const workload = { ...rushHour.workload, searchesPerSecond: 60, maxInFlight };
   await openPreparedRun(page, { ...rushHour, workload }, "load");
   await page.session.seek(seconds(6));
   const { config } = (await page.session.inputs()).inputs;

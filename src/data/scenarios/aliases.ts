@@ -1,0 +1,63 @@
+/**
+ * The scenario names that also have an old spelling. A checked file keeps the spelling that its author chose, so that
+ * errors can quote it and programs can read it back. The codecs decode either spelling to the old one, which the model
+ * hashes, and they encode the old one, which programs expect in exported files.
+ */
+
+interface Alias {
+  readonly old: string;
+  /** Where the name is valid, for the compatibility page. */
+  readonly where: string;
+  /** Matches the dotted path of each object that can have the option. Elsewhere, the same word may be a user's name. */
+  readonly parent?: RegExp;
+}
+
+const IN_LIMIT = { where: "A limit in `require` or `goal`", parent: /^(require|goal)\.\d+\./ };
+
+export const ALIASES = {
+  min: { old: "least", ...IN_LIMIT },
+  max: { old: "most", ...IN_LIMIT },
+  hedgeAfter: {
+    old: "askAgainAfter",
+    where: "`workload`, and the action `setAskAgain`",
+    parent: /^workload$|\b(actions|firstStep|do)\.\d+$/,
+  },
+  maxInFlight: { old: "maxOpen", where: "`workload`", parent: /^workload$/ },
+  maxReplicasPerMachine: { old: "room", where: "`shards`", parent: /^shards$/ },
+  randomFaults: { old: "gameDay", where: "The `do` of an action" },
+} as const satisfies Readonly<Record<string, Alias>>;
+
+export type AliasedName = keyof typeof ALIASES;
+export type OldSpelling<Name extends AliasedName> = (typeof ALIASES)[Name]["old"];
+
+const ROWS = Object.entries<Alias>(ALIASES).map(([name, alias]) => ({ name, ...alias }));
+
+/** The aliases that have both of their spellings in `words`. */
+export function findAliasesAmong(words: readonly string[]): typeof ROWS {
+  return ROWS.filter(({ name, old }) => words.includes(name) && words.includes(old));
+}
+
+/** Translates the name of an option or action. Pass `among` if `word` comes from a list that may hold other names. */
+export function currentSpelling(word: string, among?: readonly string[]): string {
+  return (among === undefined ? ROWS : findAliasesAmong(among)).find(({ old }) => old === word)?.name ?? word;
+}
+
+/** The spelling that `options` uses for an option; the current spelling if the option is absent. */
+export function spellingIn(options: object, option: string): string {
+  const row = ROWS.find(({ name, old }) => option === name || option === old);
+  if (row === undefined) return option;
+  return Reflect.get(options, row.old) === undefined ? row.name : row.old;
+}
+
+/** The other spelling of the option at `path`, if it has one. */
+export function otherSpellingAt(path: readonly string[]): string | undefined {
+  const [within, key] = [path.slice(0, -1).join("."), path.at(-1)];
+  const row = ROWS.find(({ name, old, parent }) => (key === name || key === old) && parent?.test(within));
+  return key === row?.name ? row?.old : row?.name;
+}
+
+export function isRandomFaults<Action extends { readonly do: string }>(
+  action: Action,
+): action is Extract<Action, { do: "randomFaults" | OldSpelling<"randomFaults"> }> {
+  return action.do === "randomFaults" || action.do === ALIASES.randomFaults.old;
+}
