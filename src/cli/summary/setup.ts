@@ -1,7 +1,9 @@
 /** The part of a summary that restates the scenario: its cluster, workload and actions. */
+
 import { formatList } from "../../base/formatText.ts";
 import type { ActionFile } from "../../data/scenarios/actionSchema.ts";
 import { parseDuration } from "../../data/scenarios/duration.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { FoundScenario } from "../findScenario.ts";
 import { abbreviateText } from "../histories/abbreviate.ts";
@@ -19,7 +21,7 @@ function describeCluster({ cluster, shards }: RunConfig): string {
     shards === undefined
       ? replicas
       : `${countOfNoun(shards.count, "shard")} of ${replicas} on ${countOfNoun(shards.machines, "machine")}${zones}`;
-  if (mode === "leaderless") return `${size}, leaderless (W=${writeQuorum}, R=${readQuorum})`;
+  if (!hasLeader(cluster)) return `${size}, leaderless (W=${writeQuorum}, R=${readQuorum})`;
   return `${size}, ${mode === "quorum" ? `write quorum ${writeQuorum}` : mode}, read policy "${cluster.readPolicy}"`;
 }
 

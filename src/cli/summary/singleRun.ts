@@ -1,6 +1,8 @@
 /** The part of a summary that describes the measurements of one run. */
+
 import { capitalize, formatCount, formatList } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { GOODPUT_WINDOW } from "../../model/protocol/overload.ts";
 import type { Report } from "../../model/protocol/report.ts";
@@ -178,19 +180,18 @@ function describeLatency({ latencyMs }: Report): readonly string[] {
 }
 
 /** What happened in one run, with the most serious topics first. Topics that do not apply have no text. */
-export function summarizeRun(report: Report, { mode, initialLeader }: ClusterConfig): readonly LabelledText[] {
-  const hasLeaders = mode !== "leaderless";
+export function summarizeRun(report: Report, cluster: ClusterConfig): readonly LabelledText[] {
   // With several shards, each shard starts with a leader (see `configOfShard`).
-  const startsWithLeader = initialLeader !== undefined || Object.keys(report.shards ?? {}).length > 1;
+  const startsWithLeader = cluster.initialLeader !== undefined || Object.keys(report.shards ?? {}).length > 1;
   return [
     ["Data loss", describeLoss(report)],
     ["Backups", describeBackups(report)],
     ["Availability", describeAvailability(report)],
-    ["Write quorum", describeWriteQuorum(report, hasLeaders && !startsWithLeader)],
+    ["Write quorum", describeWriteQuorum(report, electsLeader(cluster) && !startsWithLeader)],
     ["Exposure", describeExposure(report)],
     ["Failover", describeFailovers(report)],
     ["Copying", describeCopying(report)],
-    ["At the end", [hasLeaders ? `${describeEnd(report)} ${describeLeaders(report)}` : describeEnd(report)]],
+    ["At the end", [hasLeader(cluster) ? `${describeEnd(report)} ${describeLeaders(report)}` : describeEnd(report)]],
     ["", [""]],
     ["Writes", describeWrites(report)],
     ["Reads/searches", describeReads(report)],

@@ -1,5 +1,6 @@
 /** Translates a simulated cluster's settings into the equivalent settings of real databases. */
-import { type ClusterConfig, kindOfCluster, type Region } from "../../model/protocol/config.ts";
+import { electsLeader } from "../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, Region } from "../../model/protocol/config.ts";
 import {
   effectiveReadPolicy,
   replicasToAcknowledge,
@@ -83,6 +84,6 @@ export function translateSettings(database: Database, cluster: ClusterConfig): D
     disk: ifAny(database.disk),
     read: fillTemplate(read, readQuorum, cluster),
     regions: regions.length === 0 ? undefined : ifAny(database.regions),
-    elections: kindOfCluster(cluster) === "leaderless" ? undefined : ifAny(database.elections),
+    elections: electsLeader(cluster) ? ifAny(database.elections) : undefined,
   };
 }

@@ -1,8 +1,10 @@
 /** Finds the options of a scenario that cannot have an effect, whether a section or an action sets them. */
+
 import { type Micros, NEVER, ZERO } from "../../base/units.ts";
 import { configAfterCommand } from "../../model/cluster/configAfterCommand.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
-import { kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
 import { anyMayAnswer, effectiveReadPolicy, waitsForR, waitsForW } from "../../model/protocol/effectiveConfig.ts";
 import { isSetting } from "../../model/protocol/settingParts.ts";
 import { currentSpelling, isRandomFaults } from "./aliases.ts";
@@ -22,8 +24,9 @@ interface OptionCondition {
   readonly why: string;
 }
 
-const isLeaderBased = ({ cluster }: RunConfig): boolean => kindOfCluster(cluster) === "led";
-const elections: OptionCondition = { isUsed: isLeaderBased, why: 'Mode "leaderless" has no leader and no elections' };
+const isLeaderBased = ({ cluster }: RunConfig): boolean => hasLeader(cluster);
+const leaders: OptionCondition = { isUsed: isLeaderBased, why: 'Mode "leaderless" has no leader and no elections' };
+const elections: OptionCondition = { ...leaders, isUsed: ({ cluster }) => electsLeader(cluster) };
 const reads: OptionCondition = {
   isUsed: (_, { hasReads }) => hasReads,
   why: 'It applies only to reads and searches, and this run has none. Set "readsPerSecond" or "searchesPerSecond"',
@@ -61,10 +64,10 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
   ],
   ["degrade", { isUsed: ({ cluster }) => cluster.mode === "synchronous", why: 'It applies only in mode "sync"' }],
   ["electionTimeout", elections],
-  ["heartbeatInterval", elections],
-  ["leader", elections],
+  ["heartbeatInterval", leaders],
+  ["leader", leaders],
   ["leaderless", { isUsed: (config) => !isLeaderBased(config), why: 'It applies only in mode "leaderless"' }],
-  ["findLeaderAfter", elections],
+  ["findLeaderAfter", leaders],
   [
     "visitTime",
     { isUsed: ({ cluster }) => cluster.searchIndex !== undefined, why: 'It applies only with a "searchIndex"' },

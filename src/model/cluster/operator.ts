@@ -2,10 +2,11 @@
  * The simulated operator. It polls the cluster once per heartbeat interval, passes membership requests to the leader,
  * performs rolling restarts and shuts down removed replicas.
  */
+
 import { type LogIndex, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, between, later, type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
 import { type Command, createKillCommand } from "../protocol/commands.ts";
-import { kindOfCluster } from "../protocol/config.ts";
 import {
   allMembersOf,
   type MembershipRequest,
@@ -38,8 +39,8 @@ interface PollResult {
 /** Runs one operator poll and schedules the next. */
 export function pollCluster(state: ClusterState, group: MembershipGroup): PollResult {
   const [first] = group.orders;
-  const isLed = kindOfCluster(state.config.cluster) === "led";
-  if (!isLed) advanceLeaderlessChange(state, group, first?.kind === "members" ? first : undefined);
+  const isLeaderBased = hasLeader(state.config.cluster);
+  if (!isLeaderBased) advanceLeaderlessChange(state, group, first?.kind === "members" ? first : undefined);
   const stopped = state.members.flatMap((member) =>
     shouldShutDown(state, group, member) ? endReplica(state, group, member) : [],
   );
@@ -58,7 +59,7 @@ export function pollCluster(state: ClusterState, group: MembershipGroup): PollRe
 function shouldShutDown(state: ClusterState, { orders }: MembershipGroup, { id, alive }: Member): boolean {
   const membership = membershipOf(state, id);
   // Without a leader the operator itself tells a replica of its removal.
-  if (membership === "removed") return kindOfCluster(state.config.cluster) === "leaderless";
+  if (membership === "removed") return !hasLeader(state.config.cluster);
   if (membership !== "newcomer") return membership === "left" && alive;
   return !orders.some((order) => order.kind === "members" && [...order.joining, ...order.leaving].includes(id));
 }

@@ -1,8 +1,9 @@
 /** Validates membership commands and turns them into requests in the operator's queue. */
+
 import { MAX_REPLICAS, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, micros, ZERO } from "../../base/units.ts";
+import { electsLeader } from "../protocol/clusterTraits.ts";
 import type { Command } from "../protocol/commands.ts";
-import { kindOfCluster } from "../protocol/config.ts";
 import { usesRegionalQuorums } from "../protocol/effectiveConfig.ts";
 import { type MembershipRequest, type OperatorRequest, unionOf } from "../protocol/membership.ts";
 import { addEmptyReplica } from "./addReplica.ts";
@@ -128,7 +129,7 @@ type Change = Pick<MembershipRequest, "joining" | "leaving"> &
 /** Queues a change as one request, or as one request per replica if voters change one at a time. */
 function order(state: ClusterState, group: MembershipGroup, change: Change): void {
   const { rules, membershipChange = "single" } = state.config.cluster;
-  const usual = kindOfCluster(state.config.cluster) === "led" ? membershipChange : "single";
+  const usual = electsLeader(state.config.cluster) ? membershipChange : "single";
   const { joining, leaving, handOver = false, way = usual } = change;
   const learns = change.learns ?? (rules.learnersFirst && way !== "atOnce");
   // Add before removing, so that a replica that may still recover is not discarded early.

@@ -17,7 +17,8 @@ import type { ClusterState } from "../cluster/state.ts";
 import type { Member } from "../cluster/world.ts";
 import { announcedMembers } from "../leaderless/quorums.ts";
 import { linkKey } from "../network/network.ts";
-import { type ClusterConfig, kindOfCluster } from "../protocol/config.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
+import type { ClusterConfig } from "../protocol/config.ts";
 import type { ReplicaEvent } from "../protocol/events.ts";
 import { type QuorumRules, quorumRulesOf } from "../protocol/quorumRules.ts";
 import { effectiveMembers, membershipFromDisk } from "../replica/configurations.ts";
@@ -102,7 +103,7 @@ export class AvailabilityMeter {
   /** True if a write that a client sends now could be acknowledged. */
   canAcknowledge(): boolean {
     const { members, config } = this.#state;
-    const canServe = kindOfCluster(config.cluster) === "led" ? this.#canLead : this.#canCoordinate;
+    const canServe = hasLeader(config.cluster) ? this.#canLead : this.#canCoordinate;
     return members.some((member) => this.#isRunning(member) && canServe(member) && this.#hasClient(member));
   }
 

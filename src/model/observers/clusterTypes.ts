@@ -6,7 +6,6 @@ import { createLeaderlessTruth, type LeaderlessTruth } from "./leaderlessTruth.t
 import { createLeaderlessChecks, type LeaderlessChecks } from "./leaderlessVerdicts.ts";
 
 interface MonitoredKind {
-  readonly hasLeaders: boolean;
   /** Makes a record of all writes by their true time, if no log orders them. */
   readonly truth: () => LeaderlessTruth | undefined;
   /** Makes a record of the versions that replicas lack, if there is no leader's log against which to measure lag. */
@@ -16,9 +15,8 @@ interface MonitoredKind {
 }
 
 export const MONITOR_PARTS_BY_TYPE: Readonly<Record<ClusterKind, MonitoredKind>> = {
-  led: { hasLeaders: true, truth: () => undefined, lacks: () => undefined, judging: () => undefined },
+  led: { truth: () => undefined, lacks: () => undefined, judging: () => undefined },
   leaderless: {
-    hasLeaders: false,
     truth: createLeaderlessTruth,
     lacks: createDivergenceState,
     judging: createLeaderlessChecks,

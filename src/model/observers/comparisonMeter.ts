@@ -1,13 +1,13 @@
 /** Measures one run of a comparison, from the run's present time on. It changes nothing in the run. */
+
 import { after, between, type Micros, micros, toSeconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../cluster/run.ts";
 import type { WorldCounters } from "../cluster/world.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
 import type { ComparedSpan, RunMeasures, SeriesPoint } from "../protocol/comparison.ts";
-import { kindOfCluster } from "../protocol/config.ts";
 import type { RequestId } from "../protocol/log.ts";
 import { countStalledRequests } from "../protocol/stalledRequests.ts";
 import { AvailabilityMeter } from "./availability.ts";
-import { MONITOR_PARTS_BY_TYPE } from "./clusterTypes.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
 import { countRecoveredWrites } from "./discardedWrites.ts";
 import { RunLatencies } from "./latencies.ts";
@@ -179,9 +179,7 @@ export class RunMeter {
       clientWrites: toHistogram(this.#latencies.writesFrom(0)),
       clientReads: toHistogram(waits),
       unavailable: this.#availability.unavailable(),
-      leaderChanges: MONITOR_PARTS_BY_TYPE[kindOfCluster(state.config.cluster)].hasLeaders
-        ? this.#since("leaderChanges")
-        : null,
+      leaderChanges: hasLeader(state.config.cluster) ? this.#since("leaderChanges") : null,
     };
   }
 }

@@ -1,6 +1,8 @@
 /** The effective settings of a cluster. The cluster type overrides some configured values. */
+
 import { majorityOf, type ReplicaId } from "../../base/ids.ts";
 import { type Micros, NEVER } from "../../base/units.ts";
+import { hasLeader } from "./clusterTraits.ts";
 import {
   type ClusterConfig,
   type ClusterKind,
@@ -46,7 +48,7 @@ export function anyMayAnswer(cluster: ClusterConfig): boolean {
 
 /** True if a write waits for W replicas. In the other modes W has no effect. */
 export function waitsForW({ mode }: Pick<ClusterConfig, "mode">): boolean {
-  return mode === "quorum" || mode === "leaderless";
+  return mode === "quorum" || !hasLeader({ mode });
 }
 
 /** True if a read waits for R answers. Under the other read policies R has no effect. */

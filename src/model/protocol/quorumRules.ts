@@ -7,6 +7,7 @@
  */
 
 import { majorityOf, type ReplicaId } from "../../base/ids.ts";
+import { electsLeader } from "./clusterTraits.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type Region } from "./config.ts";
 import {
   asksBeforeWriting,
@@ -237,7 +238,7 @@ export function acknowledgesOnMajority(config: ClusterConfig): boolean {
  */
 export function countRequiredReplicas(config: ClusterConfig, voters = config.replicaCount): number {
   const copies = countGuaranteedCopies(config, voters);
-  if (kindOfCluster(config) === "led") return Math.max(copies, majorityOf(voters));
+  if (electsLeader(config)) return Math.max(copies, majorityOf(voters));
   return asksBeforeWriting(config) ? Math.max(copies, scaleQuorum(config, config.readQuorum, voters)) : copies;
 }
 

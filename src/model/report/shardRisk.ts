@@ -1,9 +1,10 @@
 /** Decides how close a shard is to stopping at one instant. */
+
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import { filterReachable, listRunningReplicas } from "../cluster/quorumHealth.ts";
 import { isDisconnected } from "../network/network.ts";
-import { kindOfCluster } from "../protocol/config.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
 import { isMajorityOf, type Members, voterSetsOf, votersOf } from "../protocol/membership.ts";
 import { meetsQuorum, type QuorumRules, quorumRulesOf } from "../protocol/quorumRules.ts";
 
@@ -56,7 +57,7 @@ function withoutReplica({ running, accepting, complete, leaders }: Survivors, fa
 function canContinue(state: ClusterView, rules: QuorumRules, voters: Replicas, survivors: Survivors): boolean {
   const { running, accepting, complete } = survivors;
   const reach = (from: ReplicaId, replicas: Replicas): Replicas => filterReachable(state, from, replicas);
-  if (kindOfCluster(state.config.cluster) === "leaderless") {
+  if (!hasLeader(state.config.cluster)) {
     // Without a log, an empty replica accepts new writes at once.
     return running.some((id) => rules.canAcknowledge(id, reach(id, running), reach(id, accepting)));
   }

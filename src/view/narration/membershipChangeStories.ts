@@ -2,7 +2,7 @@
 
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
-import { kindOfCluster } from "../../model/protocol/config.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { MembershipFrame } from "../../model/protocol/frame.ts";
 import {
   allMembersOf,
@@ -365,7 +365,7 @@ export function narrateMembershipChange(context: StoryContext): Story | undefine
   const [order] = group.orders;
   const restarts = order?.kind === "restarts" ? narrateRollingRestart(context, group, order) : undefined;
   if (restarts !== undefined) return restarts;
-  if (kindOfCluster(context.config) === "led") return narrateLeaderBasedChange(context, group);
+  if (hasLeader(context.config)) return narrateLeaderBasedChange(context, group);
   if (order?.kind !== "members" || context.health.alive.length === 0) return undefined;
   return { ...narrateChangeProgress(context, group, order), ...offerCancel(group) };
 }

@@ -2,7 +2,8 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
-import { type ClusterConfig, kindOfCluster } from "../../model/protocol/config.ts";
+import { electsLeader } from "../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { mayHideWrite } from "../../model/protocol/membership.ts";
 import {
@@ -95,7 +96,7 @@ function canCommitUnderNewConfig(config: ClusterConfig, { replicas, cuts }: Cost
 function describeBlocker(config: ClusterConfig, facts: CostFacts, change: VoterChange): string | undefined {
   const { cuts } = facts;
   const voters = filterVoters(facts.replicas);
-  if (kindOfCluster(config) === "led") {
+  if (electsLeader(config)) {
     const goesOn =
       countLargestGroup(voters, cuts) >= countVotesToElect(voters.length) ||
       canCommitUnderNewConfig(config, facts, change);

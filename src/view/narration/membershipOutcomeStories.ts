@@ -1,7 +1,8 @@
 /** Stories for the outcome of a membership change: completed, rejected, or unknown to the replica that it removed. */
 
 import { nameOf } from "../../base/ids.ts";
-import { kindOfCluster, type Rules } from "../../model/protocol/config.ts";
+import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
+import type { Rules } from "../../model/protocol/config.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { MembershipRequest } from "../../model/protocol/membership.ts";
 import { countRequiredReplicas } from "../../model/protocol/quorumRules.ts";
@@ -34,7 +35,7 @@ function narrateDisruptiveReplica({ facts, config, past }: StoryContext): Story 
       (asks || (last?.kind === "restart" && last.replicaId === one.replicaId))
     );
   });
-  if (stray === undefined || kindOfCluster(config) !== "led") return undefined;
+  if (stray === undefined || !electsLeader(config)) return undefined;
   const { replicaId: about } = stray;
   const sentence = `${nameOf(about)} doesn't know that it was removed.`;
   return config.rules.preVote || config.rules.checkQuorum
@@ -108,7 +109,7 @@ function narrateCompletedChange(context: StoryContext, order: MembershipRequest)
       ...next,
     };
   }
-  const verb = kindOfCluster(config) === "led" ? "can now vote" : `${hasOrHave(joining)} joined`;
+  const verb = electsLeader(config) ? "can now vote" : `${hasOrHave(joining)} joined`;
   const who =
     joining.length > 0
       ? `${formatNames(joining)} ${verb}`
@@ -152,8 +153,7 @@ export function narrateMembershipOutcome(context: StoryContext): Story | undefin
   const end = past.events.findLast(({ fact }) => fact.kind === "orderEnded");
   if (end?.fact.kind !== "orderEnded" || end.sequence < (past.done.at(-1)?.event.sequence ?? 0)) return undefined;
   const { order, how } = end.fact;
-  const isLed = kindOfCluster(config) !== "led" || health.leaders.length === 1;
-  if (!isLed) return undefined;
+  if (hasLeader(config) && health.leaders.length !== 1) return undefined;
   if (how === "refused" && order.kind === "members") return narrateRejectedChange(context, order);
   if (how !== "done" || !isWell || facts.travelled.scriptEnd !== undefined) return undefined;
   return order.kind === "members" ? narrateCompletedChange(context, order) : narrateCompletedRestart(context, end);

@@ -1,5 +1,6 @@
 /** One-line descriptions and dot diagrams for the four replication modes. */
 
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig, ReplicationMode } from "../../model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
@@ -46,7 +47,7 @@ export function getModeDots(cluster: ClusterConfig): readonly ModeDot[] {
     Math.max(1, Math.round((replicasToAcknowledge(cluster) * total) / cluster.replicaCount)),
   );
   return Array.from({ length: total }, (_, at) => {
-    if (at === 0 && cluster.mode !== "leaderless") return "leader";
+    if (at === 0 && hasLeader(cluster)) return "leader";
     return at < copies ? "copy" : "later";
   });
 }

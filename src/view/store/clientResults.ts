@@ -1,6 +1,8 @@
 /** Works out which search results a client would receive. The main app and the students' phones share this code. */
+
 import type { ClientId, ReplicaId } from "../../base/ids.ts";
-import { kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
 import { leaderlessConfigOf } from "../../model/protocol/effectiveConfig.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import { votersByDistance } from "../../model/protocol/roundTrips.ts";
@@ -32,7 +34,7 @@ export function getAnswerViaReplica(
 ): ReplicaAnswer | undefined {
   const { config } = facts;
   const own = comparison.answers.find(({ replicaId }) => replicaId === server);
-  if (own?.alive !== true || kindOfCluster(config.cluster) === "led") return own;
+  if (own?.alive !== true || hasLeader(config.cluster)) return own;
   const reached = reachableFrom(facts, server);
   const asked = votersByDistance(config, server).filter((id) => id === server || reached.includes(id));
   const { confirmNeighbours } = leaderlessConfigOf(config.cluster);

@@ -2,8 +2,9 @@
 
 import { formatClock } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
+import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { ResolvedTarget } from "../../../model/protocol/comparison.ts";
-import { type ClusterKind, kindOfCluster } from "../../../model/protocol/config.ts";
+import type { ClusterKind } from "../../../model/protocol/config.ts";
 import { formatList } from "../../store/format.ts";
 import { COMPARISON_OPTIONS_BY_KIND } from "./optionsByClusterKind.ts";
 import type { NamedRun } from "./runNames.ts";
@@ -38,7 +39,7 @@ function formatTarget({ found }: ResolvedTarget): string {
 export function introduceFaultTargets(runs: readonly NamedRun[], kind: ClusterKind, isSame: boolean): string {
   const { struck, struckElsewhere } = COMPARISON_OPTIONS_BY_KIND[kind];
   if (isSame) return `Faults aimed at ${struck} hit the same replica in every run.`;
-  return struckElsewhere(runs.map(({ run }) => kindOfCluster(run.settings)));
+  return struckElsewhere(runs.every(({ run }) => hasLeader(run.settings)));
 }
 
 export function FaultTargetNotes({ runs, kind }: { readonly runs: readonly NamedRun[]; readonly kind: ClusterKind }) {

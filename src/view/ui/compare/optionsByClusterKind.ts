@@ -33,7 +33,7 @@ interface ClusterKindOptions {
   /** What to call the target of a command aimed at "the leader". */
   readonly struck: string;
   /** Introduces the list of replicas that such a command hit in the other runs. */
-  readonly struckElsewhere: (kinds: readonly ClusterKind[]) => string;
+  readonly struckElsewhere: (allHaveLeaders: boolean) => string;
 }
 
 /** The whole numbers from 1 to `last`. */
@@ -72,8 +72,8 @@ export const COMPARISON_OPTIONS_BY_KIND: Readonly<Record<ClusterKind, ClusterKin
     notes: [],
     others: "Leaderless is a separate cluster, simulated from the start. ",
     struck: "the leader",
-    struckElsewhere: (kinds) =>
-      `Faults aimed at the leader hit whichever replica leads${kinds.includes("leaderless") ? " (in a leaderless run, the current run’s leader)" : ""}. These hit different replicas:`,
+    struckElsewhere: (allHaveLeaders) =>
+      `Faults aimed at the leader hit whichever replica leads${allHaveLeaders ? "" : " (in a leaderless run, the current run’s leader)"}. These hit different replicas:`,
   },
   leaderless: {
     policy: () => null,

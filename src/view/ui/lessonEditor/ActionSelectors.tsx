@@ -1,5 +1,6 @@
 import { nameOf, replicaIds } from "../../../base/ids.ts";
-import { type ClusterConfig, kindOfCluster } from "../../../model/protocol/config.ts";
+import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { FileActions } from "../../../model/protocol/lessonScenes.ts";
 import { SelectField } from "../controls/SelectField.tsx";
 
@@ -21,7 +22,7 @@ const LEADER_MODES: readonly ActionOption[] = [
 /** The actions that a button in a lesson can have, in the format of a scenario file. */
 function listActionOptions(cluster: ClusterConfig): readonly ActionOption[] {
   const names = replicaIds(cluster.replicaCount).map(nameOf);
-  const modes = kindOfCluster(cluster) === "led" ? LEADER_MODES : [];
+  const modes = hasLeader(cluster) ? LEADER_MODES : [];
   return [
     ...names.map((replica) => ({ action: { do: "crash", replica }, label: `kill ${replica}` })),
     ...names.map((replica) => ({ action: { do: "restart", replica }, label: `restart ${replica}` })),

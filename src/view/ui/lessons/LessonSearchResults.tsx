@@ -1,8 +1,9 @@
 /** Shows the results of the search that a lesson step is about, and marks those that are stale or missing. */
+
 import { useEffect, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { homeReplicaOf, nameOf, type ReplicaId } from "../../../base/ids.ts";
-import { kindOfCluster } from "../../../model/protocol/config.ts";
+import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { UserSearchHit } from "../../../model/protocol/receipt.ts";
 import type { SearchComparison } from "../../../model/protocol/searchComparison.ts";
 import { formatProductValue, getProductNote } from "../../narration/productNotes.ts";
@@ -22,7 +23,7 @@ interface LocalSearch extends RevealedSearch {
 /** The search that the question is about. Undefined where the read policy may send it to another replica. */
 function findLocalSearch(state: ViewState, progress: LessonProgress): LocalSearch | undefined {
   const cluster = configForNewRun(state)?.cluster;
-  if (cluster === undefined || (kindOfCluster(cluster) === "led" && cluster.readPolicy !== "any")) return undefined;
+  if (cluster === undefined || (hasLeader(cluster) && cluster.readPolicy !== "any")) return undefined;
   const found = findStepSearch(state, progress);
   return found && { ...found, server: homeReplicaOf(found.shop, cluster.replicaCount) };
 }

@@ -1,6 +1,7 @@
 /** Explains why a puzzle attempt failed, in terms of the goal metric that it missed. */
 
 import { nameOf } from "../../../base/ids.ts";
+import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
 import type { Puzzle } from "../../../model/protocol/puzzle.ts";
 import { acknowledgesOnMajority } from "../../../model/protocol/quorumRules.ts";
@@ -115,7 +116,7 @@ function explainRequirement(
   if ("verdict" in missed) return verdicts.find(({ name }) => name === missed.verdict)?.message || undefined;
   const [, wanted] = /(r\d+)\.ownWritesFound$/.exec(missed.figure) ?? [];
   if (wanted !== undefined) return explainSearch(wanted, state);
-  if (config === undefined || config.cluster.mode === "leaderless") return undefined;
+  if (config === undefined || !electsLeader(config.cluster)) return undefined;
   const { cluster } = config;
   const miss = `${missed.figure} ${reading < (missed.least ?? reading) ? "low" : "high"}`;
   if (sharded === undefined) {

@@ -1,7 +1,8 @@
 /** The collapsed timeline at the bottom of the page: play/pause, fault buttons, speed and a compact time axis. */
+
 import { ChevronDown, ChevronUp, Search, StepBack, StepForward } from "lucide-react";
 import { useRef } from "react";
-import { kindOfCluster } from "../../../model/protocol/config.ts";
+import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import { isLessonOpen } from "../../store/lessonProgress.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ActionId } from "../actions/actionTypes.ts";
@@ -54,7 +55,7 @@ function FaultButtons({ isShort }: { readonly isShort: boolean }) {
   const isCut = useView((state) => state.cuts.length > 0);
   const kill = useAction("killLeader");
   const isOfMachines = useView(isShardOverview);
-  const isOfLeader = useView(({ config }) => config === undefined || kindOfCluster(config.cluster) === "led");
+  const isOfLeader = useView(({ config }) => config === undefined || hasLeader(config.cluster));
   if (isBesideLesson) return null;
   const ofServer = isOfLeader ? (isShort ? "Kill leader" : "Kill the leader") : "Kill a replica";
   return (
