@@ -1,5 +1,5 @@
-// Who may import whom, and what the pure folders may not reach for. The table is the architecture: to change one is to change the other.
-// The second half shows each rule firing on a made-up file, so that a green first half means something.
+// Checks the imports between layers and the rules for pure code. The second half of the file makes each rule fire on an
+// example, which shows that the first half can fail.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
@@ -14,6 +14,7 @@ import {
   findImportCycles,
   type ImportException,
   importViolations,
+  kindComparisonViolations,
   type Layer,
   purityViolations,
   quorumArithmeticViolations,
@@ -114,7 +115,7 @@ const inUi = (name: string) => `${ui}/${name}`;
 const shared = [inUi("styles"), ui, inUi("controls")];
 
 const layers: readonly Layer[] = [
-  // The composition root knows everybody but the command line, which is for Node.
+  // The composition root may import every layer that runs in a browser.
   {
     path: "main.tsx",
     layers: ["base", "model", "data", "host", "view"],
@@ -131,7 +132,7 @@ const layers: readonly Layer[] = [
   { path: "model/checkers", layers: ["base", protocol, "model/vector"], packages: [] },
   {
     path: "model/cluster",
-    // The world knows nothing of those who look on.
+    // The simulation must not depend on its observers.
     layers: [
       ...["base", protocol, "model/vector", "model/replica", "model/leaderless"],
       ...["model/network", "model/client"],
@@ -147,7 +148,7 @@ const layers: readonly Layer[] = [
     packages: [],
   },
   {
-    // Above the clusters, none of which learns that there are others.
+    // Sharding builds on ordinary clusters, which do not know about each other.
     path: "model/shards",
     layers: ["base", protocol, "model/network", "model/replica", "model/client", "model/cluster", "model/observers"],
     packages: [],
@@ -188,11 +189,11 @@ const layers: readonly Layer[] = [
     layers: ["base", "model", "data", "host", "view/store", "view/narration", inUi("productImages")],
     packages: [],
   },
-  // Of the view the phones' page has only its colours and drawings.
+  // The phones' page uses only the view's colours and product images.
   { path: "phone", layers: ["base", "data", "phone/run", inUi("productImages")], packages: [] },
   { path: "build", layers: [], packages: ["node:", "vite"] },
 
-  // Of the model, the view knows what crosses the border and nothing else.
+  // The view may import only the model's protocol.
   { path: "view/store", layers: ["base", protocol], packages: ["zustand"] },
   { path: "view/layout", layers: ["base", protocol], packages: ["d3"] },
   { path: "view/narration", layers: ["base", protocol, "view/store"], packages: [] },
@@ -209,7 +210,7 @@ const layers: readonly Layer[] = [
   ...pageFiles.map((file) => uiLayer(inUi(file), ["view"])),
 ];
 
-/** Debt: imports that the table forbids and that stand for now, each with the reason. Empty is the goal. */
+/** Forbidden imports that are tolerated for now, each with its reason. */
 const debts: readonly ImportException[] = [
   {
     file: "view/ui/actions/dismissibleLayers.ts",
@@ -218,17 +219,17 @@ const debts: readonly ImportException[] = [
   },
 ];
 
-/** Debt: files that still ask for a size of their own, each with the reason. Empty is the goal. */
+/** Files that may use their own breakpoints, each with its reason. */
 const sizeDebts: readonly string[] = [
-  // A frame in another site has any shape, and puts its words where it has more space.
+  // An iframe can have any shape, so the text goes where there is more space.
   "embed/embed.css",
-  // These ask how many letters their own cell holds, which depends on the panels that are open and not on the window.
+  // These depend on the width of their container, which changes with the open panels.
   "notices/notices.css",
   "presenter/present.css",
 ].map(inUi);
 
 const pureFolders = ["base", "model"];
-/** Embeddings are made under data and enter the run hash: their bits must not depend on the engine either. */
+/** The embeddings in data feed the run hash, so they must also be identical in every engine. */
 const exactFolders = [...pureFolders, "data"];
 
 /** The replicas implement the quorum rules, and the checkers must not trust them. All other code asks for the rules. */
@@ -242,7 +243,7 @@ interface SourceFile {
 const root = fileURLToPath(new URL("..", import.meta.url));
 const sources = readSources("src");
 
-/** Where the limits of all tests are set. */
+/** The files that set the timeouts for all tests. */
 const limitSetters = new Set(["timeouts.ts", "patchWaitTimeouts.ts", "viewSetup.ts", "playwright.config.ts"]);
 
 describe("the source", () => {
@@ -282,6 +283,10 @@ describe("the source", () => {
   it("computes majorities only in the protocol, the replicas and the checkers", () => {
     const others = sources.filter(({ file }) => !majorityCounters.some((path) => file.startsWith(path)));
     expectNone(others.flatMap(({ file, text }) => quorumArithmeticViolations(file, text)));
+  });
+
+  it("never compares a cluster's kind or protocol with a name", () => {
+    expectNone(sources.flatMap(({ file, text }) => kindComparisonViolations(file, text)));
   });
 
   it("overrules the type checker nowhere", () => {
@@ -564,6 +569,25 @@ describe("the rules of the pure folders", () => {
 describe("the rule against copies of the quorum rules", () => {
   it.each(["up >= majorityOf(total)", "Math.floor(total / 2) + 1", "here * 2 > voters.length"])("sees %s", (text) => {
     expect(quorumArithmeticViolations("view/ui/App.tsx", text)).toHaveLength(1);
+  });
+});
+
+describe("the rule against comparing kinds of cluster", () => {
+  it.each([
+    `kindOfCluster(cluster) === "led"`,
+    `cluster.mode !==\n "leaderless"`,
+    `"led" === kind`,
+    `modes.includes("leaderless")`,
+    `protocolOf(cluster) === "raft"`,
+    `switch (kind) { case "led": }`,
+  ])("sees %s", (text) => {
+    expect(kindComparisonViolations("view/ui/App.tsx", text)).toHaveLength(1);
+  });
+
+  it("allows the names as values", () => {
+    expect(kindComparisonViolations("view/ui/App.tsx", `const kind = "led"; choose({ mode: "leaderless" });`)).toEqual(
+      [],
+    );
   });
 });
 

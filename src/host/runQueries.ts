@@ -12,6 +12,8 @@ import { monitorOf } from "../model/observers/monitor.ts";
 import type { BackupOverview } from "../model/protocol/backups.ts";
 import type { Chronicle, ChronicleSpan, Explanation, WhyQuestion } from "../model/protocol/chronicle.ts";
 import type { ConflictQuestion, Conflicts } from "../model/protocol/conflict.ts";
+import { findShardingGap } from "../model/protocol/features.ts";
+import type { Feature } from "../model/protocol/featureTable.ts";
 import type { IndexReport, SearchPath } from "../model/protocol/indexReports.ts";
 import type { Item } from "../model/protocol/item.ts";
 import type { ItemHistory } from "../model/protocol/itemHistory.ts";
@@ -84,7 +86,7 @@ export class RunQueryHandler implements RunQueryHandlers {
 
   /** Lists items with conflicting versions, now or at the past time `at`. */
   async conflicts({ at, id, told, query }: ConflictQuestion): Promise<Conflicts> {
-    const before = at === undefined ? undefined : await this.#requireUnsharded().travel.standing(at);
+    const before = at === undefined ? undefined : await this.#getTargetFor("conflictView").travel.standing(at);
     return await this.#queue.take(async () => {
       const state = before ?? this.#getTarget().run.state;
       const asked = query === undefined ? undefined : createEmbedding(normaliseQuery(state, query, 1));
@@ -148,33 +150,35 @@ export class RunQueryHandler implements RunQueryHandlers {
 
   /** The events of a span of the run. They come from a copy of the run, which need not pause for them. */
   async chronicle(span: ChronicleSpan): Promise<Chronicle> {
-    const { run, travel, runId } = this.#requireUnsharded();
+    const { run, travel, runId } = this.#getTargetFor("spacetime");
     return await travel.chronicle(span, run, runId);
   }
 
   async why(question: WhyQuestion): Promise<Explanation | undefined> {
-    return await this.#requireUnsharded().travel.why(question);
+    return await this.#getTargetFor("spacetime").travel.why(question);
   }
 
   async itemHistory(id: string): Promise<ItemHistory> {
-    const { run, travel } = this.#requireUnsharded();
+    const { run, travel } = this.#getTargetFor("history");
     return await (await travel.diagrams()).itemHistory(id, run.at);
   }
 
   async load(): Promise<LoadHistory> {
-    const { run, travel } = this.#requireUnsharded();
+    const { run, travel } = this.#getTargetFor("overload");
     return await (await travel.diagrams()).load(run.at);
   }
 
   async backups(category: string): Promise<BackupOverview> {
-    const { run, travel } = this.#requireUnsharded();
+    const { run, travel } = this.#getTargetFor("backups");
     return await (await travel.diagrams()).backups(category, run.at);
   }
 
-  #requireUnsharded(): QueryTarget {
-    const asked = this.#getTarget();
-    if (asked.run.clusters.length === 1) return asked;
-    throw new QueryError("The event history is not available for sharded clusters.");
+  /** The recorders behind these features observe one cluster, so they refuse a sharded run. */
+  #getTargetFor(feature: Feature): QueryTarget {
+    const target = this.#getTarget();
+    const gap = findShardingGap(feature, target.run.inputs().inputs.config);
+    if (gap !== undefined) throw new QueryError(gap.reason);
+    return target;
   }
 
   progress(): Promise<RunProgress> {

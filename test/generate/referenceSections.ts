@@ -14,6 +14,7 @@ import { ACTIONS } from "../../src/view/ui/actions/actions.ts";
 import type { Action } from "../../src/view/ui/actions/actionTypes.ts";
 import { GLOSSARY } from "../../src/view/ui/palette/glossary.ts";
 import { renderDatabases } from "./databasesPage.ts";
+import { renderFeatureMatrix } from "./featureMatrix.ts";
 import { formatTable } from "./markdownTable.ts";
 
 /** Markdown by section name. */
@@ -133,6 +134,7 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
     ),
   },
   "docs/reference/database-equivalents.md": { databases: renderDatabases() },
+  "docs/concepts/limitations.md": { features: renderFeatureMatrix() },
   "docs/reference/shortcuts.md": { shortcuts: renderShortcuts() },
   "docs/reference/glossary.md": {
     glossary: formatTable(

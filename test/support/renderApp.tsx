@@ -47,7 +47,7 @@ import { inlineServices } from "./inlineServices.ts";
 const comparisons = new Map<string, ReturnType<typeof createCompareApi>>();
 
 /** Runs a real comparison in this thread, yielding between slices. */
-const compareInline: OpenComparison = (order) => {
+export const compareInline: OpenComparison = (order) => {
   const key = JSON.stringify(order);
   const api = comparisons.get(key) ?? createCompareApi(order);
   comparisons.set(key, api);

@@ -41,7 +41,9 @@ function retargetToFirstShard({ at, command }: TimedCommand): TimedCommand {
 /** A seeded schedule of machine faults. Commands that need a single replica go to the first shard. */
 export function randomMachineFaults(seed: number, machines: number, until: Micros): readonly TimedCommand[] {
   return chaosCommands(seed, { replicaCount: machines, clients: 3, until, modes: MODES }).map((timed) =>
-    explainUnsupportedWithShards(timed.command, undefined) === undefined ? timed : retargetToFirstShard(timed),
+    explainUnsupportedWithShards({ cluster: { mode: "quorum" }, shards: {} }, timed.command, undefined) === undefined
+      ? timed
+      : retargetToFirstShard(timed),
   );
 }
 

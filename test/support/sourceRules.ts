@@ -207,6 +207,20 @@ export function quorumArithmeticViolations(file: string, text: string): Violatio
     );
 }
 
+const KIND_NAME = String.raw`["'\`](?:led|leaderless|raft)["'\`]`;
+const KIND_COMPARISON = new RegExp(
+  String.raw`(?:[!=]==?|\.(?:includes|has)\()\s*${KIND_NAME}|${KIND_NAME}\s*[!=]=|case\s+["'](?:led|raft)["']`,
+  "g",
+);
+
+/** Reports comparisons with the name of a kind or protocol, which would still compile after another one is added. */
+export function kindComparisonViolations(file: string, text: string): Violation[] {
+  const rule = "ask for what you need: model/protocol/clusterTraits.ts or features.ts";
+  return [...text.matchAll(KIND_COMPARISON)].map(({ 0: name, index }) =>
+    violation(file, { name, line: text.slice(0, index).split("\n").length }, rule),
+  );
+}
+
 /** Reports per-test timeouts. They fail on a busy machine, and catch nothing that the shared timeout misses. */
 export function customTimeoutViolations(file: string, text: string): Violation[] {
   const rule = "no test has a limit of its own: test/support/timeouts.ts has the limits of all";

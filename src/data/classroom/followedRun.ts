@@ -2,9 +2,11 @@
  * Lets phones replay the lecturer's run. The link acts as a replicated log, and the commit mark says how much of it to
  * apply.
  */
+
 import { ZERO } from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
+import { findFeatureGap } from "../../model/protocol/features.ts";
 import type { RunInputs, RunProgress } from "../../model/protocol/session.ts";
 import { linkFragment } from "../link/link.ts";
 import { createPausedRunContent } from "../link/runContent.ts";
@@ -22,8 +24,9 @@ export function toCommitMark({ at, commands, events, hash }: RunProgress, isPlay
 }
 
 /** Returns the reason to show to the lecturer, or undefined if phones can replay the run. */
-export function whyPhonesCannotFollow({ shards, workload }: RunConfig, events: number): string | undefined {
-  if (shards !== undefined) return "this cluster is sharded";
-  if (isImportedDataset(workload.dataset)) return "they do not have the imported vectors";
+export function whyPhonesCannotFollow(config: RunConfig, events: number): string | undefined {
+  const gap = findFeatureGap("phoneRuns", config);
+  if (gap !== undefined) return `this cluster is ${gap.cause}`;
+  if (isImportedDataset(config.workload.dataset)) return "they do not have the imported vectors";
   return events > MAX_FOLLOWED_EVENTS ? "this run is too long for them to simulate" : undefined;
 }

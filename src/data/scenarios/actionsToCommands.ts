@@ -41,6 +41,7 @@ import {
 } from "./requestActions.ts";
 import { problemAt, type ScenarioProblem, VALUE_PLACEHOLDER } from "./scenarioProblem.ts";
 import { zonesAsRegions } from "./shardsSchema.ts";
+import { explainUnsupportedStep } from "./unsupportedFeatures.ts";
 
 /** The commands of a scenario in order of time, or the problem of the first action that cannot be converted. */
 export type CommandsResult =
@@ -282,9 +283,12 @@ export function actionsToCommands(actions: readonly ActionFile[], start: RunConf
       ...(script === true ? { script } : {}),
     };
     for (const step of steps) {
-      const refused = config.shards && explainUnsupportedWithShards(step, shard);
+      const refused = config.shards && explainUnsupportedWithShards(config, step, shard);
       if (refused !== undefined) {
-        return { ok: false, problem: problemAt(["actions", position], refused) };
+        return {
+          ok: false,
+          problem: problemAt(["actions", position], explainUnsupportedStep(step, config) ?? refused),
+        };
       }
       // Membership requests complete at run time, so assume that every replica added so far may be a voter.
       const largest = { ...config, cluster: clusterOfSize(config.cluster, headcount.given) };

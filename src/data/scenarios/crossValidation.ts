@@ -1,10 +1,10 @@
 /** Checks whether the values of a scenario fit together: names exist, quorums are possible, groups do not overlap. */
 
 import { MAX_REPLICAS } from "../../base/ids.ts";
+import { supports } from "../../model/protocol/features.ts";
 import { LIMITS } from "../../model/protocol/limits.ts";
 import { partsOf } from "../../model/protocol/settingParts.ts";
 import { machineName, shardName, shardNamed } from "../../model/protocol/shards.ts";
-import { UNSUPPORTED_COMMANDS } from "../../model/shards/commandTranslation.ts";
 import type { ActionFile, FileActionOf } from "./actionSchema.ts";
 import { highestReplica, setMembersProblem } from "./addedReplicas.ts";
 import { isRandomFaults } from "./aliases.ts";
@@ -27,6 +27,7 @@ import {
 } from "./scenarioProblem.ts";
 import type { ScenarioFile } from "./schema.ts";
 import { buildShardsConfig, type ShardsFile, validateShards } from "./shardsSchema.ts";
+import { explainUnsupportedVerb, shapeOfScenario } from "./unsupportedFeatures.ts";
 
 type Problem = ScenarioProblem | undefined;
 
@@ -89,8 +90,8 @@ function clusterProblem(file: ScenarioFile, topology: Topology): Problem {
 
 /** Reports a region that is smaller than W or R when quorums are region-local. */
 function regionQuorumProblem(file: ScenarioFile, { regions }: Topology): Problem {
-  const { mode, leaderless, writeQuorum, readQuorum } = file.cluster ?? {};
-  if (mode !== "leaderless" || leaderless?.quorumOf !== "region") return undefined;
+  const { leaderless, writeQuorum, readQuorum } = file.cluster ?? {};
+  if (!supports("leaderlessSettings", shapeOfScenario(file)) || leaderless?.quorumOf !== "region") return undefined;
   const [smallest] = [...regions].sort((a, b) => a.replicas.length - b.replicas.length);
   if (smallest === undefined) return undefined;
   const most = smallest.replicas.length;
@@ -368,11 +369,12 @@ function verbProblem(topology: Topology, path: JsonPath, action: ActionFile): Pr
   }
 }
 
-function shardProblem({ shards }: ScenarioFile, path: JsonPath, { shard, do: verb }: ActionFile): Problem {
+function shardProblem(file: ScenarioFile, path: JsonPath, { shard, do: verb }: ActionFile): Problem {
   // The verb is checked before the names, since no name would make such an action right.
-  const refusal = shards && UNSUPPORTED_COMMANDS.get(verb === "setMembers" ? "changeMembers" : verb);
+  const refusal = explainUnsupportedVerb(verb, file);
   if (refusal !== undefined) return problemAt(path, refusal);
   if (shard === undefined) return undefined;
+  const { shards } = file;
   if (shards === undefined)
     return problemAt(
       [...path, "shard"],

@@ -1,4 +1,5 @@
 /** Checks scenario actions against the model's limits. */
+
 import { replicaId } from "../../base/ids.ts";
 import { explainUnsupportedCommand } from "../../model/cluster/unsupportedCommands.ts";
 import type { Command } from "../../model/protocol/commands.ts";
@@ -9,6 +10,7 @@ import type { ActionFile } from "./actionSchema.ts";
 import { spellingIn } from "./aliases.ts";
 import type { ScenarioStep } from "./requestActions.ts";
 import { type JsonPath, problemAt, type ScenarioProblem, VALUE_PLACEHOLDER, valueAt } from "./scenarioProblem.ts";
+import { explainUnsupportedStep } from "./unsupportedFeatures.ts";
 
 /** Maps model fields to the scenario options that have a different name. */
 const OPTION_PATHS: ReadonlyMap<string, JsonPath> = new Map<string, JsonPath>([
@@ -74,7 +76,7 @@ export function findImpossibleAction(
   const { field, message } = found;
   const keys = OPTION_PATHS.get(field) ?? [spellingIn(action, field)];
   const value = valueAt(action, keys);
-  const sentence = message.replace(/\.$/, "");
+  const sentence = (explainUnsupportedStep(step, config) ?? message).replace(/\.$/, "");
   const path = ["actions", position];
   if (value === undefined) return problemAt(path, sentence);
   return problemAt([...path, ...keys], `${sentence}. The value is ${VALUE_PLACEHOLDER}.`, value);

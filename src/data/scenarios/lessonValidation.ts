@@ -5,8 +5,6 @@ import { SHARDED_MEASURES } from "../../model/protocol/lessonScenes.ts";
 import { MAX_EXERCISE_ACTIONS, MAX_EXERCISE_SECONDS } from "../classroom/limits.ts";
 import type { ActionFile } from "./actionSchema.ts";
 import { parseDuration } from "./duration.ts";
-import { validateHistoryScene } from "./historyValidation.ts";
-import { findLogSceneProblem } from "./logSceneValidation.ts";
 import { validateRingPicture } from "./ringPictureValidation.ts";
 import {
   findFirstProblem,
@@ -16,6 +14,7 @@ import {
   VALUE_PLACEHOLDER,
   valueAt,
 } from "./scenarioProblem.ts";
+import { findSceneFeatureProblem } from "./sceneFeatures.ts";
 import type { AskFile, MeasureFile, ReasonFile, SceneFile } from "./sceneSchema.ts";
 import type { ScenarioFile } from "./schema.ts";
 import { validateWhatIf } from "./whatIfValidation.ts";
@@ -192,10 +191,13 @@ function exerciseProblem(action: ActionProblem, path: JsonPath, turn: NonNullabl
   return findFirstProblem(actions, (one, at) => buttonProblemAt(action, [...path, "actions", at, "do"], one.do));
 }
 
-/** What-if values cannot update an unsharded cluster's map or a sharded cluster's message diagram. */
+function historyItemProblem(path: JsonPath, { picture, item }: SceneFile): Problem {
+  if (picture !== "history" || item !== undefined) return undefined;
+  return problemAt([...path, "item"], 'is missing. The picture "history" needs the id of a product, such as "p-082".');
+}
+
+/** What-if values cannot update an unsharded cluster's map. */
 function whatIfPictureProblem(path: JsonPath, { ask, picture }: SceneFile, hasShards: boolean): Problem {
-  if (hasShards && ask?.drag?.picture !== undefined)
-    return problemAt([...path, "picture"], "is not available in a sharded cluster. Remove it.");
   if (hasShards || picture !== "map" || ask?.drag === undefined) return undefined;
   return problemAt(path, "cannot be used with the map of an unsharded cluster. Choose another picture.");
 }
@@ -215,13 +217,12 @@ export function validateLessonScenes(
     const measures = measuresIn(path, scene);
     return (
       member([...path, "look"], look) ??
-      validateHistoryScene(path, scene, { cluster, shards }) ??
+      findSceneFeatureProblem(path, scene, measures, { cluster, shards }) ??
+      historyItemProblem(path, scene) ??
       member([...path, "figure", "replica"], figure?.replica) ??
       // Braces are plain text in a sentence without conditions.
       (provided && unknownName([...path, "say"], say, Object.keys(provided))) ??
       findFirstProblem(measures, ([where, measure]) => measureProblem(member, where, measure)) ??
-      findLogSceneProblem(path, scene, measures, { cluster, shards }) ??
-      (turn && shards && problemAt([...path, "turn"], "is not available in a sharded cluster. Remove it.")) ??
       (scene.picture === "ring" ? validateRingPicture([...path, "picture"], shards) : undefined) ??
       (turn && exerciseProblem(action, [...path, "turn"], turn)) ??
       whatIfPictureProblem([...path, "ask", "drag"], scene, shards !== undefined) ??

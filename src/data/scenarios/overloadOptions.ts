@@ -1,15 +1,12 @@
 /** The scenario options for retries, load balancing and queues, and the checks that they suit the cluster. */
+
 import * as z from "zod/mini";
 import { LIMITS } from "../../model/protocol/limits.ts";
-import {
-  findOverloadOption,
-  LOAD_BALANCING_POLICIES,
-  OVERLOAD_UNSUPPORTED,
-  QUEUE_ORDERS,
-} from "../../model/protocol/overload.ts";
+import { findOverloadOption, LOAD_BALANCING_POLICIES, QUEUE_ORDERS } from "../../model/protocol/overload.ts";
 import { optionalField } from "./codecs.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
 import { problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
+import { findFeatureProblem, type ScenarioShape } from "./unsupportedFeatures.ts";
 import { integerInLimit, numberWithin, oneOf } from "./validators.ts";
 import { durationCodec } from "./valueCodecs.ts";
 
@@ -19,11 +16,10 @@ export const retryBudget = z.optional(numberWithin(LIMITS.retryBudget.min, LIMIT
 export const loadBalancing = oneOf(LOAD_BALANCING_POLICIES);
 export const queueOrder = oneOf(QUEUE_ORDERS);
 
-interface OverloadFile {
-  readonly shards?: unknown;
-  readonly cluster?: { readonly mode?: string | undefined; readonly queueTimeout?: string | undefined } | undefined;
+type OverloadFile = ScenarioShape & {
+  readonly cluster?: { readonly queueTimeout?: string | undefined } | undefined;
   readonly workload?: { readonly retryBackoff?: string | undefined } | undefined;
-}
+};
 
 function checkLimit(
   section: string,
@@ -37,11 +33,10 @@ function checkLimit(
 }
 
 export function validateOverloadOptions(file: OverloadFile): ScenarioProblem | undefined {
-  const { shards, cluster, workload } = file;
+  const { cluster, workload } = file;
   const path = findOverloadOption(file);
-  if (path !== undefined && (shards !== undefined || cluster?.mode === "leaderless"))
-    return problemAt(path, `is not supported in this cluster. ${OVERLOAD_UNSUPPORTED} Remove this option.`);
   return (
+    (path && findFeatureProblem("overload", file, path, "Remove this option.")) ??
     checkLimit("workload", "retryBackoff", workload?.retryBackoff) ??
     checkLimit("cluster", "queueTimeout", cluster?.queueTimeout)
   );

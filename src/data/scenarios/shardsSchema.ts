@@ -1,4 +1,5 @@
 /** The schema and validation of a scenario's `shards` section. */
+
 import * as z from "zod/mini";
 import { replicaIds } from "../../base/ids.ts";
 import {
@@ -13,6 +14,7 @@ import {
 import { spellingIn } from "./aliases.ts";
 import { aliasedField, defineCodec, objectCodec, optionalField } from "./codecs.ts";
 import { findFirstProblem, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
+import { findFeatureProblem, type ScenarioShape } from "./unsupportedFeatures.ts";
 import { flag, integerWithin, listSchema, oneOf, orMissing } from "./validators.ts";
 import { durationCodec, machine } from "./valueCodecs.ts";
 
@@ -73,7 +75,7 @@ export function buildShardsConfig(given: ShardsFile): ShardsConfig {
 
 interface ShardedScenario {
   readonly shards?: ShardsFile | undefined;
-  readonly cluster?: { readonly regions?: readonly unknown[] | undefined } | undefined;
+  readonly cluster?: (ScenarioShape["cluster"] & { readonly regions?: readonly unknown[] | undefined }) | undefined;
 }
 
 /** A zone's name begins with a letter, and cannot be treated as a machine, a replica or a client. */
@@ -127,7 +129,13 @@ export function validateShards(
     return problemAt(["shards", "machines"], message, machines);
   }
   if ((cluster?.regions ?? []).length > 0) {
-    return problemAt(["cluster", "regions"], 'cannot be combined with "shards". Use "shards.zones" instead.');
+    const problem = findFeatureProblem(
+      "regions",
+      { cluster, shards: given },
+      ["cluster", "regions"],
+      'Use "shards.zones" instead.',
+    );
+    if (problem !== undefined) return problem;
   }
   const least = Math.ceil((count * copies) / machines);
   if (room < least) {

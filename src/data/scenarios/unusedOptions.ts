@@ -6,6 +6,7 @@ import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { anyMayAnswer, effectiveReadPolicy, waitsForR, waitsForW } from "../../model/protocol/effectiveConfig.ts";
+import { supports } from "../../model/protocol/features.ts";
 import { isSetting } from "../../model/protocol/settingParts.ts";
 import { currentSpelling, isRandomFaults } from "./aliases.ts";
 import { parseDuration } from "./duration.ts";
@@ -24,8 +25,10 @@ interface OptionCondition {
   readonly why: string;
 }
 
-const isLeaderBased = ({ cluster }: RunConfig): boolean => hasLeader(cluster);
-const leaders: OptionCondition = { isUsed: isLeaderBased, why: 'Mode "leaderless" has no leader and no elections' };
+const leaders: OptionCondition = {
+  isUsed: ({ cluster }) => hasLeader(cluster),
+  why: 'Mode "leaderless" has no leader and no elections',
+};
 const elections: OptionCondition = { ...leaders, isUsed: ({ cluster }) => electsLeader(cluster) };
 const reads: OptionCondition = {
   isUsed: (_, { hasReads }) => hasReads,
@@ -54,7 +57,10 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
       why: 'It applies only with "readPolicy": "quorum" or in mode "leaderless"',
     },
   ],
-  ["readPolicy", { isUsed: isLeaderBased, why: 'In mode "leaderless", set "readQuorum" instead' }],
+  [
+    "readPolicy",
+    { isUsed: (config) => supports("readPolicy", config), why: 'In mode "leaderless", set "readQuorum" instead' },
+  ],
   [
     "stalenessBound",
     {
@@ -66,7 +72,10 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
   ["electionTimeout", elections],
   ["heartbeatInterval", leaders],
   ["leader", leaders],
-  ["leaderless", { isUsed: (config) => !isLeaderBased(config), why: 'It applies only in mode "leaderless"' }],
+  [
+    "leaderless",
+    { isUsed: (config) => supports("leaderlessSettings", config), why: 'It applies only in mode "leaderless"' },
+  ],
   ["findLeaderAfter", leaders],
   [
     "visitTime",

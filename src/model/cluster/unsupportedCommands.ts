@@ -4,19 +4,14 @@
  */
 
 import { micros, seconds, ZERO } from "../../base/units.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
+import { featureOfCommand } from "../protocol/commandFeatures.ts";
 import type { Command } from "../protocol/commands.ts";
-import {
-  type ClusterConfig,
-  type ClusterKind,
-  INDEX_LIMITS,
-  kindOfCluster,
-  type ReplicationMode,
-  type RunConfig,
-} from "../protocol/config.ts";
+import { type ClusterConfig, INDEX_LIMITS, type ReplicationMode, type RunConfig } from "../protocol/config.ts";
+import { changesClusterType } from "../protocol/convertClusterType.ts";
 import { tooSmallRegion } from "../protocol/effectiveConfig.ts";
+import { findFeatureGap, findProtocolGap } from "../protocol/features.ts";
 import { LIMITS, MAX_DURATION } from "../protocol/limits.ts";
-import { OVERLOAD_UNSUPPORTED } from "../protocol/overload.ts";
-import { HAS_RULE } from "../protocol/safetyRules.ts";
 import { validateLinkQuality } from "./validateLinkQuality.ts";
 import { checkDurationRange, checkIntegerRange, checkNumberRange, type Problem, problem } from "./valueChecks.ts";
 
@@ -122,61 +117,34 @@ function validateIndex({ index }: CommandOfKind<"setSearchIndex">): Problem {
  * differ.
  */
 function validateModeChange({ cluster }: RunConfig, mode: ReplicationMode): Problem {
-  const wanted = kindOfCluster({ mode });
-  if (kindOfCluster(cluster) === wanted) return undefined;
-  return problem("mode", `A running cluster cannot ${REFUSALS[wanted].change}. Start a new run in that mode.`);
+  if (!changesClusterType(cluster.mode, mode)) return undefined;
+  const change = hasLeader(cluster) ? "become leaderless" : "get a leader";
+  return problem("mode", `A running cluster cannot ${change}. Start a new run in that mode.`);
 }
 
-/** The reason why a command has no meaning in a leaderless cluster; undefined if it has a meaning. */
-function refusedWithoutLeader(command: Command): Problem {
-  const here = "A leaderless cluster";
-  switch (command.kind) {
-    case "setPolicy":
-      return problem("readPolicy", `${here} has no read policy. Set the read quorum R instead.`);
-    case "setDegrade":
-      return problem("synchronousDegrades", `${here} has no degraded mode. Set the write quorum W instead.`);
-    case "setTimings":
-      return problem("electionTimeoutMin", `${here} has no elections or heartbeats.`);
-    case "setRule":
-      return HAS_RULE.leaderless(command.rule) ? undefined : problem("rule", `${here} does not use this rule.`);
-    case "setRetries":
-    case "setLoadBalancing":
-    case "setQueueTimeout":
-    case "setQueueOrder":
-      return problem("mode", OVERLOAD_UNSUPPORTED);
-    case "backup":
-    case "restoreBackup":
-      return problem("mode", `${here} has no log position to back up or restore. Use a mode with a leader.`);
-    case "promote":
-    case "transfer":
-      return problem("replicaId", "This action is not available in a leaderless cluster.");
-    case "forceNewCluster":
-    case "setMembership":
-      return problem(
-        "replicaId",
-        `${here} needs no majority for a membership change. Add or remove replicas directly.`,
-      );
-    default:
-      return undefined;
-  }
-}
-
-function refusedWithLeader({ kind }: Command): Problem {
-  if (kind !== "setLeaderless") return undefined;
-  return problem("settings", "This setting applies only to leaderless clusters.");
-}
-
-interface Refusals {
-  /** The impossible change of a running cluster to this kind, in words that follow "cannot". */
-  readonly change: string;
-  /** The reason why a command is never possible in this cluster type; undefined for other commands. */
-  readonly why: (command: Command) => Problem;
-}
-
-const REFUSALS: Readonly<Record<ClusterKind, Refusals>> = {
-  led: { change: "get a leader", why: refusedWithLeader },
-  leaderless: { change: "become leaderless", why: refusedWithoutLeader },
+/** The field that a refusal points to, if the command has a more specific field than the cluster's mode. */
+const REFUSED_FIELDS: Readonly<Partial<Record<Command["kind"], string>>> = {
+  setPolicy: "readPolicy",
+  setDegrade: "synchronousDegrades",
+  setTimings: "electionTimeoutMin",
+  setRule: "rule",
+  setLeaderless: "settings",
+  setNprobe: "nprobe",
+  setRouting: "routing",
+  setAskAgain: "askAgainAfter",
+  addMachine: "machine",
+  removeMachine: "machine",
 };
+
+/** Refuses a command that needs a feature which the cluster lacks. */
+function validateFeature(config: RunConfig, command: Command): Problem {
+  const feature = featureOfCommand(command);
+  if (feature === undefined) return undefined;
+  // A shard also obeys commands that users cannot give, such as the membership changes of a replica's move.
+  const gap =
+    config.cluster.shard === undefined ? findFeatureGap(feature, config) : findProtocolGap(feature, config.cluster);
+  return gap && problem(REFUSED_FIELDS[command.kind] ?? "mode", gap.reason);
+}
 
 function validateLeaderlessSettings(config: RunConfig, { settings }: CommandOfKind<"setLeaderless">): Problem {
   const { cluster } = config;
@@ -222,7 +190,7 @@ function validateItemId(config: RunConfig, id: string): Problem {
 
 /** The reason why `command` is never possible in a run with this configuration; undefined if it may be possible. */
 export function explainUnsupportedCommand(config: RunConfig, command: Command): Problem {
-  return REFUSALS[kindOfCluster(config.cluster)].why(command) ?? validateValues(config, command);
+  return validateFeature(config, command) ?? validateValues(config, command);
 }
 
 function validateValues(config: RunConfig, command: Command): Problem {
@@ -276,17 +244,13 @@ function validateValues(config: RunConfig, command: Command): Problem {
       return checkIntegerRange("keep", command.keep, LIMITS.keptBackups);
     case "setNprobe":
       return validateNprobe(config, command);
-    case "setRouting":
-      return config.shards === undefined ? problem("routing", "Routing applies only to sharded clusters.") : undefined;
     case "setAskAgain":
-      return config.shards === undefined && config.cluster.shard === undefined
-        ? problem("askAgainAfter", "This setting can change during a run only in a sharded cluster.")
-        : checkDurationRange(
-            "askAgainAfter",
-            "The delay before asking another replica",
-            command.askAgainAfter,
-            LIMITS.askAgain,
-          );
+      return checkDurationRange(
+        "askAgainAfter",
+        "The delay before asking another replica",
+        command.askAgainAfter,
+        LIMITS.askAgain,
+      );
     case "setSearchIndex":
       return validateIndex(command);
     case "setGameDay":
@@ -299,11 +263,6 @@ function validateValues(config: RunConfig, command: Command): Problem {
       return validateItemId(config, command.id);
     case "search":
       return checkNumberRange("k", command.k, LIMITS.neighbours, "");
-    case "addMachine":
-    case "removeMachine":
-      return config.shards === undefined
-        ? problem("machine", "Only a sharded cluster has machines. Add or remove a replica instead.")
-        : undefined;
     default:
       return undefined;
   }

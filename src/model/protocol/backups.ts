@@ -23,8 +23,6 @@ export type BackupCommand =
   | { readonly kind: "backup"; readonly keep: number }
   | RestoreCommand;
 
-export const BACKUP_COMMANDS: readonly BackupCommand["kind"][] = ["deleteCategory", "backup", "restoreBackup"];
-
 /** What a restore with this `to` would give if it happened now. */
 export interface RestorePoint {
   readonly to: Micros;

@@ -2,10 +2,12 @@
  * Converts a run between leader-based and leaderless replication. The run restarts, because a cluster cannot change its
  * type.
  */
+
 import type { ReplicaId } from "../../base/ids.ts";
 import type { ReplicaSelectorCommand, TimedCommand } from "./commands.ts";
 import { kindOfCluster, type ReplicationMode, type RunConfig } from "./config.ts";
 import { leaderlessConfigOf, tooSmallRegion } from "./effectiveConfig.ts";
+import { supports } from "./features.ts";
 
 /** True if one of the two modes has a leader and the other has none. */
 export function changesClusterType(before: ReplicationMode, mode: ReplicationMode): boolean {
@@ -30,7 +32,9 @@ export function convertConfig(
   original: RunConfig,
   commands: readonly TimedCommand[],
 ): RunConfig {
-  const config = mode === "leaderless" ? withoutOverloadOptions(original) : original;
+  const config = supports("overload", { ...original, cluster: { ...original.cluster, mode } })
+    ? original
+    : withoutOverloadOptions(original);
   const cluster = { ...config.cluster, mode };
   const quorums = [cluster, ...commands.flatMap(({ command }) => (command.kind === "setQuorum" ? [command] : []))];
   const writeQuorum = Math.max(...quorums.map((quorum) => quorum.writeQuorum));

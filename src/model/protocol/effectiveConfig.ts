@@ -9,8 +9,10 @@ import {
   kindOfCluster,
   type ReadPolicy,
   type Region,
+  type RunConfig,
   type SearchIndexConfig,
 } from "./config.ts";
+import { supports } from "./features.ts";
 import { DEFAULT_LEADERLESS, type LeaderlessConfig } from "./leaderless.ts";
 
 interface SettingsOfKind {
@@ -134,4 +136,9 @@ export function replicasToAcknowledge(config: ClusterConfig, voters = config.rep
 /** How many replicas must store an entry before it is committed. Below a majority, committed entries can be lost. */
 export function replicasToCommit(config: ClusterConfig, voters = config.replicaCount): number {
   return Math.min(replicasToAcknowledge(config, voters), majorityOf(voters));
+}
+
+/** The delay before a silent replica is replaced; undefined without healing. */
+export function healingTime(config: Pick<RunConfig, "cluster" | "shards">): Micros | undefined {
+  return supports("healing", config) ? config.shards?.healAfter : undefined;
 }

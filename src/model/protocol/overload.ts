@@ -36,16 +36,6 @@ export type OverloadCommand =
   | { readonly kind: "setQueueTimeout"; readonly queueTimeout: Micros }
   | { readonly kind: "setQueueOrder"; readonly queueOrder: QueueOrder };
 
-export const OVERLOAD_COMMANDS: readonly OverloadCommand["kind"][] = [
-  "setRetries",
-  "setLoadBalancing",
-  "setQueueTimeout",
-  "setQueueOrder",
-];
-
-export const OVERLOAD_UNSUPPORTED =
-  "Retries, load balancing and queue options need an unsharded cluster with a leader.";
-
 /** A run's configuration or a scenario file. */
 interface OverloadSections {
   readonly cluster?: { readonly [Option in keyof QueueOptions]?: unknown } | undefined;

@@ -7,7 +7,7 @@
  */
 
 import { majorityOf, type ReplicaId } from "../../base/ids.ts";
-import { electsLeader } from "./clusterTraits.ts";
+import { electsLeader, hasLeader } from "./clusterTraits.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type Region } from "./config.ts";
 import {
   asksBeforeWriting,
@@ -239,7 +239,9 @@ export function acknowledgesOnMajority(config: ClusterConfig): boolean {
 export function countRequiredReplicas(config: ClusterConfig, voters = config.replicaCount): number {
   const copies = countGuaranteedCopies(config, voters);
   if (electsLeader(config)) return Math.max(copies, majorityOf(voters));
-  return asksBeforeWriting(config) ? Math.max(copies, scaleQuorum(config, config.readQuorum, voters)) : copies;
+  return !hasLeader(config) && asksBeforeWriting(config)
+    ? Math.max(copies, scaleQuorum(config, config.readQuorum, voters))
+    : copies;
 }
 
 /** The legacy rule: as if a leaderless write needed any W replicas, in whichever region, and no read before it. */

@@ -66,14 +66,6 @@ export const DEFAULT_SHARDS: ShardsConfig = {
 /** The `healAfter` of sharded clusters that the page creates. */
 export const PAGE_HEAL_DELAY = seconds(10);
 
-/** The delay before a silent replica is replaced; undefined without healing. Failure detection needs a leader. */
-export function healingTime(config: {
-  readonly shards?: ShardsConfig | undefined;
-  readonly cluster: { readonly mode: string };
-}): Micros | undefined {
-  return config.cluster.mode === "leaderless" ? undefined : config.shards?.healAfter;
-}
-
 /** Spreads machines evenly over `count` zones named "a", "b" and so on. Each zone gets consecutive machines. */
 export function spreadOverZones(machines: readonly MachineId[], count: number): readonly MachineZone[] {
   return Array.from({ length: count }, (_zone, zone) => ({

@@ -4,10 +4,10 @@ import { present } from "../../base/assert.ts";
 import { type Address, isClient, type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { type Disconnections, linkKey, type Network } from "../network/network.ts";
-import { BACKUP_COMMANDS } from "../protocol/backups.ts";
+import { featureOfCommand } from "../protocol/commandFeatures.ts";
 import { type Command, isForOneShard, type SelectorCommand, type Setting } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config.ts";
-import { OVERLOAD_COMMANDS, OVERLOAD_UNSUPPORTED } from "../protocol/overload.ts";
+import { type ClusterShape, findShardingGap } from "../protocol/features.ts";
 import type { PlacementTable, ShardPlacement } from "../protocol/placement.ts";
 import type { MachineId, ReplicaMove } from "../protocol/shards.ts";
 import { type ShardSelectionState, searchedShards, shardOfWrite } from "./shardSelection.ts";
@@ -167,45 +167,15 @@ export function commandsByShard(
   return table.map((_, at) => commandForShard(sharded, command, at));
 }
 
-const FIXED_REPLICA_COUNT = 'Every shard has the number of replicas given by "cluster.replicas"';
-
-/** The commands that a sharded cluster does not support, each with a message that suggests an alternative. */
-export const UNSUPPORTED_COMMANDS: ReadonlyMap<string, string> = new Map<Command["kind"], string>([
-  ["read", 'A scripted read is not simulated in a sharded cluster. Use "search" or "workload.readsPerSecond" instead.'],
-  ...OVERLOAD_COMMANDS.map((kind) => [kind, `${OVERLOAD_UNSUPPORTED} Remove this action or "shards".`] as const),
-  ...BACKUP_COMMANDS.map(
-    (kind) =>
-      [
-        kind,
-        'Backups and bulk deletes are not simulated in a sharded cluster. Remove this action or "shards".',
-      ] as const,
-  ),
-  ["reembed", 'Changing the embedding model is not simulated in a sharded cluster. Remove this action or "shards".'],
-  ["distance", 'A machine in a sharded cluster cannot be moved away. Slow its links with "link", or use "zones".'],
-  ["setGameDay", 'Random faults are not simulated in a sharded cluster. Repeat a fault with "every" instead.'],
-  ["addReplica", `${FIXED_REPLICA_COUNT}. Change that option, or spread the replicas with "addMachine".`],
-  ["removeReplica", `${FIXED_REPLICA_COUNT}. Change that option, or empty a machine with "removeMachine".`],
-  [
-    "changeMembers",
-    `${FIXED_REPLICA_COUNT}. Change that option, or move replicas with "addMachine" and "removeMachine".`,
-  ],
-  [
-    "replaceReplica",
-    'A sharded cluster replaces failed replicas automatically if you set "shards.healAfter". To move healthy replicas, use "removeMachine".',
-  ],
-  [
-    "forceNewCluster",
-    'A shard cannot be forced to continue with a single replica. Use "restart" on one of its machines, or remove "shards".',
-  ],
-]);
-
 /** Why a sharded cluster does not support this command, if it does not. `shard` is the command's target shard. */
 export function explainUnsupportedWithShards(
+  config: ClusterShape,
   command: Command | SelectorCommand,
   shard: number | undefined,
 ): string | undefined {
-  const refusal = UNSUPPORTED_COMMANDS.get(command.kind === "aimed" ? command.verb.kind : command.kind);
-  if (refusal !== undefined) return refusal;
+  const feature = featureOfCommand(command);
+  const gap = feature && findShardingGap(feature, config);
+  if (gap !== undefined) return gap.reason;
   if (isForOneShard(command) === (shard !== undefined)) return undefined;
   return shard === undefined
     ? 'In a sharded cluster, this action applies to one replica. Add "shard" to say which shard it belongs to.'

@@ -1,4 +1,5 @@
 /** Detects a sharded cluster's missing replicas, from when each shard's leader last heard from them. */
+
 import { present } from "../../base/assert.ts";
 import { MAX_REPLICAS, type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
 import { after, between, earlier, later, type Micros, ZERO } from "../../base/units.ts";
@@ -6,11 +7,12 @@ import { committedMembers, membershipOf } from "../cluster/membership.ts";
 import { listVoterReach } from "../cluster/quorumHealth.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
+import { healingTime } from "../protocol/effectiveConfig.ts";
 import { isStaying, type MissingReplica } from "../protocol/healing.ts";
 import { isMajorityOf, voterSetsOf } from "../protocol/membership.ts";
 import { type PlacementRules, type PlacementState, placeMissingReplicas } from "../protocol/placement.ts";
 import { meetsQuorum, quorumRulesAmong } from "../protocol/quorumRules.ts";
-import { healingTime, type MachineId } from "../protocol/shards.ts";
+import type { MachineId } from "../protocol/shards.ts";
 import { isPaused, machineOf, reaches } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
 import type { LeaderContacts, ShardedState, ShardedWorld } from "./state.ts";

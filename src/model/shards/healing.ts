@@ -3,6 +3,7 @@
  * membership change: a learner joins on another machine, catches up and becomes a voter, and then the lost replica is
  * removed.
  */
+
 import { present } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
 import { type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
@@ -14,9 +15,10 @@ import { endReplica } from "../cluster/operator.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { type LifecycleRequest, liveLeader } from "../cluster/world.ts";
 import { bytesOfDisk } from "../protocol/byteSizes.ts";
+import { healingTime } from "../protocol/effectiveConfig.ts";
 import { leavingReplicaOf, type MissingReplica, type Rebuild, type RebuildEvent } from "../protocol/healing.ts";
 import { allMembersOf, isMajorityOf, votersOf } from "../protocol/membership.ts";
-import { healingTime, type MachineId } from "../protocol/shards.ts";
+import type { MachineId } from "../protocol/shards.ts";
 import { findMissingReplicas, isSettled, pollLeader, recentlyHeardReplicas } from "./failureDetection.ts";
 import { hasCapacity, machineOf, reaches } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";

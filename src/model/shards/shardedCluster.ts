@@ -243,7 +243,7 @@ export class ShardedCluster implements ShardedWorld {
 
   /** The reason why the user's command cannot be executed now; undefined if it can. */
   problemOf(command: UserCommand, shard?: number): CommandProblem | undefined {
-    const message = explainUnsupportedWithShards(command, shard);
+    const message = explainUnsupportedWithShards(this.state.config, command, shard);
     if (message !== undefined) return { field: "shard", message };
     if (shard !== undefined) return validateUserCommand(this.#cluster(shard), command);
     if (command.kind === "nextMessage") return undefined;

@@ -13,19 +13,19 @@ import { createRequestAccount, type RequestAccount } from "../observers/requestA
 import type { Command, CommandProblem, TimedCommand } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
+import { healingTime } from "../protocol/effectiveConfig.ts";
 import type { Rebuild, RebuildEvent } from "../protocol/healing.ts";
 import type { RestartPlan } from "../protocol/membership.ts";
 import { computePlacement, type PlacementTable } from "../protocol/placement.ts";
-import {
-  healingTime,
-  type MachineId,
-  type MergedAnswer,
-  type MoveEvent,
-  type MovePhase,
-  type RestartPhase,
-  type RestartSpan,
-  type ShardedSearchCounts,
-  type WriteHarm,
+import type {
+  MachineId,
+  MergedAnswer,
+  MoveEvent,
+  MovePhase,
+  RestartPhase,
+  RestartSpan,
+  ShardedSearchCounts,
+  WriteHarm,
 } from "../protocol/shards.ts";
 import { networkForShard } from "./commandTranslation.ts";
 import { type ShardingScheme, shardOfItem } from "./itemSharding.ts";

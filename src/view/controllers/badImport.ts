@@ -1,6 +1,7 @@
 /** Opens the backup diagram, with a run that takes periodic backups. */
+
 import badImport from "../../data/scenarios/prepared/bad-import.json" with { type: "json" };
-import { selectClusterKind } from "../store/clusterKind.ts";
+import { supports } from "../../model/protocol/features.ts";
 import { selectLessonProgress } from "../store/lessonProgress.ts";
 import { openPreparedRun } from "./preparedRun.ts";
 import type { AppServices } from "./services.ts";
@@ -14,7 +15,7 @@ export async function openBadImport(services: AppServices): Promise<void> {
   const { inputs } = await services.session.inputs();
   const state = services.store.getState();
   const hasBackups =
-    selectClusterKind(state) === "led" && inputs.commands.some(({ command }) => command.kind === "backup");
+    supports("backups", inputs.config) && inputs.commands.some(({ command }) => command.kind === "backup");
   if (hasBackups && state.picture !== "backups" && selectLessonProgress(state) === undefined)
     state.showPicture("backups");
   else await startBadImport(services);

@@ -1,4 +1,5 @@
 /** Builds the menu items for membership changes. Each item explains the impact of its change. */
+
 import { type ReplicaId, replicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
 import { meetsQuorum, quorumRulesAmong } from "../../model/protocol/quorumRules.ts";
@@ -12,6 +13,7 @@ import {
   createReplaceButton,
 } from "../narration/storyButtons.ts";
 import type { StoryButton } from "../narration/storyTypes.ts";
+import { selectSupports } from "../store/featureSupport.ts";
 import { formatNames } from "../store/format.ts";
 import { describeRequestGoal } from "../store/membershipText.ts";
 import { filterVoters, isVotingMember, listReplicaIds, replicaLimitError } from "../store/membershipView.ts";
@@ -69,14 +71,14 @@ export function buildReplicaMembershipItems(
   replica: ReplicaSummary,
   facts: MembershipMenuState,
 ): readonly MembershipMenuItem[] {
-  const { config, group, replicas, sharded } = facts;
-  if (config === undefined || sharded !== undefined) return [];
+  const { config, group, replicas } = facts;
+  if (config === undefined || !selectSupports(facts, "manualMembership")) return [];
   const { replicaId: id, alive, role } = replica;
   const voters = filterVoters(replicas);
   const rules = quorumRulesAmong(config.cluster, listReplicaIds(voters));
   const canElect = meetsQuorum(rules.electionQuorum(), listReplicaIds(voters.filter((one) => one.alive)));
   const forcing =
-    alive && isVotingMember(replica) && !canElect
+    alive && isVotingMember(replica) && !canElect && selectSupports(facts, "forceNewCluster")
       ? [
           createItem(
             "alone",
@@ -131,8 +133,8 @@ export const ROLLING_RESTART_COMMAND = {
 
 /** Cluster-wide items: add a replica, and start a rolling restart. */
 export function buildClusterMembershipItems(facts: MembershipMenuState): readonly MembershipMenuItem[] {
-  const { config, sharded } = facts;
-  if (config === undefined || sharded !== undefined) return [];
+  const { config } = facts;
+  if (config === undefined || !selectSupports(facts, "manualMembership")) return [];
   const restarting = createRealTimeButton("Rolling restart", ROLLING_RESTART_COMMAND);
   return [
     createChangeItem(facts, "add", createMembershipButton("Add a replica", { kind: "addReplica" }), {
@@ -153,7 +155,8 @@ export function buildResizeItem(
   given: number,
 ): MembershipMenuItem | undefined {
   const voters = filterVoters(facts.replicas);
-  if (facts.sharded !== undefined || count === voters.length || (facts.group?.orders.length ?? 0) > 0) return undefined;
+  if (!selectSupports(facts, "manualMembership") || count === voters.length || (facts.group?.orders.length ?? 0) > 0)
+    return undefined;
   const rank = ({ alive, role }: ReplicaSummary) => (!alive ? 2 : role === "leader" ? 0 : 1);
   const inTurn = voters.toSorted((a, b) => rank(a) - rank(b) || a.replicaId - b.replicaId).map((one) => one.replicaId);
   const fresh = Array.from({ length: Math.max(0, count - voters.length) }, (_, at) => replicaId(given + at + 1));

@@ -1,7 +1,9 @@
 /** Collects what `failingClientStories.ts` needs to know about an unsharded cluster. */
+
 import { nameOf } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
-import { kindOfCluster, type RunConfig } from "../../model/protocol/config.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { supports } from "../../model/protocol/features.ts";
 import type { RequestsFrame } from "../../model/protocol/requests.ts";
 import { searchTime } from "../../model/protocol/searchTime.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
@@ -42,6 +44,6 @@ export function assessClientExperience(
       isOverloaded: isOverloaded(run, one),
     })),
     recovery: suggestFix(health, (after) => findWritableReplicas(after, "now").length > 0)?.step,
-    showQueues: kindOfCluster(run.cluster) === "led" ? SHOW_QUEUES_BUTTON : undefined,
+    showQueues: supports("overload", run) ? SHOW_QUEUES_BUTTON : undefined,
   };
 }

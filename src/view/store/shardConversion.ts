@@ -5,10 +5,12 @@
 
 import { isClient, replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { BACKUP_COMMANDS } from "../../model/protocol/backups.ts";
-import { isForOneShard, isMembershipCommand, type TimedCommand } from "../../model/protocol/commands.ts";
-import { MAX_INTERFACE_REPLICAS } from "../../model/protocol/config.ts";
-import { findOverloadOption, OVERLOAD_COMMANDS, OVERLOAD_UNSUPPORTED } from "../../model/protocol/overload.ts";
+import { featureOfCommand } from "../../model/protocol/commandFeatures.ts";
+import { isForOneShard, type TimedCommand } from "../../model/protocol/commands.ts";
+import { MAX_INTERFACE_REPLICAS, type RunConfig } from "../../model/protocol/config.ts";
+import { findShardingGap } from "../../model/protocol/features.ts";
+import type { Feature } from "../../model/protocol/featureTable.ts";
+import { findOverloadOption } from "../../model/protocol/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type ShardsConfig, spreadOverZones } from "../../model/protocol/shards.ts";
 import { withRemainingMembers } from "./machineCommands.ts";
@@ -17,20 +19,6 @@ import { restrictCommand, restrictNetwork } from "./runInputs.ts";
 /** Kinds of commands for a single message or request, which does not exist in another run. */
 const RUN_SPECIFIC_COMMANDS: ReadonlySet<TimedCommand["command"]["kind"]> = new Set(["message", "retry"]);
 
-const SHARDED_ONLY_COMMANDS: ReadonlySet<TimedCommand["command"]["kind"]> = new Set([
-  "addMachine",
-  "removeMachine",
-  "setNprobe",
-  "setRouting",
-  "setAskAgain",
-]);
-
-/**
- * The operator requests that work both with and without shards. Since no others do, a cancellation can only refer to a
- * restart.
- */
-const ROLLING_RESTART_COMMANDS: ReadonlySet<TimedCommand["command"]["kind"]> = new Set(["restartAll", "cancelOrder"]);
-
 /** The commands that the new run repeats: all up to `at`, and later ones of the script. */
 function selectReplayableCommands({ commands }: RunInputs, at: Micros): readonly TimedCommand[] {
   return commands.filter(
@@ -38,28 +26,33 @@ function selectReplayableCommands({ commands }: RunInputs, at: Micros): readonly
   );
 }
 
+/** The reason why a sharded cluster lacks one of the features, if it does. */
+function findReasonAgainstShards(
+  { cluster }: RunConfig,
+  features: readonly (Feature | undefined)[],
+): string | undefined {
+  const sharded = { cluster, shards: DEFAULT_SHARDS };
+  return features.flatMap((feature) => (feature && findShardingGap(feature, sharded)) ?? [])[0]?.reason;
+}
+
 /** Explains why the cluster cannot be sharded, or returns undefined if it can. */
 export function getShardingBlocker({ config }: RunInputs): string | undefined {
-  if (findOverloadOption(config) !== undefined) return OVERLOAD_UNSUPPORTED;
-  if (config.cluster.regions.length > 0) return "A sharded cluster does not support regions.";
+  const reason = findReasonAgainstShards(config, [
+    findOverloadOption(config) && "overload",
+    config.cluster.regions.length > 0 ? "regions" : undefined,
+  ]);
+  if (reason !== undefined) return reason;
   return config.cluster.replicaCount > MAX_INTERFACE_REPLICAS
     ? `The browser version supports up to ${MAX_INTERFACE_REPLICAS} machines, which is too few for this many replicas per shard.`
     : undefined;
 }
 
 /** Explains why the run's commands cannot be replayed with shards, or returns undefined if they can. */
-export function getShardedReplayBlocker({ commands }: RunInputs): string | undefined {
-  const kinds = new Set(commands.map(({ command }) => (command.kind === "aimed" ? command.verb : command).kind));
-  if (kinds.has("distance")) return "A sharded cluster does not support distant replicas.";
-  if (kinds.has("read")) return "A sharded cluster does not support reads of a chosen product.";
-  if (OVERLOAD_COMMANDS.some((kind) => kinds.has(kind))) return OVERLOAD_UNSUPPORTED;
-  if (BACKUP_COMMANDS.some((kind) => kinds.has(kind)))
-    return "A sharded cluster does not support backups or bulk deletes.";
-  if (kinds.has("reembed")) return "A sharded cluster cannot change its embedding model.";
-  if (commands.some(({ command }) => isMembershipCommand(command) && !ROLLING_RESTART_COMMANDS.has(command.kind))) {
-    return "A sharded cluster does not support manual membership changes.";
-  }
-  return kinds.has("setGameDay") ? "A sharded cluster does not support random faults." : undefined;
+export function getShardedReplayBlocker({ config, commands }: RunInputs): string | undefined {
+  return findReasonAgainstShards(
+    config,
+    commands.map(({ command }) => featureOfCommand(command)),
+  );
 }
 
 /** The default shard settings for this replication factor. */
@@ -113,9 +106,11 @@ export function withZoneCount(inputs: RunInputs, at: Micros, count: number): Run
   });
 }
 
-/** The command for one cluster of `count` replicas; undefined for a machine that is missing there, or another shard. */
-function toUnshardedCommand({ command, shard }: TimedCommand, count: number): TimedCommand["command"] | undefined {
-  if ((shard ?? 0) !== 0 || SHARDED_ONLY_COMMANDS.has(command.kind)) return undefined;
+/** The command for the unsharded cluster; undefined for a machine that is missing there, or another shard. */
+function toUnshardedCommand({ command, shard }: TimedCommand, config: RunConfig): TimedCommand["command"] | undefined {
+  const feature = featureOfCommand(command);
+  if ((shard ?? 0) !== 0 || (feature && findShardingGap(feature, config)) !== undefined) return undefined;
+  const count = config.cluster.replicaCount;
   if (command.kind === "write" && command.to !== undefined && command.to > count) {
     const { to: _, ...write } = command;
     return write;
@@ -133,7 +128,7 @@ export function convertToUnsharded(inputs: RunInputs, at: Micros): RunInputs {
   const { shards: _, ...config } = inputs.config;
   const network = restrictNetwork(config.network, config.cluster.replicaCount);
   const commands = selectReplayableCommands(inputs, at).flatMap((timed): readonly TimedCommand[] => {
-    const command = toUnshardedCommand(timed, config.cluster.replicaCount);
+    const command = toUnshardedCommand(timed, config);
     const { shard: _one, original: _was, ifInZone: _zones, ...kept } = timed;
     return command === undefined ? [] : [{ ...kept, command }];
   });

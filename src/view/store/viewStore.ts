@@ -2,10 +2,13 @@
  * The Zustand store: run state, which only `applyFrame.ts` writes, plus UI state and its actions. It is independent of
  * React, so tests and the frame loop can use it directly.
  */
+
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
+import type { Feature } from "../../model/protocol/featureTable.ts";
 import type { Branch, BranchName } from "./branch.ts";
+import { FEATURE_OF_DIALOG, FEATURE_OF_VIEW, selectUnsupportedReason } from "./featureSupport.ts";
 import { createEmptyRunState, type RunState } from "./runState.ts";
 import {
   INITIAL_UI_STATE,
@@ -78,26 +81,11 @@ export type ViewStore = StoreApi<ViewState>;
 
 type SetState = ViewStore["setState"];
 
-/** Dialogs and views that are unavailable in a sharded cluster. */
-const UNSUPPORTED_WHEN_SHARDED: ReadonlySet<OpenDialog["kind"] | MainViewName> = new Set<
-  OpenDialog["kind"] | MainViewName
->([
-  ...(["compare", "gameDay", "regions", "ownLesson", "seed", "newRun", "values"] as const),
-  ...(["rules", "spacetime", "both"] as const),
-]);
-
-/** True if the open run is sharded and this dialog or view does not support shards. */
-export function isUnsupportedWhenSharded({ sharded }: ViewState, what: OpenDialog["kind"] | MainViewName): boolean {
-  return sharded !== undefined && UNSUPPORTED_WHEN_SHARDED.has(what);
-}
-
-/** Applies `next`, or shows a notification if `what` is unavailable because the run is sharded. */
-function guardSharded(what: OpenDialog["kind"] | MainViewName, next: (state: ViewState) => Partial<ViewState>) {
+/** Applies `next`, or shows a notification if the open run lacks the feature. */
+function guardFeature(feature: Feature | undefined, next: (state: ViewState) => Partial<ViewState>) {
   return (state: ViewState): Partial<ViewState> => {
-    const text = "This is not available in a sharded cluster. Turn sharding off under Replication mode.";
-    return isUnsupportedWhenSharded(state, what)
-      ? showNotice({ text, offers: undefined, stays: false })(state)
-      : next(state);
+    const text = selectUnsupportedReason(state, feature);
+    return text === undefined ? next(state) : showNotice({ text, offers: undefined, stays: false })(state);
   };
 }
 
@@ -119,7 +107,7 @@ function createActions(set: SetState): ViewActions {
     select: (selection) => set({ selection }),
     hover: (hovered) => set({ hovered }),
     hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
-    openDialog: (dialog) => set(guardSharded(dialog.kind, () => ({ dialog }))),
+    openDialog: (dialog) => set(guardFeature(FEATURE_OF_DIALOG[dialog.kind], () => ({ dialog }))),
     closeDialog: () => set({ dialog: undefined }),
     notify: (text, offers) => set(showNotice({ text, offers, stays: false })),
     notifyToStay: (text) => set(showNotice({ text, offers: undefined, stays: true })),
@@ -129,7 +117,7 @@ function createActions(set: SetState): ViewActions {
     // When the diagram closes, its question is removed, so that it shows the current when it is opened again.
     showPicture: (picture) =>
       set(
-        guardSharded(picture, () =>
+        guardFeature(FEATURE_OF_VIEW[picture], () =>
           picture === "stage" || isStandaloneView(picture)
             ? { picture, why: undefined, pictureBefore: undefined }
             : { picture, pictureBefore: undefined },
@@ -137,7 +125,7 @@ function createActions(set: SetState): ViewActions {
       ),
     askWhy: (why) =>
       set(
-        guardSharded(why === undefined ? "stage" : "both", ({ picture, pictureBefore }) => {
+        guardFeature(why && "spacetime", ({ picture, pictureBefore }) => {
           if (why === undefined) return { why, picture: pictureBefore ?? picture, pictureBefore: undefined };
           const hasDiagram = picture !== "stage" && !isStandaloneView(picture);
           return hasDiagram

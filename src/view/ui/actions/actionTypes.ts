@@ -1,7 +1,7 @@
 /** The ids of the user actions, and the record that describes each action. */
 
 import type { ClusterKind } from "../../../model/protocol/config.ts";
-import type { MainViewName, OpenDialog } from "../../store/uiState.ts";
+import type { Feature } from "../../../model/protocol/featureTable.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 
@@ -79,15 +79,15 @@ export interface ActionRecord {
   readonly group: ActionGroup;
   /** The text for the command palette. Undefined keeps the action out of the palette. */
   readonly help: { readonly description: string; readonly synonyms: readonly string[] } | undefined;
-  /** The dialog or view that the action opens. Some are unavailable in a sharded cluster. */
-  readonly opens?: OpenDialog["kind"] | MainViewName;
-  /** False disables the action's controls and removes it from the list of shortcuts. Defaults to true. */
-  readonly isAvailable?: (state: ViewState) => boolean;
+  /** In a cluster without this feature, the action's controls are disabled and give the feature table's reason. */
+  readonly feature?: Feature | undefined;
+  /** Any other reason why the action has no meaning in what the page shows. It has the same effect as `feature`. */
+  readonly whyUnavailable?: (state: ViewState) => string | undefined;
   /** False while there is nothing to act on. The action's controls are then disabled, and its key does nothing. */
   readonly isAllowed: (state: ViewState) => boolean;
   /** Explains why `isAllowed` is false during a healthy run. */
   readonly notAllowedReason?: string;
-  /** Says why a puzzle, a lesson or the cluster blocks the action. Trying the action shows the reason in a notice. */
+  /** Says why a puzzle or a lesson blocks the action. Trying the action shows the reason in a notice. */
   readonly whyBlocked?: (state: ViewState) => string | undefined;
   /** Whether the list of shortcuts shows the key now. Defaults to true. */
   readonly isKeyListed?: (state: ViewState) => boolean;

@@ -4,8 +4,9 @@ import { afterPreview } from "../../controllers/closePreview.ts";
 import { getLatestState } from "../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { selectClusterKind } from "../../store/clusterKind.ts";
+import { selectUnsupportedReason } from "../../store/featureSupport.ts";
 import { isShardOverview, type ShardSelection } from "../../store/shardSelection.ts";
-import { isUnsupportedWhenSharded, type ViewState } from "../../store/viewStore.ts";
+import type { ViewState } from "../../store/viewStore.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import type { Action } from "./actionTypes.ts";
 
@@ -18,12 +19,12 @@ export function getActionName(
   return kindNames?.[selectClusterKind(state)] ?? name;
 }
 
-/** False for an action that a sharded cluster does not support. Its shortcut then shows an explanation. */
-export function isActionAvailable({ isAvailable, opens }: Action, state: ViewState): boolean {
-  return isAvailable?.(state) !== false && (opens === undefined || !isUnsupportedWhenSharded(state, opens));
+/** Why the action cannot work in this cluster. Its controls are then disabled, and its shortcut shows the reason. */
+export function whyActionUnavailable({ feature, whyUnavailable }: Action, state: ViewState): string | undefined {
+  return selectUnsupportedReason(state, feature) ?? whyUnavailable?.(state);
 }
 
-/** Executes an action if it is possible now. If a lesson prevents it, a notice gives the reason. */
+/** Executes an action if it is possible now. If a lesson or the cluster prevents it, a notice gives the reason. */
 export async function performAction(action: Action, services: AppServices): Promise<void> {
   if (action.keepsPreview === true) return await performNow(action, services);
   // A preview is always paused, so the button says "Play" even if the real run was playing.
@@ -35,7 +36,7 @@ export async function performAction(action: Action, services: AppServices): Prom
 
 async function performNow(action: Action, services: AppServices): Promise<void> {
   const state = services.store.getState();
-  const why = action.whyBlocked?.(state);
+  const why = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
   if (why !== undefined) return state.notify(why);
   if (action.isAllowed(getLatestState(services))) await notifyOnError(services, () => action.perform(services));
 }

@@ -4,8 +4,6 @@ import { nameOf, replicaIds } from "../../../base/ids.ts";
 import { MAX_INTERFACE_REPLICAS } from "../../../model/protocol/config.ts";
 import { updateWhatIf } from "../../controllers/closePreview.ts";
 import { openSearch, setDefaultQuery } from "../../controllers/storefront.ts";
-import { selectClusterKind } from "../../store/clusterKind.ts";
-import { getHistoryUnavailableReason } from "../../store/historyAvailability.ts";
 import { getCompareBlockedReason } from "../../store/lessonProgress.ts";
 import { pickMachineToKill, summarizeMachines } from "../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
@@ -87,8 +85,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "Run the same search on every replica", synonyms: ["stale", "recall"] },
     isAllowed: hasRun,
-    isAvailable: (state) => !isShardOverview(state),
-    whyBlocked: (state) =>
+    whyUnavailable: (state) =>
       isShardOverview(state) ? "Each shard has its own replicas. Open a shard to compare them." : undefined,
     perform: async (services) => {
       await setDefaultQuery(services);
@@ -100,7 +97,7 @@ export const VIEW_ACTIONS = {
     key: "d",
     group: "View",
     help: { description: "Show or hide the messages over time", synonyms: ["Lamport", "sequence diagram"] },
-    opens: "spacetime",
+    feature: "spacetime",
     isAllowed: always,
     keepsPreview: true,
     perform: ({ store }) => {
@@ -127,8 +124,8 @@ export const VIEW_ACTIONS = {
       description: "Compare ways to resolve concurrent writes",
       synonyms: ["last write wins", "LWW", "siblings"],
     },
-    isAllowed: (state) => selectClusterKind(state) === "leaderless",
-    notAllowedReason: UNAVAILABLE.needsLeaderless,
+    feature: "conflictView",
+    isAllowed: hasConfig,
     whyBlocked: getCompareBlockedReason,
     perform: toggleView("rules"),
   },
@@ -140,7 +137,7 @@ export const VIEW_ACTIONS = {
       synonyms: ["linearizability", "consistency", "operations", "Jepsen"],
     },
     isAllowed: hasRun,
-    whyBlocked: getHistoryUnavailableReason,
+    feature: "history",
     perform: toggleView("history"),
   },
   suppose: {

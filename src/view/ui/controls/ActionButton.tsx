@@ -1,19 +1,21 @@
 /** Buttons with tooltips, including buttons bound to a registered user action. */
+
 import { actionById } from "../actions/actions.ts";
 import type { ActionId } from "../actions/actionTypes.ts";
-import { formatShortcut, getActionName, isActionAvailable, performAction } from "../actions/performAction.ts";
+import { formatShortcut, getActionName, performAction, whyActionUnavailable } from "../actions/performAction.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { ariaButtonProps } from "./ariaButtonProps.ts";
 import { Button, type ButtonProps } from "./Button.tsx";
 import { Tooltip } from "./Tooltip.tsx";
 
-/** Returns an action, its current name, whether it is enabled, and a function that performs it. */
+/** Returns an action, its current name, whether it is enabled, why the cluster lacks it, and a function that performs it. */
 export function useAction(id: ActionId) {
   const services = useServices();
   const action = actionById(id);
-  const isAllowed = useView((state) => action.isAllowed(state) && isActionAvailable(action, state));
+  const unavailable = useView((state) => whyActionUnavailable(action, state));
+  const isAllowed = useView(action.isAllowed) && unavailable === undefined;
   const name = useView((state) => getActionName(action, state));
-  return { action, name, isAllowed, perform: () => void performAction(action, services) };
+  return { action, name, isAllowed, unavailable, perform: () => void performAction(action, services) };
 }
 
 interface TooltipButtonProps extends Omit<ButtonProps, "className"> {
@@ -38,8 +40,8 @@ interface ActionButtonProps extends Omit<TooltipButtonProps, "name" | "tip"> {
 
 /** A button that performs a registered action. Its tooltip includes the keyboard shortcut. */
 export function ActionButton({ id, name, ...rest }: ActionButtonProps) {
-  const { action, name: usual, isAllowed, perform } = useAction(id);
+  const { action, name: usual, isAllowed, unavailable, perform } = useAction(id);
   const shown = name ?? usual;
   const tip = action.key === undefined ? shown : `${shown} (${formatShortcut(action.key)})`;
-  return <TooltipButton name={shown} tip={tip} {...rest} {...ariaButtonProps(isAllowed, perform)} />;
+  return <TooltipButton name={shown} tip={unavailable ?? tip} {...rest} {...ariaButtonProps(isAllowed, perform)} />;
 }

@@ -1,4 +1,5 @@
 /** The dropdown menu of a `PopupButton`, and menu items for registered actions. */
+
 import { Menu } from "@base-ui/react/menu";
 import { Check } from "lucide-react";
 import type { ReactNode } from "react";
@@ -6,6 +7,7 @@ import type { ActionId } from "../actions/actionTypes.ts";
 import { formatShortcut } from "../actions/performAction.ts";
 import { useAction } from "./ActionButton.tsx";
 import { FocusFirstMenuItem } from "./FocusFirstMenuItem.tsx";
+import { MenuItemLabel } from "./MenuItemLabel.tsx";
 import type { PopupProps } from "./PopupButton.tsx";
 
 interface PopupMenuProps extends PopupProps {
@@ -59,10 +61,10 @@ export function CheckItem({ checked, onChange, children }: CheckItemProps) {
 }
 
 function ActionItem({ id, hasKeys }: { readonly id: ActionId; readonly hasKeys: boolean }) {
-  const { action, name, isAllowed, perform } = useAction(id);
+  const { action, name, isAllowed, unavailable, perform } = useAction(id);
   return (
     <Menu.Item className="menu-item" disabled={!isAllowed} onClick={perform}>
-      {name}
+      <MenuItemLabel name={name} note={unavailable} />
       {action.key === undefined || !hasKeys ? null : (
         <span className="menu-item-key">{formatShortcut(action.key)}</span>
       )}

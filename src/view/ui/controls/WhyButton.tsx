@@ -2,6 +2,7 @@ import { CircleHelp } from "lucide-react";
 import type { ReactNode } from "react";
 import type { WhyQuestion } from "../../../model/protocol/chronicle.ts";
 import { useView } from "../hooks/appContext.ts";
+import { useUnsupportedReason } from "../hooks/useUnsupportedReason.ts";
 
 interface WhyButtonProps {
   readonly question: WhyQuestion;
@@ -14,12 +15,15 @@ interface WhyButtonProps {
 /** A button that asks why something happened. The space-time diagram shows the answer. */
 export function WhyButton({ question, about, children }: WhyButtonProps) {
   const askWhy = useView((state) => state.askWhy);
+  // A press then shows the reason in a notice, because a touch screen has no tooltips.
+  const unsupported = useUnsupportedReason("spacetime");
   return (
     <button
       type="button"
       className="why-button faint round"
       aria-label={`Why? ${about}`}
-      title="Why?"
+      aria-disabled={unsupported !== undefined}
+      title={unsupported ?? "Why?"}
       onClick={() => askWhy(question)}
     >
       {children ?? <CircleHelp size={14} aria-hidden="true" />}

@@ -7,8 +7,8 @@ import { createSimilarItemsQuery } from "../../controllers/searchQueries.ts";
 import { formatProductValue, getProductNote } from "../../narration/productNotes.ts";
 import type { StorefrontContext } from "../../narration/storefrontStories.ts";
 import { formatClientName } from "../../narration/storyPhrases.ts";
+import { selectSupports } from "../../store/featureSupport.ts";
 import { plural } from "../../store/format.ts";
-import { getHistoryUnavailableReason } from "../../store/historyAvailability.ts";
 import { isLessonOpen } from "../../store/lessonProgress.ts";
 import type { StorefrontProduct } from "../../store/storefrontResults.ts";
 import { coordinatorHue } from "../draw/coordinatorHues.ts";
@@ -54,7 +54,7 @@ function Price({ worth, isOld }: { readonly worth: string; readonly isOld: boole
 function Product({ product, isBare }: { readonly product: StorefrontProduct; readonly isBare: boolean }) {
   const ask = useView((state) => state.ask);
   const { store } = useServices();
-  const hasHistory = useView((state) => !isLessonOpen(state) && getHistoryUnavailableReason(state) === undefined);
+  const hasHistory = useView((state) => !isLessonOpen(state) && selectSupports(state, "history"));
   const { item, now, isShown, awaited } = product;
   const [mark, note] = isBare ? [] : [product.mark, getProductNote(product)];
   const worth = formatProductValue(item.payload);

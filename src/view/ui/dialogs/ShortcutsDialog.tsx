@@ -5,7 +5,7 @@ import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { ACTIONS } from "../actions/actions.ts";
 import type { Action, ActionGroup } from "../actions/actionTypes.ts";
-import { formatShortcut, getActionName, isActionAvailable } from "../actions/performAction.ts";
+import { formatShortcut, getActionName, whyActionUnavailable } from "../actions/performAction.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SwitchField } from "../controls/SwitchField.tsx";
 import { useEqualView, useServices, useView } from "../hooks/appContext.ts";
@@ -37,7 +37,7 @@ function buildRows(group: ActionGroup, shown: ViewState): readonly KeyRow[] {
   const nameOf = (action: Action) =>
     action.key === "n" && numbers > 1 ? "Select the other number in the question" : getActionName(action, shown);
   const rows = ACTIONS.filter((action) => action.group === group && action.key !== undefined)
-    .filter((action) => action.isKeyListed?.(shown) !== false && isActionAvailable(action, shown))
+    .filter((action) => action.isKeyListed?.(shown) !== false && whyActionUnavailable(action, shown) === undefined)
     .map((action) => ({ key: formatActionShortcut(action), name: nameOf(action) }));
   return group === "View" ? [...rows, selectRow(shown)] : rows;
 }

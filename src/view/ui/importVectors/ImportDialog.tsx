@@ -151,6 +151,7 @@ function useStartRun() {
     if (config === undefined) return;
     close();
     const { data } = table;
+    const run = services.store.getState().sharded === undefined ? "a run" : "an unsharded run";
     const inputs = createPatchedRun(config, { dataset: data, replicaCount });
     void notifyOnError(services, () =>
       withVectors(services, table, () =>
@@ -158,7 +159,7 @@ function useStartRun() {
           services,
           inputs,
           INITIAL_PLAYHEAD_TIME,
-          `Started a run with ${data.file}. Your previous run is kept.`,
+          `Started ${run} with ${data.file}. Your previous run is kept.`,
         ),
       ),
     );

@@ -1,4 +1,5 @@
 /** Turns the action registry and the replica, machine and zone menus into palette items. */
+
 import { nameOf } from "../../../base/ids.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { machineName } from "../../../model/protocol/shards.ts";
@@ -11,7 +12,7 @@ import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { actionById } from "../actions/actions.ts";
 import { ACTION_IDS, type Action } from "../actions/actionTypes.ts";
-import { formatShortcut, getActionName, isActionAvailable, performAction } from "../actions/performAction.ts";
+import { formatShortcut, getActionName, performAction, whyActionUnavailable } from "../actions/performAction.ts";
 import { UNAVAILABLE } from "../actions/unavailableReasons.ts";
 import { buildMachineMenu, buildZoneMenu, rollingRestartWarning } from "../shards/machineMenus.ts";
 import type { MenuEntry, MenuGroup } from "../stage/menuEntry.ts";
@@ -25,9 +26,8 @@ export function hasPresenterControls(state: ViewState): boolean {
 }
 
 export function getUnavailableReason(action: Action, state: ViewState): string | undefined {
-  const blocked = action.whyBlocked?.(state);
+  const blocked = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
   if (blocked !== undefined) return blocked;
-  if (!isActionAvailable(action, state)) return UNAVAILABLE.sharded;
   if (hasPresenterControls(state) && action.whenPresenting === "unavailable") return UNAVAILABLE.presenting;
   if (action.isAllowed(state)) return undefined;
   const reason = action.notAllowedReason ?? UNAVAILABLE.noRun;

@@ -1,9 +1,11 @@
 /** The settings that the command palette can focus. */
+
 import { capitalize } from "../../../base/formatText.ts";
-import type { ClusterKind, Rules } from "../../../model/protocol/config.ts";
-import { HAS_RULE } from "../../../model/protocol/safetyRules.ts";
+import { featureOfRule } from "../../../model/protocol/commandFeatures.ts";
+import type { Rules } from "../../../model/protocol/config.ts";
+import type { Feature } from "../../../model/protocol/featureTable.ts";
 import { RAFT_RULE_LABELS } from "../../narration/commandText.ts";
-import { selectClusterKind } from "../../store/clusterKind.ts";
+import { selectSupports, selectUnsupportedReason } from "../../store/featureSupport.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -12,7 +14,7 @@ import { RULE_NOTES } from "../panels/settings/SafetyRulesSection.tsx";
 import { hasPresenterControls } from "./actionItems.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 
-type Requirement = ClusterKind | "noPuzzle" | "unsharded";
+type Requirement = Feature | "noPuzzle" | undefined;
 
 /** The title must match a field label or section heading in the settings panel. */
 type Setting = readonly [title: string, description: string, synonyms: readonly string[], ...needs: Requirement[]];
@@ -29,58 +31,60 @@ const SETTINGS: readonly Setting[] = [
     "Read policy",
     "Which replicas may answer a read",
     ["linearizable", "strong consistency", "stale", "session"],
-    "led",
+    "readPolicy",
   ],
   ["Network latency", "How long messages take", ["delay", "jitter", "bandwidth"]],
-  ["Elections", "Election timeouts and the heartbeat interval", ["failover"], "led"],
-  ["Replicas", "The size of the cluster", ["replication factor", "node", "server"], "noPuzzle"],
-  ["Dataset", "The items that the cluster stores", ["products", "colours"], "noPuzzle"],
-  ["Regions", "Place replicas around the world", ["geo-replication"]],
+  ["Elections", "Election timeouts and the heartbeat interval", ["failover"], "elections"],
+  ["Replicas", "The size of the cluster", ["replication factor", "node", "server"], "noPuzzle", "newRun"],
+  ["Dataset", "The items that the cluster stores", ["products", "colours"], "noPuzzle", "newRun"],
+  ["Regions", "Place replicas around the world", ["geo-replication"], "regions"],
   ["Duplication", "The share of messages that arrive twice", ["duplicate packets"]],
   ["Reordering", "The share of messages that arrive out of order", ["packets"]],
   ["Link settings", "Latency and loss for a single link", ["asymmetric"]],
   ["Workload", "Writes, reads and searches per second", ["load", "rate", "throughput"], "noPuzzle"],
   ["Processing time", "How long a replica takes to process an operation", ["CPU"]],
   ["Disk sync", "How long a disk takes to make a write durable", ["fsync"]],
-  ["Retries", "Further attempts after a read or search times out", ["overload", "attempts"], "unsharded", "led"],
-  [
-    "Retry backoff",
-    "How long a client waits before it tries again",
-    ["overload", "exponential backoff"],
-    "unsharded",
-    "led",
-  ],
-  ["Retry budget", "Stop retrying while many requests time out", ["overload", "throttling"], "unsharded", "led"],
-  ["Load balancing", "How clients spread reads over the replicas", ["overload", "round robin"], "unsharded", "led"],
-  ["Queue timeout", "Drop reads that have waited too long", ["overload", "load shedding"], "unsharded", "led"],
-  ["Queue priority", "Let heartbeats and writes overtake reads", ["overload", "FIFO"], "unsharded", "led"],
-  ["Quorum reads wait", "Wait for the newest entry in the read quorum", [], "led"],
-  ["Allow degraded mode", "Stop waiting for an unresponsive replica", ["semi-synchronous"], "led"],
-  ["Conflict rule", "Which concurrent write wins", ["last write wins", "LWW"], "leaderless"],
-  ["Read repair", "Update stale replicas during reads", ["eventual consistency"], "leaderless"],
-  ["Read before writing", "Fetch an item’s version before changing it", [], "leaderless"],
-  ["Hinted handoff", "Keep writes for unreachable replicas", ["hints"], "leaderless"],
-  ["Anti-entropy", "Compare and repair replicas in the background", ["eventual consistency"], "leaderless"],
-  ["Confirm search results", "Check each result with other replicas", [], "leaderless"],
-  ["Tombstone lifetime", "How long deletes are remembered", ["grace period"], "leaderless"],
+  ["Retries", "Further attempts after a read or search times out", ["overload", "attempts"], "overload"],
+  ["Retry backoff", "How long a client waits before it tries again", ["overload", "exponential backoff"], "overload"],
+  ["Retry budget", "Stop retrying while many requests time out", ["overload", "throttling"], "overload"],
+  ["Load balancing", "How clients spread reads over the replicas", ["overload", "round robin"], "overload"],
+  ["Queue timeout", "Drop reads that have waited too long", ["overload", "load shedding"], "overload"],
+  ["Queue priority", "Let heartbeats and writes overtake reads", ["overload", "FIFO"], "overload"],
+  ["Quorum reads wait", "Wait for the newest entry in the read quorum", [], "readPolicy"],
+  ["Allow degraded mode", "Stop waiting for an unresponsive replica", ["semi-synchronous"], "degradedMode"],
+  ["Conflict rule", "Which concurrent write wins", ["last write wins", "LWW"], "leaderlessSettings"],
+  ["Read repair", "Update stale replicas during reads", ["eventual consistency"], "leaderlessSettings"],
+  ["Read before writing", "Fetch an item’s version before changing it", [], "leaderlessSettings"],
+  ["Hinted handoff", "Keep writes for unreachable replicas", ["hints"], "leaderlessSettings"],
+  ["Anti-entropy", "Compare and repair replicas in the background", ["eventual consistency"], "leaderlessSettings"],
+  ["Confirm search results", "Check each result with other replicas", [], "leaderlessSettings"],
+  ["Tombstone lifetime", "How long deletes are remembered", ["grace period"], "leaderlessSettings"],
   ["Search index", "Exact or approximate search", ["HNSW", "recall", "efConstruction"]],
-  ["Embedding model", "Migrate to another model", ["re-embedding"]],
-  ["Membership changes", "How membership changes are made", ["joint consensus", "learners"], "led", "unsharded"],
+  ["Embedding model", "Migrate to another model", ["re-embedding"], "reembedding"],
+  [
+    "Membership changes",
+    "How membership changes are made",
+    ["joint consensus", "learners"],
+    "manualMembership",
+    "membershipRules",
+  ],
   ...RULE_NOTES.map(([rule, note]): Setting => {
-    const needs: readonly Requirement[] = HAS_RULE.leaderless(rule) ? [] : ["led"];
     // Without the switch beside it, a note that starts with "On:" would read as the current value.
     const description = note.replace(/^(On|Off):/, (prefix) => `When ${prefix.toLowerCase()}`);
-    return [capitalize(RAFT_RULE_LABELS[rule]), description, ["safety rule", ...(RULE_SYNONYMS[rule] ?? [])], ...needs];
+    return [
+      capitalize(RAFT_RULE_LABELS[rule]),
+      description,
+      ["safety rule", ...(RULE_SYNONYMS[rule] ?? [])],
+      featureOfRule(rule),
+    ];
   }),
 ];
 
 function getUnavailableReason(needs: readonly Requirement[], state: ViewState): string | undefined {
   if (state.config === undefined) return UNAVAILABLE.noRun;
   if (needs.includes("noPuzzle") && isPuzzleOpen(state)) return UNAVAILABLE.puzzle;
-  if (needs.includes("unsharded") && state.sharded !== undefined) return UNAVAILABLE.sharded;
-  const kind = selectClusterKind(state);
-  if (needs.includes("leaderless") && kind === "led") return UNAVAILABLE.needsLeaderless;
-  if (needs.includes("led") && kind === "leaderless") return "Switch to a mode with a leader first.";
+  const missing = needs.filter((need) => need !== "noPuzzle").find((feature) => !selectSupports(state, feature));
+  if (missing !== undefined) return selectUnsupportedReason(state, missing);
   if (hasPresenterControls(state)) return UNAVAILABLE.presenting;
   return isShardOverview(state) ? UNAVAILABLE.shardOverview : undefined;
 }

@@ -1,4 +1,5 @@
 /** Lets the user change a replica's distance from the others, and so its latency, by dragging it or from its menu. */
+
 import type { ReplicaId } from "../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../base/units.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
@@ -9,6 +10,7 @@ import {
   latencyToNearestReplica,
   type ReplicaDrag,
 } from "../../layout/replicaDistances.ts";
+import { selectUnsupportedReason } from "../../store/featureSupport.ts";
 import { describeDuration } from "../../store/format.ts";
 import { getLessonPauseReason, isAwaitingGuess } from "../../store/lessonProgress.ts";
 import { filterVoters } from "../../store/membershipView.ts";
@@ -21,9 +23,10 @@ import type { AppServices } from "../hooks/appContext.ts";
 import { commandMenuEntry, type MenuGroup } from "./menuEntry.ts";
 
 /** Explains why this run's replicas cannot be moved. Undefined if they can. */
-function immovableReason({ sharded, config }: ViewState): string | undefined {
-  if (sharded !== undefined) return "Machines in a sharded cluster cannot be moved.";
-  return config?.cluster.regions.length
+function immovableReason(state: ViewState): string | undefined {
+  const unsupported = selectUnsupportedReason(state, "distance");
+  if (unsupported !== undefined) return unsupported;
+  return state.config?.cluster.regions.length
     ? "These replicas are in regions. Change their latencies in Settings."
     : undefined;
 }

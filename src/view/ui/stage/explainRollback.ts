@@ -2,9 +2,11 @@
  * Builds the "why?" query for acknowledged writes that a replica will roll back. Before the loss is recorded, it asks
  * why the current leader lacks the last such write. Afterwards, it asks why that write was lost.
  */
+
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { WhyQuestion } from "../../../model/protocol/chronicle.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
+import { selectSupports } from "../../store/featureSupport.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { findLiveLeader } from "../draw/replicaViewModel.ts";
 import type { MenuEntry } from "./menuEntry.ts";
@@ -38,6 +40,6 @@ export function explainRollbackEntries(
 ): readonly MenuEntry[] {
   const count = state.replicas.find((replica) => replica.replicaId === replicaId)?.doomedCount ?? 0;
   const asked = frame === undefined || count === 0 ? undefined : buildRollbackQuery(replicaId, state, frame);
-  if (asked === undefined) return [];
+  if (asked === undefined || !selectSupports(state, "spacetime")) return [];
   return [{ id: "why", name: "Explain the rollback", perform: ({ store }) => store.getState().askWhy(asked) }];
 }

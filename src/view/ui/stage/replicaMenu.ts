@@ -8,6 +8,7 @@ import { buildReplicaMembershipItems } from "../../controllers/membershipMenu.ts
 import { replayWithLeader } from "../../controllers/runLifecycle.ts";
 import { canShowStorefront, openSearch, openStorefrontForReplica } from "../../controllers/storefront.ts";
 import { type ClusterKindText, selectClusterKindText } from "../../store/clusterKindText.ts";
+import { selectSupports } from "../../store/featureSupport.ts";
 import { isVotingMember } from "../../store/membershipView.ts";
 import type { ReplicaSummary, ViewState } from "../../store/viewStore.ts";
 import { distanceMenuEntries } from "./distanceControls.ts";
@@ -144,9 +145,10 @@ export function clockEntries(replicaId: ReplicaId): readonly MenuEntry[] {
  * Entries that make a replica the leader: by a transfer from the current leader, without an election (which can result
  * in two leaders), or from the beginning of the run.
  */
-function leadershipEntries(replica: ReplicaSummary, { config, replicas, group }: ViewState): MenuGroup {
+function leadershipEntries(replica: ReplicaSummary, state: ViewState): MenuGroup {
+  const { config, replicas, group } = state;
   const { replicaId, alive, role } = replica;
-  if (!alive || !isVotingMember(replica) || role === "leader" || role === "peer") return [];
+  if (!alive || !isVotingMember(replica) || role === "leader" || !selectSupports(state, "leaderChange")) return [];
   const promoting = commandMenuEntry("promote", "Force promotion", { kind: "promote", replicaId });
   const handing = commandMenuEntry("transfer", "Transfer here", { kind: "transfer", replicaId });
   const now = replicas.some((other) => other.alive && other.role === "leader") ? [handing, promoting] : [promoting];

@@ -1,11 +1,14 @@
 /** The timeline's menu for showing or hiding lanes, and for viewing or exporting their values. */
+
 import { Menu } from "@base-ui/react/menu";
 import { useStore } from "zustand";
 import { AVAILABLE_LANES, type LaneName } from "../../layout/timelineRows.ts";
 import { selectClusterKind } from "../../store/clusterKind.ts";
+import { MenuItemLabel } from "../controls/MenuItemLabel.tsx";
 import type { PopupProps } from "../controls/PopupButton.tsx";
 import { CheckItem, PopupMenu } from "../controls/PopupMenu.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
+import { useUnsupportedReason } from "../hooks/useUnsupportedReason.ts";
 import { axisKindOf } from "./axisKinds.ts";
 import type { AxisStore } from "./axisStore.ts";
 import { saveSeries } from "./metricsExport.ts";
@@ -25,6 +28,7 @@ export default function LaneMenu({ axis, ...props }: PopupProps & { readonly axi
   const { wholeQueue } = useView(axisKindOf);
   const kind = useView(selectClusterKind);
   const lanes = useStore(axis, (state) => state.lanes[kind]);
+  const whyNoTable = useUnsupportedReason("valueTable");
   const { showLane } = axis.getState();
   return (
     <PopupMenu {...props}>
@@ -37,8 +41,12 @@ export default function LaneMenu({ axis, ...props }: PopupProps & { readonly axi
         ))}
       </Menu.Group>
       <Menu.Separator className="menu-line" />
-      <Menu.Item className="menu-item" onClick={() => openDialog({ kind: "values" })}>
-        Values as a table…
+      <Menu.Item
+        className="menu-item"
+        disabled={whyNoTable !== undefined}
+        onClick={() => openDialog({ kind: "values" })}
+      >
+        <MenuItemLabel name="Values as a table…" note={whyNoTable} />
       </Menu.Item>
       <Menu.Item className="menu-item" onClick={() => saveSeries(store.getState(), "csv")}>
         Export as CSV

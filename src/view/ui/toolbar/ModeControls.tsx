@@ -1,4 +1,5 @@
 /** Controls for the replication mode, write quorum (W), read quorum (R) and replica count (N), with their warnings. */
+
 import { Minus, Plus, TriangleAlert } from "lucide-react";
 import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type ReplicationMode } from "../../../model/protocol/config.ts";
 import { replicasToAcknowledge, waitsForR, waitsForW } from "../../../model/protocol/effectiveConfig.ts";
@@ -11,6 +12,7 @@ import { ariaButtonProps } from "../controls/ariaButtonProps.ts";
 import { type SegmentedChoice, SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { Tooltip } from "../controls/Tooltip.tsx";
 import { useServices } from "../hooks/appContext.ts";
+import { useUnsupportedReason } from "../hooks/useUnsupportedReason.ts";
 
 const MODES: readonly SegmentedChoice<ReplicationMode>[] = [
   { value: "asynchronous", label: "Async", tail: "hronous" },
@@ -107,9 +109,12 @@ function formatAnswerCount(readQuorum: number): string {
 /** The selector for N. A dialog then asks whether the change applies from now or from the start of the run. */
 function ReplicaCount({ replicaCount }: Pick<ClusterConfig, "replicaCount">) {
   const services = useServices();
+  const unsupported = useUnsupportedReason("newRun");
   return (
     <span className="row">
-      <Tooltip text="N: the number of replicas. You can change it from now on, or from the start of the run.">
+      <Tooltip
+        text={`N: the number of replicas. ${unsupported ?? "You can change it from now on, or from the start of the run."}`}
+      >
         <button type="button" className="tip-sign" aria-label="What N means">
           N
         </button>
@@ -117,6 +122,8 @@ function ReplicaCount({ replicaCount }: Pick<ClusterConfig, "replicaCount">) {
       <select
         className="field-input bar-count"
         aria-label="N, replicas"
+        disabled={unsupported !== undefined}
+        title={unsupported}
         value={replicaCount}
         onChange={({ target }) => void proposeNewRun(services, { replicaCount: Number(target.value) })}
       >

@@ -3,6 +3,7 @@
 import { Popover } from "@base-ui/react/popover";
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useEffectEvent, useRef } from "react";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
+import type { ClusterSession } from "../../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../model/protocol/shards.ts";
 import { resetWhatIfValues } from "../../controllers/closePreview.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
@@ -10,13 +11,18 @@ import { setReplicationMode } from "../../controllers/replicationMode.ts";
 import { disableSharding, toggleSharding } from "../../controllers/shardSettings.ts";
 import { describeReplicationMode, MODE_DISPLAY_ORDER } from "../../narration/replicationModeText.ts";
 import { MODE_TITLES } from "../../store/clusterKind.ts";
+import { selectSupports } from "../../store/featureSupport.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
+import { getShardingBlocker } from "../../store/shardConversion.ts";
 import { actionById } from "../actions/actions.ts";
 import type { ActionId } from "../actions/actionTypes.ts";
 import { performAction } from "../actions/performAction.ts";
+import { ariaButtonProps } from "../controls/ariaButtonProps.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import type { PopupProps } from "../controls/PopupButton.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
+import { useRunQuery } from "../hooks/useRunQuery.ts";
+import { useUnsupportedReason } from "../hooks/useUnsupportedReason.ts";
 import { ModeSelector, QuorumSteppers, QuorumWarningList } from "./ModeControls.tsx";
 import { dotsWidth, ModeDots } from "./ModeDots.tsx";
 import { ShardOptions } from "./ShardOptions.tsx";
@@ -53,12 +59,14 @@ interface ChoiceProps {
   readonly words: string;
   readonly digit: number;
   readonly isChosen: boolean;
+  /** Why the option cannot be chosen. The reason replaces `words`. */
+  readonly unavailable?: string | undefined;
   readonly onChoose: () => void;
   readonly children: ReactNode;
 }
 
 /** One option in the list, with its icon and digit shortcut. */
-function Choice({ ref, name, words, digit, isChosen, onChoose, children }: ChoiceProps) {
+function Choice({ ref, name, words, digit, isChosen, unavailable, onChoose, children }: ChoiceProps) {
   return (
     <li>
       <button
@@ -66,12 +74,12 @@ function Choice({ ref, name, words, digit, isChosen, onChoose, children }: Choic
         type="button"
         className="mode-choice inverts row gap-4 wide round pad-y-2 pad-x-4"
         aria-pressed={isChosen}
-        onClick={onChoose}
+        {...ariaButtonProps(unavailable === undefined, onChoose)}
       >
         {children}
         <span className="grow">
           <strong className="large bold block">{name}</strong>
-          <span className="mode-choice-words">{words}</span>
+          <span className="mode-choice-words">{unavailable ?? words}</span>
         </span>
         <kbd className="medium">{digit}</kbd>
       </button>
@@ -79,10 +87,22 @@ function Choice({ ref, name, words, digit, isChosen, onChoose, children }: Choic
   );
 }
 
+/** Sharding replays the run, so it depends on the initial settings, which a frame does not have. */
+async function queryShardingBlocker(session: ClusterSession): Promise<string | undefined> {
+  return getShardingBlocker((await session.inputs()).inputs);
+}
+
+function ShardedChoice(props: ChoiceProps) {
+  const { answer } = useRunQuery(queryShardingBlocker);
+  return <Choice {...props} unavailable={answer} />;
+}
+
 export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps) {
   const services = useServices();
   const cluster = useView((state) => state.config?.cluster);
   const shards = useView((state) => state.sharded?.config);
+  const canCompare = useView((state) => selectSupports(state, "comparison"));
+  const whyFixedSize = useUnsupportedReason("newRun");
   const chosen = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);
@@ -145,7 +165,7 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
                   <ModeDots cluster={{ ...cluster, mode: kind }} />
                 </Choice>
               ))}
-              <Choice
+              <ShardedChoice
                 ref={shards === undefined ? undefined : chosen}
                 name="Sharded cluster"
                 words={describeShards(shards)}
@@ -154,7 +174,7 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
                 onChoose={chooseShards}
               >
                 <ShardsIcon width={dotsWidth(cluster)} />
-              </Choice>
+              </ShardedChoice>
             </ul>
             {shards === undefined ? null : (
               <div className="mode-shards row wrap pad-y-2 pad-x-4">
@@ -166,11 +186,12 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
             <div className="row gap-4 wrap line-above pad-y-2 pad-x-4">
               <QuorumSteppers cluster={cluster} />
             </div>
+            {whyFixedSize === undefined ? null : <p className="note pad-x-4">{whyFixedSize}</p>}
             <div className="mode-warnings raised pad-x-4">
               <QuorumWarningList cluster={cluster} />
             </div>
             <div className="row gap-4 wrap pad-y-2 pad-x-4">
-              {shards === undefined ? <LinkButton onPress={() => open("compare")}>Compare modes</LinkButton> : null}
+              {canCompare ? <LinkButton onPress={() => open("compare")}>Compare modes</LinkButton> : null}
               <LinkButton onPress={() => open("databases")}>Equivalent database settings</LinkButton>
               <LinkButton onPress={() => open("worth")}>Benefit of sharding</LinkButton>
             </div>

@@ -1,8 +1,8 @@
 /** The replicas' products, and the writes and backups. It shows why replication is not a backup. */
+
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { narrateBackups } from "../../../narration/backupStories.ts";
 import { DEFAULT_CATEGORY } from "../../../narration/restoreText.ts";
-import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import { getSceneQuestion, isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import { isPuzzleOpen } from "../../../store/puzzle.ts";
@@ -11,6 +11,7 @@ import { isEmbedded } from "../../browser/embedUrl.ts";
 import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
 import { useView } from "../../hooks/appContext.ts";
 import { useRunQuery } from "../../hooks/useRunQuery.ts";
+import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 import { SandboxStory } from "../parts/SandboxStory.ts";
 import { BackupStory, UnsupportedStory } from "./BackupStory.tsx";
 import { ReplicaItems } from "./ReplicaItems.tsx";
@@ -78,13 +79,13 @@ function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
 }
 
 export default function BackupsDiagram() {
-  const isSupported = useView((state) => state.sharded === undefined && selectClusterKind(state) === "led");
+  const unsupported = useUnsupportedReason("backups");
   const hasStory = useView(hasDiagramStory) && !isEmbedded();
-  if (isSupported) return <RecordedBackups hasStory={hasStory} />;
+  if (unsupported === undefined) return <RecordedBackups hasStory={hasStory} />;
   return (
     <>
       <DiagramFrame name={NAME} title={NAME}>
-        <p role="status">Backups are simulated only in a cluster with a leader and without shards.</p>
+        <p role="status">{unsupported}</p>
       </DiagramFrame>
       {hasStory ? <UnsupportedStory /> : null}
     </>

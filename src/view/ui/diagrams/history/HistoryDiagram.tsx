@@ -1,14 +1,15 @@
 /** The history of one product, in a lesson or in the free run. It shows what linearizability means. */
+
 import { useCallback, useEffect, useState } from "react";
 import type { Item } from "../../../../model/protocol/item.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { getHistoryUnavailableReason } from "../../../store/historyAvailability.ts";
 import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
 import { useRunQuery } from "../../hooks/useRunQuery.ts";
+import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 import { HistoryControls } from "./HistoryControls.tsx";
 import { HistoryExercise } from "./HistoryExercise.tsx";
 import { hidesDots, PlainHistory } from "./PlainHistory.tsx";
@@ -77,7 +78,7 @@ function FreeHistory() {
 }
 
 export default function HistoryDiagram() {
-  const unavailable = useView(getHistoryUnavailableReason);
+  const unavailable = useUnsupportedReason("history");
   const dataset = useView(({ config }) => JSON.stringify(config?.workload.dataset));
   const sceneItem = useView((state) => {
     const lesson = selectLessonProgress(state);

@@ -1,15 +1,14 @@
 /** The replicas' queues and the chart of the load. It shows how retries keep a cluster overloaded. */
 
-import { OVERLOAD_UNSUPPORTED } from "../../../../model/protocol/overload.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
 import { describeClientLimit } from "../../../narration/overloadStories.ts";
-import { selectClusterKind } from "../../../store/clusterKind.ts";
 import { hasDiagramStory } from "../../../store/diagramStory.ts";
 import { isExploringLesson } from "../../../store/lessonProgress.ts";
 import { isEmbedded } from "../../browser/embedUrl.ts";
 import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
 import { useView } from "../../hooks/appContext.ts";
 import { useRunQuery } from "../../hooks/useRunQuery.ts";
+import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 import { LoadChart } from "./LoadChart.tsx";
 import { OverloadSandboxStory, OverloadStory, UnsupportedStory } from "./OverloadStory.tsx";
 import { ReplicaQueues } from "./ReplicaQueues.tsx";
@@ -48,13 +47,13 @@ function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
 }
 
 export default function LoadDiagram() {
-  const isSupported = useView((state) => state.sharded === undefined && selectClusterKind(state) === "led");
+  const unsupported = useUnsupportedReason("overload");
   const hasStory = useView(hasDiagramStory) && !isEmbedded();
-  if (isSupported) return <MeasuredLoad hasStory={hasStory} />;
+  if (unsupported === undefined) return <MeasuredLoad hasStory={hasStory} />;
   return (
     <>
       <DiagramFrame name={NAME} title={NAME}>
-        <p role="status">{OVERLOAD_UNSUPPORTED}</p>
+        <p role="status">{unsupported}</p>
       </DiagramFrame>
       {hasStory ? <UnsupportedStory /> : null}
     </>

@@ -1,4 +1,5 @@
 /** Settings for migrating clients to a second embedding model, all at once or region by region. */
+
 import { type ClientId, clientIds, nameOf } from "../../../../base/ids.ts";
 import type { RunConfig } from "../../../../model/protocol/config.ts";
 import type { EmbeddingFrame } from "../../../../model/protocol/frame.ts";
@@ -8,6 +9,7 @@ import { formatList, plural } from "../../../store/format.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
+import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 
 /** Target time for re-embedding every item, in virtual seconds. */
 const REEMBED_SECONDS = 10;
@@ -67,6 +69,13 @@ export function EmbeddingSection({ config }: { readonly config: RunConfig }) {
   const embedding = useView((state) => state.embedding);
   const clients = useView((state) => state.clients);
   const items = useView((state) => Math.max(0, ...state.replicas.map(({ vectorCount }) => vectorCount)));
+  const unsupported = useUnsupportedReason("reembedding");
+  if (unsupported !== undefined)
+    return (
+      <Section title="Embedding model">
+        <p className="note">{unsupported}</p>
+      </Section>
+    );
   const homes = new Map(clients.map(({ clientId, home }) => [clientId, home]));
   const perSecond = Math.min(1_000, Math.max(1, Math.round(items / REEMBED_SECONDS)));
   const { dataset, embedding: beganWith } = config.workload;

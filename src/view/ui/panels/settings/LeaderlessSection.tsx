@@ -2,6 +2,7 @@
  * Settings for a leaderless cluster: conflict resolution, read repair, hinted handoff and anti-entropy, each with its
  * trade-off.
  */
+
 import { seconds, toSeconds } from "../../../../base/units.ts";
 import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config.ts";
 import { leaderlessConfigOf } from "../../../../model/protocol/effectiveConfig.ts";
@@ -10,6 +11,7 @@ import { inSeconds, LIMITS } from "../../../../model/protocol/limits.ts";
 import { changeConfig } from "../../../controllers/dispatchCommand.ts";
 import { CONFLICT_RULE_TEXT } from "../../../narration/leaderlessSettingsText.ts";
 import { Button } from "../../controls/Button.tsx";
+import { FeatureFields } from "../../controls/FeatureFields.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
@@ -115,7 +117,9 @@ export function LeaderlessSection({ config }: { readonly config: RunConfig }) {
         onChoose={(conflictRule) => set({ conflictRule })}
       />
       <p className="note">{RULE_COSTS[settings.conflictRule]}</p>
-      <Button onClick={() => showPicture("rules")}>Conflict resolution…</Button>
+      <FeatureFields feature="conflictView">
+        <Button onClick={() => showPicture("rules")}>Conflict resolution…</Button>
+      </FeatureFields>
       <SelectField
         label="Read repair"
         value={settings.readRepair}

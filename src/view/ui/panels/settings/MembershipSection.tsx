@@ -1,9 +1,11 @@
 /** Settings for membership changes in a leader-based cluster without shards. */
+
 import { useShallow } from "zustand/react/shallow";
 import { nameOf } from "../../../../base/ids.ts";
-import { type ClusterConfig, kindOfCluster } from "../../../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../../../model/protocol/config.ts";
 import type { ConfigTakesEffect, MembershipChange } from "../../../../model/protocol/membership.ts";
 import { changeConfig, dispatchCommand } from "../../../controllers/dispatchCommand.ts";
+import { selectSupports } from "../../../store/featureSupport.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
@@ -96,8 +98,10 @@ export function MembershipSection({ cluster }: { readonly cluster: ClusterConfig
       replicas.flatMap((one) => (one.membership === "removed" && !one.alive ? [one.replicaId] : [])),
     ),
   );
-  const isOneLedGroup = useView(({ sharded }) => sharded === undefined) && kindOfCluster(cluster) === "led";
-  if (!isOneLedGroup) return null;
+  const hasRules = useView(
+    (state) => selectSupports(state, "manualMembership") && selectSupports(state, "membershipRules"),
+  );
+  if (!hasRules) return null;
   return (
     <Section title="Membership">
       <MemberRules cluster={cluster} />

@@ -1,13 +1,14 @@
 /** Settings for how clients and replicas behave under overload. */
-import { kindOfCluster, type RunConfig } from "../../../../model/protocol/config.ts";
-import { OVERLOAD_UNSUPPORTED } from "../../../../model/protocol/overload.ts";
+
+import type { RunConfig } from "../../../../model/protocol/config.ts";
 import { changeRetries } from "../../../controllers/changeRetries.ts";
 import { changeConfig, dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { describeDuration } from "../../../store/format.ts";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
-import { useServices, useView } from "../../hooks/appContext.ts";
+import { useServices } from "../../hooks/appContext.ts";
+import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import {
   BACKOFF_SETTING,
@@ -71,16 +72,8 @@ function QueueFields({ config }: { readonly config: RunConfig }) {
   );
 }
 
-function explainUnavailable({ cluster }: RunConfig, isSharded: boolean): string | undefined {
-  if (isSharded) return `${OVERLOAD_UNSUPPORTED} A sharded cluster has its own routing and queues.`;
-  if (kindOfCluster(cluster) === "leaderless")
-    return `${OVERLOAD_UNSUPPORTED} Without a leader, every search goes to all replicas.`;
-  return undefined;
-}
-
 export function OverloadSection({ config }: { readonly config: RunConfig }) {
-  const isSharded = useView((state) => state.sharded !== undefined);
-  const unavailable = explainUnavailable(config, isSharded);
+  const unavailable = useUnsupportedReason("overload");
   return (
     <Section title="Retries and queues">
       {unavailable === undefined ? (

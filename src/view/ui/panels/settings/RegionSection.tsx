@@ -1,10 +1,12 @@
 /** Lists the regions and their replicas, with buttons that transfer leadership to another region. */
+
 import { Globe } from "lucide-react";
 import { nameOf, type ReplicaId } from "../../../../base/ids.ts";
 import type { ClusterConfig } from "../../../../model/protocol/config.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { formatList } from "../../../store/format.ts";
 import { Button } from "../../controls/Button.tsx";
+import { FeatureFields } from "../../controls/FeatureFields.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
 
@@ -50,10 +52,12 @@ export function RegionSection({ cluster: { regions } }: { readonly cluster: Clus
           ))}
         </ul>
       )}
-      <Button onClick={() => openDialog({ kind: "regions" })}>
-        <Globe size={16} aria-hidden="true" />
-        Set up regions…
-      </Button>
+      <FeatureFields feature="regions">
+        <Button onClick={() => openDialog({ kind: "regions" })}>
+          <Globe size={16} aria-hidden="true" />
+          Set up regions…
+        </Button>
+      </FeatureFields>
     </Section>
   );
 }

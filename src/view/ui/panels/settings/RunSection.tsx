@@ -1,12 +1,15 @@
 /** Settings that start a new run after a confirmation: replica count, data set and seed. */
+
 import { FileUp } from "lucide-react";
 import { type FormEvent, useEffect, useState } from "react";
 import { kindOfCluster, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../../model/protocol/config.ts";
 import { type BuiltInDataset, type DatasetName, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { proposeNewRun, redoRun, undoRun } from "../../../controllers/runLifecycle.ts";
 import { CLUSTER_KIND_TEXT } from "../../../store/clusterKindText.ts";
+import { selectSupports } from "../../../store/featureSupport.ts";
 import { ariaButtonProps } from "../../controls/ariaButtonProps.ts";
 import { Button } from "../../controls/Button.tsx";
+import { FeatureFields } from "../../controls/FeatureFields.tsx";
 import { InputField } from "../../controls/InputField.tsx";
 import { parseSeed } from "../../controls/parseNumber.ts";
 import { Section } from "../../controls/Section.tsx";
@@ -24,22 +27,15 @@ const builtIn: readonly { readonly value: BuiltInDataset | typeof OWN; readonly 
 
 function DatasetField({ dataset }: { readonly dataset: DatasetName }) {
   const services = useServices();
-  const openDialog = useView((state) => state.openDialog);
   const own = isImportedDataset(dataset) ? [{ value: OWN, label: dataset.file } as const] : [];
   return (
-    <>
-      <SelectField
-        label="Dataset"
-        row
-        value={isImportedDataset(dataset) ? OWN : dataset}
-        choices={[...builtIn, ...own]}
-        onChoose={(chosen) => chosen === OWN || void proposeNewRun(services, { dataset: chosen })}
-      />
-      <Button onClick={() => openDialog({ kind: "load" })}>
-        <FileUp size={16} aria-hidden="true" />
-        Import vectors…
-      </Button>
-    </>
+    <SelectField
+      label="Dataset"
+      row
+      value={isImportedDataset(dataset) ? OWN : dataset}
+      choices={[...builtIn, ...own]}
+      onChoose={(chosen) => chosen === OWN || void proposeNewRun(services, { dataset: chosen })}
+    />
   );
 }
 
@@ -63,24 +59,35 @@ export function SeedForm({ seed, onSeed }: { readonly seed: number; readonly onS
 
 export function RunSection({ config }: { readonly config: RunConfig }) {
   const services = useServices();
+  const openDialog = useView((state) => state.openDialog);
   const canUndo = useView((state) => state.undoRuns.length > 0);
   const canRedo = useView((state) => state.redoRuns.length > 0);
+  const canChange = useView((state) => selectSupports(state, "newRun"));
   const { replicaCount } = config.cluster;
   return (
     <Section title="Run">
-      <SelectField
-        label="Replicas"
-        row
-        value={String(replicaCount)}
-        choices={counts.map(String)}
-        onChoose={(count) => void proposeNewRun(services, { replicaCount: Number(count) })}
-      />
-      <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(replicaCount)}</p>
-      <DatasetField dataset={config.workload.dataset} />
-      <SeedForm seed={config.seed} onSeed={(seed) => void proposeNewRun(services, { seed })} />
-      <p className="note">
-        Changing any of these starts a new run, and Undo restores this one. You can also add or remove replicas mid-run.
-      </p>
+      <FeatureFields feature="newRun">
+        <SelectField
+          label="Replicas"
+          row
+          value={String(replicaCount)}
+          choices={counts.map(String)}
+          onChoose={(count) => void proposeNewRun(services, { replicaCount: Number(count) })}
+        />
+        <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(replicaCount)}</p>
+        <SeedForm seed={config.seed} onSeed={(seed) => void proposeNewRun(services, { seed })} />
+        <DatasetField dataset={config.workload.dataset} />
+      </FeatureFields>
+      <Button onClick={() => openDialog({ kind: "load" })}>
+        <FileUp size={16} aria-hidden="true" />
+        Import vectors…
+      </Button>
+      {canChange ? (
+        <p className="note">
+          Changing any of these starts a new run, and Undo restores this one. You can also add or remove replicas
+          mid-run.
+        </p>
+      ) : null}
       {canUndo || canRedo ? (
         <div className="buttons">
           <Button {...ariaButtonProps(canUndo, () => void undoRun(services))}>Undo</Button>

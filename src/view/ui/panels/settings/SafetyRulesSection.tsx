@@ -1,18 +1,15 @@
 /** Switches for Raft's safety rules, so that the user can see what breaks without each one. */
-import {
-  type ClusterConfig,
-  DEFAULT_RULES,
-  kindOfCluster,
-  type Rules,
-  TUTORIAL_RULES,
-} from "../../../../model/protocol/config.ts";
-import { HAS_RULE } from "../../../../model/protocol/safetyRules.ts";
+
+import { useShallow } from "zustand/react/shallow";
+import { featureOfRule } from "../../../../model/protocol/commandFeatures.ts";
+import { type ClusterConfig, DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../../../model/protocol/config.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { RAFT_RULE_LABELS } from "../../../narration/commandText.ts";
+import { selectSupports } from "../../../store/featureSupport.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
-import { useServices } from "../../hooks/appContext.ts";
+import { useServices, useView } from "../../hooks/appContext.ts";
 
 export type RuleNotes = readonly (readonly [rule: keyof Rules, note: string])[];
 
@@ -52,7 +49,9 @@ export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; read
 export function SafetyRulesSection({ cluster }: { readonly cluster: ClusterConfig }) {
   const services = useServices();
   const { rules } = cluster;
-  const notes = RULE_NOTES.filter(([rule]) => HAS_RULE[kindOfCluster(cluster)](rule));
+  const notes = useView(
+    useShallow((state) => RULE_NOTES.filter(([rule]) => selectSupports(state, featureOfRule(rule)))),
+  );
   const tutorial = async () => {
     for (const [rule] of RULE_NOTES) {
       if (DEFAULT_RULES[rule] && !TUTORIAL_RULES[rule] && rules[rule])

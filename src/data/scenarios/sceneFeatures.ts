@@ -1,0 +1,36 @@
+/** Checks that a lesson's cluster supports the picture, the measures and the exercise of a scene. */
+
+import { type DiagramName, isDiagramName } from "../../model/protocol/diagrams.ts";
+import type { Feature } from "../../model/protocol/featureTable.ts";
+import { LOG_MEASURES } from "../../model/protocol/lessonScenes.ts";
+import { findFirstProblem, type JsonPath, type ScenarioProblem } from "./scenarioProblem.ts";
+import type { MeasureFile, SceneFile } from "./sceneSchema.ts";
+import { findFeatureProblem, type ScenarioShape } from "./unsupportedFeatures.ts";
+
+/** The ring depends on the placement of the shards, which `validateRingPicture` checks. */
+const FEATURE_OF_DIAGRAM: Readonly<Record<DiagramName, Feature | undefined>> = {
+  history: "history",
+  logs: "logs",
+  load: "overload",
+  backups: "backups",
+  ring: undefined,
+};
+
+export function findSceneFeatureProblem(
+  path: JsonPath,
+  { picture, turn, ask }: SceneFile,
+  measures: readonly (readonly [JsonPath, MeasureFile])[],
+  file: ScenarioShape,
+): ScenarioProblem | undefined {
+  const diagram = picture !== undefined && isDiagramName(picture) ? FEATURE_OF_DIAGRAM[picture] : undefined;
+  const logMeasures = measures.filter(([, { of }]) => LOG_MEASURES.some((name) => name === of));
+  return (
+    (diagram && findFeatureProblem(diagram, file, [...path, "picture"], "Choose another picture.")) ??
+    findFirstProblem(logMeasures, ([where]) =>
+      findFeatureProblem("logs", file, [...where, "of"], "Choose another measure."),
+    ) ??
+    (turn && findFeatureProblem("phoneRuns", file, [...path, "turn"], "Remove the exercise.")) ??
+    (ask?.drag?.picture &&
+      findFeatureProblem("spacetime", file, [...path, "ask", "drag", "picture"], "Remove the picture."))
+  );
+}

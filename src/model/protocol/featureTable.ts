@@ -1,0 +1,238 @@
+/**
+ * Which clusters support which features. Validation, the page's controls and the manual's matrix all follow this table,
+ * through the functions in `features.ts`. A run skips a command that its protocol lacks, so closing such a gap changes
+ * the hash of stored runs that contain the command.
+ */
+import type { Protocol } from "./clusterTraits.ts";
+import type { LeaderlessConfig } from "./leaderless.ts";
+
+/** A cluster supports a feature if both the column of its protocol and the column of its sharding allow it. */
+export type FeatureColumn = Protocol | "unsharded" | "sharded";
+
+/** `true`, the reason for a gap, or a condition. A reason appears both on the page and in errors about files. */
+export type Support =
+  | true
+  | string
+  | { readonly conflictRule: LeaderlessConfig["conflictRule"]; readonly otherwise: string };
+
+/** `title` is the Markdown that names the row in the manual. */
+export type FeatureRow = { readonly title: string } & Readonly<Record<FeatureColumn, Support>>;
+
+export const FEATURES = {
+  elections: {
+    title: "Election timeouts and heartbeats",
+    raft: true,
+    leaderless: "A leaderless cluster has no elections or heartbeats.",
+    unsharded: true,
+    sharded: true,
+  },
+  raftRules: {
+    title: "Raft's safety rules",
+    raft: true,
+    leaderless: "A leaderless cluster does not use this rule.",
+    unsharded: true,
+    sharded: true,
+  },
+  leaderChange: {
+    title: "Leadership transfer and forced promotion",
+    raft: true,
+    leaderless: "A leaderless cluster has no leader to replace.",
+    unsharded: true,
+    sharded: true,
+  },
+  readPolicy: {
+    title: "Read policies",
+    raft: true,
+    leaderless: "A leaderless cluster has no read policy.",
+    unsharded: true,
+    sharded: true,
+  },
+  degradedMode: {
+    title: "Degraded synchronous mode",
+    raft: true,
+    leaderless: "A leaderless cluster has no degraded mode.",
+    unsharded: true,
+    sharded: true,
+  },
+  leaderlessSettings: {
+    title: "Conflict rules, read repair, hinted handoff and anti-entropy",
+    raft: "This setting applies only to leaderless clusters.",
+    leaderless: true,
+    unsharded: true,
+    sharded: true,
+  },
+  overload: {
+    title: "Retries, load balancing, queue options and the load diagram",
+    raft: true,
+    leaderless: "Retries, load balancing and queue options need a leader.",
+    unsharded: true,
+    sharded: "Retries, load balancing and queue options need an unsharded cluster.",
+  },
+  backups: {
+    title: "Backups and restores",
+    raft: true,
+    leaderless: "A leaderless cluster has no log position to back up or restore.",
+    unsharded: true,
+    sharded: "A sharded cluster does not support backups.",
+  },
+  scriptedRead: {
+    title: "Reading a chosen item (`read`)",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "A sharded cluster does not support reads of a chosen item.",
+  },
+  bulkDelete: {
+    title: "Bulk deletes (`deleteCategory`)",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "A sharded cluster does not support bulk deletes.",
+  },
+  reembedding: {
+    title: "Changing the embedding model (`reembed`)",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "A sharded cluster cannot change its embedding model.",
+  },
+  randomFaults: {
+    title: "Random faults",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "A sharded cluster does not support random faults.",
+  },
+  regions: {
+    title: "Regions",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "A sharded cluster does not support regions.",
+  },
+  distance: {
+    title: "Moving a replica away (`distance`)",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "A sharded cluster does not support distant replicas.",
+  },
+  manualMembership: {
+    title: "Adding, removing and replacing replicas",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "A sharded cluster does not support manual membership changes.",
+  },
+  membershipRules: {
+    title: "Joint consensus and the other membership rules",
+    raft: true,
+    leaderless: "A leaderless cluster needs no majority for a membership change.",
+    unsharded: true,
+    sharded: true,
+  },
+  forceNewCluster: {
+    title: "Forcing one replica to continue alone",
+    raft: true,
+    leaderless: "A leaderless cluster needs no majority for a membership change.",
+    unsharded: true,
+    sharded: "A shard cannot be forced to continue with a single replica.",
+  },
+  rollingRestart: {
+    title: "Rolling restarts",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: true,
+  },
+  machines: {
+    title: "Adding and removing machines",
+    raft: true,
+    leaderless: true,
+    unsharded: "Only a sharded cluster has machines.",
+    sharded: true,
+  },
+  searchRouting: {
+    title: "Changing the routing and hedging of searches during a run",
+    raft: true,
+    leaderless: true,
+    unsharded: "This setting can change during a run only in a sharded cluster.",
+    sharded: true,
+  },
+  healing: {
+    title: "Rebuilding lost replicas (`shards.healAfter`)",
+    raft: true,
+    leaderless: "A leaderless cluster does not rebuild lost replicas.",
+    unsharded: "Only a sharded cluster has spare machines for rebuilding replicas.",
+    sharded: true,
+  },
+  history: {
+    title: "History diagram",
+    raft: true,
+    leaderless: {
+      conflictRule: "lastWrite",
+      otherwise:
+        "The history needs last write wins. Under other conflict rules, a read need not return a single written value.",
+    },
+    unsharded: true,
+    sharded: "A sharded cluster does not record product histories.",
+  },
+  logs: {
+    title: "Logs diagram and log measures in lessons",
+    raft: true,
+    leaderless: "A leaderless cluster has no replicated log.",
+    unsharded: true,
+    sharded: "A sharded cluster has a separate log for each shard.",
+  },
+  spacetime: {
+    title: "Space-time diagram and causal explanations",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "A sharded cluster does not record its messages.",
+  },
+  conflictView: {
+    title: "Conflict resolution view",
+    raft: "Only a leaderless cluster has conflicts to resolve.",
+    leaderless: true,
+    unsharded: true,
+    sharded: "The conflict resolution view cannot show a sharded cluster.",
+  },
+  comparison: {
+    title: "Comparison view",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "The page cannot compare sharded clusters.",
+  },
+  valueTable: {
+    title: "Table of the timeline's values",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "The table of values cannot show a sharded cluster.",
+  },
+  newRun: {
+    title: "Changing the replica count, dataset or seed on the page",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "The page cannot change the replica count, dataset or seed of a sharded cluster.",
+  },
+  lessonEditor: {
+    title: "Lesson editor",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "The lesson editor does not support sharded clusters.",
+  },
+  phoneRuns: {
+    title: "Class exercises and the shop on students' phones",
+    raft: true,
+    leaderless: true,
+    unsharded: true,
+    sharded: "Phones cannot simulate a sharded cluster.",
+  },
+} satisfies Readonly<Record<string, FeatureRow>>;
+
+export type Feature = keyof typeof FEATURES;

@@ -1,0 +1,21 @@
+/** Renders the feature table as the manual's matrix. */
+import { FEATURES, type FeatureRow, type Support } from "../../src/model/protocol/featureTable.ts";
+import { formatTable } from "./markdownTable.ts";
+
+function renderCell(...supports: readonly Support[]): string {
+  if (supports.some((support) => typeof support === "string")) return "No";
+  const condition = supports.find((support) => typeof support === "object");
+  return condition === undefined ? "Yes" : `With the conflict rule \`${condition.conflictRule}\``;
+}
+
+export function renderFeatureMatrix(): string {
+  return formatTable(
+    ["Feature", "With a leader", "Leaderless", "Sharded, with leaders", "Sharded, leaderless"],
+    Object.values<FeatureRow>(FEATURES).map(({ title, raft, leaderless, unsharded, sharded }) => [
+      title,
+      ...[unsharded, sharded].flatMap((sharding) =>
+        [raft, leaderless].map((protocol) => renderCell(sharding, protocol)),
+      ),
+    ]),
+  );
+}
