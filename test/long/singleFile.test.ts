@@ -30,7 +30,7 @@ function createReporterScript(address: string): string {
   return `
     setInterval(() => {
       const clock = document.querySelector("[role=timer]")?.textContent ?? "";
-      const replicas = document.querySelectorAll('[aria-label^="server r"]').length;
+      const replicas = document.querySelectorAll('[aria-label^="replica r"]').length;
       const body = JSON.stringify({ seconds: Number.parseFloat(clock), replicas });
       fetch("${address}", { method: "POST", mode: "no-cors", body });
     }, 200);`;
