@@ -1,4 +1,5 @@
 /** The main thread's entry point to the simulation. The event loop runs in one worker and each replica in another. */
+
 import { expose, transfer } from "comlink";
 import { errorMessage } from "../base/formatText.ts";
 import type { HashText } from "../base/hash.ts";
@@ -25,7 +26,7 @@ import { FrameDeltaDecoder } from "./frameDelta.ts";
 import { internEmbeddings } from "./internEmbeddings.ts";
 import type { WorkerPort } from "./portHost.ts";
 import { ReplicaWorkers } from "./replicaWorkers.ts";
-import { RpcConnection, RpcError } from "./rpcConnection.ts";
+import { RPC_ERROR_NAME, RpcConnection, RpcError } from "./rpcConnection.ts";
 import { type ControllableSession, rejectCommand, toCommandOutcome } from "./sessionTypes.ts";
 import type { SimulationApi, SimulationStart } from "./simulationService.ts";
 import { launchWorker, WORKER_RETRY_DELAYS_MS } from "./workerLauncher.ts";
@@ -323,7 +324,7 @@ function toFailureFrame(last: Frame, error: unknown): Frame {
 /** Also checks the name, because an error loses its class when it crosses threads. */
 function isThreadGone(error: unknown): boolean {
   if (error instanceof RpcError) return error.end === "broken";
-  return error instanceof Error && error.name === RpcError.name;
+  return error instanceof Error && error.name === RPC_ERROR_NAME;
 }
 
 /** Opens a run in workers, retrying if they fail to start. Resolves once the run has reached `at`. */

@@ -7,9 +7,12 @@ import { type Endpoint, releaseProxy, wrap } from "comlink";
 
 type DisconnectReason = "broken" | "silent" | "closed";
 
+/** Unlike `RpcError.name`, this name survives minification. */
+export const RPC_ERROR_NAME = "RpcError";
+
 /** The connection ended before the call was answered. */
 export class RpcError extends Error {
-  override readonly name = "RpcError";
+  override readonly name = RPC_ERROR_NAME;
   readonly end: DisconnectReason;
 
   constructor(end: DisconnectReason, message: string) {
