@@ -43,7 +43,10 @@ const CLUSTERS = {
 const LESSON = { question: "Does it work?", minutes: 1, takeHome: "It depends.", tryThis: "Try another cluster." };
 const EXERCISE = {
   task: "Rescue the orders.",
-  actions: [{ say: "Heal", do: [{ do: "heal" }] }, { say: "Restart", do: [{ do: "restartAll" }] }],
+  actions: [
+    { say: "Heal", do: [{ do: "heal" }] },
+    { say: "Restart", do: [{ do: "restartAll" }] },
+  ],
   span: "1s",
   outcomeAfter: "1s",
   measures: [
@@ -181,17 +184,19 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   healing: [healing],
   history: [
     withScene({ picture: "history", item: "p-001" }),
-    onPage("history", async ({ session }) => expect(await session..itemHistory("p-001")).toMatchObject({ id: "p-001" })),
+    onPage("history", async ({ session }) =>
+      expect(await session.ask("itemHistory", "p-001")).toMatchObject({ id: "p-001" }),
+    ),
   ],
   logs: [withScene({ picture: "logs" })],
   spacetime: [
     onPage("spacetime", async ({ session }) => {
-      const { events } = await session..chronicle({ from: ZERO, to: seconds(1), limit: 1_000 });
+      const { events } = await session.ask("chronicle", { from: ZERO, to: seconds(1), limit: 1_000 });
       expect(events).not.toEqual([]);
     }),
   ],
   conflictView: [
-    onPage("rules", async ({ session }) => expect(await session..conflicts({})).toMatchObject({ items: [] })),
+    onPage("rules", async ({ session }) => expect(await session.ask("conflicts", {})).toMatchObject({ items: [] })),
   ],
   comparison: [onPage("compare", showsDialogWith("table"))],
   valueTable: [onPage(({ store }) => store.getState().openDialog({ kind: "values" }), showsDialogWith("table"))],
