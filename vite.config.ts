@@ -2,6 +2,7 @@
 // `--mode long` enables all their cases and adds `sweeps` and `package`. Playwright is configured in
 // test/e2e/playwright.config.ts.
 
+import { existsSync } from "node:fs";
 import react from "@vitejs/plugin-react";
 import { playwright } from "@vitest/browser-playwright";
 import type { Plugin } from "vite";
@@ -10,8 +11,10 @@ import { backdateBuildPlugin } from "./src/build/buildIfStale.ts";
 import { defineChunks } from "./src/build/codeSplitting.ts";
 import { customMediaPlugin } from "./src/build/customMedia.ts";
 import { offlinePlugin } from "./src/build/offline.ts";
-import { phonePagePlugin, trimPhoneWorkerPlugin } from "./src/build/phonePage.ts";
+import { PHONE_WORKER_REPLACEMENTS, phonePagePlugin } from "./src/build/phonePage.ts";
 import { listPreloadFiles, pagePreloadPlugin, workerPreloadPlugin } from "./src/build/preloadPlugins.ts";
+import { replaceModulesPlugin } from "./src/build/replaceModules.ts";
+import { RequiredMatches } from "./src/build/requiredMatches.ts";
 import { singleFilePlugins } from "./src/build/singleFile.ts";
 import { CUSTOM_MEDIA_QUERIES } from "./src/view/ui/browser/breakpoints.ts";
 import { bundledWorker } from "./test/support/bundledWorker.ts";
@@ -173,9 +176,12 @@ const browserTests = {
 const allCases = { REPLICASCOPE_ALL_CASES: "yes" };
 
 /** These install the package, or start browsers of their own. */
-const packageTestFiles = ["package", "singleFile", "engines", "phoneEngines", "jankyMinute"].map(
-  (name) => `test/long/${name}.test.ts`,
-);
+const packageTestFiles = ["package", "singleFile", "engines", "phoneEngines", "jankyMinute"].map((name) => {
+  const file = `test/long/${name}.test.ts`;
+  if (!existsSync(new URL(file, import.meta.url)))
+    throw new Error(`${file} does not exist. Update packageTestFiles in vite.config.ts.`);
+  return file;
+});
 
 const longTests = { environment: "node", env: allCases, testTimeout: 60 * 60_000, hookTimeout: 60 * 60_000 };
 
@@ -218,6 +224,8 @@ const nodeConfig: ViteUserConfig = {
     copyPublicDir: false,
     rolldownOptions: {
       input: { main: "src/cli/main.ts", trialProcess: "src/cli/trialProcess.ts", library: "src/cli/library.ts" },
+      // The command deliberately imports the word vectors statically, although the page imports them lazily.
+      checks: { ineffectiveDynamicImport: false },
       output: {
         banner: ({ name }) => (name === "main" ? "#!/usr/bin/env node" : ""),
         chunkFileNames: "[name]-[hash].js",
@@ -227,15 +235,15 @@ const nodeConfig: ViteUserConfig = {
 };
 
 /** `--mode phone` builds the students' page into the CLI's folder, since only the CLI serves it. */
-const phoneConfig: ViteUserConfig = {
+const createPhoneConfig = (matches: RequiredMatches): ViteUserConfig => ({
   root: "src/phone",
   base: "./",
   publicDir: false,
-  plugins: [customMediaPlugin(CUSTOM_MEDIA_QUERIES), phonePagePlugin],
+  plugins: [customMediaPlugin(CUSTOM_MEDIA_QUERIES), phonePagePlugin, matches.plugin],
   // The model needs a newer browser than the page does, so its syntax is not lowered.
   worker: {
     format: "iife",
-    plugins: () => [trimPhoneWorkerPlugin],
+    plugins: () => [replaceModulesPlugin(matches, PHONE_WORKER_REPLACEMENTS)],
     rolldownOptions: { transform: { target: "es2022" } },
   },
   build: {
@@ -247,30 +255,33 @@ const phoneConfig: ViteUserConfig = {
     // The script is inlined into the HTML, so its relative URLs must resolve from the same folder.
     rolldownOptions: { input: "src/phone/phone.html", output: { entryFileNames: "[name].js" } },
   },
-};
+});
 
-const createAppConfig = (mode: string): ViteUserConfig => ({
+const createAppConfig = (mode: string, matches: RequiredMatches): ViteUserConfig => ({
   // Relative URLs let dist/ be hosted under any path.
   base: "./",
   plugins: [
     react(),
     customMediaPlugin(CUSTOM_MEDIA_QUERIES),
+    matches.plugin,
     ...(mode === "single"
-      ? singleFilePlugins
+      ? singleFilePlugins(matches)
       : [
           strictContentSecurityPolicy,
           previewCacheHeaders,
           previewClassroomHint,
-          pagePreloadPlugin,
+          pagePreloadPlugin(matches),
           offlinePlugin,
           backdateBuildPlugin,
         ]),
   ],
   worker: {
     format: "es",
-    plugins: () => (mode === "single" ? [] : [workerPreloadPlugin]),
+    plugins: () => (mode === "single" ? [] : [workerPreloadPlugin(matches)]),
     rolldownOptions: {
-      output: { codeSplitting: defineChunks("replica", ["run", "/host/simulationService.ts"]) },
+      output: {
+        codeSplitting: mode !== "single" && defineChunks(matches, "replica", ["run", "src/host/simulationService.ts"]),
+      },
     },
   },
   build: {
@@ -281,7 +292,14 @@ const createAppConfig = (mode: string): ViteUserConfig => ({
     modulePreload: { polyfill: false, ...(mode === "single" ? {} : { resolveDependencies: listPreloadFiles }) },
     rolldownOptions: {
       output: {
-        codeSplitting: defineChunks("index", ["page", "/ui/mountPage.tsx"], ["opening", "/ui/share/initialRun.ts"]),
+        codeSplitting:
+          mode !== "single" &&
+          defineChunks(
+            matches,
+            "index",
+            ["page", "src/view/ui/mountPage.tsx"],
+            ["opening", "src/view/ui/share/initialRun.ts"],
+          ),
       },
     },
     // Do not inline assets, because the CSP allows data: URLs only for images.
@@ -303,4 +321,8 @@ const createAppConfig = (mode: string): ViteUserConfig => ({
   },
 });
 
-export default defineConfig(({ mode }) => ({ node: nodeConfig, phone: phoneConfig })[mode] ?? createAppConfig(mode));
+export default defineConfig(({ mode }) => {
+  if (mode === "node") return nodeConfig;
+  const matches = new RequiredMatches();
+  return mode === "phone" ? createPhoneConfig(matches) : createAppConfig(mode, matches);
+});

@@ -1,17 +1,23 @@
 /** Splits the page and worker code into a few chunks, grouped by when they are first needed. */
 import type { Rolldown } from "vite";
+import type { RequiredMatches } from "./requiredMatches.ts";
 
-/** True if `id` is `entry` or one of its transitive static imports. */
+/** Large data tables that are not needed at startup. */
+const TABLES = ["src/data/wordVectors/table.json", "src/view/ui/share/embeddedFont.ts"];
+
+/** True if `id` is the entry module or one of its transitive static imports. */
 function isReachableFrom(
-  entry: string,
+  isEntry: (id: string) => boolean,
   id: string,
   build: Rolldown.ChunkingContext,
   seen: Set<string> = new Set(),
 ): boolean {
-  if (id.endsWith(entry)) return true;
+  if (isEntry(id)) return true;
   if (seen.has(id)) return false;
   seen.add(id);
-  return build.getModuleInfo(id)?.importers.some((importer) => isReachableFrom(entry, importer, build, seen)) ?? false;
+  return (
+    build.getModuleInfo(id)?.importers.some((importer) => isReachableFrom(isEntry, importer, build, seen)) ?? false
+  );
 }
 
 /**
@@ -19,21 +25,23 @@ function isReachableFrom(
  * imports that no earlier chunk contains.
  */
 export function defineChunks(
+  matches: RequiredMatches,
   first: string,
   ...parts: readonly (readonly [name: string, entry: string])[]
 ): Rolldown.CodeSplittingOptions {
+  const tableTests = TABLES.map((path) => matches.expectModule(path));
   return {
     groups: [
       { name: first, tags: ["$initial"], priority: 3 },
-      // Large data tables that are not needed at startup.
-      { name: "tables", test: /wordVectors\/table\.json|share\/embeddedFont/, priority: 2 },
-      ...parts.map(
-        ([name, entry], at): Rolldown.CodeSplittingGroup => ({
-          name: (id, build) => (isReachableFrom(entry, id, build) ? name : null),
+      { name: "tables", test: (id) => tableTests.some((isTable) => isTable(id)), priority: 2 },
+      ...parts.map(([name, entry], at): Rolldown.CodeSplittingGroup => {
+        const isEntry = matches.expectModule(entry);
+        return {
+          name: (id, build) => (isReachableFrom(isEntry, id, build) ? name : null),
           debugName: name,
           priority: 1 - at / parts.length,
-        }),
-      ),
+        };
+      }),
       { name: "rest", priority: 0 },
     ],
   };

@@ -1,6 +1,7 @@
 /** Inlines built scripts and styles into an HTML file. */
 import { createHash } from "node:crypto";
 import type { Rolldown } from "vite";
+import { replaceRequired } from "./requiredMatches.ts";
 
 /** Escapes code for a script element, which a closing tag would end even inside a string. */
 export function escapeInlineScript(code: string): string {
@@ -17,13 +18,12 @@ export function takeFromBundle(bundle: Rolldown.OutputBundle, name: string): str
 
 /** Inlines the script and style sheets that `html` references, and removes them from the bundle. */
 export function inlineAssets(html: string, bundle: Rolldown.OutputBundle): string {
-  return html
-    .replace(/<script type="module"[^>]* src="\.\/([^"]+)">/, (_, name: string) => {
-      return `<script type="module">${escapeInlineScript(takeFromBundle(bundle, name))}`;
-    })
-    .replace(/<link rel="stylesheet"[^>]* href="\.\/([^"]+)">/g, (_, name: string) => {
-      return `<style>${takeFromBundle(bundle, name)}</style>`;
-    });
+  const withScript = replaceRequired(html, /<script type="module"[^>]* src="\.\/([^"]+)">/, (_, name: string) => {
+    return `<script type="module">${escapeInlineScript(takeFromBundle(bundle, name))}`;
+  });
+  return replaceRequired(withScript, /<link rel="stylesheet"[^>]* href="\.\/([^"]+)">/g, (_, name: string) => {
+    return `<style>${takeFromBundle(bundle, name)}</style>`;
+  });
 }
 
 /** Formats the contents of the matched elements as CSP hash sources. */
@@ -48,5 +48,9 @@ export function addContentSecurityPolicy(html: string, workers: string): string 
     "base-uri 'none'",
     "form-action 'none'",
   ].join("; ");
-  return html.replace("<head>", () => `<head>\n    <meta http-equiv="Content-Security-Policy" content="${policy}">`);
+  return replaceRequired(
+    html,
+    /<head>/,
+    () => `<head>\n    <meta http-equiv="Content-Security-Policy" content="${policy}">`,
+  );
 }

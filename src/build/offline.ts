@@ -19,6 +19,7 @@ export const offlinePlugin: Plugin = {
       const { publicDir } = this.environment.config;
       const publicFiles = readdirSync(publicDir).sort();
       const built = Object.keys(bundle).filter((name) => name.startsWith("assets/"));
+      if (built.length === 0) throw new Error("The build has no files in assets/ to cache for offline use.");
       const page = bundle[PAGE];
       if (page?.type !== "asset") throw new Error(`${PAGE} was not built.`);
       // Names in assets/ have a hash of their content, so a hash of these names and the page tells versions apart.

@@ -32,42 +32,8 @@ export const phonePagePlugin: Plugin = {
   },
 };
 
-/** Modules that the phone's worker does not need, and the code that replaces each. */
-const MODULE_REPLACEMENTS: readonly (readonly [path: RegExp, code: string])[] = [
-  // Phones search with precomputed embeddings.
-  [/\/data\/wordVectors\/table\.json$/, "null"],
-  // Links sent to phones never refer to a lesson.
-  [/\/data\/scenarios\/builtIn\/[\w-]+\.json$/, "null"],
-  [/\/data\/link\/legacyScript\.ts$/, "export const markLegacyScript = (inputs) => inputs;"],
-  // A phone shows no scenes, and they do not change the run.
-  [
-    /\/data\/scenarios\/sceneSchema\.ts$/,
-    "import { unknown } from 'zod/mini'; export const sceneCodec = { check: unknown(), read: (file) => file }, lessonCodec = sceneCodec;",
-  ],
-  // A phone draws no recall chart.
-  [/\/model\/observers\/recallProbe\.ts$/, "export const takeRecall = () => undefined;"],
-  // A phone's runs check no guarantees, so they never call these modules.
-  [
-    /\/model\/observers\/activeGuarantees\.ts$/,
-    "export let createVerdicts, restartVerdicts, updateAfterCommand, updateAfterSettings, updateAfterStart, updateAfterDiskLoss, updateGuarantees, withdrawGuarantees, checkClocks;",
-  ],
-  [/\/model\/observers\/clientGuarantees\.ts$/, "export let checkClient;"],
-  // These links come from an already validated run, the run hash reveals any mismatch, and phones show no warnings.
-  [/\/data\/scenarios\/crossValidation\.ts$/, "export const crossValidateScenario = () => undefined;"],
-  [/\/data\/scenarios\/warnings\.ts$/, "export const scenarioWarnings = () => [];"],
-  [
-    /\/data\/scenarios\/didYouMean\.ts$/,
-    "export const nearestWord = () => undefined, formatSuggestion = () => '', suggestWord = () => '', suggestMemberName = () => '';",
-  ],
-  [/\/data\/scenarios\/synonyms\.ts$/, "export const findSynonym = () => undefined;"],
-  [
-    /\/data\/scenarios\/notSimulated\.ts$/,
-    "export const BACKUP_ACTIONS_HINT = '', explainNotSimulated = () => undefined;",
-  ],
-];
-
-export const trimPhoneWorkerPlugin: Plugin = {
-  name: "replicascope:without-unused",
-  enforce: "pre",
-  load: (id) => MODULE_REPLACEMENTS.find(([path]) => path.test(id))?.[1],
+/** Modules that the phones' worker imports but does not need, and the file that replaces each. */
+export const PHONE_WORKER_REPLACEMENTS = {
+  "src/data/link/legacyScript.ts": "src/phone/run/replacements/legacyScript.ts",
+  "src/data/scenarios/crossValidation.ts": "src/phone/run/replacements/crossValidation.ts",
 };

@@ -6,40 +6,34 @@ import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { Plugin } from "vite";
 import { addContentSecurityPolicy, escapeInlineScript, inlineAssets, takeFromBundle } from "./inlineAssets.ts";
+import { replaceModulesPlugin } from "./replaceModules.ts";
+import { type RequiredMatches, replaceRequired } from "./requiredMatches.ts";
 
 const FILE_NAME = "replicascope.html";
 
 /** Readers of Parquet and Arrow files. A short message replaces them, since they are large and rarely used. */
-const EXCLUDED_READERS = /\/data\/readers\/(?:parquet|arrow)\.ts$/;
-const READER_REPLACEMENT = "notInFile.ts";
+const READER_REPLACEMENTS = {
+  "src/data/readers/parquet.ts": "src/data/readers/notInFile.ts",
+  "src/data/readers/arrow.ts": "src/data/readers/notInFile.ts",
+};
 
 const NEW_WORKER = /new Worker\(new URL\("([^"]+)", import\.meta\.url\), \{ type: "module", name(?:: ([^}]+?))? \}\)/g;
 
 /** Rewrites `new Worker(url)` to use Vite's inline workers. */
-const inlineWorkersPlugin: Plugin = {
+export const inlineWorkersPlugin: Plugin = {
   name: "replicascope:workers-inside",
   enforce: "pre",
   transform: {
     filter: { code: "new Worker(" },
-    handler: (code) => {
+    handler: (code, id) => {
       const imports: string[] = [];
       const changed = code.replace(NEW_WORKER, (_, script: string, name = "name") => {
         imports.push(`import InlineWorker${imports.length} from "${script}?worker&inline";`);
         return `new InlineWorker${imports.length - 1}({ name: ${name} })`;
       });
+      if (/new Worker\(\s*new URL\(/.test(changed))
+        throw new Error(`${id}: cannot inline a worker. Write the call so that it matches ${NEW_WORKER}.`);
       return { code: `${imports.join("")}${changed}`, map: null };
-    },
-  },
-};
-
-const excludeReadersPlugin: Plugin = {
-  name: "replicascope:without-readers",
-  enforce: "pre",
-  resolveId: {
-    filter: { id: /^\.\/(?:parquet|arrow)\.ts$/ },
-    handler: (id, importer = "") => {
-      const file = posix.join(posix.dirname(importer), id);
-      return EXCLUDED_READERS.test(file) ? posix.join(posix.dirname(file), READER_REPLACEMENT) : undefined;
     },
   },
 };
@@ -47,17 +41,17 @@ const excludeReadersPlugin: Plugin = {
 /** Inlines the files from public/ that `index.html` references. */
 function inlinePublicFiles(html: string, folder: string): string {
   const read = (name: string) => readFileSync(posix.join(folder, name), "utf8");
-  return html
-    .replace(/<link rel="manifest"[^>]*>/, "")
-    .replace(/<link rel="apple-touch-icon"[^>]*>/, "")
-    .replace(/href="\/([^"]+\.svg)"/, (_, name: string) => {
-      return `href="data:image/svg+xml,${encodeURIComponent(read(name))}"`;
-    })
-    .replace(/<link rel="stylesheet" href="\/([^"]+)">/, (_, name: string) => `<style>${read(name)}</style>`)
-    .replace(/<script src="\/([^"]+)">/, (_, name: string) => `<script>${escapeInlineScript(read(name))}`);
+  const rewrites: readonly (readonly [RegExp, (match: string, name: string) => string])[] = [
+    [/<link rel="manifest"[^>]*>/, () => ""],
+    [/<link rel="apple-touch-icon"[^>]*>/, () => ""],
+    [/href="\/([^"]+\.svg)"/, (_, name) => `href="data:image/svg+xml,${encodeURIComponent(read(name))}"`],
+    [/<link rel="stylesheet" href="\/([^"]+)">/, (_, name) => `<style>${read(name)}</style>`],
+    [/<script src="\/([^"]+)">/, (_, name) => `<script>${escapeInlineScript(read(name))}`],
+  ];
+  return rewrites.reduce((text, [pattern, replace]) => replaceRequired(text, pattern, replace), html);
 }
 
-const singleHtmlPlugin: Plugin = {
+const singleHtmlPlugin = (workerPlugins: Plugin[]): Plugin => ({
   name: "replicascope:one-file",
   enforce: "post",
   config: () => ({
@@ -67,13 +61,11 @@ const singleHtmlPlugin: Plugin = {
       emptyOutDir: false,
       cssCodeSplit: false,
       assetsInlineLimit: () => true,
-      rolldownOptions: { output: { codeSplitting: false } },
     },
     worker: {
       // Chromium cannot start a module worker from a blob on a `file:` page.
       format: "iife",
-      plugins: () => [inlineWorkersPlugin, excludeReadersPlugin],
-      rolldownOptions: { output: { codeSplitting: false } },
+      plugins: () => workerPlugins,
     },
   }),
   transformIndexHtml: {
@@ -91,7 +83,10 @@ const singleHtmlPlugin: Plugin = {
       this.emitFile({ type: "asset", fileName: FILE_NAME, source });
     },
   },
-};
+});
 
 /** The Vite plugins that build the page as one HTML file. */
-export const singleFilePlugins: Plugin[] = [inlineWorkersPlugin, excludeReadersPlugin, singleHtmlPlugin];
+export function singleFilePlugins(matches: RequiredMatches): Plugin[] {
+  const shared = [inlineWorkersPlugin, replaceModulesPlugin(matches, READER_REPLACEMENTS)];
+  return [...shared, singleHtmlPlugin(shared)];
+}

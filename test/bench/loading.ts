@@ -1,9 +1,9 @@
 /** Compares the loading cost of several builds, up to the end of preloading. */
 import { resolve } from "node:path";
 import type { Browser } from "playwright-core";
+import { measureDownloadKb } from "../support/downloadSizes.ts";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate } from "./measure.ts";
-import { measureFirstLoad } from "./page.ts";
 import { SLOW_STEP_TIMEOUT_MS, withPage } from "./pageHelpers.ts";
 import { serveBuild } from "./servers.ts";
 
@@ -17,7 +17,7 @@ async function processorTime(browser: Browser): Promise<number> {
 }
 
 /** One visit in a fresh browser, with the files that page and workers ask for. */
-function visit(address: string) {
+function visit(folder: string, address: string) {
   return withBrowser(async (browser) => {
     const cost = await withPage(browser, async (page) => {
       const files = new Set<string>();
@@ -30,8 +30,7 @@ function visit(address: string) {
       await page.waitForFunction(() => performance.getEntriesByName("scripts loaded ahead").length > 0);
       return { toControls, toAll: (await processorTime(browser)) - before, files: files.size };
     });
-    const { rest } = await withPage(browser, (page) => measureFirstLoad(page, address));
-    return { ...cost, firstLoad: rest, calibration: calibrate() };
+    return { ...cost, firstLoad: measureDownloadKb(folder, "firstDownload"), calibration: calibrate() };
   });
 }
 
@@ -41,7 +40,7 @@ export async function benchmarkLoading(folders: readonly string[]): Promise<read
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const { folder, visits } of pages) {
       const server = await serveBuild(resolve(folder));
-      visits.push(await visit(server.address).finally(server.close));
+      visits.push(await visit(folder, server.address).finally(server.close));
     }
   }
   const figures = [

@@ -3,6 +3,7 @@
  * ratios on one machine, never by absolute times. Optional arguments:
  *
  * - `headless`, `memory`, `comlink`, `page`, `search`, `hnsw`, `map`, `link`, `phones`: run only these benchmarks.
+ * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
  * - `loading DIST...`: compare the loading cost of builds.
  * - `frames DIST...`: compare the CPU time per frame of builds.
@@ -11,6 +12,7 @@
 
 import { benchmarkComlink } from "./comlink.ts";
 import { benchmarkAgainstCheckout } from "./compareCheckouts.ts";
+import { benchmarkDownloads } from "./downloads.ts";
 import { benchmarkEmbeddingMap } from "./embeddingMap.ts";
 import { benchmarkFrames } from "./frames.ts";
 import { benchmarkHeadless } from "./headless.ts";
@@ -28,6 +30,7 @@ const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>>
   headless: benchmarkHeadless,
   memory: benchmarkMemory,
   comlink: benchmarkComlink,
+  downloads: benchmarkDownloads,
   page: benchmarkPage,
   search: benchmarkSearch,
   hnsw: benchmarkHnsw,

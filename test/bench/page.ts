@@ -1,8 +1,7 @@
 /**
- * Measures the built app in Chromium: time to the first leader, initial download size, and frame rate with nine
+ * Measures the built app in Chromium: time to the first leader, and frame rate with nine
  * replicas and about 200 messages in flight. The run is configured through the UI.
  */
-import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate, measureRepeatedly, quantile } from "./measure.ts";
@@ -24,45 +23,6 @@ async function timeToLeader(page: Page, address: string): Promise<number> {
   await page.goto(address);
   await page.waitForFunction(() => performance.getEntriesByName("leader drawn").length > 0);
   return await page.evaluate(() => performance.getEntriesByName("leader drawn")[0]?.startTime ?? Number.NaN);
-}
-
-/**
- * Measures the kilobytes downloaded before a leader is drawn, with fonts counted separately and everything else
- * gzipped. Later preloading is excluded.
- */
-export async function measureFirstLoad(
-  page: Page,
-  address: string,
-): Promise<{ readonly rest: number; readonly fonts: number }> {
-  const sizes = { rest: 0, fonts: 0 };
-  const reads: Promise<void>[] = [];
-  const seen = new Set<string>();
-  let isDrawn = false;
-  await page.exposeFunction("leaderIsDrawn", () => {
-    isDrawn = true;
-  });
-  await page.addInitScript((selector) => {
-    const watch = () => {
-      if (document.querySelector(selector) === null) requestAnimationFrame(watch);
-      else Reflect.get(window, "leaderIsDrawn")();
-    };
-    requestAnimationFrame(watch);
-  }, LEADER_SELECTOR);
-  page.on("response", (response) => {
-    // Count each URL once, since the replicas share a script.
-    if (isDrawn || seen.has(response.url())) return;
-    seen.add(response.url());
-    const read = async () => {
-      const body = await response.body();
-      if (/\.woff2$/.test(response.url())) sizes.fonts += body.length;
-      else sizes.rest += gzipSync(body, { level: 9 }).length;
-    };
-    reads.push(read());
-  });
-  await page.goto(address);
-  await page.waitForSelector(LEADER_SELECTOR);
-  await Promise.all(reads);
-  return { rest: sizes.rest / 1_000, fonts: sizes.fonts / 1_000 };
 }
 
 /** Settings for a slow network, matching timeouts and busy clients. */
@@ -211,21 +171,11 @@ export async function benchmarkPage(): Promise<readonly BenchmarkResult[]> {
   const app = await buildAndServeApp();
   try {
     return await withBrowser(async (browser) => {
-      const load = await withPage(browser, (fresh) => measureFirstLoad(fresh, app.address));
-      const once = (what: string, value: number, target: string): BenchmarkResult => ({
-        what,
-        unit: "kB",
-        target,
-        runs: [value],
-        calibration: [calibrate()],
-      });
       const flights = await flightsOf(browser, app.address);
       return [
         await measureRepeatedly({ what: "navigation to a leader drawn", unit: "ms", target: "<= 2,000" }, RUNS, () =>
           withPage(browser, (fresh) => timeToLeader(fresh, app.address)),
         ),
-        once("first load, gzip, without fonts", load.rest, "<= 220"),
-        once("first load, fonts", load.fonts, "<= 60"),
         {
           what: "nine replicas, messages in flight",
           unit: "",

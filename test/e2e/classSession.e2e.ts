@@ -1,8 +1,5 @@
 // Class sessions with phones, started through the CLI: voting across a server restart, and students acting as
 // customers.
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { gzipSync } from "node:zlib";
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { skipAhead } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
@@ -248,16 +245,4 @@ test("each phone gets one action, even across a server restart, and its result o
   } finally {
     await Promise.all([room.kill(), first.context().close(), second.context().close()]);
   }
-});
-
-test("the phones' worker is one script of at most 170 kB compressed", () => {
-  const folder = join(process.env.REPLICASCOPE_DIST ?? "dist", "node/phone/assets");
-  const scripts = readdirSync(folder).filter((name) => name.endsWith(".js"));
-  expect(scripts).toHaveLength(1);
-  for (const name of scripts) expect(gzipSync(readFileSync(join(folder, name))).length).toBeLessThanOrEqual(170_000);
-});
-
-test("the phones' page is at most 10 kB compressed", () => {
-  const page = readFileSync(join(process.env.REPLICASCOPE_DIST ?? "dist", "node/phone/phone.html"));
-  expect(gzipSync(page).length).toBeLessThanOrEqual(10_000);
 });

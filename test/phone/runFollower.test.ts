@@ -9,6 +9,7 @@ import { datasetByName } from "../../src/data/dataset.ts";
 import { compileButtonActions } from "../../src/data/scenarios/lessonButtons.ts";
 import { defaultInputs } from "../../src/host/firstRun.ts";
 import { HostedSession } from "../../src/host/session.ts";
+import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { createKillCommand } from "../../src/model/protocol/commands.ts";
 import { RunFollower } from "../../src/phone/run/runFollower.ts";
 import { loadBuiltInLessons } from "../../src/view/ui/lessons/builtInLessons.ts";
@@ -129,4 +130,11 @@ it.each(lessons)("$name: matches the lecturer's hash at every stop", async (less
       expect(followed.link.length).toBeLessThanOrEqual(MAX_FOLLOWED_LINK_LENGTH);
     }
   }
+});
+
+it("spends no time on recall samples, which phones do not show", async () => {
+  const { session } = await lecturer();
+  await session.runTo(seconds(3));
+  const { run } = new RunFollower().follow(await buildFollowedRun(session));
+  expect(run.clusters.map(({ state }) => monitorOf(state).outbox.recalls)).toEqual([[]]);
 });

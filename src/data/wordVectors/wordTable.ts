@@ -19,7 +19,8 @@ interface TableFile {
   readonly vectors: string;
 }
 
-const file = lazyModule((): Promise<{ readonly default: TableFile }> => import("./table.json"));
+// The annotation leaves the table out of bundles that never call `loadWordTable`, such as the phones' worker.
+const file = /* @__PURE__ */ lazyModule((): Promise<{ readonly default: TableFile }> => import("./table.json"));
 
 let given: TableFile | undefined;
 let table: Table | undefined;

@@ -106,6 +106,8 @@ export interface MonitorOptions {
   readonly customers: boolean;
   /** Facts and samples for a view. */
   readonly view: boolean;
+  /** Include each replica's recall in the view's samples, which is costly. Defaults to true. */
+  readonly recall?: boolean;
 }
 
 /** All optional parts of a monitor, for a run that a page shows. */
@@ -126,6 +128,7 @@ export class RunMonitor implements Monitor {
   /** Two versions of one item that were written on different sides of the last partition; kept only for the view. */
   conflict: PartitionConflict | undefined;
   private readonly isViewed: boolean;
+  private readonly samplesRecall: boolean;
   lostWrites = 0;
   lostLateWrites = 0;
   readonly openRequests: OpenRequests = new Map();
@@ -143,7 +146,7 @@ export class RunMonitor implements Monitor {
   /** Time of the last sample of lag and queue depth. */
   private sampledAt: Micros = ZERO;
 
-  constructor({ config, members }: ClusterView, { verdicts, customers, view }: MonitorOptions) {
+  constructor({ config, members }: ClusterView, { verdicts, customers, view, recall = true }: MonitorOptions) {
     const { snapshot } = present(members[0], "a replica").disk;
     const kind = MONITOR_PARTS_BY_TYPE[kindOfCluster(config.cluster)];
     this.truth = createGroundTruth(members.length, snapshot, kind.truth());
@@ -152,6 +155,7 @@ export class RunMonitor implements Monitor {
     this.customers = customers ? createAnswerCounts() : undefined;
     this.requests = createRequestAccount(config.workload);
     this.isViewed = view;
+    this.samplesRecall = recall;
     this.followsReplicas = verdicts;
     this.outbox = createOutbox(view);
     this.nextSampleAt = view ? SAMPLE_INTERVAL : NEVER;
@@ -205,7 +209,7 @@ export class RunMonitor implements Monitor {
   second(at: Micros, cluster: ClusterView): void {
     if (this.peers !== undefined && hasCheckers(this))
       checkEverySecond(this, this.peers, withoutDepartedReplicas(cluster), at);
-    if (this.outbox.awaited) takeRecall(this.outbox, this.truth, cluster, at);
+    if (this.samplesRecall && this.outbox.awaited) takeRecall(this.outbox, this.truth, cluster, at);
   }
 
   replica(

@@ -12,8 +12,8 @@ import { createRun, replay } from "../../model/history/replay.ts";
 import { type MonitorOptions, PAGE_MONITORING } from "../../model/observers/monitor.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 
-/** A phone shows no guarantees, and its build leaves out their checkers. */
-const PHONE_MONITORING: MonitorOptions = { ...PAGE_MONITORING, verdicts: false };
+/** A phone shows neither guarantees nor recall, so it saves the work of computing them. */
+const PHONE_MONITORING: MonitorOptions = { ...PAGE_MONITORING, verdicts: false, recall: false };
 
 export interface FollowResult {
   readonly run: Run;

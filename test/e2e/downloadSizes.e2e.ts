@@ -1,0 +1,31 @@
+// The built files stay within their download budgets. Sizes are read from disk, so timing cannot change them.
+import { expect, test } from "@playwright/test";
+import { DOWNLOAD_BUDGETS_KB, listDownloadFiles, measureDownloadKb } from "../support/downloadSizes.ts";
+import { leader } from "./appDriver.ts";
+
+const dist = process.env.REPLICASCOPE_DIST ?? "dist";
+
+for (const download of ["firstDownload", "fonts", "phonePage", "phoneWorker"] as const) {
+  test(`${download} is within its budget of ${DOWNLOAD_BUDGETS_KB[download]} kB`, () => {
+    expect(measureDownloadKb(dist, download)).toBeLessThanOrEqual(DOWNLOAD_BUDGETS_KB[download]);
+  });
+}
+
+test("the phones' worker is one script", () => {
+  expect(listDownloadFiles(dist, "phoneWorker")).toHaveLength(1);
+});
+
+test("the first picture needs exactly the files that count as the first download", async ({ page }) => {
+  const counted = new Set(listDownloadFiles(dist, "firstDownload"));
+  const served = new Set<string>();
+  await page.route("**/*", async (route) => {
+    const file = new URL(route.request().url()).pathname.slice(1) || "index.html";
+    // Leave other requests pending. Aborting them would hide code that waits for a file but tolerates a failure.
+    if (!counted.has(file)) return;
+    served.add(file);
+    await route.continue();
+  });
+  await page.goto("./", { waitUntil: "commit" });
+  await expect(leader(page), "the leader is drawn without any further file").toBeVisible();
+  expect(served).toEqual(counted);
+});
