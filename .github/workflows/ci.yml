@@ -1,14 +1,16 @@
-# Runs the same checks as `npm test` on a clean machine.
+# Runs `npm test` on a clean machine, and publishes the page if the tests pass on main.
 name: CI
 
 on:
   push:
     branches: [main]
   pull_request:
+  workflow_dispatch:
 
 permissions:
   contents: read
 
+# Runs on main wait for each other, so that a deployment is never interrupted.
 concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
@@ -16,18 +18,40 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 55
     strategy:
       fail-fast: false
       matrix:
         # The oldest and the newest release line that package.json names.
         node: [20, 24]
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: .ci/run
+      - name: Run the tests
+        # Shorter than the job's limit, so that the output of a hung run is uploaded too.
+        timeout-minutes: 45
+        # Naming the shell turns on pipefail, without which tee would hide a failure.
+        shell: bash
+        run: .ci/run 2>&1 | tee test.log
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-output-node-${{ matrix.node }}-attempt-${{ github.run_attempt }}
+          path: |
+            test.log
+            test-results/
+          retention-days: 14
+
+  publish:
+    needs: test
+    if: github.ref == 'refs/heads/main' && github.event_name != 'pull_request'
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    uses: ./.github/workflows/pages.yml

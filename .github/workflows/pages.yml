@@ -1,28 +1,22 @@
-# Publishes the page. In the repository's settings, set Pages > Source to "GitHub Actions" first.
+# Publishes the page. ci.yml calls this workflow after the tests have passed on main.
+# In the repository's settings, set Pages > Source to "GitHub Actions" first.
 name: Pages
 
 on:
-  push:
-    branches: [main]
-  workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
-
-# A deployment that has started is allowed to finish.
-concurrency:
-  group: pages
-  cancel-in-progress: false
 
 jobs:
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 24
           cache: npm
@@ -30,7 +24,7 @@ jobs:
         run: npm ci
       - name: Leave out the command line and the library
         run: rm -r dist/node
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -46,4 +40,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

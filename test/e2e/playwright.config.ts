@@ -44,6 +44,7 @@ export default defineConfig({
     serviceWorkers: "block",
     // Tracing takes a third of the total time. To investigate a failure, rerun that test with --trace on.
     trace: "off",
+    screenshot: "only-on-failure",
     launchOptions: {
       executablePath: findTestBrowser(),
       args: [...browserFlags, ...(isLongSuite ? [] : NO_OPTIMIZER_FLAGS)],
