@@ -25,7 +25,7 @@ function print(
   trials: readonly Trial[],
   format: OutputFormat,
 ): number {
-  const { text, beside } = formatExperimentResults(order, reporter, trials, format);
+  const { text, beside } = formatExperimentResults(order, reporter, trials, format, process.stdout.isTTY);
   warn(reporter.listRunWarnings?.(splitByCase(order, reporter.cases, trials)) ?? []);
   process.stdout.write(text);
   if (beside !== undefined) console.error(beside);

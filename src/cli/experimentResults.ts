@@ -81,9 +81,10 @@ export function splitByCase(
 /** CSV has no place for the conclusion, so it is returned separately in `beside`. */
 export function formatExperimentResults(
   order: ExperimentSpec,
-  { cases, conclude, tabulate, trailingFields = [] }: ExperimentReporter,
+  { cases, conclude, tabulate, tabulateForTerminal, trailingFields = [] }: ExperimentReporter,
   trials: readonly Trial[],
   format: OutputFormat,
+  isTerminal = false,
 ): { readonly text: string; readonly beside?: string } {
   const byCase = splitByCase(order, cases, trials);
   const results = cases.map((one, at) => ({ one, found: one.summarise(byCase[at] ?? []) }));
@@ -91,6 +92,8 @@ export function formatExperimentResults(
   if (format === "json") return { text: formatJson(order, results, conclusion) };
   const beside = conclusion === undefined ? {} : { beside: conclusion };
   if (format === "csv") return { text: formatCsvResults(results, trailingFields), ...beside };
+  if (format === "text" && isTerminal && tabulateForTerminal !== undefined)
+    return { text: formatTextTable(tabulateForTerminal(byCase)) };
   const table = tabulate?.(byCase);
   if (format === "markdown") return { text: formatMarkdownTable(table ?? tabulatePlainly(results)) };
   return { text: table === undefined ? formatPlain(results) : formatTextTable(table) };

@@ -1,5 +1,6 @@
 /** Measures how long a cluster has no leader after its leader's crash (Raft paper 9.3, figure 16; thesis chapter 9). */
 import { present } from "../../base/assert.ts";
+import { formatCount, formatPercent } from "../../base/formatText.ts";
 import { clientId, type ReplicaId, replicaId, replicaIds } from "../../base/ids.ts";
 import { nextFraction, rngStream } from "../../base/rng.ts";
 import { after, between, type Micros, micros, millis, seconds, toMillis, ZERO } from "../../base/units.ts";
@@ -15,7 +16,7 @@ import type { LatencyModel } from "../../model/protocol/latency.ts";
 import { countVotesToElect, defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import { parseChoiceFlag, parseDurationFlag, parseIntegerFlag, parseRangeFlag } from "../flags.ts";
 import { createClientLinks } from "./clientLinks.ts";
-import { collectMetric, type Experiment, meanOrZero, type Trial } from "./experiment.ts";
+import { collectMetric, type Experiment, meanOrZero, type ResultTable, type Trial } from "./experiment.ts";
 
 export interface DowntimeSetting {
   readonly electionTimeout: readonly [Micros, Micros];
@@ -194,6 +195,39 @@ export function summariseDowntime(trials: readonly Trial[]) {
   };
 }
 
+const MILESTONES = [
+  ["voted", "A new leader is elected"],
+  ["heard", "Every live follower has heard from it"],
+  ["saved", "A new write is acknowledged"],
+] as const;
+
+function tabulateDowntime(
+  { replicas, alive, electionTimeout }: DowntimeSetting,
+  trials: readonly Trial[],
+): ResultTable {
+  const rows = MILESTONES.flatMap(([metric, label]) => {
+    const { count, mean, p50, p90, p99, p999, max } = quantilesOf(collectMetric(trials, metric));
+    const cells = [mean, p50, p90, p99, p999, max].map((value) =>
+      (value ?? 0).toLocaleString("en-US", { minimumFractionDigits: 1, maximumFractionDigits: 1 }),
+    );
+    return count === 0 ? [] : [[label, ...cells]];
+  });
+  const formatTrials = (count: number) =>
+    `${formatCount(count)} of ${formatCount(trials.length)} ${trials.length === 1 ? "trial" : "trials"} (${formatPercent(count / trials.length)})`;
+  const [min, max] = electionTimeout.map((timeout) => toMillis(timeout).toLocaleString("en-US"));
+  const limitMs = toMillis(TRIAL_TIMEOUT);
+  const splits = trials.filter(({ split }) => split === 1).length;
+  const abandoned = trials.filter((trial) => MILESTONES.some(([metric]) => trial[metric] === limitMs)).length;
+  const abandonedNote = `The cluster did not recover in ${formatTrials(abandoned)}. The table counts each wait that never ended as ${formatCount(limitMs)} ms.`;
+  return {
+    header: [["Time after the leader's crash (ms)", "Mean", "p50", "p90", "p99", "p99.9", "Max"]],
+    rows,
+    notes: [`${alive} of ${replicas} replicas were up after the crash. The election timeout was ${min} to ${max} ms.`],
+    conclusion: `The new leader was elected after a split vote in ${formatTrials(splits)}.`,
+    findings: abandoned === 0 ? [] : [abandonedNote],
+  };
+}
+
 export const electionDowntime: Experiment = {
   name: "election-downtime",
   about: "Measures the time from a leader's crash until every live follower has heard from the new leader, in ms.",
@@ -238,6 +272,6 @@ export const electionDowntime: Experiment = {
       trial: (seed: number) => runDowntimeTrial(setting, seed),
       summarise: summariseDowntime,
     };
-    return { cases: [one] };
+    return { cases: [one], tabulateForTerminal: ([trials = []]) => tabulateDowntime(setting, trials) };
   },
 };

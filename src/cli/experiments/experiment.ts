@@ -23,7 +23,7 @@ export interface ExperimentCase extends ReportedCase {
   trial(seed: number): Trial;
 }
 
-/** Results for users to read. Each row starts with its label, followed by one cell for each case. */
+/** Results for users to read. Each row starts with its label, followed by one cell for each case or statistic. */
 export interface ResultTable {
   readonly header: readonly (readonly string[])[];
   readonly rows: readonly (readonly string[])[];
@@ -40,6 +40,8 @@ export interface ExperimentReporter<One extends ReportedCase = ReportedCase> {
   /** Returns a paragraph that compares the trials of all cases. */
   readonly conclude?: (trials: readonly (readonly Trial[])[]) => string;
   readonly tabulate?: (trials: readonly (readonly Trial[])[]) => ResultTable;
+  /** Replaces the text output in a terminal only, because scripts may parse the text that is piped. */
+  readonly tabulateForTerminal?: (trials: readonly (readonly Trial[])[]) => ResultTable;
   /** Returns warnings about what happened in the trials, such as actions that were ignored. */
   readonly listRunWarnings?: (trials: readonly (readonly Trial[])[]) => readonly string[];
 }

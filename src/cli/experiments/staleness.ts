@@ -162,7 +162,8 @@ const NAMES = Object.keys(PBS_LATENCIES);
 
 export const staleness: Experiment = {
   name: "staleness",
-  about: "Measures how soon reads see a write in a leaderless cluster. Each trial is one write and one read.",
+  about:
+    "Measures how soon reads see a write in a separate, simplified model of quorums, not in the simulator's leaderless mode. Each trial is one write and one read.",
   example: "--trials 1000",
   flags: { latencies: { value: "NAME", about: `the latency distribution: ${NAMES.join(", ")}`, default: "all" } },
   trials: 20_000,
