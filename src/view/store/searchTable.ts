@@ -291,7 +291,7 @@ const faultNames: readonly (readonly [keyof SearchFaults, string, string])[] = [
   ["outdated", "stale", "stale"],
   ["ghost", "deleted", "deleted"],
   ["lost", "lost", "lost"],
-  ["unconfirmed", "unconfirmed", "unconfirmed"],
+  ["unconfirmed", "unacknowledged", "unacknowledged"],
   ["moved", "moved", "moved"],
 ];
 

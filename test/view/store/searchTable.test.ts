@@ -150,7 +150,7 @@ describe("the search table", () => {
         summarizeSearchFaults(column),
         isAnswerWrong(column),
       ]),
-    ).toEqual([[2, "1 unconfirmed", false]]);
+    ).toEqual([[2, "1 unacknowledged", false]]);
     expect(
       buildSearchTable(behind).columns.map((column) => [
         column.recall,
