@@ -25,7 +25,7 @@ export class RequiredMatches {
   readonly #expected = new Set<string>();
   readonly #matched = new Set<string>();
 
-  /** Returns the function to call on a match. Vite creates plugins anew for each worker, so descriptions can repeat. */
+  /** Returns the function to call on a match. Vite creates plugins again for each worker, so descriptions can repeat. */
   expect(description: string): () => void {
     this.#expected.add(description);
     return () => void this.#matched.add(description);
