@@ -66,6 +66,14 @@ export function getHighlightedMember(progress: LessonProgress): Address | undefi
   return explainWrongGuess(question, truth, progress.guesses[progress.at])?.look ?? question.look;
 }
 
+/** The member that a diagram highlights for the open lesson. A preview shows another run, so it has no highlight. */
+export function useHighlightedMember(): Address | undefined {
+  return useView((state) => {
+    const progress = selectLessonProgress(state);
+    return progress && state.preview === undefined ? getHighlightedMember(progress) : undefined;
+  });
+}
+
 /** Outer radius of the ring in CSS pixels. With enough space, the ring is between the replica and its name. */
 export function getHighlightRadius({ reach, cardGap }: StageLayout["sizes"]): number {
   return reach + Math.max(3, Math.min(6, cardGap));

@@ -2,6 +2,7 @@
  * A sequence diagram of one write or election in a lesson, with a line for each replica and client and an arrow for
  * each message. It is the space-time diagram reduced to the messages that the lesson's text mentions.
  */
+
 import { ticks } from "d3";
 import { useEffect, useState } from "react";
 import { type Address, homeReplicaOf, isClient, nameOf } from "../../../base/ids.ts";
@@ -16,13 +17,13 @@ import {
   type SequenceArrow,
   sequenceParticipants,
 } from "../../layout/messageSequence.ts";
-import { selectLessonProgress, selectMessageDiagramSpan } from "../../store/lessonProgress.ts";
+import { selectMessageDiagramSpan } from "../../store/lessonProgress.ts";
 import { getPreviousWriteLatency } from "../../store/whatIfState.ts";
 import { stableTermHues } from "../draw/termHues.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useReportViewReady } from "../hooks/useViewReady.ts";
 import { MemberWhatIfValues } from "../whatIf/MemberWhatIfValues.tsx";
-import { getHighlightedMember } from "./LessonMarkers.tsx";
+import { useHighlightedMember } from "./LessonMarkers.tsx";
 import "./messageDiagram.css";
 
 /** An arrow shows its latency only if it spans at least this fraction of the diagram's width. */
@@ -168,10 +169,7 @@ function OriginalLatency({ length }: Pick<MessageSequence, "length">) {
 
 function Diagram({ way }: { readonly way: MessageSequence }) {
   const cluster = useView(({ config }) => config?.cluster);
-  const looked = useView((state) => {
-    const progress = selectLessonProgress(state);
-    return progress && state.preview === undefined ? getHighlightedMember(progress) : undefined;
-  });
+  const looked = useHighlightedMember();
   const { arrows, length, waited, search } = way;
   const members = sequenceParticipants(way);
   const gap = 1 / members.length;

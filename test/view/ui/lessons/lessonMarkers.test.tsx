@@ -77,7 +77,9 @@ async function marksOfCluster(lesson: LoadedLesson) {
     const asked = serversIn(`${getCurrentScene(asking)?.say} ${ask.words}`);
     const unasked = named.filter((name) => !asked.includes(name));
     const ring = ringed !== undefined && unasked.includes(nameOf(ringed)) ? [`${nameOf(ringed)} ring`] : [];
-    if (picture !== "map")
+    // In these diagrams, an answer that names no replica is shown by the chart.
+    const isCharted = (picture === "load" || picture === "backups") && named.length === 0;
+    if (picture !== "map" && !isCharted)
       await waitFor(() => expect(document.querySelector(".lesson-highlight[data-shows]")).not.toBeNull());
     const marked = getHighlightedMember(answered);
     const hasSearch = findStepSearch({ lesson }, answered) !== undefined;

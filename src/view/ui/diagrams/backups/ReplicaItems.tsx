@@ -1,7 +1,9 @@
 /** Each replica with the products of one category. A product that is missing after the delete is a dashed outline. */
+
 import type { BackupOverview } from "../../../../model/protocol/backups.ts";
 import { DEFAULT_CATEGORY, formatItems } from "../../../narration/restoreText.ts";
 import { useView } from "../../hooks/appContext.ts";
+import { useHighlightedMember } from "../../lessons/LessonMarkers.tsx";
 import { ReplicaBadge } from "../parts/ReplicaBadge.tsx";
 
 const ROWS = 3;
@@ -10,6 +12,7 @@ const BOX = "m.15 .15h.7v.7h-.7z";
 
 export function ReplicaItems({ overview }: { readonly overview: BackupOverview }) {
   const replicas = useView((state) => state.replicas);
+  const highlighted = useHighlightedMember();
   const { category, deletion } = overview;
   const deleted = deletion?.count ?? 0;
   const columns = Math.ceil(Math.max(15, deleted, ...overview.replicas.map(({ items = 0 }) => items)) / ROWS);
@@ -22,7 +25,7 @@ export function ReplicaItems({ overview }: { readonly overview: BackupOverview }
       {replicas.map((replica) => {
         const items = overview.replicas.find(({ replicaId }) => replicaId === replica.replicaId)?.items;
         return (
-          <li key={replica.replicaId}>
+          <li key={replica.replicaId} data-looked={replica.replicaId === highlighted ? "" : undefined}>
             <ReplicaBadge replica={replica} />{" "}
             {items === undefined ? null : (
               <p className="strong unbroken">

@@ -1,10 +1,10 @@
 /** The replicas' logs, one above the other, as in Figures 7 and 8 of the Raft paper. */
+
 import { type CSSProperties, useEffect, useState } from "react";
 import { keepIfEqual } from "../../../../base/equality.ts";
 import { nameOf } from "../../../../base/ids.ts";
-import { selectLessonProgress } from "../../../store/lessonProgress.ts";
-import { useServices, useView } from "../../hooks/appContext.ts";
-import { getHighlightedMember } from "../../lessons/LessonMarkers.tsx";
+import { useServices } from "../../hooks/appContext.ts";
+import { useHighlightedMember } from "../../lessons/LessonMarkers.tsx";
 import { buildLogTable, describeLogRow, type LogRow, type LogTable, type LogTableCell } from "./logTable.ts";
 import "./logsDiagram.css";
 
@@ -42,10 +42,7 @@ function Entry({ cell }: { readonly cell: LogTableCell }) {
 }
 
 function Row({ row }: { readonly row: LogRow }) {
-  const isHighlighted = useView((state) => {
-    const progress = selectLessonProgress(state);
-    return progress !== undefined && state.preview === undefined && getHighlightedMember(progress) === row.replicaId;
-  });
+  const isHighlighted = useHighlightedMember() === row.replicaId;
   return (
     <div
       className="logs-row"
