@@ -146,11 +146,12 @@ export interface TopologySize {
 
 /** Replaces replica, client, machine and shard names with `r1`, `c1`, `m1` and `A`, as in the tables above. */
 function canonicalPath(path: string): string {
+  // The phones' worker includes this code, and Safari 16 has no lookbehind assertions.
   return path
-    .replace(/(?<=\.byClient\.)c[1-9]\d*(?=\.)/, "c1")
+    .replace(/\.byClient\.c[1-9]\d*(?=\.)/, ".byClient.c1")
     .replace(/^machines\.m[1-9]\d?(?=\.)/, "machines.m1")
-    .replace(/(?<=^shards\.|\breplicas\.)[A-Z]{1,2}(?=\.)/, "A")
-    .replace(/(?<=\.)r[1-9]\d?(?=\.)/, "r1");
+    .replace(/(^shards|\breplicas)\.[A-Z]{1,2}(?=\.)/, "$1.A")
+    .replace(/\.r[1-9]\d?(?=\.)/, ".r1");
 }
 
 /** Returns the unit of a metric such as `writes.lost`, or undefined for an unknown path. */
