@@ -182,7 +182,7 @@ describe("a restore", () => {
       "Use a mode with a leader",
     );
     expect(() => compileRun({ shards: { count: 2 }, actions: [RESTORE] })).toThrow(
-      "not simulated in a sharded cluster",
+      "A sharded cluster does not support backups",
     );
   });
 

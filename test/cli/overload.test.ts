@@ -158,8 +158,10 @@ describe("the overload options", () => {
 
   it.each([{ cluster: { mode: "leaderless" } }, { shards: { count: 2 } }])("are refused with %j", (options) => {
     const actions = [{ at: "1s", do: "setQueueTimeout", queueTimeout: "1s" }];
-    expect(() => compileRun({ ...options, workload: { retries: 1 } })).toThrow(/workload.retries.*with a leader/);
-    expect(() => compileRun({ ...options, actions })).toThrow(/with a leader/);
+    expect(() => compileRun({ ...options, workload: { retries: 1 } })).toThrow(
+      /workload.retries.*does not support retries/,
+    );
+    expect(() => compileRun({ ...options, actions })).toThrow(/does not support retries/);
   });
 
   it("are refused beyond their limits", () => {

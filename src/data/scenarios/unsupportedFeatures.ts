@@ -4,7 +4,7 @@ import { FEATURE_OF_COMMAND, featureOfCommand } from "../../model/protocol/comma
 import type { Command, SelectorCommand } from "../../model/protocol/commands.ts";
 import { DEFAULT_CLUSTER } from "../../model/protocol/config.ts";
 import type { FeatureGap } from "../../model/protocol/features.ts";
-import { type ClusterShape, findFeatureGap, findShardingGap, whyUnsupported } from "../../model/protocol/features.ts";
+import { type ClusterShape, findFeatureGap, findShardingGap } from "../../model/protocol/features.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
 import { type JsonPath, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
 import { mode } from "./valueCodecs.ts";
@@ -31,8 +31,8 @@ export function findFeatureProblem(
   path: JsonPath,
   advice: string,
 ): ScenarioProblem | undefined {
-  const reason = whyUnsupported(feature, shapeOfScenario(file));
-  return reason === undefined ? undefined : problemAt(path, `${reason} ${advice}`);
+  const gap = findFeatureGap(feature, shapeOfScenario(file));
+  return gap && problemAt(path, `${gap.reason} ${gap.cause === "conflictRule" ? USUAL_ADVICE.conflictRule : advice}`);
 }
 
 type Advice = Readonly<Record<FeatureGap["cause"], string>>;
@@ -42,7 +42,7 @@ const USUAL_ADVICE: Advice = {
   leaderless: "Use a mode with a leader, or remove this action.",
   unsharded: 'Remove this action, or add "shards".',
   sharded: 'Remove this action or "shards".',
-  conflictRule: "Remove this action, or change the conflict rule.",
+  conflictRule: 'Set "conflictRule" to "lastWrite".',
 };
 
 /** Advice for the commands that have a close alternative. */

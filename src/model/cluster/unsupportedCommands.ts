@@ -132,6 +132,9 @@ const REFUSED_FIELDS: Readonly<Partial<Record<Command["kind"], string>>> = {
   setNprobe: "nprobe",
   setRouting: "routing",
   setAskAgain: "askAgainAfter",
+  promote: "replicaId",
+  transfer: "replicaId",
+  forceNewCluster: "replicaId",
   addMachine: "machine",
   removeMachine: "machine",
 };

@@ -64,9 +64,9 @@ export const FEATURES = {
   overload: {
     title: "Retries, load balancing, queue options and the load diagram",
     raft: true,
-    leaderless: "Retries, load balancing and queue options need a leader.",
+    leaderless: "A leaderless cluster does not support retries, load balancing or queue options.",
     unsharded: true,
-    sharded: "Retries, load balancing and queue options need an unsharded cluster.",
+    sharded: "A sharded cluster does not support retries, load balancing or queue options.",
   },
   backups: {
     title: "Backups and restores",

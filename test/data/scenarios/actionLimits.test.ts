@@ -36,7 +36,7 @@ describe("a handwritten file", () => {
     [{}, { do: "setMode", mode: "leaderless" }, ".mode: A running cluster cannot become leaderless"],
     [{}, { do: "search", vector: encodeVectorBase64(Float32Array.of(1, 0)) }, ".vector: The vector has 2 numbers"],
     [leaderless, { do: "setPolicy", readPolicy: "leader" }, ".readPolicy: A leaderless cluster has no read policy"],
-    [leaderless, { do: "promote", replica: "r1" }, ".replica: This action is not available in a leaderless cluster"],
+    [leaderless, { do: "promote", replica: "r1" }, ".replica: A leaderless cluster has no leader to replace"],
     [
       { ...leaderless, reach: "narrow" },
       { do: "setLeaderless", tombstoneGrace: "48h" },

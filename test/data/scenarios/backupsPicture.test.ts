@@ -16,7 +16,7 @@ it.each([
 ])("refuses the backup diagram in a %s cluster", (kind, scenario) => {
   expect(checkBackupsScene(scenario)).toMatchObject({
     ok: false,
-    problem: expect.stringMatching(new RegExp(`scenes\\[0\\]\\.picture.*cannot be "backups" in a ${kind} cluster`)),
+    problem: expect.stringMatching(new RegExp(`scenes\\[0\\]\\.picture: A ${kind} cluster .*Choose another picture`)),
   });
 });
 

@@ -132,12 +132,12 @@ describe("a sharded cluster", () => {
     [{ shards: {}, require: [{ "replicas.r1.lagSeconds": { most: 1 } }] }, 'Did you mean "replicas.A.r1.lagSeconds"?'],
     [inStore({ do: "addReplica", shard: "A" }), 'or spread the replicas with "addMachine"'],
     [inStore({ do: "removeReplica", shard: "A", replica: "r2" }), 'empty a machine with "removeMachine"'],
-    [inStore({ do: "setMembers", shard: "A", voters: ["r1", "r9"] }), 'replicas given by "cluster.replicas"'],
-    [inStore({ do: "replaceReplica", replica: "r2" }), 'automatically if you set "shards.healAfter"'],
+    [inStore({ do: "setMembers", shard: "A", voters: ["r1", "r9"] }), 'Change "cluster.replicas", or move replicas'],
+    [inStore({ do: "replaceReplica", replica: "r2" }), 'Set "shards.healAfter" to replace'],
     [inStore({ do: "forceNewCluster", machine: "m2" }), 'Use "restart" on one of its machines'],
     [inStore({ do: "restartAll", shard: "A" }), "this action applies to whole machines"],
-    [{ shards: {}, actions: [{ at: "1s", do: "reembed" }] }, "embedding model is not simulated"],
-    [{ shards: {}, actions: [{ at: "1s", do: "gameDay", fault: "crash" }] }, "Random faults are not simulated"],
+    [{ shards: {}, actions: [{ at: "1s", do: "reembed" }] }, "cannot change its embedding model"],
+    [{ shards: {}, actions: [{ at: "1s", do: "gameDay", fault: "crash" }] }, "does not support random faults"],
     [{ shards: {}, cluster: { regions: [{ name: "east", replicas: ["r1"] }] } }, 'Use "shards.zones" instead'],
   ])("is refused where it makes no sense: %j", (parts, sentence) => {
     const read = readScenario(JSON.stringify({ format: "replicascope-scenario", version: 1, ...parts }));

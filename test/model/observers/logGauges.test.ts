@@ -43,10 +43,10 @@ it("counts repeated rejections of one position once", () => {
 const REJECTIONS = { provided: { count: { measure: { of: "rejections", replica: "r1" }, is: 0 } } };
 
 it.each([
-  ['"logs" in a sharded', { shards: { count: 2 } }, { picture: "logs" }],
-  ['"logs" in a leaderless', { cluster: { mode: "leaderless" } }, { picture: "logs" }],
-  ['"rejections" in a leaderless', { cluster: { mode: "leaderless" } }, REJECTIONS],
-])("refuses %s cluster", (words, options, scene) => {
+  ["picture: A sharded", { shards: { count: 2 } }, { picture: "logs" }],
+  ["picture: A leaderless", { cluster: { mode: "leaderless" } }, { picture: "logs" }],
+  ["measure.of: A leaderless", { cluster: { mode: "leaderless" } }, REJECTIONS],
+])("refuses a scene about logs (%s cluster)", (words, options, scene) => {
   const lesson = { question: "Why?", minutes: 1, takeHome: "Because.", tryThis: "Try it." };
   const file = {
     format: logRepair.format,

@@ -60,7 +60,7 @@ describe("a scripted read", () => {
     const sharded = compile([{ at: "2s", do: "read", id: TENT }], { shards: { count: 2 }, network: {}, cluster: {} });
     expect(sharded).toMatchObject({
       ok: false,
-      problem: expect.stringContaining("not simulated in a sharded cluster"),
+      problem: expect.stringContaining("A sharded cluster does not support reads"),
     });
   });
 

@@ -10,6 +10,7 @@ import { isKeyHandledByTarget } from "../../../src/view/ui/actions/keyboard.ts";
 import { filterAnnounceableEvents } from "../../../src/view/ui/notices/LiveRegion.tsx";
 import { describeFinishedRequests } from "../../../src/view/ui/notices/requestAnnouncements.ts";
 import { c1, r1, r2, r3 } from "../../support/frames.ts";
+import { leaderlessTrouble } from "../../support/leaderlessFrames.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { done, replicaEvent, worldEvent } from "../store/eventFixtures.ts";
 
@@ -65,7 +66,7 @@ describe("a menu opened by keyboard", () => {
 
 describe("a view that replaces another", () => {
   it("returns focus to its opener or to the next-step button", async () => {
-    const { user, store } = await renderApp({ shows: "plain" });
+    const { user, store } = await renderApp({ shows: "plain", frame: leaderlessTrouble });
     act(() => menuButton().focus());
     act(() => store.getState().showPicture("map"));
     const tool = await screen.findByRole("button", { name: "Zoom in" });

@@ -56,7 +56,7 @@ it("changes one option and keeps the others", async () => {
 
 it("says why a leaderless cluster has no such fields", async () => {
   await openSettings(leaderlessTrouble);
-  expect(screen.getByText(/Without a leader, every search goes to all replicas/)).toBeVisible();
+  expect(screen.getByText(/A leaderless cluster does not support retries/)).toBeVisible();
   expect(screen.queryByRole("textbox", { name: "Retries" })).toBeNull();
 });
 
@@ -87,6 +87,6 @@ it.each([
   expect(
     checkScenario({ format: lesson.format, version: 1, until: "2s", lesson: lesson.lesson, scenes, ...options }),
   ).toMatchObject({
-    problem: expect.stringContaining(`cannot be "load" in a ${kind} cluster`),
+    problem: expect.stringContaining(`scenes[0].picture: A ${kind} cluster does not support retries`),
   });
 });

@@ -260,12 +260,15 @@ describe("a sharded cluster", () => {
     const { user } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
     await user.keyboard("m");
-    expect(await screen.findByText(/^This is not available in a sharded cluster/)).toBeVisible();
+    expect(await screen.findByText(/sharded cluster.*Turn sharding off first/)).toBeVisible();
     await user.keyboard("u");
     expect(await screen.findByText(/^Each shard has its own replicas/)).toBeVisible();
     expect(screen.queryByRole("dialog")).toBeNull();
     await user.click(screen.getByRole("button", { name: "Menu" }));
-    expect(await screen.findByText(/^Inject random faults/)).toHaveAttribute("aria-disabled", "true");
+    expect(await screen.findByRole("menuitem", { name: /^Inject random faults/ })).toHaveAttribute(
+      "aria-disabled",
+      "true",
+    );
     for (const [submenu, name] of [
       ["Cluster", /^Compare modes/],
       ["Data", /^Compare replicas’ results/],
