@@ -156,21 +156,21 @@ function MainView() {
 function StageNarration() {
   const isTaught = useView((state) => hasLessonText(state) || state.presents);
   const isShopOpen = useView(isStorefrontOpen);
-  const isStore = useView(({ sharded }) => sharded !== undefined);
-  if (isShopOpen && isStore) return <ShardCustomer />;
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  if (isShopOpen && isSharded) return <ShardCustomer />;
   if (isTaught) return null;
   if (isShopOpen) return <CustomerText />;
-  return isStore ? <ShardText /> : <StoryPanel />;
+  return isSharded ? <ShardText /> : <StoryPanel />;
 }
 
 /** The random-faults badge and, in a lesson or presentation, the button that returns from one shard to the overview. */
 function StageTags() {
   const isTaught = useView((state) => hasLessonText(state) || state.presents);
-  const isStore = useView(({ sharded }) => sharded !== undefined);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
   const hasStage = useView((state) => !isShardOverview(state) && state.picture !== "spacetime");
   return (
     <div className="stage-tags row">
-      {hasStage && isTaught && isStore ? <BackToShards /> : null}
+      {hasStage && isTaught && isSharded ? <BackToShards /> : null}
       {hasStage ? <RandomFaultsBadge /> : null}
     </div>
   );

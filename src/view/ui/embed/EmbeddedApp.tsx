@@ -64,9 +64,9 @@ function PlayButton() {
 }
 
 /** The lesson, or else the story of the run. */
-function Narration({ isTaught, isStore }: { readonly isTaught: boolean; readonly isStore: boolean }) {
+function Narration({ isTaught, isSharded }: { readonly isTaught: boolean; readonly isSharded: boolean }) {
   if (isTaught) return <LessonPlayer />;
-  return isStore ? <ShardHeadline /> : <Headline />;
+  return isSharded ? <ShardHeadline /> : <Headline />;
 }
 
 function MainView() {
@@ -84,7 +84,7 @@ export default function EmbeddedApp() {
   );
   const isPuzzle = useView(isPuzzleOpen);
   const isMap = useView(({ picture }) => picture === "map");
-  const isStore = useView(({ sharded }) => sharded !== undefined);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
   const isOfShards = useView(isShardOverview);
   useRootAttribute("computing", useView(isComputingRun) ? "" : undefined);
   const [whole] = useState(() => toFullPageUrl(location.href));
@@ -102,13 +102,13 @@ export default function EmbeddedApp() {
         <FailureBanner />
       </main>
       <section className="embed-side column low" aria-label="What happens">
-        {isPuzzle ? <PuzzlePanel /> : <Narration isTaught={isTaught} isStore={isStore} />}
+        {isPuzzle ? <PuzzlePanel /> : <Narration isTaught={isTaught} isSharded={isSharded} />}
         <div className="stage-notes">
           <NoticeCard />
         </div>
         <section className="gap-3 pad-y-1 pad-x-4 row wrap fixed" aria-label="This run">
           {isTaught || isPuzzle ? null : <PlayButton />}
-          {isTaught && isStore && !isOfShards ? <BackToShards /> : null}
+          {isTaught && isSharded && !isOfShards ? <BackToShards /> : null}
           <RandomFaultsBadge />
           <a className="row gap-1 ink target" href={whole} target="_blank" rel="noopener">
             Open full page

@@ -111,13 +111,13 @@ function NumberPins({ layout }: { readonly layout: StageLayout }) {
 export default function LessonMarkers({ layout }: { readonly layout: StageLayout }) {
   const progress = useView(selectLessonProgress);
   // Lessons on a sharded cluster refer to machines, which the shard grid highlights instead.
-  const isStore = useView(({ sharded }) => sharded !== undefined);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
   // The markers describe the lesson's own run, so hide them during a preview.
   const isPreview = useView(({ preview }) => preview !== undefined);
   const ring =
-    progress === undefined || isStore || isPreview ? undefined : ringAround(layout, getHighlightedMember(progress));
+    progress === undefined || isSharded || isPreview ? undefined : ringAround(layout, getHighlightedMember(progress));
   useRootAttribute("ringed", ring === undefined ? undefined : "");
-  if (progress === undefined || isStore) return null;
+  if (progress === undefined || isSharded) return null;
   return (
     <div className="lesson-marks" aria-hidden="true">
       {ring === undefined ? null : (
