@@ -8,7 +8,8 @@
  *
  * An operation whose outcome is unknown has no end, so it rules out nothing until some read has seen it. All deletes
  * write the same value, absence: a read of it counts for a delete only if no other explains it, else it counts for
- * none. A reported history is never linearizable, whichever delete a read has seen.
+ * none and only rules out the versions that came before it. A reported history is never linearizable, whichever delete
+ * a read has seen.
  */
 import { type Micros, micros, NEVER } from "../../base/units.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
@@ -24,6 +25,8 @@ export interface Zone {
   firstEnd: Micros;
   /** The last time at which one of its operations started. */
   lastStart: Micros;
+  /** The first later read that found the item absent, if several deletes could explain that read. */
+  laterAbsence?: Zone;
 }
 
 /** The reason why an answer is impossible: another write, if it is known, had replaced the value that it showed. */
@@ -154,10 +157,21 @@ export class AtomicRegisterChecker {
     let only: Zone | undefined;
     for (const zone of this.zones) {
       if (zone.version !== undefined || this.rival(zone, startedAt, at) !== undefined) continue;
-      if (only !== undefined) return undefined;
+      if (only !== undefined) {
+        this.recordAmbiguousAbsence(startedAt, at);
+        return undefined;
+      }
       only = zone;
     }
     return only === undefined ? { replacedBy: this.latestBefore(startedAt) } : this.extend(only, startedAt, at);
+  }
+
+  /** Whichever delete the read has seen, no version from before the read can return after it. */
+  private recordAmbiguousAbsence(startedAt: Micros, at: Micros): void {
+    for (const zone of this.zones) {
+      if (zone.version === undefined || zone.firstEnd >= startedAt) continue;
+      zone.laterAbsence ??= { version: undefined, writer: undefined, firstEnd: at, lastStart: startedAt };
+    }
   }
 
   /** Adds an operation to a zone, which is a write with its reads. Returns the conflict if that is impossible. */
@@ -176,7 +190,8 @@ export class AtomicRegisterChecker {
     for (const other of this.zones) {
       if (other !== zone && other.firstEnd < lastStart && other.lastStart > firstEnd) return other;
     }
-    return undefined;
+    const { laterAbsence } = zone;
+    return laterAbsence !== undefined && laterAbsence.firstEnd < lastStart ? laterAbsence : undefined;
   }
 
   /** The last write that had ended before `startedAt`, which a read from then should have shown. Messages name it. */

@@ -193,7 +193,7 @@ describe("a not-found result", () => {
     expect(read(6, 7, 2)).toBeUndefined();
   });
 
-  it("is attributed to neither of two possible deletes", () => {
+  it("is attributed to neither of two possible deletes, but rules out the versions before it", () => {
     live.wrote(micros(0), c1, 50, "delete", "lamp");
     live.wrote(micros(0), c2, 51, "delete", "lamp");
     live.ended(50);
@@ -201,7 +201,8 @@ describe("a not-found result", () => {
     expect(read(1, 2, undefined)).toBeUndefined();
     put(3, 4, 3);
     expect(read(5, 6, undefined)).toBeUndefined();
-    expect(read(7, 8, 3)).toBeUndefined();
+    expect(read(6, 7, 3)).toBeUndefined();
+    expect(read(7, 8, 3)?.message).toContain("although its deletion had already taken effect");
   });
 });
 
