@@ -285,7 +285,7 @@ test("a lesson's answers and outcome fit, including in presenter mode", { tag: "
 async function startRandomFaults(page: Page): Promise<void> {
   await page.keyboard.press("g");
   await page.getByRole("dialog").getByRole("button", { name: "Start" }).click();
-  await expect(page.getByRole("button", { name: /^Stop random faults/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^Stop random faults, \d+ so far/ })).toBeVisible();
 }
 
 test("the random faults badge overlaps nothing, even beside the side panel in a small window", {

@@ -67,7 +67,7 @@ test("after a failover a write reaches the new leader, and its receipt names the
   await expect.poll(() => counter(page, "acknowledged")).toBeGreaterThan(before + 8);
   const panel = await openPanel(page, "Write");
   await fillProduct(panel, SAMPLE_PRODUCT);
-  await panel.getByRole("combobox", { name: "Client" }).selectOption({ label: "c2, beside r2" });
+  await panel.getByRole("combobox", { name: "Client" }).selectOption({ label: "c2, near r2" });
   await panel.getByRole("button", { name: "Send write" }).click();
   const written = await receiptAt(page, "c2 writes Lighthouse umbrella", 13);
   await expect(written).toContainText("acknowledged after");
