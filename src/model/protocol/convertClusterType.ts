@@ -8,22 +8,11 @@ import type { ReplicaSelectorCommand, TimedCommand } from "./commands.ts";
 import { kindOfCluster, type ReplicationMode, type RunConfig } from "./config.ts";
 import { leaderlessConfigOf, tooSmallRegion } from "./effectiveConfig.ts";
 import { supports } from "./features.ts";
+import { withoutOverloadOptions } from "./overload.ts";
 
 /** True if one of the two modes has a leader and the other has none. */
 export function changesClusterType(before: ReplicationMode, mode: ReplicationMode): boolean {
   return kindOfCluster({ mode: before }) !== kindOfCluster({ mode });
-}
-
-function withoutOverloadOptions(config: RunConfig): RunConfig {
-  const { queueTimeout: _timeout, queueOrder: _order, ...cluster } = config.cluster;
-  const {
-    retries: _retries,
-    retryBackoff: _backoff,
-    retryBudget: _budget,
-    loadBalancing: _policy,
-    ...workload
-  } = config.workload;
-  return { ...config, cluster, workload };
 }
 
 /** The configuration `original` with `mode`. If a region is too small for W or R, the replicas of all regions count. */

@@ -42,13 +42,27 @@ interface OverloadSections {
   readonly workload?: { readonly [Option in keyof ClientLoadOptions]?: unknown } | undefined;
 }
 
+/** The section of each option. The type makes the compiler ask for an option that is added above. */
+const OPTION_SECTIONS: Readonly<Record<keyof ClientLoadOptions, "workload"> & Record<keyof QueueOptions, "cluster">> = {
+  retries: "workload",
+  retryBackoff: "workload",
+  retryBudget: "workload",
+  loadBalancing: "workload",
+  queueTimeout: "cluster",
+  queueOrder: "cluster",
+};
+
 /** The path of the first of these options that is set, even to its default; undefined if none is. */
-export function findOverloadOption({ cluster, workload }: OverloadSections): readonly string[] | undefined {
-  const ofClients = (["retries", "retryBackoff", "retryBudget", "loadBalancing"] as const).find(
-    (name) => workload?.[name] !== undefined,
-  );
-  const ofQueues = (["queueTimeout", "queueOrder"] as const).find((name) => cluster?.[name] !== undefined);
-  return ofClients === undefined ? ofQueues && ["cluster", ofQueues] : ["workload", ofClients];
+export function findOverloadOption(config: OverloadSections): readonly string[] | undefined {
+  return Object.entries(OPTION_SECTIONS)
+    .map(([name, section]) => [section, name] as const)
+    .find(([section, name]) => Reflect.get(config[section] ?? {}, name) !== undefined);
+}
+
+export function withoutOverloadOptions<Config extends Record<keyof OverloadSections, object>>(config: Config): Config {
+  const copy = { ...config, cluster: { ...config.cluster }, workload: { ...config.workload } };
+  for (const [name, section] of Object.entries(OPTION_SECTIONS)) Reflect.deleteProperty(copy[section], name);
+  return copy;
 }
 
 export type Remedy = "backoff" | "retry budget" | "queue timeout";
