@@ -117,14 +117,14 @@ test("a stale replica still recommends a deleted product", { tag: "@long" }, asy
   await expect(receipt(page, "c1 deletes")).toContainText("acknowledged");
 
   await openShop(page);
-  await shop.getByRole("combobox", { name: "From" }).selectOption("r2 alone");
+  await shop.getByRole("combobox", { name: "From" }).selectOption("r2 only");
   await expect(shelf.getByRole("listitem").filter({ hasText: first })).toContainText("deleted");
   await expect(shop.getByRole("status")).toContainText("Wrong.");
   await expect(shop.getByText(/still recommends/)).toBeVisible();
   await expectAccessible(page, "shop");
 
   await page.keyboard.press("k");
-  await shop.getByRole("combobox", { name: "From" }).selectOption("r1 alone");
+  await shop.getByRole("combobox", { name: "From" }).selectOption("r1 only");
   await expect(shop.getByText("Empty. r1 is down, so there are no recommendations.")).toBeVisible();
   await expectAccessible(page, "a shop whose replica is down");
 });
@@ -141,8 +141,8 @@ test("the embedding map shows which replicas are behind, by keyboard and as a li
   await isolateAsyncLeader(page);
   await expect(map.getByText("partitioned from each other")).toBeVisible();
   await seekAndWait(page, 9);
-  await expect(map.getByRole("button", { name: /^r1 .*(lacks|differs in|lost) \d+/ })).toBeVisible();
-  await expect(map.getByRole("button", { name: /^r2 .*(lacks|differs in|lost) \d+/ })).toBeVisible();
+  await expect(map.getByRole("button", { name: /^r1 .* \d+ wrong/ })).toBeVisible();
+  await expect(map.getByRole("button", { name: /^r2 .* \d+ lost/ })).toBeVisible();
 
   const large = map.getByRole("application", { name: "Main map" });
   await large.focus();
