@@ -23,7 +23,7 @@ test("a loss that the mode allows is counted and shown, and returning restores t
   );
   await chip.click();
   const dialog = page.getByRole("dialog", { name: "Guarantees" });
-  await expect(dialog.getByText(/40 acknowledged writes are gone: only r1 had them/)).toBeVisible();
+  await expect(dialog.getByText(/40 acknowledged writes are lost: only r1 had them/)).toBeVisible();
   await dialog.getByRole("button", { name: "Show me: Acknowledged writes lost" }).click();
   await expect(dialog).toHaveCount(0);
   const back = page.getByRole("button", { name: /^Return to the run at/ });
@@ -56,7 +56,7 @@ test("the dialog says whether each property is guaranteed, and compares the mode
   await expect(dialog.getByText("Guaranteed, and has held so far").first()).toBeVisible();
   await expect(dialog.getByText("Not guaranteed: the read policy any").first()).toBeVisible();
   await dialog.getByRole("button", { name: "Guarantees by setting" }).click();
-  const byMode = dialog.getByRole("table", { name: "By mode" });
+  const byMode = dialog.getByRole("table", { name: "By replication mode" });
   const kept = byMode.getByRole("row", { name: /No acknowledged write is lost/ });
   await expect(kept.getByRole("cell")).toHaveText([
     "not guaranteed",

@@ -25,7 +25,11 @@ test("settings reject a negative latency, an excessive loss rate and non-numeric
   await expectInvalid(latency, "-5", /too small/);
   await expectInvalid(network.getByRole("textbox", { name: "Packet loss" }), "120", /too large/);
   await expectInvalid(network.getByRole("textbox", { name: "Jitter" }), "some", /must be a number from/);
-  await expectInvalid(settings.getByRole("textbox", { name: "Heartbeat" }), "200", /more often/);
+  await expectInvalid(
+    settings.getByRole("textbox", { name: "Heartbeat" }),
+    "200",
+    /must be below the shortest election timeout, 150 ms/,
+  );
   await expectInvalid(settings.getByRole("textbox", { name: "Writes" }), "1e9", /too large/);
   await expectStillRunning(page);
   await latency.fill("20");
@@ -36,25 +40,27 @@ test("settings reject a non-numeric seed", { tag: "@long" }, async ({ visit: pag
   const settings = await openPanel(page, "Settings");
   const seed = settings.getByRole("textbox", { name: "Seed" });
   await seed.fill("seven");
-  await settings.getByRole("button", { name: "Start" }).click();
+  await settings.getByRole("button", { name: "Start", exact: true }).click();
   await expect(seed).toHaveAttribute("aria-invalid", "true");
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await expectStillRunning(page);
 });
 
-test("the write form rejects an empty or letterless name, a missing category and a non-numeric price", {
+test("the write form rejects an empty name, a missing category and a non-numeric price", {
   tag: "@long",
 }, async ({ visit: page }) => {
   const panel = await openPanel(page, "Write");
   const write = panel.getByRole("button", { name: "Send write" });
   await write.click();
-  await expect(panel.getByRole("textbox", { name: "Name" })).toHaveAccessibleDescription(/Give it a name/);
+  await expect(panel.getByRole("textbox", { name: "Name" })).toHaveAccessibleDescription(/Enter a name/);
   await expect(panel.getByRole("combobox", { name: "Category" })).toHaveAccessibleDescription(/Choose a category/);
   await panel.getByRole("textbox", { name: "Name" }).fill("Kettle");
   await panel.getByRole("combobox", { name: "Category" }).selectOption("Kitchen");
   await panel.getByRole("textbox", { name: "Price (€)" }).fill("cheap");
   await write.click();
-  await expect(panel.getByRole("textbox", { name: "Price (€)" })).toHaveAccessibleDescription(/A price is a number/);
+  await expect(panel.getByRole("textbox", { name: "Price (€)" })).toHaveAccessibleDescription(
+    /Enter a price from 0 to 999,999/,
+  );
   await expect(page.getByText("No writes yet.")).toBeVisible();
   await expectStillRunning(page);
 });

@@ -49,7 +49,7 @@ test("a lesson can be created by keyboard, previewed, exported and reopened", { 
   for (const name of ["Lesson editor", "Edit my lesson…"]) await page.getByRole("menuitem", { name }).press("Enter");
   await expect(editor(page).getByRole("textbox", { name: "Sentence", exact: true })).toHaveValue(SAYS);
   await choose(editor(page).getByRole("combobox", { name: "Reveal the answer" }), "when a replica becomes leader");
-  await choose(editor(page).getByRole("combobox", { name: /What to ask/ }), "Which replica leads then: r");
+  await choose(editor(page).getByRole("combobox", { name: /What to ask/ }), "The next leader: r");
   const answer = await editor(page)
     .getByText(/^Answer in this run: r\d/)
     .innerText();

@@ -2,6 +2,7 @@
 
 import type { Page } from "@playwright/test";
 import { seconds } from "../../src/base/units.ts";
+import { catalogEntries } from "../../src/data/lessons/catalog.ts";
 import { loadBuiltInScenario } from "../../src/data/scenarios/loadBuiltIn.ts";
 import {
   chooseFromMainMenu,
@@ -23,7 +24,7 @@ test("the catalog offers every lesson, and each opens as a run of its own that c
 }, async ({ still: page }) => {
   await page.keyboard.press("l");
   const catalog = page.getByRole("dialog", { name: "Lessons" });
-  await expect(catalog.getByRole("listitem")).toHaveCount(53);
+  await expect(catalog.getByRole("listitem")).toHaveCount(catalogEntries.length);
   await catalog.getByRole("button", { name: "Start: Quorums across two zones" }).click();
   await expect(replicas(page)).toHaveCount(5);
   await expect(page.getByRole("img", { name: "Region east: r1, r2, r3" })).toBeVisible();
@@ -110,13 +111,17 @@ test("the script continues after the user changes the mode", { tag: "@long" }, a
 test("the user can end the script, and undo restores it", { tag: "@long" }, async ({ page }) => {
   await openTwoAm(page);
   await page.getByRole("button", { name: "Quorum", exact: true }).click();
-  await page.getByRole("button", { name: "Stop scripted events" }).click();
+  await page.getByRole("group", { name: "Message" }).getByRole("button", { name: "Stop scripted events" }).click();
   await expect(page.getByText("Scripted events are stopped.", { exact: false })).toBeVisible();
   await seekAndWait(page, 10.5);
   await expect(replica(page, "r1", /leader, term/)).toBeVisible();
   await chooseFromMainMenu(page, /^Run$/);
   await expect(page.getByRole("menuitem", { name: "Stop scripted events" })).toBeDisabled();
+  // The first Escape closes only the submenu, and shortcuts are ignored while a menu is open.
   await page.keyboard.press("Escape");
+  await expect(page.getByRole("menu")).toHaveCount(1);
+  await page.keyboard.press("Escape");
+  await expect(page.getByRole("menu")).toHaveCount(0);
   await page.keyboard.press("ControlOrMeta+z");
   await expect(page.getByText("Undone: the run is as it was before.")).toBeVisible();
   await seekAndWait(page, 9);
