@@ -26,7 +26,7 @@ export const right: readonly Scenario[] = [
   { ...head, actions: [{ at: "1s", do: "pause", replica: "leader", lasts: "2s" }] },
   { ...head, workload: { hedgeAfter: "0s", maxInFlight: 4 }, require: [{ "writes.lost": { min: 0, max: 1 } }] },
   { ...head, workload: { askAgainAfter: "0s", maxOpen: 4 }, require: [{ "writes.lost": { least: 0, most: 1 } }] },
-  { ...head, shards: { maxReplicasPerMachine: 4 }, actions: [{ do: "setAskAgain", hedgeAfter: "1s" }] },
+  { ...head, shards: { maxReplicasPerMachine: 4 }, actions: [{ do: "setHedgeAfter", hedgeAfter: "1s" }] },
   { ...head, shards: { room: 4 }, actions: [{ do: "setAskAgain", askAgainAfter: "1s" }] },
   { ...head, actions: [{ do: "randomFaults", fault: "crash" }, { do: "gameDay", fault: "none" }] },
 ];

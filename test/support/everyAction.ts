@@ -5,7 +5,10 @@ import { checkScenario, compileScenario } from "../../src/data/scenarios/scenari
 import { createPicker, type Pick } from "./seededPicker.ts";
 
 /** The type makes the compiler ask for an example of each new action. */
-function exampleActions(pick: Pick, isSharded: boolean): Record<Exclude<ActionFile["do"], "gameDay">, object> {
+function exampleActions(
+  pick: Pick,
+  isSharded: boolean,
+): Record<Exclude<ActionFile["do"], "gameDay" | "setAskAgain">, object> {
   const [from, to] = pick([1, 2], [2, 3], [3, 1]).map((number) => `${isSharded ? "m" : "r"}${number}`);
   const target = isSharded ? { machine: from } : { replica: from };
   const brief = pick({}, { for: "300ms" }, { for: "900ms" });
@@ -52,7 +55,7 @@ function exampleActions(pick: Pick, isSharded: boolean): Record<Exclude<ActionFi
     setSearchIndex: { kind: "none" },
     setNprobe: { nprobe: 1 },
     setRouting: { routing: "random" },
-    setAskAgain: { hedgeAfter: "90ms" },
+    setHedgeAfter: { hedgeAfter: "90ms" },
     setRetries: { retries: 2, retryBackoff: "100ms", retryBudget: 0.1 },
     setLoadBalancing: { loadBalancing: "roundRobin" },
     setQueueTimeout: { queueTimeout: "200ms" },

@@ -19,11 +19,12 @@ export const ALIASES = {
   max: { old: "most", ...IN_LIMIT },
   hedgeAfter: {
     old: "askAgainAfter",
-    where: "`workload`, and the action `setAskAgain`",
+    where: "`workload`, and the action `setHedgeAfter`",
     parent: /^workload$|\b(actions|firstStep|do)\.\d+$/,
   },
   maxInFlight: { old: "maxOpen", where: "`workload`", parent: /^workload$/ },
   maxReplicasPerMachine: { old: "room", where: "`shards`", parent: /^shards$/ },
+  setHedgeAfter: { old: "setAskAgain", where: "The `do` of an action" },
   randomFaults: { old: "gameDay", where: "The `do` of an action" },
 } as const satisfies Readonly<Record<string, Alias>>;
 

@@ -7,7 +7,7 @@ import { partsOf } from "../../model/protocol/settingParts.ts";
 import { machineName, shardName, shardNamed } from "../../model/protocol/shards.ts";
 import type { ActionFile, FileActionOf } from "./actionSchema.ts";
 import { highestReplica, setMembersProblem } from "./addedReplicas.ts";
-import { isRandomFaults } from "./aliases.ts";
+import { ALIASES, isRandomFaults } from "./aliases.ts";
 import { clientCountOf, defaultQuorum, replicaCountOf } from "./defaults.ts";
 import { suggestMemberName } from "./didYouMean.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
@@ -295,7 +295,9 @@ function indexProblem(topology: Topology, path: JsonPath, replicas: readonly str
 function leftOutProblem(path: JsonPath, action: ActionFile): Problem {
   if (!("leftOut" in action) || !Array.isArray(action.leftOut)) return undefined;
   const kind = action.do === "link" ? "setLink" : isRandomFaults(action) ? "setGameDay" : action.do;
-  const keys: readonly string[] = partsOf({ kind }).map(toOptionName);
+  const keys: readonly string[] = partsOf({ kind: kind === "setHedgeAfter" ? ALIASES[kind].old : kind }).map(
+    toOptionName,
+  );
   if (keys.length === 0) return problemAt([...path, "leftOut"], "must be true or false", action.leftOut);
   return findFirstProblem(action.leftOut, (key, at) =>
     keys.includes(key) ? undefined : problemAt([...path, "leftOut", at], `must be one of ${keys.join(", ")}`, key),

@@ -135,13 +135,15 @@ const OPTION_PLACES: readonly OptionPlace[] = [
       ...HEDGE,
       path,
       invalid: "9000h",
-      build: (options) => ({ shards, ...place({ do: "setAskAgain", ...options }) }),
+      build: (options) => ({ shards, ...place({ do: "setHedgeAfter", ...options }) }),
     }),
   ),
 ];
 
 it("has cases for every alias", () => {
-  expect(new Set([...OPTION_PLACES.map(({ name }) => name), "randomFaults"])).toEqual(new Set(Object.keys(ALIASES)));
+  expect(new Set([...OPTION_PLACES.map(({ name }) => name), "randomFaults", "setHedgeAfter"])).toEqual(
+    new Set(Object.keys(ALIASES)),
+  );
 });
 
 describe.each(OPTION_PLACES)("$name in $path", ({ name, path, values: [value, other], invalid, build }) => {
@@ -248,7 +250,7 @@ it("exports the old spellings", () => {
     runToScenario({ ...compile(options), modelVersion: MODEL_VERSION }, { at: seconds(1), speed: 1 });
   const text = JSON.stringify([
     exported({ workload: { maxInFlight: 3 }, actions: [{ at: "0s", do: "randomFaults", ...FAULTS }] }),
-    exported({ shards: { maxReplicasPerMachine: 4 }, actions: [{ at: "0s", do: "setAskAgain", hedgeAfter: "1s" }] }),
+    exported({ shards: { maxReplicasPerMachine: 4 }, actions: [{ at: "0s", do: "setHedgeAfter", hedgeAfter: "1s" }] }),
     puzzleToFile(present(compile({ ...PUZZLE, goal: [{ leaderChanges: { min: 1, max: 2 } }] }).puzzle, "a puzzle")),
   ]);
   for (const [name, { old }] of Object.entries(ALIASES)) {
@@ -268,4 +270,17 @@ it.each([6, 7, MODEL_VERSION])("reads either spelling in a link of model %i", (m
 it("marks only the old options as deprecated in the schema and the type", () => {
   const marked = schemaToType(buildJsonSchema("inline")).match(/(?<=@deprecated .* readonly )\w+/g);
   expect(new Set(marked)).toEqual(new Set(OPTION_PLACES.map(({ name }) => ALIASES[name].old)));
+});
+
+describe("setHedgeAfter", () => {
+  it.each(Object.entries(ACTION_PLACES))("gives the same run as setAskAgain in %s", (_path, place) => {
+    const current = play(parse({ shards, ...place({ do: "setHedgeAfter", hedgeAfter: "1ms" }) }));
+    expect(current).toEqual(play(parse({ shards, ...place({ do: "setAskAgain", askAgainAfter: "1ms" }) })));
+  });
+
+  it("leaves the old action's option required in the library's types", () => {
+    expect(schemaToType(buildJsonSchema("inline"))).toContain("readonly askAgainAfter: string;");
+    const { actions } = parse({ shards, actions: [{ at: "0s", do: "setAskAgain", hedgeAfter: "1ms" }] });
+    expect(actions).toEqual([{ at: "0s", do: "setHedgeAfter", hedgeAfter: "1ms" }]);
+  });
 });
