@@ -11,6 +11,7 @@ import { MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import { healingTime } from "../../src/model/protocol/effectiveConfig.ts";
 import { whyUnsupported } from "../../src/model/protocol/features.ts";
 import { FEATURES, type Feature } from "../../src/model/protocol/featureTable.ts";
+import { setReplicationMode } from "../../src/view/controllers/replicationMode.ts";
 import { actionById } from "../../src/view/ui/actions/actions.ts";
 import type { ActionId } from "../../src/view/ui/actions/actionTypes.ts";
 import { performAction } from "../../src/view/ui/actions/performAction.ts";
@@ -176,11 +177,8 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   forceNewCluster: [withActions({ do: "forceNewCluster", replica: "r1" })],
   rollingRestart: [withActions({ do: "restartAll", lasts: "100ms" })],
   machines: [withActions({ do: "addMachine" }), withActions({ do: "removeMachine", machine: "m3" })],
-  searchRouting: [
-    withActions({ do: "setNprobe", nprobe: 1 }),
-    withActions({ do: "setRouting", routing: "random" }),
-    withActions({ do: "setAskAgain", hedgeAfter: "100ms" }),
-  ],
+  searchRouting: [withActions({ do: "setNprobe", nprobe: 1 }), withActions({ do: "setRouting", routing: "random" })],
+  hedgeChange: [withActions({ do: "setHedgeAfter", hedgeAfter: "100ms" })],
   healing: [healing],
   history: [
     withScene({ picture: "history", item: "p-001" }),
@@ -242,6 +240,19 @@ it("tries every command that needs a feature", () => {
   const tried = new Set<string>(listTriedCommands().map(({ command }) => command.kind));
   const untried = Object.entries(FEATURE_OF_COMMAND).filter(([kind, feature]) => feature && !tried.has(kind));
   expect(untried).toEqual([]);
+});
+
+it("closes a view that the next run lacks, and Undo brings the view back", async () => {
+  const page = await openPage(CLUSTERS.leaderless);
+  const expectView = (mode: string, picture: string) =>
+    vi.waitFor(() => expect(page.store.getState()).toMatchObject({ picture, config: { cluster: { mode } } }));
+  await performAction(actionById("rules"), page);
+  await performAction(actionById("startAfresh"), page);
+  await expectView("quorum", "stage");
+  await performAction(actionById("undo"), page);
+  await expectView("leaderless", "rules");
+  await setReplicationMode(page, "asynchronous");
+  await expectView("asynchronous", "stage");
 });
 
 describe("a control that cannot work", () => {

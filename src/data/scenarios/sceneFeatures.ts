@@ -25,9 +25,10 @@ export function findSceneFeatureProblem(
   const diagram = picture !== undefined && isDiagramName(picture) ? FEATURE_OF_DIAGRAM[picture] : undefined;
   const logMeasures = measures.filter(([, { of }]) => LOG_MEASURES.some((name) => name === of));
   return (
-    (diagram && findFeatureProblem(diagram, file, [...path, "picture"], "Choose another picture.")) ??
-    findFirstProblem(logMeasures, ([where]) =>
-      findFeatureProblem("logs", file, [...where, "of"], "Choose another measure."),
+    (diagram &&
+      findFeatureProblem(diagram, file, [...path, "picture"], `Choose another picture instead of "${picture}".`)) ??
+    findFirstProblem(logMeasures, ([where, { of }]) =>
+      findFeatureProblem("logs", file, [...where, "of"], `Choose another measure instead of "${of}".`),
     ) ??
     (turn && findFeatureProblem("phoneRuns", file, [...path, "turn"], "Remove the exercise.")) ??
     (ask?.drag?.picture &&

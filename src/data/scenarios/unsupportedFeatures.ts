@@ -57,6 +57,7 @@ const ALTERNATIVES: ReadonlyMap<string, Partial<Advice>> = new Map<Command["kind
       sharded: 'Use "restart" on one of its machines, or remove "shards".',
     },
   ],
+  ["setNprobe", { unsharded: 'Remove this action, or add "shards" with "by": "nearness".' }],
   ["addMachine", { unsharded: "Add a replica instead." }],
   ["removeMachine", { unsharded: "Remove a replica instead." }],
   ["read", { sharded: 'Use "search" or "workload.readsPerSecond" instead.' }],

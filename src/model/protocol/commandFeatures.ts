@@ -33,7 +33,7 @@ export const FEATURE_OF_COMMAND: Readonly<Record<Exclude<Command["kind"], "setRu
   removeMachine: "machines",
   setNprobe: "searchRouting",
   setRouting: "searchRouting",
-  setAskAgain: "searchRouting",
+  setAskAgain: "hedgeChange",
   crash: undefined,
   restart: undefined,
   wipe: undefined,

@@ -153,7 +153,14 @@ export const FEATURES = {
     sharded: true,
   },
   searchRouting: {
-    title: "Changing the routing and hedging of searches during a run",
+    title: "Choosing the shards and replicas that a search queries (`nprobe`, `routing`)",
+    raft: true,
+    leaderless: true,
+    unsharded: "Routing applies only to sharded clusters.",
+    sharded: true,
+  },
+  hedgeChange: {
+    title: "Changing `hedgeAfter` during a run",
     raft: true,
     leaderless: true,
     unsharded: "This setting can change during a run only in a sharded cluster.",

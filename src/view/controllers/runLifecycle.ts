@@ -57,8 +57,9 @@ async function openSavedRun({ session, store }: AppServices, run: SavedRun, begi
   const starts = begins && run.lesson !== undefined;
   await session.setPlaybackRate(starts ? run.lesson.speed : rate);
   if (waits) return true;
-  // A lesson chooses its own view.
-  if (run.picture !== undefined && run.lesson?.chapter === undefined) store.getState().showPicture(run.picture);
+  // A lesson chooses its own view. `showPicture` would judge the view by the former run, until the next frame arrives.
+  if (run.picture !== undefined && run.lesson?.chapter === undefined)
+    store.setState({ picture: run.picture, why: undefined, pictureBefore: undefined });
   // Resume if the previous run was paused only by a failure or to show a violation, and not by the user.
   await (starts || playing || failure !== undefined || lookBack?.wasPlaying ? session.play() : session.pause());
   return true;

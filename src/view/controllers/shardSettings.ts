@@ -2,11 +2,13 @@
  * Changes sharding settings. They are fixed for the length of a run, so each change replays the run up to the current
  * time.
  */
+
 import type { Micros } from "../../base/units.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { ShardsConfig } from "../../model/protocol/shards.ts";
 import { selectLessonProgress } from "../store/lessonProgress.ts";
+import { isPuzzleOpen } from "../store/puzzle.ts";
 import {
   convertToSharded,
   convertToUnsharded,
@@ -16,9 +18,16 @@ import {
   withRepairDelay,
   withZoneCount,
 } from "../store/shardConversion.ts";
+import type { ViewState } from "../store/viewStore.ts";
 import { setReplicationMode } from "./replicationMode.ts";
 import { rewriteRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";
+
+/** Why the open lesson or puzzle keeps its sharding as it is; undefined in free play. */
+export function whyShardingIsLocked(state: ViewState): string | undefined {
+  if (isPuzzleOpen(state)) return "You cannot change sharding in a puzzle.";
+  return selectLessonProgress(state) && "You cannot change sharding during a lesson. Leave the lesson first.";
+}
 
 /** Opens the run that `convert` derives from the open run. `convert` returns an error message if it cannot. */
 async function replayConverted(
@@ -27,9 +36,8 @@ async function replayConverted(
   nameOf: (shards: ShardsConfig | undefined) => string,
 ): Promise<void> {
   await rewriteRun(services, (before, now) => {
-    if (selectLessonProgress(services.store.getState()) !== undefined) {
-      return "You cannot change sharding during a lesson. Leave the lesson first.";
-    }
+    const locked = whyShardingIsLocked(services.store.getState());
+    if (locked !== undefined) return locked;
     const inputs = convert(before, now);
     if (typeof inputs === "string") return inputs;
     const name = nameOf(inputs.config.shards);

@@ -2,6 +2,7 @@
  * Copies simulation frames into the view store. Unchanged values keep their object identity, so that components do not
  * re-render.
  */
+
 import { deepEqual, keepIfEqual } from "../../base/equality.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
@@ -11,6 +12,7 @@ import { isConnected } from "./clusterSelectors.ts";
 import { addConflictMarks } from "./conflictMarks.ts";
 import { findRepeatedElections, getElectionCandidate } from "./electionEvents.ts";
 import { countFailedSearches, countFailedWrites } from "./failedRequests.ts";
+import { FEATURE_OF_VIEW, selectSupports } from "./featureSupport.ts";
 import { type BranchStart, type FrameBatch, isBeforeBranch } from "./frameCollector.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "./membershipView.ts";
 import { createOutageCollector } from "./outageHistory.ts";
@@ -204,6 +206,7 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     writeTarget: undefined,
     // In a sharded cluster, an open storefront sends a search that changes the run, so only the user may open it.
     ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
+    ...(selectSupports(frame, FEATURE_OF_VIEW[before.picture]) ? {} : { picture: "stage", pictureBefore: undefined }),
     ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, historyItem: undefined } : {}),
   };
 }

@@ -1,12 +1,11 @@
 /** Tells the page which features the open run supports. */
 
-import type { FeatureGap } from "../../model/protocol/features.ts";
-import { findFeatureGap } from "../../model/protocol/features.ts";
+import { whyUnsupported } from "../../model/protocol/features.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
 import type { RunState } from "./runState.ts";
 import type { MainViewName, OpenDialog } from "./uiState.ts";
 
-type OpenCluster = Pick<RunState, "config" | "sharded">;
+type OpenCluster = Pick<RunState, "config"> & Partial<Pick<RunState, "sharded">>;
 
 export const FEATURE_OF_DIALOG: Readonly<Partial<Record<OpenDialog["kind"], Feature>>> = {
   compare: "comparison",
@@ -25,22 +24,13 @@ export const FEATURE_OF_VIEW: Readonly<Partial<Record<MainViewName, Feature>>> =
   both: "spacetime",
 };
 
-const ADVICE: Readonly<Record<FeatureGap["cause"], string>> = {
-  raft: "Switch to leaderless mode first.",
-  leaderless: "Switch to a mode with a leader first.",
-  unsharded: "Turn sharding on first.",
-  sharded: "Turn sharding off first.",
-  conflictRule: "Change the rule first.",
-};
-
-/** Why the open run lacks the feature, and what to change. Undefined if no feature is needed or no run is open. */
+/** Why the open run lacks the feature. Undefined if it has the feature, no feature is needed or no run is open. */
 export function selectUnsupportedReason(
   { config, sharded }: OpenCluster,
   feature: Feature | undefined,
 ): string | undefined {
   // A frame's `config` describes the shard that is shown, so it never has `shards` itself.
-  const gap = feature && config && findFeatureGap(feature, { cluster: config.cluster, shards: sharded?.config });
-  return gap && `${gap.reason} ${ADVICE[gap.cause]}`;
+  return feature && config && whyUnsupported(feature, { cluster: config.cluster, shards: sharded?.config });
 }
 
 export function selectSupports(state: OpenCluster, feature: Feature | undefined): boolean {

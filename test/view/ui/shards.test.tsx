@@ -260,7 +260,7 @@ describe("a sharded cluster", () => {
     const { user } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
     await user.keyboard("m");
-    expect(await screen.findByText(/sharded cluster.*Turn sharding off first/)).toBeVisible();
+    expect(await screen.findByText("The page cannot compare sharded clusters.")).toBeVisible();
     await user.keyboard("u");
     expect(await screen.findByText(/^Each shard has its own replicas/)).toBeVisible();
     expect(screen.queryByRole("dialog")).toBeNull();

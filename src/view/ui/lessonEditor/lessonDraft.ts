@@ -2,12 +2,14 @@
  * Operations on a user-written lesson: adding scenes, previewing, saving and exporting. Answers are never stored. They
  * are computed from the run each time the lesson is edited or played.
  */
+
 import type { RunContent } from "../../../data/link/runContent.ts";
 import { commandsToActions } from "../../../data/scenarios/commandsToActions.ts";
 import { inputsDigest } from "../../../data/scenarios/exportScenario.ts";
 import { lessonStartTime, lessonToScenario } from "../../../data/scenarios/lessonFile.ts";
 import { clearScriptMarks, markAllScripted } from "../../../data/scenarios/scriptedCommands.ts";
 import type { ImportedDataset } from "../../../model/protocol/dataset.ts";
+import { whyUnsupported } from "../../../model/protocol/features.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { leaveLessons, startRun } from "../../controllers/runLifecycle.ts";
 import { deleteStoredLesson, loadStoredLessons, type StoredLesson, storeLesson } from "../../storage/lessonStorage.ts";
@@ -133,7 +135,7 @@ export async function editSavedLesson(
   const { id, text } = kept;
   await loadWordVectorsIfNeeded(text);
   const found = parseScenarioRun(text, id, data === undefined ? {} : { data });
-  const { notify, openDialog } = services.store.getState();
+  const { notify } = services.store.getState();
   if ("problem" in found) {
     if (found.wanted === undefined) return notify(found.problem);
     const goOn = (loaded: ImportedDataset) => editSavedLesson(services, kept, loaded);
@@ -142,10 +144,15 @@ export async function editSavedLesson(
   }
   const { title, chapter, at } = found;
   if (chapter === undefined) return notify(`“${title}” has no scenes.`);
+  const unsupported = whyUnsupported("lessonEditor", found.inputs.config);
+  if (unsupported !== undefined) return notify(unsupported);
   const inputs = clearScriptMarks(found.inputs);
   await startRun(services, inputs, at, `Opened the run for “${title}”. Undo restores your run.`);
   await services.session.pause();
   const { facts, scenes, until } = chapter;
-  services.store.setState({ ownLesson: { id, title, facts, scenes, until, inputs, place: 0 } });
-  openDialog({ kind: "ownLesson" });
+  // `openDialog` would judge the editor by the former run, until the next frame arrives.
+  services.store.setState({
+    ownLesson: { id, title, facts, scenes, until, inputs, place: 0 },
+    dialog: { kind: "ownLesson" },
+  });
 }

@@ -82,7 +82,7 @@ export class ShardMapRenderer implements MapRenderer {
   readonly names: AreaLabelStyle;
   readonly #scene: MapScene;
   readonly #named = new Map<string, RegionName>();
-  #store: ShardMapState | undefined;
+  #sharded: ShardMapState | undefined;
 
   constructor(scene: MapScene) {
     this.#scene = scene;
@@ -98,32 +98,32 @@ export class ShardMapRenderer implements MapRenderer {
       },
       paint: (context, region, left) => this.#paintName(context, region, left),
       isNeeded: true,
-      keyOf: () => `${this.#store?.isNear} ${this.#store?.hasKey}`,
+      keyOf: () => `${this.#sharded?.isNear} ${this.#sharded?.hasKey}`,
     };
   }
 
-  show(store: ShardMapState): void {
-    this.#store = store;
+  show(sharded: ShardMapState): void {
+    this.#sharded = sharded;
     this.#scene.repaint();
   }
 
   points(model: MapModel): MapPoints {
     const points = model.pointsOf("all");
-    const store = this.#store;
-    if (store === undefined) return points;
-    const asked = store.search?.asked;
+    const sharded = this.#sharded;
+    if (sharded === undefined) return points;
+    const asked = sharded.search?.asked;
     const paintHeld = (layer: BasePointLayer) => {
       const items = inRegions(model, layer.items);
-      if (store.isNear) paintShardRegions(layer, items, asked);
+      if (sharded.isNear) paintShardRegions(layer, items, asked);
       else paintHashedShards(layer, items);
     };
-    return { ...points, key: `${points.key} ${store.isNear} ${asked?.toSorted().join()}`, paintHeld };
+    return { ...points, key: `${points.key} ${sharded.isNear} ${asked?.toSorted().join()}`, paintHeld };
   }
 
   /**
-   * The current search as the map shows it. React passes a `sharded` frame that may be newer than the one of the last drawing.
+   * The current search as the map shows it. React passes a `sharded` state that may be newer than the one of the last drawing.
    */
-  asked(model: MapModel, store: ShardMapState | undefined = this.#store): QueryOverlay | undefined {
+  asked(model: MapModel, sharded: ShardMapState | undefined = this.#sharded): QueryOverlay | undefined {
     const { store: mapStore, services } = this.#scene;
     const { dropped } = mapStore.getState();
     if (!model.isLaidOut || model.size === 0) return undefined;
@@ -133,7 +133,7 @@ export class ShardMapRenderer implements MapRenderer {
       const lit = near.map((position) => ({ position, name: model.nameAt(position), note: "", tone: "ink" as const }));
       return { cross: dropped, lit, isOfWords: false };
     }
-    const { search, isOwn = false, isNear = true, isFar = false } = store ?? {};
+    const { search, isOwn = false, isNear = true, isFar = false } = sharded ?? {};
     const { question } = services.store.getState();
     const lit = (search?.nearest ?? []).flatMap((near): readonly HighlightedItem[] => {
       const position = model.positions.get(near.id);
@@ -157,8 +157,8 @@ export class ShardMapRenderer implements MapRenderer {
    * Centres a close-up near the farthest neighbour, which lies across a shard border, so that its label fits on that
    * side.
    */
-  middleOf(model: MapModel, store: ShardMapState): Point | undefined {
-    const { cross, lit = [] } = this.asked(model, store) ?? {};
+  middleOf(model: MapModel, sharded: ShardMapState): Point | undefined {
+    const { cross, lit = [] } = this.asked(model, sharded) ?? {};
     if (cross === undefined) return undefined;
     const places = lit.map(({ position }) => itemCoordinates(model, position));
     const [far = cross] = places.sort((a, b) => distance(b, cross) - distance(a, cross));
@@ -204,7 +204,7 @@ export class ShardMapRenderer implements MapRenderer {
   #regionsOf(model: MapModel, points: readonly AreaPoint[], reach: number): readonly string[] {
     this.#named.clear();
     const names = points.map(() => "");
-    if (this.#store?.isNear !== true) return names;
+    if (this.#sharded?.isNear !== true) return names;
     const items = inRegions(model, points);
     const seen = new Set<number>();
     for (const [at, piece] of computeVoronoiRegions(items, reach).pieces.entries()) {
@@ -221,14 +221,16 @@ export class ShardMapRenderer implements MapRenderer {
   }
 
   #kindsBeside(region: string, { width }: MapPaintContext): string {
-    return width < LABEL_SIZES.leastWidth || this.#store?.hasKey === true ? "" : (this.#named.get(region)?.kinds ?? "");
+    return width < LABEL_SIZES.leastWidth || this.#sharded?.hasKey === true
+      ? ""
+      : (this.#named.get(region)?.kinds ?? "");
   }
 
   /** Draws the letter of a region on a disc, which is hollow if the search does not ask it, and its categories. */
   #paintName(context: MapPaintContext, region: string, { x, y }: Point): void {
     const { canvas, colours, unit } = context;
     const shard = this.#named.get(region)?.shard ?? 0;
-    const isAsked = this.#store?.search?.asked.includes(shard) ?? true;
+    const isAsked = this.#sharded?.search?.asked.includes(shard) ?? true;
     const size = discSize(context);
     const middle = { x: x + size / 2, y: y - BASELINE_RATIO * size + size / 2 };
     canvas.beginPath();

@@ -2,7 +2,9 @@
  * The stage: the app's main view of the cluster. React renders its containers, menus, tags and legend, while `../draw`
  * updates replicas, links and messages on every frame.
  */
+
 import { resetWhatIfValues } from "../../controllers/closePreview.ts";
+import { selectSupports } from "../../store/featureSupport.ts";
 import "./stage.css";
 import "./figures.css";
 import "./nodes.css";
@@ -60,8 +62,13 @@ export function Stage() {
   const showsAll = useView((state) => state.showsAll);
   const presents = useView((state) => state.presents);
   const isWatched = useView(isStorefrontOpen);
-  // The mark of a conflict is hidden while a question is open.
-  const hasConflict = useView((state) => state.conflict !== undefined && getCompareBlockedReason(state) === undefined);
+  // The mark of a conflict opens the conflict view, so it is hidden without that view and while a question is open.
+  const hasConflict = useView(
+    (state) =>
+      state.conflict !== undefined &&
+      selectSupports(state, "conflictView") &&
+      getCompareBlockedReason(state) === undefined,
+  );
   const open = useCallback(
     (figure: FigureTarget) => {
       const state = store.getState();

@@ -8,7 +8,7 @@ import { DEFAULT_SHARDS, type ShardsConfig } from "../../../model/protocol/shard
 import { resetWhatIfValues } from "../../controllers/closePreview.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../controllers/replicationMode.ts";
-import { disableSharding, toggleSharding } from "../../controllers/shardSettings.ts";
+import { disableSharding, toggleSharding, whyShardingIsLocked } from "../../controllers/shardSettings.ts";
 import { describeReplicationMode, MODE_DISPLAY_ORDER } from "../../narration/replicationModeText.ts";
 import { MODE_TITLES } from "../../store/clusterKind.ts";
 import { selectSupports } from "../../store/featureSupport.ts";
@@ -94,7 +94,8 @@ async function queryShardingBlocker(session: ClusterSession): Promise<string | u
 
 function ShardedChoice(props: ChoiceProps) {
   const { answer } = useRunQuery(queryShardingBlocker);
-  return <Choice {...props} unavailable={answer} />;
+  const locked = useView(whyShardingIsLocked);
+  return <Choice {...props} unavailable={props.isChosen ? undefined : (locked ?? answer)} />;
 }
 
 export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps) {
