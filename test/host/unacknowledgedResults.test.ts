@@ -30,7 +30,7 @@ it.each([7, 47])("replicas with unacknowledged writes still have full recall, se
     for (const column of columns.slice(0, 2)) {
       expect(column.recall, summarizeSearchFaults(column)).toBe(5);
       expect(isAnswerWrong(column)).toBe(false);
-      expect(summarizeSearchFaults(column)).toMatch(/^(correct|\d+ unconfirmed(, \d+ moved)?)$/);
+      expect(summarizeSearchFaults(column)).toMatch(/^(correct|\d+ unacknowledged(, \d+ moved)?)$/);
     }
     const cells = rows.flatMap((row) => row.cells.slice(0, 2));
     absent += cells.filter(({ rank, mark }) => rank === undefined && mark === "unconfirmed").length;

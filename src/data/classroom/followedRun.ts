@@ -6,7 +6,7 @@
 import { ZERO } from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
-import { supports } from "../../model/protocol/features.ts";
+import { findFeatureGap } from "../../model/protocol/features.ts";
 import type { RunInputs, RunProgress } from "../../model/protocol/session.ts";
 import { linkFragment } from "../link/link.ts";
 import { createPausedRunContent } from "../link/runContent.ts";
@@ -25,7 +25,9 @@ export function toCommitMark({ at, commands, events, hash }: RunProgress, isPlay
 
 /** Returns the reason to show to the lecturer, or undefined if phones can replay the run. */
 export function whyPhonesCannotFollow(config: RunConfig, events: number): string | undefined {
-  if (!supports("phoneRuns", config)) return "they cannot simulate this type of cluster";
+  const gap = findFeatureGap("phoneRuns", config);
+  if (gap !== undefined)
+    return gap.cause === "sharded" ? "this cluster is sharded" : "they cannot simulate this cluster";
   if (isImportedDataset(config.workload.dataset)) return "they do not have the imported vectors";
   return events > MAX_FOLLOWED_EVENTS ? "this run is too long for them to simulate" : undefined;
 }
