@@ -1,7 +1,7 @@
 /** Finds the settings that can lose acknowledged writes, even though a run with them lost none. */
 import type { ComparedSettings } from "../model/protocol/comparison.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../model/protocol/config.ts";
-import { acknowledgesOnMajority } from "../model/protocol/quorumRules.ts";
+import { keepsWritesOnFailover } from "../model/protocol/quorumRules.ts";
 
 /** The failure that could still destroy acknowledged writes in a run that lost none: of a leader, or of a disk. */
 export type DataLossRisk = "leader" | "disk" | undefined;
@@ -15,6 +15,6 @@ export function dataLossRisk(settings: ComparedSettings, cluster: ClusterConfig)
 }
 
 const RISKS: Readonly<Record<ClusterKind, typeof dataLossRisk>> = {
-  led: (settings, cluster) => (acknowledgesOnMajority({ ...cluster, ...settings }) ? undefined : "leader"),
+  led: (settings, cluster) => (keepsWritesOnFailover({ ...cluster, ...settings }) ? undefined : "leader"),
   leaderless: ({ writeQuorum }, { replicaCount }) => (writeQuorum === 1 && replicaCount > 1 ? "disk" : undefined),
 };

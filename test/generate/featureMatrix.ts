@@ -10,11 +10,11 @@ function renderCell(...supports: readonly Support[]): string {
 
 export function renderFeatureMatrix(): string {
   return formatTable(
-    ["Feature", "With a leader", "Leaderless", "Sharded, with leaders", "Sharded, leaderless"],
-    Object.values<FeatureRow>(FEATURES).map(({ title, raft, leaderless, unsharded, sharded }) => [
+    ["Feature", "Raft", "Controller", "Leaderless", "Sharded, Raft", "Sharded, controller", "Sharded, leaderless"],
+    Object.values<FeatureRow>(FEATURES).map(({ title, raft, primaryBackup, leaderless, unsharded, sharded }) => [
       title,
       ...[unsharded, sharded].flatMap((sharding) =>
-        [raft, leaderless].map((protocol) => renderCell(sharding, protocol)),
+        [raft, primaryBackup, leaderless].map((protocol) => renderCell(sharding, protocol)),
       ),
     ]),
   );

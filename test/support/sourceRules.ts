@@ -207,7 +207,7 @@ export function quorumArithmeticViolations(file: string, text: string): Violatio
     );
 }
 
-const KIND_NAME = String.raw`["'\`](?:led|leaderless|raft)["'\`]`;
+const KIND_NAME = String.raw`["'\`](?:led|leaderless|raft|primaryBackup)["'\`]`;
 const KIND_COMPARISON = new RegExp(
   String.raw`(?:[!=]==?|\.(?:includes|has)\()\s*${KIND_NAME}|${KIND_NAME}\s*[!=]=|case\s+["'](?:led|raft)["']`,
   "g",

@@ -35,9 +35,11 @@ const SHARDS = { count: 2, machines: 4, by: "nearness" };
 
 const CLUSTERS = {
   Raft: { cluster: RAFT },
+  controller: { cluster: { controller: {} } },
   leaderless: { cluster: LEADERLESS },
   "leaderless with siblings": { cluster: { ...LEADERLESS, leaderless: { conflictRule: "siblings" } } },
   "sharded Raft": { cluster: {}, shards: SHARDS },
+  "sharded with a controller": { cluster: { controller: {} }, shards: SHARDS },
   "sharded leaderless": { cluster: LEADERLESS, shards: SHARDS },
 } satisfies Record<string, Cluster>;
 
@@ -144,7 +146,9 @@ const exercise: Attempt = async (cluster) => {
 
 const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   elections: [withActions({ do: "setTimings", electionTimeout: ["200ms", "400ms"], heartbeatInterval: "40ms" })],
-  raftRules: [withActions({ do: "setRule", rule: "preVote", on: true })],
+  raftRules: [withActions({ do: "setRule", rule: "readConfirmation", on: false })],
+  controller: ["crashController", "pauseController"].map((name) => withActions({ do: name, for: "300ms" })),
+  votingRules: [withActions({ do: "setRule", rule: "preVote", on: true })],
   leaderChange: ["transfer", "promote"].map((name) => withActions({ do: name, replica: "r2", shard: "A" })),
   readPolicy: [withActions({ do: "setPolicy", readPolicy: "leader" })],
   degradedMode: [withActions({ do: "setDegrade", on: true })],

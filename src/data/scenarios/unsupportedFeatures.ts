@@ -39,6 +39,7 @@ type Advice = Readonly<Record<FeatureGap["cause"], string>>;
 
 const USUAL_ADVICE: Advice = {
   raft: 'Remove this action, or use mode "leaderless".',
+  primaryBackup: 'Remove this action or "cluster.controller".',
   leaderless: "Use a mode with a leader, or remove this action.",
   unsharded: 'Remove this action, or add "shards".',
   sharded: 'Remove this action or "shards".',

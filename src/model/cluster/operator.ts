@@ -5,7 +5,7 @@
 
 import { type LogIndex, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, between, later, type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
-import { hasLeader } from "../protocol/clusterTraits.ts";
+import { electsLeader, hasLeader } from "../protocol/clusterTraits.ts";
 import { type Command, createKillCommand } from "../protocol/commands.ts";
 import {
   allMembersOf,
@@ -58,8 +58,8 @@ export function pollCluster(state: ClusterState, group: MembershipGroup): PollRe
 /** True for a running replica that knows it was removed, and for a new replica that no request needs any more. */
 function shouldShutDown(state: ClusterState, { orders }: MembershipGroup, { id, alive }: Member): boolean {
   const membership = membershipOf(state, id);
-  // Without a leader the operator itself tells a replica of its removal.
-  if (membership === "removed") return !hasLeader(state.config.cluster);
+  // Without elections, the operator itself tells a replica of its removal.
+  if (membership === "removed") return !electsLeader(state.config.cluster);
   if (membership !== "newcomer") return membership === "left" && alive;
   return !orders.some((order) => order.kind === "members" && [...order.joining, ...order.leaving].includes(id));
 }

@@ -53,9 +53,7 @@ export function reportReplicaEvent(state: ClusterState, at: Micros, replicaId: R
   else if (fact.kind === "rolledBack") counters.entriesRolledBack += fact.to - fact.from + 1;
   else if (fact.kind === "snapshotInstalled") counters.entriesRolledBack += fact.undone;
   const ended =
-    state.group === undefined
-      ? undefined
-      : trackMembershipEvent(state.group, replicaId, fact, state.config.cluster.replicaCount);
+    state.group === undefined ? undefined : trackMembershipEvent(state.group, replicaId, fact, state.config.cluster);
   emit(state, at, { source: "replica", replicaId, fact });
   if (ended === undefined) return;
   const how = fact.kind === "changeDone" ? "done" : "refused";

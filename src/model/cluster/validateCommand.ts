@@ -10,6 +10,7 @@ import type { RequestId } from "../protocol/log.ts";
 import { hasItem } from "./acknowledgedItems.ts";
 import { validateBackup, validateRestore } from "./backups.ts";
 import { validateBulkDelete } from "./bulkDelete.ts";
+import { validateControllerCommand } from "./controllerHost.ts";
 import { isFault, validateFault } from "./faults.ts";
 import { currentClusterConfig } from "./membership.ts";
 import { validateOperatorCommand } from "./operatorRequests.ts";
@@ -130,6 +131,11 @@ function validateAgainstState(state: World, command: Command): Problem {
   switch (command.kind) {
     case "message":
       return validateMessageInFlight(state, command);
+    case "crashController":
+    case "restartController":
+    case "pauseController":
+    case "resumeController":
+      return validateControllerCommand(state, command);
     case "partition":
       return validatePartition(state, command.groups);
     case "cut":

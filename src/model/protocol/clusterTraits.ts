@@ -4,10 +4,10 @@
  */
 import type { ClusterConfig, ReplicationMode } from "./config.ts";
 
-export type Protocol = "raft" | "leaderless";
+export type Protocol = "raft" | "primaryBackup" | "leaderless";
 
 /** The settings that select the protocol. */
-export type ProtocolSettings = Pick<ClusterConfig, "mode">;
+export type ProtocolSettings = Pick<ClusterConfig, "mode"> & { readonly controller?: object | undefined };
 
 const PROTOCOL_OF_MODE: Readonly<Record<ReplicationMode, Protocol>> = {
   asynchronous: "raft",
@@ -18,11 +18,13 @@ const PROTOCOL_OF_MODE: Readonly<Record<ReplicationMode, Protocol>> = {
 
 const TRAITS: Readonly<Record<Protocol, { readonly hasLeader: boolean; readonly electsLeader: boolean }>> = {
   raft: { hasLeader: true, electsLeader: true },
+  primaryBackup: { hasLeader: true, electsLeader: false },
   leaderless: { hasLeader: false, electsLeader: false },
 };
 
-export function protocolOf({ mode }: ProtocolSettings): Protocol {
-  return PROTOCOL_OF_MODE[mode];
+export function protocolOf({ mode, controller }: ProtocolSettings): Protocol {
+  const protocol = PROTOCOL_OF_MODE[mode];
+  return controller !== undefined && protocol === "raft" ? "primaryBackup" : protocol;
 }
 
 /** True if one replica takes all writes and the others copy its log, however that replica is chosen. */
@@ -31,6 +33,11 @@ export function hasLeader(cluster: ProtocolSettings): boolean {
 }
 
 /** True if the replicas vote: a majority chooses the leader and agrees on membership changes. */
-export function electsLeader(cluster: ClusterConfig): boolean {
+export function electsLeader(cluster: ProtocolSettings): boolean {
   return TRAITS[protocolOf(cluster)].electsLeader;
+}
+
+/** True if a controller appoints the leader, and writes wait for an in-sync set. */
+export function hasController(cluster: ProtocolSettings): boolean {
+  return protocolOf(cluster) === "primaryBackup";
 }

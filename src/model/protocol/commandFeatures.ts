@@ -8,6 +8,10 @@ export const FEATURE_OF_COMMAND: Readonly<Record<Exclude<Command["kind"], "setRu
   setTimings: "elections",
   promote: "leaderChange",
   transfer: "leaderChange",
+  crashController: "controller",
+  restartController: "controller",
+  pauseController: "controller",
+  resumeController: "controller",
   setPolicy: "readPolicy",
   setDegrade: "degradedMode",
   setLeaderless: "leaderlessSettings",
@@ -64,8 +68,18 @@ export const FEATURE_OF_COMMAND: Readonly<Record<Exclude<Command["kind"], "setRu
   retry: undefined,
 };
 
+const VOTING_RULES: readonly (keyof Rules)[] = [
+  "logUpToDateCheck",
+  "keepVoteForTerm",
+  "preVote",
+  "checkQuorum",
+  "commitBeforeChange",
+  "strictReconfigCheck",
+];
+
 /** Undefined for the rules about the contents of a disk, which every cluster has. */
 export function featureOfRule(rule: keyof Rules): Feature | undefined {
+  if (VOTING_RULES.includes(rule)) return "votingRules";
   return rule === "persistLog" || rule === "checksum" ? undefined : "raftRules";
 }
 

@@ -20,8 +20,9 @@ export type FeatureRow = { readonly title: string } & Readonly<Record<FeatureCol
 
 export const FEATURES = {
   elections: {
-    title: "Election timeouts and heartbeats",
+    title: "Heartbeats and `electionTimeout`",
     raft: true,
+    primaryBackup: true,
     leaderless: "A leaderless cluster has no elections or heartbeats.",
     unsharded: true,
     sharded: true,
@@ -29,13 +30,31 @@ export const FEATURES = {
   raftRules: {
     title: "Raft's safety rules",
     raft: true,
+    primaryBackup: true,
     leaderless: "A leaderless cluster does not use this rule.",
+    unsharded: true,
+    sharded: true,
+  },
+  votingRules: {
+    title: "Pre-vote, check quorum and the other rules about votes",
+    raft: true,
+    primaryBackup: "A cluster with a controller does not use this rule.",
+    leaderless: "A leaderless cluster does not use this rule.",
+    unsharded: true,
+    sharded: true,
+  },
+  controller: {
+    title: "Killing and pausing the controller",
+    raft: "This cluster elects its leader and has no controller.",
+    primaryBackup: true,
+    leaderless: "A leaderless cluster has no controller.",
     unsharded: true,
     sharded: true,
   },
   leaderChange: {
     title: "Leadership transfer and forced promotion",
     raft: true,
+    primaryBackup: true,
     leaderless: "A leaderless cluster has no leader to replace.",
     unsharded: true,
     sharded: true,
@@ -43,6 +62,7 @@ export const FEATURES = {
   readPolicy: {
     title: "Read policies",
     raft: true,
+    primaryBackup: true,
     leaderless: "A leaderless cluster has no read policy.",
     unsharded: true,
     sharded: true,
@@ -50,6 +70,7 @@ export const FEATURES = {
   degradedMode: {
     title: "Degraded synchronous mode",
     raft: true,
+    primaryBackup: "With a controller, the in-sync set shrinks instead.",
     leaderless: "A leaderless cluster has no degraded mode.",
     unsharded: true,
     sharded: true,
@@ -57,6 +78,7 @@ export const FEATURES = {
   leaderlessSettings: {
     title: "Conflict rules, read repair, hinted handoff and anti-entropy",
     raft: "This setting applies only to leaderless clusters.",
+    primaryBackup: "This setting applies only to leaderless clusters.",
     leaderless: true,
     unsharded: true,
     sharded: true,
@@ -64,6 +86,7 @@ export const FEATURES = {
   overload: {
     title: "Retries, load balancing, queue options and the load diagram",
     raft: true,
+    primaryBackup: true,
     leaderless: "A leaderless cluster does not support retries, load balancing or queue options.",
     unsharded: true,
     sharded: "A sharded cluster does not support retries, load balancing or queue options.",
@@ -71,6 +94,7 @@ export const FEATURES = {
   backups: {
     title: "Backups and restores",
     raft: true,
+    primaryBackup: true,
     leaderless: "A leaderless cluster has no log position to back up or restore.",
     unsharded: true,
     sharded: "A sharded cluster does not support backups.",
@@ -78,6 +102,7 @@ export const FEATURES = {
   scriptedRead: {
     title: "Reading a chosen item (`read`)",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster does not support reads of a chosen item.",
@@ -85,6 +110,7 @@ export const FEATURES = {
   bulkDelete: {
     title: "Bulk deletes (`deleteCategory`)",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster does not support bulk deletes.",
@@ -92,6 +118,7 @@ export const FEATURES = {
   reembedding: {
     title: "Changing the embedding model (`reembed`)",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster cannot change its embedding model.",
@@ -99,6 +126,7 @@ export const FEATURES = {
   randomFaults: {
     title: "Random faults",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster does not support random faults.",
@@ -106,6 +134,7 @@ export const FEATURES = {
   regions: {
     title: "Regions",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster does not support regions.",
@@ -113,6 +142,7 @@ export const FEATURES = {
   distance: {
     title: "Moving a replica away (`distance`)",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster does not support distant replicas.",
@@ -120,6 +150,7 @@ export const FEATURES = {
   manualMembership: {
     title: "Adding, removing and replacing replicas",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster does not support manual membership changes.",
@@ -127,6 +158,7 @@ export const FEATURES = {
   membershipRules: {
     title: "Joint consensus and the other membership rules",
     raft: true,
+    primaryBackup: "With a controller, the controller orders membership changes.",
     leaderless: "A leaderless cluster needs no majority for a membership change.",
     unsharded: true,
     sharded: true,
@@ -134,6 +166,7 @@ export const FEATURES = {
   forceNewCluster: {
     title: "Forcing one replica to continue alone",
     raft: true,
+    primaryBackup: "With a controller, promote a replica instead.",
     leaderless: "A leaderless cluster needs no majority for a membership change.",
     unsharded: true,
     sharded: "A shard cannot be forced to continue with a single replica.",
@@ -141,6 +174,7 @@ export const FEATURES = {
   rollingRestart: {
     title: "Rolling restarts",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: true,
@@ -148,6 +182,7 @@ export const FEATURES = {
   machines: {
     title: "Adding and removing machines",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: "Only a sharded cluster has machines.",
     sharded: true,
@@ -155,6 +190,7 @@ export const FEATURES = {
   searchRouting: {
     title: "Choosing the shards and replicas that a search queries (`nprobe`, `routing`)",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: "Routing applies only to sharded clusters.",
     sharded: true,
@@ -162,6 +198,7 @@ export const FEATURES = {
   hedgeChange: {
     title: "Changing `hedgeAfter` during a run",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: "This setting can change during a run only in a sharded cluster.",
     sharded: true,
@@ -169,6 +206,7 @@ export const FEATURES = {
   healing: {
     title: "Rebuilding lost replicas (`shards.healAfter`)",
     raft: true,
+    primaryBackup: true,
     leaderless: "A leaderless cluster does not rebuild lost replicas.",
     unsharded: "Only a sharded cluster has spare machines for rebuilding replicas.",
     sharded: true,
@@ -176,6 +214,7 @@ export const FEATURES = {
   history: {
     title: "History diagram",
     raft: true,
+    primaryBackup: true,
     leaderless: {
       conflictRule: "lastWrite",
       otherwise:
@@ -187,6 +226,7 @@ export const FEATURES = {
   logs: {
     title: "Logs diagram and log measures in lessons",
     raft: true,
+    primaryBackup: true,
     leaderless: "A leaderless cluster has no replicated log.",
     unsharded: true,
     sharded: "A sharded cluster has a separate log for each shard.",
@@ -194,6 +234,7 @@ export const FEATURES = {
   spacetime: {
     title: "Space-time diagram and causal explanations",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "A sharded cluster does not record its messages.",
@@ -201,6 +242,7 @@ export const FEATURES = {
   conflictView: {
     title: "Conflict resolution view",
     raft: "Only a leaderless cluster has conflicts to resolve.",
+    primaryBackup: "Only a leaderless cluster has conflicts to resolve.",
     leaderless: true,
     unsharded: true,
     sharded: "The conflict resolution view cannot show a sharded cluster.",
@@ -208,6 +250,7 @@ export const FEATURES = {
   comparison: {
     title: "Comparison view",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "The page cannot compare sharded clusters.",
@@ -215,6 +258,7 @@ export const FEATURES = {
   valueTable: {
     title: "Table of the timeline's values",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "The table of values cannot show a sharded cluster.",
@@ -222,6 +266,7 @@ export const FEATURES = {
   newRun: {
     title: "Changing the replica count, dataset or seed on the page",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "The page cannot change the replica count, dataset or seed of a sharded cluster.",
@@ -229,6 +274,7 @@ export const FEATURES = {
   lessonEditor: {
     title: "Lesson editor",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "The lesson editor does not support sharded clusters.",
@@ -236,6 +282,7 @@ export const FEATURES = {
   phoneRuns: {
     title: "Class exercises and the shop on students' phones",
     raft: true,
+    primaryBackup: true,
     leaderless: true,
     unsharded: true,
     sharded: "Phones cannot simulate a sharded cluster.",

@@ -6,6 +6,7 @@ import type { Micros } from "../../base/units.ts";
 import type { RandomFaultPlan, TimedCommand } from "./commands.ts";
 import type { RunConfig } from "./config.ts";
 import type { PartitionConflict } from "./conflict.ts";
+import type { ControllerFrame } from "./controller.ts";
 import type { ClusterEvent } from "./events.ts";
 import type { MissingReplica, QuorumHealth, Rebuild, RebuildEvent } from "./healing.ts";
 import type { IndexProgress } from "./indexReports.ts";
@@ -326,6 +327,7 @@ export interface Frame {
   readonly replicas: readonly ReplicaFrame[];
   /** The membership; undefined before the first operator request, when all `replicas` are voters. */
   readonly group?: MembershipFrame;
+  readonly controller?: ControllerFrame;
   readonly clients: readonly ClientFrame[];
   /** Log indexes at which every replica's log is drawn, in rising order: the newest, and a few at which logs differ. */
   readonly stripIndices: readonly LogIndex[];
@@ -407,6 +409,7 @@ export interface ShardFrame {
     readonly alive: boolean;
     readonly status: ReplicaStatus;
   }[];
+  readonly controller?: ControllerFrame;
   readonly strength: QuorumHealth;
   readonly leader: ReplicaId | undefined;
   readonly leaderships: readonly Leadership[];

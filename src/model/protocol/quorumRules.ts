@@ -7,16 +7,19 @@
  */
 
 import { majorityOf, type ReplicaId } from "../../base/ids.ts";
-import { electsLeader, hasLeader } from "./clusterTraits.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster, type Region } from "./config.ts";
+import { electsLeader, hasController, hasLeader, type Protocol, protocolOf } from "./clusterTraits.ts";
+import type { ClusterConfig, Region } from "./config.ts";
+import type { ControllerFacts } from "./controller.ts";
 import {
+  allowsUncleanElection,
   asksBeforeWriting,
   leaderlessConfigOf,
+  minimumInSync,
   replicasToAcknowledge,
   scaleQuorum,
   usesRegionalQuorums,
 } from "./effectiveConfig.ts";
-import { initialMembers, type Members, voterSetsOf } from "./membership.ts";
+import { allMembersOf, initialMembers, type Members, voterSetsOf } from "./membership.ts";
 
 type Replicas = readonly ReplicaId[];
 
@@ -56,6 +59,10 @@ export interface LeaderState {
   readonly isDegraded?: boolean;
   /** True while a configuration is uncommitted. Writes queue behind it, so they need a majority in every mode. */
   readonly isChanging?: boolean;
+  /** The replicas that a leader with a controller waits for now. If omitted, the rules predict how the set adapts. */
+  readonly awaited?: Replicas | undefined;
+  /** If omitted, the rules assume that the controller reaches every replica and can appoint any that the mode allows. */
+  readonly controller?: ControllerFacts | undefined;
 }
 
 /** The `coordinator` of a request is the leader or, in a leaderless cluster, the replica that the client asks. */
@@ -64,15 +71,18 @@ export interface QuorumRules {
   writeQuorum(coordinator: ReplicaId, storing: Replicas): Quorum;
   /** The replicas that must respond before `coordinator` answers a read or a search. */
   readQuorum(coordinator: ReplicaId): Quorum;
-  /** The votes that a candidate needs. Empty in a leaderless cluster. */
+  /** The votes that a candidate needs. Empty in a cluster without elections. */
   electionQuorum(): Quorum;
   /** The replicas that must respond for a membership change to proceed. */
   membershipQuorum(): Quorum;
   /** True if `coordinator` can acknowledge a write for as long as it keeps its role. */
   canAcknowledge(coordinator: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
-  /** False if check quorum will make a leader step down. A follower that cannot store entries stops responding. */
-  canKeepLeading(storing: Replicas): boolean;
-  /** True if `successor` gets the votes that it needs from `reachable`, and can then acknowledge writes. */
+  /**
+   * False if check quorum, a lease or the controller will make the leader step down. A follower that cannot store
+   * entries stops responding.
+   */
+  canKeepLeading(storing: Replicas, leader?: ReplicaId): boolean;
+  /** True if `successor` is elected by `reachable` or appointed, and can then acknowledge writes. */
   canFailOver(successor: ReplicaId, reachable: Replicas, storing?: Replicas): boolean;
   /**
    * True if `replica` can keep answering reads and searches. `leader` is the leader that it follows, which may be
@@ -82,13 +92,24 @@ export interface QuorumRules {
 }
 
 /** True if a leader stops waiting for its followers when one of them is unresponsive. */
-export function mayDegrade({ mode, synchronousDegrades }: ClusterConfig): boolean {
-  return mode === "synchronous" && synchronousDegrades;
+export function mayDegrade(config: ClusterConfig): boolean {
+  return config.mode === "synchronous" && config.synchronousDegrades && electsLeader(config);
 }
 
 /** A majority of the voters and, during joint consensus, also of the previous voters. */
 export function majorityQuorumOf(members: Members): Quorum {
   return voterSetsOf(members).map((among) => ({ among, needed: majorityOf(among.length) }));
+}
+
+/** False if the read policy needs the leader itself, or contact with the leader, and `replica` cannot provide that. */
+function mayAnswer(
+  { readPolicy }: ClusterConfig,
+  replica: ReplicaId,
+  reachable: Replicas,
+  leader?: ReplicaId,
+): boolean {
+  if (readPolicy === "leader" || readPolicy === "linearizable") return replica === leader;
+  return readPolicy !== "bounded" || (leader !== undefined && reachable.includes(leader));
 }
 
 function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChanging }: LeaderState): QuorumRules {
@@ -128,11 +149,50 @@ function raftRules(config: ClusterConfig, members: Members, { isDegraded, isChan
     canKeepLeading: (storing) => !config.rules.checkQuorum || meetsQuorum(majority, storing),
     canFailOver: (successor, reachable, storing) =>
       meetsQuorum(majority, reachable) && canAcknowledge(successor, reachable, storing),
+    canRead: (replica, reachable, leader) =>
+      mayAnswer(config, replica, reachable, leader) && meetsQuorum(readQuorum(), reachable),
+  };
+}
+
+function controllerRules(config: ClusterConfig, members: Members, { awaited, controller }: LeaderState): QuorumRules {
+  const { voters } = members;
+  const minimum = minimumInSync(config, voters.length);
+  const anyMinimum: Quorum = [{ among: allMembersOf(members), needed: minimum }];
+  const allOf = (among: Replicas): Quorum => [{ among, needed: Math.max(among.length, minimum) }];
+  const isConnected = (id: ReplicaId): boolean => controller?.connected.includes(id) ?? true;
+  const hasStandby = allowsUncleanElection(config) || replicasToAcknowledge(config, voters.length) > 1;
+  const isEligible = (id: ReplicaId): boolean => controller?.eligible.includes(id) ?? hasStandby;
+  // The leader gives up on a follower that the controller declares down, unless the set would become too small.
+  const filterJoinable = (storing: Replicas): Replicas =>
+    storing.filter((id) => isConnected(id) || controller?.assignment.inSync.includes(id));
+  const writeQuorum = (leader: ReplicaId): Quorum => {
+    if (awaited !== undefined) return allOf(awaited);
+    if (controller === undefined || isConnected(leader))
+      return [{ among: filterJoinable(allMembersOf(members)), needed: minimum }];
+    return allOf(replicasToAcknowledge(config, voters.length) === 1 ? [leader] : controller.assignment.inSync);
+  };
+  const withoutController = raftRules(config, members, {});
+  const confirmsReads =
+    config.readPolicy === "bounded" || (config.readPolicy === "linearizable" && config.rules.readConfirmation);
+  const readQuorum = (coordinator: ReplicaId): Quorum =>
+    confirmsReads ? writeQuorum(coordinator) : withoutController.readQuorum(coordinator);
+  return {
+    writeQuorum,
+    readQuorum,
+    electionQuorum: () => [],
+    membershipQuorum: () => anyMinimum,
+    canAcknowledge: (leader, reachable, storing = reachable) => meetsQuorum(writeQuorum(leader), storing),
+    canKeepLeading: (storing, leader = controller?.assignment.leader) =>
+      leader === undefined ||
+      isConnected(leader) ||
+      (config.controller?.lease === undefined && !storing.some((id) => isConnected(id) && isEligible(id))),
+    canFailOver: (successor, reachable, storing = reachable) =>
+      isConnected(successor) && isEligible(successor) && meetsQuorum(anyMinimum, filterJoinable(storing)),
     canRead: (replica, reachable, leader) => {
-      const { readPolicy } = config;
-      if ((readPolicy === "leader" || readPolicy === "linearizable") && replica !== leader) return false;
-      if (readPolicy === "bounded" && (leader === undefined || !reachable.includes(leader))) return false;
-      return meetsQuorum(readQuorum(), reachable);
+      // A follower that cannot hear the controller does not know that it has left the set.
+      const isOutOfSync = isConnected(replica) && controller?.assignment.inSync.includes(replica) === false;
+      if (config.mode === "synchronous" && replica !== leader && isOutOfSync) return false;
+      return mayAnswer(config, replica, reachable, leader) && meetsQuorum(readQuorum(leader ?? replica), reachable);
     },
   };
 }
@@ -190,25 +250,29 @@ function leaderlessRules(config: ClusterConfig, members: Members): QuorumRules {
   };
 }
 
-const RULES: Readonly<Record<ClusterKind, typeof raftRules>> = { led: raftRules, leaderless: leaderlessRules };
+const RULES: Readonly<Record<Protocol, typeof raftRules>> = {
+  raft: raftRules,
+  primaryBackup: controllerRules,
+  leaderless: leaderlessRules,
+};
 
 export function quorumRulesOf(
   config: ClusterConfig,
   members: Members = initialMembers(config.replicaCount),
   leader: LeaderState = {},
 ): QuorumRules {
-  return RULES[kindOfCluster(config)](config, members, leader);
+  return RULES[protocolOf(config)](config, members, leader);
 }
 
 /** The rules for these voters while no membership change is in progress. */
-export function quorumRulesAmong(config: ClusterConfig, voters: Replicas): QuorumRules {
-  return quorumRulesOf(config, { voters, learners: [] });
+export function quorumRulesAmong(config: ClusterConfig, voters: Replicas, leader?: LeaderState): QuorumRules {
+  return quorumRulesOf(config, { voters, learners: [] }, leader);
 }
 
 /** True if writes continue indefinitely among the connected replicas `group`, under `leader` or under a successor. */
 export function canSustainWrites(rules: QuorumRules, group: Replicas, leader?: ReplicaId, storing = group): boolean {
   return leader !== undefined && group.includes(leader)
-    ? rules.canKeepLeading(storing) && rules.canAcknowledge(leader, group, storing)
+    ? rules.canKeepLeading(storing, leader) && rules.canAcknowledge(leader, group, storing)
     : group.some((successor) => rules.canFailOver(successor, group, storing));
 }
 
@@ -224,11 +288,13 @@ export function countVotesToElect(voters: number): number {
 
 /** The fewest replicas that an acknowledged write may be stored on. */
 export function countGuaranteedCopies(config: ClusterConfig, voters = config.replicaCount): number {
+  if (hasController(config)) return minimumInSync(config, voters);
   return mayDegrade(config) ? 1 : replicasToAcknowledge(config, voters);
 }
 
-/** True if every acknowledged write is on a majority, so that every possible new leader has it. */
-export function acknowledgesOnMajority(config: ClusterConfig): boolean {
+/** True if every acknowledged write is on every possible new leader: on a majority, or on the whole in-sync set. */
+export function keepsWritesOnFailover(config: ClusterConfig): boolean {
+  if (hasController(config)) return !allowsUncleanElection(config);
   return countGuaranteedCopies(config) >= majorityOf(config.replicaCount);
 }
 
@@ -251,6 +317,6 @@ function withPlainWriteQuorum(config: ClusterConfig): ClusterConfig {
 }
 
 /** The rules whose quorum a rolling restart protects. */
-export function restartRulesAmong(config: ClusterConfig, voters: Replicas): QuorumRules {
-  return quorumRulesAmong(config.restartQuorum === "complete" ? config : withPlainWriteQuorum(config), voters);
+export function restartRulesAmong(config: ClusterConfig, voters: Replicas, leader?: LeaderState): QuorumRules {
+  return quorumRulesAmong(config.restartQuorum === "complete" ? config : withPlainWriteQuorum(config), voters, leader);
 }

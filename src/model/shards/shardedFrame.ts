@@ -12,6 +12,7 @@ import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { isDisconnected } from "../network/network.ts";
 import { buildCounts, listVisibleMessages } from "../observers/buildFrame.ts";
+import { buildControllerPart } from "../observers/controllerFrame.ts";
 import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { buildRequestsFrame } from "../observers/requestFigures.ts";
@@ -56,6 +57,7 @@ function shardFrame(
       alive,
       status: { ...status, conditions },
     })),
+    ...buildControllerPart(cluster),
     strength: measureQuorumHealth(cluster),
     leader: liveLeader(cluster)?.id,
     leaderships: monitor.leaderships.slice(),

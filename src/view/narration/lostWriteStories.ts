@@ -3,7 +3,7 @@
 import { present } from "../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { acknowledgesOnMajority, defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
+import { defaultQuorumSize, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
 import type { Verdict } from "../../model/protocol/verdict.ts";
 import { formatCount } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
@@ -45,7 +45,7 @@ function suggestNextStep(context: StoryContext, holder: ReplicaId | undefined): 
   const more = defaultQuorumSize(config.replicaCount) - needed;
   const step =
     createQuorumReplayButton(context) ??
-    (acknowledgesOnMajority(config) ? undefined : createMajorityQuorumButton(config));
+    (keepsWritesOnFailover(config) ? undefined : createMajorityQuorumButton(config));
   if (more > 0 && step !== undefined) {
     if (needed === 1 && holder !== undefined)
       return { about: holder, question: `What if ${nameOf(holder)} had waited?`, step };

@@ -8,7 +8,7 @@ import {
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../model/protocol/effectiveConfig.ts";
-import { acknowledgesOnMajority } from "../../model/protocol/quorumRules.ts";
+import { keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
 import type { ReplicaSummary, RunState } from "./runState.ts";
 
 /** Live replicas that believe they lead, the highest term first. */
@@ -91,7 +91,7 @@ function overlapWarning(config: ClusterConfig): string | undefined {
  * writes can be lost because W is below a majority.
  */
 export function getQuorumWarnings(config: ClusterConfig) {
-  const isRisky = config.mode === "quorum" && !acknowledgesOnMajority(config);
+  const isRisky = config.mode === "quorum" && !keepsWritesOnFailover(config);
   return {
     overlap: overlapWarning(config),
     majority: isRisky ? "W is below a majority: acknowledged writes can be lost" : undefined,

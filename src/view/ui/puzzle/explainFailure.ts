@@ -4,7 +4,7 @@ import { nameOf } from "../../../base/ids.ts";
 import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
 import type { Puzzle } from "../../../model/protocol/puzzle.ts";
-import { acknowledgesOnMajority } from "../../../model/protocol/quorumRules.ts";
+import { keepsWritesOnFailover } from "../../../model/protocol/quorumRules.ts";
 import { meetsRequirement, type Requirement } from "../../../model/protocol/requirement.ts";
 import {
   assessClusterHealth,
@@ -52,7 +52,7 @@ function explainStillAvailable({ health }: FinalState): string {
 /** Explains why no acknowledged write was lost. Empty if there is no clear reason. */
 function explainNoLoss({ health, first }: FinalState): string {
   const { config } = health;
-  if (acknowledgesOnMajority(config))
+  if (keepsWritesOnFailover(config))
     return `Each write waits for ${plural(replicasToAcknowledge(config), "replica")}, which is a majority.`;
   if (first === undefined) return "";
   const who = nameOf(first.replicaId);

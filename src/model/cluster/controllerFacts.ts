@@ -1,0 +1,38 @@
+/** What is true of the controller's situation, as opposed to what the controller believes. */
+import { CONTROLLER } from "../../base/ids.ts";
+import { isDisconnected } from "../network/network.ts";
+import type { ControllerFacts } from "../protocol/controller.ts";
+import { BLANK_SNAPSHOT_INDEX } from "../protocol/log.ts";
+import { lastLogIndex } from "../replica/log.ts";
+import { type ControllerState, mayAppointUncleanly } from "./controller.ts";
+import { remainingReplicas } from "./membership.ts";
+import type { ClusterView } from "./observer.ts";
+import type { Member } from "./world.ts";
+
+function hasData({ disk }: Member): boolean {
+  return disk.snapshot.lastIncludedIndex !== BLANK_SNAPSHOT_INDEX;
+}
+
+/** True for a member of the in-sync set, unless its disk was replaced and the controller has yet to hear of that. */
+export function isReallyInSync({ assignment, contacts }: ControllerState, member: Member): boolean {
+  const { restoredAt } = member.disk;
+  const isDiskKnown = restoredAt === undefined || restoredAt === contacts.get(member.id)?.ping?.restoredAt;
+  return assignment.inSync.includes(member.id) && hasData(member) && isDiskKnown;
+}
+
+/** The input for the quorum rules; undefined in a cluster without a controller. */
+export function readControllerFacts(cluster: ClusterView): ControllerFacts | undefined {
+  const { controller, network, config } = cluster;
+  if (controller === undefined) return undefined;
+  const members = remainingReplicas(cluster);
+  const isConnected = ({ id }: Member): boolean =>
+    controller.status === "up" && !isDisconnected(network, id, CONTROLLER) && !isDisconnected(network, CONTROLLER, id);
+  const isEligible = (member: Member): boolean =>
+    isReallyInSync(controller, member) ||
+    (hasData(member) && mayAppointUncleanly(controller, config.cluster, member.id, lastLogIndex(member.disk)));
+  return {
+    assignment: controller.assignment,
+    connected: members.filter(isConnected).map(({ id }) => id),
+    eligible: members.filter(isEligible).map(({ id }) => id),
+  };
+}

@@ -1,0 +1,67 @@
+/** Runs the controller in the simulation's own thread, like a client, and applies its faults. */
+import { present } from "../../base/assert.ts";
+import { feedInteger, feedUint32 } from "../../base/hash.ts";
+import { CONTROLLER, isReplica } from "../../base/ids.ts";
+import type { ControllerCommand, ControllerStatus } from "../protocol/controller.ts";
+import { dropOnArrival, HashTag, sendMessage } from "./applyEffects.ts";
+import { stepController } from "./controller.ts";
+import { feedEffect } from "./hashInput.ts";
+import { reportWorldEvent } from "./reportEvents.ts";
+import type { ClusterState } from "./state.ts";
+import { type Problem, problem } from "./valueChecks.ts";
+import type { HostedController, InFlightMessage, World } from "./world.ts";
+
+function processMessage(
+  state: ClusterState,
+  controller: HostedController,
+  { id, from, message }: InFlightMessage,
+): void {
+  if (!isReplica(from) || (message.kind !== "ping" && message.kind !== "connectionClosed")) return;
+  const { hash, now } = state;
+  feedUint32(hash, HashTag.controller);
+  feedInteger(hash, now);
+  feedUint32(hash, id);
+  for (const effect of stepController(controller, state.config.cluster, from, message, now)) {
+    if (effect.kind === "report") reportWorldEvent(state, now, effect.event);
+    else {
+      feedEffect(hash, effect);
+      sendMessage(state, CONTROLLER, effect.to, effect.message, now);
+    }
+  }
+}
+
+export function deliverToController(state: ClusterState, flight: InFlightMessage): void {
+  const controller = present(state.controller, "a controller");
+  state.now = flight.deliverAt;
+  if (controller.status === "down") {
+    dropOnArrival(state, flight);
+    return;
+  }
+  state.counters.messagesDelivered += 1;
+  if (controller.status === "up") processMessage(state, controller, flight);
+  else controller.inbox = [...controller.inbox.filter(({ from }) => from !== flight.from), flight];
+}
+
+const TRANSITIONS: Readonly<
+  Record<ControllerCommand["kind"], { readonly from: readonly ControllerStatus[]; readonly to: ControllerStatus }>
+> = {
+  crashController: { from: ["up", "paused"], to: "down" },
+  restartController: { from: ["down"], to: "up" },
+  pauseController: { from: ["up"], to: "paused" },
+  resumeController: { from: ["paused"], to: "up" },
+};
+
+export function validateControllerCommand({ controller }: World, { kind }: ControllerCommand): Problem {
+  const { status } = present(controller, "a controller");
+  const { from, to } = TRANSITIONS[kind];
+  if (from.includes(status)) return undefined;
+  return problem("do", `The controller is ${status === to ? "already " : ""}${status === "up" ? "running" : status}.`);
+}
+
+export function applyControllerCommand(state: ClusterState, { kind }: ControllerCommand): void {
+  const controller = present(state.controller, "a controller");
+  const { inbox } = controller;
+  controller.status = TRANSITIONS[kind].to;
+  controller.inbox = [];
+  if (kind === "resumeController") for (const flight of inbox) processMessage(state, controller, flight);
+}

@@ -1,0 +1,43 @@
+/** What a replica knows of its controller. A crash loses all of it. */
+import type { ReplicaId } from "../../base/ids.ts";
+import { type Micros, NEVER } from "../../base/units.ts";
+import type { Assignment, AssignmentRequest, ControllerConfig } from "../protocol/controller.ts";
+import type { Disk } from "../protocol/log.ts";
+
+export interface ControllerSession {
+  readonly config: ControllerConfig;
+  readonly startedAt: Micros;
+  readonly restoredAt: Disk["restoredAt"];
+  assignment: Assignment | undefined;
+  /** When this replica learned of `assignment`. */
+  assignedAt: Micros;
+  down: readonly ReplicaId[];
+  nextPingAt: Micros;
+  /** When the last answered ping was sent. */
+  answeredPingAt: Micros;
+  /** Repeated with every ping until the assignment changes. */
+  request: AssignmentRequest | undefined;
+  /** Followers outside the in-sync set that the leader already waits for. */
+  joining: readonly ReplicaId[];
+  /** The in-sync set and `joining`. */
+  awaited: readonly ReplicaId[];
+  /** When this leader first heard of a later term; `NEVER` until then. */
+  deposedAt: Micros;
+}
+
+export function createControllerSession(config: ControllerConfig, { restoredAt }: Disk, at: Micros): ControllerSession {
+  return {
+    config,
+    startedAt: at,
+    restoredAt,
+    assignment: undefined,
+    assignedAt: at,
+    down: [],
+    nextPingAt: at,
+    answeredPingAt: at,
+    request: undefined,
+    joining: [],
+    awaited: [],
+    deposedAt: NEVER,
+  };
+}
