@@ -127,7 +127,7 @@ export interface VoidedGuarantees {
 /** True if the guarantee holds for this cluster even after faults of the kinds in `withdrawn`. */
 function isGuaranteed(name: VerdictName, cluster: ClusterConfig, withdrawn: readonly FaultKind[] = []): boolean {
   const withdrawals = noWithdrawals();
-  recordRules(withdrawals, cluster.rules);
+  recordRules(withdrawals, cluster);
   for (const kind of withdrawn) withdrawals[kind] = kind;
   return whyNotGuaranteed(name, cluster, DEFAULT_NETWORK, withdrawals) === "";
 }
@@ -145,7 +145,7 @@ function grid(names: readonly VerdictName[], columns: readonly Column[], note = 
 }
 
 function findVoidedGuarantees(cluster: ClusterConfig, withdrawn: readonly FaultKind[] = []): readonly VerdictName[] {
-  return CHECKED_GUARANTEES.led.filter((name) => !isGuaranteed(name, cluster, withdrawn));
+  return CHECKED_GUARANTEES.raft.filter((name) => !isGuaranteed(name, cluster, withdrawn));
 }
 
 /** Faults that void guarantees, each with a description and its kinds in the model. */
@@ -157,7 +157,7 @@ const FAULTS: readonly (readonly [string, readonly FaultKind[]])[] = [
 
 /** Returns the tables as data, for both the generated documentation and the app. */
 export function buildGuaranteeTables() {
-  const others = CHECKED_GUARANTEES.led.filter((name) => !READ_GUARANTEES.includes(name));
+  const others = CHECKED_GUARANTEES.raft.filter((name) => !READ_GUARANTEES.includes(name));
   const readers = policies.map(([name, readPolicy, readQuorum]) => ({
     name,
     cluster: { ...STRONGEST_CONFIG, readPolicy, readQuorum },

@@ -9,7 +9,7 @@ const tables = buildGuaranteeTables();
 describe("the guarantee table", () => {
   it("lists every guarantee once, with a description", () => {
     const rows = [...tables.modes.rows, ...tables.reads.rows];
-    expect(rows.map(({ name }) => name).sort()).toEqual([...CHECKED_GUARANTEES.led].sort());
+    expect(rows.map(({ name }) => name).sort()).toEqual([...CHECKED_GUARANTEES.raft].sort());
     expect(tables.leaderless.rows.map(({ name }) => name)).toEqual(CHECKED_GUARANTEES.leaderless);
     for (const { promise } of rows) expect(promise).toMatch(/^[A-Z].*\.$/);
   });

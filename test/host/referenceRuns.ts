@@ -1,10 +1,12 @@
 /** Runs that every host must reproduce exactly. The expected hashes come from running the model in one thread. */
-import { type Address, clientId, replicaId } from "../../src/base/ids.ts";
+
+import { type Address, CONTROLLER, clientId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { InlineRun, type Stepping } from "../../src/model/cluster/inlineRun.ts";
 import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
 import { defaultRun, MODEL_VERSION, type RunConfig } from "../../src/model/protocol/config.ts";
+import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { withMonitor } from "../support/withMonitor.ts";
@@ -169,6 +171,25 @@ const muchToRepair: readonly TimedCommand[] = [
   at(7.2, { kind: "wipe", replicaId: replicaId(5) }),
 ];
 
+function withController(): RunConfig {
+  const { cluster, ...config } = fiveOnALossyNetwork();
+  const controller = { ...DEFAULT_CONTROLLER, detectsDisconnect: true, lease: millis(400) };
+  return { ...config, cluster: { ...cluster, mode: "synchronous", controller } };
+}
+
+const controllerFaults: readonly TimedCommand[] = [
+  at(1.2, { kind: "crash", replicaId: replicaId(1), silent: false }),
+  at(2.1, { kind: "pauseController" }),
+  at(2.3, { kind: "wipe", replicaId: replicaId(4) }),
+  at(2.8, { kind: "resumeController" }),
+  at(3.4, { kind: "restart", replicaId: replicaId(1) }),
+  at(4.1, { kind: "partition", groups: [[CONTROLLER, r1]] }),
+  at(5.2, { kind: "heal" }),
+  at(5.9, { kind: "crashController" }),
+  at(6.6, { kind: "restartController" }),
+  at(7.2, { kind: "promote", replicaId: replicaId(5) }),
+];
+
 export const referenceRuns: readonly ReferenceRun[] = [
   {
     name: "three replicas, every kind of command",
@@ -188,6 +209,11 @@ export const referenceRuns: readonly ReferenceRun[] = [
   {
     name: "five replicas without a leader",
     inputs: inputs(withoutLeader(), muchToRepair),
+    comparedAt: [2.5, 5.65, 7.000001, 9].map(seconds),
+  },
+  {
+    name: "five replicas with a controller",
+    inputs: inputs(withController(), controllerFaults),
     comparedAt: [2.5, 5.65, 7.000001, 9].map(seconds),
   },
 ];

@@ -5,7 +5,7 @@
 
 import { type LogIndex, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, between, later, type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
-import { electsLeader, hasLeader } from "../protocol/clusterTraits.ts";
+import { electsLeader, hasController, hasLeader } from "../protocol/clusterTraits.ts";
 import { type Command, createKillCommand } from "../protocol/commands.ts";
 import {
   allMembersOf,
@@ -20,7 +20,12 @@ import { enqueueReplicaInput, stopProcess } from "./faults.ts";
 import { advanceLeaderlessChange } from "./leaderlessMembership.ts";
 import { committedMembers, leavingReplicas, membershipOf, removeRequests } from "./membership.ts";
 import { reportWorldEvent } from "./reportEvents.ts";
-import { describeAbandonedRestart, describeSkippedReplicas, wouldLoseQuorum } from "./rollingRestart.ts";
+import {
+  describeAbandonedRestart,
+  describeSkippedReplicas,
+  mustTransferFirst,
+  wouldLoseQuorum,
+} from "./rollingRestart.ts";
 import type { ClusterState } from "./state.ts";
 import { type LifecycleRequest, liveLeader, type Member, type MembershipGroup, type OperatorWork } from "./world.ts";
 
@@ -196,6 +201,10 @@ function restartNext(state: ClusterState, group: MembershipGroup, order: Rolling
   const leader = liveLeader(state)?.id;
   const next = candidates.find((id) => !plan.leaderLast || id !== leader) ?? candidates[0];
   const { isBlocked, ...unblocked } = order;
+  if (next === undefined && leader !== undefined && open.includes(leader) && mustTransferFirst(state, [leader])) {
+    const transfer = requestTransferOnce(state, work, [leader], DELAY_AFTER_HANDOVER);
+    if (transfer !== undefined) return transfer;
+  }
   if (next === undefined && group.orders.length > 1) {
     // Queued membership changes go first, since they may replace the voter that the restart is waiting for.
     group.orders = [...group.orders.slice(1), unblocked];
@@ -203,7 +212,13 @@ function restartNext(state: ClusterState, group: MembershipGroup, order: Rolling
     return undefined;
   }
   if (next === undefined) {
-    if (hasTimedOut) abandonRestart(state, group, order, "stopping another replica would leave no quorum");
+    if (hasTimedOut)
+      abandonRestart(
+        state,
+        group,
+        order,
+        `stopping another replica would ${hasController(state.config.cluster) ? "stop writes" : "leave no quorum"}`,
+      );
     else if (!isBlocked) group.orders = group.orders.with(0, { ...order, isBlocked: true });
     return undefined;
   }

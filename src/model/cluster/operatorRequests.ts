@@ -2,7 +2,7 @@
 
 import { MAX_REPLICAS, nameOf, type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, micros, ZERO } from "../../base/units.ts";
-import { electsLeader } from "../protocol/clusterTraits.ts";
+import { electsLeader, hasController } from "../protocol/clusterTraits.ts";
 import type { Command } from "../protocol/commands.ts";
 import { usesRegionalQuorums } from "../protocol/effectiveConfig.ts";
 import { type MembershipRequest, type OperatorRequest, unionOf } from "../protocol/membership.ts";
@@ -30,6 +30,16 @@ function checkReplicaLimit({ members }: World, field: string, newcomers: number)
   return problem(field, `A run can create at most ${MAX_REPLICAS} replicas, including removed ones. Start a new run.`);
 }
 
+/** A replica leaves the in-sync set before its removal, so the set's minimum must hold without it. */
+function checkEnoughRemain({ config: { cluster } }: World, field: string, remaining: number): Problem {
+  if (remaining === 0)
+    return problem(field, `A cluster needs at least one ${hasController(cluster) ? "replica" : "voter"}.`);
+  const minimum = cluster.controller?.minInSync ?? 1;
+  return remaining < minimum
+    ? problem(field, `The in-sync set needs at least ${minimum} replicas. Add a replica first.`)
+    : undefined;
+}
+
 function validateRemoval(world: World, id: ReplicaId, isReplaced: boolean): Problem {
   const voters = plannedVoters(world);
   const { voters: now, learners } = committedMembers(world);
@@ -41,13 +51,14 @@ function validateRemoval(world: World, id: ReplicaId, isReplaced: boolean): Prob
   if (!now.includes(id) && !learners.includes(id))
     return problem("replicaId", `${nameOf(id)} is not a member of the cluster.`);
   if (isReplaced) return checkReplicaLimit(world, "replicaId", 1);
-  return voters.some((other) => other !== id) ? undefined : problem("replicaId", "A cluster needs at least one voter.");
+  return checkEnoughRemain(world, "replicaId", voters.filter((other) => other !== id).length);
 }
 
 function validateVoters(world: World, voters: readonly ReplicaId[]): Problem {
   const planned = plannedVoters(world);
   const given = world.members.length;
-  if (voters.length === 0) return problem("voters", "A cluster needs at least one voter.");
+  const tooFew = checkEnoughRemain(world, "voters", unionOf(voters).length);
+  if (tooFew !== undefined) return tooFew;
   const gone = voters.find((id) => id <= given && !planned.includes(id));
   if (gone !== undefined)
     return problem(

@@ -4,8 +4,10 @@ import { formatList } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { CommandProblem } from "../protocol/commands.ts";
+import { minimumInSync } from "../protocol/effectiveConfig.ts";
 import { restartRulesAmong } from "../protocol/quorumRules.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards.ts";
+import { readControllerFacts } from "./controllerFacts.ts";
 import { canStoreWrites } from "./disk.ts";
 import { committedMembers } from "./membership.ts";
 import type { ClusterView } from "./observer.ts";
@@ -19,12 +21,41 @@ import { problem } from "./valueChecks.ts";
 export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaId[]): boolean {
   const { cluster: config } = cluster.config;
   const { voters } = committedMembers(cluster);
+  const controller = readControllerFacts(cluster);
   const unable = config.rollingRestart === "safe" ? cluster.members.filter((member) => !canStoreWrites(member)) : [];
-  const rules = restartRulesAmong(config, voters);
+  const rules = restartRulesAmong(config, voters, { controller });
   const remaining = listVoterReach(cluster, [...stopped, ...unable.map(({ id }) => id)]);
   const others = voters.length - stopped.length;
   if (stopped.length === 0 || others <= 0) return false;
+  if (controller !== undefined) {
+    const { leader } = controller.assignment;
+    // A restarted replica needs the controller to rejoin, and an in-sync replica must be there to take over.
+    const hasTooFew = others < minimumInSync(config, voters.length);
+    return !remaining.some(
+      ({ id, reachable }) =>
+        (id === leader || stopped.includes(leader)) &&
+        controller.connected.includes(id) &&
+        controller.assignment.inSync.includes(id) &&
+        (hasTooFew ? reachable.length >= others : rules.canFailOver(id, reachable)),
+    );
+  }
   return !remaining.some(({ id, reachable }) => reachable.length >= others || rules.canFailOver(id, reachable));
+}
+
+/** True if stopping these replicas would stop the whole in-sync set, which a leadership transfer can prevent. */
+export function mustTransferFirst(cluster: ClusterView, stopped: readonly ReplicaId[]): boolean {
+  const controller = readControllerFacts(cluster);
+  if (controller === undefined) return false;
+  const { leader, inSync } = controller.assignment;
+  const canTakeOver = listVoterReach(cluster).some(
+    ({ id, reachable }) => !stopped.includes(id) && reachable.includes(leader) && controller.connected.includes(id),
+  );
+  return (
+    canTakeOver &&
+    controller.connected.includes(leader) &&
+    stopped.includes(leader) &&
+    inSync.every((id) => stopped.includes(id))
+  );
 }
 
 /** The warning for a rolling restart that timed out. `skipped` names the replicas or machines that it never reached. */

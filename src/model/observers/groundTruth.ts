@@ -30,6 +30,8 @@ export interface GroundTruth {
   /** The last committed membership and its members' slots. Only these replicas' disks count. */
   members: Members;
   slots: readonly number[];
+  /** If true, a write that a majority has overwritten can never return. */
+  readonly electsLeader: boolean;
   /** Writes by their true time, in a leaderless cluster. */
   readonly peers: LeaderlessTruth | undefined;
   /** True once the second embedding model has embedded an acknowledged item. */

@@ -20,6 +20,7 @@ import { allMembersOf, voterSetsOf } from "../protocol/membership.ts";
 import type { ObservedState } from "../protocol/replicaWork.ts";
 import { effectiveMembers, membershipFromDisk, writtenMembers } from "../replica/configurations.ts";
 import { lastLogIndex } from "../replica/log.ts";
+import { ControllerChecks } from "./controllerChecks.ts";
 
 /** The latest snapshot that a leader has offered to a replica. */
 interface SnapshotOffer {
@@ -39,6 +40,8 @@ export interface LivenessCheckers {
   readonly circumstances: HealthHistory;
   readonly liveness: Liveness;
   readonly leaderStability: LeaderStability;
+  /** Takes the place of `liveness` and `leaderStability`, which count majorities. */
+  readonly controller: ControllerChecks | undefined;
   /** Replicas that are receiving a snapshot, and cannot take entries yet. */
   readonly catchingUp: Map<ReplicaId, SnapshotOffer>;
 }
@@ -50,6 +53,7 @@ export function createLivenessCheckers({ cluster }: RunConfig): LivenessCheckers
     circumstances,
     liveness: new Liveness(circumstances),
     leaderStability: new LeaderStability(circumstances),
+    controller: cluster.controller && new ControllerChecks(circumstances, cluster.controller),
     catchingUp: new Map(),
   };
 }
@@ -70,6 +74,7 @@ function isFit({ catchingUp }: LivenessCheckers, { id, alive, conditions, lying,
  */
 function voterSetsInUse(state: ClusterView): readonly (readonly ReplicaId[])[] {
   const committed = committedMembers(state);
+  if (state.controller !== undefined) return [committed.voters];
   const everyone = allMembersOf(committed);
   const running = state.members.filter(({ id, alive }) => alive && everyone.includes(id));
   const known = running.map(({ disk }) => membershipFromDisk(state.config.cluster, disk, 0));
@@ -82,6 +87,7 @@ function voterSetsInUse(state: ClusterView): readonly (readonly ReplicaId[])[] {
 export function recordHealth(state: ClusterView, health: LivenessCheckers): void {
   const { now, members, network } = state;
   const { circumstances } = health;
+  health.controller?.recordLinks(state);
   if (state.group !== undefined) circumstances.setElectorates(now, voterSetsInUse(state));
   for (const member of members) {
     circumstances.setFit(now, member.id, isFit(health, member));
@@ -138,11 +144,15 @@ export function recordAppend(health: LivenessCheckers, at: Micros, member: Membe
   if (offer !== undefined && lastLogIndex(member.disk) > offer.lastIncludedIndex) endCatchUp(health, at, member);
 }
 
-/** True if a replica is so late that a heartbeat, if its sender is equally late, may not arrive before an election. */
+/** True if a replica is so late that a heartbeat, if its sender is equally late, may not arrive before a timeout. */
 function isTooLate({ config }: ClusterView, lateBy: Micros): boolean {
-  const { electionTimeout, heartbeatInterval } = config.cluster;
+  const { electionTimeout, heartbeatInterval, controller } = config.cluster;
   const { quality, overrides } = config.network;
   const longest = [quality, ...overrides.map((link) => link.quality)].map(({ latency }) => longestLatency(latency));
+  if (controller !== undefined) {
+    const { failoverAfter, lease = failoverAfter, maxLag, pingInterval } = controller;
+    return 2 * (lateBy + Math.max(...longest)) > Math.min(Math.min(failoverAfter, lease) - pingInterval, maxLag / 2);
+  }
   return 2 * lateBy > electionTimeout.min - heartbeatInterval - Math.max(...longest);
 }
 
@@ -187,6 +197,7 @@ export function checkLeadership(
   const { currentTerm, commitIndex, lateBy } = shown;
   const { id, disk } = member;
   if (lateBy > 0 && isTooLate(state, lateBy)) circumstances.setBusy(id, after(at, lateBy));
+  if (health.controller !== undefined) return undefined;
   const leads = shown.role === "leader";
   if (!leads && !leaderStability.follows(id)) return undefined;
   liveness.observe(at, id, { leads, term: currentTerm, commitIndex, lastIndex: lastLogIndex(disk) });

@@ -8,7 +8,7 @@ import { type DiscardedWrites, recheckDisks } from "./discardedWrites.ts";
 import type { GroundTruth } from "./groundTruth.ts";
 import type { DivergenceState } from "./leaderlessDivergence.ts";
 import { markLostPredecessors, winnerOver } from "./leaderlessTruth.ts";
-import { dropLostSettledWrites } from "./lostWrites.ts";
+import { computeLosses, dropLostSettledWrites } from "./lostWrites.ts";
 import { withoutDepartedReplicas } from "./membershipTracking.ts";
 import { type Outbox, reportToAll } from "./viewOutbox.ts";
 import { hasCheckers, isAllowedResurrection, reportLostWrite, reportResurrection } from "./violations.ts";
@@ -63,4 +63,14 @@ export function recordLostWrites(
     reportToAll(monitor.outbox, cluster, at, to === undefined ? loss : { ...loss, to });
     if (hasCheckers(monitor)) reportLostWrite(monitor, cluster, at, write, to);
   }
+}
+
+/**
+ * With a controller, a write stays doomed for as long as a disk has it, because another unclean election could bring it
+ * back. The old leader may never return, so the verdict cannot wait until the write is lost for good.
+ */
+export function reportFirstDoomedWrite(monitor: LossCounter, cluster: ClusterView, at: Micros): void {
+  if (!hasCheckers(monitor) || monitor.verdicts.standings.get("AcknowledgedWritesKept")?.count !== 0) return;
+  const oldest = [...computeLosses(cluster, monitor).doomed].at(-1);
+  if (oldest !== undefined) reportLostWrite(monitor, cluster, at, oldest);
 }

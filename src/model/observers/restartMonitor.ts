@@ -38,7 +38,7 @@ export function restartMonitor(
   lineage.led(snapshot.lastIncludedTerm, logEnd({ snapshot: backup.snapshot, entries: replayed }));
   // Caches of search results are keyed by the truth object, so a new object also resets them.
   const isMixed = snapshot.items.some(({ embedding }) => modelOf(embedding) === 2);
-  monitor.truth = { ...createGroundTruth(cluster.members.length, snapshot), lineage, isMixed };
+  monitor.truth = { ...createGroundTruth(cluster.config.cluster, snapshot), lineage, isMixed };
   monitor.verdicts &&= restartVerdicts(monitor.verdicts, cluster, snapshot);
   monitor.customers?.own.clear();
   return doomed;

@@ -2,6 +2,7 @@
  * Detects anomalies during a run. An anomaly violates a guarantee only if the guarantee has applied continuously since
  * the affected operation, such as an acknowledged write.
  */
+
 import { nameOf, type ReplicaId, replicaId, slotOf } from "../../base/ids.ts";
 import { after, type Micros } from "../../base/units.ts";
 import type { Violation } from "../checkers/checker.ts";
@@ -11,6 +12,7 @@ import { currentClusterConfig } from "../cluster/membership.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { Member } from "../cluster/world.ts";
 import { tombstoneLifetime } from "../protocol/effectiveConfig.ts";
+import type { ClusterEvent } from "../protocol/events.ts";
 import type { Item, Version, WriteOperation } from "../protocol/item.ts";
 import type { StoredVersion } from "../protocol/leaderless.ts";
 import type { Entry } from "../protocol/log.ts";
@@ -19,7 +21,7 @@ import type { Effect } from "../protocol/step.ts";
 import { VERDICT_NAMES, type Verdict, type VerdictName } from "../protocol/verdict.ts";
 import { entryAt } from "../replica/log.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
-import { checkClocks, updateGuarantees, type Verdicts } from "./activeGuarantees.ts";
+import { checkClocks, updateAfterAssignment, updateGuarantees, type Verdicts } from "./activeGuarantees.ts";
 import { describeLostWrites } from "./describeLosses.ts";
 import { compareToTruth, type GroundTruth } from "./groundTruth.ts";
 import { reasonAt, reasonSince, whyNotDurable } from "./guaranteeStatus.ts";
@@ -193,7 +195,10 @@ export function checkReplica(
     isQuiet && safety.showsTheSame(replicaId, incarnation, shown) && checkUnchangedReplica(health, member, at, shown);
   const deposed = isSame ? undefined : checkLeadership(cluster, health, member, at, shown);
   if (deposed !== undefined) reportViolation(judging, cluster, at, deposed, deposed.excuse);
-  const stalled = health.liveness.check(at);
+  const stalled =
+    health.controller === undefined
+      ? health.liveness.check(at)
+      : health.controller.observeStep(cluster, member, effects, shown);
   if (stalled !== undefined) reportViolation(judging, cluster, at, stalled, stalled.excuse);
   if (isSame) return;
   if (safety.isUnchanged(replicaId, incarnation, shown, log)) return;
@@ -209,6 +214,15 @@ export function checkReplica(
     const since = establishedAt(violation, member);
     reportViolation(judging, cluster, at, { name, since, message }, excuseViolation(judging.verdicts, violation));
   }
+}
+
+/** Passes an event of a cluster with a controller to the guarantees and checkers that depend on the controller. */
+export function checkControllerEvent(judging: CheckContext, cluster: ClusterView, event: ClusterEvent): void {
+  const { fact, at } = event;
+  if (fact.kind === "leaderAppointed" || fact.kind === "inSyncChanged")
+    updateAfterAssignment(judging.verdicts, cluster, fact);
+  const found = judging.verdicts.health.controller?.observeEvent(cluster, event);
+  if (found !== undefined) reportViolation(judging, cluster, at, found, found.excuse);
 }
 
 /** True for an event that only sends messages, as most events do. */
@@ -342,6 +356,14 @@ export function verdictsOf(
     const removed = operation?.kind === "delete" ? operation.id : undefined;
     const lost = describeLostWrites({ count, removed, holders, isOver, replicas: cluster.members.length });
     const message = [lost, standing.message].filter((words) => words !== "").join(" ");
-    return [{ ...verdict, count: standing.count === 0 ? 0 : count, message, heldBy, needed }];
+    return [
+      {
+        ...verdict,
+        count: standing.count === 0 && cluster.controller === undefined ? 0 : count,
+        message,
+        heldBy,
+        needed,
+      },
+    ];
   });
 }

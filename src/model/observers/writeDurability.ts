@@ -6,6 +6,8 @@
 import { present } from "../../base/assert.ts";
 import { type LogIndex, replicaId, slotOf } from "../../base/ids.ts";
 import { LogAncestry } from "../checkers/logAncestry.ts";
+import { electsLeader } from "../protocol/clusterTraits.ts";
+import type { ClusterConfig } from "../protocol/config.ts";
 import { compareVersions, type Item, isWrite, type Version } from "../protocol/item.ts";
 import type { Disk, DiskChange, Entry, Snapshot } from "../protocol/log.ts";
 import { allMembersOf, initialMembers, isMajorityOf, type Members, voterSetsOf } from "../protocol/membership.ts";
@@ -35,7 +37,8 @@ const MAX_LOGGED_WRITES_PER_ITEM = 16;
 const MAX_UNSETTLED_INDEXES = 20_000;
 
 /** The ground truth before a run's first write: the items in `snapshot`. */
-export function createGroundTruth(replicaCount: number, snapshot: Snapshot, peers?: LeaderlessTruth): GroundTruth {
+export function createGroundTruth(cluster: ClusterConfig, snapshot: Snapshot, peers?: LeaderlessTruth): GroundTruth {
+  const { replicaCount } = cluster;
   const members = initialMembers(replicaCount);
   const truth = new Map<string, ItemTruth>();
   for (const item of snapshot.items) truth.set(item.id, { version: item.version, item, write: undefined });
@@ -43,6 +46,7 @@ export function createGroundTruth(replicaCount: number, snapshot: Snapshot, peer
     members,
     slots: members.voters.map(slotOf),
     peers,
+    electsLeader: electsLeader(cluster),
     isMixed: false,
     unsettled: new Map(),
     settled: new Map(),
@@ -143,9 +147,9 @@ function countHeld(write: AcknowledgedWrite, slots: readonly number[]): number {
 }
 
 /** True if a majority of the voters has another entry in the place of `write`, so that nobody can lead with it. */
-function isOverwritten({ members, slots }: GroundTruth, write: AcknowledgedWrite): boolean {
+function isOverwritten({ members, slots, electsLeader }: GroundTruth, write: AcknowledgedWrite): boolean {
   const isIt = (slot: number) => stateOn(write, slot) === WriteState.overwritten;
-  if (!slots.some(isIt)) return false;
+  if (!electsLeader || !slots.some(isIt)) return false;
   return isMajorityOf(
     voterSetsOf(members),
     slots.filter(isIt).map((slot) => replicaId(slot + 1)),

@@ -1,8 +1,8 @@
 /** Timeouts that fit a network's latencies, and warnings for timeouts that do not. */
 
 import { ln, pow } from "../../base/deterministicMath.ts";
-import { type Address, clientIds, nameOf, replicaIds } from "../../base/ids.ts";
-import { later, type Micros, micros, millis, NEVER, toMillis } from "../../base/units.ts";
+import { type Address, CONTROLLER, clientIds, nameOf, replicaIds } from "../../base/ids.ts";
+import { later, type Micros, micros, millis, NEVER, toMillis, ZERO } from "../../base/units.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER, type NetworkConfig, type RunConfig } from "./config.ts";
 import { electionTimeoutOf } from "./effectiveConfig.ts";
 import { longestLatency } from "./latency.ts";
@@ -55,8 +55,11 @@ function formatMillis(time: Micros): string {
   return `${Number(toMillis(time).toFixed(1))} ms`;
 }
 
-/** Returns a problem if the heartbeat interval is too long for the election timeout. */
+/** Returns a problem if the heartbeat interval is too long for the timeout that heartbeats reset. */
 export function checkHeartbeatInterval(cluster: ClusterConfig): string | undefined {
+  const { maxLag = NEVER } = cluster.controller ?? {};
+  if (cluster.heartbeatInterval >= maxLag)
+    return `The heartbeat interval of ${formatMillis(cluster.heartbeatInterval)} is too long. It must be below maxLag, ${formatMillis(maxLag)}, or healthy followers will leave the in-sync set.`;
   const { min } = electionTimeoutOf(cluster) ?? { min: NEVER };
   if (cluster.heartbeatInterval < min) return undefined;
   return `The heartbeat interval of ${formatMillis(cluster.heartbeatInterval)} is too long. It must be below the shortest election timeout, ${formatMillis(min)}, or followers will replace a healthy leader.`;
@@ -87,15 +90,35 @@ function checkTimeoutSpread({ cluster, network }: RunConfig): string | undefined
   return `The election timeouts span ${formatMillis(between)}, ${times} one-way latency of ${oneWay} ms, so expect split votes in ${describeSplitVoteRate(ratio)} of elections. Ten times the latency gives about 5%, and twenty times 1.4%.`;
 }
 
+function checkControllerTimeouts({ cluster, network }: RunConfig): readonly string[] {
+  if (cluster.controller === undefined) return [];
+  const { lease = NEVER, pingInterval, maxLag } = cluster.controller;
+  const replicas = replicaIds(cluster.replicaCount);
+  const renewal = micros(pingInterval + (longestRoundTrip(network, replicas, [CONTROLLER])?.takes ?? 0));
+  const lag = longestRoundTrip(network, replicas, replicas)?.takes ?? ZERO;
+  const warnings: string[] = [];
+  if (renewal >= lease)
+    warnings.push(
+      `The lease lasts ${formatMillis(lease)}, but renewing it takes up to ${formatMillis(renewal)}. A healthy leader can lose its lease.`,
+    );
+  if (2 * lag > maxLag)
+    warnings.push(
+      `A round trip between replicas takes up to ${formatMillis(lag)}, more than half of maxLag, ${formatMillis(maxLag)}. A healthy follower may be unable to join the in-sync set.`,
+    );
+  return warnings;
+}
+
 /** Warnings in words about timeouts that do not fit each other or the network. */
 export function timingWarnings(config: RunConfig): readonly string[] {
   const { cluster, network, workload } = config;
   const replicas = replicaIds(cluster.replicaCount);
   const among = longestRoundTrip(network, replicas, replicas);
   const toReplicas = longestRoundTrip(network, clientIds(workload.clients), replicas);
-  const warnings = [checkHeartbeatInterval(cluster), checkTimeoutSpread(config)].filter(
-    (warning) => warning !== undefined,
-  );
+  const warnings = [
+    checkHeartbeatInterval(cluster),
+    checkTimeoutSpread(config),
+    ...checkControllerTimeouts(config),
+  ].filter((warning) => warning !== undefined);
   const { min } = electionTimeoutOf(cluster) ?? { min: NEVER };
   if (among !== undefined && min < among.takes) {
     warnings.push(

@@ -1,7 +1,8 @@
 /** The verdicts on a run, as data: the properties that are checked, and the result for each. */
+
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ClusterKind } from "./config.ts";
+import type { Protocol } from "./clusterTraits.ts";
 
 /** All checked properties, in the order in which they are shown. */
 export const VERDICT_NAMES = [
@@ -13,6 +14,7 @@ export const VERDICT_NAMES = [
   "StateMachineSafety",
   "Liveness",
   "LeaderStability",
+  "LeaseSafety",
   "ReadYourWrites",
   "MonotonicReads",
   "FreshReads",
@@ -40,9 +42,10 @@ const LEADERLESS_GUARANTEES: ReadonlySet<VerdictName> = new Set([
   "Convergence",
 ]);
 
-/** Properties that are checked in every cluster of a kind, in the order in which they are shown. */
-export const CHECKED_GUARANTEES: Readonly<Record<ClusterKind, readonly VerdictName[]>> = {
-  led: VERDICT_NAMES.filter((name) => !LEADERLESS_GUARANTEES.has(name)),
+/** Properties that are checked in every cluster with a protocol, in the order in which they are shown. */
+export const CHECKED_GUARANTEES: Readonly<Record<Protocol, readonly VerdictName[]>> = {
+  raft: VERDICT_NAMES.filter((name) => !LEADERLESS_GUARANTEES.has(name) && name !== "LeaseSafety"),
+  primaryBackup: VERDICT_NAMES.filter((name) => !LEADERLESS_GUARANTEES.has(name)),
   leaderless: [
     "AcknowledgedWritesKept",
     "ReadYourWrites",
@@ -62,8 +65,9 @@ export const GUARANTEE_DESCRIPTIONS: Readonly<Record<VerdictName, string>> = {
   LogMatching: "Logs that share an entry agree on all earlier entries.",
   LeaderCompleteness: "Every later leader has all committed entries.",
   StateMachineSafety: "No two replicas apply different entries at the same index.",
-  Liveness: "A healthy, connected majority makes progress.",
+  Liveness: "The cluster makes progress if enough of it is healthy and connected.",
   LeaderStability: "A healthy leader is not deposed.",
+  LeaseSafety: "The old leader stops before an automatic failover.",
   ReadYourWrites: "A client always sees its own writes.",
   MonotonicReads: "A client never sees older data than it saw before.",
   FreshReads: "A read sees every write acknowledged before it.",
@@ -109,6 +113,7 @@ export const GUARANTEE_TITLES: Readonly<Record<VerdictName, string>> = {
   StateMachineSafety: "State machine safety",
   Liveness: "Liveness",
   LeaderStability: "Leader stability",
+  LeaseSafety: "Lease safety",
   ReadYourWrites: "Read-your-writes",
   MonotonicReads: "Monotonic reads",
   FreshReads: "No stale reads",

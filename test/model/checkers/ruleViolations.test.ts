@@ -39,13 +39,13 @@ describe("the table", () => {
       rules: { ...DEFAULT_RULES, preVote: true, checkQuorum: true },
     } as const;
     const why = (withdrawals = noWithdrawals()) =>
-      CHECKED_GUARANTEES.led.filter((name) => whyNotGuaranteed(name, calm, DEFAULT_NETWORK, withdrawals) !== "");
+      CHECKED_GUARANTEES.raft.filter((name) => whyNotGuaranteed(name, calm, DEFAULT_NETWORK, withdrawals) !== "");
     const before = why();
     for (const { rule, breaks, lasting } of VIOLATIONS_WITHOUT_RULE) {
       const withdrawals = noWithdrawals();
-      recordRules(withdrawals, { ...calm.rules, [rule]: false });
-      recordRules(withdrawals, calm.rules);
-      const expected = CHECKED_GUARANTEES.led.filter(
+      recordRules(withdrawals, { ...calm, rules: { ...calm.rules, [rule]: false } });
+      recordRules(withdrawals, calm);
+      const expected = CHECKED_GUARANTEES.raft.filter(
         (name) => before.includes(name) || (lasting && breaks.includes(name)),
       );
       expect(why(withdrawals)).toEqual(expected);

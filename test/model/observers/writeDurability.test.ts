@@ -13,6 +13,7 @@ import {
   recordAcknowledgedWrite,
   unsettledAt,
 } from "../../../src/model/observers/writeDurability.ts";
+import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
 import type { Disk, DiskChange, Snapshot } from "../../../src/model/protocol/log.ts";
 import { createDisk } from "../../../src/model/replica/state.ts";
 import { anEntry, anItem, aSnapshot, put } from "../../support/replicaBuilders.ts";
@@ -22,7 +23,7 @@ const start = aSnapshot(0, 0, [anItem("old", 0, 0)]);
 /** Three disks and what was acknowledged of them. */
 class Disks {
   readonly disks: readonly Disk[] = [createDisk(start), createDisk(start), createDisk(start)];
-  readonly acknowledged: GroundTruth = createGroundTruth(3, start);
+  readonly acknowledged: GroundTruth = createGroundTruth(DEFAULT_CLUSTER, start);
 
   change(slot: number, change: DiskChange): readonly string[] {
     const disk = this.disks[slot];

@@ -1,8 +1,9 @@
 // The status chip is red only for a violated guarantee. Allowed anomalies are named and counted.
+
 import { describe, expect, it } from "vitest";
 import { noWithdrawals, recordRules } from "../../../src/model/checkers/guarantees.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../../../src/model/checkers/ruleViolations.ts";
-import { type ClusterConfig, DEFAULT_RULES } from "../../../src/model/protocol/config.ts";
+import { type ClusterConfig, DEFAULT_CLUSTER, DEFAULT_RULES } from "../../../src/model/protocol/config.ts";
 import type { Verdict } from "../../../src/model/protocol/verdict.ts";
 import { RAFT_RULE_LABELS } from "../../../src/view/narration/commandText.ts";
 import {
@@ -55,7 +56,10 @@ describe("the guarantee summary", () => {
   it("uses the display name of every disabled rule", () => {
     for (const { rule } of VIOLATIONS_WITHOUT_RULE) {
       const withdrawals = noWithdrawals();
-      recordRules(withdrawals, { ...DEFAULT_RULES, preVote: true, checkQuorum: true, [rule]: false });
+      recordRules(withdrawals, {
+        ...DEFAULT_CLUSTER,
+        rules: { ...DEFAULT_RULES, preVote: true, checkQuorum: true, [rule]: false },
+      });
       for (const because of withdrawals.rules.values()) {
         expect(because).toContain(rule);
         expect(formatExemptionReason(because)).toBe(`the rule “${RAFT_RULE_LABELS[rule]}” is or was off`);

@@ -1,0 +1,32 @@
+/** The conditions on timing under which a cluster with a controller guarantees liveness, stability and its lease. */
+import { earlier, micros, NEVER, toMillis } from "../../base/units.ts";
+import type { ClusterConfig, NetworkConfig } from "../protocol/config.ts";
+import type { ControllerConfig } from "../protocol/controller.ts";
+import { explainUnboundedDelay, worstCaseTimingsOf } from "./worstCaseTimings.ts";
+
+/** The reason why a healthy leader may be declared down or lose its lease; empty if it cannot. */
+export function explainLatePings(cluster: ClusterConfig, network: NetworkConfig, config: ControllerConfig): string {
+  const renewal = micros(config.pingInterval + worstCaseTimingsOf(cluster, network).syncedAnswer);
+  if (renewal < earlier(config.failoverAfter, config.lease ?? NEVER)) return explainUnboundedDelay(network);
+  return `renewing contact with the controller may take ${toMillis(renewal)} ms, long enough to end a leadership`;
+}
+
+/** The reason why a healthy follower may never get close enough to the leader to join the in-sync set. */
+export function explainLateFollowers(
+  cluster: ClusterConfig,
+  network: NetworkConfig,
+  { maxLag }: ControllerConfig,
+): string {
+  const lag = micros(cluster.heartbeatInterval + worstCaseTimingsOf(cluster, network).syncedAnswer);
+  return 2 * lag <= maxLag ? "" : `a healthy follower may lag by ${toMillis(lag)} ms, more than half of maxLag`;
+}
+
+/** True if a lease that is measured by a clock with this drift may still be running when the controller fails over. */
+export function mayOutlastFailover({ lease, failoverAfter }: ControllerConfig, clockDrift = 0): boolean {
+  return lease === undefined || lease / (1 + clockDrift) >= failoverAfter;
+}
+
+export function explainUnsafeLease(config: ControllerConfig): string {
+  if (config.lease === undefined) return "the leader has no lease";
+  return mayOutlastFailover(config) ? "the lease is not shorter than the failover timeout" : "";
+}

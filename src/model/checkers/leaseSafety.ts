@@ -1,0 +1,39 @@
+/** LeaseSafety: a leader has stopped acting by the time at which the controller replaces it automatically. */
+import { nameOf, type ReplicaId } from "../../base/ids.ts";
+import { between, later, type Micros, toMillis } from "../../base/units.ts";
+import type { ControllerEvent } from "../protocol/controller.ts";
+import type { Effect } from "../protocol/step.ts";
+
+interface Failover {
+  readonly at: Micros;
+  readonly successor: ReplicaId;
+  readonly endedTerm: number;
+}
+
+export class LeaseSafety {
+  /** By the replaced leader. A violation removes the entry, so each failover counts once. */
+  private readonly failovers = new Map<ReplicaId, Failover>();
+
+  appointed(
+    at: Micros,
+    { cause, previous, leader, term }: Extract<ControllerEvent, { kind: "leaderAppointed" }>,
+  ): void {
+    if (cause === "down") this.failovers.set(previous, { at, successor: leader, endedTerm: term - 1 });
+  }
+
+  /** Returns a violation's message. It goes by the times inside messages, because a slow machine sends them late. */
+  observe(id: ReplicaId, effects: readonly Effect[]): string | undefined {
+    const failover = this.failovers.get(id);
+    if (failover === undefined) return undefined;
+    for (const effect of effects) {
+      if (effect.kind !== "send" || effect.message.kind !== "appendEntries") continue;
+      const { term, round, entries } = effect.message;
+      const actedAt = later(round, entries.at(-1)?.appendedAt ?? round);
+      if (term !== failover.endedTerm || actedAt <= failover.at) continue;
+      this.failovers.delete(id);
+      const overlap = Math.ceil(toMillis(between(failover.at, actedAt)));
+      return `${nameOf(id)} still acted as the leader ${overlap} ms after the controller had appointed ${nameOf(failover.successor)}.`;
+    }
+    return undefined;
+  }
+}

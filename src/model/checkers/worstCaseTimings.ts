@@ -1,0 +1,53 @@
+/** Upper bounds on message delays, on which the guarantees about progress depend. */
+import { isClient } from "../../base/ids.ts";
+import { after, later, type Micros, ZERO } from "../../base/units.ts";
+import type { ClusterConfig, LinkQuality, MessageClass, NetworkConfig } from "../protocol/config.ts";
+import { longestLatency } from "../protocol/latency.ts";
+
+/** The longest times that replicas need to exchange messages. */
+interface WorstCaseTimings {
+  /** Time for one message between two replicas, including the receiver's work on it. */
+  readonly message: Micros;
+  /** Time for a message and its answer. */
+  readonly answer: Micros;
+  /** Time for a message and an answer that waits for the disk, such as a vote. */
+  readonly syncedAnswer: Micros;
+}
+
+/** The links between replicas, and to the controller. */
+export function replicaLinks({ quality, overrides }: NetworkConfig): readonly LinkQuality[] {
+  const own = overrides.filter(({ from, to }) => !isClient(from) && !isClient(to));
+  return [quality, ...own.map((override) => override.quality)];
+}
+
+/** The longest latency of one way for this class of messages, without reordering. */
+export function maxDirectLatency({ latency, latencyByClass }: LinkQuality, messageClass: MessageClass): Micros {
+  return longestLatency(latencyByClass?.[messageClass] ?? latency);
+}
+
+/** The longest time of one way. Reordering holds a message back by up to the longest latency. */
+function maxOneWayLatency(link: LinkQuality, messageClass: MessageClass): Micros {
+  return after(maxDirectLatency(link, messageClass), link.reordering > 0 ? longestLatency(link.latency) : ZERO);
+}
+
+export function worstCaseTimingsOf(
+  { processingCost, diskSync }: ClusterConfig,
+  network: NetworkConfig,
+): WorstCaseTimings {
+  const links = replicaLinks(network);
+  const wayOf = (messageClass: MessageClass) =>
+    after(
+      links.map((link) => maxOneWayLatency(link, messageClass)).reduce(later, network.minimumLatency),
+      processingCost,
+    );
+  const [request, reply] = [wayOf("request"), wayOf("reply")];
+  const answer = after(request, reply);
+  return { message: later(request, reply), answer, syncedAnswer: after(answer, diskSync) };
+}
+
+/** The reason why these bounds do not hold; empty if they do. */
+export function explainUnboundedDelay(network: NetworkConfig): string {
+  const links = replicaLinks(network);
+  if (links.some((link) => link.loss > 0)) return "the network loses messages";
+  return links.some((link) => link.bandwidth !== undefined) ? "messages may have to wait for bandwidth" : "";
+}

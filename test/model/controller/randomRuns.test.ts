@@ -1,0 +1,64 @@
+// Random faults and operator actions violate no guarantee, and the cluster recovers once the faults have ended.
+import { expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { micros, seconds } from "../../../src/base/units.ts";
+import { runScenario, runScenarioOverChannels } from "../../../src/cli/headless.ts";
+import { datasetByName } from "../../../src/data/dataset.ts";
+import { readControllerFacts } from "../../../src/model/cluster/controllerFacts.ts";
+import { committedMembers } from "../../../src/model/cluster/membership.ts";
+import { createRun, replay } from "../../../src/model/history/replay.ts";
+import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
+import { replicasToAcknowledge } from "../../../src/model/protocol/effectiveConfig.ts";
+import { measureRun, REPORT_MONITORING } from "../../../src/model/report/measureRun.ts";
+import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
+import { caseCount } from "../../support/cases.ts";
+import { CONTROLLER_ACTION_NAMES, randomControllerScenario } from "../../support/controllerFuzzer.ts";
+
+const seedsUpTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
+
+it("uses every action that a cluster with a controller supports", () => {
+  const used = seedsUpTo(70).flatMap((seed) => randomControllerScenario(seed).actions.map((action) => action.do));
+  expect(CONTROLLER_ACTION_NAMES.filter((name) => !used.includes(name))).toEqual([
+    "forceNewCluster",
+    "setMembership",
+    "setDegrade",
+    "setLeaderless",
+  ]);
+});
+
+it.each(seedsUpTo(caseCount(1_000, 12)))("keeps its guarantees and recovers, seed %i", (seed) => {
+  const { config, commands, until } = compileTestScenario(randomControllerScenario(seed));
+  const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
+  const dataset = datasetByName(config.workload.dataset);
+  const run = replay(inputs, dataset, micros(-1), createRun(inputs, dataset, REPORT_MONITORING));
+  const reportNow = measureRun(run, "", []);
+  for (const command of commands) {
+    run.runUntil(command.at);
+    run.take(command);
+  }
+  run.runUntil(micros(until - seconds(4)));
+  const acknowledged = run.clusters.map(({ state }) => state.counters.writesAcknowledged);
+  run.runUntil(until);
+
+  const verdicts = Object.entries(reportNow(0).report.verdicts);
+  expect(
+    verdicts.filter(([, { brokenPromise }]) => brokenPromise).map(([name, { message }]) => `${name}: ${message}`),
+  ).toEqual([]);
+  for (const [shard, { state }] of run.clusters.entries()) {
+    const { inSync, members } = present(state.controller, "a controller").assignment;
+    if (readControllerFacts(state)?.eligible.length === 0) {
+      expect(inSync, "only the loss of every in-sync disk stops a cluster for good").toEqual([]);
+      continue;
+    }
+    expect(state.counters.writesAcknowledged, "recent writes").toBeGreaterThan(acknowledged[shard] ?? 0);
+    expect(state.group?.orders ?? [], "unfinished requests").toEqual([]);
+    expect(committedMembers(state)).toEqual(members);
+    if (state.config.network.quality.loss === 0)
+      expect(inSync).toHaveLength(replicasToAcknowledge(state.config.cluster, members.voters.length));
+  }
+});
+
+it.each(seedsUpTo(caseCount(40, 4)))("has the same hash inline and over channels, seed %i", async (seed) => {
+  const scenario = compileTestScenario(randomControllerScenario(seed), seconds(7));
+  expect((await runScenarioOverChannels(scenario)).report.runHash).toBe(runScenario(scenario).report.runHash);
+});
