@@ -33,6 +33,9 @@ import { type LifecycleRequest, liveLeader, type Member, type MembershipGroup, t
 const IDLE_POLL_INTERVAL = seconds(1);
 /** The delay between a leadership transfer and the old leader's restart, so that clients can find the new leader. */
 export const DELAY_AFTER_HANDOVER = millis(500);
+const TRANSFER_RETRY_DELAY = seconds(2);
+/** After these attempts, a rolling restart times out and says so. */
+const MAX_TRANSFER_RETRIES = 10;
 
 /** The result of one operator poll. */
 interface PollResult {
@@ -102,6 +105,14 @@ function requestTransferOnce(state: ClusterState, work: OperatorWork, leaving: r
   if (replicaId === undefined) return undefined;
   Object.assign(work, { hasAsked: true, waitsUntil: after(state.now, wait) });
   return { kind: "transfer", replicaId } as const;
+}
+
+/** Repeats a transfer that a rolling restart cannot do without, since a fault may have defeated the last attempt. */
+function insistOnTransfer(state: ClusterState, work: OperatorWork, leader: ReplicaId): Command | undefined {
+  const { retries = 0 } = work;
+  if (work.hasAsked && retries < MAX_TRANSFER_RETRIES && between(work.waitsUntil, state.now) >= TRANSFER_RETRY_DELAY)
+    Object.assign(work, { hasAsked: false, retries: retries + 1 });
+  return requestTransferOnce(state, work, [leader], DELAY_AFTER_HANDOVER);
 }
 
 /**
@@ -202,7 +213,7 @@ function restartNext(state: ClusterState, group: MembershipGroup, order: Rolling
   const next = candidates.find((id) => !plan.leaderLast || id !== leader) ?? candidates[0];
   const { isBlocked, ...unblocked } = order;
   if (next === undefined && leader !== undefined && open.includes(leader) && mustTransferFirst(state, [leader])) {
-    const transfer = requestTransferOnce(state, work, [leader], DELAY_AFTER_HANDOVER);
+    const transfer = insistOnTransfer(state, work, leader);
     if (transfer !== undefined) return transfer;
   }
   if (next === undefined && group.orders.length > 1) {
