@@ -230,6 +230,7 @@ export function findButtonProblem(
       return state.verdicts.some(({ name, at }) => name === action.verdict && at !== undefined)
         ? undefined
         : `“${label}”, and it never broke`;
+    case "skip":
     case "endScript":
       return state.travelled.scriptEnd === undefined ? `“${label}”, and there is none` : undefined;
     case "closeWindow":

@@ -1,10 +1,12 @@
 /** Moves the playhead through virtual time. While the user drags it, only one seek runs at a time. */
 import { formatClock } from "../../base/formatTime.ts";
 import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
+import type { Countdown } from "../../model/protocol/controller.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { ClusterSession, SeekableEvent, SeekDestination, SeekResult } from "../../model/protocol/session.ts";
 import { describeEvent } from "../narration/eventText.ts";
 import { describeShardedKeyEvent } from "../narration/shardedEventText.ts";
+import { findSkipTarget } from "../store/countdowns.ts";
 import { findNextKeyEvent, findPreviousKeyEvent } from "../store/keyEvents.ts";
 import { getLessonPauseReason } from "../store/lessonProgress.ts";
 import { notifyOnError } from "./notifyOnError.ts";
@@ -81,6 +83,17 @@ export async function seekToLatest(services: AppServices): Promise<void> {
   const { leftPlaying } = store.getState();
   await seekTo(services, end);
   if (leftPlaying) await notifyOnError(services, () => session.play());
+}
+
+/** Advances the run to just after `countdown` ends. A run that was playing continues from there. */
+export async function skipCountdown(services: AppServices, countdown: Countdown | undefined): Promise<void> {
+  const { config, playing, virtualNow } = services.frames.latest ?? services.store.getState();
+  const target = config && countdown && findSkipTarget(config, countdown);
+  if (target === undefined) return;
+  // A slow link can keep the controller from acting until long after the timeout has ended.
+  const isOverdue = target <= virtualNow;
+  if (!isOverdue) await seekTo(services, target);
+  if (playing || isOverdue) await services.session.play();
 }
 
 /** Moves the playhead back by exactly one event, and pauses the run. */

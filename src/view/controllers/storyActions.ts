@@ -8,6 +8,7 @@ import { replayFaultWithQuorum } from "./quorumReplay.ts";
 import { setReplicationMode } from "./replicationMode.ts";
 import { endScript, restartRun } from "./runLifecycle.ts";
 import { createVectorQuery } from "./searchQueries.ts";
+import { skipCountdown } from "./seek.ts";
 import type { AppServices } from "./services.ts";
 import { showShard } from "./showShard.ts";
 import { canShowViolation, showViolation } from "./showViolation.ts";
@@ -61,6 +62,8 @@ async function perform(services: AppServices, action: StoryAction): Promise<void
       return await (await import("./conflictDemo.ts")).writeTwice(services);
     case "showShard":
       return await showShard(services, action.shard);
+    case "skip":
+      return await skipCountdown(services, action.countdown);
     case "endScript":
       return await endScript(services);
     case "restart":

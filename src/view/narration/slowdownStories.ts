@@ -2,11 +2,12 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import { type Address, nameOf } from "../../base/ids.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import { meetsQuorum } from "../../model/protocol/quorumRules.ts";
 import { roundTrip } from "../../model/protocol/roundTrips.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
-import { assessClusterHealth, type ClusterHealth, findStoringReplicas } from "./clusterHealth.ts";
+import { assessClusterHealth, type ClusterHealth, currentRulesOf, findStoringReplicas } from "./clusterHealth.ts";
 import { canAllCoordinateWrites } from "./leaderlessAvailability.ts";
 import { createCommandButton } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
@@ -63,7 +64,7 @@ export function canWriteWithout(
   );
   const quick = assessClusterHealth({ ...facts, replicas }, config);
   if (leader === undefined) return canAllCoordinateWrites(quick);
-  const quorum = health.rules.writeQuorum(leader.replicaId, findStoringReplicas(health, leader));
+  const quorum = currentRulesOf(health, leader).writeQuorum(leader.replicaId, findStoringReplicas(health, leader));
   return meetsQuorum(quorum, findStoringReplicas(quick, leader));
 }
 
@@ -91,7 +92,9 @@ function narrateSlowReplicas(
     sentence: `${who}. Writes continue without ${slow.length === 1 ? "it" : "them"}.`,
     reason:
       shops.length === 0
-        ? "The other replicas form a quorum."
+        ? hasController(health.config)
+          ? "A write waits only for the in-sync set."
+          : "The other replicas form a quorum."
         : `${formatClientsByReplica(shops, facts.clients)} may wait longer for an answer.`,
   };
 }

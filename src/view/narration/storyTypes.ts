@@ -4,6 +4,7 @@ import type { Micros } from "../../base/units.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
+import type { Countdown } from "../../model/protocol/controller.ts";
 import type { VerdictName } from "../../model/protocol/verdict.ts";
 import type { ViewState } from "../store/viewStore.ts";
 
@@ -36,6 +37,8 @@ export type StoryAction =
   | { readonly kind: "writeTwice" }
   /** Shows one shard on the stage, or the overview if `shard` is undefined. */
   | { readonly kind: "showShard"; readonly shard: number | undefined }
+  /** Advances the run to just after the countdown ends. */
+  | { readonly kind: "skip"; readonly countdown: Countdown }
   | { readonly kind: "endScript" }
   | { readonly kind: "restart" }
   /** Lets the run continue. `rate` is a new playback speed, where 1 is real speed. */
@@ -112,4 +115,4 @@ export type StoryState = Pick<
   | "comparison"
   | "lanes"
 > &
-  Partial<Pick<ViewState, "sharded" | "group">>;
+  Partial<Pick<ViewState, "sharded" | "group" | "controller">>;

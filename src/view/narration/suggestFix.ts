@@ -1,15 +1,31 @@
 /** Suggests how to restore writes, by trying each recovery action on a copy of the cluster's state. */
 
-import type { ReplicaId } from "../../base/ids.ts";
+import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
+import { isConnected } from "../store/clusterSelectors.ts";
+import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { assessClusterHealth, type ClusterHealth, type ClusterHealthInputs } from "./clusterHealth.ts";
-import { createAcceptWritesButton, createHealButton, createRestartButton, createResumeButton } from "./storyButtons.ts";
+import {
+  createAcceptWritesButton,
+  createHealButton,
+  createRecoverControllerButton,
+  createRestartButton,
+  createResumeButton,
+} from "./storyButtons.ts";
 import type { StoryButton, StorySuggestion } from "./storyTypes.ts";
 
 interface Remedy {
   readonly step: StoryButton;
   /** The cluster's state after this action. */
   readonly after: ClusterHealthInputs;
+}
+
+/** Updates which replicas the controller reaches, after a change to the network or to its status. */
+function reconnect(facts: ClusterHealthInputs, isUp = facts.controller?.status === "up"): ClusterHealthInputs {
+  const { controller, replicas, cuts } = facts;
+  if (controller === undefined || !isUp) return facts;
+  const connected = listReplicaIds(replicas).filter((id) => isConnected(cuts, id, CONTROLLER));
+  return { ...facts, controller: { ...controller, status: "up", connected } };
 }
 
 function listRemedies({ facts, dead, alive }: ClusterHealth): readonly Remedy[] {
@@ -24,8 +40,11 @@ function listRemedies({ facts, dead, alive }: ClusterHealth): readonly Remedy[] 
   const started = dead.map((one) =>
     remedy(createRestartButton(one.replicaId), one, { alive: true, role: one.role === "peer" ? "peer" : "follower" }),
   );
-  const healed = facts.cuts.length === 0 ? [] : [{ step: createHealButton(), after: { ...facts, cuts: [] } }];
+  const healed =
+    facts.cuts.length === 0 ? [] : [{ step: createHealButton(), after: reconnect({ ...facts, cuts: [] }) }];
+  const status = facts.controller?.status ?? "up";
   return [
+    ...(status === "up" ? [] : [{ step: createRecoverControllerButton(status), after: reconnect(facts, true) }]),
     ...healed,
     ...started,
     ...ending("paused", createResumeButton),

@@ -1,4 +1,4 @@
-/** Finds the replicas of a cluster or shard that can complete writes, now or after an election. */
+/** Finds the replicas of a cluster or shard that can complete writes, now or after a failover. */
 import { term } from "../../base/ids.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import { listReplicaIds } from "../store/membershipView.ts";
@@ -16,14 +16,14 @@ import { findWritableCoordinators } from "./leaderlessAvailability.ts";
 interface WriteAvailability {
   /** The replicas that can complete a write now. */
   readonly now: (health: ClusterHealth) => readonly ReplicaSummary[];
-  /** The replicas that could win an election and then complete writes. */
+  /** The replicas that could complete writes after a failover, or once the in-sync set has adapted. */
   readonly next: (health: ClusterHealth) => readonly ReplicaSummary[];
   /** The replicas from which a restarted replica catches up. */
   readonly sources: (health: ClusterHealth) => readonly ReplicaSummary[];
 }
 
 const WRITE_AVAILABILITY: Readonly<Record<ClusterKind, WriteAvailability>> = {
-  led: { now: findWritableLeaders, next: electable, sources: (health) => newestOf(findWritableLeaders(health)) },
+  led: { now: findWritableLeaders, next: findNextLeaders, sources: (health) => newestOf(findWritableLeaders(health)) },
   // Any running replica may hold hints for another, and a sharded frame does not say which does.
   leaderless: { now: findWritableCoordinators, next: () => [], sources: ({ alive }) => alive },
 };
@@ -51,10 +51,16 @@ export function asNextLeader({ facts }: ClusterHealth, copy: ReplicaSummary): Re
   return { ...copy, role: "leader", term: term(Math.max(...facts.replicas.map((replica) => replica.term)) + 1) };
 }
 
-function electable(health: ClusterHealth): readonly ReplicaSummary[] {
+function findNextLeaders(health: ClusterHealth): readonly ReplicaSummary[] {
+  const { controller } = health.facts;
+  const kept = health.leaders.find(
+    (one) => one.term === controller?.assignment.term && canVote(one) && controller.connected.includes(one.replicaId),
+  );
+  // A controller never replaces a leader that it hears from.
+  if (kept) return health.rules.canAcknowledge(kept.replicaId, findStoringReplicas(health, kept)) ? [kept] : [];
   return health.alive.filter(canVote).filter((one) => {
     const voting = findReachableReplicas(health, one).filter(canVote);
-    if (voting.some(({ role }) => role === "leader")) return false;
+    if (controller === undefined && voting.some(({ role }) => role === "leader")) return false;
     return health.rules.canFailOver(
       one.replicaId,
       listReplicaIds(voting),

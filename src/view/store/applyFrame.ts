@@ -48,6 +48,7 @@ function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame):
     conditions: status.conditions,
     quarantined: status.quarantined,
     handsOverTo: status.handsOverTo,
+    ...(status.awaited && { awaited: status.awaited }),
     disk: frame.disk,
     keeps: frame.peer?.hints ?? [],
   };
@@ -139,6 +140,7 @@ export function extractFrameState(before: RunState & ShardSelection, whole: Fram
       before.group,
       whole.group && { ...whole.group, atFirst: getInitialMembersConfig(whole), asSet: whole.config.cluster },
     ),
+    controller: keepIfEqual(before.controller, frame.controller),
     customers: keepIfEqual(before.customers, frame.customers),
     virtualNow: frame.virtualNow,
     travelled: keepIfEqual(before.travelled, frame.travelled),

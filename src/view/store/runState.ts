@@ -7,6 +7,7 @@ import type { Address, ClientId, ReplicaId, Term } from "../../base/ids.ts";
 import { type Micros, ZERO } from "../../base/units.ts";
 import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
 import type { PartitionConflict } from "../../model/protocol/conflict.ts";
+import type { ControllerFrame } from "../../model/protocol/controller.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type {
   Counters,
@@ -64,6 +65,8 @@ export interface ReplicaSummary {
   readonly quarantined: boolean;
   /** The replica to which this leader is transferring its leadership. */
   readonly handsOverTo?: ReplicaId | undefined;
+  /** With a controller, the replicas that this leader's writes wait for now. */
+  readonly awaited?: readonly ReplicaId[] | undefined;
   /** Faults of the replica's disk, whether the replica has noticed them or not. */
   readonly disk: DiskFrame;
   /**
@@ -167,6 +170,7 @@ export interface RunState {
    * replicas. `asSet` holds the configured W and R, from which the values for other voter counts are derived.
    */
   readonly group: (MembershipFrame & { readonly atFirst: RunConfig; readonly asSet: ClusterConfig }) | undefined;
+  readonly controller: ControllerFrame | undefined;
   readonly counters: Counters | undefined;
   /** Like `counters`, this covers the whole cluster, or only the shard that is open. */
   readonly requests: RequestsFrame | undefined;
@@ -233,6 +237,7 @@ export function createEmptyRunState(): RunState {
     allShards: undefined,
     config: undefined,
     group: undefined,
+    controller: undefined,
     counters: undefined,
     requests: undefined,
     doomedWrites: 0,

@@ -39,6 +39,7 @@ export const ACTION_IDS = [
   "stepBack",
   "turnBefore",
   "turnAfter",
+  "skipAhead",
   "jump",
   "backToNow",
   "branches",

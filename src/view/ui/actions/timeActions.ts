@@ -1,8 +1,15 @@
 /** The actions that play, pause and seek. */
 
 import { getLatestState } from "../../controllers/dispatchCommand.ts";
-import { seekToLatest, seekToNextKeyEvent, seekToPreviousKeyEvent, stepBack } from "../../controllers/seek.ts";
+import {
+  seekToLatest,
+  seekToNextKeyEvent,
+  seekToPreviousKeyEvent,
+  skipCountdown,
+  stepBack,
+} from "../../controllers/seek.ts";
 import { REAL_RATE, SLOW_RATE } from "../../layout/playbackSpeeds.ts";
+import { findNextCountdown } from "../../store/countdowns.ts";
 import { getLessonPauseReason } from "../../store/lessonProgress.ts";
 import { hasRun, opensDialog } from "./actionParts.ts";
 import type { ActionRecords } from "./actionTypes.ts";
@@ -53,6 +60,16 @@ export const TIME_ACTIONS = {
     isAllowed: hasRun,
     whyBlocked: getLessonPauseReason,
     perform: seekToNextKeyEvent,
+  },
+  skipAhead: {
+    name: "Skip ahead",
+    group: "Time",
+    help: { description: "Go to the end of the next countdown", synonyms: ["wait"] },
+    feature: "controller",
+    isAllowed: (state) => hasRun(state) && findNextCountdown(state) !== undefined,
+    notAllowedReason: "No countdown is running.",
+    whyBlocked: getLessonPauseReason,
+    perform: (services) => skipCountdown(services, findNextCountdown(getLatestState(services))),
   },
   jump: {
     name: "Go to time…",

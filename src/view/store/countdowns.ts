@@ -1,0 +1,24 @@
+/** Finds the timeouts that are running out in a cluster with a controller, and when their effects can be seen. */
+import { after, type Micros, micros } from "../../base/units.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import type { Countdown } from "../../model/protocol/controller.ts";
+import { meanLatency } from "../../model/protocol/latency.ts";
+import type { RunState } from "./runState.ts";
+
+/** A failover takes a ping, the appointment, a request to shrink the in-sync set and its answer. This doubles that. */
+const MESSAGES_UNTIL_EFFECT = 8;
+
+/** The countdown that ends first, in any shard. */
+export function findNextCountdown({
+  controller,
+  sharded,
+}: Partial<Pick<RunState, "controller" | "sharded">>): Countdown | undefined {
+  return (sharded?.shards ?? [{ controller }])
+    .flatMap((one) => one.controller?.countdowns ?? [])
+    .sort((a, b) => a.endsAt - b.endsAt)[0];
+}
+
+export function findSkipTarget({ cluster, network }: RunConfig, { endsAt }: Countdown): Micros {
+  const messages = Math.round(MESSAGES_UNTIL_EFFECT * meanLatency(network.quality.latency));
+  return after(endsAt, micros(cluster.heartbeatInterval + messages));
+}
