@@ -3,6 +3,7 @@
  *
  * With a leader, diamonds are election messages, squares are log entries, a disc is a heartbeat and a ring is a reply.
  * Triangles are quorum reads, four framed squares are a snapshot chunk, and pills are client messages.
+ * Darts go to and from the controller.
  *
  * Without a leader, a square is an item's version, a square with a plus is a repair, and an envelope is a hinted
  * handoff.
@@ -27,7 +28,7 @@ interface MessageGlyph {
   readonly letter: string | undefined;
   /** True when the shape is rotated into the direction of travel. */
   readonly turns: boolean;
-  /** True for messages of clients, which have no term and no colour. */
+  /** True for messages of clients and of the controller, which have no term and no colour. */
   readonly neutral: boolean;
   /** Distance in CSS pixels from the centre of the shape to the start of its tail. */
   readonly half: number;
@@ -54,6 +55,8 @@ const RING = circle(8.5);
 const TICK = "M-4 .3L-1.2 3.2L4-2.8";
 const TRIANGLE = "M-7-8L9 0L-7 8Z";
 const TURNS = { turns: true };
+const DART = "M-7-6H1L7 0L1 6H-7L-2 0Z";
+const CONTROL = { turns: true, neutral: true };
 
 function circle(radius: number): string {
   return `M${-radius} 0A${radius} ${radius} 0 1 1 ${radius} 0A${radius} ${radius} 0 1 1 ${-radius} 0Z`;
@@ -132,6 +135,14 @@ export const MESSAGE_GLYPHS: Readonly<Record<MessageShape, MessageGlyph>> = {
   ),
   probe: defineGlyph("replica query", 7, { paper: TRIANGLE }, TURNS),
   probeReply: defineGlyph("replica reply", 7, { solid: TRIANGLE }, TURNS),
+  ping: defineGlyph("ping", 6, { paper: DART }, CONTROL),
+  pingReply: defineGlyph("ping reply", 6, { solid: DART }, CONTROL),
+  connectionClosed: defineGlyph(
+    "connection closed",
+    8.5,
+    { paper: RING, line: "M-3-3L3 3M3-3L-3 3" },
+    { neutral: true },
+  ),
   copy: defineGlyph("replicated write", 6, { solid: square(-6, -6, 12) }),
   copied: defineGlyph("stored on disk", 8.5, { paper: RING, line: TICK }),
   repair: defineGlyph("repair", 8, { solid: square(-8, -8, 16), mark: "M-4.5 0H4.5M0-4.5V4.5" }),

@@ -67,6 +67,7 @@ const RETENTION_MICROS = { virtual: 2_000_000, real: 4_000_000 };
 const ORDER: readonly MessageShape[] = [
   ...(["voteRequest", "voteGranted", "voteRefused", "handover"] as const),
   ...(["heartbeat", "entries", "accepted", "refused", "snapshot"] as const),
+  ...(["connectionClosed", "ping", "pingReply"] as const),
   ...(["letter", "repair", "copy", "comparison", "copied", "probe", "probeReply"] as const),
   ...(["write", "read", "search", "acknowledgement", "answer", "leaderQuestion", "redirect"] as const),
 ];
