@@ -7,6 +7,7 @@ import {
   advanceIndex,
   measureIndexSize,
   searchExactly,
+  searchedStoreOf,
   searchPath,
   searchStore,
 } from "../model/replica/searchIndex.ts";
@@ -55,7 +56,7 @@ interface ExactResults {
 const exactCache = new WeakMap<AnyReplica, ExactResults>();
 
 function exactAnswers(state: AnyReplica, queries: readonly Embedding[], k: number): ExactResults["answers"] {
-  const { high, low } = state.store.digest;
+  const { high, low } = searchedStoreOf(state).digest;
   const content = [k, high, low, ...queries.flatMap(({ digestHigh, digestLow }) => [digestHigh, digestLow])].join(" ");
   const known = exactCache.get(state);
   if (known?.content === content) return known.answers;

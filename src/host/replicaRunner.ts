@@ -12,7 +12,7 @@ import type { ClusterConfig } from "../model/protocol/config.ts";
 import type { Disk } from "../model/protocol/log.ts";
 import type { ReplicaWork, WorkOutcome } from "../model/protocol/replicaWork.ts";
 import type { ReplicaStatus } from "../model/protocol/step.ts";
-import { searchExactly, searchStore } from "../model/replica/searchIndex.ts";
+import { searchExactly, searchedStoreOf, searchStore } from "../model/replica/searchIndex.ts";
 import { createEmbedding } from "../model/vector/embedding.ts";
 import type { SearchableItems } from "../model/vector/hnswCache.ts";
 import { systemClock } from "./realClock.ts";
@@ -73,7 +73,7 @@ export class ReplicaRunner {
 
   /** The items of the replica, which its search index covers; undefined before it was started. */
   get searched(): SearchableItems | undefined {
-    return this.#state?.store;
+    return this.#state && searchedStoreOf(this.#state);
   }
 
   #running(): AnyReplica {

@@ -146,6 +146,7 @@ const exercise: Attempt = async (cluster) => {
 
 const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   elections: [withActions({ do: "setTimings", electionTimeout: ["200ms", "400ms"], heartbeatInterval: "40ms" })],
+  refresh: [withOption({ refreshInterval: "1s" })],
   raftRules: [withActions({ do: "setRule", rule: "readConfirmation", on: false })],
   controller: ["crashController", "pauseController"].map((name) => withActions({ do: name, for: "300ms" })),
   votingRules: [withActions({ do: "setRule", rule: "preVote", on: true })],

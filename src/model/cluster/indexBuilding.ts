@@ -4,7 +4,7 @@
  */
 import type { Micros } from "../../base/units.ts";
 import type { IndexProgress } from "../protocol/indexReports.ts";
-import { advanceIndex, indexProgress } from "../replica/searchIndex.ts";
+import { advanceIndex, indexProgress, searchedStoreOf } from "../replica/searchIndex.ts";
 import { dropOtherGraphs } from "../vector/hnswCache.ts";
 import type { AnyReplica } from "./replicaRuntime.ts";
 import type { Run } from "./run.ts";
@@ -21,7 +21,7 @@ export function isFarBehind({ done, total }: IndexProgress): boolean {
 
 /** True if a search on this replica would take long, because its index lacks many insertions. */
 export function needsIndex(replica: AnyReplica): boolean {
-  const { journal } = replica.store;
+  const { journal } = searchedStoreOf(replica);
   if (journal === undefined || journal.insertions.length <= MAX_INLINE_INSERTIONS) return false;
   return isFarBehind(indexProgress(replica));
 }
@@ -48,7 +48,7 @@ export function totalProgress(parts: readonly IndexProgress[]): IndexProgress {
 
 /** Frees the memory of all search indexes of this thread that are not for data of `run`. */
 export function freeOtherIndexes(run: Run): void {
-  dropOtherGraphs(replicasOf(run).map(({ store }) => store));
+  dropOtherGraphs(replicasOf(run).map(searchedStoreOf));
 }
 
 /** Builds the indexes of `run` until no search takes long any more. Returns false if `enough` returned true before. */

@@ -25,6 +25,7 @@ export function convertConfig(
     ? original
     : withoutOverloadOptions(original);
   const cluster = { ...config.cluster, mode };
+  if (!supports("refresh", { cluster })) delete cluster.refreshInterval;
   const quorums = [cluster, ...commands.flatMap(({ command }) => (command.kind === "setQuorum" ? [command] : []))];
   const writeQuorum = Math.max(...quorums.map((quorum) => quorum.writeQuorum));
   const readQuorum = Math.max(...quorums.map((quorum) => quorum.readQuorum));

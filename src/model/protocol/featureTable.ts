@@ -67,6 +67,14 @@ export const FEATURES = {
     unsharded: true,
     sharded: true,
   },
+  refresh: {
+    title: "Delayed searchability (`refreshInterval`)",
+    raft: true,
+    primaryBackup: true,
+    leaderless: "A leaderless cluster does not support a refresh interval.",
+    unsharded: true,
+    sharded: true,
+  },
   degradedMode: {
     title: "Degraded synchronous mode",
     raft: true,

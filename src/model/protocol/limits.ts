@@ -43,6 +43,7 @@ export const LIMITS = {
   retryBackoff: { min: ZERO, max: seconds(60) },
   retryBudget: { min: 0, max: 1 },
   queueTimeout: { min: ZERO, max: MAX_DURATION },
+  refreshInterval: { min: ZERO, max: MAX_DURATION },
   antiEntropyInterval: { min: millis(10), max: YEAR },
   tombstoneGrace: { min: millis(100), max: YEAR },
   gameDayEvery: { min: millis(100), max: YEAR },

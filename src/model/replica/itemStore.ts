@@ -96,6 +96,11 @@ export function createItemStore(snapshot: Snapshot): ItemStore {
   return { items, digest, undo: [] };
 }
 
+/** An independent store with the same items and undo records, but without a journal. */
+export function copyItemStore({ items, digest, undo }: ItemStore): ItemStore {
+  return { items: new Map(items), digest: { ...digest }, undo: undo.slice() };
+}
+
 /** Replaces the item `id` by `next`, or removes it if that is undefined. Returns the former item. */
 export function replaceItem(store: ItemStore, id: string, next: Item | undefined): Item | undefined {
   const previous = store.items.get(id);

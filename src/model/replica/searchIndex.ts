@@ -18,6 +18,12 @@ interface Searcher {
   readonly config: ClusterConfig;
   readonly rng: RngState;
   readonly store: ItemStore;
+  readonly refresh?: { readonly store: ItemStore } | undefined;
+}
+
+/** The store that searches use: with a refresh interval, the items as of the last refresh. */
+export function searchedStoreOf({ store, refresh }: Searcher): ItemStore {
+  return refresh?.store ?? store;
 }
 
 /** A journal made in advance, so that the index can be built before it is switched on. It is not part of any state. */
@@ -29,7 +35,7 @@ interface Plan {
 const plans = new WeakMap<ItemStore, Plan>();
 
 /** The journal with which `store` would begin if its index was switched on now. */
-function plannedJournal({ store, rng }: Searcher): Journal {
+function plannedJournal(store: ItemStore, rng: RngState): Journal {
   const known = plans.get(store);
   if (known !== undefined && isCurrent(known, store, rng)) return known.journal;
   const plan = { from: { ...rng }, journal: createJournal(store.items.values(), rng) };
@@ -44,10 +50,11 @@ function isCurrent({ from, journal: { insertions } }: Plan, { items }: ItemStore
 
 /** Starts the journal of the approximate index if that was switched on, and removes it if it was switched off. */
 export function applyIndexSetting(searcher: Searcher): void {
-  const { config, id, store } = searcher;
+  const { config, id } = searcher;
+  const store = searchedStoreOf(searcher);
   const isOn = indexSettingsOf(config, id) !== undefined;
   if (isOn && store.journal === undefined) {
-    const { insertions, rng } = plannedJournal(searcher);
+    const { insertions, rng } = plannedJournal(store, searcher.rng);
     plans.delete(store);
     store.journal = { insertions: insertions.slice(), rng: { ...rng } };
   } else if (!isOn && store.journal !== undefined) store.journal = undefined;
@@ -63,7 +70,9 @@ export function inheritJournal(store: ItemStore, { journal }: ItemStore): void {
   store.journal = journal;
 }
 
-function indexedOf({ config, id, store: { journal, items } }: Searcher): IndexedItems | undefined {
+function indexedOf(searcher: Searcher): IndexedItems | undefined {
+  const { config, id } = searcher;
+  const { journal, items } = searchedStoreOf(searcher);
   const index = indexSettingsOf(config, id);
   return index === undefined || journal === undefined
     ? undefined
@@ -71,7 +80,8 @@ function indexedOf({ config, id, store: { journal, items } }: Searcher): Indexed
 }
 
 /** The `k` items of the store nearest to `query`, without any index. */
-export function searchExactly({ store }: Searcher, query: Embedding, k: number): ScoredItem[] {
+export function searchExactly(searcher: Searcher, query: Embedding, k: number): ScoredItem[] {
+  const store = searchedStoreOf(searcher);
   return findNearest(store, () => store.items.values(), query, k);
 }
 
@@ -112,10 +122,11 @@ export function indexProgress(searcher: Searcher): IndexProgress {
  * the progress. The replica's state does not change.
  */
 export function advanceIndex(searcher: Searcher, limit: number, ahead?: SearchIndexConfig): IndexProgress {
-  const { config, id, store } = searcher;
+  const { config, id } = searcher;
+  const store = searchedStoreOf(searcher);
   const index = indexSettingsOf({ searchIndex: ahead ?? config.searchIndex }, id);
   if (index === undefined) return NOTHING_TO_DO;
-  const journal = store.journal ?? plannedJournal(searcher);
+  const journal = store.journal ?? plannedJournal(store, searcher.rng);
   advanceGraph(journal, index, limit, graphOwner(id, config.shard));
   return progressOf(journal, index);
 }

@@ -13,6 +13,7 @@ import { formatItem } from "../../narration/itemNames.ts";
 const TIMER_DESCRIPTIONS = {
   election: "timed out waiting for a leader",
   heartbeat: "sends heartbeats",
+  refresh: "refreshes its search index",
   upkeep: "checks its pending requests",
   work: "resumes queued work",
   release: "finishes processing or a disk sync",
