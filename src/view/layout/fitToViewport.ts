@@ -4,7 +4,7 @@
  */
 import { present } from "../../base/assert.ts";
 import { CLIENT_COLUMN_WIDTH } from "./clientColumns.ts";
-import { type Box, distance, distanceToSegment, linesBetween, type Point } from "./geometry.ts";
+import { type Box, centreOf, distance, distanceToSegment, linesBetween, type Point } from "./geometry.ts";
 import {
   type CardPlacement,
   type ClientPlacement,
@@ -25,7 +25,7 @@ import {
 import { layoutRegionMaps } from "./regionMap.ts";
 import { ringOrder } from "./regionOutlines.ts";
 import { placeInRow, placeOnRing } from "./ring.ts";
-import type { StageMembers } from "./stageInput.ts";
+import type { ControllerBox, StageMembers } from "./stageInput.ts";
 import {
   CARD_LINE_HEIGHT,
   CLIENT_LABEL_SIZE,
@@ -37,6 +37,7 @@ import {
 
 /** The position of every element when there is no partition. Clients in columns are placed later. */
 export interface StageFit extends StageArrangement, Pick<LayoutCandidate, "shape" | "seating"> {
+  readonly controller?: ControllerBox | undefined;
   /** Units for each microsecond of round trip on a map of regions; undefined without a map. */
   readonly mapScale: number | undefined;
 }
@@ -48,7 +49,7 @@ const SCALE_STEP = 0.96;
 const MIN_LINK_LENGTH = { few: 135, many: 44 };
 
 /** Returns the centres of the replicas on a ring in a box. */
-type RingPlacer = (field: Box) => readonly Point[];
+export type RingPlacer = (field: Box) => readonly Point[];
 
 /** Returns the highest-scoring layout for this stage size. `ringIn` replaces the default, evenly spaced ring. */
 export function findBestFit(size: StageSize, members: StageMembers, ringIn?: RingPlacer): StageFit {
@@ -81,7 +82,8 @@ function tryPlan(
   sizes: StageSizes,
   ringIn: RingPlacer | undefined,
 ): StageFit | undefined {
-  const field = usableArea(size, sizes, seating);
+  const { controller } = members;
+  const field = usableArea(size, sizes, seating, controller?.reservedHeight);
   const regions = members.gaps?.length ? (members.regions ?? []).map(({ replicas }) => replicas) : [];
   const inners = innerFields(field, sizes, shape, seating);
   const figures: Pick<StageFit, "stands" | "mapScale">[] =
@@ -92,7 +94,23 @@ function tryPlan(
   if (sizes.isTerse) figures.sort((a, b) => (b.mapScale ?? 0) - (a.mapScale ?? 0));
   for (const { stands, mapScale } of figures) {
     const links = linesBetween(stands);
-    const bare = { field, sizes, stands, links, cards: [], shops: [], spacing, regions, shape, seating, mapScale };
+    // On a region map, there are too few places for cards to avoid the controller's links as well.
+    const controllerLinks = controller && shape === "ring" ? stands.map((b) => ({ a: centreOf(controller), b })) : [];
+    const bare = {
+      controller,
+      controllerLinks,
+      field,
+      sizes,
+      stands,
+      links,
+      cards: [],
+      shops: [],
+      spacing,
+      regions,
+      shape,
+      seating,
+      mapScale,
+    };
     const carded = withCards({ ...bare, isUneven: ringIn !== undefined }, () => sizes.card);
     if (carded === undefined) continue;
     if (seating === "columns" || seating === "none") return carded;
@@ -107,12 +125,17 @@ function tryPlan(
   return undefined;
 }
 
-/** The stage minus its margin, the client columns and the space for the response arrow. */
-function usableArea({ width, height }: StageSize, { scale, scope }: StageSizes, seating: ClientArrangement): Box {
+/** The stage minus its margin, a strip at the top, the client columns and the space for the response arrow. */
+function usableArea(
+  { width, height }: StageSize,
+  { scale, scope }: StageSizes,
+  seating: ClientArrangement,
+  top = 0,
+): Box {
   const margin = Math.max(3, 10 * scale ** 2);
   const side = seating === "columns" ? CLIENT_COLUMN_WIDTH + margin : margin;
   const arrow = scope === "window" ? Math.min(44, 0.14 * height) : 0;
-  return { x: side, y: margin, width: width - 2 * side, height: height - 2 * margin - arrow };
+  return { x: side, y: top + margin, width: width - 2 * side, height: height - top - 2 * margin - arrow };
 }
 
 /** Candidate bounding boxes for the replica centres, with the most generous margins first. */

@@ -75,6 +75,8 @@ export interface StageArrangement {
   readonly sizes: StageSizes;
   readonly stands: readonly ReplicaPosition[];
   readonly links: readonly { readonly a: ReplicaPosition; readonly b: ReplicaPosition }[];
+  /** The lines from the controller to the replicas, which cards and clients avoid like other links. */
+  readonly controllerLinks: readonly Segment[];
   readonly cards: readonly CardPlacement[];
   readonly shops: readonly ClientPlacement[];
   /**
@@ -153,6 +155,10 @@ function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangeme
   const { field, sizes, stands, links, cards, shops } = arrangement;
   const marginTo = (other: ReplicaPosition) => (other === owner ? SAME_REPLICA_GAP : sizes.air);
   const wide = inflateBox(box, arrangement.spacing === "cramped" ? 1 : sizes.air);
+  const isClear = (link: Segment) =>
+    link.a === owner || link.b === owner
+      ? isOnLinks || !segmentIntersectsBox(link, box)
+      : !segmentIntersectsBox(link, wide);
   return (
     encloses(field, box) &&
     stands.every((stand) => distanceToBox(stand, box) >= (stand.own ?? sizes).reach + marginTo(stand)) &&
@@ -162,11 +168,8 @@ function isFreeFor(owner: ReplicaPosition, box: Box, arrangement: StageArrangeme
         clientBoxes(client).every((other) => gapBetween(other, box) >= sizes.air) &&
         !segmentIntersectsBox(clientLinkSegment(client), inflateBox(box, marginTo(client.owner))),
     ) &&
-    links.every((link) =>
-      link.a === owner || link.b === owner
-        ? isOnLinks || !segmentIntersectsBox(link, box)
-        : !segmentIntersectsBox(link, wide),
-    )
+    links.every(isClear) &&
+    arrangement.controllerLinks.every(isClear)
   );
 }
 
@@ -283,13 +286,15 @@ function isClientPlacementFree(client: ClientPlacement, arrangement: StageArrang
   return (
     clientBoxes(client).every((box) => isFreeFor(owner, box, arrangement, false)) &&
     // A client inside the ring would be in the way of messages between replicas.
-    !isInPolygon(convexHull(stands), line.a) &&
+    !isInPolygon(convexHull([...stands, ...arrangement.controllerLinks.map(({ a }) => a)]), line.a) &&
     stands.every((stand) => stand === owner || distanceToSegment(stand, line) >= sizes.reach + sizes.air) &&
     stands.every((stand) => !isElsewhere(stand) || distance(stand, line.a) > distance(owner, line.a)) &&
     cards.every((card) => card.owner === owner || isClearOf(card, card.owner)) &&
     shops.every((other) => clientBoxes(other).every((box) => isClearOf(box, other.owner))) &&
-    [...(arrangement.spacing === "cramped" ? [] : links), ...shops.map(clientLinkSegment)].every(
-      (other) => !segmentsCross(line, other),
-    )
+    [
+      ...(arrangement.spacing === "cramped" ? [] : links),
+      ...arrangement.controllerLinks,
+      ...shops.map(clientLinkSegment),
+    ].every((other) => !segmentsCross(line, other))
   );
 }

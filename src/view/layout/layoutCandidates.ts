@@ -66,7 +66,7 @@ function arrangementsFor(members: StageMembers): readonly (readonly [StageShape,
   const share = isMapped ? PENALTY_FACTORS.noMap : 1;
   return [
     ...(isMapped ? ([["map", "between", 1]] as const) : []),
-    ...(ring.length === 2 ? ([["row", "between", share * PENALTY_FACTORS.row]] as const) : []),
+    ...(ring.length === 2 && !members.controller ? ([["row", "between", share * PENALTY_FACTORS.row]] as const) : []),
     ["ring", "beside", share],
     ["ring", "between", share * PENALTY_FACTORS.between],
     ["ring", "columns", share * PENALTY_FACTORS.columns],

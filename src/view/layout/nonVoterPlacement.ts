@@ -3,7 +3,7 @@
  * The ring shrinks to free a strip for them only if there is no such space.
  */
 
-import { findBestFit, type StageFit } from "./fitToViewport.ts";
+import type { StageFit } from "./fitToViewport.ts";
 import {
   convexHull,
   distance,
@@ -49,10 +49,10 @@ type Feeder = StageInput["feeder"];
 function centresFor({ near }: NonVoter, reach: number, fit: StageFit, feeder: Feeder): readonly Point[] {
   const { field, sizes, stands, links, cards, shops } = fit;
   const ring = stands.filter(({ own }) => own === undefined);
-  const hull = convexHull(ring);
+  const hull = convexHull([...ring, ...fit.controllerLinks.map(({ a }) => a)]);
   const discs = stands.map((stand) => replicaDisc(stand, sizes));
   const boxes = [...cards, ...shops.flatMap(clientBoxes)];
-  const lines = [...links, ...shops.map(clientLinkSegment)];
+  const lines = [...links, ...fit.controllerLinks, ...shops.map(clientLinkSegment)];
   const mate = ring.find(({ replicaId }) => replicaId === near);
   const sender = ring.find(({ replicaId }) => replicaId === feeder);
   const pills = shops.map(({ pill }) => inflateBox(pill, sizes.air));
@@ -132,5 +132,5 @@ export function withNonVoters(size: StageSize, cast: StageInput, ring: StageFit)
   if (fit !== undefined) return fit;
   // If no strip is wide enough, put the joining replicas on the ring straight away.
   const all = [...cast.ring, ...outside.flatMap(({ replicaId, isSpent }) => (isSpent ? [] : replicaId))];
-  return findBestFit(size, { ...cast, ring: all.sort((a, b) => a - b) });
+  return fitStretchedRing(size, { ...cast, far: [], ring: all.sort((a, b) => a - b) });
 }

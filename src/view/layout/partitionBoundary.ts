@@ -2,7 +2,7 @@
  * Computes the line drawn for a network partition. It crosses every link between groups and no other. If the groups are
  * interleaved, no such line exists, and each blocked link gets a short mark instead.
  */
-import type { Address } from "../../base/ids.ts";
+import { type Address, CONTROLLER } from "../../base/ids.ts";
 import { CLIENT_COLUMNS_THRESHOLD } from "./clientColumns.ts";
 import type { StageFit } from "./fitToViewport.ts";
 import type { Obstacles } from "./freeSpace.ts";
@@ -93,6 +93,7 @@ function continuousBoundary(
     ...stands.flatMap((stand) =>
       on(sideOf(stand.replicaId), pointsAround(stand, (stand.own ?? sizes).reach, SAMPLE_SPACING)),
     ),
+    ...(fit.controller ? on(sideOf(CONTROLLER), outline(fit.controller)) : []),
     ...cards.flatMap((card) => on(sideOf(card.owner.replicaId), outline(card))),
     ...shops.flatMap((shop) => on(sideOf(shop.owner.replicaId), clientBoxes(shop).flatMap(outline))),
     ...ways.flatMap(({ side, pieces }) => pieces.flatMap(({ a, b }) => on(side, pointsAlong([a, b], SAMPLE_SPACING)))),

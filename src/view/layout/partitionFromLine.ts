@@ -1,5 +1,5 @@
 /** Converts a line that the user draws across the stage into a network partition. */
-import { type Address, nameOf } from "../../base/ids.ts";
+import { type Address, CONTROLLER, isClient, nameOf } from "../../base/ids.ts";
 import { centreOf, crossProduct, type Point } from "./geometry.ts";
 import { type StageLayout, undirectedLinkKey } from "./stageLayout.ts";
 
@@ -12,10 +12,11 @@ export interface DrawnPartition {
   readonly words: string;
 }
 
-/** Splits the cluster along the line through `a` and `b`. Returns undefined if all replicas are on one side. */
+/** Splits the cluster along the line through `a` and `b`. Returns undefined if it separates only clients, or nothing. */
 export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): DrawnPartition | undefined {
   const standing: readonly (readonly [Address, Point])[] = [
     ...layout.replicas.map((replica): [Address, Point] => [replica.replicaId, replica]),
+    ...(layout.controller ? [[CONTROLLER, centreOf(layout.controller)] as const] : []),
     ...layout.clients.map((client): [Address, Point] => [client.clientId, centreOf(client.pill)]),
   ];
   const isFirst = (point: Point) => crossProduct(a, b, point) > 0;
@@ -24,7 +25,7 @@ export function partitionAlongLine(layout: StageLayout, a: Point, b: Point): Dra
   const withLead = isFirst(lead);
   const near = standing.flatMap(([address, point]) => (isFirst(point) === withLead ? [address] : []));
   const far = standing.flatMap(([address, point]) => (isFirst(point) === withLead ? [] : [address]));
-  if (layout.replicas.every((replica) => near.includes(replica.replicaId))) return undefined;
+  if (far.every(isClient)) return undefined;
   const crossed = layout.links.filter(({ from, to }) => near.includes(from) !== near.includes(to));
   return {
     groups: [near, far],

@@ -38,18 +38,22 @@ function touchesReplica({ replicas, sizes }: StageLayout, centre: Point, radius:
   return replicas.some((place) => Math.abs(distance(centre, place) - edge - radius) <= TOUCH_TOLERANCE);
 }
 
-/** The arc that shows how long writes of `leader` wait; undefined without a map, or if it would touch no replica. */
+/**
+ * The arc that shows how long writes of `leader` wait; undefined without a map, or if it would touch no replica. With a
+ * controller, writes wait for all of `awaited` instead of the nearest replicas.
+ */
 export function layoutQuorumArc(
   layout: StageLayout,
   config: RunConfig,
   leader: ReplicaId,
   labelWidth: number,
+  awaited?: readonly ReplicaId[],
 ): QuorumArc | undefined {
   const { mapScale: scale, sizes } = layout;
   const centre = layout.replicas.find(({ replicaId }) => replicaId === leader);
-  const copies = replicasToAcknowledge(config.cluster);
+  const copies = awaited?.length ?? replicasToAcknowledge(config.cluster);
   const voters = layout.replicas.flatMap(({ replicaId, own }) => (own === undefined ? [replicaId] : []));
-  const waits = replicationDelays(config, leader, voters)[copies - 1];
+  const waits = replicationDelays(config, leader, awaited ?? voters)[copies - 1];
   if (scale === undefined || centre === undefined || waits === undefined || waits * scale < MIN_DISTANCE)
     return undefined;
   const radius = sizes.reach + sizes.linkGap + waits * scale;

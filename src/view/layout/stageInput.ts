@@ -3,10 +3,11 @@
 import { type Address, type ClientId, type ReplicaId, replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Region } from "../../model/protocol/config.ts";
+import type { Countdown } from "../../model/protocol/controller.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import { votersOf } from "../../model/protocol/membership.ts";
 import type { RegionRoundTrip } from "../../model/protocol/roundTrips.ts";
-import type { Point } from "./geometry.ts";
+import type { Box, Point } from "./geometry.ts";
 import { distantRegionGaps } from "./regionMap.ts";
 import type { StageScope, StageSize } from "./stageSizes.ts";
 
@@ -25,6 +26,15 @@ export interface DistantReplica {
   readonly step: number;
 }
 
+/** The controller's box, at the top of the stage. Its countdowns can use the space on both sides. */
+export interface ControllerBox extends Box {
+  /** How many lines of text fit, including the name. */
+  readonly rows: number;
+  readonly isLarge: boolean;
+  /** The height of the strip that replicas, cards and their clients leave free. */
+  readonly reservedHeight: number;
+}
+
 /** Together with the stage size, this alone determines the voters' positions. */
 export interface StageMembers {
   /** The voters in ascending order, drawn on the ring or the region map. */
@@ -35,6 +45,7 @@ export interface StageMembers {
   /** Round trips between all pairs of regions; undefined when they are hardly longer than those within a region. */
   readonly gaps?: readonly RegionRoundTrip[];
   readonly far?: readonly DistantReplica[];
+  readonly controller?: ControllerBox;
   /** Level of detail. Defaults to "all". */
   readonly scope?: StageScope;
 }
@@ -71,6 +82,8 @@ export interface StageInput extends StageMembers {
   readonly faulty?: readonly ReplicaId[];
   /** The replica whose card reports lost writes that only it had stored. */
   readonly loser?: ReplicaId | undefined;
+  readonly inSync?: readonly ReplicaId[];
+  readonly countdowns?: readonly Pick<Countdown, "kind" | "replicaId">[];
   readonly reserved?: ReservedPlaces | undefined;
   readonly outside?: readonly NonVoter[];
   /** The replica, normally the leader, that is drawn linked to each active non-voter. */
@@ -125,7 +138,7 @@ export function membersKey({ width, height }: StageSize, members: StageMembers):
   const regions = members.regions?.map(({ name, replicas }) => `${name}:${replicas}`).join(";");
   const gaps = members.gaps?.map(({ roundTrip }) => roundTrip);
   const far = members.far?.map(({ replicaId, distance, step }) => `${replicaId}:${distance}:${step}`);
-  return `${width}x${height} ${members.scope} ${members.ring} ${clients} ${regions} ${gaps} ${far}`;
+  return `${width}x${height} ${members.scope} ${members.ring} ${clients} ${regions} ${gaps} ${far} ${JSON.stringify(members.controller)}`;
 }
 
 /** A key that changes exactly when the non-voters must be placed again. */
@@ -139,5 +152,5 @@ export function nonVotersKey({ outside = [] }: StageInput): string {
 export function layoutKey(size: StageSize, cast: StageInput): string {
   const { groups, healed, readsLogs, loser, faulty, feeder, held } = cast;
   const figures = `${membersKey(size, cast)} ${nonVotersKey(cast)} ${feeder} ${held?.at.x} ${held?.at.y}`;
-  return `${figures} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty} ${JSON.stringify(cast.reserved)}`;
+  return `${figures} ${groups.join("|")} ${healed?.join("|")} ${readsLogs} ${loser} ${faulty} ${JSON.stringify([cast.reserved, cast.inSync, cast.countdowns])}`;
 }

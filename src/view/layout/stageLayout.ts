@@ -1,6 +1,7 @@
 /** Lays out the stage, the main diagram of replicas, clients and links. The result does not depend on time. */
 
-import { type Address, type ClientId, isClient, type ReplicaId } from "../../base/ids.ts";
+import { type Address, type ClientId, CONTROLLER, isClient, type ReplicaId } from "../../base/ids.ts";
+import type { CountdownBox } from "./countdownPlacement.ts";
 import type { withDistantLinks } from "./distantLinks.ts";
 import { findBestFit, type StageFit, withCards } from "./fitToViewport.ts";
 import { findBestFreeBox, isBoxFree, type Obstacles, withBoxes } from "./freeSpace.ts";
@@ -20,6 +21,7 @@ import {
   type Segment,
   segmentsOf,
 } from "./geometry.ts";
+import type { InSyncOutline } from "./inSyncOutline.ts";
 import {
   type AnchoredBox,
   type CardPlacement,
@@ -69,7 +71,7 @@ export interface ClientLayout {
 }
 
 /** The position of every element, in stage units. */
-export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScale"> {
+export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScale" | "controller"> {
   readonly size: StageSize;
   readonly replicas: readonly ReplicaLayout[];
   /** Replicas that a lesson mentions before they join. */
@@ -84,6 +86,8 @@ export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScal
   /** The line of a partition that has healed. */
   readonly healed: PartitionBoundary | undefined;
   readonly regions: readonly RegionOutline[];
+  readonly inSync?: InSyncOutline;
+  readonly countdowns?: readonly CountdownBox[];
   /** Everything that is always drawn, for overlays that need to find free space. */
   readonly taken: Obstacles;
   /** The path of messages between two replicas or clients; undefined when one of them is not on the stage. */
@@ -97,7 +101,8 @@ let lastWhole: typeof last;
 
 function cachedFit(size: StageSize, cast: StageInput, late: LazyLayoutSteps | undefined): StageFit {
   const key = membersKey(size, cast);
-  if (last?.key !== key) last = { key, fit: (cast.far && late ? late.farFit : findBestFit)(size, cast) };
+  if (last?.key !== key)
+    last = { key, fit: ((cast.far || cast.controller) && late ? late.farFit : findBestFit)(size, cast) };
   if (late === undefined) return last.fit;
   const wholeKey = `${key} ${nonVotersKey(cast)} ${cast.feeder}`;
   if (lastWhole?.key !== wholeKey) lastWhole = { key: wholeKey, fit: late.withOutside(size, cast, last.fit) };
@@ -141,14 +146,14 @@ export function computeStageLayout(
     links: [...told.links, ...outsideLinks(told, cast)],
   };
   const placed = late?.withHeld(size, cast, resting) ?? resting;
-  const { field, sizes, mapScale, stands, cards, shops } = placed;
+  const { field, sizes, mapScale, stands, cards, shops, controller } = placed;
   const isCrowd = placed.seating === "columns";
   const isOverWindow = sizes.scope === "window";
-  const bare = linksOf(placed, createPathLookup(size, placed, [], []));
+  const bare = linksOf(placed, cast, createPathLookup(size, placed, [], []));
   const standing: Obstacles = {
     size,
     discs: stands.map((stand) => replicaDisc(stand, sizes)),
-    boxes: [...cards, ...shops.flatMap(clientBoxes)],
+    boxes: [...cards, ...shops.flatMap(clientBoxes), ...(controller ? [controller] : [])],
     walls: [],
     links: bare.flatMap(({ from, path }) => (isCrowd && isClient(from) ? [] : flattenPath(path))),
   };
@@ -160,7 +165,7 @@ export function computeStageLayout(
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
   const pathBetween = createPathLookup(size, placed, lines, cast.groups);
-  const drawn = linksOf(placed, pathBetween);
+  const drawn = linksOf(placed, cast, pathBetween);
   const gaps = placeRegionDistances(drawn, cast, walled);
   const distances = late?.withFarLinks(drawn, cast, gaps) ?? gaps;
   const regions = placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, distances.taken);
@@ -182,6 +187,7 @@ export function computeStageLayout(
     field,
     sizes,
     mapScale,
+    controller,
     replicas,
     clients,
     isCrowd,
@@ -231,12 +237,16 @@ function withEnlargedCards(usual: StageFit, { readsLogs, loser }: StageInput): S
 /** In a row, only links between neighbours are drawn, because the others would run through replicas. */
 function linksOf(
   { links, stands, shops, shape, sizes }: StageFit,
+  { ring, outside = [] }: StageInput,
   pathBetween: StageLayout["pathBetween"],
 ): readonly DrawnLink[] {
   const isDirect = (link: StageFit["links"][number]) =>
     stands.every((stand) => stand === link.a || stand === link.b || distanceToSegment(stand, link) > sizes.reach);
+  const members = [...ring, ...outside.flatMap(({ replicaId, isRemoved }) => (isRemoved ? [] : replicaId))];
   const ends = [
     ...links.filter((link) => shape !== "row" || isDirect(link)).map(({ a, b }) => [a.replicaId, b.replicaId] as const),
+    // These have no path in a cluster without a controller.
+    ...members.map((id) => [id, CONTROLLER] as const),
     ...shops.map(({ clientId, owner }) => [clientId, owner.replicaId] as const),
   ];
   return ends.flatMap(([from, to]) => {
@@ -258,7 +268,7 @@ function discsOver({ x, y, width, height }: Box, air: number): readonly Circle[]
 /** Returns a function for the path between two figures. It computes each path once, when it is needed. */
 function createPathLookup(
   size: StageSize,
-  { stands, cards, shops, sizes, seating }: StageFit,
+  { stands, cards, shops, sizes, seating, controller }: StageFit,
   walls: readonly Segment[],
   groups: StageInput["groups"],
 ): StageLayout["pathBetween"] {
@@ -267,6 +277,7 @@ function createPathLookup(
     ...discs,
     ...shops.map(({ clientId, pill }) => [clientId, pill] as const),
   ]);
+  if (controller) ends.set(CONTROLLER, controller);
   const known = new Map<string, LinkPath>();
   return (from, to) => {
     const name = `${from}-${to}`;

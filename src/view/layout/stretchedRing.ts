@@ -2,8 +2,10 @@
  * Lays out a ring in which some replicas are distant. Those move outwards and the ring is refitted to the stage, which
  * draws the others closer together. A small stage shows less of the distance, or none.
  */
+
 import { ZERO } from "../../base/units.ts";
-import { findBestFit, type StageFit } from "./fitToViewport.ts";
+import { placeBelowController } from "./controllerPlacement.ts";
+import { findBestFit, type RingPlacer, type StageFit } from "./fitToViewport.ts";
 import { type Box, boundsOf, centreOf, clampBetween, type Point } from "./geometry.ts";
 import type { ReplicaPosition } from "./labelPlacement.ts";
 import { SMALL_CLUSTER_SIZE } from "./layoutCandidates.ts";
@@ -93,6 +95,18 @@ function triangleToScale(field: Box, steps: readonly number[]): readonly Point[]
   return [...corners.slice(3 - apex), ...corners.slice(0, 3 - apex)];
 }
 
+/** Undefined for the default, evenly spaced ring. */
+function chooseRingPlacer(
+  { ring, controller }: StageMembers,
+  steps: readonly number[],
+  stretch?: Stretch | "toScale",
+): RingPlacer | undefined {
+  if (stretch === "toScale") return (field) => triangleToScale(field, steps);
+  if (controller === undefined) return stretch && ((field) => stretchedRing(field, steps, stretch));
+  const radii = ring.map((_, slot) => 1 + ((steps[slot] ?? 0) * (stretch?.perStep ?? 0) * 2) / ring.length);
+  return (field) => placeBelowController(field, controller, radii);
+}
+
 /** Cached because a drag moves back and forth between a few layouts. */
 const fitCache = new Map<string, StageFit>();
 const MAX_CACHED_FITS = 24;
@@ -104,14 +118,7 @@ function stretchedFit(
   stretch?: Stretch | "toScale",
 ): StageFit {
   const key = `${membersKey(size, { ...members, far: [] })} ${steps} ${JSON.stringify(stretch)}`;
-  const fit =
-    fitCache.get(key) ??
-    findBestFit(
-      size,
-      members,
-      stretch &&
-        ((field) => (stretch === "toScale" ? triangleToScale(field, steps) : stretchedRing(field, steps, stretch))),
-    );
+  const fit = fitCache.get(key) ?? findBestFit(size, members, chooseRingPlacer(members, steps, stretch));
   if (fitCache.size >= MAX_CACHED_FITS) fitCache.clear();
   fitCache.set(key, fit);
   return fit;
@@ -121,7 +128,7 @@ function stretchedFit(
 function isAsGood(fit: StageFit, usual: StageFit): boolean {
   const isSeated = ({ seating }: StageFit) => (seating === "between" ? "beside" : seating);
   return (
-    fit.field.height <= usual.field.height + 2 * usual.field.y &&
+    fit.field.height <= usual.field.height + 2 * (usual.field.y - (usual.controller?.reservedHeight ?? 0)) &&
     isSeated(fit) === isSeated(usual) &&
     (fit.sizes.shows === "words" || fit.sizes.shows === usual.sizes.shows) &&
     fit.sizes.scale >= MIN_SCALE_RATIO * usual.sizes.scale
@@ -135,7 +142,7 @@ export function fitStretchedRing(size: StageSize, members: StageMembers): StageF
   const usual = stretchedFit(size, members, []);
   if (steps.every((step) => step === 0) || ring.length < 3) return usual;
   // Moving two of three replicas outwards would only enlarge the triangle, and refitting it would undo that.
-  if (ring.length === 3 && steps.filter((step) => step > 0).length > 1) {
+  if (ring.length === 3 && !members.controller && steps.filter((step) => step > 0).length > 1) {
     const triangle = stretchedFit(size, members, steps, "toScale");
     if (isAsGood(triangle, usual)) return triangle;
   }

@@ -23,6 +23,7 @@ export type Selection =
   | { readonly kind: "replica"; readonly replicaId: ReplicaId }
   | { readonly kind: "message"; readonly flight: number; readonly from: Address; readonly to: Address }
   | { readonly kind: "link"; readonly from: Address; readonly to: Address }
+  | { readonly kind: "controller" }
   | { readonly kind: "client"; readonly clientId: ClientId };
 
 /** A machine or zone change whose effect the user is previewing. `dark` is a zone outage. */

@@ -1,4 +1,5 @@
 /** A small, non-interactive cluster diagram for one compared run. It shares its drawing code with the main stage. */
+
 import { nameOf } from "../../../base/ids.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { StageSize } from "../../layout/stageSizes.ts";
@@ -6,6 +7,7 @@ import { formatList, plural } from "../../store/format.ts";
 import { withCurrentMembers } from "../../store/membershipView.ts";
 import { CanvasSurface } from "../draw/canvasSurface.ts";
 import { ClusterFigure, type StageUiState } from "../draw/clusterFigure.ts";
+import { describeController } from "../draw/controllerText.ts";
 import { LAZY_STAGE_FEATURES } from "../draw/ringTransition.ts";
 
 /** A state without selection and focus, because a small stage has only one name for screen readers. */
@@ -40,7 +42,7 @@ function describeReplicas(frame: Frame): string {
     if (status.role === "leader") return `${who} is leader in term ${status.currentTerm}`;
     return status.role === "follower" ? `${who} is a follower` : `${who} is a candidate`;
   });
-  return formatList(words);
+  return frame.controller ? `${formatList(words)}; ${describeController(frame.controller)}` : formatList(words);
 }
 
 /**

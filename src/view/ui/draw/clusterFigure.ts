@@ -3,7 +3,7 @@
  * for messages. `draw` runs every frame and updates only what changed. The layout is cached until its inputs change.
  */
 
-import { type Address, type ClientId, isClient, type ReplicaId } from "../../../base/ids.ts";
+import { type Address, type ClientId, CONTROLLER, isClient, type ReplicaId } from "../../../base/ids.ts";
 import type { Frame, MessageFrame } from "../../../model/protocol/frame.ts";
 import type { Point } from "../../layout/geometry.ts";
 import { type LinkLayout, selectReadableRates } from "../../layout/linkLabels.ts";
@@ -23,6 +23,7 @@ import type { StoryTrace } from "../../narration/selectStory.ts";
 import { filterVoters, isVotingMember, withCurrentMembers } from "../../store/membershipView.ts";
 import type { Selection } from "../../store/viewStore.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
+import type { createControllerFigure } from "./controllerFigure.ts";
 import { appendHtml, appendSvg, writeAttribute } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
 import { createLinkFigure } from "./linkFigure.ts";
@@ -83,6 +84,7 @@ export class ClusterFigure {
   readonly #svg: SVGSVGElement;
   readonly #regions: ReturnType<typeof createRegionFigure>;
   readonly #wait: ReturnType<typeof createQuorumArcFigure> | undefined;
+  readonly #controller: ReturnType<typeof createControllerFigure> | undefined;
   readonly #wall: ReturnType<typeof createPartitionFigure>;
   readonly #healed: ReturnType<typeof createPartitionFigure>;
   readonly #flights: MessageCanvas;
@@ -98,7 +100,7 @@ export class ClusterFigure {
 
   /**
    * Replaces the content of `surface`. Without the lazily loaded `changing`, only a leader-based cluster can
-   * be drawn, and without its non-voters, partitions and quorum arc.
+   * be drawn, and without its controller, non-voters, partitions and quorum arc.
    */
   constructor(surface: HTMLElement, canvas: HTMLCanvasElement, changing?: typeof LAZY_STAGE_FEATURES) {
     surface.replaceChildren();
@@ -110,6 +112,7 @@ export class ClusterFigure {
     this.#surface = surface;
     this.#svg = svg;
     this.#regions = createRegionFigure(svg, labels);
+    this.#controller = changing?.createControllerFigure(svg, labels, nodes);
     this.#wait = changing?.createQuorumArcFigure(svg);
     const links = appendSvg(svg, "g", "", { role: "group", "aria-label": "Links" });
     this.#links = new FigureSet(
@@ -163,6 +166,7 @@ export class ClusterFigure {
     this.#observe(frame, underWay, view.realNow);
     const isUnhurried = !frame.playing || frame.playbackRate <= MAX_SLOW_RATE;
     const tooQuick = frame.playing && this.#traffic.tooQuick;
+    this.#controller?.draw(frame, layout, interest.selection?.kind === "controller");
     this.#wait?.draw(layout, frame);
     this.#drawLinks(frame, underWay, layout, interest, tooQuick);
     this.#drawClients(frame, interest, view.realNow, isUnhurried);
@@ -188,7 +192,13 @@ export class ClusterFigure {
     const told = { healed: trace?.cut, loser: trace?.gone?.from, readsLogs, faulty, reserved };
     const shown = buildStageInput(frame, scope, watched);
     const members = this.#changing?.withDistances(shown, frame, pull) ?? shown;
-    const cast = { ...members, ...told, feeder: members.outside?.length ? findLiveLeader(frame) : undefined };
+    const controller = this.#controller?.buildInput(frame, view.size, reserved?.total ?? members.ring.length);
+    const cast = {
+      ...members,
+      ...controller,
+      ...told,
+      feeder: members.outside?.length ? findLiveLeader(frame) : undefined,
+    };
     const key = `${layoutKey(view.size, cast)} ${view.isTouch}`;
     if (this.#layout !== undefined && key === this.#layoutKey) return this.#layout;
     const layout = (this.#changing?.wholeLayout ?? computeStageLayout)(view.size, cast);
@@ -308,7 +318,8 @@ function redirectorOf(flights: readonly MessageFrame[], client: Address): string
 export function resolveTabStops(frame: Frame, known?: TabStops): TabStops {
   const voters = filterVoters(frame.replicas).map(({ replicaId }) => replicaId);
   const clients = frame.clients.map(({ clientId }) => clientId);
-  const [a, b] = voters;
+  const linked = frame.controller ? [...voters, CONTROLLER] : voters;
+  const [a, b] = linked;
   const first = { replica: a ?? 0, link: a && b ? undirectedLinkKey(a, b) : "", client: clients[0] ?? 0 };
   if (known === undefined) return first;
   const there = new Set<number>(
@@ -316,7 +327,7 @@ export function resolveTabStops(frame: Frame, known?: TabStops): TabStops {
       isVotingMember(one) || (one.alive && one.membership !== "left") ? [one.replicaId] : [],
     ),
   );
-  const drawn = new Set<number>([...voters, ...clients]);
+  const drawn = new Set<number>([...linked, ...clients]);
   return {
     replica: there.has(known.replica) ? known.replica : first.replica,
     link: known.link.split("-").every((end) => drawn.has(Number(end))) ? known.link : first.link,

@@ -71,12 +71,12 @@ export function tallyVoters(replica: ReplicaFrame, frame: Frame, ids: readonly n
 }
 
 /**
- * Counts the live voters that a leader heard from within an election timeout. Empty for other roles, and before the
- * first membership request.
+ * Counts the live voters that a leader heard from within an election timeout. Empty for other roles, with a
+ * controller, and before the first membership request.
  */
 export function tallyResponsiveVoters(replica: ReplicaFrame, frame: Frame): readonly QuorumTally[] {
   const { replicaId, alive, status } = replica;
-  if (frame.group === undefined || !alive || status.role !== "leader") return [];
+  if (frame.group === undefined || frame.controller || !alive || status.role !== "leader") return [];
   const since = frame.virtualNow - frame.config.cluster.electionTimeout.max;
   const isUp = (id: number) => frame.replicas.some((one) => one.replicaId === id && one.alive);
   const heard = status.progress.filter((peer) => (peer.heardAt ?? -Infinity) >= since && isUp(peer.replicaId));

@@ -154,7 +154,10 @@ export function buildReplicaViewModel(
     term: status.currentTerm,
     hue: cluster.hues(status.currentTerm),
     roleWords: describeRole(replica, cluster),
-    countdown: shape === "dead" || shape === "leader" ? undefined : electionTimeoutRemaining(replica, virtualNow),
+    countdown:
+      shape === "dead" || shape === "leader" || cluster.frame.controller
+        ? undefined
+        : electionTimeoutRemaining(replica, virtualNow),
     note: noteOf(replica, cluster),
     doomed: replica.doomedCount,
     lossWords: describeLoss(replica, cluster),
@@ -192,7 +195,9 @@ function describeRole({ alive, status }: ReplicaFrame, cluster: ClusterContext):
       return "replica";
     case "follower":
       if (status.leaderId !== undefined) return `follower of ${nameOf(status.leaderId)}`;
-      return status.votedFor === undefined ? "follower, no leader" : `follower, voted for ${nameOf(status.votedFor)}`;
+      return status.votedFor === undefined || cluster.frame.controller
+        ? "follower, no leader"
+        : `follower, voted for ${nameOf(status.votedFor)}`;
   }
 }
 
@@ -224,10 +229,12 @@ function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
 function accessibleName(
   story: Omit<ReplicaViewModel, "accessibleName">,
   replica: ReplicaFrame,
-  { leftOut }: ClusterContext,
+  { leftOut, frame: { controller } }: ClusterContext,
 ): string {
   const { name, roleWords, term, votes, lag, faults, apart, answering } = story;
   const parts = [`replica ${name}`, roleWords, `term ${term}`];
+  if (controller)
+    parts.push(`${controller.assignment.inSync.includes(replica.replicaId) ? "in" : "outside"} the in-sync set`);
   if (votes !== undefined) parts.push(`${votes.held} of ${votes.needed} votes`);
   if (lag !== "") parts.push(`lag ${lag}`);
   parts.push(...faults.map(({ spoken }) => spoken));

@@ -6,6 +6,7 @@
 import { computeFullLayout } from "../../layout/fullLayout.ts";
 import { withDistances } from "../../layout/replicaDistances.ts";
 import { nonVotersKey, type StageInput } from "../../layout/stageInput.ts";
+import { createControllerFigure } from "./controllerFigure.ts";
 import { createLeaderlessFigure } from "./leaderlessFigure.ts";
 import { buildLeaderlessContext, buildLeaderlessViewModel } from "./leaderlessViewModel.ts";
 import { createQuorumArcFigure } from "./quorumArcFigure.ts";
@@ -84,14 +85,15 @@ class RingTransition {
 }
 
 /**
- * Stage code for membership changes, distances, partitions, regions and leaderless clusters. Loaded lazily, because the
- * first frame does not need it.
+ * Stage code for membership changes, distances, partitions, regions, the controller and leaderless clusters. Loaded
+ * lazily, because the first frame does not need it.
  */
 export const LAZY_STAGE_FEATURES = {
   wholeLayout: computeFullLayout,
   withDistances,
   RingMovement: RingTransition,
   createQuorumArcFigure,
+  createControllerFigure,
   leaderless: {
     createFigure: createLeaderlessFigure,
     buildContext: buildLeaderlessContext,

@@ -1,9 +1,17 @@
 /**
- * Keyboard and pointer input for the stage. Replicas, links and clients are one tab stop each, and arrow keys move
- * within a group. Enter, Space, a click or a right-click opens the action menu.
+ * Keyboard and pointer input for the stage. Replicas, links, clients and the controller are one tab stop each, and
+ * arrow keys move within a group. Enter, Space, a click or a right-click opens the action menu.
  */
 import { present } from "../../../base/assert.ts";
-import { type Address, clientId, FIRST_CLIENT, isClient, type ReplicaId, replicaId } from "../../../base/ids.ts";
+import {
+  type Address,
+  CONTROLLER,
+  clientId,
+  FIRST_CLIENT,
+  isClient,
+  type ReplicaId,
+  replicaId,
+} from "../../../base/ids.ts";
 import type { Selection } from "../../store/viewStore.ts";
 
 /** Replicas and clients are HTML. Links are SVG. */
@@ -27,8 +35,9 @@ interface FigureInputOptions {
   readonly signal: AbortSignal;
 }
 
-const FIGURES = ".stage-replica, .stage-link, .stage-client";
-const WHOLE_FIGURES = ".stage-replica, .stage-client";
+/** The figures that cover an area, unlike links. */
+export const WHOLE_FIGURES = ".stage-replica, .stage-client, .stage-controller";
+const FIGURES = `${WHOLE_FIGURES}, .stage-link`;
 
 /** Handles keyboard and pointer for the figures on `surface`, until `signal` aborts. */
 export function attachFigureInput(
@@ -89,8 +98,9 @@ function replicaOf(element: FigureElement | undefined): ReplicaId | undefined {
   return id === null || id === undefined ? undefined : replicaId(Number(id));
 }
 
-/** The replica, link or client that belongs to an element of the stage. */
+/** The replica, link, client or controller that belongs to an element of the stage. */
 function selectionOf(element: FigureElement): Selection {
+  if (element.matches(".stage-controller")) return { kind: "controller" };
   const replica = replicaOf(element);
   if (replica !== undefined) return { kind: "replica", replicaId: replica };
   const client = element.getAttribute("data-client");
@@ -103,9 +113,10 @@ function selectionOf(element: FigureElement): Selection {
   return { kind: "link", from, to };
 }
 
-/** The replica or client whose number is in an attribute. Replicas have lower numbers than clients. */
+/** The address whose number is in an attribute. Replicas have lower numbers than clients. */
 function addressOf(text: string): Address {
   const value = Number(text);
+  if (value === CONTROLLER) return CONTROLLER;
   return value < FIRST_CLIENT ? replicaId(value) : clientId(value - FIRST_CLIENT + 1);
 }
 

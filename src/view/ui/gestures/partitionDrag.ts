@@ -1,8 +1,10 @@
 /** Lets the user partition the network by drawing a line across the stage. Escape cancels the drag. */
+
 import { drag } from "d3";
 import { distance, type Point } from "../../layout/geometry.ts";
 import { type DrawnPartition, partitionAlongLine } from "../../layout/partitionFromLine.ts";
 import type { LineDraft } from "../draw/partitionPreview.ts";
+import { WHOLE_FIGURES } from "./figureInput.ts";
 import {
   attachDrag,
   cancelOnEscape,
@@ -57,7 +59,7 @@ export function attachPartitionDrag(stage: DragStage, { onDraft, onCut }: Partit
  * Accepts the primary button or one finger, on the background or a link. On a scrollable page, touch scrolls instead.
  */
 function mayBegin(event: MouseEvent | TouchEvent): boolean {
-  if (event.target instanceof Element && event.target.closest(".stage-replica, .stage-client") !== null) return false;
+  if (event.target instanceof Element && event.target.closest(WHOLE_FIGURES) !== null) return false;
   if ("touches" in event) return event.touches.length === 1 && !pageScrolls();
   return isPlainPress(event);
 }

@@ -1,7 +1,7 @@
 /** A lesson's markers on the stage: a ring around the replica or client to watch, and labels after an answer. */
-import type { Address } from "../../../base/ids.ts";
+import { type Address, CONTROLLER } from "../../../base/ids.ts";
 import { explainWrongGuess, explanationHolds } from "../../../data/scenarios/lessonAnswers.ts";
-import { type Box, centreOf, type Point } from "../../layout/geometry.ts";
+import { type Box, centreOf, inflateBox, type Point } from "../../layout/geometry.ts";
 import { findSpaceBeside, type StageLayout } from "../../layout/stageLayout.ts";
 import {
   getCurrentScene,
@@ -82,11 +82,19 @@ export function getHighlightRadius({ reach, cardGap }: StageLayout["sizes"]): nu
 const CLIENT_RING_GAP_PX = 8;
 
 /** Centre, width and height of the ring around `member` in CSS pixels; undefined if it is not on the stage. */
-function ringAround({ replicas, clients, sizes }: StageLayout, member: Address | undefined) {
+function ringAround(
+  { replicas, clients, controller, sizes }: StageLayout,
+  member: Address | undefined,
+): (Box & { readonly borderRadius?: string }) | undefined {
   const replica = replicas.find(({ replicaId }) => replicaId === member);
   // Learners are drawn smaller than voters.
   const size = 2 * getHighlightRadius(replica?.own ?? sizes);
   if (replica !== undefined) return { x: replica.x, y: replica.y, width: size, height: size };
+  if (member === CONTROLLER && controller !== undefined) {
+    // The ring uses the margin above the box.
+    const { width, height } = inflateBox(controller, controller.y);
+    return { ...centreOf(controller), width, height, borderRadius: toScaledPx(2 * controller.y) };
+  }
   const pill = clients.find(({ clientId }) => clientId === member)?.pill;
   if (pill === undefined) return undefined;
   return {
@@ -124,7 +132,12 @@ export default function LessonMarkers({ layout }: { readonly layout: StageLayout
         <span
           className="lesson-highlight"
           data-shows={progress.step === "answered" ? "" : undefined}
-          style={{ ...placeAt(ring), width: toScaledPx(ring.width), height: toScaledPx(ring.height) }}
+          style={{
+            ...placeAt(ring),
+            width: toScaledPx(ring.width),
+            height: toScaledPx(ring.height),
+            borderRadius: ring.borderRadius,
+          }}
         />
       )}
       {placePins(layout, isPreview ? [] : getAnswerPins(progress)).map(({ replica, say, isRight, room }) => (

@@ -73,6 +73,7 @@ function logCell(state: "committed" | "appended" | "covered" | "elsewhere", stri
   );
 }
 
+const DASHED_RING = <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />;
 const BOX = "M-4.5-4.5h9v9h-9Z";
 
 /** Labels and icons for leader-based clusters. */
@@ -89,9 +90,11 @@ const MARKS: Readonly<
     ),
   },
   candidate: { name: "candidate", sign: <path data-paint="solid" d="M0-10L10 0L0 10L-10 0Z" /> },
-  learner: {
-    name: "learner (no vote)",
-    sign: <circle className="faint" r={9.5} strokeWidth={2} strokeDasharray="3 3" />,
+  learner: { name: "learner (no vote)", sign: DASHED_RING },
+  joining: { name: "learner", sign: DASHED_RING },
+  inSync: {
+    name: "in-sync set",
+    sign: <rect className="stage-in-sync" x={-10} y={-7} width={20} height={14} rx={6} />,
   },
   queueLine: {
     name: "queued",

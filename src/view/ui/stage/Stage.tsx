@@ -9,6 +9,7 @@ import "./stage.css";
 import "./figures.css";
 import "./nodes.css";
 import "./peers.css";
+import "./controller.css";
 import "./tags.css";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";

@@ -1,4 +1,5 @@
-/** The menu of actions for a replica, a link, a message or a client. */
+/** The menu of actions for a replica, a link, a message, a client or the controller. */
+
 import { Menu } from "@base-ui/react/menu";
 import { useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -12,6 +13,7 @@ import { Submenu } from "../controls/Submenu.tsx";
 import type { FigureTarget } from "../gestures/figureInput.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
+import { buildControllerMenu } from "./controllerMenu.ts";
 import { buildClientMenu, buildLinkMenu } from "./linkMenu.ts";
 import type { MenuEntry, MenuGroup } from "./menuEntry.ts";
 import { buildMessageMenu } from "./messageMenu.ts";
@@ -26,6 +28,10 @@ function menuFor(selection: Selection, state: ViewState, frame: Frame | undefine
       return buildLinkMenu(selection.from, selection.to, state, frame);
     case "message":
       return buildMessageMenu(selection);
+    case "controller": {
+      const replicas = state.replicas.map(({ replicaId }) => replicaId);
+      return frame?.controller ? buildControllerMenu(frame.controller.status, state, replicas) : [];
+    }
     case "client":
       return buildClientMenu(selection.clientId, state);
   }
@@ -40,6 +46,8 @@ function selectionName(selection: Selection): string {
       return `${nameOf(selection.from)} – ${nameOf(selection.to)}`;
     case "message":
       return `the message ${nameOf(selection.from)} → ${nameOf(selection.to)}`;
+    case "controller":
+      return "the controller";
     case "client":
       return nameOf(selection.clientId);
   }
@@ -61,6 +69,7 @@ export default function StageMenu({ target, isOpen, onClose }: StageMenuProps) {
   useView(
     useShallow(({ replicas, cuts, config, group, clients, playing }) => ({
       states: replicas.map(menuStateOf).join(),
+      controller: frames.latest?.controller?.status,
       cuts,
       config,
       group,
@@ -178,11 +187,11 @@ function EntryItem({ entry: { name, note, key, choices, perform } }: { readonly 
 const PAGE_BOTTOM_ANCHOR = { getBoundingClientRect: () => new DOMRect(0, innerHeight, innerWidth, 0) };
 
 /**
- * The position of the menu: beside a replica or client, or at the clicked point of a link or message (the middle when
+ * The position of the menu: beside the figure, or at the clicked point of a link or message (the middle when
  * it was selected with the keyboard).
  */
 function anchorOf({ selection, element, at }: FigureTarget) {
-  if (selection.kind === "replica" || selection.kind === "client") return element;
+  if (selection.kind !== "link" && selection.kind !== "message") return element;
   return {
     getBoundingClientRect: () => {
       const box = element.getBoundingClientRect();

@@ -16,6 +16,8 @@ export type LegendMark =
   | "leader"
   | "candidate"
   | "learner"
+  | "joining"
+  | "inSync"
   | "queueLine"
   | "committed"
   | "appended"
@@ -118,9 +120,11 @@ export function buildLegendContent(
   return { shapes, marks, hue: cellHues.committed || 1, cellHues, leftOut: describeOmittedEntries(frame.stripIndices) };
 }
 
-function rolesOf({ replicas }: Frame): readonly LegendMark[] {
-  const roles = replicas.map((one) => (one.alive && one.membership === "learner" ? "learner" : shapeOfRole(one)));
-  return (["leader", "candidate", "learner"] as const).filter((role) => roles.includes(role));
+function rolesOf({ replicas, controller }: Frame): readonly LegendMark[] {
+  // Where nobody votes, the lack of a vote does not describe a learner.
+  const learner = controller ? "joining" : "learner";
+  const roles = replicas.map((one) => (one.alive && one.membership === "learner" ? learner : shapeOfRole(one)));
+  return (["leader", "candidate", learner] as const).filter((role) => roles.includes(role));
 }
 
 /** The marks for problems, then the marks for the log itself. */
@@ -137,7 +141,8 @@ function marksOf(frame: Frame, tooQuick: boolean, isDetailed: boolean): readonly
   if (replicas.some(({ alive, status, queueDepth }) => alive && status.role === "follower" && queueDepth > 0)) {
     marks.push(!isDetailed ? "queueLine" : hasLeader ? "waiting" : "owed");
   }
-  if (frame.group !== undefined && hasLeader) marks.push("voters");
+  if (frame.controller) marks.push("inSync");
+  else if (frame.group !== undefined && hasLeader) marks.push("voters");
   if (replicas.some(({ strip }) => strip.some(({ voters }) => voters !== undefined))) marks.push("members");
   if (hasCoveredCells(frame)) marks.push("covered");
   if (hasLackingCells(withCurrentMembers(frame))) marks.push("lacking");

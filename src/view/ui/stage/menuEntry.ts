@@ -1,5 +1,5 @@
 /** The type of a menu entry on the stage, and the entries that several menus share. */
-import type { Address } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
 import type { Command } from "../../../model/protocol/commands.ts";
 import { dispatchCommand } from "../../controllers/dispatchCommand.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -54,4 +54,12 @@ export function blockedSenders(a: Address, b: Address, { cuts }: ViewState): rea
 /** The entry that restores all links; empty when no link is cut. */
 export function healMenuEntries({ cuts }: ViewState): readonly MenuGroup[] {
   return cuts.length === 0 ? [] : [[{ ...commandMenuEntry("heal", "Heal the network", { kind: "heal" }), key: "H" }]];
+}
+
+/** An entry that disconnects or reconnects the link to a replica or to the controller. */
+export function linkEntry(from: Address, to: Address, state: ViewState): MenuEntry {
+  const name = to === CONTROLLER ? "the controller" : nameOf(to);
+  return blockedSenders(from, to, state).length > 0
+    ? commandMenuEntry(`restore-${to}`, `Reconnect to ${name}`, ...twoWayLinkCommands("restore", from, to))
+    : commandMenuEntry(`cut-${to}`, `Disconnect from ${name}`, ...twoWayLinkCommands("cut", from, to));
 }

@@ -1,6 +1,6 @@
 /** A replica's menu: kill, restart, isolate, move, inject machine faults, change membership or make it the leader. */
 
-import { nameOf, type ReplicaId } from "../../../base/ids.ts";
+import { CONTROLLER, type ReplicaId } from "../../../base/ids.ts";
 import { type Micros, millis, seconds, ZERO } from "../../../base/units.ts";
 import { createKillCommand } from "../../../model/protocol/commands.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
@@ -14,13 +14,12 @@ import type { ReplicaSummary, ViewState } from "../../store/viewStore.ts";
 import { distanceMenuEntries } from "./distanceControls.ts";
 import { explainRollbackEntries } from "./explainRollback.ts";
 import {
-  blockedSenders,
   commandMenuEntry,
   healMenuEntries,
+  linkEntry,
   type MenuEntry,
   type MenuGroup,
   submenuEntries,
-  twoWayLinkCommands,
 } from "./menuEntry.ts";
 import { writeToReplica } from "./writeToReplica.ts";
 
@@ -33,9 +32,12 @@ export function buildReplicaMenu(
 ): readonly MenuGroup[] {
   const replica = state.replicas.find((summary) => summary.replicaId === replicaId);
   if (replica === undefined) return [];
-  const others = state.replicas.filter((summary) => summary.replicaId !== replicaId);
+  const others = [
+    ...state.replicas.map((summary) => summary.replicaId).filter((id) => id !== replicaId),
+    ...(frame?.controller ? [CONTROLLER] : []),
+  ];
   const isolating = others.length === 0 ? [] : [commandMenuEntry("isolate", "Isolate", { kind: "isolate", replicaId })];
-  const links = others.map((other) => linkEntry(replicaId, other.replicaId, state));
+  const links = others.map((other) => linkEntry(replicaId, other, state));
   const looking: MenuEntry = {
     id: "search",
     name: "Search here",
@@ -163,11 +165,4 @@ function leadershipEntries(replica: ReplicaSummary, state: ViewState): MenuGroup
     perform: (services) => replayWithLeader(services, replicaId, name),
   };
   return [...now, leading];
-}
-
-/** An entry that disconnects or reconnects the link to one other replica. */
-function linkEntry(from: ReplicaId, to: ReplicaId, state: ViewState): MenuEntry {
-  return blockedSenders(from, to, state).length > 0
-    ? commandMenuEntry(`restore-${to}`, `Reconnect to ${nameOf(to)}`, ...twoWayLinkCommands("restore", from, to))
-    : commandMenuEntry(`cut-${to}`, `Disconnect from ${nameOf(to)}`, ...twoWayLinkCommands("cut", from, to));
 }
