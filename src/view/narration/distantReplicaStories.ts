@@ -92,7 +92,12 @@ export function narrateDistantReplicas(context: StoryContext, leader?: ReplicaSu
   }
   const sentence = `${who}. Writes don't wait for ${them}.`;
   const ofAll = { ...config, mode: "synchronous", synchronousDegrades: false } as const;
-  if (leader === undefined || !canAcknowledgeWrites(assessClusterHealth(health.facts, ofAll), leader))
+  // An in-sync set drops a distant follower even in synchronous mode.
+  if (
+    leader === undefined ||
+    leader.awaited !== undefined ||
+    !canAcknowledgeWrites(assessClusterHealth(health.facts, ofAll), leader)
+  )
     return { sentence, ...back };
   const step = createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" });
   return { sentence, reason, question: "What if writes waited for every replica?", step };

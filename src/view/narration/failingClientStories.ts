@@ -11,6 +11,8 @@ export interface ClientExperience extends CauseInputs {
   readonly now: Micros;
   /** When the last command changed the cluster. */
   readonly changedAt: Micros;
+  /** When a controller's timeout last took effect. The outage before then says nothing about the present. */
+  readonly reactedAt?: Micros | undefined;
 }
 
 interface FailingRequests {
@@ -32,20 +34,24 @@ function measureAftermath({ run: { workload, cluster } }: ClientExperience, kind
 }
 
 function assessRequests(experience: ClientExperience, kind: RequestKind): FailingRequests | undefined {
-  const { requests, now, changedAt } = experience;
+  const { requests, now, changedAt, reactedAt = 0 } = experience;
   const { lastFailedAt, lastSucceededAt, failingClients } = requests[kind];
   if (lastFailedAt === undefined) return undefined;
   const isRecent = failingClients.length > 0 || now - lastFailedAt < RECENT_SPAN;
   if (!isRecent && now - lastFailedAt >= BOTTLENECK_SPAN) return undefined;
   const cause = findFailureCause(experience, kind);
   const isBottleneck = cause?.kind === "bottleneck";
-  const isAftermath = lastFailedAt - changedAt <= measureAftermath(experience, kind);
+  const isAftermath = lastFailedAt - Math.max(changedAt, reactedAt) <= measureAftermath(experience, kind);
   if (isAftermath && (cause === undefined || cause.isUncertain)) return undefined;
   const isOngoing = isAftermath ? failingClients.length > 0 || (isRecent && isBottleneck) : isRecent || isBottleneck;
   if (!isOngoing) return undefined;
   // With a quorum, a few seconds without a success may be chance.
   const span = cause?.kind === "noQuorum" ? RECENT_SPAN : BOTTLENECK_SPAN;
-  return { kind, cause, isTotal: lastSucceededAt === undefined || lastFailedAt - lastSucceededAt >= span };
+  return {
+    kind,
+    cause,
+    isTotal: lastSucceededAt === undefined || lastFailedAt - Math.max(lastSucceededAt, reactedAt) >= span,
+  };
 }
 
 function isExplained({ explains }: Story, { isTotal, cause }: FailingRequests): boolean {

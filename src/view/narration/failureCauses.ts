@@ -2,6 +2,7 @@
 
 import type { ReplicaId } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { meanLatency } from "../../model/protocol/latency.ts";
@@ -58,12 +59,14 @@ function findServingReplicas(group: ClusterHealth, kind: RequestKind): readonly 
   });
 }
 
-function findUnreachable({ groups, recovery: step }: CauseInputs, kind: RequestKind): FailureCause | undefined {
+function findUnreachable({ run, groups, recovery: step }: CauseInputs, kind: RequestKind): FailureCause | undefined {
   const serving = groups.map((group) => ({ ...group.facts, replicas: findServingReplicas(group, kind) }));
   if (serving.some(({ replicas }) => replicas.length === 0))
     return {
       kind: "noQuorum",
-      reason: `Too few replicas are available ${kind === "writes" ? "for a write quorum" : "to answer"}.`,
+      reason: hasController(run.cluster)
+        ? "No replica can serve them at the moment."
+        : `Too few replicas are available ${kind === "writes" ? "for a write quorum" : "to answer"}.`,
       step,
     };
   const isCutOff = serving.some(({ clients, cuts, replicas }) =>

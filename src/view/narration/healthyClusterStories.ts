@@ -31,7 +31,7 @@ import type { Story, StorySuggestion } from "./storyTypes.ts";
 import { withLateLosses } from "./writeOutcomeText.ts";
 
 /** Offers to isolate the leader, and notes which clients would be isolated with it. */
-function suggestIsolatingLeader(
+export function suggestIsolatingLeader(
   { facts }: StoryContext,
   { replicaId }: ReplicaSummary,
   question: string,
@@ -188,7 +188,7 @@ function suggestExperiment(context: StoryContext, leader: ReplicaSummary): Story
 }
 
 /** A sentence about the last command, if it repaired or changed something; otherwise undefined. */
-function describeLastChange(context: StoryContext, leader: ReplicaSummary): string | undefined {
+export function describeLastChange(context: StoryContext, leader: ReplicaSummary): string | undefined {
   const { past, losses, config, facts, health } = context;
   const done = past.done.at(-1);
   if (done === undefined) return undefined;

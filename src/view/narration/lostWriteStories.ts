@@ -88,7 +88,7 @@ function buildLossTrace({ past, facts, losses }: StoryContext, holder: ReplicaId
 }
 
 /** The story for writes that no replica will keep. */
-function narratePermanentLoss(context: StoryContext): Story {
+function narratePermanentLoss(context: StoryContext, suggestRemedy: typeof suggestNextStep): Story {
   const lost = context.losses.total;
   const heldBy = findDurabilityVerdict(context)?.heldBy;
   const holder = heldBy?.length === 1 ? heldBy[0] : undefined;
@@ -108,7 +108,7 @@ function narratePermanentLoss(context: StoryContext): Story {
             lost,
           ),
     ...offerShowLoss(context),
-    ...suggestNextStep(context, holder),
+    ...suggestRemedy(context, holder),
   };
 }
 
@@ -141,15 +141,19 @@ function narrateDoomedWrites(
 }
 
 /** The story of acknowledged writes that are lost, or that the leader lacks; undefined without a recent loss. */
-export function narrateLostWrites(context: StoryContext, leader: ReplicaSummary): Story | undefined {
+export function narrateLostWrites(
+  context: StoryContext,
+  leader: ReplicaSummary,
+  suggestRemedy = suggestNextStep,
+): Story | undefined {
   const { facts, health, losses, past } = context;
   if (losses.doomed > 0) {
     const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
     const reached = findReachableReplicas(health, leader);
     const isBack = holders.some((holder) => isResponsive(holder) && reached.includes(holder));
     // A replica discards these writes as soon as it hears from the new leader.
-    if (isBack) return narratePermanentLoss(context);
+    if (isBack) return narratePermanentLoss(context, suggestRemedy);
     if (holders.length > 0) return narrateDoomedWrites(context, leader, holders);
   }
-  return findRecentLoss(past) === undefined ? undefined : narratePermanentLoss(context);
+  return findRecentLoss(past) === undefined ? undefined : narratePermanentLoss(context, suggestRemedy);
 }

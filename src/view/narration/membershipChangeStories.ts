@@ -2,7 +2,7 @@
 
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { MembershipFrame } from "../../model/protocol/frame.ts";
 import {
   allMembersOf,
@@ -74,7 +74,7 @@ function createRecoveryButton({ facts }: StoryContext, ids: readonly ReplicaId[]
   return away && createRecoverButton(away);
 }
 
-function suggestRestoring(context: StoryContext, ids: readonly ReplicaId[]): StorySuggestion {
+export function suggestRestoring(context: StoryContext, ids: readonly ReplicaId[]): StorySuggestion {
   const step = createRecoveryButton(context, ids);
   return step
     ? { question: "What if more replicas responded?", step }
@@ -88,7 +88,7 @@ function suggestBriefWait(context: StoryContext, question: string, note: string)
 }
 
 /** Offers to cancel the first request. A request that removes a non-voter cannot be cancelled. */
-function offerCancel({ orders: [order], members }: MembershipFrame): Pick<Story, "more"> {
+export function offerCancel({ orders: [order], members }: MembershipFrame): Pick<Story, "more"> {
   const isOpen = order?.kind !== "members" || order.leaving.every((id) => votersOf(members).includes(id));
   const label = order?.kind === "restarts" ? "Cancel restart" : "Cancel change";
   return order !== undefined && isOpen ? { more: createCancelButton(order.number, label) } : {};
@@ -104,14 +104,14 @@ function describeBlockedRestart(context: StoryContext, group: MembershipFrame): 
   return {
     explains: "someFailures",
     sentence: "The rolling restart is waiting.",
-    reason: "Stopping another replica would leave no quorum.",
+    reason: `Stopping another replica would ${hasController(context.config) ? "stop writes" : "leave no quorum"}.`,
     ...offerCancel(group),
     question: "How can it continue?",
     step,
   };
 }
 
-function narrateRollingRestart(
+export function narrateRollingRestart(
   context: StoryContext,
   group: MembershipFrame,
   { stopped, plan, isBlocked }: RollingRestartRequest,

@@ -143,7 +143,10 @@ function narrateCompletedRestart(context: StoryContext, end: ClusterEvent): Stor
 /**
  * Narrates how the last membership request ended, until the next command. Undefined if a loss or fault takes priority.
  */
-export function narrateMembershipOutcome(context: StoryContext): Story | undefined {
+export function narrateMembershipOutcome(
+  context: StoryContext,
+  narrateChange = narrateCompletedChange,
+): Story | undefined {
   const { facts, past, health, losses, config } = context;
   if (facts.group?.orders.length !== 0 || losses.doomed > 0 || findRecentLoss(past) !== undefined) return undefined;
   const isWell =
@@ -156,5 +159,5 @@ export function narrateMembershipOutcome(context: StoryContext): Story | undefin
   if (hasLeader(config) && health.leaders.length !== 1) return undefined;
   if (how === "refused" && order.kind === "members") return narrateRejectedChange(context, order);
   if (how !== "done" || !isWell || facts.travelled.scriptEnd !== undefined) return undefined;
-  return order.kind === "members" ? narrateCompletedChange(context, order) : narrateCompletedRestart(context, end);
+  return order.kind === "members" ? narrateChange(context, order) : narrateCompletedRestart(context, end);
 }

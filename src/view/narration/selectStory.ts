@@ -4,6 +4,7 @@
  */
 
 import { nameOf } from "../../base/ids.ts";
+import { lazyModule } from "../../base/lazyModules.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { plural } from "../store/format.ts";
@@ -22,7 +23,7 @@ export type { Story, StoryAction, StoryButton, StoryState, StoryTrace } from "./
 
 const STARTING_STORY: Story = {
   sentence: "The replicas are starting.",
-  reason: "They elect a leader and load the same data.",
+  reason: "They load the same data.",
   note: "In a moment you can break them.",
 };
 
@@ -60,12 +61,20 @@ const STORIES: Readonly<Record<ClusterKind, (context: StoryContext) => Story>> =
   leaderless: narrateLeaderlessCluster,
 };
 
+/** The frame loop loads these stories when a run first needs them. */
+export const controllerStories = lazyModule(() => import("./controllerBased.ts"));
+
+const LOADING_STORY: Story = {
+  sentence: "A controller appoints this cluster's leader.",
+  reason: "The story is loading.",
+};
+
 const cache = new WeakMap<StoryState, Story>();
 
 /** Returns the current story, memoized on the identity of `facts`. */
 export function selectStory(facts: StoryState): Story {
   const story = cache.get(facts) ?? buildStory(facts);
-  cache.set(facts, story);
+  if (story !== LOADING_STORY) cache.set(facts, story);
   return story;
 }
 
@@ -77,6 +86,9 @@ function buildStory(facts: StoryState): Story {
   if (isComputingRun(facts)) return COMPUTING_STORY;
   if (facts.sharded !== undefined) return summarizeShardedCluster(facts.sharded);
   const context = createStoryContext(facts, config);
+  const [controller, options] = [facts.controller, config.cluster.controller];
+  if (controller !== undefined && options !== undefined)
+    return controllerStories.loaded?.narrateControllerCluster({ ...context, controller, options }) ?? LOADING_STORY;
   const story =
     narrateMembershipChange(context) ??
     narrateMembershipOutcome(context) ??

@@ -1,7 +1,7 @@
 /** Stories about slow replicas and slow links. */
 
 import { capitalize } from "../../base/formatText.ts";
-import { type Address, nameOf } from "../../base/ids.ts";
+import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import { meetsQuorum } from "../../model/protocol/quorumRules.ts";
@@ -36,6 +36,7 @@ function findSlowLinks({ run: { network, cluster }, facts, health }: StoryContex
   const near = ids.flatMap((id, at) => ids.slice(at + 1).map((other) => [id, other] as const));
   const links = [
     ...near.filter(([id, other]) => regionOf(id) === regionOf(other)),
+    ...(hasController(cluster) && cluster.regions.length === 0 ? ids.map((id) => [id, CONTROLLER] as const) : []),
     ...facts.clients.map(({ home, clientId }) => [home, clientId] as const),
   ];
   const usual = { ...network, overrides: [] };
@@ -48,7 +49,7 @@ function narrateSlowLinks({ facts }: StoryContext, links: readonly Link[]): Stor
   const sentence =
     links.length > 1 || from === undefined || to === undefined
       ? `${capitalize(spellNumber(links.length))} links are slow.`
-      : `The link between ${nameOf(from)} and ${shop === undefined ? nameOf(to) : "its client"} is slow.`;
+      : `The link between ${nameOf(from)} and ${to === CONTROLLER ? "the " : ""}${shop === undefined ? nameOf(to) : "its client"} is slow.`;
   return { sentence, reason: "Messages take longer on a slow link." };
 }
 

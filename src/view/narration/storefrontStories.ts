@@ -1,5 +1,6 @@
 /** Stories that explain the search results shown in a client's storefront. */
 import { type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
+import { electsLeader } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { ReplicaLag } from "../../model/protocol/searchComparison.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
@@ -66,7 +67,10 @@ const PROPAGATION: Readonly<Record<ClusterKind, Propagation>> = {
         : `${formatWriteCount(queued)} ${queued === 1 ? "is" : "are"} still on ${queued === 1 ? "its" : "their"} way to ${who}.`,
     canSave: (health, servers) =>
       servers.some(
-        (one) => (one.role === "leader" || canWinElection(health, one)) && canAcknowledgeWrites(health, one),
+        (one) =>
+          // A controller may take half a minute to appoint a leader, which is too long to wait for.
+          (one.role === "leader" || (electsLeader(health.config) && canWinElection(health, one))) &&
+          canAcknowledgeWrites(health, one),
       ),
   },
   leaderless: {

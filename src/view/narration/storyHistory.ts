@@ -73,7 +73,13 @@ export function hasExecuted({ done }: StoryHistory, matches: (command: Command) 
 }
 
 /** These commands do not end a story about lost writes, because recovery is often what reveals the loss. */
-const RECOVERY_COMMANDS: ReadonlySet<Command["kind"]> = new Set(["heal", "restart", "resume"]);
+const RECOVERY_COMMANDS: ReadonlySet<Command["kind"]> = new Set([
+  "heal",
+  "restart",
+  "resume",
+  "restartController",
+  "resumeController",
+]);
 
 /** Returns the last lost write, unless a command other than {@link RECOVERY_COMMANDS} has followed it. */
 export function findRecentLoss({ events, done }: StoryHistory): ClusterEvent | undefined {

@@ -85,7 +85,7 @@ export interface Story {
 }
 
 /** The end of a story: a question with the button that answers it, or a note. */
-export type StorySuggestion = Pick<Story, "question" | "step" | "about" | "note">;
+export type StorySuggestion = Pick<Story, "question" | "step" | "about" | "note" | "otherStep">;
 
 /** The parts of the view's state from which stories are made. */
 export type StoryState = Pick<

@@ -50,7 +50,7 @@ interface UnavailableReplicas {
 }
 
 /** Groups the replicas that are unavailable to `leader` by cause. The groups do not overlap. */
-function groupUnavailable(health: ClusterHealth, leader: ReplicaSummary): UnavailableReplicas {
+export function groupUnavailable(health: ClusterHealth, leader: ReplicaSummary): UnavailableReplicas {
   const near = findReachableReplicas(health, leader).filter((replica) => replica !== leader);
   const awake = near.filter(isResponsive);
   return {
@@ -91,7 +91,7 @@ function explainWriteAvailability({ health, facts }: StoryContext, leader: Repli
     : `A write needs ${formatReplicaCount(needed)}, and ${spellNumber(countAvailableAcks(health, leader))} are available.`;
 }
 
-function suggestNextStep(
+export function suggestForUnavailable(
   context: StoryContext,
   { dead, cutOff, paused, refusing }: UnavailableReplicas,
 ): StorySuggestion {
@@ -177,12 +177,12 @@ export function narrateUnavailableReplicas(context: StoryContext, leader: Replic
   const isGuided =
     chosen !== undefined && !hasExecuted(context.past, ({ kind }) => kind === "restart") && !context.facts.group;
   if (dead === undefined || absent > away.dead.length || !canReplace(context))
-    return { ...told, ...suggestNextStep(context, away) };
+    return { ...told, ...suggestForUnavailable(context, away) };
   const { replicaId: about } = dead;
   const isLast = health.alive.length === countRequiredAcks(health, leader) && health.alive.length > 1;
   if (isGuided) {
     const note = isLast ? "One more failure would stop writes." : `${nameOf(about)} may never come back.`;
-    return { ...told, ...suggestNextStep(context, away), note, otherStep: createReplaceButton(about) };
+    return { ...told, ...suggestForUnavailable(context, away), note, otherStep: createReplaceButton(about) };
   }
   const lastWords = `${formatReplicaNames(health.alive)} remain. One more failure would stop writes.`;
   return {

@@ -32,7 +32,7 @@ import { appendLanes, EMPTY_LANES, truncateLanes } from "./timeSeries.ts";
 import { EMPTY_QUERY, type UiState } from "./uiState.ts";
 import type { ViewState, ViewStore } from "./viewStore.ts";
 
-function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame): ReplicaSummary {
+function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame, { controller }: Frame): ReplicaSummary {
   return {
     replicaId,
     alive,
@@ -49,6 +49,8 @@ function summarizeReplica({ replicaId, alive, status, ...frame }: ReplicaFrame):
     quarantined: status.quarantined,
     handsOverTo: status.handsOverTo,
     ...(status.awaited && { awaited: status.awaited }),
+    ...(controller && { logEnd: { term: frame.lastLogTerm, logIndex: frame.lastLogIndex } }),
+    ...(status.appliedTo.logIndex < 0 && { isEmpty: true }),
     disk: frame.disk,
     keeps: frame.peer?.hints ?? [],
   };
@@ -65,8 +67,10 @@ function summarizeClient(
   return { clientId, home, strandedAt: writes ? writesTo.find(isSilent) : undefined, missed };
 }
 
-function summaries(before: readonly ReplicaSummary[], replicas: readonly ReplicaFrame[]): readonly ReplicaSummary[] {
-  const now = replicas.map(summarizeReplica).map((summary, slot) => keepIfEqual(before[slot] ?? summary, summary));
+function summaries(before: readonly ReplicaSummary[], frame: Frame): readonly ReplicaSummary[] {
+  const now = frame.replicas
+    .map((replica) => summarizeReplica(replica, frame))
+    .map((summary, slot) => keepIfEqual(before[slot] ?? summary, summary));
   return keepIfEqual(before, now);
 }
 
@@ -148,7 +152,7 @@ export function extractFrameState(before: RunState & ShardSelection, whole: Fram
     playing: frame.playing,
     playbackRate: frame.playbackRate,
     reachedRate: frame.reachedRate,
-    replicas: summaries(before.replicas, frame.replicas),
+    replicas: summaries(before.replicas, frame),
     clients: keepIfEqual(
       before.clients,
       frame.clients.map((client) => summarizeClient(client, frame)),

@@ -1,5 +1,6 @@
 /** Predicts who would answer a client's search now, and why. Messages take time, so the real answer may differ. */
 import { type Address, type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type ReadPolicy } from "../../model/protocol/config.ts";
 import type { ClientFrame, Frame, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
@@ -17,13 +18,19 @@ const POLICY_TEXT: Readonly<Record<ReadPolicy, string>> = {
   quorum: "all replicas are asked, and the most up-to-date of the first R to reply answers",
 };
 
+function describePolicy(cluster: ClusterConfig): string {
+  return cluster.readPolicy === "linearizable" && hasController(cluster)
+    ? "the leader answers once the in-sync set confirms its leadership"
+    : POLICY_TEXT[cluster.readPolicy];
+}
+
 interface ReadPredictor {
   readonly words: (cluster: ClusterConfig) => string;
   readonly answer: (facts: PolicyFacts, client: ClientFrame) => ReadPrediction;
 }
 
 const PREDICTORS: Readonly<Record<ClusterKind, ReadPredictor>> = {
-  led: { words: ({ readPolicy }) => `Read policy: ${POLICY_TEXT[readPolicy]}.`, answer: predictByPolicy },
+  led: { words: (cluster) => `Read policy: ${describePolicy(cluster)}.`, answer: predictByPolicy },
   leaderless: {
     words: () => "All replicas are asked. The first R replies are merged, keeping each item’s latest version.",
     answer: (facts, client) => predictQuorumRead(facts, client, predictLeaderlessMerge),
@@ -43,7 +50,10 @@ export interface ReadPrediction {
   readonly waits: "no" | "perhaps" | "yes";
 }
 
-type PolicyFacts = Pick<Frame, "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "sharded" | "group">;
+type PolicyFacts = Pick<
+  Frame,
+  "config" | "virtualNow" | "replicas" | "clients" | "cuts" | "sharded" | "group" | "controller"
+>;
 
 /** The reason why a client asks a replica that is not the nearest one. */
 function explainRouting({ sharded }: PolicyFacts, { clientId, home }: ClientFrame, asked: string): string {
@@ -86,6 +96,16 @@ function afterRefusals(facts: PolicyFacts, { clientId, readsAt }: ClientFrame): 
   return taker?.replicaId ?? readsAt;
 }
 
+/** Under the policy "any", the rules refuse a read for no other reason. */
+function knowsItIsOutOfSync(
+  { config, replicas, controller }: PolicyFacts,
+  { replicaId, status }: ReplicaFrame,
+): boolean {
+  if (controller === undefined) return false;
+  const rules = quorumRulesAmong({ ...config.cluster, readPolicy: "any" }, listReplicaIds(replicas), { controller });
+  return !rules.canRead(replicaId, [replicaId], status.role === "leader" ? replicaId : undefined);
+}
+
 /** The replica that the client asks now, or the reason why that replica gives no answer. */
 function findQueriedReplica(facts: PolicyFacts, client: ClientFrame): ReplicaFrame | ReadPrediction {
   const { clientId } = client;
@@ -94,9 +114,10 @@ function findQueriedReplica(facts: PolicyFacts, client: ClientFrame): ReplicaFra
   if (replica === undefined) return noAnswer(`There is no replica ${nameOf(readsAt)}.`);
   const connected = reaches(facts, clientId, readsAt);
   if (connected && canServe(replica)) {
-    if (replica.status.needsCatchUp !== true) return replica;
+    const isOutOfSync = knowsItIsOutOfSync(facts, replica);
+    if (replica.status.needsCatchUp !== true && !isOutOfSync) return replica;
     const redirected = predictLeaderRead(facts, client, false);
-    const reason = `${nameOf(readsAt)} is still catching up, so it redirects the search.`;
+    const reason = `${nameOf(readsAt)} is ${isOutOfSync ? "outside the in-sync set" : "still catching up"}, so it redirects the search.`;
     return redirected.replicaId === undefined
       ? noAnswer(reason)
       : { ...redirected, reason: `${reason} ${redirected.reason}` };
@@ -121,7 +142,8 @@ function tallyReadQuorum(
 ): QuorumTally & { readonly answering: readonly ReplicaFrame[] } {
   const { config, replicas } = facts;
   const reachable = replicas.filter((replica) => canServe(replica) && reaches(facts, coordinator, replica.replicaId));
-  const quorum = quorumRulesAmong(config.cluster, listReplicaIds(replicas)).readQuorum(coordinator);
+  const awaited = replicas.find(({ replicaId }) => replicaId === coordinator)?.status.awaited;
+  const quorum = quorumRulesAmong(config.cluster, listReplicaIds(replicas), { awaited }).readQuorum(coordinator);
   const tally = tallyQuorum(quorum, listReplicaIds(reachable));
   return { ...tally, answering: reachable.filter(({ replicaId }) => tally.among.includes(replicaId)) };
 }

@@ -29,6 +29,7 @@ import type {
   ShardedClusterFrame,
   WriteSample,
 } from "../../model/protocol/frame.ts";
+import type { Version } from "../../model/protocol/item.ts";
 import type { Members, Membership } from "../../model/protocol/membership.ts";
 import type { Receipt, UserSearch } from "../../model/protocol/receipt.ts";
 import type { RequestsFrame } from "../../model/protocol/requests.ts";
@@ -67,6 +68,10 @@ export interface ReplicaSummary {
   readonly handsOverTo?: ReplicaId | undefined;
   /** With a controller, the replicas that this leader's writes wait for now. */
   readonly awaited?: readonly ReplicaId[] | undefined;
+  /** The last entry in the log. Set only with a controller, where an operator may have to choose a leader. */
+  readonly logEnd?: Version;
+  /** Set while the replica lacks even the initial data, because it is new or has lost its disk. */
+  readonly isEmpty?: true;
   /** Faults of the replica's disk, whether the replica has noticed them or not. */
   readonly disk: DiskFrame;
   /**

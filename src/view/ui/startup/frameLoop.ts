@@ -13,10 +13,12 @@ import { type Micros, micros } from "../../../base/units.ts";
 import type { ClusterEvent } from "../../../model/protocol/events.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { ClusterSession, SessionActivity } from "../../../model/protocol/session.ts";
+import { controllerStories } from "../../narration/selectStory.ts";
 import { createFrameApplier } from "../../store/applyFrame.ts";
 import { FrameCollector } from "../../store/frameCollector.ts";
 import type { FrameSource } from "../../store/frameSource.ts";
 import type { ViewStore } from "../../store/viewStore.ts";
+import { retryWithBackoff } from "../browser/retry.ts";
 
 const TWEEN_DURATION_MS = 160;
 
@@ -137,6 +139,7 @@ function isInProgress({ playing, opening, indexing, failure }: Frame): boolean {
 export function startFrameLoop({ session, frames, store, clock = browserClock }: FrameLoopOptions): () => void {
   const collector = new FrameCollector();
   const apply = createFrameApplier(store);
+  let storyRequest: Promise<void> | undefined;
   let isPulling = false;
   let isStopped = false;
   let wasSought = false;
@@ -192,6 +195,9 @@ export function startFrameLoop({ session, frames, store, clock = browserClock }:
       if (session.isBusy || isInProgress(frame)) wake();
       // The frames collected until now belong to another history, so the store gets them before the new frame.
       if (hasOtherHistory(frames.latest, frame)) flushToStore(true);
+      // A new state object makes the components select their story again.
+      if (frame.controller !== undefined && storyRequest === undefined)
+        storyRequest = retryWithBackoff(controllerStories.load).then(() => store.setState({}));
       collector.add(frame);
       const atOnce = needsImmediateUpdate(frame);
       const moves = clock.isCalm?.() === false && !clock.isHidden();

@@ -1,0 +1,135 @@
+/** Stories about a leader that has lost contact with the controller, or that the controller has replaced. */
+import { nameOf } from "../../base/ids.ts";
+import type { ReplicaSummary } from "../store/runState.ts";
+import { canAcknowledgeWrites, findReachableReplicas, isReachableByClient, isResponsive } from "./clusterHealth.ts";
+import {
+  type ControllerContext,
+  describeCountdown,
+  describeWrites,
+  findCountdown,
+  isInContact,
+  isInSync,
+  suggestRepair,
+  suggestSkipping,
+  suggestWatching,
+} from "./controllerContext.ts";
+import { describeWaitingWrites } from "./inSyncStories.ts";
+import { suggestRecovery } from "./leaderFaultStories.ts";
+import { narrateStaleAnswer } from "./staleAnswerStory.ts";
+import { createHealButton, createKillButton, createRecoverControllerButton } from "./storyButtons.ts";
+import type { Story, StorySuggestion } from "./storyTypes.ts";
+
+function describeLostContact({ controller }: ControllerContext, { replicaId }: ReplicaSummary): string {
+  return controller.status === "up"
+    ? `${nameOf(replicaId)} is cut off from the controller.`
+    : `The controller is ${controller.status}.`;
+}
+
+/** Without a lease, a leader carries on for as long as nothing else fails. */
+function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSummary): Omit<Story, "sentence"> {
+  const { controller, health } = context;
+  const repair = controller.status === "up" ? createHealButton() : createRecoverControllerButton(controller.status);
+  if (controller.status === "up" && controller.down.includes(leader.replicaId))
+    return {
+      reason: `The controller believes that ${nameOf(leader.replicaId)} is down, but has found no replica that it may appoint.`,
+      question: "What happens when the partition heals?",
+      step: repair,
+    };
+  const { replicaId } = health.alive.find((one) => one !== leader && isInSync(context, one)) ?? leader;
+  return {
+    reason: "Writes do not pass through the controller.",
+    more: repair,
+    question: `What if ${nameOf(replicaId)} dies now?`,
+    step: createKillButton(replicaId),
+  };
+}
+
+/** The story while the pings of the current leader go unanswered. */
+export function narrateLostContact(context: ControllerContext, leader: ReplicaSummary): Story {
+  const { health } = context;
+  const about = leader.replicaId;
+  const fault = describeLostContact(context, leader);
+  const countdown = findCountdown(context, [about], "lease", "silence");
+  const next =
+    countdown &&
+    suggestSkipping(
+      context,
+      countdown,
+      countdown.kind === "lease" ? "What happens when the lease runs out?" : "Can another replica take over?",
+    );
+  if (!canAcknowledgeWrites(health, leader))
+    return {
+      about,
+      explains: "writeOutage",
+      sentence: describeWaitingWrites(context, leader),
+      reason: `${fault} ${countdown ? describeCountdown(context, countdown) : `${nameOf(about)} cannot change the in-sync set without the controller.`}`,
+      ...(next ?? suggestRepair(context)),
+    };
+  return {
+    about,
+    explains: isReachableByClient(health, leader) ? "someFailures" : "writeOutage",
+    sentence: `${fault} ${describeWrites(context, leader)}`,
+    ...(countdown
+      ? { reason: describeCountdown(context, countdown), ...next }
+      : explainUnsupervisedWrites(context, leader)),
+  };
+}
+
+/** Offers whatever makes a running, deposed leader step down. */
+function suggestDemotion(context: ControllerContext, deposed: ReplicaSummary, question: string): StorySuggestion {
+  const { health, controller, facts } = context;
+  const countdown = findCountdown(context, [deposed.replicaId], "demotion", "lease");
+  if (countdown !== undefined) return suggestSkipping(context, countdown, question);
+  const willHear =
+    isInContact(context, deposed) ||
+    findReachableReplicas(health, deposed).some((one) => isResponsive(one) && one.term > deposed.term);
+  if (!willHear && facts.cuts.length > 0) return { question, step: createHealButton() };
+  if (!willHear && controller.status !== "up")
+    return { question, step: createRecoverControllerButton(controller.status) };
+  return suggestWatching(context, question);
+}
+
+/** The story while a deposed leader waits for no replica that would reject its term. */
+export function narrateUnfencedLeader(context: ControllerContext, deposed: ReplicaSummary): Story {
+  const about = deposed.replicaId;
+  const demotion = findCountdown(context, [about], "demotion");
+  return {
+    about,
+    explains: "someFailures",
+    sentence: `${nameOf(about)} was replaced, but can still acknowledge writes.`,
+    reason: demotion
+      ? describeCountdown(context, demotion)
+      : `${nameOf(about)} doesn't know that the controller has appointed ${nameOf(context.controller.assignment.leader)}.`,
+    ...suggestDemotion(context, deposed, "What becomes of those writes?"),
+  };
+}
+
+/** The story while `leader` works and no client can complete a write on `deposed`. */
+export function narrateFencedLeader(
+  context: ControllerContext,
+  leader: ReplicaSummary,
+  deposed: ReplicaSummary,
+): Story {
+  const who = nameOf(deposed.replicaId);
+  const told = {
+    about: deposed.replicaId,
+    explains: "someFailures",
+    sentence: `${nameOf(leader.replicaId)} is now the leader. ${describeWrites(context, leader)}`,
+  } as const;
+  if (!isResponsive(deposed))
+    return {
+      ...told,
+      reason: `${who} is paused, and still thinks it is the leader.`,
+      ...suggestRecovery(context, deposed, false),
+    };
+  const obstacle = canAcknowledgeWrites(context.health, deposed)
+    ? "no client can reach it"
+    : "cannot get its in-sync set to confirm a write";
+  return (
+    narrateStaleAnswer(context, deposed) ?? {
+      ...told,
+      reason: `${who} still acts as leader, but ${obstacle}.`,
+      ...suggestDemotion(context, deposed, `What makes ${who} step down?`),
+    }
+  );
+}

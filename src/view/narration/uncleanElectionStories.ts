@@ -1,0 +1,38 @@
+/** Adds the cause and the remedy to the story of lost writes in a cluster with a controller. */
+import { nameOf } from "../../base/ids.ts";
+import type { ReplicaSummary } from "../store/runState.ts";
+import { type ControllerContext, findAppointment } from "./controllerContext.ts";
+import { narrateLostWrites } from "./lostWriteStories.ts";
+import { createCommandButton, createGuaranteesButton, suggestExplainingLoss } from "./storyButtons.ts";
+import { findRecentLoss } from "./storyHistory.ts";
+import { acknowledgesAtOnce } from "./storyPhrases.ts";
+import type { Story, StorySuggestion } from "./storyTypes.ts";
+
+function suggestRemedy(context: ControllerContext): StorySuggestion {
+  if (acknowledgesAtOnce(context.config))
+    return {
+      question: "What if writes waited for every replica?",
+      step: createCommandButton("Switch to synchronous", { kind: "setMode", mode: "synchronous" }),
+    };
+  const loss = findRecentLoss(context.past);
+  const next = loss
+    ? suggestExplainingLoss(loss)
+    : { question: "Which guarantees still hold?", step: createGuaranteesButton() };
+  const appointment = findAppointment(context);
+  if (appointment?.isUnclean !== true) return next;
+  const remedy = appointment.cause === "promote" ? "Without a promotion" : "With unclean elections off";
+  const isSufficient = appointment.cause !== "promote" || context.options.uncleanElection !== true;
+  return isSufficient ? { ...next, note: `${remedy}, only an in-sync replica can take over.` } : next;
+}
+
+/** Returns undefined without a recent loss. */
+export function narrateLossWithController(context: ControllerContext, leader: ReplicaSummary): Story | undefined {
+  const story = narrateLostWrites(context, leader, () => suggestRemedy(context));
+  const appointment = story && findAppointment(context);
+  if (story === undefined || appointment?.isUnclean !== true) return story;
+  const how = appointment.cause === "promote" ? "promoted" : "appointed";
+  return {
+    ...story,
+    reason: `${nameOf(leader.replicaId)} was ${how} from outside the in-sync set. That is called an unclean election.`,
+  };
+}
