@@ -84,6 +84,9 @@ function listLabelBoxes({
   regions,
   links,
   tag,
+  controller,
+  countdowns = [],
+  inSync,
   sizes,
 }: StageLayout): readonly (readonly [string, Box])[] {
   const signs: (readonly [string, Box | undefined])[] = [
@@ -99,6 +102,9 @@ function listLabelBoxes({
         [`distance ${from}-${to}`, tellsGap || tellsFar ? labelBox(labelAt) : undefined] as const,
     ),
     ["tag", tag],
+    ["controller", controller],
+    ...countdowns.map((box) => ["countdown", box] as const),
+    ...(inSync?.labels ?? []).map((box) => ["in-sync label", box] as const),
   ];
   return signs.flatMap(([name, box]) => (box === undefined ? [] : [[name, box] as const]));
 }
@@ -126,7 +132,9 @@ export function findLayoutOverlaps(layout: StageLayout): readonly string[] {
       if (overlapArea(box, under) > 0) faults.push(`${name} on ${other}`);
     for (const disc of replicas)
       if (distanceToBox(disc, box) < reachOf(disc)) faults.push(`${name} on r${disc.replicaId}`);
-    if (name !== "tag" && walls.some((piece) => isNear(piece, box, half))) faults.push(`wall on ${name}`);
+    // These are opaque, and may cover a part of the line.
+    if (name !== "tag" && name !== "countdown" && walls.some((piece) => isNear(piece, box, half)))
+      faults.push(`wall on ${name}`);
   }
   for (const replica of replicas) {
     const { replicaId: id, x, y } = replica;

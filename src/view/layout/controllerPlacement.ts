@@ -8,33 +8,38 @@ import { ringAngle } from "./ring.ts";
 import type { ControllerBox } from "./stageInput.ts";
 import type { StageSize } from "./stageSizes.ts";
 
-/** `widths` fit the longest list of up to 3, up to 6, and more replicas. The row heights match `controller.css`. */
-const LARGE = { widths: [236, 256, 304], rowHeight: 21, padding: 20, margin: 10 };
-const SMALL = { widths: [132, 156, 204], rowHeight: 15, padding: 10, margin: 5 };
-const NAME_ONLY_WIDTH = 84;
+/**
+ * `widths` fit the longest list of up to 3, up to 6, and more replicas. The row heights match `controller.css`. `margin`
+ * is the space above the box, and a partition line can pass through the `gap` below it.
+ */
+const LARGE = { widths: [224, 232, 280], rows: 4, rowHeight: 21, padding: 20, margin: 10, gap: 10 };
+const SMALL = { widths: [144, 148, 170], rows: 4, rowHeight: 15, padding: 10, margin: 5, gap: 8 };
+const NAME_ONLY = { widths: [80], rows: 1, rowHeight: 15, padding: 5, margin: 2, gap: 3 };
 
-/** The smallest stages for large type, and for more than the controller's name. */
 const MIN_LARGE_STAGE = { width: 620, height: 470 };
-const MIN_LISTING_STAGE = { width: 240, height: 190 };
+/** The smallest stage on which the box has more than a name. */
+const MIN_LISTING_STAGE = { width: 240, height: 160, heightPerReplica: 10 };
 
 /** The size depends on nothing that the controller decides, so that a failover moves no replica. */
 export function placeController(stage: StageSize, replicaCount: number, hasAlias: boolean): ControllerBox {
-  const isAtLeast = ({ width, height }: StageSize) => stage.width >= width && stage.height >= height;
-  const isLarge = isAtLeast(MIN_LARGE_STAGE);
-  const { widths, rowHeight, padding, margin } = isLarge ? LARGE : SMALL;
-  const rows = isAtLeast(MIN_LISTING_STAGE) ? (isLarge && hasAlias ? 5 : 4) : 1;
+  const isLarge = stage.width >= MIN_LARGE_STAGE.width && stage.height >= MIN_LARGE_STAGE.height;
+  const hasLists =
+    stage.width >= MIN_LISTING_STAGE.width &&
+    stage.height >= MIN_LISTING_STAGE.height + replicaCount * MIN_LISTING_STAGE.heightPerReplica;
+  const form = isLarge ? LARGE : hasLists ? SMALL : NAME_ONLY;
+  const { widths, rowHeight, padding, margin, gap } = form;
+  const rows = form.rows + Number(isLarge && hasAlias);
   const wanted = widths[Math.ceil(replicaCount / 3) - 1] ?? Math.max(...widths);
-  const width = rows === 1 ? NAME_ONLY_WIDTH : Math.min(wanted, stage.width - 2 * CLIENT_COLUMN_WIDTH);
+  const width = hasLists ? Math.min(wanted, stage.width - 2 * CLIENT_COLUMN_WIDTH) : wanted;
   const height = rows * rowHeight + padding;
-  const reservedHeight = margin + height + PARTITION_GAP;
+  const reservedHeight = margin + height + gap;
   return { x: Math.round((stage.width - width) / 2), y: margin, width, height, rows, isLarge, reservedHeight };
 }
 
-/** Space below the box, through which a partition line can pass. */
-const PARTITION_GAP = 8;
-
 /** The largest ratios of the ring's width to its height, and of its height to its width. */
 const MAX_RATIO = { wide: 2.6, tall: 1.7 };
+/** Below 1, the ring is squarer than an ellipse, which separates the replicas at the sides of a flat ring. */
+const ROUNDNESS = 0.85;
 
 /**
  * The centres of the replicas in `field`, anticlockwise from the controller, so that r1 is on the left. `radii` has
@@ -43,7 +48,8 @@ const MAX_RATIO = { wide: 2.6, tall: 1.7 };
 export function placeBelowController(field: Box, controller: Box, radii: readonly number[]): readonly Point[] {
   const places = radii.map((radius, slot) => {
     const angle = ringAngle(slot + 1, radii.length + 1);
-    return { x: -radius * Math.sin(angle), y: 1 - radius * Math.cos(angle) };
+    const rise = Math.sign(Math.cos(angle)) * Math.abs(Math.cos(angle)) ** ROUNDNESS;
+    return { x: -radius * Math.sin(angle), y: 1 - radius * rise };
   });
   const bounds = boundsOf(places);
   const depth = bounds.y + bounds.height;

@@ -1,9 +1,9 @@
-/** Places a labelled bar for each running timeout, in the free space beside its replica's link to the controller. */
+/** Places a labelled bar for each running timeout, beside the controller if possible. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Countdown } from "../../model/protocol/controller.ts";
 import { countLinksUnder, isBoxFree, type Obstacles, withBoxes } from "./freeSpace.ts";
-import { type Box, centreOf, distance, inflateBox, midpoint, type Point } from "./geometry.ts";
-import { countLinkLabelsUnder, withOverlayLabels } from "./overlayLabels.ts";
+import { type Box, centreOf, clampBetween, distance, inflateBox } from "./geometry.ts";
+import { withOverlayLabels } from "./overlayLabels.ts";
 import type { StageLayout } from "./stageLayout.ts";
 import type { StageSize } from "./stageSizes.ts";
 
@@ -18,15 +18,15 @@ export interface CountdownBox extends Box, CountdownGroup {
   readonly isLarge: boolean;
 }
 
-const LARGE = { width: 232, height: 34, isLarge: true };
+const LARGE = { width: 216, height: 34, isLarge: true };
 const SMALL = { width: 104, height: 37, isLarge: false };
 
 const GRID_STEP = 8;
 const EDGE = 3;
-/** The preferred gap to other elements, which leaves space for the in-sync set's outline. */
-const CLEARANCE = 14;
-/** Each cost is the distance that a bar moves to avoid the problem. */
-const COST = { link: 400, linkLabel: 40, crowded: 90, partition: 700 };
+/** The gap between the controller and a bar, where the stage is wide enough. */
+const GAP = 20;
+/** The distance from a link at which messages do not touch a bar. */
+const LINK_CLEARANCE = 6;
 
 /** Positions from one edge to the other, for a box that leaves `spare` units free. */
 function listOffsets(spare: number): readonly number[] {
@@ -34,40 +34,67 @@ function listOffsets(spare: number): readonly number[] {
   return Array.from({ length: steps + 1 }, (_, step) => Math.round(EDGE + (step * (spare - 2 * EDGE)) / steps));
 }
 
-function findBoxNear(target: Point, size: StageSize, layout: StageLayout, taken: Obstacles): Box | undefined {
-  const { width, height } = size;
-  const solid = { ...taken, walls: [] };
-  const rows = listOffsets(taken.size.height - height);
-  let best: Box | undefined;
-  let least = Number.POSITIVE_INFINITY;
-  for (const y of rows) {
-    for (const x of listOffsets(taken.size.width - width)) {
-      const box = { x, y, width, height };
-      let cost = distance(centreOf(box), target);
-      if (cost >= least || !isBoxFree(box, solid)) continue;
-      const wide = inflateBox(box, CLEARANCE);
-      cost +=
-        COST.link * countLinksUnder(inflateBox(box, EDGE), taken) + COST.linkLabel * countLinkLabelsUnder(box, layout);
-      if (!isBoxFree(wide, solid)) cost += COST.crowded;
-      if (cost < least && !isBoxFree(box, taken)) cost += COST.partition;
-      if (cost < least) [best, least] = [box, cost];
-    }
-  }
-  return best;
+/** Every position on the stage, nearest to the controller first. */
+function listGrid(stage: StageSize, controller: Box, { width, height }: StageSize): readonly Box[] {
+  const hub = centreOf(controller);
+  return listOffsets(stage.height - height)
+    .flatMap((y) => listOffsets(stage.width - width).map((x) => ({ x, y, width, height })))
+    .map((box) => ({ box, away: distance(centreOf(box), hub) }))
+    .sort((a, b) => a.away - b.away)
+    .map(({ box }) => box);
+}
+
+/** Two rows on each side of the controller: next to it, or at the stage's edge. The preferred side comes first. */
+function listSlots(
+  stage: StageSize,
+  controller: Box,
+  { width, height }: StageSize,
+  prefersLeft: boolean,
+): readonly Box[] {
+  const step = Math.max(height + 2, controller.height / 2 - EDGE);
+  const near = controller.x - width - clampBetween(EDGE, controller.x - width - EDGE, GAP);
+  return [near, EDGE].flatMap((left) =>
+    [prefersLeft, !prefersLeft].flatMap((isLeft) =>
+      [0, step].map((down) => ({
+        x: isLeft ? left : stage.width - left - width,
+        y: controller.y + down,
+        width,
+        height,
+      })),
+    ),
+  );
+}
+
+/** Tests for a bar's box: it covers nothing, at most a partition line, or at most that line and links. */
+const isClear = (box: Box, taken: Obstacles) =>
+  isBoxFree(box, taken) && countLinksUnder(inflateBox(box, LINK_CLEARANCE), taken) === 0;
+const isOffLinks = (box: Box, taken: Obstacles) => isClear(box, { ...taken, walls: [] });
+const isOffFigures = (box: Box, taken: Obstacles) => isBoxFree(box, { ...taken, walls: [] });
+
+interface Attempt {
+  readonly groups: readonly CountdownGroup[];
+  readonly size: typeof LARGE;
+  /** Each test is tried only if no box passes the previous one. */
+  readonly tests: readonly (typeof isClear)[];
+  readonly isAnywhere?: boolean;
 }
 
 /** Omits the groups that do not fit. */
 function placeGroups(
   layout: StageLayout,
   controller: Box,
-  groups: readonly CountdownGroup[],
-  size: typeof LARGE,
+  { groups, size, tests, isAnywhere }: Attempt,
 ): readonly CountdownBox[] {
   const boxes: CountdownBox[] = [];
-  const hub = centreOf(controller);
+  const grid = isAnywhere ? listGrid(layout.size, controller, size) : [];
   for (const group of groups) {
-    const replica = layout.replicas.find(({ replicaId }) => group.replicas.includes(replicaId));
-    const box = findBoxNear(midpoint(hub, replica ?? hub), size, layout, withBoxes(layout.taken, boxes));
+    const isLeft = layout.replicas.some(
+      ({ replicaId, x }) => replicaId === group.replicas[0] && x < centreOf(controller).x - 1,
+    );
+    const spots = [...listSlots(layout.size, controller, size, isLeft), ...grid];
+    const taken = withBoxes(layout.taken, boxes);
+    let box: Box | undefined;
+    for (const test of tests) box ??= spots.find((spot) => test(spot, taken));
     if (box !== undefined) boxes.push({ ...size, ...box, ...group });
   }
   return boxes;
@@ -84,12 +111,16 @@ export function withCountdowns(
     kind,
     replicas: running.flatMap((one) => (one.kind === kind ? one.replicaId : [])),
   }));
-  const finish = (countdowns: readonly CountdownBox[]) => ({ ...withOverlayLabels(layout, countdowns), countdowns });
-  if (controller.isLarge) {
-    const large = placeGroups(layout, controller, single, LARGE);
-    const isClear = (box: Box) => isBoxFree(box, layout.taken) && countLinksUnder(box, layout.taken) === 0;
-    if (large.length === single.length && large.every(isClear)) return finish(large);
+  const attempts: readonly Attempt[] = [
+    { groups: single, size: LARGE, tests: [isClear] },
+    { groups: single, size: SMALL, tests: [isClear, isOffLinks] },
+    { groups: single, size: SMALL, tests: [isClear, isOffLinks], isAnywhere: true },
+    { groups: merged, size: SMALL, tests: [isClear, isOffLinks, isOffFigures], isAnywhere: true },
+  ];
+  let countdowns: readonly CountdownBox[] = [];
+  for (const attempt of attempts) {
+    countdowns = placeGroups(layout, controller, attempt);
+    if (countdowns.length === attempt.groups.length) break;
   }
-  const small = placeGroups(layout, controller, single, SMALL);
-  return finish(small.length === single.length ? small : placeGroups(layout, controller, merged, SMALL));
+  return { ...withOverlayLabels(layout, countdowns), countdowns };
 }

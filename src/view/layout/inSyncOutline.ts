@@ -1,6 +1,6 @@
-/** Outlines the in-sync set. If one outline would touch a replica outside the set, the set gets several. */
+/** Outlines the in-sync set. If one outline would touch a replica outside the set, each member gets its own. */
 import type { ReplicaId } from "../../base/ids.ts";
-import { countLinksUnder, isBoxFree } from "./freeSpace.ts";
+import { countLinksUnder, isBoxFree, withBoxes } from "./freeSpace.ts";
 import {
   type Box,
   boundsOf,
@@ -11,6 +11,7 @@ import {
   cornersOf,
   distance,
   distanceToSegment,
+  inflateBox,
   isInPolygon,
   type Point,
   pointsAlong,
@@ -30,7 +31,7 @@ export interface InSyncLabel extends Box {
 export interface InSyncOutline {
   /** Convex polygons that together contain the set's replicas, and no other replica. */
   readonly areas: readonly Polygon[];
-  /** A label for each area that has space for one. */
+  /** A label for each area, or none if they do not all fit. */
   readonly labels: readonly InSyncLabel[];
 }
 
@@ -44,24 +45,33 @@ const LABEL_SIZES = [
 const STEP = 5;
 /** Vertical distances from the outline at which a label still touches it. */
 const LABEL_OFFSETS = [0, 9, -9];
-/** The gap between a glyph and an outline that has no more space. */
-const MIN_PADDING = 3;
+/** Any closer to a client or to a replica outside the area, a label would seem to describe that figure. */
+const LABEL_CLEARANCE = 12;
 
 const closed = (polygon: Polygon): Polygon => [...polygon, ...polygon.slice(0, 1)];
 
-function enclose(
-  members: readonly ReplicaLayout[],
-  { sizes, size }: StageLayout,
-  padding: number,
-  hasCards: boolean,
-): Polygon {
-  const points = members.flatMap((replica) => [
-    ...pointsAround(replica, (replica.own ?? sizes).reach + padding, STEP),
-    ...(hasCards ? cornersOf(replica.card).flatMap((corner) => pointsAround(corner, padding, STEP)) : []),
-  ]);
+/** The boxes of a replica's glyph and card. */
+function boxesOf({ x, y, own, card }: ReplicaLayout, { sizes }: StageLayout): readonly Box[] {
+  return [inflateBox({ x, y, width: 0, height: 0 }, (own ?? sizes).reach), card];
+}
+
+/** A rounded rectangle around the glyphs and cards of `members`. */
+function frameCards(members: readonly ReplicaLayout[], layout: StageLayout, padding: number): Polygon {
+  const boxes = members.flatMap((member) => boxesOf(member, layout));
+  const { size } = layout;
+  const corners = cornersOf(inflateBox(boundsOf(boxes.flatMap(cornersOf)), padding)).map(({ x, y }) => ({
+    x: clampBetween(1, x, size.width - 1),
+    y: clampBetween(1, y, size.height - 1),
+  }));
+  const radius = 2 * padding;
   return convexHull(
-    points.map(({ x, y }) => ({ x: clampBetween(1, x, size.width - 1), y: clampBetween(1, y, size.height - 1) })),
+    cornersOf(inflateBox(boundsOf(corners), -radius)).flatMap((corner) => pointsAround(corner, radius, STEP / 2)),
   );
+}
+
+/** The tightest convex outline around the glyphs of `members`. */
+function wrapGlyphs(members: readonly ReplicaLayout[], { sizes }: StageLayout, padding: number): Polygon {
+  return convexHull(members.flatMap((replica) => pointsAround(replica, (replica.own ?? sizes).reach + padding, STEP)));
 }
 
 /** The widest outline around `members` that stays clear of `others`, if there is one. */
@@ -70,22 +80,18 @@ function findOutline(
   others: readonly ReplicaLayout[],
   layout: StageLayout,
 ): Polygon | undefined {
-  const { sizes, regions } = layout;
-  // Stay inside the outline of a region.
-  const padding = regions.length > 0 ? MIN_PADDING + 2 : 0.7 * sizes.air;
-  return [true, false]
-    .map((hasCards) => enclose(members, layout, padding, hasCards))
-    .find((area) => {
-      const edges = segmentsOf(closed(area));
-      return others.every(
-        (other) =>
-          !isInPolygon(area, other) &&
-          edges.every(
-            (edge) =>
-              distanceToSegment(other, edge) > (other.own ?? sizes).reach && !segmentIntersectsBox(edge, other.card),
-          ),
-      );
-    });
+  const { sizes } = layout;
+  return [frameCards(members, layout, 0.7 * sizes.air), wrapGlyphs(members, layout, sizes.cardGap - 1)].find((area) => {
+    const edges = segmentsOf(closed(area));
+    return others.every(
+      (other) =>
+        !isInPolygon(area, other) &&
+        edges.every(
+          (edge) =>
+            distanceToSegment(other, edge) > (other.own ?? sizes).reach && !segmentIntersectsBox(edge, other.card),
+        ),
+    );
+  });
 }
 
 function outlineSet(layout: StageLayout, inSync: readonly ReplicaId[]): readonly Polygon[] {
@@ -94,15 +100,11 @@ function outlineSet(layout: StageLayout, inSync: readonly ReplicaId[]): readonly
   const others = [...layout.replicas, ...(layout.outlines ?? [])].filter((replica) => !members.includes(replica));
   // One outline across several regions would look like another region.
   const whole = layout.regions.length > 0 ? undefined : findOutline(members, others, layout);
-  if (whole !== undefined) return [whole];
-  return members.map((member) => {
-    const neighbours = [...members, ...others].filter((other) => other !== member);
-    return findOutline([member], neighbours, layout) ?? enclose([member], layout, MIN_PADDING, false);
-  });
+  return whole ? [whole] : members.map((member) => wrapGlyphs([member], layout, layout.sizes.cardGap - 1));
 }
 
 /** Prefers the middle of the lower edge. A label covers a link only if even the shortest one has no other place. */
-function placeLabel(area: Polygon, layout: StageLayout, isWholeSet: boolean): InSyncLabel | undefined {
+function placeLabel(area: Polygon, layout: StageLayout, isGroup: boolean): InSyncLabel | undefined {
   const bounds = boundsOf(area);
   const foot = { x: centreOf(bounds).x, y: bounds.y + bounds.height };
   const centres = pointsAlong(closed(area), STEP)
@@ -110,30 +112,43 @@ function placeLabel(area: Polygon, layout: StageLayout, isWholeSet: boolean): In
       LABEL_OFFSETS.map((offset) => ({ x, y: y + offset, cost: distance({ x, y }, foot) + 4 * Math.abs(offset) })),
     )
     .sort((a, b) => a.cost - b.cost);
-  const solid = { ...layout.taken, walls: [] };
+  const strangers = [
+    ...layout.clients.map(({ pill }) => pill),
+    ...layout.replicas.flatMap((replica) => (isInPolygon(area, replica) ? [] : boxesOf(replica, layout))),
+  ];
+  const solid = withBoxes(
+    { ...layout.taken, walls: [] },
+    strangers.map((box) => inflateBox(box, LABEL_CLEARANCE)),
+  );
   const isClear = (box: Box) =>
     isBoxFree(box, solid) &&
     countLinksUnder(box, solid) === 0 &&
     countLinkLabelsUnder(box, layout) === 0 &&
     isBoxFree(box, layout.taken);
   const candidates = LABEL_SIZES.filter(
-    ({ wording, width }) => wording === "short" || (isWholeSet && !layout.sizes.isTerse && width < bounds.width),
+    ({ wording, width }) => wording === "short" || (isGroup && width < bounds.width && layout.sizes.shows === "words"),
   ).flatMap((size) =>
     centres
       // A long label would stick out from a slanted edge.
       .filter((centre) => size.wording !== "sentence" || distance(centre, foot) < 2 * size.height)
       .map((centre) => ({ ...size, ...boxCentredAt(centre, size) })),
   );
-  return candidates.find(isClear) ?? candidates.find((box) => box.wording === "short" && isBoxFree(box, layout.taken));
+  return (
+    candidates.find(isClear) ??
+    candidates.find((box) => box.wording === "short" && isBoxFree(box, solid) && isBoxFree(box, layout.taken))
+  );
 }
 
 export function withInSyncOutline(bare: StageLayout, inSync: readonly ReplicaId[]): StageLayout {
   const areas = outlineSet(bare, inSync);
   let layout = bare;
   const labels = areas.flatMap((area) => {
-    const label = placeLabel(area, layout, areas.length === 1);
+    const label = placeLabel(area, layout, areas.length < inSync.length);
     if (label !== undefined) layout = withOverlayLabels(layout, [label]);
     return label ?? [];
   });
-  return { ...layout, inSync: { areas, labels } };
+  // An area without a label, next to one with a label, would seem to be outside the set.
+  return labels.length === areas.length
+    ? { ...layout, inSync: { areas, labels } }
+    : { ...bare, inSync: { areas, labels: [] } };
 }

@@ -304,7 +304,8 @@ interface DrawnLink extends LinkLayout {
 function linksShowingRate(links: readonly DrawnLink[], leader: ReplicaId | undefined): ReadonlySet<DrawnLink> {
   const isOfLeader = ({ from, to }: DrawnLink) => !isClient(from) && (from === leader || to === leader);
   const isTold = ({ state, tellsGap }: DrawnLink) => tellsGap === true || linkLabel(state) !== "";
-  const busy = links.filter((link) => link.perSecond > 0 && !isTold(link));
+  // Pings can be seconds apart, which is too rare to estimate a rate.
+  const busy = links.filter((link) => link.perSecond > 0 && link.to !== CONTROLLER && !isTold(link));
   const inTurn = [...busy.filter(isOfLeader), ...busy.filter((link) => !isOfLeader(link))];
   return selectReadableRates(inTurn, links.filter(isTold));
 }

@@ -27,7 +27,7 @@ export function buildControllerLines(
 ): Readonly<Record<(typeof CONTROLLER_LINES)[number], string>> {
   if (rows === 1) return { name: status === "up" ? "controller" : status, alias: "", leader: "", inSync: "", down: "" };
   return {
-    name: status === "up" ? "controller" : `controller ${isLarge ? "is " : ""}${status}`,
+    name: status === "up" ? "controller" : `controller ${status}`,
     alias: down.length === 0 || rows === CONTROLLER_LINES.length ? (alias ?? "") : "",
     leader: `leader ${nameOf(assignment.leader)}, term ${assignment.term}`,
     inSync: `in sync: ${formatReplicaRanges(assignment.inSync)}`,
@@ -65,7 +65,8 @@ export function describeCountdown(
   const elapsedMs = clampBetween(0, toMillis(micros(now - since)), totalMs);
   const [unit, unitMs, stepMs] = totalMs < 1_000 ? ["ms", 1, 1] : ["s", 1_000, totalMs < 10_000 ? 100 : 1_000];
   const totalSteps = Math.round(totalMs / stepMs);
-  const elapsedSteps = elapsedMs === totalMs ? totalSteps : Math.floor(elapsedMs / stepMs);
+  const elapsedSteps =
+    elapsedMs === totalMs ? totalSteps : clampBetween(0, Math.round(elapsedMs / stepMs), totalSteps - 1);
   const format = (steps: number) => ((steps * stepMs) / unitMs).toFixed(stepMs === unitMs ? 0 : 1);
   const share = totalMs > 0 ? elapsedMs / totalMs : 1;
   const who = others === 0 ? nameOf(replicaId) : `${nameOf(replicaId)} +${others}`;
