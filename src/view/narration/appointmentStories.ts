@@ -11,6 +11,7 @@ import {
   canBeAppointed,
   describeCountdown,
   describeInSyncSet,
+  findAppointment,
   findCountdown,
   isHeard,
   isInContact,
@@ -65,12 +66,26 @@ function explainNoSuccessor(context: ControllerContext, survivors: readonly Repl
   return { ...told, step: isResponsive(holder) ? createHealButton() : createRecoverButton(holder), otherStep: promote };
 }
 
+function findPendingPromotion(context: ControllerContext): ReplicaSummary | undefined {
+  const last = context.past.done.at(-1);
+  if (last?.command.kind !== "promote" || (findAppointment(context)?.event.sequence ?? 0) > last.event.sequence)
+    return undefined;
+  const { replicaId } = last.command;
+  return context.health.alive.find((one) => one.replicaId === replicaId && isInContact(context, one));
+}
+
 function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): Outlook {
   const { controller, facts, health, options } = context;
   const { replicaId } = appointed;
   const needsRepair = (reason: string): Outlook => ({ reason, ...suggestRepair(context) });
   if (controller.status !== "up")
     return needsRepair(`Only the controller can appoint a leader, and it is ${controller.status}.`);
+  const promoted = findPendingPromotion(context);
+  if (promoted !== undefined)
+    return {
+      reason: `${nameOf(promoted.replicaId)} is asking the controller for its promotion.`,
+      ...suggestWatching(context, "Is anything lost?"),
+    };
   const successors = facts.replicas.filter((one) => canBeAppointed(context, one));
   // An unclean election waits until the whole in-sync set has been declared down.
   const isUnclean = successors.length > 0 && !successors.some((one) => isInSync(context, one));
@@ -87,9 +102,10 @@ function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): 
     };
   }
   const unanswered = facts.replicas.filter(
-    (one) => blockers.includes(one.replicaId) && isHeard(context, one) && !isInContact(context, one),
+    (one) => blockers.includes(one.replicaId) && !one.isEmpty && isHeard(context, one) && !isInContact(context, one),
   );
-  if (unanswered.length > 0)
+  const isAboutToAppoint = successors.length > 0 && !isUnclean && appointed.term >= controller.assignment.term;
+  if (unanswered.length > 0 && !isAboutToAppoint)
     return needsRepair(`The controller hears ${nameOrCount(listReplicaIds(unanswered))}, but its replies are dropped.`);
   if (successors.includes(appointed) && appointed.term < controller.assignment.term)
     return {
@@ -98,7 +114,7 @@ function explainOutlook(context: ControllerContext, appointed: ReplicaSummary): 
     };
   if (successors.length > 0)
     return {
-      reason: "The controller learns this from messages, and then appoints a leader.",
+      reason: "The controller checks which replicas respond, and then appoints a leader.",
       ...suggestWatching(context, "Which replica will it appoint?"),
     };
   const survivors = health.alive.filter((one) => isInContact(context, one));

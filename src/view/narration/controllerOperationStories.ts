@@ -5,10 +5,11 @@ import { isConnected } from "../store/clusterSelectors.ts";
 import { formatNames } from "../store/format.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import { isResponsive } from "./clusterHealth.ts";
-import { type ControllerContext, describeInSyncSet, suggestWatching } from "./controllerContext.ts";
+import { type ControllerContext, describeInSyncSet, isInContact, suggestWatching } from "./controllerContext.ts";
 import { narrateRollingRestart, offerCancel, suggestRestoring } from "./membershipChangeStories.ts";
 import { narrateMembershipOutcome } from "./membershipOutcomeStories.ts";
 import { createKillButton } from "./storyButtons.ts";
+import { suggestWaiting } from "./storyContext.ts";
 import { formatReplicaCount, hasOrHave, isOrAre, pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
 
@@ -94,9 +95,24 @@ export function narrateOperation(context: ControllerContext, leader: ReplicaSumm
 }
 
 /** Mentions the operation in progress in the story of an outage, which that operation may have caused. */
-export function withOperation({ facts: { group } }: ControllerContext, story: Story): Story {
+export function withOperation(context: ControllerContext, story: Story): Story {
+  const { group, replicas } = context.facts;
   const order = group?.orders[0];
   if (group === undefined || order === undefined || story.explains !== "writeOutage") return story;
   const note = order.kind === "restarts" ? "A rolling restart is in progress." : CHANGE_TEXT;
+  const mayHelp = replicas.some((one) =>
+    order.kind === "restarts"
+      ? !one.alive && one.replicaId === order.stopped.at(-1)
+      : order.joining.includes(one.replicaId) && isInContact(context, one),
+  );
+  const { step, ...told } = story;
+  if (mayHelp && step?.action.kind === "give" && story.otherStep === undefined)
+    return {
+      ...offerCancel(group),
+      ...told,
+      ...suggestWaiting(context, "Do writes resume without your help?", note),
+      note,
+      otherStep: step,
+    };
   return { ...offerCancel(group), ...story, ...(story.otherStep === undefined && { note }) };
 }

@@ -35,6 +35,12 @@ function explainUnsupervisedWrites(context: ControllerContext, leader: ReplicaSu
       question: "What happens when the partition heals?",
       step: repair,
     };
+  if (health.facts.clients.length > 0 && !isReachableByClient(health, leader))
+    return {
+      reason: `A partition separates the leader ${nameOf(leader.replicaId)} from every client.`,
+      question: "How can writes resume?",
+      step: createHealButton(),
+    };
   const { replicaId } = health.alive.find((one) => one !== leader && isInSync(context, one)) ?? leader;
   return {
     reason: "Writes do not pass through the controller.",

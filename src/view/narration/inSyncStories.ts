@@ -81,7 +81,10 @@ export function narrateWaitingWrites(context: ControllerContext, leader: Replica
   const areInSet = missing.every((id) => controller.assignment.inSync.includes(id));
   const fault = `${absence}${areInSet ? ", but still in the in-sync set" : ""}.`;
   const question = `Can ${who} continue ${storing.length === 1 ? "alone" : `without ${missing.length === 1 ? nameOrCount(missing) : "them"}`}?`;
-  const countdown = findCountdown(context, missing, "silence", "lag");
+  // The leader drops a replica that is being removed without waiting for a timeout.
+  const order = context.facts.group?.orders[0];
+  const staying = missing.filter((id) => order?.kind !== "members" || !order.leaving.includes(id));
+  const countdown = findCountdown(context, staying, "silence", "lag");
   if (countdown === undefined)
     return {
       ...told,

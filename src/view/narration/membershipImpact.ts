@@ -2,7 +2,7 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
-import { electsLeader } from "../../model/protocol/clusterTraits.ts";
+import { electsLeader, hasController } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { mayHideWrite } from "../../model/protocol/membership.ts";
@@ -27,9 +27,17 @@ export interface VoterChange {
 
 type Replicas = readonly ReplicaSummary[];
 type BlockedLinks = RunState["cuts"];
-type CostFacts = Pick<RunState, "replicas" | "cuts" | "group">;
+type CostFacts = Pick<RunState, "replicas" | "cuts" | "group"> & Partial<Pick<RunState, "controller">>;
 
 const QUEUED_TEXT = "Waits for an earlier request.";
+
+const NO_CONTROLLER_TEXT = "Waits until a leader reaches the controller.";
+
+function waitsForController({ controller, replicas }: CostFacts): boolean {
+  if (controller === undefined) return false;
+  const leader = currentLeader(replicas);
+  return leader === undefined || !isResponsive(leader) || !controller.connected.includes(leader.replicaId);
+}
 
 function without(servers: Replicas, ids: readonly ReplicaId[]): Replicas {
   return servers.filter(({ replicaId }) => !ids.includes(replicaId));
@@ -124,6 +132,11 @@ export function describeMembershipImpact(now: ClusterConfig, facts: CostFacts, c
   const staying = without(before, change.leaving);
   const [total, heard] = [staying.length + change.joining, countLargestGroup(staying, cuts)];
   const [up, needed] = [heard + change.joining, countRequiredReplicas(config, total)];
+  if (waitsForController(facts)) return NO_CONTROLLER_TEXT;
+  if (hasController(config))
+    return up < needed
+      ? "Too few replicas would be available for writes."
+      : `In-sync set: up to ${replicasToAcknowledge(config, total)} of ${total}.`;
   const share = describeRequiredReplicas(total, needed);
   const lack = describeBlocker(config, facts, change);
   if (up < needed) {
@@ -136,10 +149,12 @@ export function describeMembershipImpact(now: ClusterConfig, facts: CostFacts, c
 }
 
 /** Says whether writes would continue during a rolling restart. */
-export function describeRestartImpact(config: ClusterConfig, { replicas, cuts, group }: CostFacts): string {
+export function describeRestartImpact(config: ClusterConfig, facts: CostFacts): string {
+  const { replicas, cuts, group } = facts;
   const orders = group?.orders ?? [];
   if (orders.some(({ kind }) => kind === "restarts")) return "A rolling restart was already requested.";
   if (orders.length > 0) return QUEUED_TEXT;
+  if (config.rollingRestart === "safe" && waitsForController(facts)) return NO_CONTROLLER_TEXT;
   const voters = filterVoters(replicas);
   const survivesWithout = (rules: QuorumRules, stopped: ReplicaId): boolean => {
     const running = listReplicaIds(without(voters, [stopped]).filter(isResponsive));
@@ -151,7 +166,8 @@ export function describeRestartImpact(config: ClusterConfig, { replicas, cuts, g
     );
   };
   const ids = listReplicaIds(voters);
-  const hasSpare = ids.every((id) => survivesWithout(quorumRulesAmong(config, ids), id));
+  // A controller may take longer to notice a stopped replica than the replica takes to restart.
+  const hasSpare = !hasController(config) && ids.every((id) => survivesWithout(quorumRulesAmong(config, ids), id));
   const hasToWait = ids.some(
     (id) =>
       countLargestGroup(without(voters, [id]), cuts) < ids.length - 1 &&

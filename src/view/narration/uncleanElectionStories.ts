@@ -5,8 +5,9 @@ import { type ControllerContext, findAppointment } from "./controllerContext.ts"
 import { narrateLostWrites } from "./lostWriteStories.ts";
 import { createCommandButton, createGuaranteesButton, suggestExplainingLoss } from "./storyButtons.ts";
 import { findRecentLoss } from "./storyHistory.ts";
-import { acknowledgesAtOnce } from "./storyPhrases.ts";
+import { acknowledgesAtOnce, formatReplicaNames } from "./storyPhrases.ts";
 import type { Story, StorySuggestion } from "./storyTypes.ts";
+import { describeLateLosses } from "./writeOutcomeText.ts";
 
 function suggestRemedy(context: ControllerContext): StorySuggestion {
   if (acknowledgesAtOnce(context.config))
@@ -31,8 +32,13 @@ export function narrateLossWithController(context: ControllerContext, leader: Re
   const appointment = story && findAppointment(context);
   if (story === undefined || appointment?.isUnclean !== true) return story;
   const how = appointment.cause === "promote" ? "promoted" : "appointed";
+  const { facts } = context;
+  const holders = facts.replicas.filter(({ doomedCount }) => doomedCount > 0);
+  const held = holders.length === 1 ? ` Only ${formatReplicaNames(holders)} has the missing data.` : "";
+  const note = describeLateLosses(facts.requests);
   return {
+    ...(note && { note: `Of the losses, ${note}` }),
     ...story,
-    reason: `${nameOf(leader.replicaId)} was ${how} from outside the in-sync set. That is called an unclean election.`,
+    reason: `${nameOf(leader.replicaId)} was ${how} from outside the in-sync set (an unclean election).${held}`,
   };
 }

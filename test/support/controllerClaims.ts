@@ -1,0 +1,133 @@
+// Judges the stories of a cluster with a controller by the model's state, and by what the run does afterwards.
+import { present } from "../../src/base/assert.ts";
+import { type Address, CONTROLLER, type ReplicaId, replicaId } from "../../src/base/ids.ts";
+import { type Micros, millis, seconds } from "../../src/base/units.ts";
+import { validateUserCommand } from "../../src/model/cluster/commandTargets.ts";
+import type { ClusterState } from "../../src/model/cluster/state.ts";
+import { isDisconnected } from "../../src/model/network/network.ts";
+import type { ClusterEvent } from "../../src/model/protocol/events.ts";
+import type { Story } from "../../src/view/narration/storyTypes.ts";
+import { findSkipTarget } from "../../src/view/store/countdowns.ts";
+import { formatShortDuration } from "../../src/view/store/format.ts";
+
+const NAMES = "(r\\d+(?:(?:, | and )r\\d+)*)";
+const parseNames = (text = ""): readonly ReplicaId[] =>
+  [...text.matchAll(/r(\d+)/g)].map(([, id]) => replicaId(Number(id)));
+
+export function formatStory({ sentence, reason, more, question, step, note, otherStep }: Story): string {
+  return [sentence, reason, more?.label, question, step?.label, note, otherStep?.label].filter(Boolean).join(" | ");
+}
+
+type Claim = readonly [pattern: string, holds: (named: readonly ReplicaId[], match: RegExpExecArray) => boolean];
+
+function findFalseClaims(story: Story, claims: readonly Claim[]): readonly string[] {
+  const text = formatStory(story);
+  return claims.flatMap(([pattern, holds]) => {
+    const match = new RegExp(pattern).exec(text);
+    return match === null || holds(parseNames(match[0]), match) ? [] : [`“${match[0]}” in: ${text}`];
+  });
+}
+
+/** Checks the wording, the buttons and every statement about the present. */
+export function findPresentProblems(story: Story, state: ClusterState): readonly string[] {
+  const { assignment, status, contacts } = present(state.controller, "the controller");
+  const options = present(state.config.cluster.controller, "its options");
+  const member = (id: ReplicaId) =>
+    present(
+      state.members.find((one) => one.id === id),
+      "a member",
+    );
+  const isCut = (a: Address, b: Address) => isDisconnected(state.network, a, b) || isDisconnected(state.network, b, a);
+  const isSet = (ids: readonly ReplicaId[]) => `${ids}` === `${assignment.inSync}`;
+  const isAppointed = (ids: readonly ReplicaId[]) => ids.at(-1) === assignment.leader;
+  const leads = (id: ReplicaId) => member(id).alive && member(id).status.role === "leader";
+  const claims = findFalseClaims(story, [
+    ["[Vv]ot(e|ing)|[Mm]ajorit|[Cc]andidate|(?<!unclean )\\b[Ee]lect|[Qq]uorum|[Pp]rimary|undefined|NaN", () => false],
+    [`(?:^|[.|] |leader )${NAMES} (is|are) down`, (ids) => ids.every((id) => !member(id).alive)],
+    [`believes that ${NAMES}`, (ids) => ids.every((id) => contacts.get(id)?.isDown)],
+    [`${NAMES} (is|are) paused`, (ids) => ids.every((id) => member(id).conditions.paused)],
+    [`${NAMES} (is|are) cut off from the controller`, (ids) => ids.every((id) => isCut(id, CONTROLLER))],
+    [`${NAMES} (is|are) cut off from r`, (ids) => ids.every((id) => isCut(id, assignment.leader))],
+    ["(?:controller|and it) is (down|paused|back)", (_, [, said]) => status === (said === "back" ? "up" : said)],
+    [
+      `set has ${NAMES}|Only r\\d+ is in the|Every write waits for ${NAMES}|r\\d+ acknowledges writes imm|set is empty`,
+      isSet,
+    ],
+    [
+      `${NAMES} ((is|are) outside|may lack)`,
+      (ids) => ids.every((id) => !assignment.inSync.includes(id) || member(id).disk.restoredAt !== undefined),
+    ],
+    [`waiting for ${NAMES}(?=.*still in the)`, (ids) => ids.every((id) => assignment.inSync.includes(id))],
+    ["leader r\\d+|appointed r\\d+|r\\d+ is (the new|now the) leader", isAppointed],
+    ["r\\d+ (was replaced|still acts)", (ids) => ids.every(leads) && !isAppointed(ids)],
+    ["r\\d+('s lease has run out| no longer leads| has not taken over)", (ids) => !ids.some(leads)],
+    ["lease", () => options.lease !== undefined],
+    [
+      "([\\d.,]+ \\w+) of (silence|lag)",
+      (_, [, span, kind]) => span === formatShortDuration(kind === "lag" ? options.maxLag : options.failoverAfter),
+    ],
+  ]);
+  const { sentence, reason, question = "", more, step, otherStep, note } = story;
+  const buttons = [more, step, otherStep].flatMap((button) => button ?? []);
+  const flaws = [
+    ...buttons.map(({ action }) => action.kind === "give" && validateUserCommand(state, action.commands[0])?.message),
+    (sentence.length > 60 ||
+      reason.length > 110 ||
+      question.length > 50 ||
+      buttons.some(({ label }) => label.length > 28)) &&
+      "Too long",
+    step === undefined && note === undefined && "No next step",
+  ];
+  return [...claims, ...flaws.flatMap((flaw) => (flaw ? `${flaw}: ${formatStory(story)}` : []))];
+}
+
+export interface ToldStory {
+  readonly story: Story;
+  readonly at: Micros;
+  /** The last sample up to which the story stayed the same. */
+  readonly shownUntil: Micros;
+}
+
+/** Acknowledgements that were already on their way arrive within this time. */
+const IN_FLIGHT = millis(100);
+
+/** Checks a story against the `events` that followed it. No command was given between the story and `state.now`. */
+export function findFutureProblems(
+  { story, at, shownUntil }: ToldStory,
+  events: readonly ClusterEvent[],
+  state: ClusterState,
+): readonly string[] {
+  const { config, now } = state;
+  const options = present(config.cluster.controller, "the controller's options");
+  const happens = (kind: ClusterEvent["fact"]["kind"], from: number, to: number) =>
+    events.some((event) => event.fact.kind === kind && event.at >= from && event.at <= to);
+  const happensBy = (kind: ClusterEvent["fact"]["kind"], to: number) => to > now || happens(kind, at, to);
+  const soon = at + 2 * options.pingInterval + seconds(0.5);
+  const action = story.step?.action;
+  const target = action?.kind === "skip" ? findSkipTarget(config, action.countdown) : now;
+  // A client may have to time out on each replica in turn.
+  const clientDelay = config.cluster.replicaCount * config.workload.clientTimeout;
+  return findFalseClaims(story, [
+    [
+      "^Writes (have stopped|are waiting)|No client can write",
+      () => !happens("writeAcknowledged", at + IN_FLIGHT, shownUntil),
+    ],
+    ["How can writes resume", () => !happens("writeAcknowledged", at + IN_FLIGHT, now)],
+    [
+      "Writes continue|Every write waits|immediately|can still acknowledge",
+      () => shownUntil - at < clientDelay || happens("writeAcknowledged", at, shownUntil),
+    ],
+    ["Nothing was lost", () => !happens("writeLost", 0, now)],
+    ["of silence", () => happensBy("declaredDown", target)],
+    ["of lag", () => happensBy("waitsFor", target)],
+    ["cannot renew|to step down\\.", () => happensBy("steppedDown", target)],
+    ["then appoints a leader|for its promotion", () => happensBy("leaderAppointed", soon)],
+    ["does not know that yet", () => happensBy("becameLeader", soon)],
+    ["needs the controller to change", () => happensBy("waitsFor", soon)],
+    ["Watch the controller", () => shownUntil < soon + seconds(1)],
+    [
+      "That was luck|an unclean election",
+      () => events.some(({ fact }) => fact.kind === "leaderAppointed" && fact.isUnclean),
+    ],
+  ]);
+}

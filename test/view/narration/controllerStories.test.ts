@@ -1,0 +1,239 @@
+// Breaks clusters with a controller, and judges each story by the model's state and by what the run does next.
+import { beforeAll, describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { type Address, CONTROLLER, clientId, replicaId } from "../../../src/base/ids.ts";
+import { between, micros, millis, seconds, ZERO } from "../../../src/base/units.ts";
+import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
+import { type Command, createKillCommand as kill } from "../../../src/model/protocol/commands.ts";
+import {
+  type ClusterConfig,
+  DEFAULT_CLUSTER,
+  DEFAULT_WORKLOAD,
+  defaultRun,
+} from "../../../src/model/protocol/config.ts";
+import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
+import { describeMembershipImpact } from "../../../src/view/narration/membershipImpact.ts";
+import { controllerStories, type Story, type StoryButton } from "../../../src/view/narration/selectStory.ts";
+import { findSkipTarget } from "../../../src/view/store/countdowns.ts";
+import { predictRead } from "../../../src/view/store/readPrediction.ts";
+import { caseCount } from "../../support/cases.ts";
+import { findFutureProblems, findPresentProblems, formatStory } from "../../support/controllerClaims.ts";
+import { NarratedRun } from "../../support/narratedRun.ts";
+import { captureRunFrame } from "../../support/narrationChecker.ts";
+import { createPicker } from "../../support/seededPicker.ts";
+
+type Options = Partial<ControllerConfig>;
+
+const [r1, r2] = [replicaId(1), replicaId(2)];
+const LEASE: Options = { lease: millis(400) };
+const LIKE_OPENSEARCH: Options = {
+  pingInterval: seconds(1),
+  failoverAfter: seconds(33),
+  maxLag: seconds(940),
+  detectsDisconnect: true,
+};
+const LIKE_PATRONI: Options = {
+  pingInterval: seconds(10),
+  failoverAfter: seconds(30),
+  lease: seconds(20),
+  maxLag: seconds(65),
+  maxFailoverLag: 150,
+  detectsDisconnect: true,
+};
+
+const separate = (...group: Address[]): Command => ({ kind: "partition", groups: [group] });
+const FAULTS: readonly Command[] = [
+  ...[r1, r2].flatMap((id): Command[] => [
+    kill(id),
+    ...(["crash", "pause", "isolate", "wipe", "refuseWrites", "removeReplica", "replaceReplica"] as const).map(
+      (kind) => ({ kind, replicaId: id }),
+    ),
+    { kind: "slow", replicaId: id, factor: 20 },
+    separate(id, clientId(id)),
+    separate(id, CONTROLLER),
+    { kind: "cut", from: id, to: CONTROLLER },
+    { kind: "cut", from: CONTROLLER, to: id },
+  ]),
+  { kind: "cut", from: r1, to: r2 },
+  { kind: "crashController" },
+  { kind: "pauseController" },
+  separate(CONTROLLER),
+  { kind: "transfer", replicaId: r2 },
+  { kind: "promote", replicaId: r2 },
+  { kind: "addReplica" },
+  { kind: "restartAll", lasts: millis(800), caughtUp: true, leaderLast: true, handOver: false },
+];
+const CLUSTERS = [2, 5].flatMap((replicaCount) =>
+  (["synchronous", "quorum", "asynchronous"] as const).map((mode) => ({ replicaCount, mode })),
+);
+
+/** Ignores the button, whose label counts down. */
+const saysSame = (a: Story, b: Story | undefined): boolean =>
+  a.sentence === b?.sentence && a.reason === b.reason && a.question === b.question && a.note === b.note;
+
+function start(options: Options, cluster: Partial<ClusterConfig> = {}, seed = 1) {
+  const controller = { ...DEFAULT_CONTROLLER, ...options };
+  const narrated = new NarratedRun({
+    ...defaultRun(seed),
+    cluster: {
+      ...DEFAULT_CLUSTER,
+      replicaCount: 2,
+      mode: "synchronous",
+      writeQuorum: 2,
+      readQuorum: 1,
+      ...cluster,
+      controller,
+    },
+    workload: { ...DEFAULT_WORKLOAD, writesPerSecond: 10 },
+  });
+  const { run } = narrated;
+  if (!(run instanceof InlineRun)) throw new Error("expected a cluster without shards");
+  narrated.storyAfter(seconds(1));
+  const give = (command: Command, span = seconds(2)): Story => {
+    narrated.give(command);
+    return narrated.storyAfter(span);
+  };
+  const press = (button: StoryButton | undefined, span = seconds(2)): Story => {
+    const { action } = present(button, "a button");
+    if (action.kind === "skip")
+      return narrated.storyAfter(between(run.at, findSkipTarget(run.state.config, action.countdown)));
+    if (action.kind === "give")
+      for (const command of action.commands) if (command.kind !== "nextMessage") narrated.give(command);
+    return narrated.storyAfter(span);
+  };
+  /** Samples the story densely at first, and until every timeout but a very long `maxLag` has ended. */
+  const watch = (): readonly string[] => {
+    const end = run.at + 1.5 * controller.failoverAfter + seconds(6);
+    const samples: { story: Story; at: typeof run.at }[] = [];
+    const problems: string[] = [];
+    for (
+      let gap = 0;
+      run.at < end;
+      gap = Math.min(Math.round(1.15 * gap) + millis(4), controller.failoverAfter / 4, seconds(2))
+    ) {
+      const story = narrated.storyAfter(micros(gap));
+      samples.push({ story, at: run.at });
+      problems.push(...findPresentProblems(story, run.state));
+    }
+    const events = narrated.eventsSince(0);
+    for (const [index, { story, at }] of samples.entries()) {
+      if (saysSame(story, samples[index - 1]?.story)) continue;
+      const changed = samples.findIndex((later) => later.at > at && !saysSame(story, later.story));
+      problems.push(
+        ...findFutureProblems({ story, at, shownUntil: samples[changed - 1]?.at ?? run.at }, events, run.state),
+      );
+    }
+    return [...new Set(problems)];
+  };
+  return { run, store: narrated.store, give, press, watch, story: () => narrated.storyAfter(ZERO) };
+}
+
+beforeAll(controllerStories.load);
+
+describe("stories with a controller", () => {
+  const singleFaults = CLUSTERS.flatMap((cluster) =>
+    [{}, LEASE].flatMap((options) => FAULTS.map((fault) => ({ cluster, options, fault }))),
+  );
+
+  it.each(singleFaults.filter((_, index) => index % caseCount(1, 13) === 0))(
+    "are true after a fault and the suggested step: %j",
+    ({ cluster, options, fault }) => {
+      const { give, press, watch, story } = start(options, cluster);
+      give(fault, ZERO);
+      expect(watch()).toEqual([]);
+      if (story().step !== undefined) press(story().step, ZERO);
+      expect(watch()).toEqual([]);
+    },
+  );
+
+  it.each(Array.from({ length: caseCount(150, 8) }, (_, index) => index + 1))(
+    "are true under combined faults, with seed %i",
+    (seed) => {
+      const pick = createPicker(seed, 30);
+      const options = {
+        ...pick({}, LEASE, { demoteAfter: seconds(2) }, { maxLag: seconds(2) }, LIKE_OPENSEARCH, LIKE_PATRONI),
+        ...pick<Options>({}, { minInSync: 2 }, { uncleanElection: true }, { uncleanElection: false }),
+      };
+      const cluster = pick(...CLUSTERS);
+      const { run, give, press, watch, story } = start(options, cluster, seed);
+      for (let round = 0; round < 4; round += 1) {
+        const { step } = story();
+        if (round > 1 && step?.action.kind === "give") press(step, ZERO);
+        else give(pick(...FAULTS), ZERO);
+        expect(watch(), JSON.stringify([cluster, options, run.state.commands])).toEqual([]);
+      }
+    },
+  );
+
+  it("skip the wait for a paused follower", () => {
+    const { give, press } = start(LIKE_OPENSEARCH);
+    const waiting = give({ kind: "pause", replicaId: r2 }, seconds(12));
+    expect(formatStory(waiting)).toMatchInlineSnapshot(
+      `"Writes are waiting for r2. | r2 is paused, but still in the in-sync set. The controller gives up on r2 after 33 s of silence. | Can r1 continue alone? | Skip ahead 20 s"`,
+    );
+    expect(formatStory(press(waiting.step))).toMatchInlineSnapshot(
+      `"r2 is paused. Writes continue. | Only r1 is in the in-sync set. A write is acknowledged with a single copy. | What will r2 know when it resumes? | Resume r2"`,
+    );
+  });
+
+  it("follow an isolated leader through its lease, the failover and the loss", () => {
+    const { give, press } = start(LIKE_PATRONI, { mode: "asynchronous" });
+    const stories = [give(separate(r1, clientId(1)))];
+    for (let step = 0; step < 3; step += 1) stories.push(press(stories.at(-1)?.step));
+    expect(stories.map(formatStory)).toMatchInlineSnapshot(`
+      [
+        "r1 is cut off from the controller. Writes continue. | r1 cannot renew its lease (its permission to lead). | What happens when the lease runs out? | Skip ahead 17 s",
+        "Writes have stopped: r1's lease has run out. | The controller gives up on r1 after 30 s of silence. | Can another replica take over? | Skip ahead 10 s",
+        "The new leader r2 is missing 64 acknowledged writes. | r2 was appointed from outside the in-sync set (an unclean election). Only r1 has the missing data. | Can r1 bring them back? | Heal the network",
+        "64 acknowledged writes were lost. | r2 was appointed from outside the in-sync set (an unclean election). | Show me | What if writes waited for every replica? | Switch to synchronous",
+      ]
+    `);
+  });
+
+  it.each([
+    ["step", /^r1 is back and is the leader again/],
+    ["otherStep", /is missing \d+ acknowledged writes.*promoted from outside the in-sync set/],
+  ] as const)("offer two ways out when only a stale replica is left: %s", (button, outcome) => {
+    const { give, press } = start({});
+    give(kill(r2));
+    give(kill(r1));
+    const stuck = give({ kind: "restart", replicaId: r2 });
+    expect(formatStory(stuck)).toContain("Restart r1 | Promoting r2 loses any writes that it lacks. | Promote r2");
+    expect(formatStory(press(stuck[button]))).toMatch(outcome);
+  });
+
+  it("offer to promote the replica with the longest log", () => {
+    const { give } = start({}, { replicaCount: 3 });
+    for (const id of [r2, replicaId(3), r1]) give(kill(id));
+    give({ kind: "restart", replicaId: r2 });
+    expect(give({ kind: "restart", replicaId: replicaId(3) }).otherStep?.label).toBe("Promote r3");
+  });
+
+  it.each([
+    [1, "Restart the controller"],
+    [2, "Restart r2"],
+  ])("pick the repair that restores writes when minInSync is %i", (minInSync, label) => {
+    const { give, press } = start({ minInSync });
+    give({ kind: "crashController" });
+    const { step } = give(kill(r2));
+    expect(step?.label).toBe(label);
+    expect(press(step).sentence).toContain("Writes continue.");
+  });
+});
+
+it("predicts that a linearizable read waits for the in-sync set, and only for that set", () => {
+  const { run, give, press } = start(LIKE_OPENSEARCH, { readPolicy: "linearizable" });
+  const { step } = give({ kind: "pause", replicaId: r2 });
+  expect(predictRead(captureRunFrame(run), clientId(1)).replicaId).toBeUndefined();
+  press(step);
+  expect(predictRead(captureRunFrame(run), clientId(1)).replicaId).toBe(r1);
+});
+
+it("predicts the effect of a membership change on the in-sync set", () => {
+  const { run, store, give } = start({});
+  const predict = () =>
+    describeMembershipImpact(run.state.config.cluster, store.getState(), { joining: 1, leaving: [] });
+  expect(predict()).toBe("In-sync set: up to 3 of 3.");
+  give({ kind: "crashController" });
+  expect(predict()).toBe("Waits until a leader reaches the controller.");
+});
