@@ -12,7 +12,7 @@ import type { StageSize } from "./stageSizes.ts";
  * `widths` fit the longest list of up to 3, up to 6, and more replicas. The row heights match `controller.css`. `margin`
  * is the space above the box, and a partition line can pass through the `gap` below it.
  */
-const LARGE = { widths: [224, 232, 280], rows: 4, rowHeight: 21, padding: 20, margin: 10, gap: 10 };
+const LARGE = { widths: [224, 232, 280], rows: 5, rowHeight: 19, padding: 17, margin: 10, gap: 10 };
 const SMALL = { widths: [144, 148, 170], rows: 4, rowHeight: 15, padding: 10, margin: 5, gap: 8 };
 const NAME_ONLY = { widths: [80], rows: 1, rowHeight: 15, padding: 5, margin: 2, gap: 3 };
 
@@ -21,14 +21,13 @@ const MIN_LARGE_STAGE = { width: 620, height: 470 };
 const MIN_LISTING_STAGE = { width: 240, height: 160, heightPerReplica: 10 };
 
 /** The size depends on nothing that the controller decides, so that a failover moves no replica. */
-export function placeController(stage: StageSize, replicaCount: number, hasAlias: boolean): ControllerBox {
+export function placeController(stage: StageSize, replicaCount: number): ControllerBox {
   const isLarge = stage.width >= MIN_LARGE_STAGE.width && stage.height >= MIN_LARGE_STAGE.height;
   const hasLists =
     stage.width >= MIN_LISTING_STAGE.width &&
     stage.height >= MIN_LISTING_STAGE.height + replicaCount * MIN_LISTING_STAGE.heightPerReplica;
   const form = isLarge ? LARGE : hasLists ? SMALL : NAME_ONLY;
-  const { widths, rowHeight, padding, margin, gap } = form;
-  const rows = form.rows + Number(isLarge && hasAlias);
+  const { widths, rows, rowHeight, padding, margin, gap } = form;
   const wanted = widths[Math.ceil(replicaCount / 3) - 1] ?? Math.max(...widths);
   const width = hasLists ? Math.min(wanted, stage.width - 2 * CLIENT_COLUMN_WIDTH) : wanted;
   const height = rows * rowHeight + padding;

@@ -1,22 +1,12 @@
 /** Places a labelled bar for each running timeout, beside the controller if possible. */
-import type { ReplicaId } from "../../base/ids.ts";
+
 import type { Countdown } from "../../model/protocol/controller.ts";
+import type { CountdownBox, CountdownGroup } from "./controllerOverlays.ts";
 import { countLinksUnder, isBoxFree, type Obstacles, withBoxes } from "./freeSpace.ts";
 import { type Box, centreOf, clampBetween, distance, inflateBox } from "./geometry.ts";
 import { withOverlayLabels } from "./overlayLabels.ts";
 import type { StageLayout } from "./stageLayout.ts";
 import type { StageSize } from "./stageSizes.ts";
-
-/** One timeout or, on a stage without space for a bar each, all timeouts of one kind. */
-interface CountdownGroup {
-  readonly kind: Countdown["kind"];
-  readonly replicas: readonly ReplicaId[];
-}
-
-export interface CountdownBox extends Box, CountdownGroup {
-  /** True for one line of large text, and false for two lines of small text. */
-  readonly isLarge: boolean;
-}
 
 const LARGE = { width: 216, height: 34, isLarge: true };
 const SMALL = { width: 104, height: 37, isLarge: false };

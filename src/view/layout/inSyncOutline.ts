@@ -1,5 +1,7 @@
 /** Outlines the in-sync set. If one outline would touch a replica outside the set, each member gets its own. */
+
 import type { ReplicaId } from "../../base/ids.ts";
+import type { InSyncLabel, Polygon } from "./controllerOverlays.ts";
 import { countLinksUnder, isBoxFree, withBoxes } from "./freeSpace.ts";
 import {
   type Box,
@@ -13,7 +15,6 @@ import {
   distanceToSegment,
   inflateBox,
   isInPolygon,
-  type Point,
   pointsAlong,
   pointsAround,
   segmentIntersectsBox,
@@ -21,19 +22,6 @@ import {
 } from "./geometry.ts";
 import { countLinkLabelsUnder, withOverlayLabels } from "./overlayLabels.ts";
 import type { ReplicaLayout, StageLayout } from "./stageLayout.ts";
-
-type Polygon = readonly Point[];
-
-export interface InSyncLabel extends Box {
-  readonly wording: "sentence" | "name" | "short";
-}
-
-export interface InSyncOutline {
-  /** Convex polygons that together contain the set's replicas, and no other replica. */
-  readonly areas: readonly Polygon[];
-  /** A label for each area, or none if they do not all fit. */
-  readonly labels: readonly InSyncLabel[];
-}
 
 const LABEL_SIZES = [
   { wording: "sentence", width: 310, height: 22 },

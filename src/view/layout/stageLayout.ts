@@ -1,7 +1,7 @@
 /** Lays out the stage, the main diagram of replicas, clients and links. The result does not depend on time. */
 
 import { type Address, type ClientId, CONTROLLER, isClient, type ReplicaId } from "../../base/ids.ts";
-import type { CountdownBox } from "./countdownPlacement.ts";
+import type { CountdownBox, InSyncOutline } from "./controllerOverlays.ts";
 import type { withDistantLinks } from "./distantLinks.ts";
 import { findBestFit, type StageFit, withCards } from "./fitToViewport.ts";
 import { findBestFreeBox, isBoxFree, type Obstacles, withBoxes } from "./freeSpace.ts";
@@ -21,7 +21,6 @@ import {
   type Segment,
   segmentsOf,
 } from "./geometry.ts";
-import type { InSyncOutline } from "./inSyncOutline.ts";
 import {
   type AnchoredBox,
   type CardPlacement,

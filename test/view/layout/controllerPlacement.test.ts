@@ -26,7 +26,7 @@ const PHONE = { width: 390, height: 400 };
 function buildInput(size: StageSize, count: number, scope: StageScope = "plain"): StageInput {
   return {
     ...buildLayoutInput(count, 3, scope),
-    controller: placeController(size, count, true),
+    controller: placeController(size, count),
     inSync: replicaIds(count),
   };
 }

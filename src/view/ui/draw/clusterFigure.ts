@@ -24,6 +24,7 @@ import { filterVoters, isVotingMember, withCurrentMembers } from "../../store/me
 import type { Selection } from "../../store/viewStore.ts";
 import { createClientFigure, summariseClient } from "./clientFigure.ts";
 import type { createControllerFigure } from "./controllerFigure.ts";
+import type { ControllerAlias } from "./controllerText.ts";
 import { appendHtml, appendSvg, writeAttribute } from "./domUpdates.ts";
 import { FigureSet } from "./figureSet.ts";
 import { createLinkFigure } from "./linkFigure.ts";
@@ -55,6 +56,7 @@ export interface StageUiState {
   /** The client whose results window is open. */
   readonly watched?: ClientId | undefined;
   readonly reserved?: ReservedPlaces | undefined;
+  readonly controllerAlias?: ControllerAlias | undefined;
   readonly pull?: ReplicaDrag | undefined;
 }
 
@@ -166,7 +168,7 @@ export class ClusterFigure {
     this.#observe(frame, underWay, view.realNow);
     const isUnhurried = !frame.playing || frame.playbackRate <= MAX_SLOW_RATE;
     const tooQuick = frame.playing && this.#traffic.tooQuick;
-    this.#controller?.draw(frame, layout, interest.selection?.kind === "controller");
+    this.#controller?.draw(frame, layout, interest.selection?.kind === "controller", interest.controllerAlias);
     this.#wait?.draw(layout, frame);
     this.#drawLinks(frame, underWay, layout, interest, tooQuick);
     this.#drawClients(frame, interest, view.realNow, isUnhurried);

@@ -1,12 +1,12 @@
 /** Draws the controller with what it believes, the in-sync set and the countdowns. */
 import type { ControllerFrame } from "../../../model/protocol/controller.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
+import type { CountdownBox } from "../../layout/controllerOverlays.ts";
 import { placeController } from "../../layout/controllerPlacement.ts";
-import type { CountdownBox } from "../../layout/countdownPlacement.ts";
 import type { ControllerBox, StageInput } from "../../layout/stageInput.ts";
 import type { StageLayout } from "../../layout/stageLayout.ts";
 import type { StageSize } from "../../layout/stageSizes.ts";
-import { buildControllerLines, CONTROLLER_LINES, describeController } from "./controllerText.ts";
+import { buildControllerLines, CONTROLLER_LINES, type ControllerAlias, describeController } from "./controllerText.ts";
 import { createCountdownFigure } from "./countdownFigure.ts";
 import { appendHtml, writeAttributes, writeBox, writeText } from "./domUpdates.ts";
 import { FigureSet, MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
@@ -21,7 +21,7 @@ function createControllerBox(parent: Element) {
   const draw = (
     box: ControllerBox,
     controller: ControllerFrame,
-    alias: string | undefined,
+    alias: ControllerAlias | undefined,
     hue: number,
     isSelected: boolean,
   ) => {
@@ -59,12 +59,12 @@ export function createControllerFigure(drawing: Element, labels: Element, nodes:
     replicaCount: number,
   ): Pick<StageInput, "controller" | "inSync" | "countdowns"> | undefined =>
     frame.controller && {
-      controller: placeController(size, replicaCount, false),
+      controller: placeController(size, replicaCount),
       inSync: frame.controller.assignment.inSync,
       countdowns: frame.controller.countdowns.map(({ kind, replicaId }) => ({ kind, replicaId })),
     };
 
-  const draw = (frame: Frame, layout: StageLayout, isSelected: boolean) => {
+  const draw = (frame: Frame, layout: StageLayout, isSelected: boolean, alias: ControllerAlias | undefined) => {
     const { controller: box, countdowns = [] } = layout;
     if (layout !== placed) {
       placed = layout;
@@ -74,7 +74,7 @@ export function createControllerFigure(drawing: Element, labels: Element, nodes:
     }
     const { controller, virtualNow } = frame;
     if (controller === undefined || box === undefined) return;
-    boxes.of(BOX_KEY)?.draw(box, controller, undefined, stageHues(frame)(controller.assignment.term), isSelected);
+    boxes.of(BOX_KEY)?.draw(box, controller, alias, stageHues(frame)(controller.assignment.term), isSelected);
     for (const at of countdowns) bars.of(countdownKey(at))?.draw(at, controller.countdowns, virtualNow);
   };
 

@@ -19,16 +19,23 @@ export function formatReplicaRanges(replicas: readonly ReplicaId[]): string {
 /** The lines of the box from top to bottom. */
 export const CONTROLLER_LINES = ["name", "alias", "leader", "inSync", "down"] as const;
 
-/** `alias` is the database's own name for its controller. A line that does not apply or fit is empty. */
+/** A database's own name for its controller. */
+export interface ControllerAlias {
+  readonly database: string;
+  readonly name: string;
+}
+
+/** A line that does not apply or fit is empty. */
 export function buildControllerLines(
   { status, assignment, down }: ControllerFrame,
-  alias: string | undefined,
+  alias: ControllerAlias | undefined,
   { rows, isLarge }: Pick<ControllerBox, "rows" | "isLarge">,
 ): Readonly<Record<(typeof CONTROLLER_LINES)[number], string>> {
   if (rows === 1) return { name: status === "up" ? "controller" : status, alias: "", leader: "", inSync: "", down: "" };
+  const hasSpareRow = down.length === 0 || rows === CONTROLLER_LINES.length;
   return {
     name: status === "up" ? "controller" : `controller ${status}`,
-    alias: down.length === 0 || rows === CONTROLLER_LINES.length ? (alias ?? "") : "",
+    alias: alias && hasSpareRow ? `${isLarge ? `${alias.database}: ` : ""}${alias.name}` : "",
     leader: `leader ${nameOf(assignment.leader)}, term ${assignment.term}`,
     inSync: `in sync: ${formatReplicaRanges(assignment.inSync)}`,
     down: down.length === 0 ? "" : `${isLarge ? "declared " : ""}down: ${formatReplicaRanges(down)}`,
@@ -36,9 +43,9 @@ export function buildControllerLines(
 }
 
 /** The controller's accessible name. */
-export function describeController({ status, assignment, down }: ControllerFrame, alias?: string): string {
+export function describeController({ status, assignment, down }: ControllerFrame, alias?: ControllerAlias): string {
   return [
-    alias === undefined ? "controller" : `controller (${alias})`,
+    alias === undefined ? "controller" : `controller (${alias.database}: ${alias.name})`,
     status === "up" ? "running" : status,
     `appointed ${nameOf(assignment.leader)} in term ${assignment.term}`,
     `in sync: ${formatNames(assignment.inSync) || "none"}`,

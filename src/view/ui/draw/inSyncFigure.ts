@@ -1,6 +1,7 @@
 /** The outline of the in-sync set. Screen readers get the set from the names of the controller and the replicas. */
+
+import type { InSyncLabel, InSyncOutline } from "../../layout/controllerOverlays.ts";
 import { centreOf } from "../../layout/geometry.ts";
-import type { InSyncLabel, InSyncOutline } from "../../layout/inSyncOutline.ts";
 import { appendHtml, appendSvg, writeBox, writeText } from "./domUpdates.ts";
 
 const LABELS: Readonly<Record<InSyncLabel["wording"], string>> = {
