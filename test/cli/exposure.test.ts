@@ -173,3 +173,28 @@ it("shows in peakBusy an overload that the mean hides", () => {
   expect(machines?.m2?.busy).toBeCloseTo(0.2, 1);
   expect([machines?.m1?.peakBusy, machines?.m2?.peakBusy]).toEqual([0, 1]);
 });
+
+describe("exposure with a controller", () => {
+  const outage = [
+    { at: "1s", do: "crashController" },
+    { at: "5s", do: "restartController" },
+  ];
+  const staleReturn = [...actOn("1s", "crash", "m2"), ...actOn("3s", "crash", "m1"), ...actOn("4s", "restart", "m2")];
+  const isolation = [{ at: "1s", do: "partition", groups: [["controller"]] }];
+
+  it.each([
+    ["a leader's crash", {}, actOn("1s", "crash", "m1"), 0, 5],
+    ["a controller outage", {}, outage, 0, 4],
+    ["a follower's crash during a controller outage", {}, [...outage, ...actOn("2s", "crash", "m2")], 3, 5],
+    ["a leader's crash with an isolated controller", {}, [...isolation, ...actOn("2s", "crash", "m1")], 4, 5],
+    ["a lease that runs out", { lease: "1s", failoverAfter: "2s" }, outage, 3, 4],
+    ["a set below its minimum", { minInSync: 2 }, actOn("1s", "crash", "m2"), 5, 6],
+    ["a stale survivor", {}, staleReturn, 3, 5],
+    ["an unclean election", { uncleanElection: true }, staleReturn, 1, 5],
+  ])("measures %s", (_, controller, actions, stopped, atRisk) => {
+    const cluster = { replicas: 2, mode: "sync", controller };
+    const { exposure } = simulate({ cluster, shards: { count: 1, machines: 2 }, actions, until: "6s" });
+    expect(exposure?.stoppedSeconds).toBeCloseTo(stopped, 0);
+    expect(exposure?.oneDeathFromStopSeconds).toBeCloseTo(atRisk, 0);
+  });
+});

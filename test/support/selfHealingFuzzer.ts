@@ -1,7 +1,7 @@
 /**
  * Random configurations and faults for sharded clusters that replace lost replicas, and checks of their final state.
  */
-import { replicaId, replicaIds, slotOf } from "../../src/base/ids.ts";
+import { CONTROLLER, replicaId, replicaIds, slotOf } from "../../src/base/ids.ts";
 import { nextBelow, nextChance, type RngState, rngStream, Stream } from "../../src/base/rng.ts";
 import { after, millis, seconds, ZERO } from "../../src/base/units.ts";
 import { committedMembers } from "../../src/model/cluster/membership.ts";
@@ -10,6 +10,7 @@ import { computeLosses } from "../../src/model/observers/lostWrites.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import type { Command } from "../../src/model/protocol/commands.ts";
 import { DEFAULT_CLUSTER } from "../../src/model/protocol/config.ts";
+import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller.ts";
 import type { MachineZone } from "../../src/model/protocol/shards.ts";
 import type { ShardedConfig } from "../../src/model/shards/lazyFactory.ts";
 import type { ShardedRun } from "../../src/model/shards/shardedRun.ts";
@@ -52,10 +53,33 @@ export function healingConfig(seed: number): ShardedConfig {
   return shardedTestConfig(seed, shards, { cluster, workload });
 }
 
+/** Like {@link healingConfig}, with a controller whose options the seed picks. */
+export function controllerHealingConfig(seed: number): ShardedConfig {
+  const rng = rngStream(seed, Stream.faults, 33);
+  const config = healingConfig(seed);
+  const controller = {
+    ...DEFAULT_CONTROLLER,
+    minInSync: pick(rng, [1, 2]),
+    detectsDisconnect: nextChance(rng, 0.5),
+    ...(nextChance(rng, 0.3) && { lease: millis(400) }),
+  };
+  const { mode, readPolicy } = config.cluster;
+  return { ...config, cluster: { ...DEFAULT_CLUSTER, mode, readPolicy, replicaCount: pick(rng, [2, 3]), controller } };
+}
+
 function anyFault(rng: RngState, { sharded: { state } }: ShardedRun, wipes: boolean): Command {
   const ids = state.machines.map(({ id }) => id);
   const [one, other] = [pick(rng, ids), pick(rng, ids)];
   const down = state.machines.filter(({ isUp }) => !isUp);
+  if (state.config.cluster.controller !== undefined && nextChance(rng, 0.3)) {
+    return pick<Command>(rng, [
+      { kind: "crashController" },
+      { kind: "restartController" },
+      { kind: "restartController" },
+      { kind: "partition", groups: [[CONTROLLER, one]] },
+      { kind: "cut", from: one, to: CONTROLLER },
+    ]);
+  }
   const choice = nextBelow(rng, wipes ? 24 : 20);
   if (choice >= 20) return { kind: "wipe", replicaId: one };
   if (choice < 5) return { kind: "crash", replicaId: state.healing.rebuilds[choice]?.to ?? one };
@@ -80,8 +104,9 @@ export function runSelfHealingFuzz(
   steps: number,
   look?: (run: ShardedRun) => void,
   wipes = false,
+  config = healingConfig(seed),
 ): ShardedRun {
-  const run = createMonitoredShardedRun(healingConfig(seed), tinyDataset);
+  const run = createMonitoredShardedRun(config, tinyDataset);
   assertValidLifecycles(run);
   const rng = rngStream(seed, Stream.faults, 32);
   for (let step = 0; step < steps; step += 1) {
@@ -102,6 +127,7 @@ export function runSelfHealingFuzz(
 export function healAndFindViolations(run: ShardedRun): readonly string[] {
   const { state, clusters } = run.sharded;
   run.command({ kind: "heal" });
+  if (clusters[0]?.controller?.status === "down") run.command({ kind: "restartController" });
   for (const { id, isUp } of state.machines) if (!isUp) run.command({ kind: "restart", replicaId: id });
   run.runUntil(after(run.at, seconds(3)));
   run.command({ kind: "setRates", rates: { writesPerSecond: 0, readsPerSecond: 0, searchesPerSecond: 0 } });
@@ -119,7 +145,10 @@ export function healAndFindViolations(run: ShardedRun): readonly string[] {
     const checks: readonly (readonly [boolean, string])[] = [
       [!isBusy(), "copies are still on their way"],
       [liveLeader(cluster) !== undefined, "nobody leads"],
-      [voters.length === 3 && learners.length === 0, `the voters are ${voters}, the learners ${learners}`],
+      [
+        voters.length === state.config.cluster.replicaCount && learners.length === 0,
+        `the voters are ${voters}, the learners ${learners}`,
+      ],
       [`${placed}` === `${voters}`, `${placed} have a machine`],
       [`${running.map(({ id }) => id)}` === `${voters}`, "others run than the voters"],
       [new Set(running.map(({ status }) => status.digest.low)).size === 1, "the copies differ"],

@@ -2,9 +2,18 @@
 
 import { replicaId } from "../../src/base/ids.ts";
 import type { Micros } from "../../src/base/units.ts";
+import { after, seconds } from "../../src/base/units.ts";
 import { attachMonitor, PAGE_MONITORING } from "../../src/model/observers/monitor.ts";
-import type { TimedCommand } from "../../src/model/protocol/commands.ts";
-import { DEFAULT_WORKLOAD, defaultRun, type RunConfig, type WorkloadConfig } from "../../src/model/protocol/config.ts";
+import type { Command, TimedCommand } from "../../src/model/protocol/commands.ts";
+import {
+  type ClusterConfig,
+  DEFAULT_CLUSTER,
+  DEFAULT_WORKLOAD,
+  defaultRun,
+  type RunConfig,
+  type WorkloadConfig,
+} from "../../src/model/protocol/config.ts";
+import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../src/model/protocol/controller.ts";
 import type { DatasetContent } from "../../src/model/protocol/dataset.ts";
 import type { Frame } from "../../src/model/protocol/frame.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../src/model/protocol/shards.ts";
@@ -15,6 +24,7 @@ import { ShardedRun } from "../../src/model/shards/shardedRun.ts";
 import type { ClientSummary } from "../../src/view/store/runState.ts";
 import { chaosCommands } from "./chaos.ts";
 import { captureRunFrame } from "./narrationChecker.ts";
+import { tinyDataset } from "./tinyDataset.ts";
 
 const MODES = ["asynchronous", "quorum", "synchronous"] as const;
 
@@ -71,4 +81,32 @@ export function createMonitoredShardedRun(config: ShardedConfig, dataset: Datase
   const run = new ShardedRun(config, dataset);
   for (const { state } of run.shards) attachMonitor(state, PAGE_MONITORING);
   return run;
+}
+
+/** Three synchronous two-replica shards on five machines with a controller, advanced to 1 s. */
+export function startShardsWithController(
+  controller: Partial<ControllerConfig> = {},
+  shards: Partial<ShardsConfig> = {},
+  overrides: Partial<ClusterConfig> = {},
+): ShardedRun {
+  const cluster: ClusterConfig = {
+    ...DEFAULT_CLUSTER,
+    replicaCount: 2,
+    mode: "synchronous",
+    controller: { ...DEFAULT_CONTROLLER, ...controller },
+    ...overrides,
+  };
+  const workload = { writesPerSecond: 15, searchesPerSecond: 0 };
+  const run = createMonitoredShardedRun(
+    shardedTestConfig(1, { count: 3, machines: 5, ...shards }, { cluster, workload }),
+    tinyDataset,
+  );
+  run.runUntil(seconds(1));
+  return run;
+}
+
+/** Gives the commands, and then runs for `duration` seconds. */
+export function runAfter(run: ShardedRun, duration: number, ...commands: readonly Command[]): void {
+  for (const command of commands) run.command(command);
+  run.runUntil(after(run.at, seconds(duration)));
 }

@@ -1,5 +1,5 @@
 /** What is true of the controller's situation, as opposed to what the controller believes. */
-import { CONTROLLER } from "../../base/ids.ts";
+import { CONTROLLER, type ReplicaId } from "../../base/ids.ts";
 import { isDisconnected } from "../network/network.ts";
 import type { ControllerFacts } from "../protocol/controller.ts";
 import { BLANK_SNAPSHOT_INDEX } from "../protocol/log.ts";
@@ -35,4 +35,9 @@ export function readControllerFacts(cluster: ClusterView): ControllerFacts | und
     connected: members.filter(isConnected).map(({ id }) => id),
     eligible: members.filter(isEligible).map(({ id }) => id),
   };
+}
+
+/** True if the cluster has a controller, and this replica cannot get an answer from it. */
+export function lacksController(cluster: ClusterView, id: ReplicaId): boolean {
+  return readControllerFacts(cluster)?.connected.includes(id) === false;
 }

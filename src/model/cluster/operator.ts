@@ -33,7 +33,7 @@ import { type LifecycleRequest, liveLeader, type Member, type MembershipGroup, t
 const IDLE_POLL_INTERVAL = seconds(1);
 /** The delay between a leadership transfer and the old leader's restart, so that clients can find the new leader. */
 export const DELAY_AFTER_HANDOVER = millis(500);
-const TRANSFER_RETRY_DELAY = seconds(2);
+export const TRANSFER_RETRY_DELAY = seconds(2);
 /** After these attempts, a rolling restart times out and says so. */
 const MAX_TRANSFER_RETRIES = 10;
 

@@ -1,6 +1,7 @@
 /** Types for healing: a sharded cluster's missing replicas, and their replacement through membership changes. */
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
+import type { ControllerFacts } from "./controller.ts";
 import type { Membership } from "./membership.ts";
 import type { MachineId } from "./shards.ts";
 
@@ -13,9 +14,10 @@ export interface MissingReplica {
   readonly givenUpAt: Micros;
   /**
    * What prevents a replacement, if anything: the shard has no majority, no machine has capacity ("room"), or the shard
-   * has run out of replica ids ("numbers").
+   * has run out of replica ids ("numbers"). With a controller, no eligible replica may be running ("leader"), or none
+   * of them may get an answer from the controller.
    */
-  readonly obstacle: "majority" | "room" | "numbers" | undefined;
+  readonly obstacle: "majority" | "leader" | "controller" | "room" | "numbers" | undefined;
   /** The machine that would host the replacement; undefined if there is an obstacle. */
   readonly to: MachineId | undefined;
 }
@@ -50,6 +52,18 @@ export interface QuorumHealth {
   readonly together: number;
   /** How many connected voters are needed to keep accepting writes, whichever voter fails. */
   readonly needed: number;
+  /** Set if writes cannot continue for lack of the controller or of an eligible replica, whatever the counts are. */
+  readonly isBlocked?: true;
+}
+
+/** With a controller, healing needs only one replica that can lead. A learner can fill a gap in the in-sync set. */
+export function findControllerObstacle(
+  { eligible, connected }: ControllerFacts,
+  running: readonly ReplicaId[],
+): "leader" | "controller" | undefined {
+  const able = running.filter((id) => eligible.includes(id));
+  if (able.length === 0) return "leader";
+  return able.some((id) => connected.includes(id)) ? undefined : "controller";
 }
 
 /** The replica that leaves its shard when a replacement ends. */

@@ -298,7 +298,7 @@ export function placeMissingReplicas(
     const sender = left.find((machine) => machine === leads[shard]) ?? left[0];
     const holders = [...left];
     for (const { copy, obstacle } of lost) {
-      if (sender === undefined || obstacle === "majority" || obstacle === "numbers") continue;
+      if (sender === undefined || (obstacle !== undefined && obstacle !== "room")) continue;
       const free = (orders?.[shard] ?? able).filter(
         (to) => !places.includes(to) && !holders.includes(to) && loads.hasRoom(to) && reaches(sender, to),
       );

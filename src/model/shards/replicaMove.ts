@@ -10,9 +10,11 @@ import { nextUint32, rngStream, Stream } from "../../base/rng.ts";
 import { after, between, earlier, later, type Micros, micros, millis, NEVER, seconds } from "../../base/units.ts";
 import { executeCommand } from "../cluster/applyCommand.ts";
 import { dropPartitionedMessages, memberOf } from "../cluster/applyEffects.ts";
+import { lacksController } from "../cluster/controllerFacts.ts";
 import { beginLying, flushDisk } from "../cluster/disk.ts";
 import { scheduleFaultEnd } from "../cluster/faultExpiry.ts";
 import { membershipOf } from "../cluster/membership.ts";
+import { wouldLoseQuorum } from "../cluster/rollingRestart.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { LifecycleRequest } from "../cluster/world.ts";
 import { liveLeader } from "../cluster/world.ts";
@@ -23,7 +25,7 @@ import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
 import type { MachineId, MoveEvent, ReplicaMove } from "../protocol/shards.ts";
 import { CHUNKS_AT_ONCE, ITEMS_PER_CHUNK, SMALL_CHUNK } from "../replica/snapshotTransfer.ts";
 import { disconnectionsForShard, networkForShard } from "./commandTranslation.ts";
-import { isPaused, machineOf, reaches } from "./machines.ts";
+import { isCutOffFromController, isPaused, machineOf, reaches } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
 import type { Move, ShardedState, ShardedWorld } from "./state.ts";
 
@@ -93,6 +95,11 @@ export function continueMove(sharded: ShardedWorld, move: Move): readonly Lifecy
     if (state.config.cluster.copying === "pipelined") return sendWindow(state, move);
     move.isCopied = move.left <= chunk;
     return sendChunk(state, move, Math.min(move.left, chunk));
+  }
+  // A transfer and a restart both need the controller. A transfer that cannot finish would only hold up writes.
+  if (lacksController(cluster, move.copy) || isCutOffFromController(state, move.to)) {
+    move.phase = "ready";
+    return look(state, move);
   }
   // A shard's only replica cannot transfer leadership, and has nobody to wait for.
   if (cluster.members.length > 1) {
@@ -195,7 +202,7 @@ function handOver(sharded: ShardedWorld, cluster: ClusterState, move: Move): voi
   if (memberOf(cluster, copy).status.handsOverTo !== undefined) return;
   const leads = leaderMachinesOf(sharded);
   const ranked = votersIn(cluster)
-    .filter(({ id, alive, conditions }) => id !== copy && alive && !conditions.paused)
+    .filter(({ id, alive, conditions }) => id !== copy && alive && !conditions.paused && !lacksController(cluster, id))
     .filter(({ id }) => !isDisconnected(cluster.network, copy, id) && !isDisconnected(cluster.network, id, copy))
     .map(({ id }) => {
       const machine = present(state.table[shard]?.[slotOf(id)], "a copy's machine");
@@ -215,6 +222,7 @@ function handOver(sharded: ShardedWorld, cluster: ClusterState, move: Move): voi
 function haveOthersCaughtUp(cluster: ClusterState, move: Move): boolean {
   const others = votersIn(cluster).filter(({ id }) => id !== move.copy);
   if (others.some(({ alive, conditions, status }) => !alive || conditions.paused || status.quarantined)) return false;
+  if (cluster.controller !== undefined && wouldLoseQuorum(cluster, [move.copy])) return false;
   return CATCH_UP_CHECKS[kindOfCluster(cluster.config.cluster)](cluster, move);
 }
 

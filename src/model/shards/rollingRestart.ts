@@ -5,12 +5,21 @@ import { type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, between, type Micros } from "../../base/units.ts";
 import { replacePlannedStop } from "../cluster/activeFaults.ts";
 import { executeCommand } from "../cluster/applyCommand.ts";
+import { memberOf } from "../cluster/applyEffects.ts";
+import { lacksController } from "../cluster/controllerFacts.ts";
+import { canStoreWrites } from "../cluster/disk.ts";
 import { committedMembers } from "../cluster/membership.ts";
-import { DELAY_AFTER_HANDOVER, hasCaughtUp } from "../cluster/operator.ts";
+import { DELAY_AFTER_HANDOVER, hasCaughtUp, TRANSFER_RETRY_DELAY } from "../cluster/operator.ts";
 import { reportWorldEvent } from "../cluster/reportEvents.ts";
-import { describeAbandonedRestart, describeCrashDuringRestart, wouldLoseQuorum } from "../cluster/rollingRestart.ts";
+import {
+  describeAbandonedRestart,
+  describeCrashDuringRestart,
+  mustTransferFirst,
+  wouldLoseQuorum,
+} from "../cluster/rollingRestart.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { problem } from "../cluster/valueChecks.ts";
+import { hasController } from "../protocol/clusterTraits.ts";
 import { type Command, type CommandProblem, createKillCommand } from "../protocol/commands.ts";
 import { type MachineId, machineName, ROLLING_RESTART_TIMEOUT, zoneOf } from "../protocol/shards.ts";
 import { machineOf, reaches } from "./machines.ts";
@@ -88,23 +97,36 @@ function votersOn(state: ShardedState, cluster: ClusterState, shard: number, tur
   return committedMembers(cluster).voters.filter((id) => turn.some((one) => one === state.table[shard]?.[slotOf(id)]));
 }
 
-function wouldStopShard({ state, clusters }: ShardedWorld, turn: readonly MachineId[]): boolean {
-  return clusters.some((cluster, shard) => wouldLoseQuorum(cluster, votersOn(state, cluster, shard, turn)));
+/** True if every shard can spare these machines, now or, with `mayTransfer`, after a leadership transfer. */
+function canSpare({ state, clusters }: ShardedWorld, turn: readonly MachineId[], mayTransfer: boolean): boolean {
+  return clusters.every((cluster, shard) => {
+    const stopped = votersOn(state, cluster, shard, turn);
+    return !wouldLoseQuorum(cluster, stopped) || (mayTransfer && mustTransferFirst(cluster, stopped));
+  });
+}
+
+/** A transfer to a replica that the controller cannot appoint would only hold up writes. */
+function canBeAppointed(cluster: ClusterState, id: ReplicaId): boolean {
+  const member = memberOf(cluster, id);
+  return !lacksController(cluster, id) && !member.conditions.paused && canStoreWrites(member);
 }
 
 /**
  * Transfers leadership away from the machines that restart next, preferably to machines that have already restarted.
  * Returns true if any transfer began.
  */
-function handOver(sharded: ShardedWorld, { turn, open }: RollingRestartState): boolean {
+function handOver(sharded: ShardedWorld, { plan, turn, open }: RollingRestartState): boolean {
   const { state, clusters } = sharded;
   const leads = leaderMachinesOf(sharded);
   const asked = clusters.filter((cluster, shard) => {
     const lead = leads[shard];
     if (lead === undefined || !turn.includes(lead)) return false;
+    const isRequired = plan.caughtUp && mustTransferFirst(cluster, votersOn(state, cluster, shard, turn));
+    if (!plan.handOver && !isRequired) return false;
     const able = committedMembers(cluster).voters.flatMap((replicaId) => {
       const machine = state.table[shard]?.[slotOf(replicaId)];
       if (machine === undefined || turn.includes(machine) || !reaches(state, lead, machine)) return [];
+      if (cluster.controller !== undefined && !canBeAppointed(cluster, replicaId)) return [];
       return [{ replicaId, isRestarted: !open.includes(machine) }];
     });
     const next = able.find(({ isRestarted }) => isRestarted) ?? able[0];
@@ -136,7 +158,7 @@ function abandon({ state, clusters, onIgnored }: ShardedWorld, restarts: Rolling
   endRestart(state, restarts);
   const reason =
     phase === "spares"
-      ? "stopping another machine would leave a shard without a quorum"
+      ? `stopping another machine would ${hasController(state.config.cluster) ? "stop writes to a shard" : "leave a shard without a quorum"}`
       : `${formatList(turn.map(machineName))} did not catch up`;
   const late = describeAbandonedRestart(reason, open.map(machineName));
   const told = { command: { kind: "restartAll", ...plan }, problem: late } as const;
@@ -155,14 +177,15 @@ function beginBatch(sharded: ShardedWorld, restarts: RollingRestartState): Micro
     return now;
   }
   const isBehind = plan.caughtUp && !haveCaughtUp(sharded, restarts);
-  const turn = isBehind ? undefined : turns.find((one) => !plan.caughtUp || !wouldStopShard(sharded, one));
+  const hasTimedOut = between(restarts.waitsFrom, now) >= ROLLING_RESTART_TIMEOUT;
+  const turn = isBehind ? undefined : turns.find((one) => !plan.caughtUp || canSpare(sharded, one, !hasTimedOut));
   if (turn === undefined) {
     if (!isBehind) Object.assign(restarts, { phase: "spares", turn: [] });
-    if (between(restarts.waitsFrom, now) >= ROLLING_RESTART_TIMEOUT) abandon(sharded, restarts);
+    if (hasTimedOut) abandon(sharded, restarts);
     return after(now, state.config.cluster.heartbeatInterval);
   }
   Object.assign(restarts, { phase: "handsOver", turn, open: open.filter((id) => !turn.includes(id)), targets: [] });
-  return plan.handOver && handOver(sharded, restarts) ? after(now, DELAY_AFTER_HANDOVER) : now;
+  return handOver(sharded, restarts) ? after(now, DELAY_AFTER_HANDOVER) : now;
 }
 
 /** Goes to the next phase if this one is over, and returns the time of the next step. */
@@ -170,14 +193,18 @@ function advance(sharded: ShardedWorld, restarts: RollingRestartState): Micros {
   const { plan, phase, turn } = restarts;
   const { now } = sharded.state;
   if (phase === "catchesUp" || phase === "spares") return beginBatch(sharded, restarts);
-  restarts.waitsFrom = now;
-  const isGuarded = plan.caughtUp && sharded.state.config.cluster.rollingRestart === "safe";
-  if (phase === "handsOver" && isGuarded && wouldStopShard(sharded, turn)) {
-    // Another machine failed during the handover.
+  const { cluster } = sharded.state.config;
+  const isGuarded = plan.caughtUp && (cluster.rollingRestart === "safe" || hasController(cluster));
+  if (phase === "handsOver" && isGuarded && !canSpare(sharded, turn, false)) {
+    // Another machine failed during the handover, or a required transfer failed.
     const open = restarts.isCancelled ? [] : [...turn, ...restarts.open];
     Object.assign(restarts, { phase: "spares", turn: [], open });
+    // Repeated transfers count as waiting, so that the restart can time out.
+    if (hasController(cluster)) return after(now, TRANSFER_RETRY_DELAY);
+    restarts.waitsFrom = now;
     return now;
   }
+  restarts.waitsFrom = now;
   restarts.phase = phase === "handsOver" ? "stops" : phase === "stops" ? "down" : "catchesUp";
   if (phase === "stops") return after(now, plan.lasts);
   restarts.waiting = turn.map((replicaId) =>

@@ -4,7 +4,7 @@
  */
 
 import { present } from "../../base/assert.ts";
-import { type Address, isClient } from "../../base/ids.ts";
+import { type Address, CONTROLLER, isReplica } from "../../base/ids.ts";
 import { between, NEVER, seconds } from "../../base/units.ts";
 import { membershipOf } from "../cluster/membership.ts";
 import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
@@ -16,6 +16,7 @@ import { buildControllerPart } from "../observers/controllerFrame.ts";
 import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { buildRequestsFrame } from "../observers/requestFigures.ts";
+import { hasController } from "../protocol/clusterTraits.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
 import type { DisconnectedLink, Frame, MessageFrame, ShardFrame } from "../protocol/frame.ts";
 import type { Verdict } from "../protocol/verdict.ts";
@@ -74,24 +75,28 @@ function verdictsOfAll(ofShards: readonly (readonly Verdict[])[]): readonly Verd
   return names.flatMap((name) => worstVerdict(ofShards.flat().filter((verdict) => verdict.name === name)) ?? []);
 }
 
-/** The disconnected links between all machines and clients, whether or not a shard uses them. */
+/** The disconnected links of all machines, whether or not a shard uses them. */
 function listDisconnectedLinks({
   clusters,
-  state: { network: cuts, machines },
+  state: { network: cuts, machines, config },
 }: ShardedCluster): readonly DisconnectedLink[] {
   if (cuts.groups.length === 0 && cuts.linkCuts.length === 0) return [];
   const clients = (clusters[0]?.clients ?? []).map(({ id }) => id);
-  const all: readonly Address[] = [...machines.map(({ id }) => id), ...clients];
+  const all: readonly Address[] = [
+    ...machines.map(({ id }) => id),
+    ...clients,
+    ...(hasController(config.cluster) ? [CONTROLLER] : []),
+  ];
   return all.flatMap((from) =>
     all
-      .filter((to) => from !== to && !(isClient(from) && isClient(to)) && isDisconnected(cuts, from, to))
+      .filter((to) => from !== to && (isReplica(from) || isReplica(to)) && isDisconnected(cuts, from, to))
       .map((to) => ({ from, to })),
   );
 }
 
 /**
- * The messages in flight between one shard's replicas. Client messages are not drawn in a shard's row, and queued
- * messages are drawn at their machine.
+ * The messages in flight between one shard's replicas. Client messages and pings are not drawn in a shard's row, and
+ * queued messages are drawn at their machine.
  */
 function listShardMessages(cluster: ClusterState, playbackRate: number): readonly MessageFrame[] {
   const waiting = new Set(
@@ -100,7 +105,7 @@ function listShardMessages(cluster: ClusterState, playbackRate: number): readonl
       .flatMap((one) => (one.kind === "message" && (one.arrivedAt ?? NEVER) < cluster.now ? [one.id] : [])),
   );
   return listVisibleMessages(cluster, monitorOf(cluster), playbackRate).filter(
-    ({ id, from, to }) => !isClient(from) && !isClient(to) && !waiting.has(id),
+    ({ id, from, to }) => isReplica(from) && isReplica(to) && !waiting.has(id),
   );
 }
 

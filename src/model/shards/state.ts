@@ -68,10 +68,10 @@ export interface Move {
 export interface LeaderContacts {
   /** When a leader last heard from each replica, by slot. */
   readonly heardAt: Micros[];
-  /** The leader's term at the last poll, and since when a majority has been replying to that leader. */
+  /** The leader's term at the last poll, and since when a majority or the controller has been replying to that leader. */
   term: Term | undefined;
-  majoritySince: Micros | undefined;
-  /** The voters that a leader with a majority has failed to hear. */
+  inOfficeSince: Micros | undefined;
+  /** The voters that a leader in office has failed to hear. */
   silent: readonly ReplicaId[];
 }
 
@@ -190,7 +190,7 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
       hearings: table.map((copies) => ({
         heardAt: copies.map(() => ZERO),
         term: undefined,
-        majoritySince: undefined,
+        inOfficeSince: undefined,
         silent: [],
       })),
       rebuilds: [],

@@ -138,7 +138,7 @@ function collectShardMetrics({ sharded, virtualNow }: ExportedFacts): readonly M
     single(virtualNow, kind, name, help, length);
   const strengths = sharded.shards.map(({ strength }) => strength);
   const short = strengths.filter(({ together, voters }) => together < voters);
-  const stopped = strengths.filter(({ together, needed }) => together < needed);
+  const stopped = strengths.filter(({ together, needed, isBlocked }) => together < needed || isBlocked);
   return [
     now("shards_underreplicated", "gauge", "Shards with a replica that is down, paused or isolated.", short),
     now("shards_unavailable", "gauge", "Shards with too few connected replicas to accept writes.", stopped),
