@@ -3,7 +3,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { replicaIds } from "../../src/base/ids.ts";
-import { DATABASES, translateSettings } from "../../src/data/databases/equivalentSettings.ts";
+import { DATABASES } from "../../src/data/databases/databases.ts";
+import { translateSettings } from "../../src/data/databases/equivalentSettings.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER } from "../../src/model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../src/model/protocol/effectiveConfig.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";

@@ -1,7 +1,8 @@
 // Renders the reference sections on equivalent settings in real databases.
 import { replicaIds } from "../../src/base/ids.ts";
 import { type Database, SOURCES_CHECKED_ON } from "../../src/data/databases/databaseEntry.ts";
-import { DATABASES, type EquivalentSetting, translateSettings } from "../../src/data/databases/equivalentSettings.ts";
+import { DATABASES } from "../../src/data/databases/databases.ts";
+import { type EquivalentSetting, translateSettings } from "../../src/data/databases/equivalentSettings.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER, type ReadPolicy } from "../../src/model/protocol/config.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
 import { formatTable } from "./markdownTable.ts";

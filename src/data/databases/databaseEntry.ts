@@ -1,5 +1,8 @@
 /** The format of an entry that describes a real database. An entry states only what its sources confirm. */
-import type { ReadPolicy } from "../../model/protocol/config.ts";
+import type { Micros } from "../../base/units.ts";
+import type { ClusterConfig, ReadPolicy, Rules } from "../../model/protocol/config.ts";
+import type { ControllerConfig } from "../../model/protocol/controller.ts";
+import type { LeaderlessConfig } from "../../model/protocol/leaderless.ts";
 
 /**
  * One of: the setting to type, the setting with a note (`set`), instructions that need no setting (`how`), or why there
@@ -24,7 +27,71 @@ export interface TemplatesByQuorum {
 /** The part of the database that accepts writes: one leader, any replica, or a log that all replicas read. */
 export type WriteTopology = "leader" | "anybody" | "log";
 
-/** A database, with its equivalents for the settings of a cluster. */
+/** The values of `cluster.preset`, in the sequence in which menus list them. */
+export const PRESET_NAMES = [
+  "opensearch",
+  "patroni",
+  "patroni-sync",
+  "redis-sentinel",
+  "qdrant",
+  "weaviate",
+  "cassandra",
+  "mongodb",
+  "etcd",
+] as const;
+
+export type PresetName = (typeof PRESET_NAMES)[number];
+
+/** Some of the model's settings as a scenario file has them, with durations as text. */
+type AsOptions<Config> = {
+  readonly [Key in keyof Config]?: NonNullable<Config[Key]> extends Micros ? string : Config[Key];
+};
+
+/** Options of a scenario's `cluster`. Omit W or R to keep it a majority at any replica count. */
+interface PresetCluster
+  extends AsOptions<
+    Pick<
+      ClusterConfig,
+      "writeQuorum" | "readQuorum" | "readPolicy" | "heartbeatInterval" | "refreshInterval" | "changeCounts"
+    >
+  > {
+  readonly replicas: number;
+  readonly mode: "async" | "quorum" | "sync" | "leaderless";
+  readonly leader?: string;
+  readonly electionTimeout?: [string, string];
+  readonly rules?: Partial<Rules>;
+  readonly controller?: AsOptions<ControllerConfig>;
+  readonly leaderless?: AsOptions<LeaderlessConfig>;
+}
+
+/** Scenario options that make a cluster behave like a database. */
+export interface PresetEntry {
+  readonly name: PresetName;
+  readonly title: string;
+  /** For the toolbar. Defaults to the title. */
+  readonly shortTitle?: string;
+  readonly summary: string;
+  /** Other names under which users look for the preset. */
+  readonly keywords: readonly string[];
+  /** The real system that was measured. Absent if the values come only from documentation and source code. */
+  readonly calibratedOn?: string;
+  readonly cluster: PresetCluster;
+  /** Applies only if the scenario has shards. */
+  readonly shards?: { readonly healAfter: string };
+  /** Where the values come from. */
+  readonly derivation: readonly string[];
+  /** How the simulation differs from the real database, most important first. */
+  readonly differences: readonly string[];
+}
+
+/** The settings of a cluster with a controller, with `minInSync` and `uncleanElection` as they apply in its mode. */
+export interface ControllerSettings extends ControllerConfig {
+  /** The size of the in-sync set while all replicas are healthy. */
+  readonly copies: number;
+  readonly waitsForAll: boolean;
+}
+
+/** A database, with its presets and its equivalents for the settings of a cluster. */
 export interface Database {
   readonly name: string;
   /** The version that the sources describe. */
@@ -41,7 +108,22 @@ export interface Database {
   /** How to spread replicas over regions. `{regions}` expands to their names and sizes. Absent if unverified. */
   readonly regions?: SettingTemplate;
   /** The settings of elections. Absent when unchecked. */
-  readonly elections?: SettingTemplate;
+  readonly elections?: (timings: Pick<ClusterConfig, "electionTimeout" | "heartbeatInterval">) => SettingTemplate;
+  /** How to set the replica count, which is `{copies}` here. Absent if no single setting does that. */
+  readonly replicas?: SettingTemplate;
+  /** The equivalents for a cluster with a controller. Absent if the database has none. */
+  readonly controller?: {
+    /** The database's name for its controller. */
+    readonly name: string;
+    /** Completes the sentence "Failover is decided by …". */
+    readonly decider: string;
+    readonly write: (settings: ControllerSettings) => SettingTemplate;
+    readonly failover: (settings: ControllerSettings) => SettingTemplate;
+  };
+  readonly refresh?: (interval: Micros) => SettingTemplate;
+  readonly healing?: (delay: Micros) => SettingTemplate;
+  /** The presets, or why there is none. */
+  readonly presets: readonly PresetEntry[] | { readonly none: string };
   /** Settings that guarantee less than their names suggest, worst first. */
   readonly traps: readonly string[];
   /** The pages and source files on which the entry is based. */
@@ -59,4 +141,4 @@ export const COUNTS_ALL_REGIONS: TemplatesByQuorum = {
   other: { none: "No way to count only replicas in the local region was found in its documentation." },
 };
 
-export const SOURCES_CHECKED_ON = "22 and 23 December 2026";
+export const SOURCES_CHECKED_ON = "22, 23 and 28 December 2026";

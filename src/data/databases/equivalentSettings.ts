@@ -1,17 +1,16 @@
 /** Translates a simulated cluster's settings into the equivalent settings of real databases. */
-import { electsLeader } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, Region } from "../../model/protocol/config.ts";
+import { electsLeader, hasController } from "../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, Region, RunConfig } from "../../model/protocol/config.ts";
 import {
+  allowsUncleanElection,
   effectiveReadPolicy,
+  healingTime,
+  minimumInSync,
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../model/protocol/effectiveConfig.ts";
 import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
-import type { Database, SettingTemplate, TemplatesByQuorum } from "./databaseEntry.ts";
-import { LEADER_BASED_DATABASES } from "./leaderBased.ts";
-import { LEADERLESS_DATABASES } from "./leaderless.ts";
-
-export const DATABASES: readonly Database[] = [...LEADER_BASED_DATABASES, ...LEADERLESS_DATABASES];
+import type { ControllerSettings, Database, SettingTemplate, TemplatesByQuorum } from "./databaseEntry.ts";
 
 /** The equivalent of a setting: text to type, a way to reach the same without one, or the reason why there is none. */
 export interface EquivalentSetting {
@@ -22,16 +21,20 @@ export interface EquivalentSetting {
 }
 
 /** The cluster's settings in the terms of one database. */
-export interface DatabaseSettings {
-  readonly database: Database;
+interface DatabaseSettings {
+  readonly replicas: EquivalentSetting | undefined;
   readonly write: EquivalentSetting;
   /** How to wait for the disk, for databases that by default acknowledge writes from memory. */
   readonly disk: EquivalentSetting | undefined;
   readonly read: EquivalentSetting;
   /** How to spread replicas over regions. Undefined if the cluster has no regions or no source documents it. */
   readonly regions: EquivalentSetting | undefined;
-  /** Election settings. Undefined if the cluster is leaderless or no source documents them. */
+  /** Election settings. Undefined if the cluster holds no elections or no source documents them. */
   readonly elections: EquivalentSetting | undefined;
+  /** The controller's settings. Undefined if the cluster has no controller. */
+  readonly failover: EquivalentSetting | undefined;
+  /** Undefined if the cluster has no refresh interval or the database has no setting for it. */
+  readonly refresh: EquivalentSetting | undefined;
 }
 
 /** Selects the template for a quorum of `copies`. `groups` holds the size of the cluster, or of each region. */
@@ -66,9 +69,28 @@ function fillTemplate(wording: SettingTemplate, copies: number, { regions }: Clu
   return { kind: "setting", text: set.replace(/\{(\w+)\}/g, (whole, name: string) => values[name] ?? whole), note };
 }
 
+const NO_IN_SYNC_SET: SettingTemplate = { none: "This database has no in-sync set that shrinks when a replica fails." };
+
+function controllerSettingsOf(cluster: ClusterConfig): ControllerSettings | undefined {
+  if (cluster.controller === undefined || !hasController(cluster)) return undefined;
+  const copies = replicasToAcknowledge(cluster);
+  return {
+    ...cluster.controller,
+    minInSync: minimumInSync(cluster),
+    uncleanElection: allowsUncleanElection(cluster),
+    copies,
+    waitsForAll: copies === cluster.replicaCount,
+  };
+}
+
+function selectElections({ controller, elections }: Database, cluster: ClusterConfig): SettingTemplate | undefined {
+  if (controller === undefined) return elections?.(cluster);
+  return { none: `Failover is decided by ${controller.decider}. To simulate that, start from this database’s preset.` };
+}
+
 /** The settings of `cluster` in the terms of `database`. */
 export function translateSettings(database: Database, cluster: ClusterConfig): DatabaseSettings {
-  const { replicaCount, readQuorum, regions } = cluster;
+  const { replicaCount, readQuorum, regions, refreshInterval } = cluster;
   const copies = replicasToAcknowledge(cluster);
   const policy = effectiveReadPolicy(cluster);
   const isRegional = usesRegionalQuorums(cluster);
@@ -78,12 +100,42 @@ export function translateSettings(database: Database, cluster: ClusterConfig): D
     policy === "quorum" ? selectTemplate(own?.read ?? database.read.quorum, readQuorum, groups) : database.read[policy];
   const ifAny = (wording: SettingTemplate | undefined) =>
     wording === undefined ? undefined : fillTemplate(wording, copies, cluster);
+  const controlled = controllerSettingsOf(cluster);
+  const write =
+    (controlled && database.controller?.write(controlled)) ??
+    selectTemplate(own?.write ?? database.write, copies, groups);
   return {
-    database,
-    write: fillTemplate(selectTemplate(own?.write ?? database.write, copies, groups), copies, cluster),
+    replicas: database.replicas === undefined ? undefined : fillTemplate(database.replicas, replicaCount, cluster),
+    write: fillTemplate(write, copies, cluster),
     disk: ifAny(database.disk),
     read: fillTemplate(read, readQuorum, cluster),
     regions: regions.length === 0 ? undefined : ifAny(database.regions),
-    elections: electsLeader(cluster) ? ifAny(database.elections) : undefined,
+    elections: electsLeader(cluster) ? ifAny(selectElections(database, cluster)) : undefined,
+    failover: controlled && ifAny(database.controller?.failover(controlled) ?? NO_IN_SYNC_SET),
+    refresh: refreshInterval ? ifAny(database.refresh?.(refreshInterval)) : undefined,
   };
+}
+
+export type NamedSetting = readonly [name: string, setting: EquivalentSetting];
+
+/** The rows that apply to a run, for display. */
+export function listSettings(
+  database: Database,
+  config: Pick<RunConfig, "cluster" | "shards">,
+): readonly NamedSetting[] {
+  const { cluster } = config;
+  const { replicas, write, disk, read, regions, elections, failover, refresh } = translateSettings(database, cluster);
+  const healAfter = healingTime(config);
+  const healing = healAfter === undefined ? undefined : database.healing?.(healAfter);
+  return Object.entries({
+    Replicas: replicas,
+    Write: write,
+    "On disk": disk,
+    Read: read,
+    Regions: regions,
+    Elections: elections,
+    Failover: failover,
+    Refresh: refresh,
+    Healing: healing === undefined ? undefined : fillTemplate(healing, cluster.replicaCount, cluster),
+  }).flatMap(([name, setting]): NamedSetting[] => (setting === undefined ? [] : [[name, setting]]));
 }

@@ -18,6 +18,7 @@ import { defaultVisitTime } from "../../model/protocol/searchTime.ts";
 import { clientCountOf, defaultQuorum, workloadRates } from "./defaults.ts";
 import { defaultHedgeDelay, type HedgeDelayInputs } from "./hedgeDelay.ts";
 import { type NetworkOptions, network, overrideLinkQuality } from "./networkSchema.ts";
+import { expandPreset } from "./presetOptions.ts";
 import { scenarioDataset } from "./requiredDataFile.ts";
 import { clusterCodec, type ScenarioFile, workloadCodec } from "./schema.ts";
 import { buildShardsConfig, zonesAsRegions } from "./shardsSchema.ts";
@@ -151,8 +152,9 @@ function buildWorkload(file: ScenarioFile, beside: Omit<HedgeDelayInputs, "clien
   };
 }
 
-/** The configuration of the run in `file`, with another `seed` if given. A vector file must already be loaded. */
-export function buildRunConfig(file: ScenarioFile, seed: number = file.seed ?? 1): RunConfig {
+/** The configuration of a scenario's run, with another `seed` if given. A vector file must already be loaded. */
+export function buildRunConfig(written: ScenarioFile, seed: number = written.seed ?? 1): RunConfig {
+  const file = expandPreset(written);
   const clocks = file.clocks === "sinceZero" ? { clocks: file.clocks } : {};
   const faults = file.faults === "together" ? { faults: file.faults } : {};
   const reach = file.reach === "narrow" ? { reach: file.reach } : {};

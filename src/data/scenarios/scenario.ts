@@ -17,6 +17,7 @@ import { scenarioEndTime } from "./defaults.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
 import { applyEraDefaults, type DefaultsEra, eraOfFile } from "./legacyDefaults.ts";
 import { validateLessonButtons } from "./lessonButtons.ts";
+import { expandPreset, formatExpandedProblem, warnAboutPreset } from "./presetOptions.ts";
 import { puzzleFromFile } from "./puzzleFile.ts";
 import { describeMissingDataFile, findMissingDataFile } from "./requiredDataFile.ts";
 import { decodeRequirements } from "./requirements.ts";
@@ -91,8 +92,8 @@ export function checkScenario(file: unknown, era?: DefaultsEra): ScenarioResult<
 
 /** Checks a scenario file whose options and types are already known to be correct. */
 export function checkScenarioSemantics(file: ScenarioFile, era?: DefaultsEra): ScenarioResult<ScenarioFile> {
-  const problem = crossValidateScenario(file);
-  if (problem !== undefined) return failed(formatScenarioProblem(problem));
+  const problem = crossValidateScenario(expandPreset(file));
+  if (problem !== undefined) return failed(formatExpandedProblem(file, problem));
   return { ok: true, value: applyEraDefaults(file, era ?? eraOfFile(file)) };
 }
 
@@ -137,7 +138,7 @@ export function compileScenario(file: ScenarioFile, choices: ScenarioOverrides =
       `until: must be later than view.at (${serializeDuration(view.at)}), when the puzzle waits for the player's moves.`,
     );
   }
-  const warnings = scenarioWarnings(file, { config, commands, until, goesOn });
+  const warnings = [...warnAboutPreset(file), ...scenarioWarnings(file, { config, commands, until, goesOn })];
   const run = { title, about, config, commands, expect, require, until, events, view };
   return { ok: true, value: { ...run, lesson, scenes, puzzle, warnings } };
 }

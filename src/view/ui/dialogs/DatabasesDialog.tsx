@@ -1,15 +1,15 @@
 import { Check, Copy, TriangleAlert } from "lucide-react";
 import { Fragment, useId, useState } from "react";
-import type { WriteTopology } from "../../../data/databases/databaseEntry.ts";
-import {
-  DATABASES,
-  type DatabaseSettings,
-  type EquivalentSetting,
-  translateSettings,
-} from "../../../data/databases/equivalentSettings.ts";
+import type { Database, WriteTopology } from "../../../data/databases/databaseEntry.ts";
+import { DATABASES } from "../../../data/databases/databases.ts";
+import { type EquivalentSetting, listSettings, type NamedSetting } from "../../../data/databases/equivalentSettings.ts";
+import { type Preset, presetLabel } from "../../../data/databases/presets.ts";
+import { findMatchingPreset } from "../../../data/scenarios/presetConfig.ts";
+import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../model/protocol/config.ts";
 import {
   effectiveReadPolicy,
+  minimumInSync,
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../../model/protocol/effectiveConfig.ts";
@@ -35,34 +35,37 @@ function describeSettings(cluster: ClusterConfig): string {
   const reads = policy === "quorum" ? `quorum, R = ${readQuorum}` : READ_POLICY_LABELS[policy];
   const copies = plural(replicaCount, "replica");
   const region = usesRegionalQuorums(cluster) ? " Only replicas in the local region count." : "";
-  return `In ${mode} mode, a write waits for ${replicasToAcknowledge(cluster)} of ${copies}. Read policy: ${reads}.${region}`;
+  const needed = replicasToAcknowledge(cluster);
+  const least = minimumInSync(cluster);
+  const waits = hasController(cluster)
+    ? `the in-sync set: ${needed} of ${copies}${least < needed ? `, or as few as ${least} after failures` : ""}`
+    : `${needed} of ${copies}`;
+  return `In ${mode} mode, a write waits for ${waits}. Read policy: ${reads}.${region}`;
 }
 
-type NamedLine = readonly [name: string, line: EquivalentSetting];
+interface DatabaseSettings {
+  readonly database: Database;
+  readonly rows: readonly NamedSetting[];
+}
 
-function namedLines({ write, disk, read, regions, elections }: DatabaseSettings): readonly NamedLine[] {
-  return [
-    ["Write", write],
-    ...(disk === undefined ? [] : [["On disk", disk] as const]),
-    ["Read", read],
-    ...(regions === undefined ? [] : [["Regions", regions] as const]),
-    ...(elections === undefined ? [] : [["Elections", elections] as const]),
-  ];
+function describePreset(preset: Preset): string {
+  return `These are the settings of the preset “${preset.title}”. ${presetLabel(preset)}. The simulation differs from the real database:`;
 }
 
 function formatSetting({ kind, text }: EquivalentSetting): string {
-  return kind === "none" ? `No equivalent. ${text}` : text;
+  return kind === "none" && !text.startsWith("No equivalent") ? `No equivalent. ${text}` : text;
 }
 
-function plainText(settings: string, all: readonly DatabaseSettings[]): string {
+function plainText(settings: string, all: readonly DatabaseSettings[], preset: Preset | undefined): string {
   const parts = all.map((lines) => {
     const { name, version, traps } = lines.database;
     // Each note has its own line, so that a setting can be copied without it.
-    const rows = namedLines(lines).flatMap(([row, line]) => [`${row}: ${formatSetting(line)}`, line.note]);
+    const rows = lines.rows.flatMap(([row, line]) => [`${row}: ${formatSetting(line)}`, line.note]);
     const careful = traps.map((trap) => `Caution: ${trap}`);
     return [`${name} (${version})`, ...rows.filter((text) => text !== ""), ...careful].join("\n");
   });
-  return [settings, ...parts].join("\n\n");
+  const limits = preset === undefined ? [] : [[describePreset(preset), ...preset.differences].join("\n- ")];
+  return [settings, ...limits, ...parts].join("\n\n");
 }
 
 /** Keeps each flag on one line with its value, because a break after its hyphens would look like a space. */
@@ -81,14 +84,14 @@ function SettingCode({ text }: { readonly text: string }) {
 
 function DatabaseEntry({ lines }: { readonly lines: DatabaseSettings }) {
   const id = useId();
-  const { name, version, traps, sources } = lines.database;
+  const { name, version, traps, sources, presets } = lines.database;
   return (
     <section className="part rows gap-1 one-column" aria-labelledby={id}>
       <h4 className="bold" id={id}>
         {name}
       </h4>
       <dl className="pairs rows gap-1">
-        {namedLines(lines).map(([row, line]) => (
+        {lines.rows.map(([row, line]) => (
           <Fragment key={row}>
             <dt className="quiet">{row}</dt>
             <dd className="breaks">
@@ -106,6 +109,7 @@ function DatabaseEntry({ lines }: { readonly lines: DatabaseSettings }) {
           ))}
         </ul>
       </div>
+      {"none" in presets ? <p className="note">{presets.none}</p> : null}
       <details className="note">
         <summary>
           Version {version}, sources<span className="only-read"> for {name}</span>
@@ -152,17 +156,32 @@ function CopyAll({ text }: { readonly text: string }) {
 
 /** Shows the equivalents of the current settings in real databases, and their common pitfalls. */
 export default function DatabasesDialog() {
-  const cluster = useView((state) => state.config?.cluster);
-  if (cluster === undefined) return null;
-  const all = DATABASES.map((database) => translateSettings(database, cluster));
+  const config = useView((state) => state.config);
+  if (config === undefined) return null;
+  const { cluster } = config;
+  const preset = findMatchingPreset(config);
+  const translate = (database: Database) => ({ database, rows: listSettings(database, config) });
+  const all = DATABASES.map(translate);
   const settings = describeSettings(cluster);
   return (
     <DialogFrame title="Equivalent database settings" description={settings} wide>
-      <CopyAll text={plainText(settings, all)} />
+      <CopyAll text={plainText(settings, all, preset)} />
+      {preset === undefined ? null : (
+        <section className="rows gap-3 one-column" aria-label="This cluster">
+          <h3 className="large">This cluster</h3>
+          <p>{describePreset(preset)}</p>
+          <ul className="points" aria-label="Differences">
+            {preset.differences.map((difference) => (
+              <li key={difference}>{difference}</li>
+            ))}
+          </ul>
+          <DatabaseEntry lines={translate(preset.database)} />
+        </section>
+      )}
       {mayDegrade(cluster) ? (
         <p className="note">
-          This cluster stops waiting for a replica that does not respond. Elasticsearch does that automatically. The
-          settings shown for the other databases wait for every replica.
+          This cluster stops waiting for a replica that does not respond. OpenSearch, Qdrant and Patroni do that only
+          after their controller has agreed. The settings shown here wait for every replica.
         </p>
       ) : null}
       {groups.map(([whoWrites, title]) => (
@@ -172,7 +191,7 @@ export default function DatabasesDialog() {
             {whoWrites === WHO_WRITES[kindOfCluster(cluster)] ? " (like this cluster)" : ""}
           </h3>
           {all
-            .filter(({ database }) => database.whoWrites === whoWrites)
+            .filter(({ database }) => database.whoWrites === whoWrites && database !== preset?.database)
             .map((lines) => (
               <DatabaseEntry key={lines.database.name} lines={lines} />
             ))}

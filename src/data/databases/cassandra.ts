@@ -1,0 +1,71 @@
+import { type Database, NO_DOCUMENTED_EQUIVALENT, type TemplatesByQuorum, toSourceList } from "./databaseEntry.ts";
+
+const CASSANDRA_LEVELS: TemplatesByQuorum = {
+  one: "CONSISTENCY ONE",
+  two: "CONSISTENCY TWO",
+  three: "CONSISTENCY THREE",
+  majority: "CONSISTENCY QUORUM",
+  all: "CONSISTENCY ALL",
+  other: { none: "The levels are one, two, three, a majority and all." },
+};
+
+const CASSANDRA_REGION_LEVELS: TemplatesByQuorum = {
+  one: "CONSISTENCY LOCAL_ONE",
+  majority: "CONSISTENCY LOCAL_QUORUM",
+  other: { none: "The levels for the local region are one replica and a majority." },
+};
+
+export const CASSANDRA: Database = {
+  name: "Cassandra",
+  version: "5.0 and later",
+  whoWrites: "anybody",
+  write: CASSANDRA_LEVELS,
+  disk: {
+    set: "commitlog_sync: batch",
+    note: "In cassandra.yaml. The default, periodic, acknowledges a write up to ten seconds before it is on disk.",
+  },
+  read: {
+    any: "CONSISTENCY ONE",
+    session: NO_DOCUMENTED_EQUIVALENT,
+    bounded: NO_DOCUMENTED_EQUIVALENT,
+    leader: NO_DOCUMENTED_EQUIVALENT,
+    linearizable: { none: "Vector search rejects the level SERIAL." },
+    quorum: CASSANDRA_LEVELS,
+  },
+  ownRegion: { write: CASSANDRA_REGION_LEVELS, read: CASSANDRA_REGION_LEVELS },
+  regions: "{'class': 'NetworkTopologyStrategy', {regions}}",
+  traps: [
+    "A vector search at a level above one replica is downgraded to ONE or LOCAL_ONE with a warning, so W + R > N does not apply to it.",
+    "CONSISTENCY is a cqlsh command. In a driver, set the level on the statement.",
+  ],
+  presets: [
+    {
+      name: "cassandra",
+      title: "Cassandra",
+      summary: "Three replicas without a leader. Writes wait for two, and hinted handoff repairs the third.",
+      keywords: ["Apache Cassandra"],
+      cluster: {
+        replicas: 3,
+        mode: "leaderless",
+        readQuorum: 1,
+        leaderless: { hintedHandoff: true, antiEntropy: false, readRepair: "blocking", tombstoneGrace: "240h" },
+      },
+      derivation: [
+        "Writes use the level QUORUM, which is a common choice but not the default. R is 1 because vector searches run at ONE.",
+        "Hints, blocking read repair and a gc_grace_seconds of ten days are the defaults.",
+      ],
+      differences: [
+        "An operator schedules real anti-entropy repairs. The preset runs none.",
+        "Real reads by id can use a stronger level than searches. Here, one R applies to both.",
+        "Real writes are acknowledged up to 10 s before they are on disk.",
+      ],
+    },
+  ],
+  sources: toSourceList({
+    "Dynamo, tunable consistency": "https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html",
+    "cassandra.yaml": "https://github.com/apache/cassandra/blob/trunk/conf/cassandra.yaml",
+    "SelectStatement.java":
+      "https://github.com/apache/cassandra/blob/trunk/src/java/org/apache/cassandra/cql3/statements/SelectStatement.java",
+    Hints: "https://cassandra.apache.org/doc/latest/operating/hints.html",
+  }),
+};

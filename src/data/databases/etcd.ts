@@ -1,0 +1,71 @@
+import { toMillis } from "../../base/units.ts";
+import { type Database, type SettingTemplate, toSourceList } from "./databaseEntry.ts";
+
+const ETCD_DEFAULT_IS_STRONGER: SettingTemplate = {
+  how: "Nothing to set: the default is linearizable, which is stronger.",
+};
+
+export const ETCD: Database = {
+  name: "etcd",
+  version: "3.5 and later",
+  whoWrites: "leader",
+  write: {
+    majority: { how: "Nothing to set: a write waits until a majority has it on disk." },
+    other: { none: "A write always waits until a majority has it on disk." },
+  },
+  read: {
+    any: { set: "--consistency=s", note: "For etcdctl get. The member answers from its local data." },
+    session: ETCD_DEFAULT_IS_STRONGER,
+    bounded: ETCD_DEFAULT_IS_STRONGER,
+    leader: ETCD_DEFAULT_IS_STRONGER,
+    linearizable: { set: "--consistency=l", note: "For etcdctl get. It is the default." },
+    quorum: { other: { none: "One member answers each read." } },
+  },
+  ownRegion: { write: { other: { none: "A write always waits until a majority of all members has it on disk." } } },
+  elections: ({ heartbeatInterval, electionTimeout }) => {
+    const heartbeat = Math.ceil(toMillis(heartbeatInterval));
+    const timeout = Math.max(5 * heartbeat, Math.round(toMillis(electionTimeout.min)) + heartbeat);
+    return {
+      set: `--heartbeat-interval ${heartbeat} --election-timeout ${timeout}`,
+      note: 'These are the closest values of H and T, where T must be at least 5H. In a scenario: "heartbeatInterval": H, "electionTimeout": [T - H, 2T - H], with the rules preVote and checkQuorum on.',
+    };
+  },
+  traps: [
+    "etcd is a key-value store and has no vector search. It is listed because its elections and writes work like the simulator’s.",
+    "A write that returns “request timed out” may still take effect.",
+    "A member that restarts with an empty disk exits. Remove it, then add it as a new member.",
+  ],
+  presets: [
+    {
+      name: "etcd",
+      title: "etcd",
+      summary: "Three replicas run Raft. Writes wait for a majority, and reads are linearizable.",
+      keywords: ["Raft"],
+      calibratedOn: "etcd 3.4.23",
+      cluster: {
+        replicas: 3,
+        mode: "quorum",
+        leader: "r1",
+        heartbeatInterval: "100ms",
+        electionTimeout: ["900ms", "1900ms"],
+        rules: { preVote: true, checkQuorum: true },
+        readPolicy: "linearizable",
+        changeCounts: "committed",
+      },
+      derivation: [
+        "The defaults are a heartbeat every 100 ms, an election timeout of 1,000 ms, pre-vote and linearizable reads.",
+        "etcd counts a random timeout of one to two times that value in whole heartbeats, which gives 900 to 1,900 ms.",
+      ],
+      differences: [
+        "The real etcd has no vector search.",
+        "Real elections split the vote more often, so the slowest real failovers take longer.",
+      ],
+    },
+  ],
+  sources: toSourceList({
+    "Time parameters": "https://etcd.io/docs/v3.5/tuning/",
+    "Configuration options": "https://etcd.io/docs/v3.5/op-guide/configuration/",
+    "API guarantees": "https://etcd.io/docs/v3.5/learning/api_guarantees/",
+    "Runtime reconfiguration": "https://etcd.io/docs/latest/op-guide/runtime-configuration/",
+  }),
+};

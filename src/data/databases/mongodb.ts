@@ -1,0 +1,87 @@
+import { toMillis } from "../../base/units.ts";
+import { type Database, toSourceList } from "./databaseEntry.ts";
+
+export const MONGODB: Database = {
+  name: "MongoDB",
+  version: "8.0 and later",
+  whoWrites: "leader",
+  write: {
+    one: "{ w: 1, j: true }",
+    majority: '{ w: "majority", j: true }',
+    other: "{ w: {copies}, j: true }",
+  },
+  read: {
+    any: 'readPreference: "nearest"',
+    session: {
+      none: 'Vector search accepts only the read concern "local". For ordinary reads, use a causally consistent session with readConcern: { level: "majority" } and writeConcern: { w: "majority" }.',
+    },
+    bounded: { how: "Read from secondaries with maxStalenessSeconds, which must be at least 90." },
+    leader: 'readPreference: "primary"',
+    linearizable: {
+      none: 'Vector search accepts only the read concern "local". To read a single document by its _id, use readConcern: { level: "linearizable" }.',
+    },
+    quorum: { other: { none: "One member answers each read." } },
+  },
+  ownRegion: {
+    write: {
+      one: "{ w: 1, j: true }",
+      other: {
+        set: "conf = rs.conf(); conf.settings.getLastErrorModes = { ownRegion: { own: {copies} } }; rs.reconfig(conf)",
+        note: 'First tag only the members in the primary’s region with “own”, each with a different value, because MongoDB counts distinct values. Then write with { w: "ownRegion", j: true }.',
+      },
+    },
+  },
+  regions: {
+    how: "Tag each member with its region. A read preference can select by that tag; a write concern on it counts regions, not members.",
+  },
+  elections: ({ electionTimeout }) => ({
+    set: `settings.electionTimeoutMillis: ${Math.round(toMillis(electionTimeout.min))}`,
+    note: "In the replica set’s configuration.",
+  }),
+  traps: [
+    "A separate process updates the vector index, so no write concern waits until a write is searchable.",
+    "Without j: true, a numeric w counts members that have the write only in memory.",
+  ],
+  presets: [
+    {
+      name: "mongodb",
+      title: "MongoDB",
+      summary: "Three replicas elect a leader, which answers all reads. Writes wait for a majority.",
+      keywords: ["Mongo", "Atlas", "replica set"],
+      cluster: {
+        replicas: 3,
+        mode: "quorum",
+        leader: "r1",
+        heartbeatInterval: "2s",
+        electionTimeout: ["10s", "11.5s"],
+        rules: { preVote: true, checkQuorum: true },
+        readPolicy: "leader",
+        refreshInterval: "1s",
+      },
+      derivation: [
+        'Writes use w: "majority", and reads use the read preference "primary".',
+        "The timings are the defaults of heartbeatIntervalMillis and electionTimeoutMillis, with a random offset of up to 15%.",
+        "refreshInterval is an assumption. No figure was found in the documentation.",
+      ],
+      differences: [
+        "The real vector index can lag without limit, and no read concern waits for it.",
+        "The simulation uses Raft. MongoDB’s member priorities and arbiters are not simulated.",
+        "An isolated leader steps down after 10 to 20 s, whereas MongoDB’s takes about 10 s.",
+      ],
+    },
+  ],
+  sources: toSourceList({
+    "Write concern": "https://www.mongodb.com/docs/manual/reference/write-concern/",
+    "Read preference": "https://www.mongodb.com/docs/manual/core/read-preference/",
+    maxStalenessSeconds: "https://www.mongodb.com/docs/manual/core/read-preference-staleness/",
+    "Causal consistency and concerns":
+      "https://www.mongodb.com/docs/manual/core/causal-consistency-read-write-concerns/",
+    'Read concern "linearizable"': "https://www.mongodb.com/docs/manual/reference/read-concern-linearizable/",
+    "Read concerns of searches, lite_parsed_search.h":
+      "https://github.com/mongodb/mongo/blob/master/src/mongo/db/pipeline/search/lite_parsed_search.h",
+    "Tag sets": "https://www.mongodb.com/docs/manual/tutorial/configure-replica-set-tag-sets/",
+    "How search indexes are maintained":
+      "https://mongodb-developer.github.io/search-play-workshop/docs/Intro_to_Atlas_Search/system",
+    "Replica set elections": "https://www.mongodb.com/docs/manual/core/replica-set-elections/",
+  }),
+};

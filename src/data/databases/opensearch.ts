@@ -1,0 +1,116 @@
+import { toMillis } from "../../base/units.ts";
+import {
+  COUNTS_ALL_REGIONS,
+  type ControllerSettings,
+  type Database,
+  NO_DOCUMENTED_EQUIVALENT,
+  type SettingTemplate,
+  toSourceList,
+} from "./databaseEntry.ts";
+
+const WAITS_FOR_ALL: SettingTemplate = { none: "A write always waits for every in-sync replica." };
+
+const DEFAULT_RETRY_COUNT = 3;
+
+/** A node is removed after `retry_count` checks, each of which takes an interval and a timeout. */
+function translateFailover({
+  pingInterval,
+  failoverAfter,
+  lease,
+  uncleanElection,
+}: ControllerSettings): SettingTemplate {
+  const interval = Math.round(toMillis(pingInterval));
+  const retries = failoverAfter > DEFAULT_RETRY_COUNT * pingInterval ? DEFAULT_RETRY_COUNT : 1;
+  const timeout = Math.max(1, Math.round(toMillis(failoverAfter) / retries) - interval);
+  return {
+    set: `cluster.fault_detection.follower_check: { interval: ${interval}ms, timeout: ${timeout}ms, retry_count: ${retries} }`,
+    note: [
+      "A closed connection is noticed at once. The documentation warns against changing the defaults of 1 s, 10 s and 3.",
+      ...(lease === undefined ? [] : ["There is no lease."]),
+      ...(uncleanElection ? ["An unclean election needs an operator’s allocate_stale_primary command."] : []),
+    ].join(" "),
+  };
+}
+
+export const OPENSEARCH: Database = {
+  name: "OpenSearch and Elasticsearch",
+  version: "3 of OpenSearch and 9 of Elasticsearch",
+  whoWrites: "leader",
+  write: {
+    one: WAITS_FOR_ALL,
+    all: "wait_for_active_shards=all",
+    other: "wait_for_active_shards={copies}",
+  },
+  read: {
+    any: { how: "Nothing to set: one replica of each shard answers." },
+    session: { set: "refresh=wait_for", note: "Set this on the write, which then returns once it is searchable." },
+    bounded: NO_DOCUMENTED_EQUIVALENT,
+    leader: { set: "preference=_primary", note: "Only OpenSearch documents this value." },
+    linearizable: NO_DOCUMENTED_EQUIVALENT,
+    quorum: { other: { none: "One replica of each shard answers." } },
+  },
+  ownRegion: { write: COUNTS_ALL_REGIONS },
+  regions: {
+    set: "cluster.routing.allocation.awareness.attributes: region",
+    note: "Use this only for nearby regions: even a few milliseconds between machines slow a cluster down.",
+  },
+  replicas: "index.number_of_replicas: {others}",
+  controller: {
+    name: "cluster manager",
+    decider: "the cluster manager",
+    write: ({ waitsForAll, minInSync }) => (waitsForAll ? `wait_for_active_shards=${minInSync}` : WAITS_FOR_ALL),
+    failover: translateFailover,
+  },
+  refresh: (interval) => `index.refresh_interval: ${Math.ceil(toMillis(interval))}ms`,
+  healing: (delay) => `index.unassigned.node_left.delayed_timeout: ${Math.ceil(toMillis(delay))}ms`,
+  traps: [
+    "A write is not searchable until the next refresh, whatever W is. By default an index is refreshed every second, but only if it was searched in the last 30 seconds.",
+    "wait_for_active_shards does not speed up writes, which always wait for every in-sync replica. It only sets how many replicas must be active beforehand. Replicas can still fail afterwards, so check _shards in the response.",
+    "With OpenSearch’s segment replication, refresh=wait_for guarantees only that the primary shows the write.",
+  ],
+  presets: [
+    {
+      name: "opensearch",
+      title: "OpenSearch",
+      summary:
+        "Two replicas and a cluster manager. Writes wait for every in-sync replica, and are searchable within a second.",
+      keywords: ["Elasticsearch", "Elastic"],
+      calibratedOn: "OpenSearch 3.5.0",
+      cluster: {
+        replicas: 2,
+        mode: "sync",
+        controller: { pingInterval: "1s", failoverAfter: "33s", detectsDisconnect: true, maxLag: "940s" },
+        refreshInterval: "1s",
+      },
+      shards: { healAfter: "60s" },
+      derivation: [
+        "The timings are the defaults of follower_check: three checks of 10 s each, 1 s apart. A closed connection bypasses them.",
+        "maxLag is fitted to one measurement, in which Linux gave up on a silent connection (tcp_retries2 = 15).",
+        "refreshInterval and healAfter are the defaults of refresh_interval and node_left.delayed_timeout.",
+      ],
+      differences: [
+        "A killed replica stops real writes for up to 3 s, but simulated writes for only a few round trips.",
+        "Real replicas can show writes that are not yet acknowledged, and a coordinating node retries writes after a failover.",
+        "With refresh=wait_for, the write waits for the refresh. Under the session read policy, the search waits instead.",
+        "Writes continue while the cluster manager is down, as measured on OpenSearch. Elasticsearch blocks them by default.",
+      ],
+    },
+  ],
+  sources: toSourceList({
+    "Create a document, active shards": "https://www.elastic.co/docs/api/doc/elasticsearch/operation/operation-create",
+    "The refresh parameter": "https://www.elastic.co/docs/reference/elasticsearch/rest-apis/refresh-parameter",
+    "Reading and writing documents":
+      "https://www.elastic.co/docs/deploy-manage/distributed-architecture/reading-and-writing-documents",
+    "Shard allocation awareness":
+      "https://www.elastic.co/docs/deploy-manage/distributed-architecture/shard-allocation-relocation-recovery/shard-allocation-awareness",
+    "Resilience in larger clusters":
+      "https://www.elastic.co/guide/en/elasticsearch/reference/current/high-availability-cluster-design-large-clusters.html",
+    "OpenSearch, index document": "https://docs.opensearch.org/latest/api-reference/document-apis/index-document/",
+    "OpenSearch, search shard routing":
+      "https://docs.opensearch.org/latest/search-plugins/searching-data/search-shard-routing/",
+    "OpenSearch, segment replication":
+      "https://docs.opensearch.org/latest/tuning-your-cluster/availability-and-recovery/segment-replication/index/",
+    "OpenSearch, fault detection settings":
+      "https://docs.opensearch.org/latest/tuning-your-cluster/discovery-cluster-formation/settings",
+  }),
+};

@@ -1,0 +1,129 @@
+import { toSeconds } from "../../base/units.ts";
+import {
+  type ControllerSettings,
+  type Database,
+  NO_DOCUMENTED_EQUIVALENT,
+  type SettingTemplate,
+  toSourceList,
+} from "./databaseEntry.ts";
+
+function translateWrites({ copies, minInSync }: ControllerSettings): SettingTemplate {
+  const where = "In Patroni’s dynamic configuration. Patroni manages synchronous_standby_names itself.";
+  if (copies === 1) return { set: "synchronous_mode: false", note: where };
+  return {
+    set: `{ synchronous_mode: true, synchronous_node_count: {others}, synchronous_mode_strict: ${minInSync > 1} }`,
+    note: minInSync > 2 ? `${where} Strict mode requires only two replicas in sync, not ${minInSync}.` : where,
+  };
+}
+
+function translateFailover({ failoverAfter, pingInterval, lease }: ControllerSettings): SettingTemplate {
+  if (lease === undefined) return { none: "Patroni’s leader always holds a lease, and this cluster has none." };
+  const ttl = Math.round(toSeconds(failoverAfter));
+  const loop = Math.round(toSeconds(pingInterval));
+  const retry = Math.round(toSeconds(lease)) - loop;
+  const meaning = "The lease corresponds to loop_wait plus retry_timeout.";
+  if (ttl < 20 || loop < 1 || retry < 3 || loop + 2 * retry > ttl) {
+    return {
+      none: `Patroni needs ttl ≥ 20 s, loop_wait ≥ 1 s, retry_timeout ≥ 3 s and loop_wait + 2 × retry_timeout ≤ ttl. ${meaning}`,
+    };
+  }
+  return {
+    set: `{ ttl: ${ttl}, loop_wait: ${loop}, retry_timeout: ${retry} }`,
+    note: `In Patroni’s dynamic configuration. ${meaning}`,
+  };
+}
+
+const PATRONI = {
+  shortTitle: "Patroni",
+  keywords: ["pgvector", "PostgreSQL", "Postgres"],
+  calibratedOn: "PostgreSQL 15.18 with Patroni 3.0.2",
+  cluster: {
+    replicas: 2,
+    controller: {
+      pingInterval: "10s",
+      failoverAfter: "30s",
+      detectsDisconnect: true,
+      maxLag: "65s",
+      maxFailoverLag: 150,
+      lease: "20s",
+    },
+  },
+  derivation: [
+    "pingInterval is loop_wait, failoverAfter is ttl, and the lease is loop_wait plus retry_timeout, all at their defaults.",
+    "maxLag is fitted to measurements: wal_sender_timeout (60 s) plus half a loop.",
+    "maxFailoverLag is an estimate of how many rows with 1,536 dimensions fit into a maximum_lag_on_failover of 1 MiB.",
+  ],
+  differences: [
+    "The simulated lease always stops the old leader in time. Real Patroni needs a watchdog for that.",
+    "A crash kills Patroni too. If only PostgreSQL dies, Patroni restarts it in place, without a failover.",
+    "Patroni’s failsafe_mode, which keeps accepting writes while etcd is down, is not simulated.",
+  ],
+};
+
+export const POSTGRESQL: Database = {
+  name: "PostgreSQL with pgvector",
+  version: "18 and 19",
+  whoWrites: "leader",
+  write: { one: "synchronous_standby_names = ''", other: "synchronous_standby_names = 'ANY {others} (*)'" },
+  read: {
+    any: { how: "Connect to the primary or to any standby." },
+    session: {
+      set: "WAIT FOR LSN '0/0306EE20';",
+      note: "Run this on the standby before the search (version 19 and later). To get the position, run this on the primary after the commit: SELECT pg_current_wal_insert_lsn();",
+    },
+    bounded: NO_DOCUMENTED_EQUIVALENT,
+    leader: { how: "Connect to the primary." },
+    linearizable: NO_DOCUMENTED_EQUIVALENT,
+    quorum: { other: { none: "One replica answers each query." } },
+  },
+  ownRegion: {
+    write: {
+      one: "synchronous_standby_names = ''",
+      other: {
+        how: "List only standbys in the primary’s region in synchronous_standby_names. A standby’s name is the application_name in its primary_conninfo.",
+      },
+    },
+  },
+  controller: { name: "etcd", decider: "a tool such as Patroni", write: translateWrites, failover: translateFailover },
+  traps: [
+    "A commit waits indefinitely while fewer standbys respond than synchronous_standby_names requires. A cancelled commit succeeds with a warning, although only the primary has it.",
+    "A commit keeps waiting after its client disconnects. Its rows stay invisible until enough standbys respond, or until the primary restarts, which makes them visible on the primary alone.",
+    "A synchronous commit waits until the standbys have it on disk, not until searches there can find it. To wait for that too, set synchronous_commit = remote_apply.",
+  ],
+  presets: [
+    {
+      ...PATRONI,
+      name: "patroni",
+      title: "PostgreSQL with Patroni",
+      summary: "Two replicas with asynchronous replication. The leader holds a lease in etcd.",
+      cluster: { mode: "async", ...PATRONI.cluster },
+      differences: [
+        ...PATRONI.differences,
+        "Patroni limits a new leader’s lag in bytes, so it can lose more writes if they are small.",
+      ],
+    },
+    {
+      ...PATRONI,
+      name: "patroni-sync",
+      title: "PostgreSQL with Patroni, synchronous",
+      summary: "Two replicas. Writes wait for one follower while it is healthy, and the leader holds a lease in etcd.",
+      cluster: { mode: "quorum", writeQuorum: 2, ...PATRONI.cluster },
+      derivation: [
+        "W = 2 is synchronous_mode with one synchronous standby. For synchronous_mode_strict, set minInSync to 2.",
+        ...PATRONI.derivation,
+      ],
+      differences: [
+        "Killing the follower stops real writes for 4 to 9 s, until Patroni’s next loop. Simulated writes continue at once.",
+        ...PATRONI.differences,
+      ],
+    },
+  ],
+  sources: toSourceList({
+    "Replication settings": "https://www.postgresql.org/docs/18/runtime-config-replication.html",
+    synchronous_commit: "https://www.postgresql.org/docs/18/runtime-config-wal.html",
+    WAIT: "https://www.postgresql.org/docs/19/sql-wait.html",
+    "syncrep.c": "https://github.com/postgres/postgres/blob/master/src/backend/replication/syncrep.c",
+    "pgvector, questions on replication": "https://github.com/pgvector/pgvector#frequently-asked-questions",
+    "Patroni, dynamic configuration": "https://github.com/patroni/patroni/blob/master/docs/dynamic_configuration.rst",
+  }),
+};

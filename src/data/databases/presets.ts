@@ -1,0 +1,39 @@
+/** The presets of all databases, for menus and for `cluster.preset`. */
+import { present } from "../../base/assert.ts";
+import { type Database, PRESET_NAMES, type PresetEntry, type PresetName } from "./databaseEntry.ts";
+import { DATABASES } from "./databases.ts";
+
+export type { PresetName };
+
+export interface Preset extends PresetEntry {
+  readonly shortTitle: string;
+  /** The database's name for its controller, such as "cluster manager". */
+  readonly controllerName: string | undefined;
+  readonly database: Database;
+}
+
+export const PRESETS: readonly Preset[] = DATABASES.flatMap((database) =>
+  "none" in database.presets
+    ? []
+    : database.presets.map((entry) => ({
+        shortTitle: entry.title,
+        ...entry,
+        controllerName: database.controller?.name,
+        database,
+      })),
+).sort((a, b) => PRESET_NAMES.indexOf(a.name) - PRESET_NAMES.indexOf(b.name));
+
+export const DATABASES_WITHOUT_PRESET: readonly { readonly title: string; readonly reason: string }[] =
+  DATABASES.flatMap(({ name, presets }) => ("none" in presets ? [{ title: name, reason: presets.none }] : []));
+
+export function presetNamed(name: PresetName): Preset {
+  return present(
+    PRESETS.find((preset) => preset.name === name),
+    `preset ${name}`,
+  );
+}
+
+/** Says how far a preset can be trusted. */
+export function presetLabel({ calibratedOn }: Preset): string {
+  return calibratedOn === undefined ? "Taken from documentation" : `Calibrated on ${calibratedOn}`;
+}

@@ -1,0 +1,93 @@
+import {
+  COUNTS_ALL_REGIONS,
+  type Database,
+  NO_DOCUMENTED_EQUIVALENT,
+  type SettingTemplate,
+  toSourceList,
+} from "./databaseEntry.ts";
+
+const WAITS_FOR_ALL: SettingTemplate = { none: "A write always waits for every active replica." };
+
+export const QDRANT: Database = {
+  name: "Qdrant",
+  version: "1.0 and later",
+  whoWrites: "anybody",
+  write: {
+    one: WAITS_FOR_ALL,
+    other: {
+      set: "write_consistency_factor: {copies}",
+      note: "The write fails if it reaches fewer replicas.",
+    },
+  },
+  disk: {
+    none: "By default a write is acknowledged up to 5 s before it is on disk, however many replicas it waits for.",
+  },
+  read: {
+    any: "consistency=1",
+    session: {
+      set: "wait=true",
+      note: "Set this on the write, which then returns once every active replica has applied it. The default is false.",
+    },
+    bounded: NO_DOCUMENTED_EQUIVALENT,
+    leader: NO_DOCUMENTED_EQUIVALENT,
+    linearizable: NO_DOCUMENTED_EQUIVALENT,
+    quorum: { other: "consistency={copies}" },
+  },
+  ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
+  replicas: "replication_factor: {copies}",
+  controller: {
+    name: "consensus",
+    decider: "the cluster’s consensus on which replicas are active",
+    write: ({ waitsForAll, minInSync }) =>
+      waitsForAll
+        ? {
+            set: `write_consistency_factor: ${minInSync}`,
+            note: "Send each write with wait=true. The write fails if it reaches fewer replicas.",
+          }
+        : WAITS_FOR_ALL,
+    failover: () => ({
+      set: "ordering=medium",
+      note: "Set this on each write, which then goes through one active replica. A replica is deactivated when a write to it fails, so the controller’s timings have no equivalent.",
+    }),
+  },
+  traps: [
+    "write_consistency_factor does not speed up writes, which always wait for every active replica. It only sets how many must succeed.",
+    "Concurrent writes to the same point can leave replicas inconsistent. With ordering=strong, writes go through one leader; the default is weak.",
+    "With consistency set to a number, quorum or all, a search returns only what every queried replica found. consistency=majority queries all replicas and keeps what most of them have.",
+    "A write that fails because it reached too few replicas stays on those that accepted it.",
+  ],
+  presets: [
+    {
+      name: "qdrant",
+      title: "Qdrant (ordering=medium)",
+      summary:
+        "Two replicas. Writes go through a leader and wait for every in-sync replica, which is not Qdrant’s default ordering.",
+      keywords: [],
+      cluster: {
+        replicas: 2,
+        mode: "sync",
+        controller: { pingInterval: "1s", failoverAfter: "9s", detectsDisconnect: true },
+      },
+      derivation: [
+        "failoverAfter is an estimate from the source code: three attempts, each of which waits 1 s and then 2 s for a health check.",
+        "minInSync corresponds to write_consistency_factor, and both default to 1. Lost replicas are not rebuilt.",
+      ],
+      differences: [
+        "Only ordering=medium with wait=true is approximated. The default, weak, has no leader and lets replicas diverge, and strong never fails over.",
+        "Qdrant’s consensus runs on the data machines. The preset assumes at least three, so that it survives the loss of one.",
+        "Qdrant notices a failure only when a write fails, and a recovered leader takes the leadership back.",
+        "Real writes are acknowledged up to 5 s before they are on disk.",
+      ],
+    },
+  ],
+  sources: toSourceList({
+    "Consistency guarantees": "https://qdrant.tech/documentation/scaling/consistency-guarantees/",
+    "config.yaml": "https://github.com/qdrant/qdrant/blob/master/config/config.yaml",
+    "Write-ahead log, segment.rs": "https://github.com/qdrant/qdrant/blob/master/lib/wal/src/segment.rs",
+    "update.rs": "https://github.com/qdrant/qdrant/blob/master/lib/collection/src/shards/replica_set/update.rs",
+    "execute_read_operation.rs":
+      "https://github.com/qdrant/qdrant/blob/master/lib/collection/src/shards/replica_set/execute_read_operation.rs",
+    "transport_channel_pool.rs":
+      "https://github.com/qdrant/qdrant/blob/master/lib/api/src/grpc/transport_channel_pool.rs",
+  }),
+};

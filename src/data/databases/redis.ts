@@ -1,0 +1,79 @@
+import { toMillis } from "../../base/units.ts";
+import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
+
+export const REDIS: Database = {
+  name: "Redis",
+  version: "7.2 and later",
+  whoWrites: "leader",
+  write: { other: "WAITAOF 1 {others} 5000" },
+  disk: {
+    set: "CONFIG SET appendonly yes",
+    note: "Run this on the master and each replica, and add it to redis.conf. The files are synced once a second, so WAITAOF takes about a second. With appendfsync always, it takes one disk sync.",
+  },
+  read: {
+    any: {
+      set: "READONLY",
+      note: "In Redis Cluster, send this on the connection to a replica. Outside a cluster the command is an error, and replicas serve reads without it.",
+    },
+    session: NO_DOCUMENTED_EQUIVALENT,
+    bounded: NO_DOCUMENTED_EQUIVALENT,
+    leader: {
+      how: "Connect to the master. In Redis Cluster, replicas redirect clients there. Otherwise they serve reads themselves, which may be stale.",
+    },
+    linearizable: NO_DOCUMENTED_EQUIVALENT,
+    quorum: { other: { none: "One replica answers each command." } },
+  },
+  ownRegion: { write: { ...COUNTS_ALL_REGIONS, one: "WAITAOF 1 0 5000" } },
+  controller: {
+    name: "Sentinel",
+    decider: "Sentinel",
+    write: ({ copies }) =>
+      copies === 1
+        ? "WAITAOF 1 0 5000"
+        : {
+            none: "Redis has no in-sync set. WAITAOF waits for replicas, but Sentinel can promote one that lacks the write.",
+          },
+    failover: ({ failoverAfter, lease }) => ({
+      set: `sentinel down-after-milliseconds mymaster ${Math.ceil(toMillis(failoverAfter))}`,
+      note: `In sentinel.conf. Every failover is an unclean election.${lease === undefined ? "" : " There is no lease, but min-replicas-to-write has a similar effect."}`,
+    }),
+  },
+  traps: [
+    "WAITAOF also returns when its timeout (in ms) expires, so check the two counts that it returns. A failover can lose the write even if enough replicas have it.",
+    "WAITAOF waits only for writes on its own connection. A connection pool may send it on a different one, where it does not wait for your write.",
+    "The older WAIT command counts replicas that have the write only in memory.",
+    "Sentinel demotes an isolated master about ten seconds after it reconnects, and discards the writes that only it accepted. With min-replicas-to-write 1 and min-replicas-max-lag 1, the master rejects writes about two seconds into the partition.",
+  ],
+  presets: [
+    {
+      name: "redis-sentinel",
+      title: "Redis with Sentinel",
+      shortTitle: "Redis",
+      summary: "Three replicas with asynchronous replication. Sentinel replaces a leader that is silent for 30 s.",
+      keywords: ["Redis", "Sentinel"],
+      calibratedOn: "Redis 8.8.0, for lost writes only",
+      cluster: {
+        replicas: 3,
+        mode: "async",
+        controller: { pingInterval: "1s", failoverAfter: "30s", demoteAfter: "10s" },
+      },
+      derivation: [
+        "Sentinel pings once a second, and down-after-milliseconds defaults to 30 s.",
+        "demoteAfter is fitted to measurements. Sentinel’s source code waits at least 8 s before it demotes a returning master.",
+      ],
+      differences: [
+        "One controller stands for all Sentinels, so they cannot disagree.",
+        "Simulated replicas store every write on disk. A real leader that restarts empty can erase its followers.",
+        "A lease only approximates min-replicas-to-write, and quorum mode is safer than WAIT.",
+      ],
+    },
+  ],
+  sources: toSourceList({
+    WAITAOF: "https://redis.io/docs/latest/commands/waitaof/",
+    WAIT: "https://redis.io/docs/latest/commands/wait/",
+    Persistence: "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/",
+    READONLY: "https://redis.io/docs/latest/commands/readonly/",
+    Replication: "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/",
+    "sentinel.c": "https://github.com/redis/redis/blob/unstable/src/sentinel.c",
+  }),
+};

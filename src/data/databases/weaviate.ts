@@ -1,0 +1,76 @@
+import {
+  COUNTS_ALL_REGIONS,
+  type Database,
+  NO_DOCUMENTED_EQUIVALENT,
+  type TemplatesByQuorum,
+  toSourceList,
+} from "./databaseEntry.ts";
+
+const WEAVIATE_WRITES: TemplatesByQuorum = {
+  one: "consistency_level=ONE",
+  majority: "consistency_level=QUORUM",
+  all: "consistency_level=ALL",
+  other: { none: "The levels are one replica, a majority and all." },
+};
+
+/** Consistency levels for searches, as arguments of a GraphQL query. */
+const WEAVIATE_READS: TemplatesByQuorum = {
+  one: "consistencyLevel: ONE",
+  majority: "consistencyLevel: QUORUM",
+  all: "consistencyLevel: ALL",
+  other: { none: "The levels are one replica, a majority and all." },
+};
+
+export const WEAVIATE: Database = {
+  name: "Weaviate",
+  version: "1.28 and later",
+  whoWrites: "anybody",
+  write: WEAVIATE_WRITES,
+  disk: {
+    none: "By default a write is acknowledged up to a minute before it is on disk, at every level.",
+  },
+  read: {
+    any: "consistencyLevel: ONE",
+    session: NO_DOCUMENTED_EQUIVALENT,
+    bounded: NO_DOCUMENTED_EQUIVALENT,
+    leader: NO_DOCUMENTED_EQUIVALENT,
+    linearizable: NO_DOCUMENTED_EQUIVALENT,
+    quorum: WEAVIATE_READS,
+  },
+  ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
+  replicas: "replicationConfig: { factor: {copies} }",
+  traps: [
+    "The read level does not apply to the vector index: one replica picks the hits, even at ALL. The level only decides which version of each hit is fetched.",
+    "With the deletionStrategy NoAutomatedResolution a deleted object may come back. TimeBasedResolution keeps it deleted unless an update is newer; DeleteOnConflict always does.",
+  ],
+  presets: [
+    {
+      name: "weaviate",
+      title: "Weaviate",
+      summary: "Three replicas without a leader. Writes wait for two, and anti-entropy repairs the third.",
+      keywords: [],
+      cluster: {
+        replicas: 3,
+        mode: "leaderless",
+        readQuorum: 1,
+        leaderless: { hintedHandoff: false, antiEntropyInterval: "30s" },
+      },
+      derivation: [
+        "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search.",
+        "Anti-entropy is Weaviate’s async replication, which runs every 30 s and is on by default from version 1.38.",
+      ],
+      differences: [
+        "Real reads by id can use a stronger level than searches. Here, one R applies to both.",
+        "Weaviate also compares replicas when a node returns, so it can repair them sooner.",
+        "Real writes are acknowledged up to a minute before they are on disk.",
+      ],
+    },
+  ],
+  sources: toSourceList({
+    Consistency: "https://docs.weaviate.io/weaviate/concepts/replication-architecture/consistency",
+    "GraphQL, consistency levels": "https://docs.weaviate.io/weaviate/api/graphql/get#consistency-levels",
+    "Write-ahead log, commitlogger.go":
+      "https://github.com/weaviate/weaviate/blob/main/adapters/repos/db/lsmkv/commitlogger.go",
+    "Async replication": "https://docs.weaviate.io/deploy/configuration/async-rep",
+  }),
+};

@@ -1,0 +1,94 @@
+/** Applies presets to a run's configuration, and recognises them there. A run does not store its preset's name. */
+
+import { CONTROLLER, replicaIds } from "../../base/ids.ts";
+import { ZERO } from "../../base/units.ts";
+import { electsLeader, hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
+import {
+  allowsUncleanElection,
+  effectiveReadPolicy,
+  electionTimeoutOf,
+  leaderlessConfigOf,
+  replicasToAcknowledge,
+  waitsForR,
+} from "../../model/protocol/effectiveConfig.ts";
+import { supports } from "../../model/protocol/features.ts";
+import { withoutOverloadOptions } from "../../model/protocol/overload.ts";
+import { type ShardsConfig, spreadOverZones } from "../../model/protocol/shards.ts";
+import { PRESETS, type Preset } from "../databases/presets.ts";
+import { buildRunConfig } from "./buildConfig.ts";
+import { parseDuration } from "./duration.ts";
+import { clusterCodec, SCENARIO_FORMAT, SCENARIO_VERSION } from "./schema.ts";
+
+function buildPresetCluster({ name }: Preset, replicas?: number): ClusterConfig {
+  return buildRunConfig({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, cluster: { preset: name, replicas } })
+    .cluster;
+}
+
+/** Makes room for the preset's replicas, and replaces the healing delay. */
+function adaptShards({ healAfter, ...shards }: ShardsConfig, preset: Preset): ShardsConfig {
+  const { replicas } = preset.cluster;
+  const { count, room, zones } = shards;
+  const machines = Math.max(shards.machines, replicas);
+  return {
+    ...shards,
+    machines,
+    ...(zones && machines > shards.machines && { zones: spreadOverZones(replicaIds(machines), zones.length) }),
+    ...(room && { room: Math.max(room, Math.ceil((count * replicas) / machines)) }),
+    ...(preset.shards && { healAfter: parseDuration(preset.shards.healAfter) }),
+  };
+}
+
+/**
+ * The configuration for a new run with the preset's replica count and replication settings. The data, workload,
+ * hardware and network stay, except for settings that name a replica or a controller which may no longer exist.
+ */
+export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
+  const fresh = buildPresetCluster(preset);
+  const { processingCost, scanTime, visitTime, diskSync, queueTimeout, queueOrder, searchIndex, regions } =
+    config.cluster;
+  const keepsReplicas = fresh.replicaCount === config.cluster.replicaCount;
+  const cluster: ClusterConfig = {
+    ...fresh,
+    processingCost,
+    scanTime,
+    visitTime,
+    diskSync,
+    ...(queueTimeout !== undefined && { queueTimeout }),
+    ...(queueOrder && { queueOrder }),
+    ...(searchIndex && { searchIndex: keepsReplicas ? searchIndex : { ...searchIndex, replicas: "all" } }),
+    regions: keepsReplicas ? regions : [],
+  };
+  const shards = config.shards && adaptShards(config.shards, preset);
+  const keepsLinks = shards === undefined ? keepsReplicas : shards.machines === config.shards?.machines;
+  const overrides = config.network.overrides.filter(
+    ({ from, to }) => keepsLinks && (hasController(cluster) || (from !== CONTROLLER && to !== CONTROLLER)),
+  );
+  const applied = { ...config, cluster, network: { ...config.network, overrides }, ...(shards && { shards }) };
+  return supports("overload", applied) ? applied : withoutOverloadOptions(applied);
+}
+
+/** The replication settings that are in effect, as comparable text. */
+function fingerprint(cluster: ClusterConfig): string {
+  const { mode, rules, controller, heartbeatInterval, readQuorum, refreshInterval = ZERO } = cluster;
+  return JSON.stringify(
+    clusterCodec.write({
+      mode,
+      rules,
+      refreshInterval,
+      writeQuorum: replicasToAcknowledge(cluster),
+      readQuorum: waitsForR(cluster) ? readQuorum : undefined,
+      readPolicy: effectiveReadPolicy(cluster),
+      electionTimeout: electionTimeoutOf(cluster),
+      heartbeatInterval: electsLeader(cluster) ? heartbeatInterval : undefined,
+      controller: controller && { ...controller, uncleanElection: allowsUncleanElection(cluster) },
+      leaderless: hasLeader(cluster) ? undefined : leaderlessConfigOf(cluster),
+    }),
+  );
+}
+
+/** The preset whose replication settings the cluster has, at any replica count. */
+export function findMatchingPreset({ cluster }: Pick<RunConfig, "cluster">): Preset | undefined {
+  const own = fingerprint(cluster);
+  return PRESETS.find((preset) => fingerprint(buildPresetCluster(preset, cluster.replicaCount)) === own);
+}

@@ -1,0 +1,70 @@
+/**
+ * Expands `cluster.preset` into ordinary options. A checked file stays as its author wrote it, so that `--set` can
+ * replace the preset, and so that warnings name only the author's own options.
+ */
+import { protocolOf } from "../../model/protocol/clusterTraits.ts";
+import { type Preset, presetNamed } from "../databases/presets.ts";
+import { formatScenarioProblem, type JsonPath, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
+import type { ScenarioFile } from "./schema.ts";
+import { shapeOfScenario } from "./unsupportedFeatures.ts";
+
+type ClusterFile = NonNullable<ScenarioFile["cluster"]>;
+
+/** An option that a program sets to `undefined` counts as omitted. */
+function override<Options extends object>(base: Options, given: Options | undefined): Options {
+  return { ...base, ...Object.fromEntries(Object.entries(given ?? {}).filter(([, value]) => value !== undefined)) };
+}
+
+/** True if the given options select another protocol, in which the preset's options would be invalid or misleading. */
+function changesProtocol(preset: Preset, given: ClusterFile): boolean {
+  const protocol = (cluster: ClusterFile) => protocolOf(shapeOfScenario({ cluster }).cluster);
+  return protocol(override<ClusterFile>(preset.cluster, given)) !== protocol(preset.cluster);
+}
+
+function mergeCluster({ cluster }: Preset, given: ClusterFile): ClusterFile {
+  const { writeQuorum, controller, leaderless, rules }: ClusterFile = cluster;
+  const { replicas = cluster.replicas } = given;
+  return {
+    ...override<ClusterFile>(cluster, given),
+    ...(writeQuorum && { writeQuorum: given.writeQuorum ?? Math.min(writeQuorum, replicas) }),
+    ...(controller && { controller: override(controller, given.controller) }),
+    ...(leaderless && { leaderless: override(leaderless, given.leaderless) }),
+    ...(rules && { rules: override(rules, given.rules) }),
+  };
+}
+
+/** The same scenario without `cluster.preset`. */
+export function expandPreset(file: ScenarioFile): ScenarioFile {
+  const { preset: name, ...given } = file.cluster ?? {};
+  if (name === undefined) return file;
+  const preset = presetNamed(name);
+  if (changesProtocol(preset, given)) {
+    return { ...file, cluster: override<ClusterFile>({ replicas: preset.cluster.replicas }, given) };
+  }
+  const cluster = mergeCluster(preset, given);
+  // A shard that loses its only replica has nothing to rebuild it from.
+  if (file.shards === undefined || cluster.replicas === 1) return { ...file, cluster };
+  return { ...file, cluster, shards: override<typeof file.shards>(preset.shards ?? {}, file.shards) };
+}
+
+export function warnAboutPreset({ cluster }: ScenarioFile): readonly string[] {
+  if (cluster?.preset === undefined) return [];
+  const preset = presetNamed(cluster.preset);
+  if (!changesProtocol(preset, cluster)) return [];
+  const option = changesProtocol(preset, { mode: cluster.mode }) ? "mode" : "controller";
+  const message = `supplies only the replica count, because "${option}" selects a protocol that ${preset.title} does not use. Remove "${option}" or "preset".`;
+  return [formatScenarioProblem(problemAt(["cluster", "preset"], message))];
+}
+
+function hasOption(file: ScenarioFile, path: JsonPath): boolean {
+  const step = (value: unknown, key: PropertyKey): unknown =>
+    typeof value === "object" && value !== null ? Reflect.get(value, key) : undefined;
+  return path.reduce(step, file) !== undefined;
+}
+
+/** Formats a problem of the expanded file. If the author did not write the option, says where it comes from. */
+export function formatExpandedProblem(file: ScenarioFile, problem: ScenarioProblem): string {
+  const text = formatScenarioProblem(problem);
+  if (hasOption(file, problem.path) || !hasOption(expandPreset(file), problem.path)) return text;
+  return `${text.replace(/\.$/, "")}. The preset "${file.cluster?.preset}" sets this option, and you can override it.`;
+}
