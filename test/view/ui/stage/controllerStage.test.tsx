@@ -1,8 +1,11 @@
 // Tests the controller's box, menus, countdowns and legend entries on the stage.
+
 import { act, screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { CONTROLLER, term } from "../../../../src/base/ids.ts";
 import { millis, seconds, ZERO } from "../../../../src/base/units.ts";
+import { presetNamed } from "../../../../src/data/databases/presets.ts";
+import { applyPreset } from "../../../../src/data/scenarios/presetConfig.ts";
 import { type ControllerFrame, DEFAULT_CONTROLLER } from "../../../../src/model/protocol/controller.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
 import { initialMembers } from "../../../../src/model/protocol/membership.ts";
@@ -42,6 +45,14 @@ describe("the controller on the stage", () => {
     for (const line of ["leader r1, term 1", "in sync: r1, r2", "declared down: r3"])
       expect(within(box).getByText(line)).toBeInTheDocument();
     expect(figure(/^replica r3, follower.*outside the in-sync set/)).toBeInTheDocument();
+  });
+
+  it("has the database's name for it while the settings match a preset", async () => {
+    const config = applyPreset(aConfig(3), presetNamed("redis-sentinel"));
+    const { emit } = await renderStage({ frame: { ...withController(), config } });
+    expect(await screen.findByText(/: Sentinel$/)).toBeInTheDocument();
+    await emit(withController());
+    expect(figure(/^controller/)).not.toHaveTextContent("Sentinel");
   });
 
   it.each([
