@@ -3,6 +3,7 @@
 import { formatList } from "../base/formatText.ts";
 import { nameOf, type ReplicaId, slotOf } from "../base/ids.ts";
 import { toSeconds } from "../base/units.ts";
+import { readControllerFacts } from "../model/cluster/controllerFacts.ts";
 import {
   committedMembers,
   groupRequestsByAction,
@@ -94,6 +95,21 @@ function suggestRemedy(
   return `${cause} Restart or reconnect ${away.length === 1 ? "it" : "them"}, or increase "until".`;
 }
 
+/** What keeps the controller from recording a change; undefined if nothing does, or if there is no controller. */
+function explainControllerWait(state: ClusterState, { needed, availableVoters }: QuorumStatus): string | undefined {
+  const facts = readControllerFacts(state);
+  if (facts === undefined) return undefined;
+  if (state.controller?.status === "down") return 'The controller is down. Start it with "restartController".';
+  if (state.controller?.status === "paused") return 'The controller is paused. Resume it with "resumeController".';
+  const able = listRunningReplicas(state).filter((id) => facts.eligible.includes(id));
+  if (facts.eligible.length === 0) return 'No replica is in sync. Choose a leader with "promote".';
+  if (able.length === 0) return 'No in-sync replica is running. Bring one back, or choose a leader with "promote".';
+  if (!able.some((id) => facts.connected.includes(id)))
+    return "No replica that may lead can reach the controller. Reconnect one.";
+  if (availableVoters >= needed) return undefined;
+  return `Too few replicas are connected for an in-sync set of ${needed}. Restart or reconnect a replica.`;
+}
+
 /** The warning for a shard that has no majority because the replica that healing made a voter has failed. */
 function describeStalledHealing(quorum: QuorumStatus, { copy, from, to }: Rebuild): string | undefined {
   const { voters, needed, availableVoters, reachable } = quorum;
@@ -112,7 +128,11 @@ function describeStalledHealing(quorum: QuorumStatus, { copy, from, to }: Rebuil
 export function listEarlierStalls({ state, clusters }: ShardedWorld, stalled: number): readonly string[] {
   const ongoing = state.healing.rebuilds.filter((rebuild) => {
     const cluster = clusters[rebuild.shard];
-    return cluster !== undefined && describeStalledHealing(measureQuorum(cluster), rebuild) !== undefined;
+    return (
+      cluster !== undefined &&
+      cluster.controller === undefined &&
+      describeStalledHealing(measureQuorum(cluster), rebuild) !== undefined
+    );
   });
   const earlier = stalled - ongoing.length;
   if (earlier <= 0) return [];
@@ -125,17 +145,22 @@ export function listEarlierStalls({ state, clusters }: ShardedWorld, stalled: nu
 export function listPendingChanges(state: ClusterState, rebuild: Rebuild | undefined): readonly string[] {
   if (state.group === undefined) return [];
   const quorum = measureQuorum(state);
-  const stalled = rebuild && describeStalledHealing(quorum, rebuild);
+  const hasController = state.controller !== undefined;
+  const stalled = rebuild === undefined || hasController ? undefined : describeStalledHealing(quorum, rebuild);
   if (stalled !== undefined) return [stalled];
-  const numbers = formatQuorum(quorum.voters.length, quorum.needed, quorum.availableVoters);
+  const numbers = hasController
+    ? ""
+    : ` (${formatQuorum(quorum.voters.length, quorum.needed, quorum.availableVoters)})`;
   const purpose =
     rebuild === undefined ? "" : ` (healing from ${machineName(rebuild.from)} to ${machineName(rebuild.to)})`;
   return groupRequestsByAction(state.group.orders).map((orders, position) => {
     const [first] = orders;
     const isQueued = position > 0 && (first?.kind === "restarts" || state.config.cluster.rules.oneChangeAtATime);
-    const remedy = isQueued ? "It was queued behind an earlier action." : suggestRemedy(quorum, orders);
+    const remedy = isQueued
+      ? "It was queued behind an earlier action."
+      : (explainControllerWait(state, quorum) ?? suggestRemedy(quorum, orders));
     if (first?.kind !== "restarts") {
-      return `${describeChange(orders)}${purpose} was still pending at the end of the run (${numbers}). ${remedy}`;
+      return `${describeChange(orders)}${purpose} was still pending at the end of the run${numbers}. ${remedy}`;
     }
     const remaining = allMembersOf(committedMembers(state)).filter((id) => !first.stopped.includes(id));
     const blocked = first.isBlocked ? ` ${describeBlockedRestart(state, quorum)}` : "";
@@ -144,9 +169,10 @@ export function listPendingChanges(state: ClusterState, rebuild: Rebuild | undef
 }
 
 function describeBlockedRestart(
-  { config: { cluster } }: ClusterState,
+  { config: { cluster }, controller }: ClusterState,
   { voters, availableVoters }: QuorumStatus,
 ): string {
+  if (controller !== undefined) return "Stopping another replica could stop writes.";
   const numbers = formatQuorum(voters.length, countRequiredReplicas(cluster, voters.length), availableVoters);
   return `Stopping another replica would leave no quorum${usesRegionalQuorums(cluster) ? " in any region" : ""} (${numbers}).`;
 }

@@ -31,7 +31,7 @@ export interface TraceLine {
   /** Number of the event, from 1. */
   readonly sequence: number;
   readonly kind: string;
-  /** The replica or client that the event belongs to. */
+  /** The replica, client or controller that the event belongs to. */
   readonly replica?: string;
   /** The event's payload when `kind` is `fact`. Its fields depend on its own `kind`. */
   readonly fact?: { readonly kind: string; readonly [key: string]: unknown };

@@ -75,6 +75,7 @@ function createClusterTracer(line: (at: Micros, kind: string, fields: object) =>
     replica: (id, { at, timer }, flight) =>
       processed(at, id, flight, timer === undefined ? "operator" : `${timer}Timer`),
     client: (id, record, flight) => processed(record.at, id, flight, record.input.kind, retryFields(record)),
+    controllerReceived: (flight) => write(flight.deliverAt, "deliver", flight.to, flightFields(flight)),
     sent: (flight) => write(flight.sentAt, "send", flight.from, flightFields(flight)),
     lost: (flight) => write(flight.lostAt, "drop", undefined, flightFields(flight)),
     fact: (event) => write(event.at, "fact", subject(event), { fact: event.fact }),

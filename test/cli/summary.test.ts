@@ -236,3 +236,21 @@ describe("formatting", () => {
     expect(wrapAtSpaces("a b unbreakable c", 3)).toEqual(["a b", "unbreakable", "c"]);
   });
 });
+
+it("describes a controller without votes or majorities", async () => {
+  const scenario = {
+    cluster: { replicas: 2, mode: "async", controller: {} },
+    actions: [
+      { at: "1s", do: "crash", replica: "r1" },
+      { at: "2s", do: "addReplica" },
+      { at: "3500ms", do: "crashController" },
+    ],
+  };
+  const { text } = await summarize(scenario);
+  expect(text).toContain("2 replicas with a controller");
+  expect(text).toContain("1 leader change.");
+  expect(text).toContain("1 unclean election. At most one replica was in sync for 4");
+  expect(text).toContain("The final in-sync set is r2. The controller is down at the end.");
+  expect(text).not.toMatch(/vote|majorit|first election/i);
+  expect((await summarize(scenario, 2)).text).toContain("Unclean elections 1 1 1");
+});

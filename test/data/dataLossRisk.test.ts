@@ -4,6 +4,7 @@ import { dataLossRisk } from "../../src/data/dataLossRisk.ts";
 import { noWithdrawals, whyNotGuaranteed } from "../../src/model/checkers/guarantees.ts";
 import { comparedSettingsOf } from "../../src/model/protocol/comparison.ts";
 import { DEFAULT_CLUSTER, DEFAULT_NETWORK } from "../../src/model/protocol/config.ts";
+import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller.ts";
 
 it("reports a risk from leader failure exactly when durability is not guaranteed", () => {
   for (const mode of ["asynchronous", "quorum", "synchronous"] as const) {
@@ -18,4 +19,21 @@ it("reports a risk from leader failure exactly when durability is not guaranteed
       }
     }
   }
+});
+
+it.each([
+  ["asynchronous", undefined, "leader"],
+  ["asynchronous", false, "disk"],
+  ["quorum", undefined, undefined],
+  ["synchronous", undefined, undefined],
+  ["synchronous", true, "leader"],
+] as const)("with a controller, mode %s and uncleanElection %s has the risk %s", (mode, uncleanElection, risk) => {
+  const cluster = {
+    ...DEFAULT_CLUSTER,
+    replicaCount: 5,
+    writeQuorum: 2,
+    mode,
+    controller: { ...DEFAULT_CONTROLLER, uncleanElection },
+  };
+  expect(dataLossRisk(comparedSettingsOf(cluster), cluster)).toBe(risk);
 });

@@ -174,10 +174,11 @@ describe("the lesson reference", () => {
 
 describe("the report reference", () => {
   const page = readRepositoryFile("docs/reference/report.md");
-  // A sharded cluster and a membership change add the optional fields.
+  // A sharded cluster, a controller and a membership change add the optional fields.
   const base = { format: "replicascope-scenario", version: 1, until: "1s" } as const;
   const fields = [
     run({ ...base, shards: { count: 2, machines: 3 } }),
+    run({ ...base, cluster: { controller: {} } }),
     run({ ...base, actions: [{ at: "500ms", do: "addReplica" }] }),
   ].flatMap(({ report }) => listReportGroups(report, "report"));
 

@@ -37,6 +37,8 @@ export function runComparisonTrial(scenario: ScenarioRun): Trial {
     read: answers?.read ?? null,
     busiest: machines === undefined ? null : Math.max(...Object.values(machines).map(({ busy }) => busy)),
     unavailableWorstShard: report.unavailableSecondsWorstShard ?? null,
+    uncleanElections: report.controller?.uncleanElections ?? null,
+    oneInSync: report.controller?.oneInSyncSeconds ?? null,
   };
   return {
     acknowledged,
@@ -182,6 +184,12 @@ export function summariseComparison(trials: readonly Trial[]) {
           goodput: meanOrZero(collectMetric(trials, "goodput")),
         }),
     ...(collectMetric(trials, "discarded").length === 0 ? {} : { writesDiscarded: sum("discarded") }),
+    ...(collectMetric(trials, "oneInSync").length === 0
+      ? {}
+      : {
+          uncleanElections: sum("uncleanElections"),
+          oneInSyncSeconds: meanOrZero(collectMetric(trials, "oneInSync")),
+        }),
     ...summariseClients(trials),
   };
 }

@@ -11,7 +11,7 @@ import { invalidFlagError } from "../flags.ts";
 /** A scenario option and one value to try. */
 export interface SweptSetting {
   readonly key: string;
-  /** Undefined removes the option from the scenario. */
+  /** Null or undefined removes the option from the scenario. */
   readonly value: unknown;
 }
 
@@ -145,8 +145,10 @@ function setAtPath(value: unknown, path: readonly string[], leaf: unknown, depth
   const entries = typeof value === "object" && value !== null ? Object.entries(value) : [];
   if (isPosition && entries.length === 0) throw listPositionError(path, depth, 0);
   const inner = entries.find(([name]) => name === key)?.[1];
+  if (leaf === null && value === undefined) return undefined;
   const overridden = otherSpellingAt(path.slice(0, depth + 1));
   const kept = entries.filter(([name]) => name !== overridden);
+  if (leaf === null && depth === path.length - 1) return Object.fromEntries(kept.filter(([name]) => name !== key));
   return Object.fromEntries([...kept, [key, setAtPath(inner, path, leaf, depth + 1)]]);
 }
 

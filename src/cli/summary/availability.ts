@@ -50,12 +50,19 @@ export function describeAvailability(report: Report): readonly string[] {
     : [...lines, `${countOfNoun(partial, "answer")} lacked the results of at least one shard.`];
 }
 
-function describeStoppedShards({ exposure }: Report): readonly string[] {
+function describeStoppedShards({ exposure, controller }: Report): readonly string[] {
   if (exposure === undefined) return [];
   const { stoppedShardNames, stoppedAtEnd } = exposure;
   const recovered = stoppedShardNames.filter((name) => !stoppedAtEnd.includes(name));
   const describe = (names: readonly string[], outcome: string): readonly string[] =>
     names.length === 0 ? [] : [`${listWithNoun("Shard", names)} ${outcome}.`];
+  // With a controller, a shard can also stop while all its replicas are up.
+  if (controller !== undefined) {
+    return [
+      ...describe(stoppedAtEnd, "STOPPED accepting writes and had not recovered by the end"),
+      ...describe(recovered, "stopped accepting writes temporarily, and then recovered"),
+    ];
+  }
   return [
     ...describe(stoppedAtEnd, "STOPPED and had not recovered by the end: too few replicas were left to accept writes"),
     ...describe(recovered, "stopped temporarily, with too few replicas to accept writes, and then recovered"),

@@ -3,7 +3,7 @@
 import { formatList } from "../../base/formatText.ts";
 import type { ActionFile } from "../../data/scenarios/actionSchema.ts";
 import { parseDuration } from "../../data/scenarios/duration.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { FoundScenario } from "../findScenario.ts";
 import { abbreviateText } from "../histories/abbreviate.ts";
@@ -22,7 +22,8 @@ function describeCluster({ cluster, shards }: RunConfig): string {
       ? replicas
       : `${countOfNoun(shards.count, "shard")} of ${replicas} on ${countOfNoun(shards.machines, "machine")}${zones}`;
   if (!hasLeader(cluster)) return `${size}, leaderless (W=${writeQuorum}, R=${readQuorum})`;
-  return `${size}, ${mode === "quorum" ? `write quorum ${writeQuorum}` : mode}, read policy "${cluster.readPolicy}"`;
+  const controller = hasController(cluster) ? " with a controller" : "";
+  return `${size}${controller}, ${mode === "quorum" ? `write quorum ${writeQuorum}` : mode}, read policy "${cluster.readPolicy}"`;
 }
 
 function describeWorkload({ workload }: RunConfig): string {

@@ -23,7 +23,7 @@ function namesWhere<Value>(all: Readonly<Record<string, Value>>, test: (value: V
   return Object.entries(all).flatMap(([name, value]) => (test(value) ? name : []));
 }
 
-function describeEnd({ machines, replicas, members }: Report): string {
+function describeEnd({ machines, replicas, members, controller }: Report): string {
   const down =
     machines === undefined
       ? namesWhere(replicas, ({ alive, membership }) => !alive && membership !== "left")
@@ -32,7 +32,9 @@ function describeEnd({ machines, replicas, members }: Report): string {
     down.length === 0
       ? `All ${machines === undefined ? "replicas" : "machines"} are up.`
       : `${listAtMost(down)} ${down.length === 1 ? "is" : "are"} down.`;
-  return members === undefined ? state : `${state} Voters: ${listAtMost(members.voters)}.`;
+  return members === undefined
+    ? state
+    : `${state} ${controller === undefined ? "Voters" : "Members"}: ${listAtMost(members.voters)}.`;
 }
 
 function leadersIn({ replicas }: Report): readonly string[] {
@@ -58,6 +60,24 @@ function describeFailovers(report: Report): readonly string[] {
   const { twoLeadersSeconds: overlap } = report;
   const split = overlap === 0 ? "" : ` More than one replica acted as leader for ${seconds(overlap)}.`;
   return [`${countOfNoun(changes, "leader change")}.${split}`];
+}
+
+function describeController({ controller, shards }: Report): readonly string[] {
+  if (controller === undefined) return [];
+  const { status, uncleanElections, oneInSyncSeconds, assignment } = controller;
+  const sentences = [
+    uncleanElections === 0 ? "No unclean election." : `${countOfNoun(uncleanElections, "unclean election")}.`,
+  ];
+  if (oneInSyncSeconds > 0)
+    sentences.push(
+      `At most one replica was in sync for ${seconds(oneInSyncSeconds)}${shards === undefined ? "" : " in the worst shard"}.`,
+    );
+  if (assignment !== undefined)
+    sentences.push(
+      `The final in-sync set is ${assignment.inSync.length === 0 ? "empty" : listAtMost(assignment.inSync)}.`,
+    );
+  if (status !== "up") sentences.push(`The controller is ${status} at the end.`);
+  return [sentences.join(" ")];
 }
 
 function describeLateLosses(count: number): readonly string[] {
@@ -190,6 +210,7 @@ export function summarizeRun(report: Report, cluster: ClusterConfig): readonly L
     ["Write quorum", describeWriteQuorum(report, electsLeader(cluster) && !startsWithLeader)],
     ["Exposure", describeExposure(report)],
     ["Failover", describeFailovers(report)],
+    ["Controller", describeController(report)],
     ["Copying", describeCopying(report)],
     ["At the end", [hasLeader(cluster) ? `${describeEnd(report)} ${describeLeaders(report)}` : describeEnd(report)]],
     ["", [""]],

@@ -1,5 +1,5 @@
 /** Builds a run's configuration from a scenario's cluster, network and workload sections. */
-import { type Address, clientIds, homeReplicaOf, isClient, replicaIds } from "../../base/ids.ts";
+import { type Address, CONTROLLER, clientIds, homeReplicaOf, isReplica, replicaIds } from "../../base/ids.ts";
 import { micros, ZERO } from "../../base/units.ts";
 import {
   type ClusterConfig,
@@ -72,20 +72,22 @@ export function regionPairKey(one: string, other: string): string {
   return JSON.stringify([one, other].sort());
 }
 
-/** All links of replicas and clients, grouped by the regions at their ends. A client is in its replica's region. */
+/** All links, grouped by the regions at their ends. A client is in its replica's region. */
 function linksByRegions(
   { replicaCount, regions }: Pick<ClusterConfig, "replicaCount" | "regions">,
   clients: number,
+  controllerRegion: string | undefined,
 ): ReadonlyMap<string, readonly Pick<LinkOverride, "from" | "to">[]> {
   const members: readonly Address[] = [...replicaIds(replicaCount), ...clientIds(clients)];
   const named = members.flatMap((member) => {
     const region = regions.find((one) => one.replicas.includes(homeReplicaOf(member, replicaCount)));
     return region === undefined ? [] : [[member, region.name] as const];
   });
+  if (controllerRegion !== undefined) named.push([CONTROLLER, controllerRegion]);
   const links = new Map<string, Pick<LinkOverride, "from" | "to">[]>();
   for (const [from, a] of named) {
     for (const [to, b] of named) {
-      if (from === to || (isClient(from) && isClient(to))) continue;
+      if (from === to || !(isReplica(from) || isReplica(to))) continue;
       const key = regionPairKey(a, b);
       const known = links.get(key);
       if (known === undefined) links.set(key, [{ from, to }]);
@@ -119,7 +121,9 @@ function buildNetwork(file: ScenarioFile, cluster: ClusterConfig): NetworkConfig
   const quality = overrideLinkQuality(DEFAULT_NETWORK.quality, given);
   const places = file.shards === undefined ? cluster : zonesAsRegions(buildShardsConfig(file.shards));
   const ofRegions =
-    regions.length === 0 ? [] : regionOverrides(regions, quality, linksByRegions(places, clientCountOf(file)));
+    regions.length === 0
+      ? []
+      : regionOverrides(regions, quality, linksByRegions(places, clientCountOf(file), cluster.controller?.region));
   return {
     quality,
     overrides: lastOfEach([...ofRegions, ...linkOverrides(quality, links)]),

@@ -7,7 +7,7 @@ import { LIMITS } from "../../model/protocol/limits.ts";
 import { type Decoded, defineCodec, listCodec, mapCodec, objectCodec, optionalField, withChecks } from "./codecs.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
 import { flag, nonEmptyString, numberWithin, orMissing, share, strictRecord } from "./validators.ts";
-import { durationCodec, durationRangeCodec, member } from "./valueCodecs.ts";
+import { durationCodec, durationRangeCodec, memberOrController } from "./valueCodecs.ts";
 
 const above = (low: number) => numberWithin(low, 1e12);
 
@@ -144,8 +144,8 @@ export const network = objectCodec({
   links: optionalField(
     listCodec(
       objectCodec({
-        from: member,
-        to: member,
+        from: memberOrController,
+        to: memberOrController,
         /** True to change the opposite direction of the link too. */
         both: z.optional(flag),
         ...qualityShape,

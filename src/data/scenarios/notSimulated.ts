@@ -16,6 +16,7 @@ const FEATURES: readonly (readonly [RegExp, string])[] = [
     /memory|\b(mem|ram|heap|oom|oomkill|swap)\b/,
     'Memory is not simulated. Use "crash" for an out-of-memory kill, or "shards.maxReplicasPerMachine" to limit the replicas per machine.',
   ],
+  [/\bprimary ?backup\b/, 'For primary-backup replication, set "cluster.controller", as in "controller": {}.'],
   [/back ?up|\brestore\b|\bpitr\b/, BACKUP_ACTIONS_HINT],
   [
     /snapshot/,

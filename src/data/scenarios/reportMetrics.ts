@@ -80,6 +80,7 @@ const clusterMetrics = {
     },
   },
   members: { voters: "count", learners: "count", left: "count", openOrders: "count" },
+  controller: { uncleanElections: "count", oneInSyncSeconds: "s", assignment: { term: "count", inSync: "count" } },
   load: { requests: "count", attempts: "count", dropped: "count", goodput: "count" },
   backups: { taken: "count", restores: "count", discardedWrites: "count", recoveredWrites: "count" },
   messages: { sent: "count", delivered: "count", dropped: "count" },
@@ -141,6 +142,7 @@ const shardedPaths: ReadonlyMap<string, MetricUnit> = new Map(
 export interface TopologySize {
   readonly replicas: number;
   readonly clients: number;
+  readonly hasController: boolean;
   readonly sharded?: { readonly shards: number; readonly machines: number } | undefined;
 }
 
@@ -163,7 +165,7 @@ export function reportMetricUnit(path: string): MetricUnit | undefined {
 /** Returns the metric's unit or, if this topology has no such metric, an error message and the offending name. */
 export function resolveMetric(
   path: string,
-  { replicas, clients, sharded }: TopologySize,
+  { replicas, clients, sharded, hasController }: TopologySize,
 ): MetricUnit | readonly [string, string?] {
   const paths = sharded === undefined ? clusterPaths : shardedPaths;
   const common = canonicalPath(path);
@@ -173,6 +175,10 @@ export function resolveMetric(
       return ['only a sharded cluster reports this figure. Add "shards" to the scenario, or remove the limit.'];
     return [`unknown report figure. Did you mean "${nearestWord(path, [...paths.keys()])}"?`];
   }
+  if (!hasController && /\bcontroller\./.test(path))
+    return ['only a cluster with a controller reports this figure. Set "cluster.controller", or remove the limit.'];
+  if (sharded !== undefined && path.startsWith("controller.assignment."))
+    return [`each shard has its own assignment. Name a shard, as in "shards.A.${path}".`];
   const [, replica] = /\.r(\d+)\./.exec(path) ?? [];
   const [, machine] = /^machines\.m(\d+)\./.exec(path) ?? [];
   const [, shard] = /\.([A-Z]{1,2})\./.exec(path) ?? [];

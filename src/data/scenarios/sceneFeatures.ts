@@ -16,6 +16,11 @@ const FEATURE_OF_DIAGRAM: Readonly<Record<DiagramName, Feature | undefined>> = {
   ring: undefined,
 };
 
+function featureOfMeasure(of: MeasureFile["of"]): Feature | undefined {
+  if (of === "inSync" || of === "uncleanElections" || of === "oneInSync") return "controller";
+  return LOG_MEASURES.some((name) => name === of) ? "logs" : undefined;
+}
+
 export function findSceneFeatureProblem(
   path: JsonPath,
   { picture, turn, ask }: SceneFile,
@@ -23,13 +28,15 @@ export function findSceneFeatureProblem(
   file: ScenarioShape,
 ): ScenarioProblem | undefined {
   const diagram = picture !== undefined && isDiagramName(picture) ? FEATURE_OF_DIAGRAM[picture] : undefined;
-  const logMeasures = measures.filter(([, { of }]) => LOG_MEASURES.some((name) => name === of));
   return (
     (diagram &&
       findFeatureProblem(diagram, file, [...path, "picture"], `Choose another picture instead of "${picture}".`)) ??
-    findFirstProblem(logMeasures, ([where, { of }]) =>
-      findFeatureProblem("logs", file, [...where, "of"], `Choose another measure instead of "${of}".`),
-    ) ??
+    findFirstProblem(measures, ([where, { of }]) => {
+      const feature = featureOfMeasure(of);
+      return (
+        feature && findFeatureProblem(feature, file, [...where, "of"], `Choose another measure instead of "${of}".`)
+      );
+    }) ??
     (turn && findFeatureProblem("phoneRuns", file, [...path, "turn"], "Remove the exercise.")) ??
     (ask?.drag?.picture &&
       findFeatureProblem("spacetime", file, [...path, "ask", "drag", "picture"], "Remove the picture."))

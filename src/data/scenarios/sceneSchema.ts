@@ -36,7 +36,7 @@ import {
   orMissing,
   strictRecord,
 } from "./validators.ts";
-import { client, durationCodec, member, mode, replica, replicaOrMachine } from "./valueCodecs.ts";
+import { client, durationCodec, memberOrController, mode, replica, sceneHighlight } from "./valueCodecs.ts";
 
 /** Placeholder for a text that the author has not written yet, because the format does not allow empty texts. */
 const BLANK = " ";
@@ -118,6 +118,9 @@ const measure = unionCodec("of", [
   measureCodec("discarded", {}),
   measureCodec("leaders", {}),
   measureCodec("elections", {}),
+  measureCodec("inSync", {}),
+  measureCodec("uncleanElections", {}),
+  measureCodec("oneInSync", {}),
   measureCodec("pause", {}),
   measureCodec("pauses", { longerThan: durationCodec }),
   measureCodec("answers", { client }),
@@ -192,7 +195,7 @@ const reason = objectCodec({
   /** The consequence that would follow if the guess were right. */
   cost: withDefault(nonEmptyString, ""),
   /** The replica or client where the fact can be seen. */
-  look: optionalField(member),
+  look: optionalField(memberOrController),
   /** A button that tests the guess, starting from the time of the question. */
   try: renamedField("trial", optionalField(trial)),
 });
@@ -274,7 +277,7 @@ function questionCodec<Name extends Kind, Keys extends object>(kind: Name, keys:
     /** The sentence after the answer. `{answer}` and the names in `provided` are replaced by numbers of the run. */
     after: prose,
     /** The replica or client where the answer can be seen. */
-    look: optionalField(member),
+    look: optionalField(memberOrController),
     /** Conditions under which the sentence `after` is true, by name. */
     provided: questionConditions,
     /** A mode of replication with which the lesson can be repeated afterwards. */
@@ -329,7 +332,7 @@ export const sceneCodec = objectCodec({
   say: prose,
   /** Conditions under which the sentence `say` is true, by name. */
   provided: optionalField(conditions),
-  look: optionalField(replicaOrMachine),
+  look: optionalField(sceneHighlight),
   /** A view to show instead of the cluster. */
   picture: z.optional(oneOf(["map", "twoSearches", "messages", ...DIAGRAM_NAMES])),
   item: z.optional(nonEmptyString),

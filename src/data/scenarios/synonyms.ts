@@ -42,6 +42,14 @@ const SYNONYM_GROUPS: readonly (readonly string[])[] = [
   "linearizable strong",
   "any eventual",
   "regions zones datacenters",
+  "region zone datacenter",
+  "crashController killcontroller stopcontroller",
+  "restartController startcontroller recovercontroller",
+  "pauseController freezecontroller suspendcontroller",
+  "resumeController unpausecontroller unfreezecontroller",
+  "minInSync minisr mininsyncreplicas",
+  "uncleanElection uncleanleaderelection",
+  "failoverAfter ttl downafter",
 ].map((line) => line.split(" "));
 
 const equalsIgnoringCase = (one: string, other: string): boolean => one.toLowerCase() === other.toLowerCase();

@@ -49,12 +49,20 @@ const USUAL_ADVICE: Advice = {
 /** Advice for the commands that have a close alternative. */
 const ALTERNATIVES: ReadonlyMap<string, Partial<Advice>> = new Map<Command["kind"], Partial<Advice>>([
   ["setPolicy", { leaderless: "Set the read quorum R instead." }],
-  ["setDegrade", { leaderless: "Set the write quorum W instead." }],
+  [
+    "setDegrade",
+    {
+      leaderless: "Set the write quorum W instead.",
+      primaryBackup: 'Set "cluster.controller.minInSync" to limit that.',
+    },
+  ],
+  ["setLeaderless", { primaryBackup: 'Remove this action, or use mode "leaderless" without "cluster.controller".' }],
   ["setMembership", { leaderless: "Add or remove replicas directly." }],
   [
     "forceNewCluster",
     {
       leaderless: "Add or remove replicas directly.",
+      primaryBackup: 'Use the action "promote".',
       sharded: 'Use "restart" on one of its machines, or remove "shards".',
     },
   ],
@@ -73,7 +81,10 @@ const ALTERNATIVES: ReadonlyMap<string, Partial<Advice>> = new Map<Command["kind
   ],
 ]);
 
+const CONTROLLER_ADVICE = 'Set "cluster.controller" in a mode with a leader, or remove this action.';
+
 function describeGap(kind: string, { cause, reason }: FeatureGap): string {
+  if (FEATURES_BY_NAME.get(kind) === "controller") return `${reason} ${CONTROLLER_ADVICE}`;
   return `${reason} ${ALTERNATIVES.get(kind)?.[cause] ?? USUAL_ADVICE[cause]}`;
 }
 

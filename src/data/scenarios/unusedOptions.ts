@@ -2,14 +2,23 @@
 
 import { type Micros, NEVER, ZERO } from "../../base/units.ts";
 import { configAfterCommand } from "../../model/cluster/configAfterCommand.ts";
-import { electsLeader, hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { featureOfRule } from "../../model/protocol/commandFeatures.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
-import { anyMayAnswer, effectiveReadPolicy, waitsForR, waitsForW } from "../../model/protocol/effectiveConfig.ts";
+import {
+  allowsUncleanElection,
+  anyMayAnswer,
+  effectiveReadPolicy,
+  replicasToAcknowledge,
+  waitsForR,
+  waitsForW,
+} from "../../model/protocol/effectiveConfig.ts";
 import { supports } from "../../model/protocol/features.ts";
 import { isSetting } from "../../model/protocol/settingParts.ts";
 import { currentSpelling, isRandomFaults } from "./aliases.ts";
 import { parseDuration } from "./duration.ts";
+import { RULE_NAMES } from "./modelNames.ts";
 import { formatScenarioProblem, type JsonPath, problemAt } from "./scenarioProblem.ts";
 import type { ScenarioFile } from "./schema.ts";
 
@@ -29,7 +38,14 @@ const leaders: OptionCondition = {
   isUsed: ({ cluster }) => hasLeader(cluster),
   why: 'Mode "leaderless" has no leader and no elections',
 };
-const elections: OptionCondition = { ...leaders, isUsed: ({ cluster }) => electsLeader(cluster) };
+const noController: OptionCondition = {
+  isUsed: ({ cluster }) => !hasController(cluster),
+  why: "A cluster with a controller does not use it",
+};
+const followersInSync: OptionCondition = {
+  isUsed: ({ cluster }) => cluster.mode === "synchronous" || replicasToAcknowledge(cluster) > 1,
+  why: 'Writes wait only for the leader. Use mode "sync", or mode "quorum" with a "writeQuorum" of 2 or more',
+};
 const reads: OptionCondition = {
   isUsed: (_, { hasReads }) => hasReads,
   why: 'It applies only to reads and searches, and this run has none. Set "readsPerSecond" or "searchesPerSecond"',
@@ -68,8 +84,23 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
       why: 'It applies only with "readPolicy": "bounded"',
     },
   ],
+  ["degrade", { ...noController, why: 'With a controller, the in-sync set shrinks instead, down to "minInSync"' }],
   ["degrade", { isUsed: ({ cluster }) => cluster.mode === "synchronous", why: 'It applies only in mode "sync"' }],
-  ["electionTimeout", elections],
+  ["electionTimeout", leaders],
+  ...[
+    "quorumCheck",
+    "membershipChange",
+    "changeCounts",
+    ...RULE_NAMES.filter((rule) => featureOfRule(rule) === "votingRules"),
+  ].map((option) => [option, noController] as const),
+  ["minInSync", followersInSync],
+  [
+    "maxFailoverLag",
+    {
+      isUsed: ({ cluster }) => allowsUncleanElection(cluster),
+      why: 'It limits only unclean elections, which are off. Set "uncleanElection" to true',
+    },
+  ],
   ["heartbeatInterval", leaders],
   ["leader", leaders],
   [
@@ -111,6 +142,7 @@ const OFF_VALUES: Readonly<Record<string, unknown>> = {
   visitTime: "0s",
   hedgeAfter: "0s",
   retries: 0,
+  minInSync: 1,
   retryBackoff: "0s",
   queueTimeout: "0s",
   queueOrder: "fifo",
@@ -168,6 +200,8 @@ export function warnAboutUnusedOptions(
     });
   return [
     ...check(["cluster"], file.cluster ?? {}),
+    ...check(["cluster", "rules"], file.cluster?.rules ?? {}),
+    ...check(["cluster", "controller"], file.cluster?.controller ?? {}),
     ...check(["workload"], file.workload ?? {}),
     ...(file.actions ?? []).flatMap((action, position) =>
       action.do.startsWith("set")

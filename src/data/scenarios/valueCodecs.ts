@@ -79,17 +79,20 @@ export const vector = defineCodec(
   encodeVectorBase64,
 );
 
-function name(pattern: RegExp, message: string) {
-  const aims = ["leader", "random"].filter((aim) => pattern.test(aim));
-  const error = withSuggestion(message, (given) => suggestMemberName(given, pattern, aims));
+function name(pattern: RegExp, message: string, controllerHint = "") {
+  const aims = ["leader", "random", "controller"].filter((aim) => pattern.test(aim));
+  const error = withSuggestion(message, (given) =>
+    given === "controller" ? controllerHint : suggestMemberName(given, pattern, aims),
+  );
   return z.string({ error }).check(z.regex(pattern, { error }));
 }
 
 export const replica = defineCodec(name(/^r[1-9][0-9]?$/, 'must be a replica such as "r1"'), parseReplicaName, nameOf);
 
-export const replicaOrMachine = defineCodec(
-  name(/^[rm][1-9][0-9]?$/, 'must be a replica such as "r1"'),
-  parseReplicaName,
+/** What a lesson's scene can highlight. */
+export const sceneHighlight = defineCodec(
+  name(/^([rm][1-9][0-9]?|controller)$/, 'must be a replica such as "r1"'),
+  parseMemberName,
   nameOf,
 );
 
@@ -106,6 +109,15 @@ export const member = defineCodec(
   nameOf,
 );
 
+export const memberOrController = defineCodec(
+  name(/^([rmc][1-9][0-9]?[0-9]?|controller)$/, 'must be a replica or a client, such as "r1" or "c1"'),
+  parseMemberName,
+  nameOf,
+);
+
+const CONTROLLER_FAULTS_HINT =
+  '. The controller has its own actions: "crashController", "restartController", "pauseController" and "resumeController". To isolate it, use "partition" with "groups": [["controller"]].';
+
 /** A replica, or a rule by which the run finds one when the action is due. */
 type Target = ReplicaId | TargetSelector;
 
@@ -119,13 +131,21 @@ function targetName(target: Target): string {
 
 /** The name of a replica, or "leader", "random" or "same" for one that the run finds when the action is due. */
 export const replicaTarget = defineCodec(
-  name(/^(r[1-9][0-9]?|leader|random|same)$/, 'must be a replica such as "r1", "leader" or "random"'),
+  name(
+    /^(r[1-9][0-9]?|leader|random|same)$/,
+    'must be a replica such as "r1", "leader" or "random"',
+    CONTROLLER_FAULTS_HINT,
+  ),
   targetNamed,
   targetName,
 );
 
 export const machineTarget = defineCodec(
-  name(/^(m[1-9][0-9]?|leader|random|same)$/, 'must be a machine such as "m1", "leader" or "random"'),
+  name(
+    /^(m[1-9][0-9]?|leader|random|same)$/,
+    'must be a machine such as "m1", "leader" or "random"',
+    CONTROLLER_FAULTS_HINT,
+  ),
   targetNamed,
   (target) => toMachineName(targetName(target)),
 );

@@ -1,9 +1,11 @@
 /** Expands actions on zones into actions on machines. Where only the run knows a machine's zone, a condition is added. */
 import { MAX_REPLICAS, replicaId } from "../../base/ids.ts";
-import { later, type Micros, ZERO } from "../../base/units.ts";
+import { earlier, later, type Micros, ZERO } from "../../base/units.ts";
 import type { ZoneCondition } from "../../model/protocol/commands.ts";
+import type { ControllerConfig } from "../../model/protocol/controller.ts";
 import { machineName, type ShardsConfig, zoneOf } from "../../model/protocol/shards.ts";
 import { type ActionFile, actionTimingCodec } from "./actionSchema.ts";
+import { parseDuration } from "./duration.ts";
 
 interface Possibility {
   /** What the run still has to check when the action is due. */
@@ -16,7 +18,7 @@ interface Candidate extends Possibility {
   readonly name: string;
 }
 
-/** The machines that can be in each zone at some time during the run, by the name of the zone. */
+/** The machines, and the controller, that can be in each zone at some time during the run, by the name of the zone. */
 export type ZoneCandidates = ReadonlyMap<string, readonly Candidate[]>;
 
 interface ExpandedAction extends Possibility {
@@ -30,12 +32,13 @@ export function listZoneCandidates(
   shards: ShardsConfig,
   joinTimes: readonly Micros[],
   machinesLeave: boolean,
+  controller: ControllerConfig | undefined,
 ): ZoneCandidates {
   const joiners = joinTimes
     .slice(0, MAX_REPLICAS - shards.machines)
     .map((since, index) => ({ machine: replicaId(shards.machines + index + 1), since }))
     .filter(({ machine }) => zoneOf(shards, machine) === undefined);
-  return new Map(
+  const zones = new Map<string, readonly Candidate[]>(
     shards.zones?.map(({ name: zone, machines }) => [
       zone,
       [...machines.map((machine) => ({ machine, since: ZERO })), ...joiners].map(({ machine, since }) => ({
@@ -45,6 +48,22 @@ export function listZoneCandidates(
       })),
     ]),
   );
+  if (controller === undefined) return zones;
+  // With a controller, this name never means a zone.
+  zones.delete("controller");
+  for (const [zone, machines] of zones) {
+    if (zone === controller.region) zones.set(zone, [...machines, { name: "controller", ...CERTAIN }]);
+  }
+  return zones;
+}
+
+/** What an action on a zone does to a controller in that zone. Faults of disks, clocks and processors spare it. */
+function expandForController(file: ActionFile): readonly ExpandedAction[] {
+  if (file.do !== "crash" && file.do !== "restart" && file.do !== "pause" && file.do !== "resume") return [];
+  const timing = actionTimingCodec.read(file);
+  const lasts = file.do === "pause" && file.lasts !== undefined ? parseDuration(file.lasts) : undefined;
+  const limited = lasts === undefined ? timing : { ...timing, for: earlier(lasts, timing.for ?? lasts) };
+  return [{ file: { ...actionTimingCodec.write(limited), do: `${file.do}Controller` }, ...CERTAIN }];
 }
 
 /** One action for each machine or link that `file` can affect. The machines of an isolated zone stay connected. */
@@ -57,7 +76,7 @@ export function expandZones(file: ActionFile, zones: ZoneCandidates): readonly E
   if (file.do === "cut" || file.do === "restore" || file.do === "link") {
     return lookUp(file.from).flatMap((from) =>
       lookUp(file.to)
-        .filter((to) => to.name !== from.name)
+        .filter((to) => to.name !== from.name && [from, to].some(({ name }) => /^[rm]/.test(name)))
         .map((to) => ({
           file: { ...file, from: from.name, to: to.name },
           since: later(from.since, to.since),
@@ -75,5 +94,7 @@ export function expandZones(file: ActionFile, zones: ZoneCandidates): readonly E
       zones,
     );
   }
-  return candidates.map(({ name, ...possibility }) => ({ file: { ...action, machine: name }, ...possibility }));
+  return candidates.flatMap(({ name, ...possibility }) =>
+    name === "controller" ? expandForController(file) : [{ file: { ...action, machine: name }, ...possibility }],
+  );
 }

@@ -1,9 +1,12 @@
 /**
- * Tracks numbered faults until a later command ends them. Each fault ends separately, on the replica that it hit. While
- * faults of one kind overlap on a replica, the newest applies.
+ * Tracks numbered faults until a later command ends them. Each fault ends separately, on the replica or controller that it
+ * hit. While faults of one kind overlap on a target, the newest applies.
  */
+
+import { type Address, CONTROLLER } from "../../base/ids.ts";
 import { hasDisconnection, type Network } from "../network/network.ts";
-import type { Command, ReplicaCommand, SelectorCommand } from "../protocol/commands.ts";
+import { featureOfCommand } from "../protocol/commandFeatures.ts";
+import type { Command, ReplicaCommand, ReplicaSelectorCommand, SelectorCommand } from "../protocol/commands.ts";
 import { problem, type ResolvedCommand } from "./valueChecks.ts";
 import type { ActiveFault } from "./world.ts";
 
@@ -13,30 +16,39 @@ interface FaultState {
   lasting: readonly ActiveFault[];
 }
 
+type Fault = ActiveFault["fault"];
+
+function hasTarget(command: Command | SelectorCommand): command is Fault {
+  return "replicaId" in command || featureOfCommand(command) === "controller";
+}
+
+function targetOf(fault: Fault): Address {
+  return "replicaId" in fault ? fault.replicaId : CONTROLLER;
+}
+
 /** For each kind of lasting fault, the commands that end it regardless of its id. */
-const ENDED_BY: Readonly<Partial<Record<ReplicaCommand["kind"], readonly ReplicaCommand["kind"][]>>> = {
+const ENDED_BY: Readonly<Partial<Record<Fault["kind"], readonly Fault["kind"][]>>> = {
   crash: ["restart", "wipe"],
   pause: ["resume", "crash", "wipe"],
   refuseWrites: ["acceptWrites"],
+  crashController: ["restartController"],
+  pauseController: ["resumeController", "crashController"],
   slow: [],
   clock: [],
   disk: [],
   distance: [],
 };
 
-/** True if `one` is a fault of the same kind on the same replica as `fault`. */
-function isSameFault({ fault: one }: ActiveFault, fault: ReplicaCommand): boolean {
-  return one.kind === fault.kind && one.replicaId === fault.replicaId;
+/** True if `one` is a fault of the same kind on the same target as `fault`. */
+function isSameFault({ fault: one }: ActiveFault, fault: Fault): boolean {
+  return one.kind === fault.kind && targetOf(one) === targetOf(fault);
 }
 
-/** Records a command that was executed. Without a number it replaces all faults of its kind on the replica. */
-export function recordFault(
-  state: Pick<FaultState, "lasting">,
-  fault: ReplicaCommand,
-  number: number | undefined,
-): void {
+/** Records a command that was executed. Without a number it replaces all faults of its kind on its target. */
+export function recordFault(state: Pick<FaultState, "lasting">, fault: Command, number: number | undefined): void {
+  if (!hasTarget(fault)) return;
   const isOver = (one: ActiveFault) =>
-    one.fault.replicaId === fault.replicaId && (ENDED_BY[one.fault.kind]?.includes(fault.kind) ?? false);
+    targetOf(one.fault) === targetOf(fault) && (ENDED_BY[one.fault.kind]?.includes(fault.kind) ?? false);
   const others = state.lasting.filter((one) => !isOver(one) && !(number === undefined && isSameFault(one, fault)));
   state.lasting = fault.kind in ENDED_BY ? [...others, { fault, number }] : others;
 }
@@ -44,9 +56,10 @@ export function recordFault(
 /** Records a fault that extends an existing fault, such as a crash of a replica that is already down. */
 export function recordRedundantFault(
   state: Pick<FaultState, "lasting">,
-  fault: ReplicaCommand,
+  fault: Command,
   number: number | undefined,
 ): void {
+  if (!hasTarget(fault)) return;
   const has = state.lasting.some((one) => isSameFault(one, fault));
   if (has && number !== undefined) state.lasting = [...state.lasting, { fault, number }];
 }
@@ -64,6 +77,12 @@ const ALREADY_ENDED: ResolvedCommand = {
   problem: problem("ends", "That fault has already ended, or never began."),
 };
 
+function aimAtTarget(asked: Fault | ReplicaSelectorCommand, fault: Fault): ResolvedCommand {
+  if (asked.kind !== "aimed" && !("replicaId" in asked)) return { command: asked };
+  if (!("replicaId" in fault)) return ALREADY_ENDED;
+  return { command: { ...(asked.kind === "aimed" ? asked.verb : asked), replicaId: fault.replicaId } };
+}
+
 /**
  * Finds the command that ends the fault or partition `number` now. `asked` is the same command without a resolved
  * target.
@@ -74,12 +93,12 @@ export function resolveFaultEnd(state: FaultState, number: number, asked: Comman
   }
   const place = state.lasting.findIndex((one) => one.number === number);
   const ended = state.lasting[place];
-  if (ended === undefined || !(asked.kind === "aimed" || "replicaId" in asked)) return ALREADY_ENDED;
+  if (ended === undefined || !(asked.kind === "aimed" || hasTarget(asked))) return ALREADY_ENDED;
   state.lasting = state.lasting.toSpliced(place, 1);
-  const { replicaId, kind } = ended.fault;
+  const { kind } = ended.fault;
   const left = state.lasting.findLastIndex((one) => isSameFault(one, ended.fault));
   const other = state.lasting[left];
-  if (other === undefined) return { command: { ...(asked.kind === "aimed" ? asked.verb : asked), replicaId } };
+  if (other === undefined) return aimAtTarget(asked, ended.fault);
   const hasValues = kind === "slow" || kind === "clock" || kind === "disk" || kind === "distance";
   if (hasValues && left < place) return { command: other.fault };
   return { problem: problem("ends", "Another fault of the same kind is still active there.") };

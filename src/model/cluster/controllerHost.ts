@@ -38,6 +38,7 @@ export function deliverToController(state: ClusterState, flight: InFlightMessage
     return;
   }
   state.counters.messagesDelivered += 1;
+  state.observer?.controllerReceived?.(flight);
   if (controller.status === "up") processMessage(state, controller, flight);
   else controller.inbox = [...controller.inbox.filter(({ from }) => from !== flight.from), flight];
 }

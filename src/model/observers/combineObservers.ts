@@ -28,6 +28,7 @@ export function combineObservers(observers: readonly Observer[]): RunObserver {
   const second = observers.flatMap((observer) => observer.second?.bind(observer) ?? []);
   const fact = observers.flatMap((observer) => observer.fact?.bind(observer) ?? []);
   const request = observers.flatMap((observer) => observer.request?.bind(observer) ?? []);
+  const received = observers.flatMap((observer) => observer.controllerReceived?.bind(observer) ?? []);
   return {
     request: (event) => {
       for (const tell of request) tell(event);
@@ -37,6 +38,9 @@ export function combineObservers(observers: readonly Observer[]): RunObserver {
     },
     client: (id, record, flight) => {
       for (const tell of client) tell(id, record, flight);
+    },
+    controllerReceived: (flight) => {
+      for (const tell of received) tell(flight);
     },
     sent: (flight) => {
       for (const tell of sent) tell(flight);

@@ -9,6 +9,7 @@ import type { ExerciseMeasure } from "../protocol/classExercise.ts";
 import type { ClientEvent, ClusterEvent } from "../protocol/events.ts";
 import type { Measure } from "../protocol/lessonScenes.ts";
 import type { RequestId } from "../protocol/log.ts";
+import { createAssignmentMeter } from "./assignmentMeter.ts";
 import { countCategoryAt } from "./categoryCounts.ts";
 import { combineObservers, type Observer } from "./combineObservers.ts";
 import type { Gauge, GaugeSpan, ObservingGauge } from "./gauge.ts";
@@ -240,6 +241,16 @@ export function createGauge(
       return leaders(span);
     case "elections":
       return elections(span);
+    case "inSync":
+      return { observer: {}, read: () => state.controller?.assignment.inSync.length ?? null };
+    case "uncleanElections": {
+      const { observer, countUncleanElections } = createAssignmentMeter(state, span);
+      return { observer, read: countUncleanElections };
+    }
+    case "oneInSync": {
+      const { observer, timeWithOneInSync } = createAssignmentMeter(state, span);
+      return { observer, read: () => toSeconds(timeWithOneInSync()) };
+    }
     case "pause":
       return writeGapGauge(span, (pauses) => pauses.reduce((longest, one) => Math.max(longest, toMillis(one)), 0));
     case "pauses":

@@ -67,6 +67,9 @@ export type Measure = {
   | { readonly of: "discarded" } // Acknowledged writes that restores have discarded by the end.
   | { readonly of: "leaders" } // Leaders that acknowledged a write. A replica counts once per term.
   | { readonly of: "elections" } // Elections that a replica won.
+  | { readonly of: "inSync" } // The size of the controller's in-sync set at the end.
+  | { readonly of: "uncleanElections" } // Leaders that the controller appointed from outside the in-sync set.
+  | { readonly of: "oneInSync" } // Seconds in which the in-sync set had at most one replica.
   | { readonly of: "pause" } // The longest time in milliseconds in which no write was acknowledged.
   | { readonly of: "pauses"; readonly longerThan: Micros } // The number of gaps between acknowledged writes that exceed `longerThan`.
   | { readonly of: "unanswered" | "emptyAnswers" | "answers" | "wrongAnswers"; readonly client: ClientId } // Searches of this client by their outcome.
@@ -250,7 +253,7 @@ export interface Scene {
   /** Conditions under which `say` is true. Their measures cover the time since the previous stop or answer. */
   readonly provided?: readonly SentenceCondition[] | undefined;
   /** The replica to which the scene draws attention. */
-  readonly look?: ReplicaId | undefined;
+  readonly look?: Address | undefined;
   /**
    * The view that replaces the cluster. "twoSearches": the shards, with an earlier search beside the latest.
    * "messages": a diagram of the messages since the previous scene.

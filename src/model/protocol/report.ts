@@ -160,6 +160,8 @@ export interface Report {
     readonly left: readonly string[];
     readonly openOrders: number;
   };
+  /** Present if the cluster has a controller. */
+  readonly controller?: ControllerReport;
   /** Present if the run sets an option for retries, load balancing or queues. */
   readonly load?: {
     /** Reads and searches as requests, as attempts (with retries and hedges), and attempts that expired in a queue. */
@@ -238,6 +240,23 @@ export interface Report {
   readonly machines?: Readonly<Record<string, MachineReport>>;
   /** A separate report for each shard, by name, such as `A`. */
   readonly shards?: Readonly<Record<string, Report>>;
+}
+
+/** What the controller decided during the run. */
+export interface ControllerReport {
+  /** The controller's own state at the end. */
+  readonly status: "up" | "down" | "paused";
+  /** Appointments of a leader from outside the in-sync set, including forced ones. With shards, their total. */
+  readonly uncleanElections: number;
+  /** Virtual seconds in which the in-sync set had at most one replica. A sharded cluster reports its worst shard. */
+  readonly oneInSyncSeconds: number;
+  /** The controller's record at the end. A sharded cluster has one in the report of each shard instead. */
+  readonly assignment?: {
+    readonly term: number;
+    /** The last replica that was appointed, which may be down. */
+    readonly leader: string;
+    readonly inSync: readonly string[];
+  };
 }
 
 /** One machine at the end of the run. Replica names are prefixed with their shard, such as `A.r1`. */

@@ -7,7 +7,7 @@ import type { Log } from "./log.ts";
 
 /** A replica's knowledge of the members of its group. */
 export interface MembershipKnowledge {
-  readonly config: Pick<ClusterConfig, "replicaCount" | "changeCounts">;
+  readonly config: Pick<ClusterConfig, "replicaCount" | "changeCounts" | "controller">;
   /** The configuration at the snapshot's end and those in the log, the oldest first. */
   readonly configurations: readonly Configuration[];
   readonly commitIndex: number;
@@ -64,5 +64,6 @@ export function settledMembers(known: MembershipKnowledge): Members {
 
 /** The members by which votes and copies are counted. */
 export function effectiveMembers(known: MembershipKnowledge): Members {
-  return known.config.changeCounts === "committed" ? settledMembers(known) : writtenMembers(known);
+  const { changeCounts, controller } = known.config;
+  return changeCounts === "committed" && controller === undefined ? settledMembers(known) : writtenMembers(known);
 }

@@ -6,6 +6,7 @@ import { toMillis, toSeconds, ZERO } from "../../base/units.ts";
 import { committedMembers, groupRequestsByAction, membershipOf } from "../cluster/membership.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import type { Member } from "../cluster/world.ts";
+import type { AssignmentMeter } from "../observers/assignmentMeter.ts";
 import type { AvailabilityMeter } from "../observers/availability.ts";
 import { countRecoveredWrites } from "../observers/discardedWrites.ts";
 import type { RunLatencies } from "../observers/latencies.ts";
@@ -34,6 +35,7 @@ export interface RunMeasurements {
   readonly availability: AvailabilityMeter;
   readonly rivalry: SplitBrainTimer;
   readonly ownWrites: OwnWriteCounter;
+  readonly assignments: AssignmentMeter;
 }
 
 /** Guarantees that are checked on single-item reads, and so hold trivially without reads. */
@@ -79,6 +81,19 @@ function membersReport(state: ClusterState): Pick<Report, "members"> {
   const left = state.group.left.filter((id) => haveJoined.includes(id));
   const [voters, learners] = [votersOf(members).map(nameOf), members.learners.map(nameOf)];
   return { members: { voters, learners, left: left.map(nameOf), openOrders: groupRequestsByAction(orders).length } };
+}
+
+function controllerReport({ controller }: ClusterState, meter: AssignmentMeter): Pick<Report, "controller"> {
+  if (controller === undefined) return {};
+  const { term, leader, inSync } = controller.assignment;
+  return {
+    controller: {
+      status: controller.status,
+      uncleanElections: meter.countUncleanElections(),
+      oneInSyncSeconds: toSeconds(meter.timeWithOneInSync()),
+      assignment: { term, leader: nameOf(leader), inSync: inSync.map(nameOf) },
+    },
+  };
 }
 
 /** The report on a cluster in its current state. `measured` has the measurements of the whole run. */
@@ -129,6 +144,7 @@ export function buildClusterReport(state: ClusterState, measured: RunMeasurement
       members.map((member) => [nameOf(member.id), replicaReport(state, leader, member, measured.ownWrites)]),
     ),
     ...membersReport(state),
+    ...controllerReport(state, measured.assignments),
     ...(findOverloadOption(state.config) && { load: measured.load.report(state.now) }),
     ...(backups && {
       backups: {

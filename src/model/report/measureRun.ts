@@ -1,6 +1,7 @@
 /** Adds to a run the observers that its report needs. */
 
 import type { LocalCluster, Run } from "../cluster/run.ts";
+import { createAssignmentMeter } from "../observers/assignmentMeter.ts";
 import { AvailabilityMeter } from "../observers/availability.ts";
 import { combineObservers, type Observer } from "../observers/combineObservers.ts";
 import { RunLatencies } from "../observers/latencies.ts";
@@ -46,6 +47,7 @@ function measureCluster(
     availability: new AvailabilityMeter(run),
     rivalry: new SplitBrainTimer(state),
     ownWrites: new OwnWriteCounter(),
+    assignments: createAssignmentMeter(state),
   };
   state.observer = combineObservers([...Object.values(meters).map(({ observer }) => observer), ...others]);
   return (wallSeconds) => ({ ...meters, report: buildClusterReport(state, { ...meters, title, wallSeconds }) });

@@ -124,6 +124,19 @@ function mergeRecalls(recalls: readonly Recall[]): Recall {
   return { mean, least: Math.min(...recalls.flatMap(({ least }) => least ?? [])) };
 }
 
+function mergeControllers(reports: readonly Report[]): Pick<Report, "controller"> {
+  const all = reports.flatMap(({ controller }) => controller ?? []);
+  const [first] = all;
+  if (first === undefined) return {};
+  return {
+    controller: {
+      status: first.status,
+      uncleanElections: all.reduce((total, { uncleanElections }) => total + uncleanElections, 0),
+      oneInSyncSeconds: Math.max(...all.map(({ oneInSyncSeconds }) => oneInSyncSeconds)),
+    },
+  };
+}
+
 /** The latencies of all shards together, with the searches of the whole sharded cluster in place of their parts. */
 export function mergeShardLatencies(shards: readonly MeasuredShard[], { waits }: ShardedCounts): RunLatencies {
   const latencies = new RunLatencies();
@@ -192,6 +205,7 @@ export function buildShardedReport(
     latencyMs: mergeShardLatencies(shards, counts).report(),
     verdicts: verdictsOfAll(reports),
     replicas: mergeByShard(reports, ({ replicas }) => replicas),
+    ...mergeControllers(reports),
     messages: {
       sent: total(({ messages }) => messages.sent),
       delivered: total(({ messages }) => messages.delivered),

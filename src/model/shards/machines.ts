@@ -151,8 +151,8 @@ export function recordOnMachines(state: MachinesState, command: Command, { start
   const { now } = state;
   applyPartitionCommand(state, command, { starts, ends });
   const machine = "replicaId" in command ? machineOf(state, command.replicaId) : undefined;
-  if (machine === undefined || !("replicaId" in command)) return;
   if (ends === undefined) recordFault(state, command, starts);
+  if (machine === undefined) return;
   machine.conditions = conditionsAfter(machine.conditions, command, state);
   switch (command.kind) {
     case "crash":

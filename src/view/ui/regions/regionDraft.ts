@@ -125,6 +125,7 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
     cluster: {
       replicas: replicaCount,
       regions: rows.map(({ name }, at) => ({ name, replicas: (placed[at] ?? []).map(nameOf) })),
+      controller: cluster.controller && { region: cluster.controller.region },
     },
     network: {
       ...networkForm.write({ ...explicitLinkQuality({ ...quality, latency }), minimumLatency: network.minimumLatency }),
