@@ -197,7 +197,7 @@ describe("seeking", () => {
     await session.command({ kind: "crash", replicaId: r1 });
     await session.runTo(seconds(7));
     const before = await session.pull();
-    for (const what of SEEKABLE_EVENTS.filter((one) => one !== "lost" && one !== "broken")) {
+    for (const what of SEEKABLE_EVENTS.filter((one) => one !== "lost" && one !== "broken" && one !== "decision")) {
       await session.seek(seconds(5));
       expect(await session.seekNext(what, seconds(20))).toBe("found");
       const there = await session.pull();

@@ -3,7 +3,7 @@ import { present } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
 import { CONTROLLER, isReplica } from "../../base/ids.ts";
 import type { ControllerCommand, ControllerStatus } from "../protocol/controller.ts";
-import { dropOnArrival, HashTag, sendMessage } from "./applyEffects.ts";
+import { dropOnArrival, HashTag, recordTraceLine, sendMessage } from "./applyEffects.ts";
 import { stepController } from "./controller.ts";
 import { feedEffect } from "./hashInput.ts";
 import { reportWorldEvent } from "./reportEvents.ts";
@@ -38,6 +38,8 @@ export function deliverToController(state: ClusterState, flight: InFlightMessage
     return;
   }
   state.counters.messagesDelivered += 1;
+  state.counters.eventsProcessed += 1;
+  recordTraceLine(state, state.now, CONTROLLER, flight);
   state.observer?.controllerReceived?.(flight);
   if (controller.status === "up") processMessage(state, controller, flight);
   else controller.inbox = [...controller.inbox.filter(({ from }) => from !== flight.from), flight];

@@ -1,6 +1,7 @@
 /** Records a chronicle: the list of every event and message in a span of a run, taken while that span is replayed. */
 
-import { type Address, isReplica, type ReplicaId, slotOf } from "../../base/ids.ts";
+import { type Address, CONTROLLER, isReplica, type ReplicaId, slotOf } from "../../base/ids.ts";
+import { captureInSyncRequest, openRequestOf } from "../cluster/inSyncRequests.ts";
 import { hasLeft } from "../cluster/membership.ts";
 import type { RunObserver } from "../cluster/observer.ts";
 import { type AnyReplica, hasLog } from "../cluster/replicaRuntime.ts";
@@ -18,6 +19,8 @@ import type {
   Trigger,
 } from "../protocol/chronicle.ts";
 import type { Command, SelectorCommand } from "../protocol/commands.ts";
+import type { AssignmentRequest } from "../protocol/controller.ts";
+import type { InitialControllerState } from "../protocol/controllerChronicle.ts";
 import type { ClusterEvent, WorldEvent } from "../protocol/events.ts";
 import { summarizeMessage } from "../protocol/messageSummary.ts";
 import { shapeOf, termOf } from "../protocol/messages.ts";
@@ -34,7 +37,7 @@ function captureReplicaState(replica: AnyReplica): ReplicaStateAfterEvent {
     const logEnd = { term, logIndex: lastApplied };
     return { role, term, leader: undefined, commitIndex, lastApplied, logEnd, timerSetAt: replica.life };
   }
-  const { log, leaderId, electionTimerSetAt } = replica;
+  const { log, leaderId, electionTimerSetAt, controller } = replica;
   const last = log.entries.at(-1);
   const { lastIncludedTerm, lastIncludedIndex } = log.snapshot;
   return {
@@ -48,6 +51,8 @@ function captureReplicaState(replica: AnyReplica): ReplicaStateAfterEvent {
         ? { term: lastIncludedTerm, logIndex: lastIncludedIndex }
         : { term: last.term, logIndex: last.index },
     timerSetAt: electionTimerSetAt,
+    ...(role === "leader" &&
+      controller && { awaited: controller.awaited, isChangingInSync: controller.request?.kind === "setInSync" }),
   };
 }
 
@@ -59,6 +64,8 @@ function isSameState(a: ReplicaStateAfterEvent, b: ReplicaStateAfterEvent): bool
     a.commitIndex === b.commitIndex &&
     a.lastApplied === b.lastApplied &&
     a.timerSetAt === b.timerSetAt &&
+    a.awaited === b.awaited &&
+    a.isChangingInSync === b.isChangingInSync &&
     a.logEnd.logIndex === b.logEnd.logIndex &&
     a.logEnd.term === b.logEnd.term
   );
@@ -70,10 +77,11 @@ function isCommandEvent(fact: WorldEvent): fact is CommandFact {
   return fact.kind === "commandDone" || fact.kind === "commandIgnored" || fact.kind === "stepLeftOut";
 }
 
-/** The replica or client that a command is for; undefined for other commands. */
+/** The replica, client or controller that a command is for; undefined for other commands. */
 function subjectOf(command: Command | { readonly kind: SelectorCommand["kind"] }): Address | undefined {
   if ("replicaId" in command) return command.replicaId;
   if (command.kind === "restoreBackup") return command.only;
+  if (command.kind.endsWith("Controller")) return CONTROLLER;
   return "client" in command ? command.client : undefined;
 }
 
@@ -104,7 +112,9 @@ export class ChronicleRecorder implements RunObserver {
   readonly #inFlight = new Map<number, OpenMessage>();
   /** For each disconnected link, the event that disconnected it; undefined if that event is unknown. */
   readonly #disconnectedBy = new Map<string, EventId | undefined>();
-  readonly #downSince = new Map<ReplicaId, EventId>();
+  readonly #downSince = new Map<Address, EventId>();
+  readonly #openRequests = new Map<ReplicaId, AssignmentRequest | undefined>();
+  #controller: InitialControllerState | undefined;
   #beginning: readonly InitialReplicaState[] = [];
   #events: OpenEvent[] = [];
   #current: OpenEvent | undefined;
@@ -116,7 +126,10 @@ export class ChronicleRecorder implements RunObserver {
     this.run = run;
     for (const queued of run.state.queue.unordered())
       if (queued.kind === "message") this.#trackMessage(queued, undefined);
-    for (const [id, replica] of run.replicas) this.#postponed.set(id, new DeferredWorkTracker(replica));
+    for (const [id, replica] of run.replicas) {
+      this.#postponed.set(id, new DeferredWorkTracker(replica));
+      this.#openRequests.set(id, openRequestOf(replica));
+    }
     this.#recordLinks(undefined);
     run.state.observer = this;
   }
@@ -133,6 +146,8 @@ export class ChronicleRecorder implements RunObserver {
     this.#current = undefined;
     this.#messages = new Map(this.#inFlight);
     const { state } = this.run;
+    const config = state.config.cluster.controller;
+    this.#controller = state.controller && config && { status: state.controller.status, config };
     this.#beginning = state.members.map(({ id, alive, conditions }) => {
       const replica = this.run.replicas.get(id);
       const standing = alive && replica !== undefined ? captureReplicaState(replica) : undefined;
@@ -147,10 +162,15 @@ export class ChronicleRecorder implements RunObserver {
   }
 
   /** The state of every replica at {@link begin}, and the events and messages written since. */
-  end(): Pick<Chronicle, "beginning" | "events" | "messages"> {
+  end(): Pick<Chronicle, "beginning" | "controller" | "events" | "messages"> {
     this.#isWriting = false;
     const messages = [...this.#messages.values()].map((message) => ({ ...message }));
-    return { beginning: this.#beginning, events: this.#events, messages: messages.sort((a, b) => a.id - b.id) };
+    return {
+      beginning: this.#beginning,
+      ...(this.#controller && { controller: this.#controller }),
+      events: this.#events,
+      messages: messages.sort((a, b) => a.id - b.id),
+    };
   }
 
   replica(id: ReplicaId, { at, timer, effects }: StepRecord, flight: InFlightMessage | undefined): void {
@@ -169,7 +189,10 @@ export class ChronicleRecorder implements RunObserver {
     const peerEffects =
       this.#isWriting && !hasLog(replica) ? leaderlessEffectsOf(replica, at, effects, disk, workload) : undefined;
     const standing = this.#standing(id, replica);
-    const own = peerEffects && { peerEffects };
+    const request = openRequestOf(replica);
+    const inSyncRequest = request === this.#openRequests.get(id) ? undefined : captureInSyncRequest(replica, at);
+    this.#openRequests.set(id, request);
+    const own = peerEffects ? { peerEffects } : inSyncRequest && { inSyncRequest };
     this.#open({ id: event, at, who: id, trigger, continues, facts: [], standing, ...own }, flight);
   }
 
@@ -178,6 +201,13 @@ export class ChronicleRecorder implements RunObserver {
     const trigger = triggerOf(record, flight);
     const { at } = record;
     this.#open({ id: event, at, who: id, trigger, continues: undefined, facts: [], standing: undefined }, flight);
+  }
+
+  /** What a paused controller does with the message belongs to the command that resumes it. */
+  controllerReceived(flight: InFlightMessage): void {
+    const { event: id, at } = this.run;
+    const trigger = { kind: "message", flight: flight.id } as const;
+    this.#open({ id, at, who: CONTROLLER, trigger, continues: undefined, facts: [], standing: undefined }, flight);
   }
 
   sent(flight: InFlightMessage): void {
@@ -221,6 +251,7 @@ export class ChronicleRecorder implements RunObserver {
     if (fact.kind === "commandDone" && command.kind === "restoreBackup")
       for (const member of this.run.state.members)
         if (restoresReplica(command, member.id)) this.#forgetProcess(member.id);
+    if (who !== undefined && command.kind === "crashController") this.#downSince.set(who, id);
     if (fact.kind !== "commandDone" || who === undefined || !isReplica(who)) return;
     if (command.kind === "crash") this.#downSince.set(who, id);
     if (command.kind === "crash" || command.kind === "restart" || command.kind === "wipe") this.#forgetProcess(who);
@@ -265,8 +296,11 @@ export class ChronicleRecorder implements RunObserver {
 
   #whyLost(flight: LostMessage, wasUnderWay: boolean): Pick<NonNullable<ChronicleMessage["lost"]>, "reason" | "by"> {
     const { to, from, lostAt, deliverAt, sentAt } = flight;
-    const member = isReplica(to) ? this.run.state.members[slotOf(to)] : undefined;
-    if (isReplica(to) && member?.alive === false && wasUnderWay && lostAt === deliverAt) {
+    const { members, controller } = this.run.state;
+    const isDown = isReplica(to)
+      ? members[slotOf(to)]?.alive === false
+      : to === CONTROLLER && controller?.status === "down";
+    if (isDown && wasUnderWay && lostAt === deliverAt) {
       return { reason: "down", by: this.#downSince.get(to) };
     }
     const command = this.#current?.trigger.kind === "command" ? this.#current : undefined;

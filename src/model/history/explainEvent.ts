@@ -3,6 +3,7 @@ import { isReplica, type ReplicaId } from "../../base/ids.ts";
 import type { ChronicleEvent, Claim } from "../protocol/chronicle.ts";
 import type { ClusterEvent } from "../protocol/events.ts";
 import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
+import { controllerReasons } from "./explainController.ts";
 import {
   campaignStep,
   electionReasons,
@@ -11,6 +12,7 @@ import {
   stepDownReasons,
   voteSteps,
 } from "./explainElections.ts";
+import { explainDelayedCommit, explainNotAwaited } from "./explainInSyncWrites.ts";
 import { leaderlessAnswerReasons } from "./explainLeaderlessReads.ts";
 import {
   copiedStep,
@@ -32,9 +34,12 @@ export function findDirectReasons(
 ): readonly ExplanationStep[] {
   switch (claim.kind) {
     case "fact":
-      return factReasons(past, event, claim.fact);
+      return (
+        (past.chronicle.controller && controllerReasons(past, event, claim.fact)) ??
+        factReasons(past, event, claim.fact)
+      );
     case "committed":
-      return commitReasons(past, event, claim.who, claim.index);
+      return [...commitReasons(past, event, claim.who, claim.index), ...explainNotAwaited(past, event, claim.who)];
     case "stored":
       return storeReasons(past, event);
     case "beats":
@@ -203,7 +208,10 @@ function clientReasons(
       if (committed === undefined) return [CAUSE_BEFORE_CHRONICLE];
       const index = fact.version.logIndex;
       const copies = knownCopies(past, committed, leader, index);
-      return [{ claim: { kind: "committed", who: leader, index, copies }, event: committed }];
+      return [
+        ...explainDelayedCommit(past, committed, leader, fact.version),
+        { claim: { kind: "committed", who: leader, index, copies }, event: committed },
+      ];
     }
     case "writeUnknown":
     case "writeFailed":

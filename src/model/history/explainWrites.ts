@@ -5,6 +5,8 @@ import type { ChronicleEvent, ChronicleMessage, WhyQuestion } from "../protocol/
 import type { Version } from "../protocol/item.ts";
 import type { RequestId } from "../protocol/log.ts";
 import { type ChronicleIndex, contentOf, type FactOf, factOf } from "./directCauses.ts";
+import { explainPendingWrite, findLosingAppointment } from "./explainInSyncWrites.ts";
+import { firstFound } from "./explainLostContact.ts";
 import {
   CAUSE_BEFORE_CHRONICLE,
   type ExplanationStep,
@@ -42,6 +44,13 @@ export function explainLostWrite(
     (other) => !past.isBefore(event, other) && factOf(other, "writeAcknowledged")?.requestId === requestId,
   );
   const by = past.received(acknowledged)?.from;
+  const unclean = findLosingAppointment(past, event, version);
+  if (unclean !== undefined)
+    return [
+      factStep(past, acknowledged, "writeAcknowledged"),
+      ...explainLostReplication(past, by, version, event),
+      factStep(past, unclean, "leaderAppointed"),
+    ];
   const fell = past.replicas.map((id) => findCrashCommand(past, id, event.at));
   const wiped = past.lastCommand(
     ["wipe", "restoreBackup"],
@@ -146,8 +155,10 @@ export function unansweredReasons(
     stored === undefined || isLeaderlessChronicle(past) || contentOf(request, "writeRequest") === undefined
       ? []
       : [{ claim: { kind: "stored", who: asked, version: stored }, event: heard, message: request, because: [] }];
+  if (heard?.standing?.awaited !== undefined && copies.length > 0)
+    return firstFound(explainPendingWrite(past, event, asked, heard), copies);
   // The write is waiting for its quorum. Explain why the other replicas have not confirmed it.
-  const others = past.replicas.filter((id) => id !== asked);
+  const others = (heard?.standing?.awaited ?? past.replicas).filter((id) => id !== asked);
   if (isLeaderlessChronicle(past) && heard !== undefined) {
     const said = messagesForOperation(past, asked, heard);
     return others.flatMap((id) => {

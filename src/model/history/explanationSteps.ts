@@ -8,6 +8,7 @@ import { CAUSE_BEFORE_CHRONICLE, type ExplanationStep } from "./explainSilence.t
 /** Kinds of facts that describe an event best, the most important first. All other kinds count less. */
 const EVENT_KINDS_BY_PRIORITY: readonly ClusterEvent["fact"]["kind"][] = [
   ...(["commandDone", "writeLost", "promoted", "becameLeader", "rolledBack"] as const),
+  ...(["leaderAppointed", "inSyncChanged", "declaredDown"] as const),
   ...(["electionStarted", "voteGranted", "steppedDown", "verdictBroken"] as const),
 ];
 
@@ -28,6 +29,10 @@ export function toExplanationStep(past: ChronicleIndex, event: ChronicleEvent): 
   if (trigger.kind === "ask" && who !== undefined) {
     return { claim: { kind: "asked", client: who, what: trigger.what, id: trigger.id }, event };
   }
+  const origin = past.event(event.continues)?.trigger ?? trigger;
+  const isPing = past.chronicle.controller !== undefined && origin.kind === "timer" && origin.timer === "upkeep";
+  if (isPing && who !== undefined && isReplica(who))
+    return { claim: { kind: "controller", statement: { kind: "pings", who } }, event };
   if (who !== undefined && isReplica(who) && standing?.role === "leader") {
     return { claim: { kind: "beats", who, term: standing.term }, event };
   }
@@ -49,14 +54,17 @@ function changeOf(past: ChronicleIndex, event: ChronicleEvent): Claim | undefine
     : undefined;
 }
 
-/** Replicas that have the log entries up to `index`, as far as the replica `leader` knew in `event`. */
+/** The replicas that `leader` counted when it committed the log entries up to `index` in `event`. */
 export function knownCopies(
   past: ChronicleIndex,
   event: ChronicleEvent,
   leader: ReplicaId,
   index: number,
 ): readonly ReplicaId[] {
-  return past.replicas.filter((id) => id === leader || confirmingEvent(past, event, leader, id, index) !== undefined);
+  return (
+    event.standing?.awaited ??
+    past.replicas.filter((id) => id === leader || confirmingEvent(past, event, leader, id, index) !== undefined)
+  );
 }
 
 /** The last event up to and including `event` in which `leader` heard that `from` has the entries up to `index`. */

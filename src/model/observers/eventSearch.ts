@@ -10,6 +10,8 @@ export function isWantedEvent(what: SeekableEvent, event: ClusterEvent): boolean
   switch (what) {
     case "election":
       return fact.kind === "electionStarted" && !fact.preVote;
+    case "decision":
+      return fact.kind === "declaredDown" || fact.kind === "leaderAppointed" || fact.kind === "inSyncChanged";
     case "leader":
       return fact.kind === "becameLeader";
     case "commit":

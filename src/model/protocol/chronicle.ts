@@ -2,6 +2,7 @@
 import type { Address, LogIndex, ReplicaId, Term } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { Command, SelectorCommand } from "./commands.ts";
+import type { ControllerStatement, InitialControllerState, InSyncRequest } from "./controllerChronicle.ts";
 import type { ClusterEvent, CommandSource } from "./events.ts";
 import type { Version } from "./item.ts";
 import type { HeldVersion } from "./leaderless.ts";
@@ -10,7 +11,7 @@ import type { MessageSummary } from "./messageSummary.ts";
 import type { MessageShape } from "./messages.ts";
 import type { Role, TimerKind } from "./step.ts";
 
-/** An event's index among all that replicas and clients process. A command uses its negated sequence number. */
+/** An event's index among all that the cluster and its clients process, or a command's negated sequence number. */
 export type EventId = number;
 
 /** The cause of an event. */
@@ -33,21 +34,26 @@ export interface ReplicaStateAfterEvent {
   readonly logEnd: Version;
   /** Time at which the replica's election timer was last set. */
   readonly timerSetAt: Micros;
+  /** The replicas that writes wait for. Only a leader with a controller has this and the next field. */
+  readonly awaited?: readonly ReplicaId[];
+  /** True while the controller has not answered a request to change the in-sync set. */
+  readonly isChangingInSync?: boolean;
 }
 
 export interface ChronicleEvent {
   readonly id: EventId;
   readonly at: Micros;
-  /** The replica or client in whose lane the event is drawn; undefined for a command without a single target. */
+  /** In whose lane the event is drawn; undefined for a command without a single target. */
   readonly who: Address | undefined;
   readonly trigger: Trigger;
   /** The earlier event whose work this event finishes, after a wait for the disk or a busy replica; else undefined. */
   readonly continues: EventId | undefined;
   readonly facts: readonly ClusterEvent[];
-  /** State of the replica after the event; undefined for clients and commands. */
+  /** State of the replica after the event; undefined for clients, the controller and commands. */
   readonly standing: ReplicaStateAfterEvent | undefined;
   /** Effects of the event on a replica in a leaderless cluster; undefined if there is nothing to describe. */
   readonly peerEffects?: LeaderlessEffects | undefined;
+  readonly inSyncRequest?: InSyncRequest;
 }
 
 export type LossReason =
@@ -99,6 +105,8 @@ export interface Chronicle {
   /** True if the limit of events shortened the span. */
   readonly isCut: boolean;
   readonly beginning: readonly InitialReplicaState[];
+  /** Absent if the cluster has no controller. */
+  readonly controller?: InitialControllerState | undefined;
   readonly events: readonly ChronicleEvent[];
   /** Messages that were under way in the span, in order of id. */
   readonly messages: readonly ChronicleMessage[];
@@ -131,6 +139,7 @@ type WhySubject =
 /** The statement that one step of an explanation makes, as data; the view puts it into words. */
 export type Claim =
   | LeaderlessClaim
+  | { readonly kind: "controller"; readonly statement: ControllerStatement }
   | { readonly kind: "fact"; readonly fact: ClusterEvent }
   | { readonly kind: "arrived" | "sent"; readonly message: ChronicleMessage }
   /** `count` messages were lost. The other fields describe the last of them. */
@@ -144,8 +153,9 @@ export type Claim =
     }
   | {
       readonly kind: "silence";
-      readonly who: ReplicaId;
+      readonly who: Address;
       readonly lasted: Micros;
+      /** The silent replica, which can also be a follower if `who` is the controller. */
       readonly leader: ReplicaId | undefined;
     }
   /** The replica was a candidate in the terms `from` to `to`, one after the other, and won none of these elections. */

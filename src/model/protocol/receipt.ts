@@ -22,6 +22,19 @@ export interface Receipt {
   readonly latency: Micros | undefined;
 }
 
+/**
+ * With a controller, the replicas that lack an unacknowledged write and that its leader waits for. `running` lists the
+ * running replicas, of which only leaders have `awaited`.
+ */
+export function listAwaitedReplicas(
+  { outcome, copies }: Receipt,
+  running: readonly { readonly replicaId: ReplicaId; readonly awaited?: readonly ReplicaId[] | undefined }[],
+): readonly ReplicaId[] {
+  if (outcome !== "pending" && outcome !== "unknown") return [];
+  const awaited = running.flatMap(({ replicaId, awaited = [] }) => (copies.includes(replicaId) ? awaited : []));
+  return [...new Set(awaited)].filter((id) => !copies.includes(id));
+}
+
 /** One item in the answer to a client's search, with its fault if it has one. */
 export interface UserSearchHit {
   readonly id: string;

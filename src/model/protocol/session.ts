@@ -37,7 +37,7 @@ export type SeekDestination =
   | { readonly event: number };
 
 /** The kinds of event that a run can seek to. `commit` is the next committed entry, and `turn` is any key event. */
-export const SEEKABLE_EVENTS = ["election", "leader", "commit", "lost", "broken", "turn"] as const;
+export const SEEKABLE_EVENTS = ["election", "decision", "leader", "commit", "lost", "broken", "turn"] as const;
 export type SeekableEvent = (typeof SEEKABLE_EVENTS)[number];
 
 /** Seeks to the first event of a kind after a position, or to `until` if there is no such event. */

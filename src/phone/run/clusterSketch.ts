@@ -1,18 +1,20 @@
 /** Reduces a cluster to the small diagram that a phone draws during an exercise. */
-import { type Address, nameOf } from "../../base/ids.ts";
+import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
 import { remainingReplicas } from "../../model/cluster/membership.ts";
 import type { ClusterState } from "../../model/cluster/state.ts";
 import type { Member } from "../../model/cluster/world.ts";
 
-/** The replicas and clients on each side of a partition. A connected cluster has one side. */
+/** The replicas, clients and controller on each side of a partition. A connected cluster has one side. */
 export type ClusterSketch = readonly (readonly { readonly name: string; readonly role: string }[])[];
 
-function describeRole({ alive, status: { role } }: Member): string {
+function describeRole({ id, alive, status: { role } }: Member, { controller }: ClusterState): string {
   if (!alive) return "down";
+  if (controller !== undefined && role === "follower")
+    return controller.assignment.inSync.includes(id) ? "in sync" : "not in sync";
   return role === "peer" ? "replica" : role === "preCandidate" ? "candidate" : role;
 }
 
-/** A client appears on every side that it can reach. */
+/** A client or the controller appears on every side that it can reach. */
 export function sketchCluster(state: ClusterState): ClusterSketch {
   const broken = [...state.network.links.values()].filter(({ cut }) => cut);
   const reaches = (address: Address, side: readonly Member[]): boolean =>
@@ -22,8 +24,13 @@ export function sketchCluster(state: ClusterState): ClusterSketch {
     const joined = sides.filter((side) => reaches(replica.id, side));
     sides = [...sides.filter((side) => !joined.includes(side)), [...joined.flat(), replica]];
   }
-  return sides.map((side) => [
-    ...side.map((replica) => ({ name: nameOf(replica.id), role: describeRole(replica) })),
+  const controller =
+    state.controller === undefined ? [] : [{ name: nameOf(CONTROLLER), role: state.controller.status }];
+  const sketch = sides.map((side) => [
+    ...side.map((replica) => ({ name: nameOf(replica.id), role: describeRole(replica, state) })),
+    ...(reaches(CONTROLLER, side) ? controller : []),
     ...state.clients.filter(({ id }) => reaches(id, side)).map(({ id }) => ({ name: nameOf(id), role: "client" })),
   ]);
+  const isIsolated = controller.length > 0 && !sides.some((side) => reaches(CONTROLLER, side));
+  return isIsolated ? [...sketch, controller] : sketch;
 }

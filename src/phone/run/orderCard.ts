@@ -9,7 +9,7 @@ import type { Run } from "../../model/cluster/run.ts";
 import { userWriteOutcomes } from "../../model/observers/lostWrites.ts";
 import { monitorOf } from "../../model/observers/monitor.ts";
 import { receiptFrame } from "../../model/observers/writeReceipts.ts";
-import type { Receipt } from "../../model/protocol/receipt.ts";
+import { listAwaitedReplicas, type Receipt } from "../../model/protocol/receipt.ts";
 import { findProductImage } from "../../view/ui/productImages/findProductImage.ts";
 
 export interface OrderCard {
@@ -81,5 +81,10 @@ export function buildOrderCard(run: Run, number: number): OrderCard | undefined 
     (other) => other !== number && outcomes.get(phoneOrderId(other)) === "lost",
   );
   const [title, more] = describeOutcome(receipt, othersLost.length);
-  return { ...product, title, more, note: describeReplicas(run, receipt.copies), isLost: receipt.outcome === "lost" };
+  const running = run.state.members.flatMap(({ id, alive, status }) =>
+    alive ? { replicaId: id, awaited: status.awaited } : [],
+  );
+  const awaited = listAwaitedReplicas(receipt, running).map(nameOf);
+  const note = `${describeReplicas(run, receipt.copies)}${awaited.length === 0 ? "" : `, waiting for ${formatList(awaited)}`}`;
+  return { ...product, title, more, note, isLost: receipt.outcome === "lost" };
 }

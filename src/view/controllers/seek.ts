@@ -6,6 +6,7 @@ import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { ClusterSession, SeekableEvent, SeekDestination, SeekResult } from "../../model/protocol/session.ts";
 import { describeEvent } from "../narration/eventText.ts";
 import { describeShardedKeyEvent } from "../narration/shardedEventText.ts";
+import { getEventContext } from "../store/clusterKind.ts";
 import { findSkipTarget } from "../store/countdowns.ts";
 import { findNextKeyEvent, findPreviousKeyEvent } from "../store/keyEvents.ts";
 import { getLessonPauseReason } from "../store/lessonProgress.ts";
@@ -109,7 +110,7 @@ async function seekToKeyEvent(services: AppServices, turn: ClusterEvent): Promis
   const { sharded: shards } = store.getState();
   // Sequence numbers are per shard, so a sharded run seeks by time alone.
   await seekTo(services, shards === undefined ? { at, sequence } : at);
-  const words = describeEvent(turn, store.getState().lanes);
+  const words = describeEvent(turn, getEventContext(store.getState()));
   const told = shards === undefined ? words : describeShardedKeyEvent(at, words, store.getState());
   store.getState().notify(`${formatClock(at)}: ${told}.`);
 }
@@ -131,7 +132,8 @@ export async function seekToNextKeyEvent(services: AppServices): Promise<void> {
 /** For each kind of event that the user can skip to: its menu label, and the message shown if none occurs. */
 export const SEEK_TARGET_LABELS: Readonly<Record<SeekableEvent, { readonly name: string; readonly none: string }>> = {
   election: { name: "Next election", none: "No election starts" },
-  leader: { name: "Next leader", none: "No new leader is elected" },
+  decision: { name: "Next controller decision", none: "The controller decides nothing" },
+  leader: { name: "Next leader", none: "No new leader takes over" },
   commit: { name: "Next commit", none: "Nothing commits" },
   lost: { name: "Next lost write", none: "No acknowledged write is lost" },
   broken: { name: "Next violation", none: "No guarantee is violated" },

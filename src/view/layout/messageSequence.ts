@@ -1,8 +1,9 @@
-/** Selects the messages of one write or one election for a lesson's sequence diagram. */
+/** Selects the messages of one write, election or controller decision for a lesson's sequence diagram. */
 import { type Address, isClient } from "../../base/ids.ts";
 import { between, type Micros, micros } from "../../base/units.ts";
 import type { Chronicle, ChronicleMessage } from "../../model/protocol/chronicle.ts";
 import type { MessageShape } from "../../model/protocol/messages.ts";
+import { labelDecision } from "./decisionLabels.ts";
 
 /** A message in the diagram. Its times count from the diagram's beginning. */
 export interface SequenceArrow extends Pick<ChronicleMessage, "id" | "from" | "to" | "shape" | "term"> {
@@ -10,6 +11,8 @@ export interface SequenceArrow extends Pick<ChronicleMessage, "id" | "from" | "t
   readonly arrives: Micros;
   /** Whether the message is on the critical path to the outcome. */
   readonly isDecisive: boolean;
+  /** What a message to or from the controller says. */
+  readonly label?: string | undefined;
 }
 
 export interface MessageSequence {
@@ -68,9 +71,30 @@ function toSequence(
   return { arrows, waited, length: micros(Math.min(last, MAX_LENGTH_FACTOR * (waited ?? last))) };
 }
 
+/** The messages that prompted and announced the first appointment or, failing that, the first in-sync change. */
+function extractDecision(
+  events: Chronicle["events"],
+  arriving: readonly ChronicleMessage[],
+): MessageSequence | undefined {
+  const facts = events.flatMap((event) => event.facts.map((reported) => ({ id: event.id, reported })));
+  const decision =
+    facts.find(({ reported }) => reported.fact.kind === "leaderAppointed") ??
+    facts.find(({ reported }) => reported.fact.kind === "inSyncChanged");
+  if (decision === undefined) return undefined;
+  const shown = arriving.filter(({ sentIn, arrivedIn }) => sentIn === decision.id || arrivedIn === decision.id);
+  if (shown.length === 0) return undefined;
+  const labels: Partial<Record<MessageShape, string | undefined>> = {
+    ping: "ping",
+    connectionClosed: "closed",
+    pingReply: labelDecision(decision.reported),
+  };
+  const sequence = toSequence(shown, shown);
+  return { ...sequence, arrows: sequence.arrows.map((arrow) => ({ ...arrow, label: labels[arrow.shape] })) };
+}
+
 /**
- * Extracts the election from part of a run or, failing that, its first write. With `until`, the diagram also includes
- * the first search and ends at that time, so that diagrams of several runs share a scale.
+ * Extracts the election or the controller's decision from part of a run or, failing that, its first write. With
+ * `until`, the diagram also includes the first search and ends at that time, so that several diagrams share a scale.
  */
 export function extractMessageSequence(
   chronicle: Pick<Chronicle, "events" | "messages">,
@@ -82,6 +106,8 @@ export function extractMessageSequence(
   const arriving = chronicle.messages.filter(({ lost }) => lost === undefined);
   const votes = arriving.filter(({ shape }) => ELECTION_MESSAGES.has(shape));
   if (votes.length > 0) return toSequence(votes, votes);
+  const decision = until === undefined ? extractDecision(chronicle.events, arriving) : undefined;
+  if (decision !== undefined) return decision;
   const write = arriving.find(({ shape }) => shape === "write");
   if (write === undefined) return undefined;
   const shown = arriving.filter((message) => {
@@ -101,7 +127,7 @@ export function extractMessageSequence(
   return { ...way, length: since(until), search };
 }
 
-/** Lists each participant once: clients first, then replicas by id. */
+/** Lists each participant once: clients first, then replicas by id, then the controller. */
 export function sequenceParticipants({ arrows }: MessageSequence): readonly Address[] {
   const members = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   return [...members].sort((one, other) => Number(isClient(other)) - Number(isClient(one)) || one - other);

@@ -1,7 +1,17 @@
-/** The space-time diagram's model: its time scale, a lifeline for each replica and client, and message arrows. */
+/** The space-time diagram's model: its time scale, a lifeline for each participant, and message arrows. */
 import { bisector } from "d3";
-import { type Address, clientIds, isReplica, type ReplicaId, replicaIds } from "../../base/ids.ts";
+import {
+  type Address,
+  CONTROLLER,
+  type ControllerId,
+  clientIds,
+  isReplica,
+  type ReplicaId,
+  replicaIds,
+} from "../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage, InitialReplicaState } from "../../model/protocol/chronicle.ts";
+import type { ControllerCommand, ControllerStatus } from "../../model/protocol/controller.ts";
+import type { InitialControllerState } from "../../model/protocol/controllerChronicle.ts";
 import type { Role } from "../../model/protocol/step.ts";
 
 /** A contiguous part of a run, with its events in time order. Times are in virtual microseconds. */
@@ -9,6 +19,7 @@ export interface RunSegment {
   readonly from: number;
   readonly to: number;
   readonly beginning: readonly InitialReplicaState[];
+  readonly controller?: InitialControllerState | undefined;
   readonly events: readonly ChronicleEvent[];
   readonly messages: readonly ChronicleMessage[];
 }
@@ -57,22 +68,33 @@ export function timeScale({ events }: RunSegment, spacing: EventSpacing): TimeSc
   };
 }
 
-/** Returns each lifeline's offset across the time axis, in pixels. Replicas come before clients. */
-export function layoutLifelines(replicas: number, clients: number, room: number): ReadonlyMap<Address, number> {
+/** Returns each lifeline's offset across the time axis, in pixels. The controller comes first, and clients last. */
+export function layoutLifelines(
+  replicas: number,
+  clients: number,
+  room: number,
+  hasController = false,
+): ReadonlyMap<Address, number> {
   const who: readonly Address[] = [...replicaIds(replicas), ...clientIds(clients)];
   // There is some extra space between replicas and clients.
-  const step = room / Math.max(1, who.length + (clients > 0 ? 0.5 : 0));
-  return new Map(who.map((address, at) => [address, step * (at + 0.5 + (isReplica(address) ? 0 : 0.5))]));
+  // The controller has extra space for its long name.
+  const first = hasController ? 1.5 : 0;
+  const step = room / Math.max(1, first + who.length + (clients > 0 ? 0.5 : 0));
+  const lines = who.map((address, at): [Address, number] => [
+    address,
+    step * (first + at + 0.5 + (isReplica(address) ? 0 : 0.5)),
+  ]);
+  return new Map(hasController ? [[CONTROLLER, step / 2], ...lines] : lines);
 }
 
 /** An interval, in virtual microseconds, during which a replica's state, term and role are constant. */
 export interface LifelineInterval {
-  readonly who: ReplicaId;
+  readonly who: ReplicaId | ControllerId;
   readonly from: number;
   readonly to: number;
   readonly state: "up" | "down" | "paused";
   readonly term: number;
-  readonly role: Role;
+  readonly role: Role | "controller";
 }
 
 /** The replica that permanently leaves the cluster in this event, if any. */
@@ -119,8 +141,35 @@ function shownOf({ alive, paused, standing }: InitialReplicaState): Pick<Lifelin
   return { state, term: standing?.term ?? 0, role: standing?.role ?? "follower" };
 }
 
-/** The lines of all replicas, divided into intervals without changes. */
-export function buildLifelineIntervals({ from, to, beginning, events }: RunSegment): readonly LifelineInterval[] {
+const STATUS_AFTER_COMMAND: Readonly<Record<string, ControllerStatus>> = {
+  crashController: "down",
+  restartController: "up",
+  pauseController: "paused",
+  resumeController: "up",
+} satisfies Record<ControllerCommand["kind"], ControllerStatus>;
+
+export function controllerStatusAfter(before: ControllerStatus, { who, trigger }: ChronicleEvent): ControllerStatus {
+  return who === CONTROLLER && trigger.kind === "command"
+    ? (STATUS_AFTER_COMMAND[trigger.command.kind] ?? before)
+    : before;
+}
+
+function buildControllerIntervals({ from, to, controller, events }: RunSegment): readonly LifelineInterval[] {
+  if (controller === undefined) return [];
+  const closed: LifelineInterval[] = [];
+  let open: LifelineInterval = { who: CONTROLLER, from, to, state: controller.status, term: 0, role: "controller" };
+  for (const event of events) {
+    const state = controllerStatusAfter(open.state, event);
+    if (state === open.state) continue;
+    if (event.at > open.from) closed.push({ ...open, to: event.at });
+    open = { ...open, from: event.at, state };
+  }
+  return [...closed, open];
+}
+
+/** The lines of all replicas and the controller, divided into intervals without changes. */
+export function buildLifelineIntervals(segment: RunSegment): readonly LifelineInterval[] {
+  const { from, to, beginning, events } = segment;
   const present = beginning.filter(({ hasLeft, joinsAt = from }) => hasLeft !== true && joinsAt <= to);
   const open = new Map<Address, { known: InitialReplicaState; stretch: LifelineInterval }>(
     present.map((known) => [
@@ -149,7 +198,7 @@ export function buildLifelineIntervals({ from, to, beginning, events }: RunSegme
     if (event.who !== undefined) advance(event.who, event);
     else for (const who of open.keys()) advance(who, event);
   }
-  return [...stretches, ...[...open.values()].map(({ stretch }) => stretch)];
+  return [...stretches, ...[...open.values()].map(({ stretch }) => stretch), ...buildControllerIntervals(segment)];
 }
 
 /** A message's arrow. Times are in virtual microseconds. */

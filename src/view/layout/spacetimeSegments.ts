@@ -1,6 +1,6 @@
 /** Merges separately fetched parts of a run into one contiguous segment of bounded size. */
 import type { Chronicle, ChronicleMessage } from "../../model/protocol/chronicle.ts";
-import { type RunSegment, replicaStateAfter } from "./spacetime.ts";
+import { controllerStatusAfter, type RunSegment, replicaStateAfter } from "./spacetime.ts";
 
 /** When a segment grows past this size at one end, events are dropped from the other. */
 export const MAX_SEGMENT_EVENTS = 12_000;
@@ -50,14 +50,21 @@ export function extendSegment(segment: RunSegment, part: Chronicle): RunSegment 
     return events.length > MAX_SEGMENT_EVENTS ? withoutBeginning(all, events.length - MAX_SEGMENT_EVENTS) : all;
   }
   if (known && part.to === segment.from && !part.isCut) {
-    const { from } = part;
+    const { from, controller } = part;
     const beginning = withNewcomers(part, segment);
     const events = [...part.events, ...segment.events];
-    const all = { ...segment, from, beginning, events, messages: mergeMessages(part.messages, segment.messages) };
+    const all = {
+      ...segment,
+      from,
+      beginning,
+      controller,
+      events,
+      messages: mergeMessages(part.messages, segment.messages),
+    };
     return events.length > MAX_SEGMENT_EVENTS ? withoutEnd(all) : all;
   }
-  const { from, to, beginning, events, messages } = part;
-  return { from, to, beginning, events, messages };
+  const { from, to, beginning, controller, events, messages } = part;
+  return { from, to, beginning, controller, events, messages };
 }
 
 function withoutEnd({ events, messages, ...rest }: RunSegment): RunSegment {
@@ -71,5 +78,16 @@ function withoutBeginning(segment: RunSegment, count: number): RunSegment {
   const events = segment.events.slice(count);
   const from = events[0]?.at ?? segment.to;
   const beginning = segment.beginning.map((begins) => gone.reduce(replicaStateAfter, begins));
-  return { ...segment, from, beginning, events, messages: messagesOverlapping(segment.messages, from, segment.to) };
+  const controller = segment.controller && {
+    ...segment.controller,
+    status: gone.reduce(controllerStatusAfter, segment.controller.status),
+  };
+  return {
+    ...segment,
+    from,
+    beginning,
+    controller,
+    events,
+    messages: messagesOverlapping(segment.messages, from, segment.to),
+  };
 }

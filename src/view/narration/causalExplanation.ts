@@ -7,10 +7,11 @@ import { capitalize } from "../../base/formatText.ts";
 import { nameOf, type ReplicaId, type Term } from "../../base/ids.ts";
 import type { Claim, Explanation, Reason } from "../../model/protocol/chronicle.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
-import { describeDuration, formatList, formatNames } from "../store/format.ts";
+import { describeDuration, formatAddress, formatList, formatNames } from "../store/format.ts";
 import { formatChronologicalExplanation, isChronologicalExplanation } from "./chronologicalExplanation.ts";
 import { describeClaim, describeLostMessages, toMidSentence } from "./claimText.ts";
-import { describeWriteVersion, type NarrationContext } from "./eventText.ts";
+import { referBackToStatement } from "./controllerClaimText.ts";
+import { describeInSyncChange, describeWriteVersion, type NarrationContext } from "./eventText.ts";
 import { formatItem, formatItemName, getWrittenName } from "./itemNames.ts";
 
 const MAX_FOLLOW_UP_CLAUSES = 6;
@@ -73,6 +74,10 @@ function factClause(told: ClusterEvent, { names: items, parent }: ClauseContext)
       return `${who} was not told whether its ${fact.operation.kind} of ${items(fact.operation.id, getWrittenName(fact.operation))} took effect`;
     case "becameLeader":
       return `${who} became leader in term ${fact.term}`;
+    case "declaredDown":
+      return fact.cause === "silence" ? `the controller declared ${nameOf(fact.replicaId)} down` : undefined;
+    case "inSyncChanged":
+      return `the controller ${describeInSyncChange(fact)}`;
     case "voteGranted":
       return `${who} ${fact.preVote ? "would vote" : "voted"} for ${voteFor(fact, parent)}`;
     case "electionStarted":
@@ -101,16 +106,15 @@ function committedClause({ who, index, copies }: Extract<Claim, { kind: "committ
   return copies.length === 1 ? `${nameOf(who)} needed no other replica` : `${formatNames(copies)} had it`;
 }
 
-/** A clause about a candidate that heard no leader or did not win: "it", if the last clause has named the candidate. */
+/** A clause about hearing nothing or not winning. Its subject is "it" if the last clause had the same subject. */
 function itsClause(
   claim: Extract<Claim, { kind: "silence" | "failedElections" }>,
   { parent, context }: ClauseContext,
 ): string {
   const words = describeClaim(claim, context);
-  const who = nameOf(claim.who);
-  return parent !== undefined && isFact(parent, "electionStarted") && words.startsWith(`${who} `)
-    ? `it${words.slice(who.length)}`
-    : words;
+  const who = formatAddress(claim.who);
+  const isNamed = parent !== undefined && (isFact(parent, "electionStarted") || isFact(parent, "declaredDown"));
+  return isNamed && words.startsWith(`${who} `) ? `it${words.slice(who.length)}` : words;
 }
 
 function askedClause(claim: Extract<Claim, { kind: "asked" }>, { context, names: items }: ClauseContext): string {
@@ -148,6 +152,14 @@ function referBackToEvent(told: ClusterEvent): string | undefined {
       return `${who} became leader`;
     case "voteGranted":
       return told.fact.preVote ? `${who} would` : `${who} voted`;
+    case "leaderAppointed":
+      return `${nameOf(told.fact.leader)} was appointed`;
+    case "declaredDown":
+      return `the controller considered ${nameOf(told.fact.replicaId)} down`;
+    case "declaredUp":
+      return `${nameOf(told.fact.replicaId)} was heard again`;
+    case "inSyncChanged":
+      return "the controller changed the set";
     case "voteRefused":
       return `${who} rejected the request`;
     case "electionStarted":
@@ -169,7 +181,7 @@ function referBackToEvent(told: ClusterEvent): string | undefined {
 
 function referBackToLoss({ count, to }: Extract<Claim, { kind: "lost" }>, isNext: boolean): string {
   const what = count === 1 ? "message" : "messages";
-  const who = isNext ? (count === 1 ? "it" : "they") : `the ${what} to ${nameOf(to)}`;
+  const who = isNext ? (count === 1 ? "it" : "they") : `the ${what} to ${formatAddress(to)}`;
   return `${who} ${count === 1 ? "was" : "were"} lost`;
 }
 
@@ -182,10 +194,12 @@ function referBack([first, ...more]: SharedReasons, isNext: boolean): string {
       return referBackToEvent(claim.fact) ?? "that happened";
     case "lost":
       return referBackToLoss(claim, isNext);
+    case "controller":
+      return referBackToStatement(claim.statement);
     case "copiesLost":
       return claim.to.length === 1 ? "that message was lost" : "those messages were lost";
     case "silence":
-      return `${nameOf(claim.who)} heard nothing`;
+      return `${formatAddress(claim.who)} heard nothing`;
     case "failedElections":
       return `${nameOf(claim.who)} did not win`;
     case "beats":
@@ -218,6 +232,7 @@ function describeVoters(votes: SharedReasons): string {
 
 /** A key that is the same for equal reasons anywhere in the explanation. */
 function keyOf({ claim, event, flight }: Reason): string {
+  if (claim.kind === "controller") return JSON.stringify(claim.statement);
   return `${claim.kind} ${claim.kind === "fact" ? claim.fact.sequence : `${event} ${flight}`}`;
 }
 

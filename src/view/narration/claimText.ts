@@ -1,8 +1,9 @@
 /** Describes each step (claim) of a "Why?" explanation. `causalExplanation.ts` joins the steps into a paragraph. */
-import { nameOf } from "../../base/ids.ts";
+import { CONTROLLER, nameOf } from "../../base/ids.ts";
 import type { ChronicleMessage, Claim, LossReason } from "../../model/protocol/chronicle.ts";
 import type { MessageShape } from "../../model/protocol/messages.ts";
-import { describeDuration, formatNames, plural } from "../store/format.ts";
+import { describeDuration, formatAddress, formatNames, plural } from "../store/format.ts";
+import { describeControllerStatement } from "./controllerClaimText.ts";
 import { describeEvent, describeWriteVersion, type NarrationContext } from "./eventText.ts";
 import { formatItem } from "./itemNames.ts";
 import { describeLeaderlessClaim, isLeaderlessClaim } from "./leaderlessClaimText.ts";
@@ -28,7 +29,7 @@ const SHAPE_NAMES: Readonly<Record<MessageShape, string>> = {
   probeReply: "probe reply",
   ping: "ping",
   pingReply: "ping reply",
-  connectionClosed: "closed connection",
+  connectionClosed: "disconnect notice",
   copy: "replicated write",
   copied: "write confirmation",
   repair: "repair",
@@ -49,7 +50,7 @@ const LOSS_TEXT: Readonly<Record<LossReason, string>> = {
 export function describeTracedMessage({ shape, from, to, term, content }: ChronicleMessage): string {
   const carried = content.kind === "appendEntries" ? describeEntries(content.entries) : "";
   const ofTerm = term === undefined ? "" : ` of term ${term}`;
-  return `${SHAPE_NAMES[shape]}${carried}${ofTerm} from ${nameOf(from)} to ${nameOf(to)}`;
+  return `${SHAPE_NAMES[shape]}${carried}${ofTerm} from ${formatAddress(from)} to ${formatAddress(to)}`;
 }
 
 function describeEntries(entries: readonly (readonly [number, number])[]): string {
@@ -62,14 +63,15 @@ function describeEntries(entries: readonly (readonly [number, number])[]): strin
 export function describeLostMessages(lost: Extract<Claim, { kind: "lost" }>, withoutReason = false): string {
   const { from, to, shape, reason, count } = lost;
   const what = count === 1 ? `the ${SHAPE_NAMES[shape]}` : plural(count, "message");
-  const why = reason === "dropped" && count > 1 ? "they were dropped" : LOSS_TEXT[reason];
-  const words = `${what} from ${nameOf(from)} to ${nameOf(to)} ${count === 1 ? "was" : "were"} lost`;
+  const cause = reason === "down" && to === CONTROLLER ? "the sender or the controller is down" : LOSS_TEXT[reason];
+  const why = reason === "dropped" && count > 1 ? "they were dropped" : cause;
+  const words = `${what} from ${formatAddress(from)} to ${formatAddress(to)} ${count === 1 ? "was" : "were"} lost`;
   return withoutReason ? words : `${words}: ${why}`;
 }
 
 function describeCopiesLost({ from, to }: Extract<Claim, { kind: "copiesLost" }>): string {
   const [copies, were] = to.length === 1 ? ["replicated write", "was"] : ["replicated writes", "were"];
-  return `the ${copies} from ${nameOf(from)} to ${formatNames(to)} ${were} lost`;
+  return `the ${copies} from ${formatAddress(from)} to ${formatNames(to)} ${were} lost`;
 }
 
 function describeUnapplied(
@@ -90,7 +92,7 @@ function describeUnapplied(
 
 function describeSilence({ who, lasted, leader }: Extract<Claim, { kind: "silence" }>): string {
   const whom = leader === undefined ? "from no leader" : `nothing from ${nameOf(leader)}`;
-  return `${nameOf(who)} heard ${whom} for ${describeDuration(lasted)}`;
+  return `${formatAddress(who)} heard ${whom} for ${describeDuration(lasted)}`;
 }
 
 function describeFailedElections({ who, from, to }: Extract<Claim, { kind: "failedElections" }>): string {
@@ -116,10 +118,12 @@ export function describeClaim(claim: Claim, context: NarrationContext): string {
   switch (claim.kind) {
     case "fact":
       return describeEvent(claim.fact, context);
+    case "controller":
+      return describeControllerStatement(claim.statement);
     case "arrived":
-      return `${nameOf(claim.message.to)} received the ${describeTracedMessage(claim.message)}`;
+      return `${formatAddress(claim.message.to)} received the ${describeTracedMessage(claim.message)}`;
     case "sent":
-      return `${nameOf(claim.message.from)} sent the ${describeTracedMessage(claim.message)}`;
+      return `${formatAddress(claim.message.from)} sent the ${describeTracedMessage(claim.message)}`;
     case "lost":
       return describeLostMessages(claim);
     case "copiesLost":

@@ -164,7 +164,8 @@ export function sliceRowsAround(rows: readonly FeedRow[], fact: number | undefin
 const SUBJECTS = ["You ", "The script "];
 
 function describeCause(cause: ClusterEvent | undefined, context: NarrationContext): string {
-  if (cause === undefined) return " at once: a majority has different entries in their place";
+  if (cause === undefined)
+    return context.hasController ? " at once" : " at once: a majority has different entries in their place";
   if (cause.source === "replica") {
     const did = cause.fact.kind === "rolledBack" ? "rolled back" : "installed a snapshot";
     return ` when ${nameOf(cause.replicaId)} ${did}`;

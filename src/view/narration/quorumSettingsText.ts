@@ -1,4 +1,6 @@
 /** Formats the replication mode and quorum sizes for titles and captions. */
+
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { effectiveReadPolicy, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { MODE_TITLES } from "../store/clusterKind.ts";
@@ -8,6 +10,8 @@ import { READ_POLICY_LABELS } from "./commandText.ts";
 export function describeQuorumSettings(cluster: ClusterConfig): string {
   const { mode, readQuorum, replicaCount } = cluster;
   const policy = effectiveReadPolicy(cluster);
+  if (hasController(cluster))
+    return `${MODE_TITLES[mode]} with a controller, up to ${replicasToAcknowledge(cluster)} of ${replicaCount} in sync; reads: ${READ_POLICY_LABELS[policy]}`;
   const reads = policy === "quorum" ? "" : `; R is unused, reads: ${READ_POLICY_LABELS[policy]}`;
   return `${MODE_TITLES[mode]}, W = ${replicasToAcknowledge(cluster)} and R = ${readQuorum} of ${replicaCount}${reads}`;
 }

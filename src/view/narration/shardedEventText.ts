@@ -1,6 +1,7 @@
 /** Describes commands and timeline marks in a sharded cluster, naming machines and shards instead of replicas. */
 import type { Micros } from "../../base/units.ts";
 import { shardName } from "../../model/protocol/shards.ts";
+import { selectHasController } from "../store/clusterKind.ts";
 import type { RoutedCommand } from "../store/machineCommands.ts";
 import type { LaneMark, RunState } from "../store/runState.ts";
 import type { ShardSelection } from "../store/shardSelection.ts";
@@ -31,7 +32,9 @@ export function formatRoutedCommandName(
 export function describeTimelineMark({ event, words, ofStore }: LaneMark, context: NarrationContext): string {
   if (ofStore === undefined) return words ?? describeEvent(event, context);
   const { shard, isAimed } = ofStore;
-  const done = isAimed ? "The script targeted a machine" : withMachineNames(describeEvent(event, { leaderships: [] }));
+  const done = isAimed
+    ? "The script targeted a machine"
+    : withMachineNames(describeEvent(event, { ...context, leaderships: [] }));
   return inShard(shard, done);
 }
 
@@ -39,8 +42,11 @@ export function describeTimelineMark({ event, words, ofStore }: LaneMark, contex
 export function describeShardedKeyEvent(
   at: Micros,
   words: string,
-  { allShards, sharded }: Pick<RunState, "allShards" | "sharded">,
+  state: Pick<RunState, "allShards" | "sharded" | "config">,
 ): string {
+  const { allShards, sharded } = state;
   const mark = allShards?.marks.find((one) => one.at === at);
-  return mark === undefined ? inShard(sharded?.shown, words) : describeTimelineMark(mark, { leaderships: [] });
+  return mark === undefined
+    ? inShard(sharded?.shown, words)
+    : describeTimelineMark(mark, { leaderships: [], hasController: selectHasController(state) });
 }

@@ -1,10 +1,9 @@
 /** Describes a scripted command that was skipped because the user had already overridden its setting. */
 
-import { nameOf } from "../../base/ids.ts";
 import type { Setting, SettingPart, SkippedScriptStep } from "../../model/protocol/commands.ts";
 import type { LinkQuality, SearchIndexConfig } from "../../model/protocol/config.ts";
 import { partsOf } from "../../model/protocol/settingParts.ts";
-import { describeDuration, formatCount, formatList, formatPercent } from "../store/format.ts";
+import { describeDuration, formatAddress, formatCount, formatList, formatPercent } from "../store/format.ts";
 import {
   describeNprobe,
   describeRandomFault,
@@ -129,19 +128,26 @@ function valuesOf(setting: Setting): PartValues {
 }
 
 /** The sentence for a command that changes several parts, of which some take effect and others keep their values. */
-function describePartialSkip(step: Setting, chosen: readonly SettingPart[], holds: Setting): string {
+function describePartialSkip(
+  step: Setting,
+  chosen: readonly SettingPart[],
+  holds: Setting,
+  hasController: boolean,
+): string {
+  const names = hasController ? { ...PART_TEXT, electionTimeout: "the transfer timeout" } : PART_TEXT;
   const [wanted, held] = [valuesOf(step), valuesOf(holds)];
   const valueIn = (values: PartValues, part: SettingPart) => values[part] ?? "the network default";
   const changed = partsOf(step).filter((part) => wanted[part] !== held[part]);
   const left = changed.filter((part) => chosen.includes(part));
   const set = changed.filter((part) => !chosen.includes(part));
   const told = (parts: readonly SettingPart[]) =>
-    formatList(parts.map((part) => `${PART_TEXT[part]} to ${valueIn(wanted, part)}`));
-  const where = step.kind === "setLink" ? ` on the link from ${nameOf(step.from)} to ${nameOf(step.to)}` : "";
+    formatList(parts.map((part) => `${names[part]} to ${valueIn(wanted, part)}`));
+  const where =
+    step.kind === "setLink" ? ` on the link from ${formatAddress(step.from)} to ${formatAddress(step.to)}` : "";
   // Two different values can format to the same text.
   const out = left.length === 0 ? chosen : left;
   const kept = formatList(
-    out.map((part) => (out.length === 1 ? valueIn(held, part) : `${PART_TEXT[part]} at ${valueIn(held, part)}`)),
+    out.map((part) => (out.length === 1 ? valueIn(held, part) : `${names[part]} at ${valueIn(held, part)}`)),
   );
   const instead = `Your setting stays: ${kept}`;
   if (set.length === 0) return `The script would have set ${told(out)}${where} here. ${instead}`;
@@ -152,9 +158,10 @@ function describePartialSkip(step: Setting, chosen: readonly SettingPart[], hold
 export function describeSkippedStep(
   { step, parts = partsOf(step) }: SkippedScriptStep,
   holds: Setting | undefined,
+  hasController = false,
 ): string {
   const words = describeSimpleSetting(step);
-  if (words === undefined) return describePartialSkip(step, parts, holds ?? step);
+  if (words === undefined) return describePartialSkip(step, parts, holds ?? step, hasController);
   const { thing, value } = words;
   const held = holds === undefined ? undefined : describeSimpleSetting(holds)?.value;
   if (held === undefined) return `The script skips a step here: it would have set ${thing} to ${value}`;

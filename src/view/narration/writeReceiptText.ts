@@ -1,6 +1,6 @@
 /** Describes a write receipt: the request, its outcome and which replicas have stored it. */
 import { nameOf } from "../../base/ids.ts";
-import type { Receipt } from "../../model/protocol/receipt.ts";
+import { listAwaitedReplicas, type Receipt } from "../../model/protocol/receipt.ts";
 import { describeDuration, formatNames } from "../store/format.ts";
 import { filterVoters } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
@@ -45,10 +45,8 @@ export function describeReceiptRequest({ clientId, operation }: Receipt): string
  * Says which replicas have a write and which are pending. Also reports a lost write that has reappeared, which is
  * possible only in a leaderless cluster.
  */
-export function describeReceiptReplication(
-  { copies, rolledBack, version, outcome }: Receipt,
-  present: readonly ReplicaSummary[],
-): string {
+export function describeReceiptReplication(receipt: Receipt, present: readonly ReplicaSummary[]): string {
+  const { copies, rolledBack, version, outcome } = receipt;
   if (version === undefined) return "not on any replica's disk yet";
   const replicas = filterVoters(present);
   const held = replicas.filter(({ replicaId }) => copies.includes(replicaId));
@@ -56,7 +54,14 @@ export function describeReceiptReplication(
   const isBack = outcome === "lost" && version.stamp !== undefined && copies.length > 0;
   const parts = [`${isBack ? "back " : ""}on ${held.length} of ${replicas.length} replicas`];
   const isGone = outcome === "lost" || outcome === "discarded" || (outcome === "unknown" && copies.length === 0);
-  if (without.length > 0 && !isGone) parts.push(`${formatReplicaNames(without)} pending`);
+  const awaited = listAwaitedReplicas(
+    receipt,
+    present.filter(({ alive }) => alive),
+  );
+  const others = without.filter(({ replicaId }) => !awaited.includes(replicaId));
+  if (awaited.length > 0) parts.push(`waiting for ${formatNames(awaited)}`);
+  if (others.length > 0 && !isGone)
+    parts.push(`${formatReplicaNames(others)} ${awaited.length > 0 ? "not awaited" : "pending"}`);
   if (rolledBack.length > 0) parts.push(`rolled back on ${formatNames(rolledBack)}`);
   return parts.join(", ");
 }

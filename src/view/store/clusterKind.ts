@@ -1,10 +1,25 @@
 /** Tells whether the open run is leader-based or leaderless, and names the replication modes. */
+
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster, type ReplicationMode } from "../../model/protocol/config.ts";
 import type { RunState } from "./runState.ts";
 
 /** Defaults to "led" (leader-based) before a run is open. */
 export function selectClusterKind({ config }: Partial<Pick<RunState, "config">>): ClusterKind {
   return config === undefined ? "led" : kindOfCluster(config.cluster);
+}
+
+export function selectHasController({ config }: Partial<Pick<RunState, "config">>): boolean {
+  return config !== undefined && hasController(config.cluster);
+}
+
+/** What the sentence about an event depends on, apart from the names of items. */
+export function getEventContext(state: Pick<RunState, "config" | "lanes">) {
+  return {
+    leaderships: state.lanes.leaderships,
+    kind: selectClusterKind(state),
+    hasController: selectHasController(state),
+  };
 }
 
 export const MODE_TITLES: Readonly<Record<ReplicationMode, string>> = {

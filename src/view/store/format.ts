@@ -1,7 +1,7 @@
 /** Formats numbers and lists for sentences, panels and names. */
 
 import { formatCount, formatList } from "../../base/formatText.ts";
-import { type Address, nameOf } from "../../base/ids.ts";
+import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
 import { type Micros, toMillis, toSeconds } from "../../base/units.ts";
 
 export { formatCount, formatList, formatPercent } from "../../base/formatText.ts";
@@ -48,7 +48,12 @@ export function plural(value: number, one: string, many = `${one}s`): string {
 
 /** The names of replicas and clients as a list: "r1, r2 and c1". */
 export function formatNames(addresses: readonly Address[], joint = "and"): string {
-  return formatList(addresses.map(nameOf), joint);
+  return formatList(addresses.map(formatAddress), joint);
+}
+
+/** A name for use inside a sentence: "r1", "the controller". */
+export function formatAddress(address: Address): string {
+  return address === CONTROLLER ? "the controller" : nameOf(address);
 }
 
 const smallNumbers = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];

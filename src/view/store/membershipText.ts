@@ -27,8 +27,9 @@ const CHANGE_STRATEGY_TEXT: Readonly<Record<MembershipChange, string>> = {
 };
 
 /** The members in words: "r1, r2 and r3 vote; r4 learns". */
-export function describeMembers({ voters, learners, outgoing }: Members): string {
-  const vote = voters.length === 1 ? "votes" : "vote";
+export function describeMembers({ voters, learners, outgoing }: Members, hasController = false): string {
+  const [one, several] = hasController ? ["is the only full member", "are full members"] : ["votes", "vote"];
+  const vote = voters.length === 1 ? one : several;
   const before = outgoing === undefined ? "" : `, and a majority of ${formatNames(outgoing)} must also agree`;
   const learn =
     learners.length === 0
@@ -46,12 +47,12 @@ function describeRound({ learner, number, took, caughtUp }: Extract<MemberFact, 
 }
 
 /** Describes a membership event on the replica `who`, without a final full stop. */
-export function describeMembershipEvent(who: string, fact: MemberFact): string {
+export function describeMembershipEvent(who: string, fact: MemberFact, hasController = false): string {
   switch (fact.kind) {
     case "membersWritten":
-      return `${who} appended a membership change as entry ${fact.configuration.logIndex}: ${describeMembers(fact.configuration.members)}`;
+      return `${who} appended a membership change as entry ${fact.configuration.logIndex}: ${describeMembers(fact.configuration.members, hasController)}`;
     case "membersCommitted":
-      return `${who} knows that entry ${fact.configuration.logIndex} is committed: ${describeMembers(fact.configuration.members)}`;
+      return `${who} knows that entry ${fact.configuration.logIndex} is committed: ${describeMembers(fact.configuration.members, hasController)}`;
     case "membersUndone":
       return `${who} rolled back the membership change in entry ${fact.undone.logIndex}`;
     case "roundEnded":
@@ -94,12 +95,15 @@ export function formatRequestLabel({ order, how }: Extract<WorldEvent, { kind: "
 }
 
 /** A command to the operator that names no single replica, as one sentence without a full stop. */
-export function describeMembershipCommand(command: OperatorCommand): string {
+export function describeMembershipCommand(command: OperatorCommand, hasController = false): string {
+  const member = hasController ? "full member" : "voter";
   switch (command.kind) {
     case "addReplica":
-      return command.voter ? "You requested a new voter, skipping the learner phase" : "You requested a new replica";
+      return command.voter
+        ? `You requested a new ${member}, skipping the learner phase`
+        : "You requested a new replica";
     case "changeMembers":
-      return `You asked to make ${formatNames(command.voters)} ${command.voters.length === 1 ? "the only voter" : "the voters"}`;
+      return `You asked to make ${formatNames(command.voters)} ${command.voters.length === 1 ? `the only ${member}` : `the ${member}s`}`;
     case "restartAll":
       return `You started a rolling restart, ${command.byZone ? "zone by zone" : "one at a time"}, with ${describeDuration(command.lasts)} of downtime each`;
     case "cancelOrder":

@@ -92,6 +92,9 @@ export interface ClientSummary {
 
 export type MarkKind =
   | "election"
+  | "unclean"
+  | "declaredDown"
+  | "inSync"
   | "leader"
   | "crash"
   | "restart"

@@ -6,7 +6,7 @@ import { useMemo } from "react";
 import { itemNames } from "../../../data/itemNames.ts";
 import type { NarrationContext } from "../../narration/eventText.ts";
 import { getWrittenName } from "../../narration/itemNames.ts";
-import { selectClusterKind } from "../../store/clusterKind.ts";
+import { getEventContext, selectClusterKind, selectHasController } from "../../store/clusterKind.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useServices, useView } from "./appContext.ts";
 
@@ -19,10 +19,8 @@ function findItemName({ config, receipts }: ViewState, id: string): string | und
 
 /** Collects the leadership history, the kind of cluster and the item names. */
 export function createNarrationContext(state: () => ViewState): NarrationContext {
-  const now = state();
   return {
-    leaderships: now.lanes.leaderships,
-    kind: selectClusterKind(now),
+    ...getEventContext(state()),
     itemName: (id) => findItemName(state(), id),
   };
 }
@@ -32,5 +30,9 @@ export function useNarrationContext(): NarrationContext {
   const { store } = useServices();
   const leaderships = useView((state) => state.lanes.leaderships);
   const kind = useView(selectClusterKind);
-  return useMemo(() => ({ ...createNarrationContext(store.getState), leaderships, kind }), [store, leaderships, kind]);
+  const hasController = useView(selectHasController);
+  return useMemo(
+    () => ({ ...createNarrationContext(store.getState), leaderships, kind, hasController }),
+    [store, leaderships, kind, hasController],
+  );
 }

@@ -5,7 +5,7 @@
 
 import { ticks } from "d3";
 import { useEffect, useState } from "react";
-import { type Address, homeReplicaOf, isClient, nameOf } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, homeReplicaOf, isClient, nameOf } from "../../../base/ids.ts";
 import { type Micros, micros, toMillis } from "../../../base/units.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
@@ -76,7 +76,7 @@ function describeDiagram({ arrows, waited }: MessageSequence): string {
     .filter(({ isDecisive }) => isDecisive)
     .map(
       (arrow) =>
-        `${memberName(arrow.from)} to ${memberName(arrow.to)}: ${VOTE_LABELS[arrow.shape] ?? formatLatency(arrow)}.`,
+        `${memberName(arrow.from)} to ${memberName(arrow.to)}: ${arrow.label ?? VOTE_LABELS[arrow.shape] ?? formatLatency(arrow)}.`,
     );
   return ["Messages over time.", ...steps, ...(waited === undefined ? [] : [`Acknowledged after ${ms(waited)}.`])].join(
     " ",
@@ -121,13 +121,16 @@ function ArrowLine({ arrow: { from, to, sent, arrives, shape, term, isDecisive }
 function ArrowLabel({ arrow, length, heightOf, gap }: ArrowProps & { readonly gap: number }) {
   const { from, to, sent, arrives, shape, isDecisive } = arrow;
   const words =
-    VOTE_LABELS[shape] ?? ((arrives - sent) / length < MIN_LABELLED_ARROW_WIDTH ? undefined : formatLatency(arrow));
+    arrow.label ??
+    VOTE_LABELS[shape] ??
+    ((arrives - sent) / length < MIN_LABELLED_ARROW_WIDTH ? undefined : formatLatency(arrow));
   if (!isDecisive || words === undefined) return null;
   const rise = heightOf(to) - heightOf(from);
   const along = gap / 2 / Math.abs(rise);
   // A reply is labelled near its end, so that its label lines up with the request's label.
   const part = rise > 0 ? along : 1 - along;
-  const isFirst = shape === "voteRequest" || shape === "write" || shape === "entries" || shape === "copy";
+  const isFirst =
+    to === CONTROLLER || shape === "voteRequest" || shape === "write" || shape === "entries" || shape === "copy";
   return (
     <text
       className="message-diagram-words bold"
@@ -256,7 +259,7 @@ export default function MessageDiagram() {
   return (
     <section className="message-diagram rows" aria-label="Messages over time">
       {found.way === undefined ? (
-        <p className="centre rows quiet">No writes or votes have been sent since the last scene.</p>
+        <p className="centre rows quiet">There has been no write or failover since the last scene.</p>
       ) : (
         <Diagram way={found.way} />
       )}

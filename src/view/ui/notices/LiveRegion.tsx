@@ -6,6 +6,7 @@ import { useEffect, useState } from "react";
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { ClusterEvent } from "../../../model/protocol/events.ts";
 import { describeEvent, getEventImportance } from "../../narration/eventText.ts";
+import { getEventContext } from "../../store/clusterKind.ts";
 import { plural } from "../../store/format.ts";
 import type { RunState } from "../../store/runState.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
@@ -66,7 +67,7 @@ async function buildSentences(
     // The user's own requests go last, so that they survive truncation.
     return [...describeKeyEvents(keyEvents, state), ...describeFinishedRequests(before, now)];
   } catch {
-    return keyEvents.map((event) => describeEvent(event, state().lanes));
+    return keyEvents.map((event) => describeEvent(event, getEventContext(state())));
   }
 }
 

@@ -32,6 +32,8 @@ import type { SpacetimeStore } from "./spacetimeStore.ts";
 
 /** Free space around the diagram in CSS pixels, for both directions of time. */
 const INSETS = { right: { left: 40, top: 8, after: 26 }, down: { left: 66, top: 28, after: 6 } } as const;
+/** Replaces the left inset where the name "controller" has to fit into it. */
+const CONTROLLER_INSET_PX = 76;
 /** Size in CSS pixels of a diagram whose element has no size, as in tests. */
 const FALLBACK_SIZE = { width: 800, height: 480 };
 /** Position of the playhead in a visible part that follows it, from 0 to 1. */
@@ -155,17 +157,22 @@ export class DiagramView {
   /** The area of the diagram on the canvas: its corner, its length along the timeline, and its breadth. */
   #plot() {
     const direction = this.#direction;
-    const { left, top, after } = INSETS[direction];
+    const { top, after } = INSETS[direction];
+    const left = direction === "right" && this.#hasController ? CONTROLLER_INSET_PX : INSETS[direction].left;
     const [width, height] = [this.#surface.size.width - left, this.#surface.size.height - top];
     return direction === "right"
       ? { left, top, length: width, breadth: height - after }
       : { left, top, length: height - after, breadth: width };
   }
 
+  get #hasController(): boolean {
+    return this.#parts.services.frames.latest?.controller !== undefined;
+  }
+
   #lines(): ReadonlyMap<Address, number> {
     const { config, replicas = [] } = this.#parts.services.frames.latest ?? {};
     // Replicas that have left keep their lifelines, because the diagram shows the past.
-    return layoutLifelines(replicas.length, config?.workload.clients ?? 0, this.#plot().breadth);
+    return layoutLifelines(replicas.length, config?.workload.clients ?? 0, this.#plot().breadth, this.#hasController);
   }
 
   #listen(): void {

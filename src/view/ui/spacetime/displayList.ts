@@ -2,8 +2,11 @@
  * Converts the space-time layout to strokes, shapes and labels for both the canvas and the SVG export. Message types
  * differ by dash and width and, when zoomed in, by the same shapes as on the stage. Colour shows the term.
  */
+
+import { CONTROLLER } from "../../../base/ids.ts";
 import type { EventId } from "../../../model/protocol/chronicle.ts";
 import type { MessageShape } from "../../../model/protocol/messages.ts";
+import { labelDecisions } from "../../layout/decisionLabels.ts";
 import type { Point } from "../../layout/geometry.ts";
 import type {
   PositionedArrow,
@@ -78,9 +81,9 @@ const LINE_STYLES: Readonly<Record<MessageShape, LineStyle>> = {
   leaderQuestion: { width: 1, dash: [6, 3] },
   probe: { width: 1, dash: [6, 3] },
   probeReply: { width: 1, dash: [] },
-  ping: { width: 1, dash: [] },
-  pingReply: { width: 1, dash: [] },
-  connectionClosed: { width: 1, dash: [] },
+  ping: { width: 1, dash: [2, 3] },
+  pingReply: { width: 1, dash: [2, 3] },
+  connectionClosed: { width: 1.8, dash: [7, 4] },
   copy: { width: 2, dash: [] },
   copied: { width: 1, dash: [] },
   repair: { width: 2, dash: [] },
@@ -242,6 +245,19 @@ function drawEvent(
   }
 }
 
+/** Names the controller's decisions on the side of its line that has no arrows, if there is space on that side. */
+function decisionLabels({ direction, events }: SpacetimeLayout, palette: DiagramPalette): readonly DiagramLabel[] {
+  return events.flatMap(({ event, at: { x, y } }): readonly DiagramLabel[] => {
+    const text = event.who === CONTROLLER ? labelDecisions(event) : "";
+    if (text === "") return [];
+    const look = { text, colour: palette.ink, isStrong: true };
+    if (direction === "down") return [{ ...look, at: { x: x + 11, y: y + 4 }, anchor: "start" }];
+    // An in-sync change follows its cause closely, so their labels point away from each other.
+    const isCause = event.facts.some(({ fact }) => fact.kind === "declaredDown" || fact.kind === "declaredUp");
+    return [{ ...look, at: { x, y: y - 11 }, anchor: isCause ? "end" : "start" }];
+  });
+}
+
 function hasRoom(
   { direction }: SpacetimeLayout,
   { from, to }: PositionedArrow,
@@ -313,7 +329,7 @@ export function buildDisplayList(
   const { past, message, event: lit, replica } = emphasis;
   const strokes = new Strokes();
   const figures: DiagramShape[] = [];
-  const labels: DiagramLabel[] = [];
+  const labels = [...decisionLabels(plan, palette)];
   for (const { from, to } of plan.quietLines) strokes.of(palette.lineStrong, 1).push(from.x, from.y, to.x, to.y);
   for (const stretch of plan.stretches)
     drawLifelineInterval(strokes, labels, stretch, palette, stretch.stretch.who === replica);

@@ -4,9 +4,9 @@
  */
 
 import { formatClock } from "../../../base/formatTime.ts";
-import { nameOf } from "../../../base/ids.ts";
+import { CONTROLLER, nameOf } from "../../../base/ids.ts";
 import type { ChronicleEvent, ChronicleMessage } from "../../../model/protocol/chronicle.ts";
-import { describeTracedMessage } from "../../narration/claimText.ts";
+import { describeTracedMessage, toMidSentence } from "../../narration/claimText.ts";
 import { describeEvent, getEventImportance, type NarrationContext } from "../../narration/eventText.ts";
 import { formatItem } from "../../narration/itemNames.ts";
 
@@ -33,8 +33,12 @@ export function describeDiagramEvent(
   received: ChronicleMessage | undefined,
   context: NarrationContext,
 ): string {
-  if (event.facts.length > 0) return event.facts.map((fact) => describeEvent(fact, context)).join("; ");
-  const who = event.who === undefined ? "someone" : nameOf(event.who);
+  if (event.facts.length > 0)
+    return event.facts
+      .map((fact) => describeEvent(fact, context))
+      .map((text, at) => (at === 0 ? text : toMidSentence(text)))
+      .join("; ");
+  const who = event.who === undefined ? "someone" : event.who === CONTROLLER ? "The controller" : nameOf(event.who);
   const { trigger } = event;
   switch (trigger.kind) {
     case "message":
@@ -42,6 +46,7 @@ export function describeDiagramEvent(
         ? `${who} received a message`
         : `${who} received the ${describeTracedMessage(received)}`;
     case "timer":
+      if (trigger.timer === "upkeep" && context.hasController) return `${who} pings the controller`;
       return `${who} ${TIMER_DESCRIPTIONS[trigger.timer]}`;
     case "ask":
       return `${who} ${REQUEST_DESCRIPTIONS[trigger.what]}${trigger.id === "" ? "" : ` ${formatItem(trigger.id, context)}`}`;

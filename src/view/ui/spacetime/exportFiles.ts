@@ -3,6 +3,7 @@ import { formatClock } from "../../../base/formatTime.ts";
 import { micros, toSeconds, ZERO } from "../../../base/units.ts";
 import { SHIVIZ_PATTERN, ShivizWriter } from "../../layout/shivizLog.ts";
 import { describeQuorumSettings } from "../../narration/quorumSettingsText.ts";
+import { getEventContext } from "../../store/clusterKind.ts";
 import { formatCount, formatPercent } from "../../store/format.ts";
 import { download } from "../controls/download.ts";
 import { assertCanvasReadable } from "../draw/canvasNoise.ts";
@@ -69,10 +70,10 @@ async function logParts(
 
 /** Saves the run as a log for the viewer ShiViz, and shows the expression with which ShiViz can read it. */
 export async function saveShivizLog(services: AppServices): Promise<void> {
-  const { notify, lanes } = services.store.getState();
-  const { leaderships } = lanes;
+  const { notify } = services.store.getState();
+  const context = getEventContext(services.store.getState());
   const writer = new ShivizWriter(
-    (event, received) => `${formatClock(event.at)} ${describeDiagramEvent(event, received, { leaderships })}`,
+    (event, received) => `${formatClock(event.at)} ${describeDiagramEvent(event, received, context)}`,
   );
   const parts = await logParts(services, writer, (share) => notify(`Exporting the log: ${formatPercent(share)} done.`));
   download("replicascope-shiviz.log", new Blob([...parts], { type: "text/plain" }));

@@ -1,5 +1,5 @@
 /** Paints the complete space-time diagram, adding the ruler, lifeline names and playhead to its display list. */
-import { type Address, isReplica, nameOf } from "../../../base/ids.ts";
+import { type Address, isClient, nameOf } from "../../../base/ids.ts";
 import { orientPoint, type SpacetimeLayout } from "../../layout/spacetimeLayout.ts";
 import { timeTicks } from "../../layout/timeTicks.ts";
 import type { Palette } from "../draw/palette.ts";
@@ -55,7 +55,7 @@ export function layoutRuler(picture: DiagramPicture) {
   });
 }
 
-/** The names of the replicas and clients at the beginning of their lines, with their places on the canvas. */
+/** The names of the participants at the beginning of their lines, with their places on the canvas. */
 export function lifelineLabels({ lines, plan, plot, palette }: DiagramPicture): readonly DiagramLabel[] {
   const isRight = plan.direction === "right";
   return [...lines].map(([who, across]) => ({
@@ -63,7 +63,7 @@ export function lifelineLabels({ lines, plan, plot, palette }: DiagramPicture): 
     at: isRight ? { x: 8, y: plot.top + across + 5 } : { x: plot.left + across, y: 18 },
     anchor: isRight ? "start" : "middle",
     colour: palette.ink,
-    isStrong: isReplica(who),
+    isStrong: !isClient(who),
   }));
 }
 

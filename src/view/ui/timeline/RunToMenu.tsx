@@ -3,9 +3,10 @@ import { Menu } from "@base-ui/react/menu";
 import { after, seconds } from "../../../base/units.ts";
 import { SEEKABLE_EVENTS } from "../../../model/protocol/session.ts";
 import { getPlayhead, runToNextEvent, SEEK_TARGET_LABELS, seekTo } from "../../controllers/seek.ts";
+import { selectHasController } from "../../store/clusterKind.ts";
 import type { PopupProps } from "../controls/PopupButton.tsx";
 import { ActionItems, PopupMenu } from "../controls/PopupMenu.tsx";
-import { useServices } from "../hooks/appContext.ts";
+import { useServices, useView } from "../hooks/appContext.ts";
 
 const SKIP_DURATIONS = [
   { name: "One second ahead", length: seconds(1) },
@@ -15,9 +16,10 @@ const SKIP_DURATIONS = [
 
 export default function RunToMenu(props: PopupProps) {
   const services = useServices();
+  const inapplicable = useView(selectHasController) ? "election" : "decision";
   return (
     <PopupMenu {...props} align="start">
-      {SEEKABLE_EVENTS.map((what) => (
+      {SEEKABLE_EVENTS.filter((what) => what !== inapplicable).map((what) => (
         <Menu.Item key={what} className="menu-item" onClick={() => void runToNextEvent(services, what)}>
           {SEEK_TARGET_LABELS[what].name}
         </Menu.Item>

@@ -5,6 +5,7 @@ import { nameOf } from "../../../base/ids.ts";
 import type { Leadership } from "../../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../../model/protocol/shards.ts";
 import { describeTimelineMark } from "../../narration/shardedEventText.ts";
+import { selectHasController } from "../../store/clusterKind.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { useView } from "../hooks/appContext.ts";
 import { axisKindOf } from "./axisKinds.ts";
@@ -37,6 +38,7 @@ function listLeaderships(
  * they render only when their content has changed.
  */
 export function TimeSummary() {
+  const hasController = useView(selectHasController);
   const leaderships = useView((state) => state.lanes.leaderships);
   const allShards = useView((state) => state.allShards);
   const { hasTerms } = useView(axisKindOf);
@@ -81,7 +83,7 @@ export function TimeSummary() {
           {marks.slice(-MAX_ROWS).map((mark) => (
             <tr key={mark.event.sequence}>
               <td>{formatClock(mark.at)}</td>
-              <td>{describeTimelineMark(mark, { leaderships })}</td>
+              <td>{describeTimelineMark(mark, { leaderships, hasController })}</td>
             </tr>
           ))}
         </tbody>

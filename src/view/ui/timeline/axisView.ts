@@ -10,6 +10,7 @@ import { buildLeaderIntervals, type LeaderInterval } from "../../layout/leaderIn
 import { type AxisRows, LANES } from "../../layout/timelineRows.ts";
 import { snapToPixels, type TimeWindow, timeToX } from "../../layout/timeWindow.ts";
 import { describeTimelineMark } from "../../narration/shardedEventText.ts";
+import { getEventContext } from "../../store/clusterKind.ts";
 import type { OutageHistory } from "../../store/outageHistory.ts";
 import type { ShardOverviewState } from "../../store/runState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -93,7 +94,7 @@ export class AxisView {
         void seekTo(services, this.#state.allShards !== undefined ? at : { at, sequence: event.sequence });
       },
       leave: () => axis.getState().read(undefined),
-      words: (mark) => describeTimelineMark(mark, this.#state.lanes),
+      words: (mark) => describeTimelineMark(mark, getEventContext(this.#state)),
     });
     this.#undo.push(
       attachAxisGestures(elements.surface, {

@@ -24,7 +24,7 @@ export interface LogRow {
   readonly replicaId: ReplicaId;
   readonly role: string;
   readonly term: number;
-  /** Why the replica is not taking entries, if it is running. */
+  /** Why a running replica is not taking entries, or that it is outside the in-sync set. */
   readonly note: string | undefined;
   /** The newest leader's `nextIndex` for this replica. */
   readonly nextIndex: number | undefined;
@@ -58,7 +58,7 @@ function chooseColumns(replicas: readonly ReplicaFrame[], nextIndices: readonly 
 }
 
 function findNote(
-  { cuts, flights }: Frame,
+  { cuts, flights, controller }: Frame,
   replicas: readonly ReplicaFrame[],
   replica: ReplicaFrame,
 ): string | undefined {
@@ -73,7 +73,8 @@ function findNote(
   const isRejecting = flights.some(
     ({ from, shape, lostAt }) => from === id && shape === "refused" && lostAt === undefined,
   );
-  return isRejecting && status.role === "follower" ? "rejects" : undefined;
+  if (isRejecting && status.role === "follower") return "rejects";
+  return controller?.assignment.inSync.includes(id) === false ? "not in sync" : undefined;
 }
 
 export function buildLogTable(frame: Frame): LogTable {
