@@ -4,10 +4,13 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { replicaIds } from "../../src/base/ids.ts";
 import { DATABASES } from "../../src/data/databases/databases.ts";
-import { translateSettings } from "../../src/data/databases/equivalentSettings.ts";
+import { listSettings, translateSettings } from "../../src/data/databases/equivalentSettings.ts";
+import { type PresetName, presetNamed } from "../../src/data/databases/presets.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER } from "../../src/model/protocol/config.ts";
+import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller.ts";
 import { replicasToAcknowledge } from "../../src/model/protocol/effectiveConfig.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
+import { compileRun } from "../support/compileInputs.ts";
 
 const clusters: fc.Arbitrary<ClusterConfig> = fc.integer({ min: 1, max: 9 }).chain((replicaCount) =>
   fc
@@ -31,15 +34,19 @@ function linesOf(name: string, change: Partial<ClusterConfig>) {
 describe("equivalent database settings", () => {
   it("give a setting, instructions or a reason for every database and cluster", () => {
     fc.assert(
-      fc.property(clusters, fc.constantFrom(...DATABASES), (cluster, database) => {
-        const { write, disk, read, regions, elections } = translateSettings(database, cluster);
-        for (const line of [write, disk, read, regions, elections].filter((one) => one !== undefined)) {
-          // Nothing is left to fill in, and whatever is not a setting is a sentence.
-          expect(line.text).not.toMatch(/\{\w+\}|undefined/);
-          if (line.kind !== "setting") expect(line.text).toMatch(/^[A-Z].*\.$/);
-          if (line.note !== "") expect(line.note).toMatch(/^[A-Z].*[.;]$/);
-        }
-      }),
+      fc.property(
+        clusters,
+        fc.constantFrom(...DATABASES),
+        fc.constantFrom(undefined, DEFAULT_CONTROLLER),
+        (cluster, database, controller) => {
+          for (const [, line] of listSettings(database, { cluster: { ...cluster, controller } })) {
+            // Nothing is left to fill in, and whatever is not a setting is a sentence.
+            expect(line.text).not.toMatch(/\{\w+\}|undefined/);
+            if (line.kind !== "setting") expect(line.text).toMatch(/^[A-Z].*\.$/);
+            if (line.note !== "") expect(line.note).toMatch(/^[A-Z].*[.;]$/);
+          }
+        },
+      ),
     );
   });
 
@@ -159,5 +166,51 @@ describe("equivalent database settings", () => {
         name,
       ).toContain("https:");
     }
+  });
+});
+
+describe("the equivalents of a preset", () => {
+  function settingsOf(preset: PresetName, change: object = {}) {
+    const { config } = compileRun({ cluster: { preset, ...change }, shards: {} });
+    return Object.fromEntries(
+      listSettings(presetNamed(preset).database, config).map(([name, { text }]) => [name, text]),
+    );
+  }
+
+  it("are the database's documented defaults", () => {
+    expect(settingsOf("opensearch")).toMatchObject({
+      Replicas: "index.number_of_replicas: 1",
+      Write: "wait_for_active_shards=1",
+      Failover: "cluster.fault_detection.follower_check: { interval: 1000ms, timeout: 10000ms, retry_count: 3 }",
+      Refresh: "index.refresh_interval: 1000ms",
+      Healing: "index.unassigned.node_left.delayed_timeout: 60000ms",
+    });
+    expect(settingsOf("patroni")).toMatchObject({
+      Write: "synchronous_mode: false",
+      Failover: "{ ttl: 30, loop_wait: 10, retry_timeout: 10 }",
+    });
+    expect(settingsOf("redis-sentinel").Failover).toBe("sentinel down-after-milliseconds mymaster 30000");
+    expect(settingsOf("qdrant").Write).toBe("write_consistency_factor: 1");
+    expect(settingsOf("etcd").Elections).toBe("--heartbeat-interval 100 --election-timeout 1000");
+    expect(settingsOf("mongodb").Elections).toBe("settings.electionTimeoutMillis: 10000");
+  });
+
+  it("follow the smallest in-sync set", () => {
+    const strict = { replicas: 3, controller: { minInSync: 2 } };
+    expect(settingsOf("opensearch", strict).Write).toBe("wait_for_active_shards=2");
+    expect(settingsOf("qdrant", strict).Write).toBe("write_consistency_factor: 2");
+    expect(settingsOf("patroni-sync", strict).Write).toContain("node_count: 1, synchronous_mode_strict: true");
+    expect(settingsOf("patroni-sync").Write).toContain("synchronous_mode_strict: false");
+  });
+
+  it("say what the database cannot do", () => {
+    expect(settingsOf("patroni", { controller: { lease: "25s" } }).Failover).toMatch(/^Patroni needs/);
+    expect(settingsOf("opensearch", { mode: "async" }).Write).toContain("always waits");
+    expect(settingsOf("redis-sentinel", { mode: "sync" }).Write).toContain("no in-sync set");
+    expect(linesOf("etcd", { controller: DEFAULT_CONTROLLER })).toMatchObject({
+      elections: undefined,
+      failover: { kind: "none" },
+    });
+    expect(linesOf("OpenSearch", {})).toMatchObject({ elections: { kind: "none" }, failover: undefined });
   });
 });

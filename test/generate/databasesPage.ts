@@ -2,9 +2,15 @@
 import { replicaIds } from "../../src/base/ids.ts";
 import { type Database, SOURCES_CHECKED_ON } from "../../src/data/databases/databaseEntry.ts";
 import { DATABASES } from "../../src/data/databases/databases.ts";
-import { type EquivalentSetting, translateSettings } from "../../src/data/databases/equivalentSettings.ts";
+import {
+  type EquivalentSetting,
+  listSettings,
+  translateSettings,
+} from "../../src/data/databases/equivalentSettings.ts";
+import { PRESETS, type Preset } from "../../src/data/databases/presets.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER, type ReadPolicy } from "../../src/model/protocol/config.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
+import { compileRun } from "../support/compileInputs.ts";
 import { formatTable } from "./markdownTable.ts";
 
 const ids = replicaIds(5);
@@ -59,13 +65,23 @@ function buildRows(database: Database): readonly (readonly string[])[] {
   });
 }
 
+function renderPresetSettings({ name, database }: Preset): string {
+  const { config } = compileRun({ cluster: { preset: name }, shards: {}, workload: { dataset: "colours" } });
+  const rows = listSettings(database, config).map(([row, setting]) => [row, formatSetting(setting)]);
+  return formatTable([`Preset \`${name}\``, `In ${database.name}`], rows);
+}
+
 function renderDatabase(database: Database): string {
   const { name, version, traps, sources } = database;
+  const tables = [
+    formatTable(["In Replicascope", `In ${name}`], buildRows(database)),
+    ...PRESETS.filter((preset) => preset.database === database).map(renderPresetSettings),
+  ];
   return `## ${name}
 
 Version ${version}.
 
-${formatTable(["In Replicascope", `In ${name}`], buildRows(database))}
+${tables.join("\n\n")}
 
 Pitfalls:
 

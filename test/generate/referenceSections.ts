@@ -16,6 +16,7 @@ import { GLOSSARY } from "../../src/view/ui/palette/glossary.ts";
 import { renderDatabases } from "./databasesPage.ts";
 import { renderFeatureMatrix } from "./featureMatrix.ts";
 import { formatTable } from "./markdownTable.ts";
+import { renderPresetOverview, renderPresets } from "./presetsPage.ts";
 
 /** Markdown by section name. */
 type Sections = Readonly<Record<string, string>>;
@@ -134,6 +135,7 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
     ),
   },
   "docs/reference/database-equivalents.md": { databases: renderDatabases() },
+  "docs/reference/presets.md": { overview: renderPresetOverview(), presets: renderPresets() },
   "docs/concepts/limitations.md": { features: renderFeatureMatrix() },
   "docs/reference/shortcuts.md": { shortcuts: renderShortcuts() },
   "docs/reference/glossary.md": {

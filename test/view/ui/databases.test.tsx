@@ -4,6 +4,7 @@ import axe from "axe-core";
 import { describe, expect, it } from "vitest";
 import { DATABASES } from "../../../src/data/databases/databases.ts";
 import "../../../src/view/ui/dialogs/DatabasesDialog.tsx";
+import { compileRun } from "../../support/compileInputs.ts";
 import { aConfig } from "../../support/frames.ts";
 import { chooseFromMainMenu } from "../../support/menus.ts";
 import { renderApp } from "../../support/renderApp.tsx";
@@ -26,6 +27,17 @@ describe("the database equivalents dialog", () => {
     await app.emit({ config: aConfig(5, { mode: "quorum", writeQuorum: 2 }) });
     await waitFor(() => expect(weaviate.getByText(/^No equivalent\. The levels are/)).toBeVisible());
     expect(dialog).toHaveAccessibleDescription(/a write waits for 2 of 5 replicas/);
+  });
+
+  it("starts with the running preset's database, source and differences", async () => {
+    const app = await renderApp();
+    await app.emit({ config: compileRun({ cluster: { preset: "opensearch", replicas: 3 } }).config });
+    const dialog = await openFromMenu(app);
+    expect(dialog).toHaveAccessibleDescription(/the in-sync set: 3 of 3 replicas, or as few as 1 after failures/);
+    const own = within(dialog).getByRole("region", { name: "This cluster" });
+    expect(own).toHaveTextContent(/Calibrated on OpenSearch 3\.5\.0.*Elasticsearch blocks.*wait_for_active_shards=1/);
+    expect(within(dialog).getAllByRole("region", { name: /OpenSearch/ })).toHaveLength(1);
+    expect(within(dialog).getByRole("region", { name: "Milvus" })).toHaveTextContent("has no preset");
   });
 
   it("copies its content as text, including the pitfalls", async () => {

@@ -1,0 +1,44 @@
+// Repeats experiments on real clusters with the presets. docs/concepts/validation.md describes the method.
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { runScenario } from "../../src/cli/headless.ts";
+import { isLongSuite } from "../support/cases.ts";
+import { compileRun } from "../support/compileInputs.ts";
+import { FAULT_TIMES, REAL_EXPERIMENTS, tabulateExperiment } from "../support/realExperiments.ts";
+
+/** Real Patroni removes a killed follower at its next loop, whereas the simulated leader does so at once. */
+const KNOWN_MISMATCHES = new Map([["patroni-sync: Follower killed", "continue"]]);
+
+describe("the presets against real clusters", () => {
+  it("must agree in at least 28 of 29 experiments", () => {
+    expect(REAL_EXPERIMENTS).toHaveLength(29);
+    expect(KNOWN_MISMATCHES.size).toBeLessThanOrEqual(1);
+  });
+
+  for (const [position, experiment] of REAL_EXPERIMENTS.entries()) {
+    const title = `${experiment.preset}: ${experiment.name}`;
+    it(title, () => {
+      const times = FAULT_TIMES.filter((_, at) => isLongSuite || at === position % FAULT_TIMES.length);
+      const runs = times.map(experiment.simulate);
+      for (const [at, { outcome }] of runs.entries()) {
+        expect(outcome, `fault at ${times[at]} s`).toBe(KNOWN_MISMATCHES.get(title) ?? experiment.outcome);
+      }
+      if (!isLongSuite) return;
+      const page = readFileSync("docs/concepts/validation.md", "utf8");
+      expect(page, "Run test/generate/writeCalibration.ts").toContain(tabulateExperiment(experiment, runs).join(" | "));
+    });
+  }
+
+  it("redis-sentinel: an isolated leader loses 1,410 to 1,496 writes, within 1%", () => {
+    const { report } = runScenario(
+      compileRun({
+        cluster: { preset: "redis-sentinel", controller: { failoverAfter: "2s" } },
+        workload: { dataset: "colours", clients: 1, writesPerSecond: 100 },
+        actions: [{ at: "2.5s", do: "partition", groups: [["r1", "c1"]], for: "4s" }],
+        until: "20s",
+      }),
+    );
+    expect(report.writes.lost).toBeGreaterThan(1_410 * 0.99);
+    expect(report.writes.lost).toBeLessThan(1_496 * 1.01);
+  });
+});
