@@ -21,6 +21,7 @@ function processMessage(
   feedUint32(hash, HashTag.controller);
   feedInteger(hash, now);
   feedUint32(hash, id);
+  const { term, inSync } = controller.assignment;
   for (const effect of stepController(controller, state.config.cluster, from, message, now)) {
     if (effect.kind === "report") reportWorldEvent(state, now, effect.event);
     else {
@@ -28,6 +29,7 @@ function processMessage(
       sendMessage(state, CONTROLLER, effect.to, effect.message, now);
     }
   }
+  if (controller.assignment.term !== term || controller.assignment.inSync !== inSync) controller.reassignedAt = now;
 }
 
 export function deliverToController(state: ClusterState, flight: InFlightMessage): void {

@@ -411,6 +411,8 @@ export interface ShardFrame {
   }[];
   readonly controller?: ControllerFrame;
   readonly strength: QuorumHealth;
+  /** When a controller last changed the leader or the in-sync set. */
+  readonly reassignedAt?: Micros | undefined;
   readonly leader: ReplicaId | undefined;
   readonly leaderships: readonly Leadership[];
   readonly counters: Counters;

@@ -15,6 +15,9 @@ const MAX_WRITES_PER_SECOND = 5_000;
 /** The virtual times at which the measurement begins and ends. In the first second, the queues are still filling. */
 const [WARM, END] = [seconds(1), seconds(2)];
 
+/** At full load, leaders would drop their followers from the in-sync set, and unreplicated writes would be counted. */
+const WITHOUT_TIMEOUTS = { failoverAfter: seconds(60), maxLag: seconds(60), lease: undefined };
+
 /** Costs of searches for a cluster in which exact ones cost nothing. */
 function searchCosts({ visitTime = defaultVisitTime(WORK_COSTS.scan) }: RunConfig["cluster"]) {
   return { scanTime: WORK_COSTS.scan, visitTime };
@@ -32,6 +35,7 @@ function createBenchmarkConfig(
     cluster: {
       ...cluster,
       regions: [],
+      ...(cluster.controller && { controller: { ...cluster.controller, ...WITHOUT_TIMEOUTS } }),
       processingCost: processingCost === 0 ? WORK_COSTS.message : processingCost,
       ...(scanTime === 0 ? searchCosts(cluster) : {}),
     },

@@ -5,7 +5,7 @@
 
 import { present } from "../../base/assert.ts";
 import { type Address, CONTROLLER, isReplica } from "../../base/ids.ts";
-import { between, NEVER, seconds } from "../../base/units.ts";
+import { between, later, NEVER, seconds } from "../../base/units.ts";
 import { membershipOf } from "../cluster/membership.ts";
 import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
 import type { ClusterState } from "../cluster/state.ts";
@@ -19,6 +19,7 @@ import { buildRequestsFrame } from "../observers/requestFigures.ts";
 import { hasController } from "../protocol/clusterTraits.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
 import type { DisconnectedLink, Frame, MessageFrame, ShardFrame } from "../protocol/frame.ts";
+import type { MissingReplica } from "../protocol/healing.ts";
 import type { Verdict } from "../protocol/verdict.ts";
 import { worstVerdict } from "./combinedVerdicts.ts";
 import { findMissingReplicas } from "./failureDetection.ts";
@@ -59,6 +60,7 @@ function shardFrame(
       status: { ...status, conditions },
     })),
     ...buildControllerPart(cluster),
+    ...(cluster.controller && { reassignedAt: cluster.controller.reassignedAt }),
     strength: measureQuorumHealth(cluster),
     leader: liveLeader(cluster)?.id,
     leaderships: monitor.leaderships.slice(),
@@ -68,6 +70,17 @@ function shardFrame(
     broken: verdicts.filter(({ count }) => count > 0),
   };
   return { frame, verdicts };
+}
+
+/** A rebuild needs a leader, so it cannot start while the controller is still waiting for the old one. */
+function postponeUntilFailover(
+  missing: MissingReplica,
+  { controller }: Pick<ShardFrame, "controller"> = {},
+): MissingReplica {
+  const failover = controller?.countdowns.find(
+    ({ kind, replicaId }) => kind === "silence" && replicaId === controller.assignment.leader,
+  );
+  return failover === undefined ? missing : { ...missing, givenUpAt: later(missing.givenUpAt, failover.endsAt) };
 }
 
 function verdictsOfAll(ofShards: readonly (readonly Verdict[])[]): readonly Verdict[] {
@@ -145,7 +158,7 @@ export function buildShardedFrame(
       lastMachine,
       moves: listPendingMoves(sharded.state),
       arrived: arrived.slice(),
-      missing: findMissingReplicas(sharded),
+      missing: findMissingReplicas(sharded).map((one) => postponeUntilFailover(one, shards[one.shard]?.frame)),
       rebuilds: sharded.state.healing.rebuilds,
       rebuilt: sharded.state.healing.rebuilt.slice(),
       ...(restarts && { restarts: { open: restarts.open, turn: restarts.turn, phase: restarts.phase } }),

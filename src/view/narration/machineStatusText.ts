@@ -1,6 +1,7 @@
 /** Describes the machines of a sharded cluster that are down, isolated or paused. */
 import { machineName } from "../../model/protocol/shards.ts";
 import { formatList } from "../store/format.ts";
+import { summarizeController } from "../store/shardedController.ts";
 import type { MachineSummary } from "../store/shardedSelectors.ts";
 import type { ShardedStoryContext } from "./shardAvailability.ts";
 import { isOrAre } from "./storyPhrases.ts";
@@ -9,8 +10,8 @@ export function formatMachineNames(machines: readonly Pick<MachineSummary, "id">
   return formatList(machines.map(({ id }) => machineName(id)));
 }
 
-/** Returns an empty string if every machine is available. */
-export function describeUnavailableMachines({ dead, paused, cutOff, machines }: ShardedStoryContext): string {
+/** Returns an empty string if every machine and the controller are available. */
+export function describeUnavailableMachines({ dead, paused, cutOff, machines, sharded }: ShardedStoryContext): string {
   const isOff = ({ id, isUp }: MachineSummary) => isUp && cutOff.includes(id);
   const parts = [
     [dead, "down"],
@@ -20,7 +21,8 @@ export function describeUnavailableMachines({ dead, paused, cutOff, machines }: 
   const said = parts.flatMap(([who, how]) =>
     who.length === 0 ? [] : `${formatMachineNames(who)} ${isOrAre(who)} ${how}`,
   );
-  return formatList(said);
+  const fault = summarizeController(sharded)?.fault;
+  return formatList(fault === undefined ? said : [`The controller is ${fault}`, ...said]);
 }
 
 /** Both sentences if they are short enough together, otherwise the last one that is not empty. */

@@ -1,7 +1,9 @@
 /** The story that predicts what a machine or zone failure would do to a sharded cluster. */
 import { capitalize } from "../../base/formatText.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { formatList, formatShortDuration, plural } from "../store/format.ts";
+import { summarizeController } from "../store/shardedController.ts";
 import { pickMachineToKill } from "../store/shardedSelectors.ts";
 import {
   acceptsClientWrites,
@@ -13,6 +15,13 @@ import { predictRepairs } from "./shardRepairText.ts";
 import { createCommandButton, createKillButton } from "./storyButtons.ts";
 import { pickFittingHeadline, spellQuantity } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
+
+function explainControllerStop(sharded: ShardedStoryContext["sharded"]): string | undefined {
+  const controller = summarizeController(sharded);
+  if (controller === undefined) return undefined;
+  if (controller.fault !== undefined) return `The controller is ${controller.fault}, so it could not react.`;
+  return `Too few in-sync replicas would be ${sharded.cuts.length === 0 ? "left" : "reachable"}.`;
+}
 
 /** Returns undefined unless the user is previewing a failure. */
 export function narrateOutagePreview(context: ShardedStoryContext): Story | undefined {
@@ -35,6 +44,8 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
       : `${capitalize(spellQuantity(already.length, "shard has", "shards have"))} already stopped.`;
   const elect = fates.flatMap((fate, shard) => (fate === "elects" ? [shardName(shard)] : []));
   const led = elect.length === 1 ? `Shard ${elect[0]} elects a new leader.` : `${formatList(elect)} elect new leaders.`;
+  const waiting = fates.filter((fate) => fate === "appoints" || fate === "adapts").length;
+  const resumption = waiting > 0 && stopped.length === 0 ? "They resume once the controller reacts." : "";
   const bad = seconds.filter((one) => one.stopped.length > 0).length;
   const second =
     stopped.length > 0 || seconds.length === 0 || already.length > 0
@@ -42,17 +53,19 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
       : `A second failure${isRepaired ? ` within ${formatShortDuration(healing.healAfter)}` : ""} stops writes in ${bad} of ${seconds.length} cases.`;
   const after =
     isRepaired && second === "" && before === ""
-      ? `Rebuilding starts after ${formatShortDuration(healing.healAfter)}.`
+      ? `Rebuilding starts after ${formatShortDuration(healing.healAfter)}${hasController(cluster) ? " or more" : ""}.`
       : "";
   const key = pickMachineToKill(facts) === machine ? { key: "k" } : {};
   const crash = (replicaId: MachineId) => ({ kind: "crash", replicaId }) as const;
   const zoneOutageButton = createCommandButton("Power off the zone", crash(machine), ...others.map(crash));
   const tooFew = `Too few replicas would be ${sharded.cuts.length === 0 ? "left" : "reachable"}.`;
-  const usual = stopped.length === 0 ? "Its shards have replicas elsewhere." : tooFew;
+  const usual =
+    stopped.length === 0 ? "Its shards have replicas elsewhere." : (explainControllerStop(sharded) ?? tooFew);
+  const unharmed = already.length === 0 ? "all shards stay available" : "no more shards stop";
   return {
     sentence:
       stopped.length === 0
-        ? `If ${dies}, ${already.length === 0 ? "all shards stay available" : "no more shards stop"}.`
+        ? `If ${dies}, ${waiting > 0 ? `writes to ${plural(waiting, "shard")} pause` : unharmed}.`
         : listStoppedShards(fates).length === sharded.shards.length
           ? pickFittingHeadline(`If ${dies}, all writes stop.`, "All writes would stop.")
           : pickFittingHeadline(
@@ -60,7 +73,9 @@ export function narrateOutagePreview(context: ShardedStoryContext): Story | unde
               `If ${dies}, writes to ${plural(stopped.length, "shard")} stop.`,
               `Writes to ${plural(stopped.length, "shard")} would stop.`,
             ),
-    reason: [before, elect.length === 0 ? "" : led, second, after].filter((words) => words !== "").join(" ") || usual,
+    reason:
+      [resumption, before, elect.length === 0 ? "" : led, second, after].filter((words) => words !== "").join(" ") ||
+      usual,
     question: "Want to try it?",
     step: zone === undefined ? { ...createKillButton(machine, `Kill ${name}`), ...key } : zoneOutageButton,
   };

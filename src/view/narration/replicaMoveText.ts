@@ -4,6 +4,7 @@ import { slotOf } from "../../base/ids.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { type MachineId, machineName, type ReplicaMove } from "../../model/protocol/shards.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
+import { summarizeController } from "../store/shardedController.ts";
 
 type Places = Pick<ShardedClusterFrame, "machines" | "shards" | "cuts">;
 
@@ -29,6 +30,10 @@ export function describeMoveProgress(sharded: Places, move: ReplicaMove): string
   const { phase, done } = move;
   const machine = phase === "stopped" ? undefined : findBlockingMachine(sharded, move);
   if (machine !== undefined) return `waiting for ${machineName(machine)}`;
+  const controller = summarizeController(sharded);
+  const isUnanswered =
+    controller?.fault !== undefined || controller?.disconnected.some((id) => id === move.from || id === move.to);
+  if (phase === "ready" && isUnanswered) return "waiting for controller";
   switch (phase) {
     case "waits":
       return "waiting";

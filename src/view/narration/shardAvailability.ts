@@ -1,16 +1,18 @@
 /** Determines which shards accept writes, both now and if certain machines were to fail. */
 
 import { slotOf } from "../../base/ids.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import { clusterOfSize } from "../../model/protocol/effectiveConfig.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import type { MachineId } from "../../model/protocol/shards.ts";
 import { isConnected } from "../store/clusterSelectors.ts";
+import { filterVoters } from "../store/membershipView.ts";
 import {
   findPartitionSides,
   getRunningMachinesInZone,
   getShardBlockedLinks,
-  getShardVoters,
+  getShardReplicas,
   type MachineSummary,
   summarizeMachines,
 } from "../store/shardedSelectors.ts";
@@ -52,10 +54,15 @@ export function assessShardHealth(
   cluster: ClusterConfig,
   shops: ClientSummaries,
 ): ClusterHealth {
-  const replicas = getShardVoters(sharded, shard);
+  const replicas = getShardReplicas(sharded, shard);
   return assessClusterHealth(
-    { replicas, clients: shops, cuts: getShardBlockedLinks(sharded, shard) },
-    clusterOfSize(cluster, replicas.length),
+    {
+      replicas,
+      clients: shops,
+      cuts: getShardBlockedLinks(sharded, shard),
+      controller: sharded.shards[shard]?.controller,
+    },
+    clusterOfSize(cluster, filterVoters(replicas).length),
   );
 }
 
@@ -67,6 +74,13 @@ export function isShardWritable(health: ClusterHealth): boolean {
 /** True if the shard can elect a leader that would be able to complete writes. */
 export function canElectWritableLeader(health: ClusterHealth): boolean {
   return findWritableReplicas(health, "next").length > 0;
+}
+
+/** True if the appointed leader can complete writes once the in-sync set has adapted, so no failover is needed. */
+export function keepsLeader(health: ClusterHealth): boolean {
+  return findWritableReplicas(health, "next").some(
+    ({ role, term }) => role === "leader" && term === health.facts.controller?.assignment.term,
+  );
 }
 
 /** True if some client can write to the shard, either now or after its next election. */
@@ -128,9 +142,10 @@ export function createShardedStoryContext(
 
 /**
  * The effect of a failure on a shard. "same": writes continue. "elects": they resume after an election. "stuck": they
- * stop. "silent": no replica is left.
+ * stop. "silent": no replica is left. With a controller, they resume after it "appoints" a leader or "adapts" the
+ * in-sync set.
  */
-export type ShardImpact = "same" | "elects" | "stuck" | "silent";
+export type ShardImpact = "same" | "elects" | "appoints" | "adapts" | "stuck" | "silent";
 
 /** Applies `change` to every replica on the machines `ids`. */
 export function mapReplicasOnMachines(
@@ -157,7 +172,9 @@ function predictShardImpacts(
     const health = assessShardHealth(after, shard, cluster, shops);
     if (!health.alive.some(isResponsive)) return "silent";
     if (acceptsClientWrites(health, "now")) return "same";
-    return acceptsClientWrites(health, "next") ? "elects" : "stuck";
+    if (!acceptsClientWrites(health, "next")) return "stuck";
+    if (!hasController(cluster)) return "elects";
+    return keepsLeader(health) ? "adapts" : "appoints";
   });
 }
 

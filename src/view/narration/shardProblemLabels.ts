@@ -3,6 +3,8 @@
 import { slotOf } from "../../base/ids.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
+import { findControllerObstacle } from "../../model/protocol/healing.ts";
+import { listReplicaIds } from "../store/membershipView.ts";
 import type { ReplicaSummary } from "../store/runState.ts";
 import {
   type ClusterHealth,
@@ -18,6 +20,7 @@ import {
   canElectWritableLeader,
   isShardWritable,
   isUnreachableByClients,
+  keepsLeader,
 } from "./shardAvailability.ts";
 import { asNextLeader } from "./writeAvailability.ts";
 
@@ -33,6 +36,13 @@ export interface ShardProblems {
 function labelShardProblem(health: ClusterHealth): string | undefined {
   if (acceptsClientWrites(health, "now")) return undefined;
   if (isShardWritable(health) || isUnreachableByClients(health)) return "no client";
+  const { controller } = health.facts;
+  const running = listReplicaIds(health.alive.filter(isResponsive));
+  if (controller !== undefined && running.length > 0) {
+    if (canElectWritableLeader(health)) return keepsLeader(health) ? "follower silent" : "failover due";
+    const obstacle = findControllerObstacle(controller, running);
+    return obstacle === undefined ? "too few in sync" : obstacle === "leader" ? "out of sync" : "no controller";
+  }
   const { alive, total } = health;
   const most = Math.max(0, ...alive.map((copy) => countAvailableAcks(health, asNextLeader(health, copy))));
   return canElectWritableLeader(health) || most === total ? "no leader" : `${most} of ${total}`;
@@ -42,6 +52,11 @@ function labelReplicaProblem(health: ClusterHealth, copy: ReplicaSummary): strin
   if (!copy.alive) return undefined;
   if (copy.conditions.paused) return "paused";
   if (copy.conditions.refusesWrites && copy.role !== "leader") return "rejects";
+  const { controller } = health.facts;
+  if (controller !== undefined) {
+    if (copy.role === "leader" && copy.replicaId !== controller.assignment.leader) return "replaced";
+    return controller.connected.length > 0 && !controller.connected.includes(copy.replicaId) ? "isolated" : undefined;
+  }
   if (copy.quarantined) return "no vote";
   if (copy.role === "leader" && canAcknowledgeWrites(health, copy)) return undefined;
   const awake = health.alive.filter(isResponsive);

@@ -10,6 +10,7 @@ import type { RunConfig } from "../../model/protocol/config.ts";
 import { healingTime } from "../../model/protocol/effectiveConfig.ts";
 import type { ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
 import type { MissingReplica, Rebuild } from "../../model/protocol/healing.ts";
+import { findControllerObstacle } from "../../model/protocol/healing.ts";
 import { placeMissingReplicas } from "../../model/protocol/placement.ts";
 import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
@@ -106,10 +107,19 @@ export function predictRepairs(
       const isMissing = sharded.missing.some((one) => one.shard === shard && slotOf(one.copy) === slot);
       return machine && (isMissing || dying.includes(machine)) ? [{ shard, copy: replicaId(slot + 1), machine }] : [];
     });
+    const { controller, copies = [] } = sharded.shards[shard] ?? {};
+    const running = copies.flatMap(({ alive, status, machine }, slot) =>
+      alive && !status.conditions.paused && !dying.some((id) => id === machine) ? [replicaId(slot + 1)] : [],
+    );
     const { voters = 0 } = sharded.shards[shard]?.strength ?? {};
     const isLearning = (one: Rebuild) => one.shard === shard && one.phase === "learns" && !dying.includes(one.to);
     const hasMajority = voters - lost.length - sharded.rebuilds.filter(isLearning).length >= countVotesToElect(voters);
-    return lost.map((one) => ({ ...one, obstacle: hasMajority ? undefined : ("majority" as const) }));
+    const obstacle = controller
+      ? findControllerObstacle(controller, running)
+      : hasMajority
+        ? undefined
+        : ("majority" as const);
+    return lost.map((one) => ({ ...one, obstacle }));
   });
   const reaches = (from: MachineId, to: MachineId) => !dying.includes(to) && now.reaches(from, to);
   const placing = { ...sharded.config, seed: config.seed, copies: config.cluster.replicaCount };
@@ -122,7 +132,7 @@ export function predictRepairs(
     const homes = own.flatMap((one) => homeOf(one) ?? []);
     if (own.length === 0) return undefined;
     if (homes.length === own.length) return `rebuilt on ${formatList(homes.map(machineName))}`;
-    return own.some(({ obstacle }) => obstacle === "majority") ? "cannot rebuild" : "no spare machine";
+    return own.some(({ obstacle }) => obstacle !== undefined) ? "cannot rebuild" : "no spare machine";
   });
   return { healAfter, newCopies, outlooks, isComplete: hit.every((one) => homeOf(one) !== undefined) };
 }

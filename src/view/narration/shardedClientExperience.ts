@@ -22,6 +22,7 @@ export function assessShardedExperience(context: ShardedStoryContext, run: RunCo
     requests: ((only === undefined ? undefined : sharded.shards[only]) ?? sharded).requests,
     now: facts.virtualNow,
     changedAt: later(sharded.commands.at(-1)?.at ?? ZERO, sharded.lastRestart?.to ?? ZERO),
+    reactedAt: shards.map((shard) => sharded.shards[shard]?.reassignedAt ?? ZERO).reduce(later, ZERO),
     groups: shards.map((shard) => assessShardHealth(sharded, shard, cluster, facts.clients)),
     hosts: sharded.machines.flatMap(({ id, isUp, isPaused, busy }) => {
       const conditions = copies.find(({ machine }) => machine === id)?.status.conditions;

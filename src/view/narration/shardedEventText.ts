@@ -9,7 +9,7 @@ import { formatBranchName, type NarrationContext } from "./commandText.ts";
 import { describeEvent } from "./eventText.ts";
 
 /** Replaces replica names with machine names: `r2` becomes `m2`. */
-function withMachineNames(sentence: string): string {
+export function withMachineNames(sentence: string): string {
   return sentence.replace(/\br(?=\d+\b)/g, "m");
 }
 

@@ -5,10 +5,12 @@
 
 import { capitalize } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
 import { formatList, plural } from "../store/format.ts";
 import { countLostWrites } from "../store/lostWrites.ts";
+import { listShardCountdowns } from "../store/shardedController.ts";
 import { pickMachineToKill, withAttachedClients } from "../store/shardedSelectors.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -31,6 +33,12 @@ import {
   type ShardReplicaFrame,
 } from "./shardAvailability.ts";
 import { assessShardedExperience, putShardedClientsFirst } from "./shardedClientExperience.ts";
+import {
+  narrateControllerOutage,
+  narrateDeposedLeader,
+  suggestControllerRecovery,
+  withNextTimeout,
+} from "./shardedControllerStories.ts";
 import { createShowShardButton, pickBestRecoveryButton, REAL_TIME_BUTTON } from "./shardedStoryButtons.ts";
 import { describeUnderReplication } from "./shardRepairText.ts";
 import { createCommandButton, createKillButton, createRealTimeButton } from "./storyButtons.ts";
@@ -84,7 +92,9 @@ function createKillMachineButton(context: ShardedStoryContext, more: "" | " too"
 function explainUnavailableShards({ stuck, cluster }: ShardedStoryContext): string {
   return stuck.every(({ health }) => health.leaders.length === 0)
     ? KINDS[kindOfCluster(cluster)].noLeaderReason
-    : TOO_FEW;
+    : hasController(cluster)
+      ? "A write needs a leader and every replica in the in-sync set."
+      : TOO_FEW;
 }
 
 /** Names the shards that would accept writes if a client could reach them. */
@@ -124,6 +134,8 @@ function narrateUnavailableShards(context: ShardedStoryContext): Story {
       joinReasonsIfShort(away === "" ? "" : `${away}.`, describeUnreached(context) ?? describeOtherShards(context)) ||
       explainUnavailableShards(context),
   };
+  const withController = suggestControllerRecovery(context);
+  if (withController !== undefined) return { ...told, ...withController };
   if (electing) {
     const question = "Who takes over?";
     if (facts.playing) return { ...told, question, note: "The replicas are holding an election." };
@@ -186,6 +198,11 @@ function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question"
   const wasDone = (...kinds: readonly string[]) => sharded.commands.some(({ command }) => kinds.includes(command.kind));
   const first = createKillMachineButton(context);
   if (first !== undefined && !wasDone("crash")) return { question: "What stops if one machine dies?", step: first };
+  if (hasController(context.cluster) && !wasDone("crashController"))
+    return {
+      question: "What stops if the controller dies?",
+      step: createCommandButton("Kill the controller", { kind: "crashController" }),
+    };
   if (sharded.machines.length > 1 && !wasDone("partition", "isolate"))
     return { question: "What if the network splits in half?", step: createSplitButton(context) };
   return { question: "What is inside one shard?", step: createShowShardButton(0) };
@@ -217,10 +234,11 @@ function narrateHealthyShards(context: ShardedStoryContext): Story {
   const { sharded, cluster } = context;
   const [shards, machines] = [sharded.shards.length, sharded.machines.length];
   const copies = spellQuantity(cluster.replicaCount, "replica", "replicas");
+  const savers = hasController(cluster) ? " and an appointed leader" : KINDS[kindOfCluster(cluster)].savers;
   const asking = `A search queries ${describeNprobe(sharded.config.nprobe)}.`;
   return {
     sentence: `The data is split into ${spellQuantity(shards, "shard")} on ${spellQuantity(machines, "machine")}.`,
-    reason: `Each shard has ${copies}${KINDS[kindOfCluster(cluster)].savers}. ${asking}`,
+    reason: `Each shard has ${copies}${savers}. ${asking}`,
     ...suggestExperiment(context),
   };
 }
@@ -228,7 +246,7 @@ function narrateHealthyShards(context: ShardedStoryContext): Story {
 /** Offers real-time playback while a repair delay is running, which takes minutes in slow motion. */
 function offerRealTime({ sharded, facts: { playbackRate = 1 } }: ShardedStoryContext): Pick<Story, "more"> {
   const isWaiting = playbackRate < 1 && sharded.missing.some(({ obstacle }) => obstacle === undefined);
-  return isWaiting ? { more: REAL_TIME_BUTTON } : {};
+  return isWaiting && listShardCountdowns(sharded).length === 0 ? { more: REAL_TIME_BUTTON } : {};
 }
 
 /** The story for the overview of all shards. Undefined if the run is not sharded. */
@@ -239,7 +257,7 @@ export function narrateShardOverview(facts: ShardedStoryState): Story | undefine
   return (
     narrateOutagePreview(context) ??
     narrateRebalancePreview(context) ??
-    putShardedClientsFirst(narrateMachines(context), context, config)
+    withNextTimeout(putShardedClientsFirst(narrateMachines(context), context, config), context)
   );
 }
 
@@ -251,6 +269,8 @@ function narrateMachines(context: ShardedStoryContext): Story {
       sharded.restarts,
     );
   if (sharded.restarts !== undefined) return narrateShardedRestart(context, sharded.restarts);
+  const aboutController = narrateDeposedLeader(context) ?? narrateControllerOutage(context);
+  if (aboutController !== undefined) return aboutController;
   const away = describeUnavailableMachines(context);
   return away === ""
     ? (narrateRestartOutcome(context) ??
@@ -281,7 +301,7 @@ function narrateSingleShard(facts: ShardedStoryState): Story | undefined {
     assessShardedExperience(context, config, sharded.shown),
   );
   const failing = explains && { explains, sentence: `${name}: ${sentence.toLowerCase()}`, reason };
-  return withRestartProgress({ ...story, ...failing }, sharded.restarts);
+  return withNextTimeout(withRestartProgress({ ...story, ...failing }, sharded.restarts), context, sharded.shown);
 }
 
 /** Returns the story for whichever is displayed: the overview or a single shard. */

@@ -1,17 +1,19 @@
 /** Buttons shared by the stories about a sharded cluster, including the most effective recovery action. */
 
-import { isClient } from "../../base/ids.ts";
+import { isClient, MAX_REPLICAS, replicaIds } from "../../base/ids.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { machineName, shardName } from "../../model/protocol/shards.ts";
+import { summarizeController } from "../store/shardedController.ts";
 import { getShardBlockedLinks } from "../store/shardedSelectors.ts";
 import { type ClusterHealth, findReachableReplicas, isResponsive } from "./clusterHealth.ts";
 import {
+  acceptsClientWrites,
   assessShardHealth,
   isUnreachableByClients,
   mapReplicasOnMachines,
   type ShardedStoryContext,
 } from "./shardAvailability.ts";
-import { createCommandButton, createHealButton } from "./storyButtons.ts";
+import { createCommandButton, createHealButton, createRecoverControllerButton } from "./storyButtons.ts";
 import type { StoryButton } from "./storyTypes.ts";
 
 /** A recovery action and the cluster state that it would produce. */
@@ -22,8 +24,17 @@ interface Remedy {
 
 const HEAL_BUTTON: StoryButton = { ...createHealButton(), key: "h" };
 
+function withHealedNetwork(sharded: ShardedClusterFrame): ShardedClusterFrame {
+  const shards = sharded.shards.map((shard) =>
+    shard.controller?.status === "up"
+      ? { ...shard, controller: { ...shard.controller, connected: replicaIds(shard.copies.length) } }
+      : shard,
+  );
+  return { ...sharded, shards, cuts: [] };
+}
+
 function listRemedies({ sharded, dead, paused }: ShardedStoryContext): readonly Remedy[] {
-  const healed = sharded.cuts.length === 0 ? [] : [{ step: HEAL_BUTTON, after: { ...sharded, cuts: [] } }];
+  const healed = sharded.cuts.length === 0 ? [] : [{ step: HEAL_BUTTON, after: withHealedNetwork(sharded) }];
   const started = dead.map(({ id }) => ({
     step: createCommandButton(`Restart ${machineName(id)}`, { kind: "restart", replicaId: id }),
     after: mapReplicasOnMachines(sharded, [id], (copy) => ({ ...copy, alive: true })),
@@ -46,16 +57,24 @@ function largestGroup(health: ClusterHealth): number {
   );
 }
 
+/** With a controller, it matters more which replicas are back than how many. */
+function scoreRecovery(health: ClusterHealth): number {
+  const recovers = health.facts.controller !== undefined && acceptsClientWrites(health, "next");
+  return largestGroup(health) + (recovers ? MAX_REPLICAS : 0);
+}
+
 /**
  * Picks the action that reconnects the most replicas in the unavailable shards, or in all shards if none is
- * unavailable. If clients cannot reach a shard, always picks healing the network.
+ * unavailable. If clients cannot reach a shard, always picks healing the network. A stopped controller comes next.
  */
 export function pickBestRecoveryButton(context: ShardedStoryContext): StoryButton | undefined {
   const { stuck, sharded, cluster, facts } = context;
   if (stuck.some(({ health }) => isUnreachableByClients(health))) return HEAL_BUTTON;
+  const status = summarizeController(sharded)?.status ?? "up";
+  if (status !== "up") return createRecoverControllerButton(status);
   const shards = stuck.length > 0 ? stuck.map(({ shard }) => shard) : sharded.shards.map((_, shard) => shard);
   const gain = ({ after }: Remedy) =>
-    shards.reduce((sum, shard) => sum + largestGroup(assessShardHealth(after, shard, cluster, facts.clients)), 0);
+    shards.reduce((sum, shard) => sum + scoreRecovery(assessShardHealth(after, shard, cluster, facts.clients)), 0);
   // Healing helps only if the partition separates replicas of an unavailable shard.
   const separatesReplicas = (shard: number) =>
     getShardBlockedLinks(sharded, shard).some(({ from, to }) => ![from, to].some(isClient));

@@ -1,5 +1,5 @@
 /** Selectors for a sharded cluster: its machines, zones and partitions, and totals over all shards. */
-import { type Address, type ClientId, clientSlotOf, isClient, replicaId, slotOf } from "../../base/ids.ts";
+import { type Address, type ClientId, CONTROLLER, clientSlotOf, isReplica, replicaId, slotOf } from "../../base/ids.ts";
 import { ZERO } from "../../base/units.ts";
 import type { Counters, DisconnectedLink, Frame, ShardedClusterFrame, ShardFrame } from "../../model/protocol/frame.ts";
 import { type MachineId, machineAt, shardName, zoneOf } from "../../model/protocol/shards.ts";
@@ -54,12 +54,14 @@ export function getShardTerm({ copies, leader }: ShardFrame): number | undefined
 }
 
 /** A sharded frame has less detail per replica, so fields such as lag are filled with zero. */
-export function getShardVoters({ shards }: ShardedClusterFrame, shard: number): readonly ReplicaSummary[] {
+export function getShardReplicas({ shards }: ShardedClusterFrame, shard: number): readonly ReplicaSummary[] {
   const copies = shards[shard]?.copies ?? [];
-  const all = copies.map(
-    ({ alive, status }, slot): ReplicaSummary => ({
+  return copies.map(
+    ({ alive, status, membership }, slot): ReplicaSummary => ({
       replicaId: replicaId(slot + 1),
       alive,
+      membership,
+      awaited: status.awaited,
       role: status.role,
       term: status.currentTerm,
       lag: ZERO,
@@ -75,10 +77,9 @@ export function getShardVoters({ shards }: ShardedClusterFrame, shard: number): 
       disk: { lies: false, damaged: false },
     }),
   );
-  return all.filter((_, slot) => copies[slot]?.membership === "voter");
 }
 
-/** Translates blocked links between machines into blocked links between one shard's replicas and the clients. */
+/** Translates blocked links between machines into blocked links between one shard's replicas and other addresses. */
 export function getShardBlockedLinks(
   { shards, cuts }: ShardedClusterFrame,
   shard: number,
@@ -86,7 +87,7 @@ export function getShardBlockedLinks(
   const copies = shards[shard]?.copies ?? [];
   const copyOn = (member: Address): Address | undefined => {
     const slot = copies.findIndex(({ machine }) => machine === member);
-    return isClient(member) ? member : slot < 0 ? undefined : replicaId(slot + 1);
+    return !isReplica(member) ? member : slot < 0 ? undefined : replicaId(slot + 1);
   };
   return cuts.flatMap((cut) => {
     const [from, to] = [copyOn(cut.from), copyOn(cut.to)];
@@ -94,7 +95,7 @@ export function getShardBlockedLinks(
   });
 }
 
-/** Returns the connected components of the machine network, largest first. */
+/** Returns the connected components of the machine network: those that reach the controller first, then by size. */
 export function findPartitionSides({
   machines,
   cuts,
@@ -105,9 +106,10 @@ export function findPartitionSides({
     for (const side of near) sides.splice(sides.indexOf(side), 1);
     sides.push([...near.flat(), id]);
   }
+  const rank = (side: readonly MachineId[]): number => Number(side.some((id) => isConnected(cuts, id, CONTROLLER)));
   return sides
     .map((side) => side.sort((a, b) => a - b))
-    .sort((a, b) => b.length - a.length || (a[0] ?? 0) - (b[0] ?? 0));
+    .sort((a, b) => rank(b) - rank(a) || b.length - a.length || (a[0] ?? 0) - (b[0] ?? 0));
 }
 
 /**

@@ -7,6 +7,7 @@ import { measureQuorumHealth } from "../../../src/model/cluster/quorumHealth.ts"
 import type { Command } from "../../../src/model/protocol/commands.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../../../src/model/protocol/shards.ts";
 import { findMissingReplicas } from "../../../src/model/shards/failureDetection.ts";
+import { measureCapacity } from "../../../src/model/shards/measureCapacity.ts";
 import { countWriteHarm } from "../../../src/model/shards/restartOutcome.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { caseCount } from "../../support/cases.ts";
@@ -17,6 +18,7 @@ import {
   runSelfHealingFuzz,
 } from "../../support/selfHealingFuzzer.ts";
 import { runAfter, startShardsWithController as start } from "../../support/shardedClusters.ts";
+import { tinyDataset } from "../../support/tinyDataset.ts";
 
 const HEALING = { count: 1, healAfter: seconds(1) };
 const RESTART = { kind: "restartAll", lasts: millis(300), caughtUp: true, leaderLast: true, handOver: false } as const;
@@ -132,4 +134,12 @@ describe.each(["asynchronous", "synchronous"] as const)("maintenance with a cont
     expect(listHosts(run)).not.toContain(1);
     expect(countWriteHarm(run.sharded.clusters).lost).toBe(0);
   });
+});
+
+it("measures the capacity for replicated writes, not that of a leader that has dropped its follower", () => {
+  const { config } = start().sharded.state;
+  const { controller: _, ...cluster } = config.cluster;
+  const size = { shards: 1, machines: 2 };
+  const withElections = measureCapacity({ ...config, cluster }, tinyDataset, size).savesPerSecond;
+  expect(Math.abs(measureCapacity(config, tinyDataset, size).savesPerSecond / withElections - 1)).toBeLessThan(0.15);
 });

@@ -1,14 +1,26 @@
 /** The dialog that partitions a sharded cluster's machines, and previews which side can still write to each shard. */
 
 import { useState } from "react";
-import { isClient } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, isClient } from "../../../base/ids.ts";
 import { type MachineId, machineName, shardName, sideToJoin } from "../../../model/protocol/shards.ts";
 import { isOrAre } from "../../narration/storyPhrases.ts";
 import { formatList } from "../../store/format.ts";
+import { summarizeController } from "../../store/shardedController.ts";
 import { findPartitionSides, withAttachedClients } from "../../store/shardedSelectors.ts";
 import { useView } from "../hooks/appContext.ts";
 import { PartitionDialogFrame } from "./PartitionDialogFrame.tsx";
 import { findWritableShards } from "./partitionOutlook.ts";
+
+const QUORUM_WORDING = {
+  none: "no write quorum for any shard",
+  some: "a write quorum for",
+  neither: "Neither side has a write quorum for",
+};
+const CONTROLLER_WORDING: typeof QUORUM_WORDING = {
+  none: "no shard accepts writes",
+  some: "a working leader for",
+  neither: "Neither side accepts writes for",
+};
 
 export function ShardedPartitionDialog() {
   const sharded = useView((state) => state.sharded);
@@ -17,35 +29,54 @@ export function ShardedPartitionDialog() {
   const [off, setOff] = useState<readonly MachineId[]>(() =>
     sharded === undefined ? [] : findPartitionSides(sharded).slice(1).flat(),
   );
+  const controller = sharded && summarizeController(sharded);
+  const [isControllerOff, setControllerOff] = useState(controller?.fault === "isolated");
   if (sharded === undefined || cluster === undefined) return null;
   const ids = sharded.machines.map(({ id }) => id);
   const rest = ids.filter((id) => !off.includes(id));
-  const sides = [off, rest].filter((side) => side.length > 0);
+  const controllerSide = controller && (isControllerOff ? off : rest);
+  const sides = [off, rest].filter((side) => side.length > 0 || side === controllerSide);
+  const controllerOn = (side: readonly MachineId[]): readonly Address[] =>
+    side === controllerSide ? [CONTROLLER] : [];
+  const findWritable = (side: readonly MachineId[]) =>
+    findWritableShards(cluster, sharded.shards, [...side, ...controllerOn(side)]);
+  const wording = controller === undefined ? QUORUM_WORDING : CONTROLLER_WORDING;
   const shops = clients.map(({ clientId }) => clientId);
   const joined = formatList(sideToJoin(sides, ids).map(machineName));
   const isUp = (id: MachineId) => sharded.machines.some((one) => one.id === id && one.isUp);
   const describeSide = (machines: readonly MachineId[]) => {
+    if (machines.length === 0) return "The controller reaches no machine, so no shard can fail over.";
     const [running, down] = [machines.filter(isUp), machines.filter((id) => !isUp(id))];
-    const shards = findWritableShards(cluster, sharded.shards, running);
-    const what = shards.length === 0 ? "no write quorum for any shard" : `a write quorum for ${formatList(shards)}`;
+    const shards = findWritable(machines);
+    const what = shards.length === 0 ? wording.none : `${wording.some} ${formatList(shards)}`;
     const lacksShops = shards.length > 0 && !withAttachedClients(machines, shops, sharded).some(isClient);
     return [
       ...(running.length > 0
-        ? [`On ${formatList(running.map(machineName))}: ${what}${lacksShops ? ", but no client" : ""}.`]
+        ? [
+            `On ${formatList(running.map(machineName))}${machines === controllerSide ? ", with the controller" : ""}: ${what}${lacksShops ? ", but no client" : ""}.`,
+          ]
         : []),
       ...(down.length > 0 ? [`${formatList(down.map(machineName))} ${isOrAre(down)} down.`] : []),
     ].join(" ");
   };
-  const kept = sides.flatMap((side) => findWritableShards(cluster, sharded.shards, side.filter(isUp)));
+  const kept = sides.flatMap(findWritable);
+  const doubled = kept.filter((name, at) => kept.indexOf(name) < at);
   const split = sharded.shards.map((_, shard) => shardName(shard)).filter((name) => !kept.includes(name));
-  const cuts = off.flatMap((from) => rest.map((to) => ({ from, to })));
-  // The grid marks the smaller side as isolated, which may not be the selected side. Existing partitions can change the
-  // sides.
+  const cuts = [...off, ...controllerOn(off)].flatMap((from) =>
+    [...rest, ...controllerOn(rest)].map((to) => ({ from, to })),
+  );
+  // The grid marks the side without the controller, or else the smaller side, as isolated. That may not be the
+  // selected side. Existing partitions can change the sides.
   const [largest = []] = findPartitionSides({ machines: sharded.machines, cuts });
   const marked = sharded.cuts.length > 0 ? [] : rest.filter((id) => isUp(id) && !largest.includes(id));
   const outlook = [
     ...sides.map(describeSide),
-    ...(split.length > 0 ? [`Neither side has a write quorum for ${formatList(split)}.`] : []),
+    ...(split.length > 0 ? [`${wording.neither} ${formatList(split)}.`] : []),
+    ...(doubled.length > 0 && controller
+      ? [`With a leader on each side, ${formatList(doubled)} can lose acknowledged writes.`]
+      : []),
+    ...(controller && controller.status !== "up" ? [`The controller is ${controller.status}.`] : []),
+    ...(controller ? ["This is the outcome once all timeouts have run out."] : []),
     ...(marked.length > 0 ? [`The overview will show ${formatList(marked.map(machineName))} as isolated.`] : []),
     `New machines will join the same side as ${joined}.`,
   ];
@@ -53,7 +84,7 @@ export function ShardedPartitionDialog() {
     <PartitionDialogFrame
       description="Choose the machines to separate from the rest. Their local clients go with them."
       wide={false}
-      groups={sides.map((side) => withAttachedClients(side, shops, sharded))}
+      groups={sides.map((side) => [...withAttachedClients(side, shops, sharded), ...controllerOn(side)])}
       outlook={outlook}
     >
       <fieldset className="line gap-4 wrap">
@@ -68,6 +99,16 @@ export function ShardedPartitionDialog() {
             {machineName(id)}
           </label>
         ))}
+        {controller && (
+          <label className="row target">
+            <input
+              type="checkbox"
+              checked={isControllerOff}
+              onChange={({ target }) => setControllerOff(target.checked)}
+            />
+            controller
+          </label>
+        )}
       </fieldset>
     </PartitionDialogFrame>
   );

@@ -1,5 +1,5 @@
 /** Predicts what each side of a partition can still do, for the partition dialogs. */
-import { type Address, isClient, nameOf, type ReplicaId, replicaId } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, isClient, nameOf, type ReplicaId, replicaId } from "../../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../model/protocol/config.ts";
 import { usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
@@ -11,7 +11,7 @@ import {
   type QuorumRules,
   quorumRulesAmong,
 } from "../../../model/protocol/quorumRules.ts";
-import { type MachineId, shardName } from "../../../model/protocol/shards.ts";
+import { shardName } from "../../../model/protocol/shards.ts";
 import { formatReplicaNames, formatStageNames } from "../../narration/storyPhrases.ts";
 import { plural } from "../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../store/membershipView.ts";
@@ -102,19 +102,24 @@ export function describePartitionSide(
   return `${who} ${abilities}: ${share.join(", ")}.`;
 }
 
-/** The names of the shards that would keep acknowledging writes if these machines were separated from the rest. */
+/** The names of the shards that would keep acknowledging writes if this side were separated from the rest. */
 export function findWritableShards(
   config: ClusterConfig,
-  shards: readonly Pick<ShardFrame, "copies">[],
-  machines: readonly MachineId[],
+  shards: readonly Pick<ShardFrame, "copies" | "controller">[],
+  side: readonly Address[],
 ): readonly string[] {
-  return shards.flatMap(({ copies }, shard) => {
+  return shards.flatMap(({ copies, controller }, shard) => {
     const voters = filterVoters(
       copies.map((copy, slot) => ({ ...copy.status, ...copy, replicaId: replicaId(slot + 1) })),
     );
-    const onSide = voters.filter(({ machine }) => machine !== undefined && machines.includes(machine));
+    const onSide = voters.filter(({ machine }) => machine !== undefined && side.includes(machine));
     const { running, storing, leader } = classifyVoters(onSide);
-    const rules = quorumRulesAmong(config, listReplicaIds(voters));
-    return canSustainWrites(rules, running, leader, storing) ? [shardName(shard)] : [];
+    const connected = controller?.status === "up" && side.includes(CONTROLLER) ? running : [];
+    const rules = quorumRulesAmong(config, listReplicaIds(voters), {
+      controller: controller && { ...controller, connected },
+    });
+    // A replaced leader steps down when it hears from the controller.
+    const isDeposed = connected.length > 0 && leader !== controller?.assignment.leader;
+    return canSustainWrites(rules, running, isDeposed ? undefined : leader, storing) ? [shardName(shard)] : [];
   });
 }

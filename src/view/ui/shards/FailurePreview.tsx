@@ -8,6 +8,8 @@ import { shardNames } from "../../store/shardedSelectors.ts";
 const IMPACT_LABELS: Readonly<Record<ShardImpact, string>> = {
   same: "unaffected",
   elects: "elects a leader",
+  appoints: "new leader",
+  adapts: "drops a follower",
   stuck: "writes stop",
   silent: "no replica left",
 };

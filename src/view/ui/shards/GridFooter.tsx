@@ -77,6 +77,7 @@ export function GridFooter({ ref, sharded, supposed, answers, isCompared, hasNew
   const rings = [...(hasNewCopies ? ["new replica"] : []), ...(hasMoved ? ["replica moved away"] : [])];
   const signs = [
     [copySign.sign, copySign.words, true],
+    ["inSync", "in sync", sharded.shards[0]?.controller !== undefined],
     ["asked", "queried", answers.length > 0],
     ["found", "product found", answers.length > 0 && !isCompared],
     ["missed", "near, but missed", !isOpen && answers.some(hasMissed)],

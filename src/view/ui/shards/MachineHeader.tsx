@@ -82,6 +82,8 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
   const left = useView(({ sharded, virtualNow }) =>
     secondsUntilRepair(sharded?.missing.filter((one) => one.machine === machine.id) ?? [], virtualNow),
   );
+  // Beside the controller's countdown, a bare number would be mistaken for the time until failover.
+  const showsLeft = useView(({ sharded }) => !isHidden && sharded?.shards[0]?.controller === undefined);
   const name = machineName(machine.id);
   const fate = supposed !== undefined && "machine" in supposed ? supposed : undefined;
   const isChoice = fate !== undefined && fate.machine !== machine.id && machine.isUp && machine.shards.length > 0;
@@ -106,7 +108,7 @@ export function MachineHeader({ machine, isCutOff, isDying, isHidden, square, su
           {state}
         </span>
       ) : (
-        <FaultTag trouble={trouble} left={isHidden ? undefined : left} />
+        <FaultTag trouble={trouble} left={showsLeft ? left : undefined} />
       )}
       {square === undefined ? null : <MachineQueue machine={machine} size={square} />}
     </HeaderMenuButton>

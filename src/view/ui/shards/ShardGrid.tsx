@@ -5,6 +5,8 @@
  * out of view.
  */
 import { healingTime } from "../../../model/protocol/effectiveConfig.ts";
+import { summarizeController } from "../../store/shardedController.ts";
+import { ControllerRow } from "./ControllerRow.tsx";
 import "./shards.css";
 import { type CSSProperties, type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef } from "react";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
@@ -222,6 +224,7 @@ export default function ShardGrid() {
     : onlySaves
       ? [buildThroughputColumn(sharded, writesPerSecond)]
       : buildSearchColumns(sharded, before, now);
+  const controller = summarizeController(sharded);
   const sides = findPartitionSides(sharded);
   const sideOf = (id: MachineId) => sides.findIndex((side) => side.includes(id));
   return (
@@ -236,6 +239,7 @@ export default function ShardGrid() {
       data-compared={before === undefined ? undefined : ""}
       onKeyDown={moveInGrid}
     >
+      {controller && <ControllerRow sharded={sharded} controller={controller} />}
       <table ref={table} className="shards-table wide relative">
         <caption className="only-read">
           Rows are shards and columns are machines. Use the arrow keys to move between them.

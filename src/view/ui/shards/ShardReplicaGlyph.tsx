@@ -36,7 +36,7 @@ export function ShardReplicaGlyph({ shard, slot, isAsked, slide }: ShardReplicaG
       const { alive, status } = copy;
       const isPeer = status.role === "peer";
       const shape = shapeOfRole(copy);
-      const isWaiting = alive && !isPeer && shape !== "leader";
+      const isWaiting = alive && !isPeer && shape !== "leader" && sharded?.shards[shard]?.controller === undefined;
       const name = String(isPeer ? status.vectorCount : status.currentTerm);
       figure.draw({
         shape,

@@ -189,9 +189,15 @@ export function ShardRow(row: RowProps) {
         const coming = moves.find(({ to }) => to === id);
         const came = moved.findLast(({ to }) => to === id);
         const caption = idle ?? (came && `from ${machineName(came.from)}`) ?? (isFresh ? "new" : undefined);
+        const isInSync = slot < 0 ? undefined : frame.controller?.assignment.inSync.includes(replicaId(slot + 1));
         const isLeft = slot < 0 && !isKept && coming === undefined && moved.some(({ from }) => from === id);
         return (
-          <td key={id} data-supposed={isGoing ? "" : undefined} data-idle={idle && ""}>
+          <td
+            key={id}
+            data-supposed={isGoing ? "" : undefined}
+            data-idle={idle && ""}
+            data-in-sync={isInSync ? "" : undefined}
+          >
             {column === 0 ? (
               <ReplicationLine
                 columns={columns}
@@ -210,6 +216,7 @@ export function ShardRow(row: RowProps) {
                 <ShardReplicaGlyph shard={shard} slot={slot} isAsked={asked.has(slot)} slide={slides[slot] ?? 0} />
                 <span className="only-read">
                   {describeReplica(copy, leader !== undefined && slotOf(leader) === slot)}
+                  {isInSync === undefined ? "" : `, ${isInSync ? "in" : "outside"} the in-sync set`}
                   {asked.has(slot) ? ", queried by this search" : ""}
                   {caption === undefined ? "" : ", "}
                 </span>

@@ -6,6 +6,7 @@ import { ROLLING_RESTART_COMMAND } from "../../controllers/membershipMenu.ts";
 import { performStoryAction } from "../../controllers/storyActions.ts";
 import { getCompareBlockedReason } from "../../store/lessonProgress.ts";
 import { isVotingMember } from "../../store/membershipView.ts";
+import { summarizeController } from "../../store/shardedController.ts";
 import {
   findPartitionSides,
   getMachinesInZone,
@@ -44,6 +45,9 @@ export function rollingRestartWarning(
   batches = sharded.machines.map(({ id }): readonly MachineId[] => [id]),
 ): string | undefined {
   if (sharded.restarts !== undefined) return undefined;
+  const controller = summarizeController(sharded);
+  if (controller?.fault !== undefined)
+    return `The controller is ${controller.fault}. The restart may have to wait for it.`;
   if (batches.some((batch) => wouldLoseQuorum(sharded, batch)))
     return "Some shards will briefly stop accepting writes.";
   const cutOff = findPartitionSides(sharded).slice(1).flat();

@@ -1,6 +1,7 @@
 /** The controller's menu: kill, restart, pause, resume, isolate or disconnect it. */
 import { CONTROLLER, type ReplicaId } from "../../../base/ids.ts";
 import type { ControllerStatus } from "../../../model/protocol/controller.ts";
+import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { commandMenuEntry, healMenuEntries, linkEntry, type MenuGroup, submenuEntries } from "./menuEntry.ts";
 
@@ -19,7 +20,8 @@ export function buildControllerMenu(
   replicas: readonly ReplicaId[],
 ): readonly MenuGroup[] {
   // A partition replaces the previous one, so repeat its groups. One shard's groups do not list every machine.
-  const others = state.sharded ? [] : state.groups.map((group) => group.filter((member) => member !== CONTROLLER));
+  const current = state.sharded && !isShardOverview(state) ? [] : (state.sharded ?? state).groups;
+  const others = current.map((group) => group.filter((member) => member !== CONTROLLER));
   const groups = [[CONTROLLER], ...others.filter((group) => group.length > 0)];
   return [
     [

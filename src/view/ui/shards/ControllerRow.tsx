@@ -1,0 +1,60 @@
+/** The controller's row in the shard grid: its state and menu, the running timeouts and whom it has declared down. */
+import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import { machineName } from "../../../model/protocol/shards.ts";
+import { withMachineNames } from "../../narration/shardedEventText.ts";
+import { type ControllerSummary, listShardCountdowns } from "../../store/shardedController.ts";
+import { describeCountdown } from "../draw/controllerText.ts";
+import { useServices, useView } from "../hooks/appContext.ts";
+import { buildControllerMenu } from "../stage/controllerMenu.ts";
+import { HeaderMenuButton } from "./HeaderMenuButton.tsx";
+
+/** The row has space for this many kinds of timeout. */
+const MAX_COUNTDOWNS = 2;
+
+/** Shows the soonest timeout of each kind, and counts the other machines that have one. */
+function Countdowns({ sharded }: { readonly sharded: ShardedClusterFrame }) {
+  const now = useView((state) => state.virtualNow);
+  const all = listShardCountdowns(sharded);
+  const soonest = all.filter((one) => all.find(({ kind }) => kind === one.kind) === one);
+  return soonest.slice(0, MAX_COUNTDOWNS).map((countdown) => {
+    const machines = new Set(all.filter(({ kind }) => kind === countdown.kind).map(({ machine }) => machine));
+    const { subject, time, share } = describeCountdown(
+      { ...countdown, replicaId: countdown.machine },
+      now,
+      machines.size - 1,
+    );
+    const isLeases = countdown.kind === "lease" && machines.size > 1;
+    return (
+      <span key={countdown.kind} className="shards-countdown warning strong unbroken relative">
+        {isLeases ? "first lease ends" : withMachineNames(subject)} {time}
+        <span style={{ width: `${100 * share}%` }} />
+      </span>
+    );
+  });
+}
+
+interface ControllerRowProps {
+  readonly sharded: ShardedClusterFrame;
+  readonly controller: ControllerSummary;
+}
+
+export function ControllerRow({ sharded, controller: { status, fault, declaredDown } }: ControllerRowProps) {
+  const { store } = useServices();
+  return (
+    <div className="shards-controller row">
+      <HeaderMenuButton
+        className="unbroken"
+        data-fault={fault}
+        name="the controller"
+        entriesIn={() => buildControllerMenu(status, store.getState(), [])}
+        onChoose={undefined}
+      >
+        <b>controller</b> <span className={fault === undefined ? "quiet" : "flagged"}>{fault ?? "running"}</span>
+      </HeaderMenuButton>
+      <div className="row wrap">
+        <Countdowns sharded={sharded} />
+        {declaredDown.length === 0 ? null : <span>declared down: {declaredDown.map(machineName).join(", ")}</span>}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+// Tests how the shard grid shows and operates the controller.
+import { screen, waitFor } from "@testing-library/react";
+import { beforeEach, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { CONTROLLER, replicaId } from "../../../src/base/ids.ts";
+import { seconds } from "../../../src/base/units.ts";
+import { mockDesktopViewport } from "../../support/mockViewport.ts";
+import { renderApp } from "../../support/renderApp.tsx";
+import { captureShardedFrame, runAfter, startShardsWithController } from "../../support/shardedClusters.ts";
+import "../../../src/view/ui/shards/ShardGrid.tsx";
+import "../../../src/view/ui/shards/ShardNarration.tsx";
+
+beforeEach(mockDesktopViewport);
+
+async function renderPausedMachine(elapsed: number) {
+  const run = startShardsWithController({ failoverAfter: seconds(10), maxLag: seconds(60) }, { machines: 3 });
+  runAfter(run, elapsed, { kind: "pause", replicaId: replicaId(3) });
+  const app = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
+  return { ...app, button: await screen.findByRole("button", { name: "controller running" }) };
+}
+
+it("counts a machine's silence once for all shards, and opens the controller's menu by keyboard", async () => {
+  const { user, session, button } = await renderPausedMachine(2);
+  expect(screen.getByText("m3 silent for 2 of 10 s")).toBeVisible();
+  expect(screen.getAllByText(/, in the in-sync set/)).toHaveLength(6);
+  button.focus();
+  await user.keyboard("{Enter}");
+  await user.click(await screen.findByRole("menuitem", { name: "Kill" }));
+  await waitFor(() => expect(session.commands).toEqual([{ kind: "crashController" }]));
+});
+
+it("shows what the controller has decided, and keeps it on the larger side of a partition", async () => {
+  const { user, session } = await renderPausedMachine(11);
+  expect(screen.getByText("declared down: m3")).toBeVisible();
+  expect(screen.getAllByText(/outside the in-sync set/)).toHaveLength(2);
+  await user.click(present(screen.getAllByTitle("Partition the network here")[0], "a handle"));
+  await waitFor(() =>
+    expect(session.commands).toMatchObject([
+      { groups: [expect.anything(), expect.arrayContaining([2, 3, CONTROLLER])] },
+    ]),
+  );
+});
