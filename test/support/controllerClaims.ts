@@ -54,7 +54,7 @@ export function findPresentProblems(story: Story, state: ClusterState): readonly
       isSet,
     ],
     [
-      `${NAMES} ((is|are) outside|may lack)`,
+      `${NAMES} ((is|are) outside|would lose)`,
       (ids) => ids.every((id) => !assignment.inSync.includes(id) || member(id).disk.restoredAt !== undefined),
     ],
     [`waiting for ${NAMES}(?=.*still in the)`, (ids) => ids.every((id) => assignment.inSync.includes(id))],

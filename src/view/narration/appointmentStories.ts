@@ -22,7 +22,6 @@ import {
   suggestWatching,
 } from "./controllerContext.ts";
 import { createCommandButton, createHealButton, createRecoverButton } from "./storyButtons.ts";
-import { formatReplicaNames, isOrAre } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";
 
 type Outlook = Omit<Story, "sentence">;
@@ -50,20 +49,20 @@ function explainNoSuccessor(context: ControllerContext, survivors: readonly Repl
   const [best] = stale.toSorted((a, b) => (a.logEnd && b.logEnd ? compareVersions(b.logEnd, a.logEnd) : 0));
   if (best === undefined)
     return { reason: "The controller reaches no replica that has any data.", ...suggestRepair(context) };
-  const names = formatReplicaNames(stale);
-  const flaw = allowsUncleanElection(config) ? `${isOrAre(stale)} too far behind` : "may lack acknowledged writes";
   const who = nameOf(best.replicaId);
   const promote = createCommandButton(`Promote ${who}`, { kind: "promote", replicaId: best.replicaId });
+  const obstacle = allowsUncleanElection(config)
+    ? `${who} is too far behind to be appointed.`
+    : describeInSyncSet(context);
   const told = {
-    reason: `${describeInSyncSet(context)} ${names} ${flaw}.`,
+    reason: `${obstacle} Promoting ${who} would lose any acknowledged writes that it lacks.`,
     question: "How can writes resume?",
-    note: `Promoting ${who} loses any writes that it lacks.`,
   };
   const holder = health.facts.replicas.find(
     (one) => isInSync(context, one) && controller.eligible.includes(one.replicaId),
   );
   if (holder === undefined) return { ...told, step: promote };
-  return { ...told, step: isResponsive(holder) ? createHealButton() : createRecoverButton(holder), otherStep: promote };
+  return { ...told, step: isResponsive(holder) ? createHealButton() : createRecoverButton(holder), more: promote };
 }
 
 function findPendingPromotion(context: ControllerContext): ReplicaSummary | undefined {

@@ -37,7 +37,7 @@ export function canBeAppointed(context: ControllerContext, replica: ReplicaSumma
   return isInContact(context, replica) && context.controller.eligible.includes(replica.replicaId);
 }
 
-/** The first countdown to end among those of these kinds and replicas. */
+/** The earliest countdown that has one of these kinds and concerns one of these replicas. */
 export function findCountdown(
   { controller }: ControllerContext,
   replicas: readonly ReplicaId[],

@@ -33,7 +33,7 @@ import {
 import type { Story } from "./storyTypes.ts";
 import { groupUnavailable, suggestForUnavailable } from "./unavailableReplicaStories.ts";
 
-/** The replicas that writes wait for in vain. */
+/** The awaited replicas that cannot store a write. */
 function findMissing({ health }: ControllerContext, leader: ReplicaSummary): readonly ReplicaId[] {
   const storing = findStoringReplicas(health, leader);
   return (leader.awaited ?? []).filter((id) => !storing.includes(id));

@@ -192,13 +192,13 @@ describe("stories with a controller", () => {
 
   it.each([
     ["step", /^r1 is back and is the leader again/],
-    ["otherStep", /is missing \d+ acknowledged writes.*promoted from outside the in-sync set/],
+    ["more", /is missing \d+ acknowledged writes.*promoted from outside the in-sync set/],
   ] as const)("offer two ways out when only a stale replica is left: %s", (button, outcome) => {
     const { give, press } = start({});
     give(kill(r2));
     give(kill(r1));
     const stuck = give({ kind: "restart", replicaId: r2 });
-    expect(formatStory(stuck)).toContain("Restart r1 | Promoting r2 loses any writes that it lacks. | Promote r2");
+    expect(formatStory(stuck)).toContain("writes that it lacks. | Promote r2 | How can writes resume? | Restart r1");
     expect(formatStory(press(stuck[button]))).toMatch(outcome);
   });
 
@@ -206,7 +206,7 @@ describe("stories with a controller", () => {
     const { give } = start({}, { replicaCount: 3 });
     for (const id of [r2, replicaId(3), r1]) give(kill(id));
     give({ kind: "restart", replicaId: r2 });
-    expect(give({ kind: "restart", replicaId: replicaId(3) }).otherStep?.label).toBe("Promote r3");
+    expect(give({ kind: "restart", replicaId: replicaId(3) }).more?.label).toBe("Promote r3");
   });
 
   it.each([
