@@ -4,7 +4,6 @@
  */
 
 import { nameOf } from "../../base/ids.ts";
-import { lazyModule } from "../../base/lazyModules.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
 import { plural } from "../store/format.ts";
@@ -12,6 +11,7 @@ import type { ViewState } from "../store/viewStore.ts";
 import { assessClientExperience } from "./clientExperience.ts";
 import { describeNprobe } from "./commandText.ts";
 import { putFailingClientsFirst } from "./failingClientStories.ts";
+import { controllerStories } from "./lazyStories.ts";
 import { narrateLeaderBasedCluster } from "./leaderBased.ts";
 import { narrateLeaderlessCluster } from "./leaderless.ts";
 import { narrateMembershipChange } from "./membershipChangeStories.ts";
@@ -60,9 +60,6 @@ const STORIES: Readonly<Record<ClusterKind, (context: StoryContext) => Story>> =
   led: narrateLeaderBasedCluster,
   leaderless: narrateLeaderlessCluster,
 };
-
-/** The frame loop loads these stories when a run first needs them. */
-export const controllerStories = lazyModule(() => import("./controllerBased.ts"));
 
 const LOADING_STORY: Story = {
   sentence: "A controller appoints this cluster's leader.",

@@ -12,8 +12,9 @@ import {
   defaultRun,
 } from "../../../src/model/protocol/config.ts";
 import { type ControllerConfig, DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
+import { controllerStories } from "../../../src/view/narration/lazyStories.ts";
 import { describeMembershipImpact } from "../../../src/view/narration/membershipImpact.ts";
-import { controllerStories, type Story, type StoryButton } from "../../../src/view/narration/selectStory.ts";
+import type { Story, StoryButton } from "../../../src/view/narration/selectStory.ts";
 import { findSkipTarget } from "../../../src/view/store/countdowns.ts";
 import { predictRead } from "../../../src/view/store/readPrediction.ts";
 import { caseCount } from "../../support/cases.ts";

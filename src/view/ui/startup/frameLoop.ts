@@ -13,7 +13,7 @@ import { type Micros, micros } from "../../../base/units.ts";
 import type { ClusterEvent } from "../../../model/protocol/events.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { ClusterSession, SessionActivity } from "../../../model/protocol/session.ts";
-import { controllerStories } from "../../narration/selectStory.ts";
+import { controllerStories } from "../../narration/lazyStories.ts";
 import { createFrameApplier } from "../../store/applyFrame.ts";
 import { FrameCollector } from "../../store/frameCollector.ts";
 import type { FrameSource } from "../../store/frameSource.ts";
