@@ -1,6 +1,6 @@
 /** Builds the tables of which guarantees hold under each setting and fault, by asking the model. */
 import { replicaId } from "../base/ids.ts";
-import { seconds } from "../base/units.ts";
+import { millis, seconds } from "../base/units.ts";
 import { type FaultKind, noWithdrawals, recordRules, whyNotGuaranteed } from "../model/checkers/guarantees.ts";
 import { VIOLATIONS_WITHOUT_RULE } from "../model/checkers/ruleViolations.ts";
 import {
@@ -10,6 +10,7 @@ import {
   DEFAULT_RULES,
   type ReadPolicy,
 } from "../model/protocol/config.ts";
+import { type ControllerConfig, DEFAULT_CONTROLLER } from "../model/protocol/controller.ts";
 import { DEFAULT_LEADERLESS } from "../model/protocol/leaderless.ts";
 import {
   CHECKED_GUARANTEES,
@@ -55,6 +56,21 @@ const policies: readonly (readonly [string, ReadPolicy, number])[] = [
   ["quorum R, W + R at most N", "quorum", 1],
   ["quorum R, W + R above N", "quorum", 2],
 ];
+
+function withController(mode: ClusterConfig["mode"], options: Partial<ControllerConfig> = {}): ClusterConfig {
+  return { ...STRONGEST_CONFIG, mode, controller: { ...DEFAULT_CONTROLLER, ...options } };
+}
+
+const controlled: readonly Column[] = [
+  { name: "asynchronous", cluster: withController("asynchronous") },
+  { name: "asynchronous, with a lease", cluster: withController("asynchronous", { lease: millis(400) }) },
+  { name: "quorum, W above 1", cluster: withController("quorum") },
+  { name: "synchronous", cluster: withController("synchronous") },
+  { name: "synchronous, with unclean elections", cluster: withController("synchronous", { uncleanElection: true }) },
+];
+
+const CONTROLLER_NOTE =
+  "The table assumes linearizable reads, and that the disk of one in-sync replica always survives. Asynchronous mode allows unclean elections by default. A lease must be shorter than the failover timeout.";
 
 const OVERLAPPING_QUORUMS = {
   ...STRONGEST_CONFIG,
@@ -165,6 +181,7 @@ export function buildGuaranteeTables() {
   return {
     modes: grid(others, modes),
     reads: grid(READ_GUARANTEES, readers),
+    controller: grid(CHECKED_GUARANTEES.primaryBackup, controlled, CONTROLLER_NOTE),
     leaderless: grid(CHECKED_GUARANTEES.leaderless, leaderless, CLOCK_SKEW_NOTE),
     regional: grid(
       [...REGIONAL_GUARANTEES, ...CHECKED_GUARANTEES.leaderless],

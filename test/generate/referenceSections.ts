@@ -109,6 +109,7 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
   "docs/reference/guarantees.md": {
     modeGuarantees: renderGuarantees(guarantees.modes),
     readGuarantees: renderGuarantees(guarantees.reads),
+    controllerGuarantees: renderGuarantees(guarantees.controller),
     leaderlessGuarantees: renderGuarantees(guarantees.leaderless),
     regionalGuarantees: renderGuarantees(guarantees.regional),
     voidingFaults: formatTable(

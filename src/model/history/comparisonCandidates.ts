@@ -4,10 +4,16 @@
  */
 import type { ReplicaId } from "../../base/ids.ts";
 import { configAfterCommand } from "../cluster/configAfterCommand.ts";
+import { hasController, protocolOf } from "../protocol/clusterTraits.ts";
 import type { Command, TimedCommand } from "../protocol/commands.ts";
 import { type ComparedSettings, type ComparisonRequest, changesComparedSetting } from "../protocol/comparison.ts";
-import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../protocol/config.ts";
-import { changesClusterType, convertCommand, convertConfig } from "../protocol/convertClusterType.ts";
+import { type ClusterConfig, type ClusterKind, kindOfCluster, type RunConfig } from "../protocol/config.ts";
+import {
+  convertCommand,
+  convertConfig,
+  removeController,
+  removeControllerFromCommands,
+} from "../protocol/convertClusterType.ts";
 import { clusterOfSize, leaderlessConfigOf, tooSmallRegion } from "../protocol/effectiveConfig.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import type { RewrittenCommand } from "./retargetCommands.ts";
@@ -34,7 +40,7 @@ interface ClusterTypeHooks {
 }
 
 const HOOKS_BY_CLUSTER_TYPE: Readonly<Record<ClusterKind, ClusterTypeHooks>> = {
-  led: { telling: (column) => column, given: ({ timed }) => timed },
+  led: { telling: ({ controller: _, ...column }) => column, given: ({ timed }) => timed },
   leaderless: {
     // A leaderless cluster has no read policy.
     telling: ({ mode, writeQuorum, readQuorum }) => ({ mode, writeQuorum, readQuorum }),
@@ -53,7 +59,7 @@ function effectiveSettings(column: ComparedSettings): Partial<ComparedSettings> 
 /** Key of the run under a column's settings. Columns with equal keys share one run. */
 export function runKeyOf(column: ComparedSettings): string {
   const { mode, writeQuorum, readQuorum, readPolicy, stalenessBound } = effectiveSettings(column);
-  return `${mode} ${writeQuorum} ${readQuorum} ${readPolicy} ${stalenessBound}`;
+  return `${protocolOf(column)} ${mode} ${writeQuorum} ${readQuorum} ${readPolicy} ${stalenessBound}`;
 }
 
 /**
@@ -74,9 +80,23 @@ function settingCommandsFor(column: ComparedSettings, cluster: ClusterConfig): r
   ];
 }
 
-/** True if only one of the two runs has a leader: the open run, or the run of `column`. */
-function hasOtherClusterType({ inputs }: SettingsComparisonRequest, { mode }: ComparedSettings): boolean {
-  return changesClusterType(inputs.config.cluster.mode, mode);
+/** True if the open run and the run of `column` use different protocols. */
+function hasOtherClusterType({ inputs }: SettingsComparisonRequest, column: ComparedSettings): boolean {
+  return protocolOf(inputs.config.cluster) !== protocolOf(column);
+}
+
+function convertForColumn(column: ComparedSettings, config: RunConfig, commands: readonly TimedCommand[]): RunConfig {
+  const converted = convertConfig(column.mode, config, commands);
+  return hasController(column) ? converted : removeController(converted);
+}
+
+function dropControllerCommands(candidate: ComparisonCandidate): ComparisonCandidate {
+  const commands = removeControllerFromCommands(candidate.inputs.commands);
+  return {
+    ...candidate,
+    inputs: { ...candidate.inputs, commands: commands.filter((timed) => timed !== undefined) },
+    was: candidate.was.filter((_, position) => commands[position] !== undefined),
+  };
 }
 
 /** True if the run of `column` begins with a copy of the open run, and not at virtual time 0. */
@@ -111,7 +131,7 @@ function candidateFromSpanStart(
   const earlier = aimed.slice(0, taken);
   const before = isConverted ? earlier.map(given) : earlier.map(({ timed }) => timed);
   const behind = aimed.slice(taken).filter(({ timed }) => !changesComparedSetting(timed));
-  const config = isConverted ? convertConfig(column.mode, inputs.config, before) : inputs.config;
+  const config = isConverted ? convertForColumn(column, inputs.config, before) : inputs.config;
   const reached = isConverted
     ? clusterOfSize(
         before.reduce((now, { command }) => configAfterCommand(now, command), config).cluster,
@@ -153,11 +173,7 @@ function candidateFromRunStart(
     name: column.mode,
     inputs: {
       ...inputs,
-      config: convertConfig(
-        column.mode,
-        { ...config, cluster: { ...config.cluster, ...effectiveSettings(column) } },
-        [],
-      ),
+      config: convertForColumn(column, { ...config, cluster: { ...config.cluster, ...effectiveSettings(column) } }, []),
       commands: kept.map((rewritten) => adaptCommand(order, column, rewritten)),
     },
     was: kept.map(({ was }) => was),
@@ -175,9 +191,11 @@ export function candidateRuns(
   taken: number,
   inForce: ClusterConfig,
 ): readonly ComparisonCandidate[] {
-  return order.columns.map((column) =>
-    order.since === "here"
-      ? candidateFromSpanStart(order, aimed, taken, inForce, column)
-      : candidateFromRunStart(order, aimed, column),
-  );
+  return order.columns.map((column) => {
+    const candidate =
+      order.since === "here"
+        ? candidateFromSpanStart(order, aimed, taken, inForce, column)
+        : candidateFromRunStart(order, aimed, column);
+    return hasController(column) ? candidate : dropControllerCommands(candidate);
+  });
 }

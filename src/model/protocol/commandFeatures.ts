@@ -68,7 +68,7 @@ export const FEATURE_OF_COMMAND: Readonly<Record<Exclude<Command["kind"], "setRu
   retry: undefined,
 };
 
-const VOTING_RULES: readonly (keyof Rules)[] = [
+export const VOTING_RULES: readonly (keyof Rules)[] = [
   "logUpToDateCheck",
   "keepVoteForTerm",
   "preVote",

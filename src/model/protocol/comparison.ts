@@ -5,9 +5,11 @@
 import type { HashText } from "../../base/hash.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
+import { hasController } from "./clusterTraits.ts";
 import type { TimedCommand, UntargetedCommand } from "./commands.ts";
 import type { ClusterConfig, ReplicationMode } from "./config.ts";
 import type { Frame } from "./frame.ts";
+import { defaultQuorumSize } from "./quorumRules.ts";
 import type { ClientFigures } from "./report.ts";
 import type { RunInputs } from "./session.ts";
 
@@ -16,22 +18,29 @@ export interface ComparedSpan {
   readonly to: Micros;
 }
 
-/** The settings that a comparison varies: the mode with W, and the read policy with R and the staleness bound. */
+/**
+ * The settings that a comparison varies: the mode with W, and the read policy with R and the staleness bound. A column
+ * has either the open run's controller or none.
+ */
 export type ComparedSettings = Pick<
   ClusterConfig,
-  "mode" | "writeQuorum" | "readQuorum" | "readPolicy" | "stalenessBound"
+  "mode" | "writeQuorum" | "readQuorum" | "readPolicy" | "stalenessBound" | "controller"
 >;
 
 /** The settings of `cluster` that a comparison varies. */
 export function comparedSettingsOf(cluster: ClusterConfig): ComparedSettings {
-  const { mode, writeQuorum, readQuorum, readPolicy, stalenessBound } = cluster;
-  return { mode, writeQuorum, readQuorum, readPolicy, stalenessBound };
+  const { mode, writeQuorum, readQuorum, readPolicy, stalenessBound, controller } = cluster;
+  return { mode, writeQuorum, readQuorum, readPolicy, stalenessBound, ...(controller && { controller }) };
 }
 
-/** The settings of `cluster` once for each replication mode, as the columns of a comparison. */
+/** The settings of `cluster` once for each replication mode. A controller is also compared with ordinary Raft. */
 export function inEveryMode(cluster: ClusterConfig): readonly ComparedSettings[] {
   const modes: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];
-  return modes.map((mode) => ({ ...comparedSettingsOf(cluster), mode }));
+  const settings = comparedSettingsOf(cluster);
+  const columns = modes.map((mode) => ({ ...settings, mode }));
+  if (!hasController(cluster)) return columns;
+  const writeQuorum = defaultQuorumSize(cluster.replicaCount);
+  return [...columns, { ...settings, mode: "quorum", writeQuorum, controller: undefined }];
 }
 
 /** True for a command that changes a setting by which the columns of a comparison differ. */

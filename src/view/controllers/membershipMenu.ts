@@ -2,6 +2,7 @@
 
 import { type ReplicaId, replicaId } from "../../base/ids.ts";
 import { seconds } from "../../base/units.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { meetsQuorum, quorumRulesAmong } from "../../model/protocol/quorumRules.ts";
 import { describeMembershipImpact, describeRestartImpact, type VoterChange } from "../narration/membershipImpact.ts";
 import {
@@ -30,11 +31,18 @@ export interface MembershipMenuItem {
   readonly perform: (services: AppServices) => Promise<void>;
 }
 
-export type MembershipMenuState = Pick<ViewState, "config" | "cuts" | "group" | "replicas" | "sharded">;
+export type MembershipMenuState = Pick<ViewState, "config" | "controller" | "cuts" | "group" | "replicas" | "sharded">;
 
 /** Selects only the state that the menu needs, to avoid unnecessary renders. */
-export function selectMembershipMenuState({ config, cuts, group, replicas, sharded }: ViewState): MembershipMenuState {
-  return { config, cuts, group, replicas, sharded };
+export function selectMembershipMenuState({
+  config,
+  controller,
+  cuts,
+  group,
+  replicas,
+  sharded,
+}: ViewState): MembershipMenuState {
+  return { config, controller, cuts, group, replicas, sharded };
 }
 
 /** Turns a story button into a menu item. Unlike the button, the item does not resume a paused run. */
@@ -108,7 +116,8 @@ export function buildReplicaMembershipItems(
   const isLast = planned.every((other) => other === id || changes.some(({ leaving }) => leaving.includes(other)));
   if (isLast) return [replace];
   const remove = createChangeItem(facts, "remove", createRemoveButton(id), { joining: 0, leaving: [id] });
-  if (!alive || role !== "leader") return [...forcing, replace, remove];
+  // With a controller, a leaving leader always transfers its leadership first.
+  if (!alive || role !== "leader" || hasController(config.cluster)) return [...forcing, replace, remove];
   const handing = createMembershipButton("Transfer leadership and remove", {
     kind: "removeReplica",
     replicaId: id,

@@ -1,18 +1,18 @@
-/** One-line descriptions and dot diagrams for the four replication modes. */
+/** One-line descriptions of the four replication modes. */
 
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig, ReplicationMode } from "../../model/protocol/config.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
-import { countVotesToElect } from "../../model/protocol/quorumRules.ts";
+import { minimumInSync, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { countVotesToElect, keepsWritesOnFailover } from "../../model/protocol/quorumRules.ts";
 import { spellQuantity } from "./storyPhrases.ts";
 
 export const MODE_DISPLAY_ORDER: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];
 
 /** Says how many replicas have a write when it is acknowledged, and the mode's trade-off. */
-export function describeReplicationMode(
-  kind: ReplicationMode,
-  { replicaCount: total, writeQuorum }: ClusterConfig,
-): string {
+export function describeReplicationMode(kind: ReplicationMode, cluster: ClusterConfig): string {
+  const { replicaCount: total, writeQuorum } = cluster;
+  const inMode = { ...cluster, mode: kind };
+  if (hasController(inMode)) return describeInSyncSet(inMode);
   switch (kind) {
     case "asynchronous":
       return "Waits for the leader only. Fast, but can lose acknowledged writes.";
@@ -33,21 +33,14 @@ function describeQuorum(total: number, copies: number): string {
   return `${where} Tolerates ${spellQuantity(spare, "failure")}.`;
 }
 
-/**
- * A replica in the diagram: the leader, one that has the write before it is acknowledged (`copy`), or one that gets it
- * later.
- */
-type ModeDot = "leader" | "copy" | "later";
-
-/** Returns at most five dots that illustrate the mode. */
-export function getModeDots(cluster: ClusterConfig): readonly ModeDot[] {
-  const total = Math.min(5, cluster.replicaCount);
-  const copies = Math.min(
-    total,
-    Math.max(1, Math.round((replicasToAcknowledge(cluster) * total) / cluster.replicaCount)),
-  );
-  return Array.from({ length: total }, (_, at) => {
-    if (at === 0 && hasLeader(cluster)) return "leader";
-    return at < copies ? "copy" : "later";
-  });
+function describeInSyncSet(cluster: ClusterConfig): string {
+  const [size, minimum] = [replicasToAcknowledge(cluster), minimumInSync(cluster)];
+  const total = cluster.replicaCount;
+  const isSafe = keepsWritesOnFailover(cluster);
+  const members = size === total ? "every in-sync replica" : `an in-sync set of ${size} of ${total}`;
+  const waits = `Waits for ${size === 1 ? "the leader only" : members}.`;
+  if (minimum === total) return `${waits} One failure stops all writes.`;
+  if (!isSafe) return `${waits} A failover can lose acknowledged writes.`;
+  if (size === 1) return `${waits} No follower takes over automatically.`;
+  return `${waits} ${minimum === size ? "Failed members are replaced" : `The set can shrink to ${minimum}`}.`;
 }

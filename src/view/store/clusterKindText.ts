@@ -1,7 +1,9 @@
 /**
  * UI text that differs between leader-based and leaderless clusters. It is loaded with the first panel that needs it.
  */
-import type { ClusterKind } from "../../model/protocol/config.ts";
+
+import { hasController } from "../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, ClusterKind } from "../../model/protocol/config.ts";
 import { selectClusterKind } from "./clusterKind.ts";
 import type { RunState } from "./runState.ts";
 
@@ -22,14 +24,16 @@ export interface ClusterKindText {
   /** The legend entry for the badge on a shard's replica. */
   readonly copySign: { readonly sign: "leads" | undefined; readonly words: string };
   /** A sentence about how many replicas may fail. */
-  readonly survives: (replicaCount: number) => string;
+  readonly survives: (cluster: ClusterConfig) => string;
   /** Explanations of exported series: the lag of a replica, the length of its queue, and the entries that it lacks. */
   readonly series: { readonly lag: string; readonly queue: string; readonly entries: string };
 }
 
 /** An even-sized cluster tolerates no more crashes than a cluster with one replica fewer. */
-function describeFaultTolerance(count: number): string {
+function describeFaultTolerance(cluster: ClusterConfig): string {
+  const count = cluster.replicaCount;
   if (count === 1) return "One replica has no redundancy and tolerates no failures.";
+  if (hasController(cluster)) return "The controller can appoint any in-sync replica, so an even number works too.";
   const deaths = Math.floor((count - 1) / 2);
   if (count % 2 === 1)
     return `${count} replicas can still elect a leader after ${deaths === 1 ? "one failure" : `${deaths} failures`}.`;
@@ -79,6 +83,13 @@ export const CLUSTER_KIND_TEXT: Readonly<Record<ClusterKind, ClusterKindText>> =
   },
 };
 
+const CONTROLLER_TEXT: ClusterKindText = {
+  ...CLUSTER_KIND_TEXT.led,
+  refusing: { ...CLUSTER_KIND_TEXT.led.refusing, stillDoes: "pings the controller" },
+};
+
 export function selectClusterKindText(state: Partial<Pick<RunState, "config">>): ClusterKindText {
-  return CLUSTER_KIND_TEXT[selectClusterKind(state)];
+  return state.config && hasController(state.config.cluster)
+    ? CONTROLLER_TEXT
+    : CLUSTER_KIND_TEXT[selectClusterKind(state)];
 }

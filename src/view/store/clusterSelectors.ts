@@ -2,6 +2,7 @@
  * Selectors for leadership, connectivity and risky quorum settings, shared by narration, controllers and components.
  */
 import type { Address, ReplicaId } from "../../base/ids.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../model/protocol/config.ts";
 import {
   effectiveReadPolicy,
@@ -60,6 +61,7 @@ export function reachableFrom(facts: ConnectivityState, from: ReplicaId): readon
 
 function warnIfQuorumsDisjoint(config: ClusterConfig): string | undefined {
   const { readQuorum, replicaCount } = config;
+  if (hasController(config) && replicaCount > 1) return "The in-sync set can change: quorum reads may be stale";
   return replicasToAcknowledge(config) + readQuorum <= replicaCount
     ? `W + R is at most ${replicaCount}: reads may be stale`
     : undefined;
@@ -87,13 +89,16 @@ function overlapWarning(config: ClusterConfig): string | undefined {
 }
 
 /**
- * Warns about valid but risky settings. `overlap`: a read may miss an acknowledged write. `majority`: acknowledged
- * writes can be lost because W is below a majority.
+ * Warns about valid but risky settings. `overlap`: a read may miss an acknowledged write. `loss`: acknowledged
+ * writes can be lost in a failover, although the mode suggests otherwise.
  */
 export function getQuorumWarnings(config: ClusterConfig) {
-  const isRisky = config.mode === "quorum" && !keepsWritesOnFailover(config);
+  const seemsSafe = hasController(config)
+    ? config.mode !== "asynchronous" && config.replicaCount > 1
+    : config.mode === "quorum";
+  const cause = hasController(config) ? "Unclean elections are allowed" : "W is below a majority";
   return {
     overlap: overlapWarning(config),
-    majority: isRisky ? "W is below a majority: acknowledged writes can be lost" : undefined,
+    loss: seemsSafe && !keepsWritesOnFailover(config) ? `${cause}: acknowledged writes can be lost` : undefined,
   };
 }

@@ -3,9 +3,14 @@
  * the result.
  */
 import type { Micros } from "../../base/units.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { Command, ReplicaSelectorCommand } from "../../model/protocol/commands.ts";
 import { kindOfCluster, type ReplicationMode } from "../../model/protocol/config.ts";
-import { convertCommand, convertConfig } from "../../model/protocol/convertClusterType.ts";
+import {
+  convertCommand,
+  convertConfig,
+  removeControllerFromCommands,
+} from "../../model/protocol/convertClusterType.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { MODE_TITLES } from "./clusterKind.ts";
@@ -40,7 +45,9 @@ export function convertRunToMode(
   feed: readonly ClusterEvent[],
 ): RunInputs {
   const hitBy = createTargetResolver(feed);
-  const told = inputs.commands.filter((timed) => timed.script === true || timed.at <= at);
+  const told = removeControllerFromCommands(inputs.commands)
+    .filter((timed) => timed !== undefined)
+    .filter((timed) => timed.script === true || timed.at <= at);
   return {
     ...inputs,
     config: convertConfig(mode, inputs.config, told),
@@ -53,6 +60,7 @@ export function describeModeConversion(mode: ReplicationMode, kept: string, orig
   const { name } = CLUSTER_KIND_TEXT[kindOfCluster({ mode })];
   return [
     `${MODE_TITLES[mode]}: the same events were replayed in ${name}.`,
+    hasController(original.config.cluster) ? "The controller and its faults are left out." : [],
     describeDroppedOverloadOptions(original, [mode]) ?? [],
     describeSkippedBackups(original, [mode]) ?? [],
     `The earlier run is kept as “${kept}”.`,

@@ -20,7 +20,7 @@ import { restrictCommand, restrictNetwork } from "./runInputs.ts";
 const RUN_SPECIFIC_COMMANDS: ReadonlySet<TimedCommand["command"]["kind"]> = new Set(["message", "retry"]);
 
 /** The commands that the new run repeats: all up to `at`, and later ones of the script. */
-function selectReplayableCommands({ commands }: RunInputs, at: Micros): readonly TimedCommand[] {
+export function selectReplayableCommands({ commands }: RunInputs, at: Micros): readonly TimedCommand[] {
   return commands.filter(
     (timed) => (timed.script === true || timed.at <= at) && !RUN_SPECIFIC_COMMANDS.has(timed.command.kind),
   );

@@ -151,6 +151,7 @@ export type OpenDialog =
   | { readonly kind: "verdicts" }
   /** The settings of the cluster in the terms of real databases. */
   | { readonly kind: "databases" }
+  | { readonly kind: "presets" }
   /** Measures the benefit of sharding. */
   | { readonly kind: "worth" }
   | { readonly kind: "lessons" }

@@ -125,12 +125,12 @@ describe("the warnings about W and R", () => {
   it("appear only for unsafe quorums", () => {
     const asking = (cluster: Partial<ClusterConfig>, count = 3) =>
       getQuorumWarnings(aConfig(count, { readPolicy: "quorum", ...cluster }).cluster);
-    expect(asking({})).toEqual({ overlap: undefined, majority: undefined });
+    expect(asking({})).toEqual({ overlap: undefined, loss: undefined });
     expect(asking({ writeQuorum: 1 })).toEqual({
       overlap: "W + R is at most 3: reads may be stale",
-      majority: "W is below a majority: acknowledged writes can be lost",
+      loss: "W is below a majority: acknowledged writes can be lost",
     });
-    expect(asking({ readQuorum: 2 }, 5)).toMatchObject({ majority: undefined });
+    expect(asking({ readQuorum: 2 }, 5)).toMatchObject({ loss: undefined });
     expect(asking({ mode: "asynchronous" })).toMatchObject({ overlap: expect.stringContaining("may be stale") });
     expect(asking({ mode: "synchronous", readQuorum: 1 })).toMatchObject({ overlap: undefined });
   });

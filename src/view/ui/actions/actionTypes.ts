@@ -22,6 +22,7 @@ export const ACTION_IDS = [
   "events",
   "guarantees",
   "compare",
+  "presets",
   "databases",
   "worth",
   "badImport",

@@ -12,6 +12,7 @@ import { getCompareBlockedReason } from "../../store/lessonProgress.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { hasConfig, hasRun, opensDialog } from "./actionParts.ts";
 import type { ActionRecords } from "./actionTypes.ts";
+import { UNAVAILABLE } from "./unavailableReasons.ts";
 
 export const RUN_ACTIONS = {
   lessons: {
@@ -48,6 +49,14 @@ export const RUN_ACTIONS = {
       isPuzzleOpen(state) ? "That could give away the puzzle’s solution." : getCompareBlockedReason(state),
     whenPresenting: "keepsKey",
     ...opensDialog({ kind: "compare" }),
+  },
+  presets: {
+    name: "Start from a database…",
+    group: "Run",
+    help: { description: "Use the settings of a real database", synonyms: ["preset"] },
+    isAllowed: hasConfig,
+    whyBlocked: (state) => (isPuzzleOpen(state) ? UNAVAILABLE.puzzle : undefined),
+    ...opensDialog({ kind: "presets" }),
   },
   databases: {
     name: "Equivalent database settings…",

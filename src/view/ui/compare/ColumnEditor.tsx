@@ -1,11 +1,13 @@
 /** Controls for adding and removing comparison columns and choosing their write and read settings. */
 import { Plus, X } from "lucide-react";
+import { hasController, hasLeader, protocolOf } from "../../../model/protocol/clusterTraits.ts";
 import type { ComparedSettings } from "../../../model/protocol/comparison.ts";
 import { type ClusterConfig, kindOfCluster } from "../../../model/protocol/config.ts";
 import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import {
   columnTitles,
+  failoverChoices,
   MAX_COMPARISON_COLUMNS,
   selectedReadChoice,
   selectedWriteChoice,
@@ -87,6 +89,16 @@ export function ColumnEditor({ cluster, columns, onChange }: ColumnEditorProps) 
               onChoose={(sets) => change(position, sets)}
             />
           </div>
+          {hasController(cluster) && hasLeader(column) ? (
+            <div className="line pad-y-2">
+              <ChoiceList
+                label="Failover"
+                value={protocolOf(column)}
+                choices={failoverChoices(cluster)}
+                onChoose={(sets) => change(position, sets)}
+              />
+            </div>
+          ) : null}
         </fieldset>
       ))}
     </div>

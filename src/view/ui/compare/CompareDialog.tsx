@@ -5,9 +5,9 @@
 import "./compare.css";
 import { useEffect, useMemo, useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
+import { hasController, protocolOf } from "../../../model/protocol/clusterTraits.ts";
 import { type ComparedSettings, type ComparisonRequest, inEveryMode } from "../../../model/protocol/comparison.ts";
 import { kindOfCluster } from "../../../model/protocol/config.ts";
-import { changesClusterType } from "../../../model/protocol/convertClusterType.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { currentLeader } from "../../store/clusterSelectors.ts";
@@ -256,17 +256,19 @@ function Progress({ state, onCancel, onAgain }: ProgressProps) {
 }
 
 /**
- * Explains that columns with another kind of cluster are simulated from time 0, because a run cannot switch between
- * leader-based and leaderless.
+ * Explains that columns with another kind of cluster are simulated from time 0, because a run cannot change its
+ * protocol.
  */
 function describeOtherClusterKind({
   columns,
   inputs,
   since,
 }: Extract<ComparisonRequest, { readonly kind: "settings" }>): string {
-  const { mode } = inputs.config.cluster;
-  if (since === "beginning" || !columns.some((column) => changesClusterType(mode, column.mode))) return "";
-  return COMPARISON_OPTIONS_BY_KIND[kindOfCluster({ mode })].others;
+  const { cluster } = inputs.config;
+  if (since === "beginning" || columns.every((column) => protocolOf(column) === protocolOf(cluster))) return "";
+  if (hasController(cluster))
+    return "Columns without a controller are simulated from the start, so their roles may differ. ";
+  return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].others;
 }
 
 function description(order: ComparisonRequest | undefined, { columns }: UserChoices): string {

@@ -1,4 +1,6 @@
 /** The columns of a comparison: their titles, the possible settings, and the next column to add. */
+
+import { electsLeader, hasController, protocolOf } from "../../../model/protocol/clusterTraits.ts";
 import { type ComparedSettings, comparedSettingsOf } from "../../../model/protocol/comparison.ts";
 import { type ClusterConfig, kindOfCluster, type ReadPolicy } from "../../../model/protocol/config.ts";
 import { effectiveReadPolicy, waitsForW } from "../../../model/protocol/effectiveConfig.ts";
@@ -25,6 +27,14 @@ export function writeChoices({ replicaCount }: ClusterConfig): readonly ColumnCh
   ];
 }
 
+/** The options of a column's Failover dropdown. Their values are protocols. */
+export function failoverChoices({ controller }: ClusterConfig): readonly ColumnChoice[] {
+  return [
+    { value: "primaryBackup", label: "failover: by the controller", sets: { controller } },
+    { value: "raft", label: "failover: by election", sets: { controller: undefined } },
+  ];
+}
+
 /** The selected value in a column's Writes dropdown, such as "quorum W2". */
 export function selectedWriteChoice({ mode, writeQuorum }: Pick<ComparedSettings, "mode" | "writeQuorum">): string {
   return waitsForW({ mode }) ? `${mode} W${writeQuorum}` : mode;
@@ -47,14 +57,15 @@ function differ(texts: readonly string[]): boolean {
   return new Set(texts).size > 1;
 }
 
-/** A different title for each column: its mode, with W and its reads if columns differ in them. */
+/** A different title for each column: its mode, with its failover, W and reads if columns differ in them. */
 export function columnTitles(columns: readonly ComparedSettings[]): readonly string[] {
   const titles = columns.map((column) => {
-    const sameMode = columns.filter(({ mode }) => mode === column.mode);
+    const sameMode = columns.filter((other) => other.mode === column.mode && protocolOf(other) === protocolOf(column));
     const sameKind = columns.filter((other) => kindOfCluster(other) === kindOfCluster(column));
     const writes = differ(sameMode.map(selectedWriteChoice)) ? ` W=${column.writeQuorum}` : "";
     const reads = differ(sameKind.map(readTitle)) ? readTitle(column) : "";
-    return `${MODE_TITLES[column.mode]}${writes}${reads}`;
+    const failover = electsLeader(column) && columns.some(hasController) ? " by election" : "";
+    return `${MODE_TITLES[column.mode]}${failover}${writes}${reads}`;
   });
   return titles.map((title, position) => {
     const before = titles.slice(0, position).filter((other) => other === title).length;
@@ -73,7 +84,8 @@ export function suggestNextColumn(columns: readonly ComparedSettings[], cluster:
     ...policies.map((readPolicy) => ({ ...quorum, readPolicy })),
     ...rangeFromOne(replicaCount).map((writeQuorum) => ({ ...quorum, writeQuorum })),
   ];
-  const keyOf = (column: ComparedSettings) => `${selectedWriteChoice(column)} ${selectedReadChoice(column)}`;
+  const keyOf = (column: ComparedSettings) =>
+    `${protocolOf(column)} ${selectedWriteChoice(column)} ${selectedReadChoice(column)}`;
   const taken = new Set(columns.map(keyOf));
   return offered.find((column) => !taken.has(keyOf(column))) ?? quorum;
 }

@@ -1,8 +1,9 @@
 /** Builds a comparison request from the user's choices in the Compare dialog. */
 
 import { capitalize } from "../../../base/formatText.ts";
-import { type ClientId, nameOf, type ReplicaId } from "../../../base/ids.ts";
+import { type ClientId, CONTROLLER, nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { after, between, earlier, later, type Micros, micros, seconds, toSeconds, ZERO } from "../../../base/units.ts";
+import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import { createKillCommand, type TimedCommand } from "../../../model/protocol/commands.ts";
 import type { ComparedSettings, ComparisonRequest } from "../../../model/protocol/comparison.ts";
 import { type ClusterConfig, kindOfCluster } from "../../../model/protocol/config.ts";
@@ -34,14 +35,23 @@ export const SPAN_CHOICES = [
 
 export type SpanChoice = (typeof SPAN_CHOICES)[number]["value"];
 
-/** In virtual seconds. Long enough for a fault, an election and their effects. */
-const DEFAULT_COMPARISON_SPAN: SpanChoice = "20";
+/** Long enough for a fault, a quick failover and their effects. */
+const DEFAULT_COMPARISON_SPAN = seconds(20);
 /** The shortest time span from the beginning of a run, in virtual seconds. */
 const MIN_FULL_SPAN_SECONDS = 60;
 
+/** Adds the whole seconds that a controller may take to replace a leader, so that the comparison shows the failover. */
+function extendByFailover(duration: Micros, { controller }: ClusterConfig): Micros {
+  if (controller === undefined) return duration;
+  return after(duration, seconds(Math.floor(toSeconds(after(controller.failoverAfter, controller.demoteAfter)))));
+}
+
 /** The faults that can be added to the open run; empty while it has no leader that could fail. */
 export function listComparisonFaults({ cluster, leader }: OpenRun): readonly ComparisonFaultChoice[] {
-  return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].troubles(leader);
+  return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].troubles(
+    leader,
+    toSeconds(extendByFailover(DOWNTIME, cluster)),
+  );
 }
 
 /** A fault is injected by default, because asynchronous replication always looks best without one. */
@@ -82,9 +92,9 @@ function findSpanCovering(length: Micros): SpanChoice {
 export function defaultComparisonSpan(open: OpenRun, basis: ComparisonBasis): SpanChoice {
   if (basis === "beginning") return findSpanCovering(later(open.end, seconds(MIN_FULL_SPAN_SECONDS)));
   const faults = basis === "faults" ? findFaultPeriod(open.inputs) : undefined;
-  if (faults === undefined) return DEFAULT_COMPARISON_SPAN;
-  const length = between(findStart(open, "faults"), after(faults.to, AFTERMATH));
-  return findSpanCovering(earlier(length, MAX_DEFAULT_FAULT_SPAN));
+  const length =
+    faults === undefined ? DEFAULT_COMPARISON_SPAN : between(findStart(open, "faults"), after(faults.to, AFTERMATH));
+  return findSpanCovering(earlier(extendByFailover(length, open.cluster), MAX_DEFAULT_FAULT_SPAN));
 }
 
 /** Virtual time from the playhead to a fault, from a leader's isolation to its crash, and from there to its restart. */
@@ -104,15 +114,19 @@ function outageOfLeader({ commands }: RunInputs, at: Micros): readonly TimedComm
 
 /** The commands of a fault. A leader is cut off together with a client, whose writes may then be lost. */
 function buildFaultCommands(open: OpenRun, trouble: ComparisonFault): readonly TimedCommand[] {
-  const { leader, replicas, clients, at } = open;
+  const { cluster, leader, replicas, clients, at } = open;
   const begins = after(at, FAULT_DELAY);
   if (trouble === "none" || !listComparisonFaults(open).some(({ value }) => value === trouble)) return [];
   if (leader === undefined) return outageOfLeader(open.inputs, begins);
   const dies = trouble === "crash" ? begins : after(begins, ISOLATION_DURATION);
   const crash: TimedCommand = { at: dies, command: createKillCommand(leader) };
-  const restart: TimedCommand = { at: after(dies, DOWNTIME), command: { kind: "restart", replicaId: leader } };
+  const restart: TimedCommand = {
+    at: after(dies, extendByFailover(DOWNTIME, cluster)),
+    command: { kind: "restart", replicaId: leader },
+  };
   if (trouble === "crash") return [crash, restart];
-  const groups = [[leader, ...clients], replicas.filter((id) => id !== leader)];
+  const others = [...replicas.filter((id) => id !== leader), ...(hasController(cluster) ? [CONTROLLER] : [])];
+  const groups = [[leader, ...clients], others];
   return [
     { at: begins, command: { kind: "partition", groups } },
     crash,
@@ -131,7 +145,10 @@ export function describeInjectedFault(
   const who = leader === undefined ? "one replica" : `${nameOf(leader)}, the leader,`;
   const how = trouble === "darkSite" ? "was isolated with a client, then went down" : "was down";
   const together = `${capitalize(spellNumber(down + 1))} of ${formatReplicaCount(cluster.replicaCount)} were down at that point.`;
-  return [`In each cluster, ${who} ${how} for ${toSeconds(DOWNTIME)} s.`, ...(down === 0 ? [] : [together])];
+  return [
+    `In each cluster, ${who} ${how} for ${toSeconds(extendByFailover(DOWNTIME, cluster))} s.`,
+    ...(down === 0 ? [] : [together]),
+  ];
 }
 
 function withFault(open: OpenRun, trouble: ComparisonFault): RunInputs {

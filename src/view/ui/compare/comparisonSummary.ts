@@ -1,7 +1,7 @@
 /** Sentences that summarise a comparison: lost writes, active faults and the overall conclusion. */
 
 import { capitalize } from "../../../base/formatText.ts";
-import { type Address, isClient } from "../../../base/ids.ts";
+import { type Address, isClient, isReplica } from "../../../base/ids.ts";
 import { between, type Micros, toMillis } from "../../../base/units.ts";
 import {
   acknowledgedNothing,
@@ -40,24 +40,26 @@ function describeFaults({ groups, ...frame }: Frame): readonly string[] {
     return [formatNames(down), capitalize(formatReplicaCount(down.length))].map(
       (who) => `${who} ${isOrAre(down)} down.`,
     );
+  const { status = "up" } = frame.controller ?? {};
+  if (status !== "up") return [`The controller is ${status}.`];
   const named = new Set(groups.flat());
   const rest = replicas.map(({ replicaId }) => replicaId).filter((id) => !named.has(id));
   const [side = [], other = [], ...more] = [...groups, rest]
-    .filter((members) => withoutClients(members).length > 0)
-    .sort((a, b) => withoutClients(a).length - withoutClients(b).length);
-  const cutOff = withoutClients(side);
-  if (other.length === 0) return [];
+    .filter((members) => replicasOf(members).length > 0)
+    .sort((a, b) => replicasOf(a).length - replicasOf(b).length);
+  const cutOff = replicasOf(side);
+  if (other.length === 0) return frame.controller?.connected.length === 0 ? ["The controller is isolated."] : [];
   // Name the isolated side only if there are exactly two sides and one is smaller.
-  if (more.length > 0 || cutOff.length === withoutClients(other).length) return [PARTITION_TEXT];
-  const shops = side.length - cutOff.length;
+  if (more.length > 0 || cutOff.length === replicasOf(other).length) return [PARTITION_TEXT];
+  const shops = side.filter(isClient).length;
   const withShop = shops === 0 ? "" : shops === 1 ? " with a client" : " with clients";
   return [`${formatNames(cutOff)} ${isOrAre(cutOff)} isolated${withShop}.`, PARTITION_TEXT];
 }
 
 const PARTITION_TEXT = "The network is partitioned.";
 
-function withoutClients(side: readonly Address[]): readonly Address[] {
-  return side.filter((one) => !isClient(one));
+function replicasOf(side: readonly Address[]): readonly Address[] {
+  return side.filter(isReplica);
 }
 
 /** The most exact sentence about faults that is true of all compared runs; undefined if there is nothing to say. */

@@ -25,7 +25,7 @@ interface ClusterKindOptions {
   readonly policy: (settings: ComparedSettings) => ReadPolicy | null;
   readonly reads: (cluster: ClusterConfig) => readonly ColumnChoice[];
   /** The faults that can be injected, given the open run's current leader. */
-  readonly troubles: (leader: ReplicaId | undefined) => readonly ComparisonFaultChoice[];
+  readonly troubles: (leader: ReplicaId | undefined, downSeconds: number) => readonly ComparisonFaultChoice[];
   /** Explanations of measures that are needed only for this cluster type. */
   readonly notes: readonly string[];
   /** A note about columns with the other cluster type, when the open run is of this kind. */
@@ -58,17 +58,19 @@ function policyChoices({ replicaCount, stalenessBound }: ClusterConfig): readonl
   ];
 }
 
-const LEADER_FAULTS: readonly ComparisonFaultChoice[] = [
-  { value: "none", label: "none" },
-  { value: "crash", label: "kill the leader for 10 s" },
-  { value: "darkSite", label: "isolate the leader with a client, then kill it" },
-];
+function listLeaderFaults(downSeconds: number): readonly ComparisonFaultChoice[] {
+  return [
+    { value: "none", label: "none" },
+    { value: "crash", label: `kill the leader for ${downSeconds} s` },
+    { value: "darkSite", label: "isolate the leader with a client, then kill it" },
+  ];
+}
 
 export const COMPARISON_OPTIONS_BY_KIND: Readonly<Record<ClusterKind, ClusterKindOptions>> = {
   led: {
     policy: ({ readPolicy }) => readPolicy,
     reads: policyChoices,
-    troubles: (leader) => (leader === undefined ? [] : LEADER_FAULTS),
+    troubles: (leader, downSeconds) => (leader === undefined ? [] : listLeaderFaults(downSeconds)),
     notes: [],
     others: "Leaderless is a separate cluster, simulated from the start. ",
     struck: "the leader",
@@ -84,9 +86,9 @@ export const COMPARISON_OPTIONS_BY_KIND: Readonly<Record<ClusterKind, ClusterKin
         sets: { readQuorum },
       })),
     // The crash hits the replica that took the last acknowledged write. In a column with a leader, it hits the leader.
-    troubles: () => [
+    troubles: (_, downSeconds) => [
       { value: "none", label: "none" },
-      { value: "crash", label: "kill one replica for 10 s" },
+      { value: "crash", label: `kill one replica for ${downSeconds} s` },
     ],
     notes: [
       "Without a leader, a write is lost when no disk holds it or a version that supersedes it. A replica’s lag is how long it has been missing a version, and its queue is the number of items it is missing. A client whose nearest replica is down writes through another, but occasionally retries its own. Such a write has an unknown outcome, even though other replicas could have accepted it.",

@@ -12,6 +12,8 @@ type CommandKind = (Command | SelectorCommand)["kind"];
 /** Includes every membership change, so that the cluster still has its first members before the first fault. */
 const FAULT_NAMES: Readonly<Partial<Record<CommandKind, string>>> = {
   crash: "a crash",
+  crashController: "a controller crash",
+  pauseController: "a paused controller",
   wipe: "a wiped disk",
   pause: "a pause",
   slow: "a slow replica",
@@ -64,7 +66,9 @@ function isRepair({ command, ends }: TimedCommand): boolean {
     case "setGameDay":
       return verb.plan === undefined;
     default:
-      return ["restart", "resume", "acceptWrites", "heal", "restore"].includes(verb.kind);
+      return ["restart", "resume", "restartController", "resumeController", "acceptWrites", "heal", "restore"].includes(
+        verb.kind,
+      );
   }
 }
 

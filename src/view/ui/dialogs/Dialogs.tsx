@@ -15,6 +15,7 @@ import DatabasesDialog from "./DatabasesDialog.tsx";
 import { GlossaryDialog } from "./GlossaryDialog.tsx";
 import { MachineFaultsDialog } from "./MachineFaultsDialog.tsx";
 import { PartitionDialog } from "./PartitionDialog.tsx";
+import { PresetsDialog } from "./PresetsDialog.tsx";
 import { RandomFaultsDialog } from "./RandomFaultsDialog.tsx";
 import { ShardedPartitionDialog } from "./ShardedPartitionDialog.tsx";
 import { ShortcutsDialog } from "./ShortcutsDialog.tsx";
@@ -67,6 +68,8 @@ export default function Dialogs() {
       return <VerdictsDialog />;
     case "databases":
       return <DatabasesDialog />;
+    case "presets":
+      return <PresetsDialog />;
     case "worth":
       return <ShardScalingDialog />;
     case "newRun":

@@ -1,8 +1,10 @@
 import { Check, Minus } from "lucide-react";
 import { useMemo } from "react";
 import { buildGuaranteeTables, type GuaranteeGrid, type VoidedGuarantees } from "../../../data/guaranteeTables.ts";
+import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import { GUARANTEE_TITLES } from "../../../model/protocol/verdict.ts";
 import { RAFT_RULE_LABELS } from "../../narration/commandText.ts";
+import { useView } from "../hooks/appContext.ts";
 
 /** The read policy table seems to contradict the textbooks, whose result is about leaderless quorums. */
 const LEADER_QUORUM_NOTE =
@@ -83,7 +85,11 @@ function Withdrawals({ heading, list }: { readonly heading: string; readonly lis
 
 /** Shows which guarantees hold for each mode, read policy, disabled safety rule and fault. */
 export function GuaranteeTable() {
-  const { modes, reads, leaderless, regional, rules, faults } = useMemo(buildGuaranteeTables, []);
+  const { modes, reads, controller, leaderless, regional, rules, faults } = useMemo(buildGuaranteeTables, []);
+  const isAppointed = useView(({ config }) => config !== undefined && hasController(config.cluster));
+  const controllerGrid = <Grid caption="With a controller" grid={controller} />;
+  // The other tables would be mistaken for claims about this cluster.
+  if (isAppointed) return controllerGrid;
   return (
     <div className="gap-4 rows one-column">
       <Grid caption="By replication mode" grid={modes} />
@@ -92,6 +98,7 @@ export function GuaranteeTable() {
       <Grid caption="Leaderless with local quorums, W = 2 of 3" grid={regional} />
       <Withdrawals heading="Guarantees lost when a safety rule is off" list={rules} />
       <Withdrawals heading="Guarantees lost after a fault" list={faults} />
+      {controllerGrid}
     </div>
   );
 }

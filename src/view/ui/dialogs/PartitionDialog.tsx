@@ -1,10 +1,11 @@
 import { useState } from "react";
-import { type Address, nameOf } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, nameOf } from "../../../base/ids.ts";
 import { formatStageNames } from "../../narration/storyPhrases.ts";
 import { isVotingMember } from "../../store/membershipView.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { Button } from "../controls/Button.tsx";
 import { useView } from "../hooks/appContext.ts";
+import { describeControlledSide } from "./controllerOutlook.ts";
 import { PartitionDialogFrame } from "./PartitionDialogFrame.tsx";
 import { describePartitionSide } from "./partitionOutlook.ts";
 import {
@@ -43,7 +44,7 @@ interface RowProps {
 }
 
 function Row({ address, detail, side, sides, onChoose }: RowProps) {
-  const name = formatStageNames([address]);
+  const name = address === CONTROLLER ? nameOf(address) : formatStageNames([address]);
   return (
     <tr>
       <th scope="row">
@@ -66,7 +67,8 @@ function Row({ address, detail, side, sides, onChoose }: RowProps) {
   );
 }
 
-function describeMember(address: Address, { replicas, clients }: Participants): string {
+function describeMember(address: Address, { replicas, clients, controller }: Participants): string {
+  if (address === CONTROLLER) return controller?.status ?? "";
   const client = clients.find(({ clientId }) => clientId === address);
   if (client !== undefined) return `near ${nameOf(client.home)}`;
   const replica = replicas.find(({ replicaId }) => replicaId === address);
@@ -84,13 +86,13 @@ interface SideTableProps {
 }
 
 function SideTable({ members, sides, onChange }: SideTableProps) {
-  const offered = getAvailableSides(sides, members.replicas.length);
+  const offered = getAvailableSides(sides, members.replicas.length + (members.controller ? 1 : 0));
   return (
     <table className="facts wide">
       <caption className="only-read">The side of each replica and client</caption>
       <thead>
         <tr>
-          <th scope="col">Replica or client</th>
+          <th scope="col">{members.controller ? "Participant" : "Replica or client"}</th>
           {offered.map((side) => (
             <th key={side} scope="col" className="to-middle">
               {side}
@@ -118,21 +120,31 @@ function SideTable({ members, sides, onChange }: SideTableProps) {
 export function PartitionDialog() {
   const replicas = useView((state) => state.replicas);
   const clients = useView((state) => state.clients);
-  const members = { replicas, clients };
+  const controller = useView((state) => state.controller);
+  const members = { replicas, clients, controller };
   const cluster = useView((state) => state.config?.cluster);
   const isPuzzle = useView(isPuzzleOpen);
   const [sides, setSides] = useSides(members, isPuzzle);
-  const presets = [...buildRegionPresets(members, cluster?.regions ?? []), ...buildPartitionPresets(members)];
+  const presets = [
+    ...buildRegionPresets(members, cluster?.regions ?? [], cluster?.controller?.region),
+    ...buildPartitionPresets(members),
+  ];
   // Puzzles have no presets, so clients follow their replica, as they do when a partition is drawn on the stage.
   const choose = (next: Sides) => setSides(isPuzzle ? moveClientsWithReplicas(sides, next, members) : next);
   const groups = sidesToGroups(sides);
   return (
     <PartitionDialogFrame
-      description="Put each replica and client on a side. No messages pass between sides until you heal the network."
+      description={`Put ${controller ? "the controller and " : ""}each replica and client on a side. No messages pass between sides until you heal the network.`}
       wide
       groups={groups}
       outlook={
-        cluster === undefined || isPuzzle ? [] : groups.map((group) => describePartitionSide(group, cluster, replicas))
+        cluster === undefined || isPuzzle
+          ? []
+          : groups.map((group) =>
+              controller
+                ? describeControlledSide(group, groups, cluster, replicas, controller)
+                : describePartitionSide(group, cluster, replicas),
+            )
       }
     >
       {isPuzzle ? null : (

@@ -26,7 +26,7 @@ interface SideVoters {
   readonly leader: ReplicaId | undefined;
 }
 
-function classifyVoters(voters: readonly Voter[]): SideVoters {
+export function classifyVoters(voters: readonly Voter[]): SideVoters {
   const running = voters.filter(({ alive, conditions, quarantined }) => alive && !conditions.paused && !quarantined);
   return {
     running: listReplicaIds(running),

@@ -1,4 +1,4 @@
-/** Turns the action registry and the replica, machine and zone menus into palette items. */
+/** Turns the action registry and the replica, machine, zone and controller menus into palette items. */
 
 import { nameOf } from "../../../base/ids.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
@@ -15,6 +15,7 @@ import { ACTION_IDS, type Action } from "../actions/actionTypes.ts";
 import { formatShortcut, getActionName, performAction, whyActionUnavailable } from "../actions/performAction.ts";
 import { UNAVAILABLE } from "../actions/unavailableReasons.ts";
 import { buildMachineMenu, buildZoneMenu, rollingRestartWarning } from "../shards/machineMenus.ts";
+import { buildControllerMenu } from "../stage/controllerMenu.ts";
 import type { MenuEntry, MenuGroup } from "../stage/menuEntry.ts";
 import { buildReplicaMenu } from "../stage/replicaMenu.ts";
 import { MENU_ENTRY_HELP } from "./menuEntryHelp.ts";
@@ -102,8 +103,16 @@ function buildMenuItems(state: ViewState, frame: Frame | undefined): readonly Pa
   return [...machines, ...zones.map((item) => ({ ...item, family: undefined }))];
 }
 
+/** These belong to no family, so that a replica's "Kill" does not hide the controller's. */
+function buildControllerItems(state: ViewState): readonly PaletteItem[] {
+  if (state.controller === undefined) return [];
+  const menu = buildControllerMenu(state.controller.status, state, []);
+  return flattenMenu(menu, "the controller").map((item) => ({ ...item, family: undefined }));
+}
+
 export function buildActionItems(state: ViewState, frame: Frame | undefined): readonly PaletteItem[] {
   const waiting = isAwaitingGuess(state) ? "Answer the lesson’s question first." : undefined;
   const unavailable = state.failure === undefined ? waiting : UNAVAILABLE.noRun;
-  return [...buildRegisteredItems(state), ...buildMenuItems(state, frame).map((item) => ({ ...item, unavailable }))];
+  const fromMenus = [...buildMenuItems(state, frame), ...buildControllerItems(state)];
+  return [...buildRegisteredItems(state), ...fromMenus.map((item) => ({ ...item, unavailable }))];
 }

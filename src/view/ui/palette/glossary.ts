@@ -21,8 +21,12 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   },
   { term: "follower", definition: "A replica that copies the leader’s log.", synonyms: ["secondary", "standby"] },
   { term: "candidate", definition: "A replica that is asking for votes to become leader.", synonyms: ["election"] },
-  { term: "learner", definition: "A replica that receives the log but cannot vote yet.", synonyms: ["non-voting"] },
-  { term: "term", definition: "A numbered period with at most one elected leader.", synonyms: ["epoch"] },
+  {
+    term: "learner",
+    definition: "A replica that receives the log but is not a full member yet.",
+    synonyms: ["non-voting"],
+  },
+  { term: "term", definition: "A numbered period with at most one elected or appointed leader.", synonyms: ["epoch"] },
   { term: "log", definition: "The ordered list of writes that a replica stores.", synonyms: ["entry"] },
   { term: "write", definition: "A request to change data.", synonyms: [] },
   {
@@ -38,6 +42,46 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
   },
   { term: "quorum", definition: "How many replicas must answer for an operation to succeed.", synonyms: ["majority"] },
   { term: "failover", definition: "Replacing a failed leader with another replica.", synonyms: ["election"] },
+  {
+    term: "primary-backup",
+    definition: "Replication in which a controller appoints the leader, and writes wait for an in-sync set.",
+    synonyms: [],
+  },
+  {
+    term: "controller",
+    definition: "A service outside the replicas that detects failures and appoints the leader.",
+    synonyms: ["cluster manager", "Sentinel"],
+  },
+  {
+    term: "assignment",
+    definition: "The controller’s record of the leader, its term and the in-sync set.",
+    synonyms: [],
+  },
+  {
+    term: "in-sync set",
+    definition: "The replicas that must all store a write before it is committed, so that any of them can take over.",
+    synonyms: ["ISR", "synchronous standby"],
+  },
+  {
+    term: "unclean election",
+    definition: "Appointing a leader from outside the in-sync set, which can lose acknowledged writes.",
+    synonyms: [],
+  },
+  {
+    term: "ping",
+    definition: "A replica’s regular message that tells the controller that it is running.",
+    synonyms: [],
+  },
+  {
+    term: "lease",
+    definition: "Permission to lead for a limited time. A leader that cannot renew it steps down.",
+    synonyms: ["TTL"],
+  },
+  {
+    term: "fencing",
+    definition: "Stopping a deposed leader from committing writes, for example by rejecting its term.",
+    synonyms: ["fencing token"],
+  },
   { term: "partition", definition: "A network fault that separates replicas.", synonyms: ["split", "cut"] },
   { term: "isolate", definition: "To partition one replica from the rest.", synonyms: ["cut off"] },
   { term: "heal", definition: "To end a partition.", synonyms: [] },

@@ -14,7 +14,7 @@ export const MENU_ENTRY_HELP: Readonly<Record<string, EntryHelp>> = {
   power: ["Simulate a power failure", ["crash"]],
   disk: ["Cause or end a disk fault", ["fsync", "storage"]],
   clock: ["Change its clock", ["skew", "drift"]],
-  promote: ["Make it leader without an election", ["split brain", "failover"]],
+  promote: ["Make it leader, even if it lacks writes", ["split brain", "failover"]],
   transfer: ["Make it leader without waiting for a timeout", ["leadership", "hand over"]],
   membership: ["Change the cluster’s membership", ["membership", "reconfiguration"]],
   machine: ["Set its process, clock and disk faults", []],

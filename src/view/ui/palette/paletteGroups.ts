@@ -6,6 +6,7 @@ import type { ViewState } from "../../store/viewStore.ts";
 import { startCatalogEntry } from "../catalog/startCatalogEntry.ts";
 import { buildActionItems } from "./actionItems.ts";
 import { GLOSSARY } from "./glossary.ts";
+import { buildDatabaseItems, buildFailoverItem } from "./newRunItems.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 import { type Match, rankMatches, TITLE_RANK } from "./rankMatches.ts";
 import { buildSettingItems } from "./settingItems.ts";
@@ -47,7 +48,8 @@ const GLOSSARY_ITEMS = GLOSSARY.map(
 
 export function buildPaletteGroups(state: ViewState, frame: Frame | undefined): readonly PaletteGroup[] {
   return [
-    { name: "Actions", items: buildActionItems(state, frame) },
+    { name: "Actions", items: [...buildActionItems(state, frame), buildFailoverItem(state)] },
+    { name: "Databases", items: buildDatabaseItems(state) },
     { name: "Lessons, puzzles and corner cases", items: CATALOG_ITEMS },
     { name: "Settings", items: buildSettingItems(state) },
     { name: "Glossary", items: GLOSSARY_ITEMS },

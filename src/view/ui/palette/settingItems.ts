@@ -4,13 +4,13 @@ import { capitalize } from "../../../base/formatText.ts";
 import { featureOfRule } from "../../../model/protocol/commandFeatures.ts";
 import type { Rules } from "../../../model/protocol/config.ts";
 import type { Feature } from "../../../model/protocol/featureTable.ts";
-import { RAFT_RULE_LABELS } from "../../narration/commandText.ts";
 import { selectSupports, selectUnsupportedReason } from "../../store/featureSupport.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { UNAVAILABLE } from "../actions/unavailableReasons.ts";
-import { RULE_NOTES } from "../panels/settings/SafetyRulesSection.tsx";
+import { CONTROLLER_FIELDS, DISCONNECT_FIELD, UNCLEAN_FIELD } from "../panels/settings/controllerForm.ts";
+import { describeRule, RULE_NOTES } from "../panels/settings/SafetyRulesSection.tsx";
 import { hasPresenterControls } from "./actionItems.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 
@@ -34,7 +34,11 @@ const SETTINGS: readonly Setting[] = [
     "readPolicy",
   ],
   ["Network latency", "How long messages take", ["delay", "jitter", "bandwidth"]],
-  ["Elections", "Election timeouts and the heartbeat interval", ["failover"], "elections"],
+  ["Elections", "Election timeouts and the heartbeat interval", ["failover"], "elections", "votingRules"],
+  ["Heartbeat", "How often the leader contacts its followers", ["interval"], "elections"],
+  ...[...Object.values(CONTROLLER_FIELDS), DISCONNECT_FIELD, UNCLEAN_FIELD].map(
+    ({ label, note }): Setting => [label, note, ["controller"], "noPuzzle", "controller"],
+  ),
   ["Replicas", "The size of the cluster", ["replication factor", "node", "server"], "noPuzzle", "newRun"],
   ["Dataset", "The items that the cluster stores", ["products", "colours"], "noPuzzle", "newRun"],
   ["Regions", "Place replicas around the world", ["geo-replication"], "regions"],
@@ -68,17 +72,16 @@ const SETTINGS: readonly Setting[] = [
     "manualMembership",
     "membershipRules",
   ],
-  ...RULE_NOTES.map(([rule, note]): Setting => {
+];
+
+function listRuleSettings({ controller }: ViewState): readonly Setting[] {
+  return RULE_NOTES.map(([rule, usualNote]): Setting => {
+    const { label, note } = describeRule(rule, usualNote, controller !== undefined);
     // Without the switch beside it, a note that starts with "On:" would read as the current value.
     const description = note.replace(/^(On|Off):/, (prefix) => `When ${prefix.toLowerCase()}`);
-    return [
-      capitalize(RAFT_RULE_LABELS[rule]),
-      description,
-      ["safety rule", ...(RULE_SYNONYMS[rule] ?? [])],
-      featureOfRule(rule),
-    ];
-  }),
-];
+    return [capitalize(label), description, ["safety rule", ...(RULE_SYNONYMS[rule] ?? [])], featureOfRule(rule)];
+  });
+}
 
 function getUnavailableReason(needs: readonly Requirement[], state: ViewState): string | undefined {
   if (state.config === undefined) return UNAVAILABLE.noRun;
@@ -90,7 +93,7 @@ function getUnavailableReason(needs: readonly Requirement[], state: ViewState): 
 }
 
 export function buildSettingItems(state: ViewState): readonly PaletteItem[] {
-  return SETTINGS.map(([title, description, synonyms, ...needs]) => ({
+  return [...SETTINGS, ...listRuleSettings(state)].map(([title, description, synonyms, ...needs]) => ({
     title,
     description,
     synonyms,

@@ -3,6 +3,7 @@
  */
 import { useRef, useState } from "react";
 import { nameOf } from "../../../base/ids.ts";
+import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import { kindOfCluster, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../model/protocol/config.ts";
 import { restartWithConfig } from "../../controllers/runLifecycle.ts";
 import { CLUSTER_KIND_TEXT } from "../../store/clusterKindText.ts";
@@ -35,8 +36,9 @@ function WriteCosts({ planned }: { readonly planned: RunConfig }) {
         ))}
       </ol>
       <p className="note">
-        The round trip from {CLUSTER_KIND_TEXT[kindOfCluster(planned.cluster)].writesAt} to the W-th nearest replica,
-        not counting the client’s own round trip.
+        The round trip from {CLUSTER_KIND_TEXT[kindOfCluster(planned.cluster)].writesAt} to the{" "}
+        {hasController(planned.cluster) ? "furthest in-sync" : "W-th nearest"} replica, not counting the client’s own
+        round trip.
       </p>
     </Section>
   );

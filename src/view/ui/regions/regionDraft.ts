@@ -1,6 +1,6 @@
 /** The editable region layout of the Regions dialog, and its conversion to and from a run configuration. */
 import { nameOf, type ReplicaId, replicaIds } from "../../../base/ids.ts";
-import { millis, toMillis } from "../../../base/units.ts";
+import { later, millis, toMillis } from "../../../base/units.ts";
 import { buildRunConfig, regionPairKey } from "../../../data/scenarios/buildConfig.ts";
 import { serializeDuration } from "../../../data/scenarios/duration.ts";
 import { defaultHedgeDelay } from "../../../data/scenarios/hedgeDelay.ts";
@@ -112,7 +112,7 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
   const { seed, cluster, network, ...patched } = createPatchedRun(config, {
     replicaCount: rows.length === 0 ? config.cluster.replicaCount : countDraftReplicas(rows),
   }).config;
-  const { replicaCount } = cluster;
+  const { replicaCount, controller } = cluster;
   const workload = { ...patched.workload, clients: Math.max(patched.workload.clients, rows.length) };
   const { latencyByClass: _, ...quality } = network.quality;
   const isAsBefore = meanRoundTripMs(quality) === draft.within;
@@ -138,12 +138,17 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
   });
   const { clientTimeout, k } = workload;
   const askAgainAfter = defaultHedgeDelay({ cluster, network: file.network, clientTimeout, k });
+  const timings = suggestTimings(file.network, replicaCount);
   const home = placed[rows.findIndex(({ name }) => name === draft.leader)];
   return {
     seed,
     cluster: {
       ...cluster,
-      ...suggestTimings(file.network, replicaCount),
+      ...timings,
+      // A distant follower must not lag its way out of the in-sync set.
+      ...(controller && {
+        controller: { ...controller, region: undefined, maxLag: later(controller.maxLag, timings.electionTimeout.min) },
+      }),
       regions: file.cluster.regions,
       initialLeader: home?.[0],
     },

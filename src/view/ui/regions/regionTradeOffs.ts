@@ -1,8 +1,14 @@
 /** Estimates a region layout's write latency, and which region outages it survives. */
 import { type ReplicaId, replicaId, replicaIds } from "../../../base/ids.ts";
 import { type Micros, ZERO } from "../../../base/units.ts";
+import { hasController, hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { Region, RunConfig } from "../../../model/protocol/config.ts";
-import { electionTimeoutOf, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
+import {
+  allowsUncleanElection,
+  electionTimeoutOf,
+  firstAssignmentOf,
+  replicasToAcknowledge,
+} from "../../../model/protocol/effectiveConfig.ts";
 import { canSustainWrites, quorumRulesOf } from "../../../model/protocol/quorumRules.ts";
 import { replicationDelays } from "../../../model/protocol/roundTrips.ts";
 import { describeDuration, formatList } from "../../store/format.ts";
@@ -18,12 +24,18 @@ function leaderOf({ cluster }: RunConfig): ReplicaId {
   return cluster.initialLeader ?? replicaId(1);
 }
 
+/** The in-sync set is not chosen by distance, and a write waits for its furthest member. */
+function estimateInSyncLatency(config: RunConfig, writeQuorum: number): Micros {
+  const { leader, inSync } = firstAssignmentOf({ ...config.cluster, mode: "quorum", writeQuorum });
+  return replicationDelays(config, leader, inSync).at(-1) ?? ZERO;
+}
+
 /** Write latency at the leader for each possible W. */
 export function writeLatencyByQuorum(config: RunConfig): readonly QuorumLatency[] {
   const now = replicasToAcknowledge(config.cluster);
   return replicationDelays(config, leaderOf(config)).map((waits, at) => ({
     copies: at + 1,
-    waits,
+    waits: hasController(config.cluster) ? estimateInSyncLatency(config, at + 1) : waits,
     isNow: at + 1 === now,
   }));
 }
@@ -35,14 +47,18 @@ export function estimateWriteLatency(config: RunConfig): Micros {
 
 /** True when writes continue after `region` has failed. */
 export function survivesRegionOutage(config: RunConfig, { replicas }: Region): boolean {
-  const remaining = replicaIds(config.cluster.replicaCount).filter((id) => !replicas.includes(id));
-  const leader = electionTimeoutOf(config.cluster) === undefined ? undefined : leaderOf(config);
-  return canSustainWrites(quorumRulesOf(config.cluster), remaining, leader);
+  const { cluster } = config;
+  const remaining = replicaIds(cluster.replicaCount).filter((id) => !replicas.includes(id));
+  const leader = hasLeader(cluster) ? leaderOf(config) : undefined;
+  const assignment = firstAssignmentOf(cluster);
+  const eligible = allowsUncleanElection(cluster) ? remaining : assignment.inSync;
+  const controller = hasController(cluster) ? { assignment, connected: remaining, eligible } : undefined;
+  return canSustainWrites(quorumRulesOf(cluster, assignment.members, { controller }), remaining, leader);
 }
 
 /** Sentences about the regions that may fail, and about the election if the leader's region fails. */
 export function describeRegionOutages(config: RunConfig): string {
-  const { regions } = config.cluster;
+  const { regions, controller } = config.cluster;
   const timeout = electionTimeoutOf(config.cluster);
   const spare = regions.filter((region) => survivesRegionOutage(config, region));
   const needed = regions.filter((region) => !spare.includes(region));
@@ -51,12 +67,17 @@ export function describeRegionOutages(config: RunConfig): string {
   const sentences: string[] = [];
   if (spare.length > 0) {
     const who = spare.length === 1 ? formatList(names(spare)) : `Any one of ${formatList(names(spare))}`;
-    sentences.push(`${who} can fail without stopping writes.`);
+    sentences.push(`${who} can fail without stopping writes${controller ? " for good" : ""}.`);
   }
   if (needed.length > 0) sentences.push(`Without ${formatList(names(needed), "or")}, no write can be acknowledged.`);
   if (home !== undefined && spare.includes(home) && timeout !== undefined) {
     sentences.push(
       `If ${home.name} fails, a new leader must be elected first. The election starts ${describeDuration(timeout.min)} to ${describeDuration(timeout.max)} later.`,
+    );
+  }
+  if (controller !== undefined) {
+    sentences.push(
+      `The controller is outside the regions, and gives up on a silent replica after ${describeDuration(controller.failoverAfter)}.`,
     );
   }
   return sentences.join(" ");

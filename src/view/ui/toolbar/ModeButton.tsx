@@ -1,4 +1,4 @@
-/** The toolbar button that shows the replication mode, and also N, W and R once any of them has changed. */
+/** The toolbar button that shows the replication mode or database, and also N, W and R once any of them has changed. */
 import { ChevronDown } from "lucide-react";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import { effectiveReadPolicy, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
@@ -7,6 +7,7 @@ import { plural } from "../../store/format.ts";
 import { selectVisibleMetrics } from "../../store/toolbarMetrics.ts";
 import { lazyPopup, PopupButton } from "../controls/PopupButton.tsx";
 import { useView } from "../hooks/appContext.ts";
+import { useMatchingPreset } from "../hooks/useMatchingPreset.ts";
 import { ModeDots } from "./ModeDots.tsx";
 
 const ModePopup = lazyPopup("The list of replication modes", () => import("./ModePopup.tsx"));
@@ -36,9 +37,9 @@ function describeQuorums(cluster: ClusterConfig, hasShards: boolean) {
 }
 
 /** For a sharded cluster, a narrow toolbar shows only the shard count. */
-function formatModeLabel({ mode }: ClusterConfig, shards: number | undefined, isNarrow: boolean): string {
-  if (shards === undefined) return MODE_TITLES[mode];
-  return isNarrow ? plural(shards, "shard") : `${MODE_TITLES[mode]}, ${plural(shards, "shard")}`;
+function formatModeLabel(title: string, shards: number | undefined, isNarrow: boolean): string {
+  if (shards === undefined) return title;
+  return isNarrow ? plural(shards, "shard") : `${title}, ${plural(shards, "shard")}`;
 }
 
 interface ModeButtonProps {
@@ -51,12 +52,13 @@ interface ModeButtonProps {
 
 export function ModeButton({ cluster, isNarrow, hasWords }: ModeButtonProps) {
   const hasNumbers = useView((state) => selectVisibleMetrics(state).quorums && !state.showsAll) && !isNarrow;
+  const title = useMatchingPreset()?.shortTitle ?? MODE_TITLES[cluster.mode];
   const shards = useView((state) => state.sharded?.config.count);
   return (
     <div className="mode row">
       <PopupButton className="mode-button mode-open" opens="dialog" popup={ModePopup}>
         <ModeDots cluster={cluster} />
-        <span>{formatModeLabel(cluster, shards, isNarrow)}</span>
+        <span>{formatModeLabel(title, shards, isNarrow)}</span>
         <ChevronDown size={16} aria-hidden="true" />
       </PopupButton>
       {hasNumbers ? (

@@ -81,15 +81,17 @@ function Stepper({ letter, name, tip, word, value, max, isOff, isFixed, onStep }
   );
 }
 
-function writeTip({ mode, replicaCount }: ClusterConfig): string {
+function writeTip({ mode, replicaCount, controller }: ClusterConfig): string {
   switch (mode) {
     case "asynchronous":
       return "W does not apply in asynchronous mode. The leader acknowledges a write without waiting for followers.";
     case "quorum":
     case "leaderless":
-      return "W: how many replicas must store a write before it is acknowledged.";
+      return controller
+        ? "W: the size of the in-sync set while enough replicas are healthy."
+        : "W: how many replicas must store a write before it is acknowledged.";
     case "synchronous":
-      return `W does not apply in synchronous mode. A write waits for all ${replicaCount} replicas.`;
+      return `W does not apply in synchronous mode. A write waits for all ${controller ? "in-sync" : replicaCount} replicas.`;
   }
 }
 
@@ -196,8 +198,8 @@ export function QuorumSteppers({ cluster }: { readonly cluster: ClusterConfig })
 
 /** Warnings when the write quorum W or the read quorum R is unsafe; empty otherwise. */
 export function QuorumWarningList({ cluster }: { readonly cluster: ClusterConfig }) {
-  const { majority, overlap } = getQuorumWarnings(cluster);
-  const warnings = [majority, overlap].filter((warning) => warning !== undefined);
+  const { loss, overlap } = getQuorumWarnings(cluster);
+  const warnings = [loss, overlap].filter((warning) => warning !== undefined);
   if (warnings.length === 0) return null;
   return (
     <div className="line small wrap" role="status">

@@ -1,6 +1,27 @@
 /** Illustrates a replication mode with one dot per replica. */
+
+import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
-import { getModeDots } from "../../narration/replicationModeText.ts";
+import { replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
+
+/**
+ * A replica in the diagram: the leader, one that has the write before it is acknowledged (`copy`), or one that gets it
+ * later.
+ */
+type ModeDot = "leader" | "copy" | "later";
+
+/** Returns at most five dots that illustrate the mode. */
+function getModeDots(cluster: ClusterConfig): readonly ModeDot[] {
+  const total = Math.min(5, cluster.replicaCount);
+  const copies = Math.min(
+    total,
+    Math.max(1, Math.round((replicasToAcknowledge(cluster) * total) / cluster.replicaCount)),
+  );
+  return Array.from({ length: total }, (_, at) => {
+    if (at === 0 && hasLeader(cluster)) return "leader";
+    return at < copies ? "copy" : "later";
+  });
+}
 
 /** Sizes in CSS pixels: width for each dot, radius of a dot, and radius of the ring around the leader. */
 const DOT = { step: 15, radius: 4.2, ring: 6.6 };

@@ -1,11 +1,13 @@
-/** The popup for choosing the replication mode, sharding, and N, W and R. */
+/** The popup for choosing the replication mode, failover, sharding, and N, W and R. */
 
 import { Popover } from "@base-ui/react/popover";
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useEffectEvent, useRef } from "react";
+import { hasController, hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import type { ClusterSession } from "../../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, type ShardsConfig } from "../../../model/protocol/shards.ts";
 import { resetWhatIfValues } from "../../controllers/closePreview.ts";
+import { type Failover, setFailover } from "../../controllers/failoverSettings.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { setReplicationMode } from "../../controllers/replicationMode.ts";
 import { disableSharding, toggleSharding, whyShardingIsLocked } from "../../controllers/shardSettings.ts";
@@ -18,14 +20,21 @@ import { actionById } from "../actions/actions.ts";
 import type { ActionId } from "../actions/actionTypes.ts";
 import { performAction } from "../actions/performAction.ts";
 import { ariaButtonProps } from "../controls/ariaButtonProps.ts";
+import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import type { PopupProps } from "../controls/PopupButton.tsx";
+import { type SegmentedChoice, SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useRunQuery } from "../hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../hooks/useUnsupportedReason.ts";
 import { ModeSelector, QuorumSteppers, QuorumWarningList } from "./ModeControls.tsx";
 import { dotsWidth, ModeDots } from "./ModeDots.tsx";
 import { ShardOptions } from "./ShardOptions.tsx";
+
+const FAILOVERS: readonly SegmentedChoice<Failover>[] = [
+  { value: "election", label: "By election" },
+  { value: "controller", label: "By a controller" },
+];
 
 /** Describes the "Sharded cluster" option using the current shard settings, or the defaults. */
 function describeShards(shards: ShardsConfig | undefined): string {
@@ -104,12 +113,12 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
   const shards = useView((state) => state.sharded?.config);
   const canCompare = useView((state) => selectSupports(state, "comparison"));
   const whyFixedSize = useUnsupportedReason("newRun");
+  const isPuzzle = useView(isPuzzleOpen);
   const chosen = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
     onOpen(false);
     // A puzzle's cluster stays sharded, so there the mode applies to each shard.
-    if (shards !== undefined && !isPuzzleOpen(services.store.getState()))
-      void notifyOnError(services, () => disableSharding(services, kind));
+    if (shards !== undefined && !isPuzzle) void notifyOnError(services, () => disableSharding(services, kind));
     else if (kind !== cluster?.mode) void setReplicationMode(services, kind);
   };
   const chooseShards = () => {
@@ -181,6 +190,24 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
               <div className="mode-shards row wrap pad-y-2 pad-x-4">
                 <span aria-hidden="true">In each shard</span>
                 <ModeSelector label="In each shard" cluster={cluster} />
+              </div>
+            )}
+            {isPuzzle ? null : (
+              <div className="mode-shards row wrap pad-y-2 pad-x-4">
+                {hasLeader(cluster) ? (
+                  <>
+                    <span aria-hidden="true">Failover</span>
+                    <SegmentedControl
+                      label="Failover"
+                      value={hasController(cluster) ? "controller" : "election"}
+                      choices={FAILOVERS}
+                      onChoose={(failover) => void setFailover(services, failover)}
+                    />
+                  </>
+                ) : null}
+                <Button aria-haspopup="dialog" onClick={() => open("presets")}>
+                  Start from a database…
+                </Button>
               </div>
             )}
             {shards === undefined ? null : <ShardOptions shards={shards} />}

@@ -135,7 +135,7 @@ function MixtureFields({ scope, config, lens, model }: MixtureProps) {
 }
 
 const classes = [
-  { of: "request", name: "Requests: entries, votes, reads" },
+  { of: "request", name: "Requests: entries, heartbeats, reads" },
   { of: "reply", name: "Replies: acknowledgements, results" },
 ] as const;
 

@@ -1,6 +1,7 @@
 /** Network settings for one direction of a single link. */
 import { type RefObject, useEffect, useRef, useState } from "react";
-import { type Address, clientIds, nameOf } from "../../../../base/ids.ts";
+import { type Address, CONTROLLER, clientIds, nameOf } from "../../../../base/ids.ts";
+import { hasController } from "../../../../model/protocol/clusterTraits.ts";
 import { linkQualityOverride, type NetworkConfig, type RunConfig } from "../../../../model/protocol/config.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { ariaButtonProps } from "../../controls/ariaButtonProps.ts";
@@ -22,7 +23,11 @@ interface Ends {
  * addresses.
  */
 function useEnds(config: RunConfig) {
-  const addresses = [...useReplicaIds(), ...clientIds(config.workload.clients)];
+  const addresses = [
+    ...useReplicaIds(),
+    ...(hasController(config.cluster) ? [CONTROLLER] : []),
+    ...clientIds(config.workload.clients),
+  ];
   const selection = useView((state) => state.selection);
   const [chosen, setChosen] = useState<Ends>({});
   const selected = selection?.kind === "link" ? selection : undefined;

@@ -1,7 +1,10 @@
 /** Settings for the read policy, which decides which replicas may answer a read or search. */
-import type { ReadPolicy, RunConfig } from "../../../../model/protocol/config.ts";
+
+import { hasController } from "../../../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, ReadPolicy, RunConfig } from "../../../../model/protocol/config.ts";
 import { changeConfig, dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { READ_POLICY_LABELS } from "../../../narration/commandText.ts";
+import { FeatureFields } from "../../controls/FeatureFields.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { SwitchField } from "../../controls/SwitchField.tsx";
@@ -21,6 +24,11 @@ const costs: Record<ReadPolicy, string> = {
   quorum: "The read goes to all replicas and waits for the first R. The most up-to-date of those supplies the result.",
 };
 
+function describeCost(cluster: ClusterConfig): string {
+  if (cluster.readPolicy !== "linearizable" || !hasController(cluster)) return costs[cluster.readPolicy];
+  return "Before each read, the leader confirms with the in-sync set that it is still the leader. Only an unclean election can make a read stale.";
+}
+
 export function ReadSection({ config }: { readonly config: RunConfig }) {
   const services = useServices();
   const { readPolicy, rules, synchronousDegrades } = config.cluster;
@@ -38,7 +46,7 @@ export function ReadSection({ config }: { readonly config: RunConfig }) {
           }))
         }
       />
-      <p className="note">{costs[readPolicy]}</p>
+      <p className="note">{describeCost(config.cluster)}</p>
       {readPolicy === "bounded" ? <NumberSettingField setting={STALENESS_SETTING} config={config} /> : null}
       <SwitchField
         label="Quorum reads wait"
@@ -46,12 +54,14 @@ export function ReadSection({ config }: { readonly config: RunConfig }) {
         on={rules.quorumReadWaits}
         onChange={(on) => void dispatchCommand(services, { kind: "setRule", rule: "quorumReadWaits", on })}
       />
-      <SwitchField
-        label="Allow degraded mode"
-        note="Stops waiting for an unresponsive replica. Writes continue, but with a weaker durability guarantee."
-        on={synchronousDegrades}
-        onChange={(on) => void dispatchCommand(services, { kind: "setDegrade", synchronousDegrades: on })}
-      />
+      <FeatureFields feature="degradedMode">
+        <SwitchField
+          label="Allow degraded mode"
+          note="Stops waiting for an unresponsive replica. Writes continue, but with a weaker durability guarantee."
+          on={synchronousDegrades}
+          onChange={(on) => void dispatchCommand(services, { kind: "setDegrade", synchronousDegrades: on })}
+        />
+      </FeatureFields>
       <DatabasesButton />
     </Section>
   );

@@ -74,7 +74,7 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
           choices={counts.map(String)}
           onChoose={(count) => void proposeNewRun(services, { replicaCount: Number(count) })}
         />
-        <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(replicaCount)}</p>
+        <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(config.cluster)}</p>
         <SeedForm seed={config.seed} onSeed={(seed) => void proposeNewRun(services, { seed })} />
         <DatasetField dataset={config.workload.dataset} />
       </FeatureFields>

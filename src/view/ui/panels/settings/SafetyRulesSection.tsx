@@ -31,14 +31,28 @@ export const RULE_NOTES: RuleNotes = [
   ["checkQuorum", "On: a leader steps down if it cannot reach a majority."],
 ];
 
+/** The label and note of a rule's switch. With a controller, a replica has no vote to persist. */
+export function describeRule(
+  rule: keyof Rules,
+  note: string,
+  isAppointed: boolean,
+): { readonly label: string; readonly note: string } {
+  return isAppointed && rule === "persistTermAndVote"
+    ? {
+        label: "persist the term",
+        note: "Off: a replica forgets its term on restart, so it can follow a deposed leader.",
+      }
+    : { label: RAFT_RULE_LABELS[rule], note };
+}
+
 /** A switch for each rule in `notes`. */
 export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; readonly rules: Rules }) {
   const services = useServices();
+  const isAppointed = useView((state) => state.controller !== undefined);
   return notes.map(([rule, note]) => (
     <SwitchField
       key={rule}
-      label={RAFT_RULE_LABELS[rule]}
-      note={note}
+      {...describeRule(rule, note, isAppointed)}
       on={rules[rule]}
       onChange={(on) => void dispatchCommand(services, { kind: "setRule", rule, on })}
     />

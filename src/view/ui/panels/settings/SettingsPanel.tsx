@@ -1,5 +1,6 @@
 /** The Settings tab. Changes apply immediately, except for those that start a new run. */
 import { micros } from "../../../../base/units.ts";
+import { electsLeader } from "../../../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../model/protocol/config.ts";
 import { longestLatency } from "../../../../model/protocol/latency.ts";
 import { timingWarnings } from "../../../../model/protocol/timeouts.ts";
@@ -8,6 +9,7 @@ import { isPuzzleOpen } from "../../../store/puzzle.ts";
 import { FieldError } from "../../controls/Field.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { useView } from "../../hooks/appContext.ts";
+import { ControllerSection } from "./ControllerSection.tsx";
 import { EmbeddingSection } from "./EmbeddingSection.tsx";
 import { IndexSection } from "./IndexSection.tsx";
 import { LeaderlessSection } from "./LeaderlessSection.tsx";
@@ -16,7 +18,13 @@ import { LinkSection } from "./LinkSection.tsx";
 import { NETWORK_SCOPE } from "./linkQualitySettings.ts";
 import { MembershipSection } from "./MembershipSection.tsx";
 import { NumberSettingField } from "./NumberSettingField.tsx";
-import { COST_SETTINGS, type NumberSetting, RATE_SETTINGS, TIMING_SETTINGS } from "./numberSettings.ts";
+import {
+  COST_SETTINGS,
+  HEARTBEAT_SETTING,
+  type NumberSetting,
+  RATE_SETTINGS,
+  TIMING_SETTINGS,
+} from "./numberSettings.ts";
 import { OverloadSection } from "./OverloadSection.tsx";
 import { ReadSection } from "./ReadSection.tsx";
 import { RegionSection } from "./RegionSection.tsx";
@@ -33,10 +41,11 @@ function Numbers({ settings, config }: NumbersProps) {
   return settings.map((setting) => <NumberSettingField key={setting.label} setting={setting} config={config} />);
 }
 
-function ElectionSection({ config }: { readonly config: RunConfig }) {
+function TimingSection({ config }: { readonly config: RunConfig }) {
+  const isElected = electsLeader(config.cluster);
   return (
-    <Section title="Elections">
-      <Numbers settings={TIMING_SETTINGS} config={config} />
+    <Section title={isElected ? "Elections" : "Heartbeats"}>
+      <Numbers settings={isElected ? TIMING_SETTINGS : [HEARTBEAT_SETTING]} config={config} />
       {timingWarnings(config).map((warning) => (
         <FieldError key={warning}>{warning}</FieldError>
       ))}
@@ -59,7 +68,7 @@ function LinkOverridesNote({ config }: { readonly config: RunConfig }) {
 
 /** A leaderless cluster has no read policy, so it has no Reads section. */
 const SECTIONS_BY_KIND = {
-  led: { Replication: ElectionSection, Reads: ReadSection },
+  led: { Replication: TimingSection, Reads: ReadSection },
   leaderless: { Replication: LeaderlessSection, Reads: undefined },
 } satisfies Readonly<Record<ClusterKind, unknown>>;
 
@@ -81,6 +90,7 @@ export default function SettingsPanel() {
         <LinkOverridesNote config={config} />
       </Section>
       <LinkSection config={config} />
+      {isPuzzle ? null : <ControllerSection config={config} />}
       <Own.Replication config={config} />
       {isPuzzle ? null : (
         <Section title="Workload">

@@ -23,6 +23,13 @@ function buildTimingsCommand({ cluster }: RunConfig, changed: Partial<ClusterCon
   return problem ?? { kind: "setTimings", electionTimeout, heartbeatInterval };
 }
 
+export const HEARTBEAT_SETTING: NumberSetting = {
+  label: "Heartbeat",
+  ...inMillis(LIMITS.timing),
+  read: ({ cluster }) => toMillis(cluster.heartbeatInterval),
+  change: (config, value) => buildTimingsCommand(config, { heartbeatInterval: millis(value) }),
+};
+
 export const TIMING_SETTINGS: readonly NumberSetting[] = [
   {
     label: "Shortest timeout",
@@ -42,12 +49,7 @@ export const TIMING_SETTINGS: readonly NumberSetting[] = [
       return buildTimingsCommand(config, { electionTimeout: { min, max: millis(value) } });
     },
   },
-  {
-    label: "Heartbeat",
-    ...inMillis(LIMITS.timing),
-    read: ({ cluster }) => toMillis(cluster.heartbeatInterval),
-    change: (config, value) => buildTimingsCommand(config, { heartbeatInterval: millis(value) }),
-  },
+  HEARTBEAT_SETTING,
 ];
 
 type RateName = "writesPerSecond" | "readsPerSecond" | "searchesPerSecond";

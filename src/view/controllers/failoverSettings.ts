@@ -1,0 +1,59 @@
+/** Changes how a cluster fails over. That is fixed for the length of a run, so each change starts or replays a run. */
+
+import { comparedSettingsOf } from "../../model/protocol/comparison.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import type { ControllerConfig } from "../../model/protocol/controller.ts";
+import { removeController } from "../../model/protocol/convertClusterType.ts";
+import { addController } from "../store/failoverConversion.ts";
+import { configForNewRun } from "../store/membershipView.ts";
+import { createPatchedRun, createRunInputs, INITIAL_PLAYHEAD_TIME } from "../store/runInputs.ts";
+import { selectReplayableCommands } from "../store/shardConversion.ts";
+import { afterPreview } from "./closePreview.ts";
+import { notifyOnError } from "./notifyOnError.ts";
+import { rewriteRun, startRun } from "./runLifecycle.ts";
+import type { AppServices } from "./services.ts";
+
+export type Failover = "election" | "controller";
+
+/** Starts a run without commands from the current settings, as one undo step. */
+export async function startConvertedRun(
+  services: AppServices,
+  convert: (config: RunConfig) => RunConfig,
+  notice: string,
+): Promise<void> {
+  await notifyOnError(services, async () => {
+    const { config: initial } = (await services.session.inputs()).inputs;
+    const shown = configForNewRun(services.store.getState()) ?? initial;
+    // A sharded run's frames describe one shard, with its own seed and its share of the workload.
+    const current =
+      initial.shards === undefined
+        ? createPatchedRun(shown, {}).config
+        : { ...initial, cluster: { ...initial.cluster, ...comparedSettingsOf(shown.cluster) } };
+    await startRun(services, createRunInputs(convert(current)), INITIAL_PLAYHEAD_TIME, notice);
+  });
+}
+
+export function setFailover(services: AppServices, failover: Failover): Promise<void> {
+  return failover === "controller"
+    ? startConvertedRun(services, addController, "Started a new run, in which a controller appoints the leader.")
+    : startConvertedRun(services, removeController, "Started a new run, in which the replicas elect the leader.");
+}
+
+/** Repeats the run up to now as if its controller had always had these options. */
+export async function setControllerOptions(services: AppServices, controller: ControllerConfig): Promise<void> {
+  await afterPreview(services, () =>
+    rewriteRun(services, (inputs, now) => {
+      const { config } = inputs;
+      return {
+        inputs: {
+          ...inputs,
+          config: { ...config, cluster: { ...config.cluster, controller } },
+          commands: selectReplayableCommands(inputs, now),
+        },
+        name: "Other controller options, from the beginning",
+        tellsAnew: true,
+        says: (kept) => `The same events were replayed with the new options. The earlier run is kept as “${kept}”.`,
+      };
+    }),
+  );
+}

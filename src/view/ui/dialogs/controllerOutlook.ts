@@ -1,0 +1,75 @@
+/** Predicts what each side of a partition can still do in a cluster with a controller. */
+import { type Address, CONTROLLER, isReplica, nameOf } from "../../../base/ids.ts";
+import type { ClusterConfig } from "../../../model/protocol/config.ts";
+import type { ControllerFrame } from "../../../model/protocol/controller.ts";
+import { countGuaranteedCopies, quorumRulesAmong } from "../../../model/protocol/quorumRules.ts";
+import { formatStageNames } from "../../narration/storyPhrases.ts";
+import { findLeaders } from "../../store/clusterSelectors.ts";
+import { formatNames, plural } from "../../store/format.ts";
+import { filterVoters, listReplicaIds } from "../../store/membershipView.ts";
+import type { ReplicaSummary } from "../../store/runState.ts";
+import { classifyVoters } from "./partitionOutlook.ts";
+
+interface SideFacts {
+  readonly config: ClusterConfig;
+  readonly members: readonly ReplicaSummary[];
+  readonly onSide: readonly ReplicaSummary[];
+  /** As it would be during the partition. */
+  readonly controller: ControllerFrame;
+}
+
+function describeConnectedSide({ config, members, onSide, controller }: SideFacts): string {
+  const { running, storing } = classifyVoters(onSide);
+  const { leader, inSync } = controller.assignment;
+  const rules = quorumRulesAmong(config, listReplicaIds(members), { controller });
+  const tooFew = `writes stop, because the in-sync set needs ${plural(countGuaranteedCopies(config), "replica")}`;
+  if (running.includes(leader) && inSync.includes(leader)) {
+    if (!rules.canAcknowledge(leader, running, storing)) return tooFew;
+    const missing = inSync.filter((id) => !storing.includes(id));
+    return missing.length === 0
+      ? `writes continue on ${nameOf(leader)}`
+      : `writes resume once ${formatNames(missing)} ${missing.length === 1 ? "has" : "have"} left the in-sync set`;
+  }
+  // A replica that rejects replicated writes still stores its own as the leader.
+  const successors = running.filter((id) => rules.canFailOver(id, running, [id, ...storing]));
+  if (successors.some((id) => inSync.includes(id))) return "writes resume once the controller appoints a new leader";
+  if (successors.length > 0) return "writes resume after an unclean election, which can lose acknowledged writes";
+  return running.some((id) => controller.eligible.includes(id))
+    ? tooFew
+    : "writes stop, because no in-sync replica can take over";
+}
+
+function describeDisconnectedSide({ config, members, onSide, controller }: SideFacts): string {
+  const { running, storing } = classifyVoters(onSide);
+  const leader = findLeaders(onSide).find(({ replicaId }) => running.includes(replicaId));
+  const without =
+    controller.status === "up" ? "without the controller" : `while the controller is ${controller.status}`;
+  if (leader === undefined) return `writes stop, because no leader can be appointed ${without}`;
+  const { replicaId, awaited } = leader;
+  const name = nameOf(replicaId);
+  const rules = quorumRulesAmong(config, listReplicaIds(members), { controller, awaited });
+  if (!rules.canAcknowledge(replicaId, running, storing))
+    return `writes stop, because ${name} cannot change the in-sync set ${without}`;
+  if (!rules.canKeepLeading(storing, replicaId)) return `writes stop when ${name}’s lease expires`;
+  const hasRival = classifyVoters(members).running.some(
+    (id) => controller.connected.includes(id) && controller.eligible.includes(id),
+  );
+  return `writes continue on ${name}${hasRival ? ", but the failover will lose them" : ""}`;
+}
+
+/** `group` is one of the partition's `groups`. */
+export function describeControlledSide(
+  group: readonly Address[],
+  groups: readonly (readonly Address[])[],
+  config: ClusterConfig,
+  replicas: readonly ReplicaSummary[],
+  controller: ControllerFrame,
+): string {
+  const who = formatStageNames(group);
+  const members = filterVoters(replicas);
+  const onSide = members.filter(({ replicaId }) => group.includes(replicaId));
+  if (classifyVoters(onSide).running.length === 0) return `${who}: no replica on this side can lead.`;
+  const reached = controller.status === "up" ? groups.find((side) => side.includes(CONTROLLER)) : undefined;
+  const facts = { config, members, onSide, controller: { ...controller, connected: reached?.filter(isReplica) ?? [] } };
+  return `${who}: ${reached === group ? describeConnectedSide(facts) : describeDisconnectedSide(facts)}.`;
+}

@@ -1,0 +1,137 @@
+/** The controller's options. They hold for a whole run, so they are applied together, by replaying the run. */
+import { type FormEvent, useEffect, useRef, useState } from "react";
+import { deepEqual } from "../../../../base/equality.ts";
+import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config.ts";
+import type { ControllerConfig } from "../../../../model/protocol/controller.ts";
+import { setControllerOptions } from "../../../controllers/failoverSettings.ts";
+import { Button } from "../../controls/Button.tsx";
+import { Field } from "../../controls/Field.tsx";
+import { Section } from "../../controls/Section.tsx";
+import { SelectField } from "../../controls/SelectField.tsx";
+import { SwitchField } from "../../controls/SwitchField.tsx";
+import { useServices } from "../../hooks/appContext.ts";
+import {
+  CONTROLLER_FIELDS,
+  CONTROLLER_OPTIONS,
+  DISCONNECT_FIELD,
+  type FieldTexts,
+  type FormProblem,
+  formatOption,
+  type NumericOption,
+  parseControllerForm,
+  UNCLEAN_FIELD,
+} from "./controllerForm.ts";
+
+const UNCLEAN_CHOICES = [
+  { value: "default", label: "if writes wait for the leader only", allows: undefined },
+  { value: "always", label: "allowed", allows: true },
+  { value: "never", label: "not allowed", allows: false },
+] as const;
+
+interface OptionFieldProps {
+  readonly option: NumericOption;
+  readonly text: string;
+  readonly problem: string | undefined;
+  readonly onText: (text: string) => void;
+}
+
+function OptionField({ option, text, problem, onText }: OptionFieldProps) {
+  const { label, unit, note, placeholder } = CONTROLLER_FIELDS[option];
+  return (
+    <Field label={label} problem={problem} row>
+      {(control) => (
+        <>
+          <span className="field-with-unit row">
+            <input
+              {...control}
+              className="field-input"
+              inputMode="decimal"
+              autoComplete="off"
+              placeholder={placeholder}
+              value={text}
+              onChange={({ target }) => onText(target.value)}
+            />
+            <span className="field-unit faint fine">{unit}</span>
+          </span>
+          <p className="note">{note}</p>
+        </>
+      )}
+    </Field>
+  );
+}
+
+interface Draft {
+  /** The run's options when the user began to edit them. */
+  readonly original: ControllerConfig;
+  readonly options: ControllerConfig;
+  readonly texts: FieldTexts;
+  readonly problem?: FormProblem | undefined;
+}
+
+function ControllerForm({
+  cluster,
+  controller,
+}: {
+  readonly cluster: ClusterConfig;
+  readonly controller: ControllerConfig;
+}) {
+  const services = useServices();
+  const form = useRef<HTMLFormElement>(null);
+  const unedited: Draft = { original: controller, options: controller, texts: {} };
+  const [draft, setDraft] = useState(unedited);
+  if (!deepEqual(draft.original, controller)) setDraft(unedited);
+  const { options, texts, problem } = draft;
+  const edit = (change: Partial<Draft>) => setDraft({ ...draft, ...change, problem: undefined });
+  const parsed = parseControllerForm(options, texts, cluster);
+  const isUnchanged = deepEqual(parsed, controller);
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if ("message" in parsed) setDraft({ ...draft, problem: parsed });
+    else if (!isUnchanged) void setControllerOptions(services, parsed);
+  };
+  useEffect(() => {
+    if (problem !== undefined) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus();
+  }, [problem]);
+  return (
+    <form ref={form} className="rows one-column" onSubmit={submit} noValidate>
+      <p className="note">These options take effect when you apply them, which replays the run from the start.</p>
+      {CONTROLLER_OPTIONS.map((option) => (
+        <OptionField
+          key={option}
+          option={option}
+          text={texts[option] ?? formatOption(options, option)}
+          problem={problem?.option === option ? problem.message : undefined}
+          onText={(text) => edit({ texts: { ...texts, [option]: text } })}
+        />
+      ))}
+      <SelectField
+        label={UNCLEAN_FIELD.label}
+        value={UNCLEAN_CHOICES.find(({ allows }) => allows === options.uncleanElection)?.value ?? "default"}
+        choices={UNCLEAN_CHOICES}
+        onChoose={(chosen) =>
+          edit({
+            options: { ...options, uncleanElection: UNCLEAN_CHOICES.find(({ value }) => value === chosen)?.allows },
+          })
+        }
+      />
+      <p className="note">{UNCLEAN_FIELD.note}</p>
+      <SwitchField
+        {...DISCONNECT_FIELD}
+        on={options.detectsDisconnect}
+        onChange={(detectsDisconnect) => edit({ options: { ...options, detectsDisconnect } })}
+      />
+      <Button type="submit" aria-disabled={isUnchanged}>
+        Apply and replay
+      </Button>
+    </form>
+  );
+}
+
+export function ControllerSection({ config: { cluster } }: { readonly config: RunConfig }) {
+  if (cluster.controller === undefined) return null;
+  return (
+    <Section title="Controller">
+      <ControllerForm cluster={cluster} controller={cluster.controller} />
+    </Section>
+  );
+}

@@ -1,0 +1,35 @@
+// Starting from a database, partitioning it, and keeping the run through a link, a reload and undo.
+import { openPaused, partitionNetwork, replica, replicas, runHash, seekAndWait, waitForAutosave } from "./appDriver.ts";
+import { expectAccessible } from "./axe.ts";
+import { expect, test } from "./fixtures.ts";
+
+test("OpenSearch fails over, and the run survives undo, a reload and a link", async ({ page }) => {
+  await openPaused(page);
+  await page.getByRole("button", { name: "All replication modes" }).click();
+  await page.getByRole("button", { name: "Start from a database…" }).click();
+  await expect(page.getByRole("dialog", { name: "Start from a database" })).toContainText("Calibrated on OpenSearch");
+  await expectAccessible(page, "database presets");
+  await page.getByRole("button", { name: "Start from OpenSearch" }).click();
+  await expect(replicas(page)).toHaveCount(2);
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(replicas(page)).toHaveCount(3);
+  await page.getByRole("button", { name: "Redo" }).click();
+  await expect(replicas(page)).toHaveCount(2);
+
+  await partitionNetwork(page, "Leader alone");
+  await seekAndWait(page, 40);
+  await expect(replica(page, "r2", "leader")).toBeVisible();
+  await expectAccessible(page, "failover by a controller");
+  const hash = await runHash(page);
+  await waitForAutosave(page, 1);
+  await page.reload();
+  await expect.poll(() => runHash(page)).toBe(hash);
+
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  const link = await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue();
+  await page.goto("about:blank");
+  await page.goto(`./?show=all${new URL(link).hash}`);
+  await expect.poll(() => runHash(page)).toBe(hash);
+  await page.getByRole("switch", { name: "Details" }).click();
+  await expect(page.getByRole("button", { name: "OpenSearch", exact: true })).toBeVisible();
+});
