@@ -22,9 +22,9 @@ const cache = new WeakMap<AnyHostedRun, Map<ReplicaId, CachedEvaluation>>();
 
 /** Returns a key that changes whenever the replica's search results could change. */
 function buildCacheKey({ config }: ClusterView, { incarnation, status }: Member): string {
-  const { lastApplied, digest } = status;
+  const { searchableIndex, digest } = status.refresh ?? { searchableIndex: status.lastApplied, digest: status.digest };
   const { searchIndex } = config.cluster;
-  return [incarnation, lastApplied, digest.high, digest.low, JSON.stringify(searchIndex)].join(" ");
+  return [incarnation, searchableIndex, digest.high, digest.low, JSON.stringify(searchIndex)].join(" ");
 }
 
 /** Evaluates one replica's index, using the cached result if it is still valid. */
@@ -39,11 +39,11 @@ async function evaluateReplica(run: AnyHostedRun, member: Member, question: Inde
   return examined;
 }
 
-/** The largest group of running replicas with equal items; of several such groups, the first. */
+/** The largest group of running replicas with equal searchable items; of several such groups, the first. */
 function findLargestConvergedGroup(members: readonly Member[]): readonly Member[] {
   const groups = new Map<string, Member[]>();
   for (const member of members) {
-    const { low, high } = member.status.digest;
+    const { low, high } = (member.status.refresh ?? member.status).digest;
     const key = `${high}:${low}`;
     groups.set(key, [...(groups.get(key) ?? []), member]);
   }

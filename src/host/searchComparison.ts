@@ -12,9 +12,10 @@ import {
   nearestOfTruth,
 } from "../model/observers/groundTruth.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
-import { tryMirrorOf } from "../model/observers/replicaMirror.ts";
+import { trySearchableMirrorOf } from "../model/observers/replicaMirror.ts";
 import { leadingMember, measureLagAndQueue } from "../model/observers/replicationLag.ts";
 import { displacedByNewerWrites, versionPresenceNow } from "../model/observers/unacknowledgedWrites.ts";
+import { listUnsearchableIds } from "../model/observers/unsearchableItems.ts";
 import { compareVersions, type Item, type Neighbour } from "../model/protocol/item.ts";
 import { LIMITS } from "../model/protocol/limits.ts";
 import type {
@@ -53,7 +54,7 @@ function classifyMissingItems(
 ): Pick<ReplicaAnswer, "unanswered" | "unconfirmed" | "older"> {
   const answered = new Set(neighbours.map(({ id }) => id));
   const absent = truth.filter(({ id }) => !answered.has(id));
-  const mirror = absent.length === 0 ? undefined : tryMirrorOf(member);
+  const mirror = absent.length === 0 ? undefined : trySearchableMirrorOf(member);
   if (mirror === undefined) return {};
   const held = (item: Neighbour) => versionPresenceNow(acknowledged, mirror, member.disk, item);
   const isUnconfirmed = (neighbour: Neighbour) => isNewerThanTruth(acknowledged, neighbour);
@@ -87,6 +88,16 @@ function findSupersededItems(
   return replaced.length === 0 ? {} : { replaced: replaced.map(({ id }) => id) };
 }
 
+function findUnsearchableItems(
+  member: Member,
+  { acknowledged, truth }: SearchContext,
+  { neighbours }: ReplicaSearchResult,
+): Pick<ReplicaAnswer, "unsearchable"> {
+  const relevant = new Set([...truth, ...neighbours].map(({ id }) => id));
+  const unsearchable = listUnsearchableIds(member, acknowledged).filter((id) => relevant.has(id));
+  return unsearchable.length === 0 ? {} : { unsearchable };
+}
+
 /** Number of log entries that a replica is behind, as the page shows it beside the replica. */
 function countEntriesBehind(state: ClusterState, member: Member): Pick<ReplicaAnswer, "behind"> {
   const { peers, lastLeader } = monitorOf(state);
@@ -111,6 +122,7 @@ async function searchReplica(
     alive,
     ...answer,
     ...classifyMissingItems(member, context, answer),
+    ...findUnsearchableItems(member, context, answer),
     ...findSupersededItems(context.acknowledged, answer),
     ...behind,
   };

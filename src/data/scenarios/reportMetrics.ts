@@ -63,7 +63,7 @@ const clusterMetrics = {
     askAgainAfterMs: "ms",
     visitTimeMs: "ms",
   },
-  recallAtK: { k: "count", queries: "count", ...recall, replicas: { r1: recall } },
+  recallAtK: { k: "count", queries: "count", ...recall, ifRefreshed: recall, replicas: { r1: recall } },
   latencyMs: { ...latencies, client: latencies },
   verdicts: Object.fromEntries(
     VERDICT_NAMES.map((name) => [name, { count: "count", at: "s", reads: "count" } as const]),
@@ -95,7 +95,7 @@ const shardedMetrics = {
     none: "count",
     skipped: "count",
     read: "share",
-    lacked: { silent: "count", notAsked: "count", missing: "count", skipped: "count" },
+    lacked: { silent: "count", notAsked: "count", missing: "count", unsearchable: "count", skipped: "count" },
   },
   moves: { begun: "count", arrived: "count", calledOff: "count", bytes: "count" },
   healing: {

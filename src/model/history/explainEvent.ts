@@ -222,7 +222,7 @@ function clientReasons(
     case "answered": {
       if (isLeaderlessChronicle(past)) return leaderlessAnswerReasons(past, event, fact);
       const missed = explainStaleAnswer(past, event, fact);
-      if (missed !== undefined) return [missed];
+      if (missed.length > 0) return missed;
       const asked = past.event(past.received(event)?.sentIn);
       return asked === undefined ? [CAUSE_BEFORE_CHRONICLE] : senderStep(past, asked);
     }

@@ -264,20 +264,36 @@ function explainUncommitted(
   return under === undefined ? lostStep(past, news) : [underWayStep(under)];
 }
 
+function findRollback(
+  past: ChronicleIndex,
+  who: ReplicaId,
+  { logIndex }: Version,
+  at: Micros,
+): ChronicleEvent | undefined {
+  return past.last(who, at, (event) => {
+    const fact = factOf(event, "rolledBack");
+    return fact !== undefined && fact.from <= logIndex && fact.to >= logIndex;
+  });
+}
+
+/** True if `who` stored the entry before `at`, and has not rolled it back since. */
+function holdsEntry(past: ChronicleIndex, who: ReplicaId, version: Version, at: Micros): boolean {
+  const [stored, undone] = [past.stored(who, version, at), findRollback(past, who, version, at)];
+  return stored !== undefined && (undone === undefined || !past.isBefore(stored, undone));
+}
+
 /** The step "`who` had not applied this write at that time", with its reasons. */
 export function unappliedReasons(past: ChronicleIndex, question: UnappliedQuestion): ExplanationStep {
   const { replicaId: who, version, id, at } = question;
   const down = findCrashCommand(past, who, at);
   const claim = { kind: "unapplied", who, version, id } as const;
+  if (question.isUnsearchable) return { claim: { ...claim, how: "unsearchable" }, because: [] };
   if (down !== undefined) return { claim: { ...claim, how: "down" }, because: [factStep(past, down, "commandDone")] };
   const stored = past.stored(who, version, at);
   const restore = past.lastRestore(who, at);
   if (restore !== undefined && stored !== undefined && past.isBefore(stored, restore))
     return { claim: { ...claim, how: "absent" }, because: [factStep(past, restore, "commandDone")] };
-  const undone = past.last(who, at, (event) => {
-    const fact = factOf(event, "rolledBack");
-    return fact !== undefined && fact.from <= version.logIndex && fact.to >= version.logIndex;
-  });
+  const undone = findRollback(past, who, version, at);
   if (undone !== undefined && (stored === undefined || past.isBefore(stored, undone))) {
     return { claim: { ...claim, how: "absent" }, because: [factStep(past, undone, "rolledBack")] };
   }
@@ -289,18 +305,19 @@ export function unappliedReasons(past: ChronicleIndex, question: UnappliedQuesti
 
 /**
  * Explains a stale answer in a leader-based cluster: a write was acknowledged before the read, but the answering
- * replica had not applied it. The reader's own writes are preferred. Undefined if the answer was not stale.
+ * replica had not made it searchable or had not applied it. There is one step for each of the two causes, and none if
+ * the answer was not stale. The reader's own writes are preferred.
  */
 export function explainStaleAnswer(
   past: ChronicleIndex,
   heard: ChronicleEvent,
-  { by, appliedTo, requestId }: FactOf<"answered">,
-) {
+  { by, appliedTo, unsearchableTo, requestId }: FactOf<"answered">,
+): readonly ExplanationStep[] {
   const answered = past.event(past.received(heard)?.sentIn);
   // The request may have been forwarded by other replicas, or the answer may have waited for another message.
   const request = past.chronicle.messages.find((message) => message.from === heard.who && isAbout(message, requestId));
   const asked = past.event(request?.sentIn);
-  if (answered === undefined || asked === undefined) return undefined;
+  if (answered === undefined || asked === undefined) return [];
   const isGet = asked.trigger.kind === "ask" && asked.trigger.what === "get";
   const missed = past.chronicle.events.flatMap((event) => {
     const told = factOf(event, "writeAcknowledged");
@@ -308,8 +325,21 @@ export function explainStaleAnswer(
     const isAsked = !isGet || (asked.trigger.kind === "ask" && asked.trigger.id === told?.operation.id);
     return isMissed && isAsked ? [{ who: event.who, version: told.version, id: told.operation.id }] : [];
   });
-  const write = missed.findLast(({ who }) => who === heard.who) ?? missed.at(-1);
-  if (write === undefined) return undefined;
-  const { version, id } = write;
-  return unappliedReasons(past, { kind: "unapplied", at: answered.at, replicaId: by, version, id });
+  const wasApplied = (version: Version) =>
+    unsearchableTo !== undefined &&
+    version.logIndex <= unsearchableTo.logIndex &&
+    (version.term === unsearchableTo.term || holdsEntry(past, by, version, answered.at));
+  return [true, false].flatMap((isUnsearchable) => {
+    const writes = missed.filter(({ version }) => wasApplied(version) === isUnsearchable);
+    const write = writes.findLast(({ who }) => who === heard.who) ?? writes.at(-1);
+    if (write === undefined) return [];
+    const question = {
+      kind: "unapplied",
+      at: answered.at,
+      replicaId: by,
+      version: write.version,
+      id: write.id,
+    } as const;
+    return [unappliedReasons(past, isUnsearchable ? { ...question, isUnsearchable } : question)];
+  });
 }

@@ -94,9 +94,9 @@ export function countClientAnswers(
       recordUnanswered(own, client, event.requestId);
       recordTimeout(customers, event.requestId);
     } else if (event.kind === "answered" && input.kind === "message" && input.message.kind === "clientReply") {
-      const { requestId, by, appliedTo } = event;
+      const { requestId, by, appliedTo, unsearchableTo } = event;
       const shown = checkAnswer(known, customers, cluster, client, input.message, at);
-      recordOwnAnswer(known.truth, own, client, { requestId, at, by, appliedTo, shown });
+      recordOwnAnswer(known.truth, own, client, { requestId, at, by, appliedTo, unsearchableTo, shown });
     }
   }
 }

@@ -24,6 +24,7 @@ import { compareToCurrentTruth, type GroundTruth, type ItemTruth } from "./groun
 import { listIncomingItems } from "./incomingWrites.ts";
 import type { ReplicaMirror } from "./mirrorInterface.ts";
 import { mirrorOf } from "./replicaMirror.ts";
+import { listUnsearchableIds } from "./unsearchableItems.ts";
 import { deletedSince } from "./writeDurability.ts";
 
 /** A number above 0 that grows with versions: exact for 2^20 terms of 2^32 entries, and for stamps of five years. */
@@ -46,6 +47,7 @@ const GHOST = byteOf("ghost");
 const UNCONFIRMED = byteOf("unconfirmed");
 const UNCONFIRMED_DELETE = byteOf("unconfirmedDelete");
 const ON_ITS_WAY = byteOf("onItsWay");
+const UNSEARCHABLE = byteOf("unsearchable");
 const LOST_HERE = byteOf("lost");
 
 /** The state of an item by its newest acknowledged write, as an index into {@link ACKNOWLEDGED_ITEM_STATES}. */
@@ -234,12 +236,13 @@ export class ItemLedger {
   }
 
   #replica(
-    { id: replicaId, alive, disk }: Member,
+    member: Member,
     acknowledged: GroundTruth,
     truth: TruthColumns,
     live: LiveReplicaItems | undefined,
     size: number,
   ): ReplicaHoldings {
+    const { id: replicaId, alive, disk } = member;
     const standings = new Uint8Array(size);
     const { marks, keys } = truth;
     const here = live?.held.keys;
@@ -251,6 +254,10 @@ export class ItemLedger {
       standings[position] = this.#isFoldedDelete(acknowledged, disk.snapshot, position, own)
         ? UNCONFIRMED_DELETE
         : replicaItemStateOf(marks[position] ?? 0, truthKey, isOutdated ? truthKey / 2 : own, coming);
+    }
+    for (const id of listUnsearchableIds(member, acknowledged)) {
+      const position = this.#positions.get(id);
+      if (position !== undefined) standings[position] = UNSEARCHABLE;
     }
     return { replicaId, alive, standings };
   }

@@ -7,7 +7,7 @@ import type { RequestId } from "../protocol/log.ts";
 import type { ReadRequest, StoreAnswer } from "../protocol/messages.ts";
 import type { AcknowledgedWrite } from "./acknowledgedWrite.ts";
 import { compareToTruth, type GroundTruth } from "./groundTruth.ts";
-import { isForgotten, type TruthAtRequest } from "./staleAnswers.ts";
+import { awaitedRefresh, isForgotten, type TruthAtRequest } from "./staleAnswers.ts";
 import { isReplacedBy } from "./writeDurability.ts";
 
 /** An acknowledged write, and the time at which its client heard of it. */
@@ -46,6 +46,7 @@ interface ReceivedAnswer {
   readonly at: Micros;
   readonly by: ReplicaId;
   readonly appliedTo: Version;
+  readonly unsearchableTo?: Version | undefined;
   /** Items in which the answer may lack a write of the client. */
   readonly shown: readonly ShownItem[];
 }
@@ -152,6 +153,7 @@ export function recordOwnAnswer(
           age: between(missed.own.at, at),
           by,
           behind: compareVersions(missed.own.version, appliedTo) > 0,
+          ...(awaitedRefresh(truth, answer, missed.own.version) && { isUnsearchable: true }),
           outstamped: missed.versions.some((version) => compareVersions(version, missed.own.version) > 0),
         };
 }

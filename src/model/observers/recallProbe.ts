@@ -12,7 +12,7 @@ import { compareToCurrentTruth, type GroundTruth, isNewerThanTruth, itemIn, item
 import { FixedQueries, IncrementalTopK } from "./incrementalTopK.ts";
 import { type ChangeLog, changesOf } from "./itemChangeLog.ts";
 import type { ReplicaMirror } from "./mirrorInterface.ts";
-import { tryMirrorOf } from "./replicaMirror.ts";
+import { tryMirrorOf, trySearchableMirrorOf } from "./replicaMirror.ts";
 import { displacedByNewerWrites, versionPresenceNow } from "./unacknowledgedWrites.ts";
 import { bufferRecallSample, type Outbox, reportToAll } from "./viewOutbox.ts";
 
@@ -106,15 +106,20 @@ function isAmong(state: GroundTruth, { id, version }: Item, found: readonly Item
   return false;
 }
 
+/** What replicas find now, or what they would find right after a refresh. */
+type ProbedItems = "searchable" | "applied";
+
 /** The probe of a run. It remembers the last results, and counts again only where something has changed. */
 class Probe {
   readonly #queries: FixedQueries;
   readonly k: number;
   readonly model: EmbeddingModel;
+  readonly #mirrorOf: typeof tryMirrorOf;
   #truth: TrackedTopK;
   readonly #asked: (ReplicaProbeResult | undefined)[] = [];
 
-  constructor({ workload, config }: ClusterView, truth: GroundTruth) {
+  constructor({ workload, config }: ClusterView, truth: GroundTruth, items: ProbedItems) {
+    this.#mirrorOf = items === "applied" ? tryMirrorOf : trySearchableMirrorOf;
     this.model = modelInUse(workload, config.workload.clients);
     this.#queries = queriesFor(workload.catalogue, this.model);
     this.k = config.workload.k;
@@ -142,7 +147,7 @@ class Probe {
   }
 
   #askOne(member: Member, slot: number, truth: GroundTruth): number {
-    const mirror = tryMirrorOf(member);
+    const mirror = this.#mirrorOf(member);
     if (mirror === undefined) {
       this.#asked[slot] = undefined;
       return Number.NaN;
@@ -204,19 +209,26 @@ class Probe {
 }
 
 /** The probe of each run, by the run's acknowledged items. Each copy of a run has its own. */
-const probes = new WeakMap<GroundTruth, Probe>();
+const probes: Readonly<Record<ProbedItems, WeakMap<GroundTruth, Probe>>> = {
+  searchable: new WeakMap(),
+  applied: new WeakMap(),
+};
 
 /**
  * Recall of each replica, by slot: the share of the nearest acknowledged items, from 0 to 1, that it finds, or lacks
  * only because of newer writes. NaN for a stopped replica, and if a store differs from its disk. The status of all
  * replicas must be up to date.
  */
-export function recallNow(state: ClusterView, truth: GroundTruth): readonly number[] {
-  let probe = probes.get(truth);
+export function recallNow(
+  state: ClusterView,
+  truth: GroundTruth,
+  items: ProbedItems = "searchable",
+): readonly number[] {
+  let probe = probes[items].get(truth);
   const { k, clients } = state.config.workload;
   if (probe?.k !== k || probe.model !== modelInUse(state.workload, clients)) {
-    probe = new Probe(state, truth);
-    probes.set(truth, probe);
+    probe = new Probe(state, truth, items);
+    probes[items].set(truth, probe);
   }
   return probe.ask(state, truth);
 }

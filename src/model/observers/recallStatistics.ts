@@ -21,6 +21,8 @@ interface RecallReport extends RecallSummary {
   readonly k: number;
   /** Number of queries that each replica gets once per virtual second. */
   readonly queries: number;
+  /** Only with a refresh interval: the recall if every applied write were searchable. */
+  readonly ifRefreshed?: RecallSummary;
   readonly replicas: Readonly<Record<string, RecallSummary>>;
 }
 
@@ -45,19 +47,23 @@ class Tally {
 export class RecallProbe {
   readonly #state: ClusterState;
   readonly #all = new Tally();
+  readonly #ifRefreshed: Tally | undefined;
   readonly #replicas: Tally[] = [];
   /** Lowest recall of the last virtual second; null before the first second, and while no replica is live. */
   latest: number | null = null;
 
   constructor(state: ClusterState) {
     this.#state = state;
+    this.#ifRefreshed = state.config.cluster.refreshInterval ? new Tally() : undefined;
   }
 
   readonly observer: Observer = {
     second: (at) => {
       this.latest = null;
-      const sample = recallNow(this.#state, monitorOf(this.#state).truth);
-      for (const { id } of replicasThatDiffer(this.#state, sample)) {
+      const { truth } = monitorOf(this.#state);
+      const sample = recallNow(this.#state, truth);
+      const refreshed = this.#ifRefreshed === undefined ? sample : recallNow(this.#state, truth, "applied");
+      for (const { id } of [sample, refreshed].flatMap((one) => replicasThatDiffer(this.#state, one))) {
         const when = `at ${toSeconds(at)} s, seed ${this.#state.config.seed}`;
         throw new InvariantError(`the data on ${nameOf(id)} differs from its log (${when}): its recall is unknown`);
       }
@@ -66,6 +72,7 @@ export class RecallProbe {
         if (Number.isNaN(recall) || membershipOf(this.#state, replicaId(slot + 1)) !== "voter") continue;
         this.latest = Math.min(this.latest ?? 1, recall);
         this.#all.note(recall);
+        this.#ifRefreshed?.note(refreshed[slot] ?? recall);
         this.#replicas[slot] ??= new Tally();
         this.#replicas[slot].note(recall);
       }
@@ -82,6 +89,7 @@ export class RecallProbe {
       k: config.workload.k,
       queries: probeQueries(this.#state),
       ...this.#all.summary(),
+      ...(this.#ifRefreshed && { ifRefreshed: this.#ifRefreshed.summary() }),
       replicas: Object.fromEntries(
         members.map(({ id }, slot) => [nameOf(id), this.#replicas[slot]?.summary() ?? { mean: null, least: null }]),
       ),

@@ -10,6 +10,7 @@ import type { Member } from "../cluster/world.ts";
 import type { Item, Version } from "../protocol/item.ts";
 import { isWrite } from "../protocol/item.ts";
 import type { Entry, Snapshot } from "../protocol/log.ts";
+import type { ReplicaStatus } from "../protocol/step.ts";
 import { applyEntry, createItemStore, type ItemStore, itemOf, undoEntry } from "../replica/itemStore.ts";
 import { versionOf } from "../replica/log.ts";
 import { ChangeLog } from "./itemChangeLog.ts";
@@ -50,9 +51,29 @@ function settledStore(snapshot: Snapshot, entries: readonly Entry[]): ItemStore 
   return createItemStore({ ...snapshot, items: [...items.values()] });
 }
 
+/** One of a replica's stores: the last entry that it reflects, its digest, and the mirrors that follow it. */
+interface MirroredStore {
+  readonly lastIndex: (status: ReplicaStatus) => number;
+  readonly digest: (status: ReplicaStatus) => HashState;
+  readonly mirrors: WeakMap<Member, ReplicaMirror>;
+}
+
+const APPLIED: MirroredStore = {
+  lastIndex: ({ lastApplied }) => lastApplied,
+  digest: ({ digest }) => digest,
+  mirrors: new WeakMap(),
+};
+
+const SEARCHABLE: MirroredStore = {
+  lastIndex: ({ refresh, lastApplied }) => refresh?.searchableIndex ?? lastApplied,
+  digest: ({ refresh, digest }) => refresh?.digest ?? digest,
+  mirrors: new WeakMap(),
+};
+
 /** Mirrors one incarnation of a Raft replica, from one start to the next. */
 class LogMirror implements ReplicaMirror {
   readonly #incarnation: number;
+  readonly #source: MirroredStore;
   readonly #store: ItemStore;
   /** The newest applied entries, one for each undo record of the store. */
   readonly #applied: Entry[] = [];
@@ -63,10 +84,14 @@ class LogMirror implements ReplicaMirror {
   #snapshot: Snapshot;
   readonly changes = new ChangeLog();
 
-  constructor({ incarnation, disk: { snapshot, entries }, status }: Member) {
+  constructor({ incarnation, disk: { snapshot, entries }, status }: Member, source: MirroredStore) {
+    this.#source = source;
     this.#incarnation = incarnation;
     this.#snapshot = snapshot;
-    const settled = entries.slice(0, Math.max(0, status.lastApplied - snapshot.lastIncludedIndex - MAX_UNDO_ENTRIES));
+    const settled = entries.slice(
+      0,
+      Math.max(0, source.lastIndex(status) - snapshot.lastIncludedIndex - MAX_UNDO_ENTRIES),
+    );
     // Applying entries one by one is as fast if there are few entries and many items, whose digests are known.
     this.#settled = settled.length > snapshot.items.length ? settled.length : 0;
     this.#store = this.#settled === 0 ? restoreSnapshot(snapshot) : settledStore(snapshot, settled);
@@ -92,7 +117,7 @@ class LogMirror implements ReplicaMirror {
   follow(member: Member): boolean {
     if (member.incarnation !== this.#incarnation || !this.#adoptSnapshot(member.disk.snapshot)) return false;
     const { entries, snapshot } = member.disk;
-    const target = member.status.lastApplied - snapshot.lastIncludedIndex;
+    const target = this.#source.lastIndex(member.status) - snapshot.lastIncludedIndex;
     while (this.#settled + this.#applied.length > target || this.#isReplaced(entries)) {
       if (this.#applied.length === 0) return false;
       this.#undo();
@@ -104,7 +129,8 @@ class LogMirror implements ReplicaMirror {
     }
     this.#settle();
     const { low, high } = this.#store.digest;
-    return low === member.status.digest.low && high === member.status.digest.high;
+    const expected = this.#source.digest(member.status);
+    return low === expected.low && high === expected.high;
   }
 
   /** True if the newest applied entry is no longer in the log. Earlier entries may still be there. */
@@ -170,8 +196,6 @@ class LogMirror implements ReplicaMirror {
   }
 }
 
-const mirrors = new WeakMap<Member, ReplicaMirror>();
-
 /** The mirror of a replica, which has its applied items; undefined if it is down. Its status must be up to date. */
 export function mirrorOf(member: Member): ReplicaMirror | undefined {
   const mirror = tryMirrorOf(member);
@@ -182,11 +206,21 @@ export function mirrorOf(member: Member): ReplicaMirror | undefined {
 
 /** The mirror of `member`, like {@link mirrorOf}, but undefined if that would throw: observers must not stop a run. */
 export function tryMirrorOf(member: Member): ReplicaMirror | undefined {
+  return followStore(member, APPLIED);
+}
+
+/** Like {@link tryMirrorOf}, but with the items that searches see: those of the replica's last refresh. */
+export function trySearchableMirrorOf(member: Member): ReplicaMirror | undefined {
+  return followStore(member, member.status.refresh === undefined ? APPLIED : SEARCHABLE);
+}
+
+function followStore(member: Member, source: MirroredStore): ReplicaMirror | undefined {
+  const { mirrors } = source;
   const known = member.alive ? mirrors.get(member) : undefined;
   if (known?.follow(member)) return known;
   mirrors.delete(member);
   if (!member.alive) return undefined;
-  const mirror = member.disk.peerDisk === undefined ? new LogMirror(member) : new LeaderlessMirror(member);
+  const mirror = member.disk.peerDisk === undefined ? new LogMirror(member, source) : new LeaderlessMirror(member);
   if (!mirror.follow(member)) return undefined;
   mirrors.set(member, mirror);
   return mirror;

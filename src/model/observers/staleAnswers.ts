@@ -37,8 +37,21 @@ export interface AnswererState {
 /** The replica that gave an answer, and how far that replica was. */
 export interface AnswerSource {
   readonly answeredBy: ReplicaId;
-  /** Last write that the replica had applied. */
+  /** Last write that the answer reflects. */
   readonly appliedTo: Version;
+  /** Last write that the replica had applied, if that write was not searchable yet. */
+  readonly unsearchableTo?: Version | undefined;
+}
+
+/** True if the answering replica had applied the write `version`, which the answer lacks for want of a refresh. */
+export function awaitedRefresh(
+  { lineage }: GroundTruth,
+  { appliedTo, unsearchableTo }: Omit<AnswerSource, "answeredBy">,
+  version: Version,
+): boolean {
+  return (
+    unsearchableTo !== undefined && version.logIndex > appliedTo.logIndex && lineage.contains(unsearchableTo, version)
+  );
 }
 
 /** The acknowledged items when a search began. */
@@ -61,6 +74,8 @@ export interface JudgedAnswer {
   readonly missing: readonly Neighbour[];
   /** Acknowledged items that the replica had, but that its approximate index, or another embedding model, missed. */
   readonly skipped: readonly Neighbour[];
+  /** Those outdated, deleted and missing items that a refresh would have corrected. */
+  readonly unsearchable: readonly Neighbour[];
 }
 
 /** True if an answer missed or contradicted a write acknowledged before the request began. */
@@ -112,12 +127,14 @@ export function checkSearch(
   // While two embedding models are in use, a search passes over the items of the other model, though they are there.
   const passesOver: VersionPresence = truth.peers !== undefined && truth.isMixed ? "lacking" : "held";
   const isSkipped = (item: Neighbour) => (isApproximate || truth.isMixed) && held(item) === passesOver;
+  const missing = absent.filter((item) => held(item) !== "ahead" && !isSkipped(item));
   return {
     recall: best.length === 0 ? 1 : (hits + excused) / best.length,
     outdated: old.filter(({ id }) => standing(id)?.deleted === false),
     ghosts: old.filter(({ id }) => standing(id)?.deleted === true),
-    missing: absent.filter((item) => held(item) !== "ahead" && !isSkipped(item)),
+    missing,
     skipped: absent.filter(isSkipped),
+    unsearchable: [...old, ...missing].filter((item) => awaitedRefresh(truth, by, (standing(item.id) ?? item).version)),
   };
 }
 

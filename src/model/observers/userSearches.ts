@@ -140,6 +140,7 @@ function recordAnswer(
     name: nameIn(truth, cluster, found.id),
     fault,
     ...(isFault(fault) && isLost(truth, search, found.id) ? { isLost: true as const } : {}),
+    ...(judged.unsearchable.includes(found) ? { isUnsearchable: true as const } : {}),
   });
   search.recall = judged.recall;
   search.neighbours = neighbours.map((found) => named(found, faultOf(judged, truth, found)));

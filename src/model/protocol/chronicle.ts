@@ -134,6 +134,8 @@ type WhySubject =
       readonly replicaId: ReplicaId;
       readonly version: Version;
       readonly id: string;
+      /** True if the replica had applied the write, but had not refreshed since. */
+      readonly isUnsearchable?: true;
     };
 
 /** The statement that one step of an explanation makes, as data; the view puts it into words. */
@@ -180,8 +182,8 @@ export type Claim =
       readonly who: ReplicaId;
       readonly version: Version;
       readonly id: string;
-      /** The replica did not know that the entry is committed, did not have the entry, or was not running. */
-      readonly how: "uncommitted" | "absent" | "down";
+      /** The replica did not know that the entry is committed, lacked it, was not running, or had not refreshed. */
+      readonly how: "uncommitted" | "absent" | "down" | "unsearchable";
     }
   | { readonly kind: "underWay"; readonly message: ChronicleMessage }
   | {

@@ -180,8 +180,10 @@ export interface MissedWrite {
   /** Time from the acknowledgement of the write to this answer. */
   readonly age: Micros;
   readonly by: ReplicaId;
-  /** True if the answering replica had not applied the write. */
+  /** True if the answering replica had not applied the write, or had not made it searchable. */
   readonly behind: boolean;
+  /** True if the replica had applied the write, but had not refreshed since. */
+  readonly isUnsearchable?: true;
   /** True if the answer showed an older write instead: because of a wrong clock, that write had the later stamp. */
   readonly outstamped: boolean;
 }

@@ -42,6 +42,8 @@ export interface UserSearchHit {
   readonly fault: "missing" | "skipped" | "outdated" | "ghost" | "unconfirmed" | undefined;
   /** True if the answer should have included a write that was already lost. */
   readonly isLost?: true;
+  /** True if the replica had applied the write that corrects the fault, but had not refreshed since. */
+  readonly isUnsearchable?: true;
 }
 
 /** One search that the user asked for, with its outcome so far and the read policy at that time. */

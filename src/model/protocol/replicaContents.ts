@@ -14,6 +14,7 @@ export const REPLICA_ITEM_STATES = [
   "unconfirmedDelete", // Removed from this replica by a delete that is not acknowledged yet, which is no fault.
   "onItsWay", // Missing or outdated, but in this replica's log, or in a message or snapshot for it.
   "lost", // Not on this replica, and the acknowledged write that put the item into the store is lost.
+  "unsearchable", // This replica has applied the newest acknowledged write, which awaits the next refresh.
 ] as const;
 export type ReplicaItemState = (typeof REPLICA_ITEM_STATES)[number];
 

@@ -142,6 +142,8 @@ export interface Report {
   readonly recallAtK: Recall & {
     readonly k: number;
     readonly queries: number;
+    /** Only with a refresh interval: the recall if every applied write were searchable. */
+    readonly ifRefreshed?: Recall;
     readonly replicas: Readonly<Record<string, Recall>>;
   };
   /** Latencies at the replica that answers. `client` has the latencies that clients see. */
@@ -196,6 +198,7 @@ export interface Report {
     readonly lacked: {
       readonly silent: number;
       readonly notAsked: number;
+      readonly unsearchable: number;
       readonly missing: number;
       readonly skipped: number;
     };

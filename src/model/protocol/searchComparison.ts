@@ -21,6 +21,8 @@ export interface ReplicaAnswer {
   readonly replaced?: readonly string[];
   /** Ids of true nearest items that the answer lacks because the replica has only an older version. */
   readonly older?: readonly string[];
+  /** Ids of true or found items whose newest acknowledged write this replica has applied, but not yet refreshed. */
+  readonly unsearchable?: readonly string[];
   /** The lag of this replica; undefined if it has applied everything. */
   readonly behind?: ReplicaLag;
 }

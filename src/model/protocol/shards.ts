@@ -169,12 +169,12 @@ export interface JudgedInShard extends FoundInShard {
 
 /**
  * A true nearest item that a merged answer missed, with the cause: its shard did not answer or was not queried, the
- * replica did not have the item, or an index skipped it. Only "missing" indicates a stale replica.
+ * replica did not have the item or had not made it searchable, or an index skipped it. Only "missing" indicates lag.
  */
 export interface MissedNeighbour {
   readonly id: string;
   readonly shard: number;
-  readonly why: "silent" | "notAsked" | "missing" | "skipped";
+  readonly why: "silent" | "notAsked" | "missing" | "unsearchable" | "skipped";
 }
 
 /** An item, and the shard to which it belongs. */

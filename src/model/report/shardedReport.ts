@@ -28,7 +28,7 @@ export interface MeasuredShard {
 export class ShardedCounts {
   readonly answers = { whole: 0, partial: 0, none: 0, skipped: 0 };
   /** Number of true nearest items that answers lacked, by the reason. */
-  readonly lacked = { silent: 0, notAsked: 0, missing: 0, skipped: 0 };
+  readonly lacked = { silent: 0, notAsked: 0, missing: 0, unsearchable: 0, skipped: 0 };
   readonly moves = { begun: 0, arrived: 0, calledOff: 0, bytes: 0 };
   readonly healing = { begun: 0, rebuilt: 0, calledOff: 0, bytes: 0, longestSeconds: 0 };
   /** The latencies of whole searches, as clients saw them. */
@@ -50,7 +50,10 @@ export class ShardedCounts {
     if (outcome === "none") return;
     this.#readSum += shareOfItemsSearched(answer);
     this.waits.push(between(askedAt, endedAt));
-    if (neighbours.some(({ fault }) => fault !== undefined) || missing.some(({ why }) => why === "missing"))
+    if (
+      neighbours.some(({ fault }) => fault !== undefined) ||
+      missing.some(({ why }) => why === "missing" || why === "unsearchable")
+    )
       this.stale += 1;
     for (const { why } of missing) this.lacked[why] += 1;
     if (recall === undefined) return;
@@ -137,6 +140,10 @@ function mergeControllers(reports: readonly Report[]): Pick<Report, "controller"
   };
 }
 
+function mergeRefreshedRecalls(recalls: readonly Recall[]): { readonly ifRefreshed?: Recall } {
+  return recalls.length === 0 ? {} : { ifRefreshed: mergeRecalls(recalls) };
+}
+
 /** The latencies of all shards together, with the searches of the whole sharded cluster in place of their parts. */
 export function mergeShardLatencies(shards: readonly MeasuredShard[], { waits }: ShardedCounts): RunLatencies {
   const latencies = new RunLatencies();
@@ -200,6 +207,7 @@ export function buildShardedReport(
       k: config.workload.k,
       queries: total(({ recallAtK }) => recallAtK.queries),
       ...mergeRecalls(reports.map(({ recallAtK }) => recallAtK)),
+      ...mergeRefreshedRecalls(reports.flatMap(({ recallAtK }) => recallAtK.ifRefreshed ?? [])),
       replicas: mergeByShard(reports, ({ recallAtK }) => recallAtK.replicas),
     },
     latencyMs: mergeShardLatencies(shards, counts).report(),

@@ -73,7 +73,7 @@ function has(neighbours: readonly Neighbour[] | undefined, id: string): boolean 
  */
 function reasonOf(answer: JudgedAnswer | undefined, id: string): MissedNeighbour["why"] | undefined {
   if (answer === undefined) return "silent";
-  if (has(answer.missing, id)) return "missing";
+  if (has(answer.missing, id)) return has(answer.unsearchable, id) ? "unsearchable" : "missing";
   return has(answer.skipped, id) ? "skipped" : undefined;
 }
 

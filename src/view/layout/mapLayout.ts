@@ -111,6 +111,7 @@ export const STATES_BY_SEVERITY: readonly ReplicaItemState[] = [
   "held",
   "unconfirmedDelete",
   "unconfirmed",
+  "unsearchable",
   "onItsWay",
   "outdated",
   "missing",

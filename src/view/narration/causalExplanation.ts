@@ -96,6 +96,8 @@ function unappliedClause({ who, version, id, how }: Extract<Claim, { kind: "unap
       return `${nameOf(who)} does not have ${write}`;
     case "absent":
       return `${nameOf(who)} does not have ${write} in its log`;
+    case "unsearchable":
+      return `${nameOf(who)} has applied ${write}, but its searches see that write only after the next refresh`;
     case "uncommitted":
       return `${nameOf(who)} has ${write} in its log but does not know that it is committed`;
   }

@@ -85,6 +85,8 @@ function describeUnapplied(
       return `${nameOf(who)} does not have ${write}: it is down`;
     case "absent":
       return `${nameOf(who)} does not have ${write}: ${id === "" ? "it" : entry} is not in its log`;
+    case "unsearchable":
+      return `${nameOf(who)} has applied ${write}, but its searches see that write only after the next refresh`;
     case "uncommitted":
       return `${nameOf(who)} has ${write} in its log${id === "" ? "" : ` as ${entry}`}, but does not know that it is committed`;
   }

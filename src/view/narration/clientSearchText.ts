@@ -86,12 +86,16 @@ export function describeSearchRouting(search: UserSearch): string {
 /** The quality of the answer to a client's search: its faults and its recall. Empty while there is no answer. */
 export function describeSearchQuality({ outcome, recall, neighbours, missing }: UserSearch): string {
   if (outcome !== "answered" || recall === undefined) return "";
-  const ghosts = neighbours.filter(({ fault }) => fault === "ghost").length;
-  const old = neighbours.filter(({ fault }) => fault === "outdated").length;
+  const hits = [...neighbours, ...missing];
+  const others = hits.filter(({ isUnsearchable }) => !isUnsearchable);
+  const unsearchable = hits.length - others.length;
+  const ghosts = others.filter(({ fault }) => fault === "ghost").length;
+  const old = others.filter(({ fault }) => fault === "outdated").length;
   const skipped = missing.filter(({ fault }) => fault === "skipped").length;
-  const lacked = missing.length - skipped;
+  const lacked = others.filter(({ fault }) => fault === "missing").length;
   const faults = [
     lacked > 0 ? `${lacked} missing` : "",
+    unsearchable > 0 ? `${unsearchable} not yet searchable` : "",
     skipped > 0 ? `${skipped} missed by the search` : "",
     old > 0 ? `${old} stale` : "",
     ghosts > 0 ? `${ghosts} deleted` : "",

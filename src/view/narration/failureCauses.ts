@@ -5,6 +5,7 @@ import { ZERO } from "../../base/units.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { UserCommand } from "../../model/protocol/commands.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { mayWaitForRefresh } from "../../model/protocol/effectiveConfig.ts";
 import { meanLatency } from "../../model/protocol/latency.ts";
 import type { RequestKind } from "../../model/protocol/requests.ts";
 import type { FaultConditions } from "../../model/protocol/step.ts";
@@ -136,6 +137,13 @@ function findOverload({ hosts, recovery, showQueues }: CauseInputs): FailureCaus
   );
 }
 
+function findSlowRefresh({ run: { cluster, workload } }: CauseInputs, kind: RequestKind): FailureCause | undefined {
+  const { refreshInterval = ZERO } = cluster;
+  if (kind !== "searches" || !mayWaitForRefresh(cluster) || refreshInterval < workload.clientTimeout) return undefined;
+  const reason = `Searches wait for a refresh, which happens only every ${formatShortDuration(refreshInterval)}.`;
+  return { kind: "bottleneck", reason, step: undefined };
+}
+
 function findBadNetwork({ run: { network, workload }, hosts }: CauseInputs): FailureCause | undefined {
   const limit = CRITICAL_DELAY_SHARE * workload.clientTimeout;
   const links = [network.quality, ...network.overrides.map(({ quality }) => quality)];
@@ -159,6 +167,7 @@ export function findFailureCause(inputs: CauseInputs, kind: RequestKind): Failur
     findUnreachable(inputs, kind) ??
     findOverload(inputs) ??
     findStalledDisks(inputs) ??
+    findSlowRefresh(inputs, kind) ??
     findBadNetwork(inputs) ??
     (slow && { ...slow, isUncertain: true })
   );

@@ -44,6 +44,9 @@ export function getProductNote(product: StorefrontProduct): Note | undefined {
       return insteadOf === undefined ? undefined : { words: `instead of the ${insteadOf.payload.name}` };
     case "missing":
       return { words: hasOlder ? "only a stale version here" : "not here yet" };
+    case "unsearchable":
+      if (!isShown) return { words: "here, but not yet searchable" };
+      return { words: product.now === undefined ? "deleted, but still searchable" : "update not yet searchable" };
     case "displaced":
       return { words: "displaced" };
     case "skipped":

@@ -90,8 +90,10 @@ type WhyMissed = (missed: MissedWrite, config: ClusterConfig) => Omit<Story, "se
 
 /** Explains, for each kind of cluster, why a client missed its own write. */
 const WHY_MISSED: Readonly<Record<ClusterKind, WhyMissed>> = {
-  led: ({ by, behind }, { readPolicy, stalenessBound }) => {
-    const reason = `${nameOf(by)} answered, but ${behind ? "did not have the write yet" : "no longer has the write"}.`;
+  led: ({ by, behind, isUnsearchable }, { readPolicy, stalenessBound }) => {
+    const reason = isUnsearchable
+      ? `${nameOf(by)} had the write, but had not refreshed its search index yet.`
+      : `${nameOf(by)} answered, but ${behind ? "did not have the write yet" : "no longer has the write"}.`;
     if (readPolicy !== "any" || !behind) return { reason, note: "The next search may find it." };
     const step = createCommandButton("Make searches wait", {
       kind: "setPolicy",

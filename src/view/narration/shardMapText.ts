@@ -96,6 +96,8 @@ function stateOf(items: readonly NearItem[]): string {
       return `${isOne ? "is" : "are"} in ${homes}, which did not respond`;
     case "missing":
       return `${were} not replicated yet`;
+    case "unsearchable":
+      return `${were} not searchable yet`;
     case "skipped":
       return `${were} missed by the index`;
     case "outdated":

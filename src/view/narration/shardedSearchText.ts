@@ -37,6 +37,7 @@ export const RESULT_FAULT_TEXT = {
   silent: "its shard did not respond",
   notAsked: "its shard was not queried",
   missing: "the replica did not have it yet",
+  unsearchable: "stored, but not yet searchable",
   skipped: "the index missed it",
 } as const;
 
@@ -54,6 +55,7 @@ const SHORT_FAULT_TEXT = {
   silent: "a missing item",
   notAsked: "a missed item",
   missing: "a missing item",
+  unsearchable: "a pending refresh",
   skipped: "an index miss",
 } as const;
 

@@ -12,17 +12,21 @@ import { createHealButton } from "./storyButtons.ts";
 import type { StoryContext } from "./storyContext.ts";
 import type { Story } from "./storyTypes.ts";
 
+/** True if the partition made the answer wrong. The next refresh corrects unsearchable items even during a partition. */
 function isWrong({ truth, standing }: SearchComparison, answer: ReplicaAnswer): boolean {
-  const { alive, neighbours, unconfirmed = [], replaced = [] } = answer;
+  const { alive, neighbours, unconfirmed = [], replaced = [], unsearchable = [] } = answer;
   if (!alive) return false;
   const isOld = neighbours.some(({ id, version }) => {
     const known = standing.find((one) => one.id === id);
-    if (known === undefined) return false;
+    if (known === undefined || unsearchable.includes(id)) return false;
     const order = replaced.includes(id) ? -1 : compareVersions(version, known.version);
     return order < 0 || (order === 0 && known.deleted);
   });
   const isAbsent = ({ id }: JudgedNeighbour) => neighbours.every((neighbour) => neighbour.id !== id);
-  return isOld || truth.some((item) => isAbsent(item) && !unconfirmed.includes(item.id));
+  // An item that awaits a refresh can also displace items that the replica has.
+  const excused =
+    unsearchable.length === 0 ? unconfirmed : [...unconfirmed, ...unsearchable, ...(answer.unanswered ?? [])];
+  return isOld || truth.some((item) => isAbsent(item) && !excused.includes(item.id));
 }
 
 /** True if a client asks the isolated `replica`, and the read policy is certain to let it answer. */

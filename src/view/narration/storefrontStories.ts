@@ -172,6 +172,13 @@ function narrateWrongAnswer(
         : next),
     };
   }
+  if (marks.has("unsearchable")) {
+    return {
+      sentence: `${who} has a write that is not searchable yet.`,
+      reason: "Searches see a write only after the replica’s next refresh.",
+      ...(context.facts.playing || !isResponsive(server) ? next : { step: PLAY_BUTTON }),
+    };
+  }
   return {
     sentence: `${who} has the product, but its index missed it.`,
     reason: "An approximate search checks only some of the products.",

@@ -15,7 +15,7 @@ import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { MODE_TITLES } from "./clusterKind.ts";
 import { CLUSTER_KIND_TEXT } from "./clusterKindText.ts";
-import { describeDroppedOverloadOptions } from "./droppedOverloadOptions.ts";
+import { describeDroppedOptions } from "./droppedOptions.ts";
 import { describeSkippedBackups } from "./skippedBackups.ts";
 
 type TargetReplica = Extract<Command, { replicaId: unknown }>["replicaId"];
@@ -61,7 +61,7 @@ export function describeModeConversion(mode: ReplicationMode, kept: string, orig
   return [
     `${MODE_TITLES[mode]}: the same events were replayed in ${name}.`,
     hasController(original.config.cluster) ? "The controller and its faults are left out." : [],
-    describeDroppedOverloadOptions(original, [mode]) ?? [],
+    describeDroppedOptions(original, [mode]) ?? [],
     describeSkippedBackups(original, [mode]) ?? [],
     `The earlier run is kept as “${kept}”.`,
   ]

@@ -2,6 +2,7 @@
 import { type Address, type ClientId, nameOf, type ReplicaId } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster, type ReadPolicy } from "../../model/protocol/config.ts";
+import { mayWaitForRefresh } from "../../model/protocol/effectiveConfig.ts";
 import type { ClientFrame, Frame, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { compareVersions } from "../../model/protocol/item.ts";
 import { type QuorumTally, quorumRulesAmong, tallyQuorum } from "../../model/protocol/quorumRules.ts";
@@ -237,7 +238,23 @@ export function predictRead(frame: PolicyFacts, clientId: ClientId): ReadPredict
   const facts = { ...now, replicas: filterVoters(now.replicas) };
   const client = facts.clients.find((known) => known.clientId === clientId);
   if (client === undefined) return noAnswer(`There is no client ${nameOf(clientId)}.`);
-  return PREDICTORS[kindOfCluster(facts.config.cluster)].answer(facts, client);
+  return addRefreshWait(PREDICTORS[kindOfCluster(facts.config.cluster)].answer(facts, client), facts, client);
+}
+
+function addRefreshWait(
+  prediction: ReadPrediction,
+  { replicas, config }: PolicyFacts,
+  client: ClientFrame,
+): ReadPrediction {
+  if (prediction.waits === "yes" || !mayWaitForRefresh(config.cluster)) return prediction;
+  const status = replicas.find(({ replicaId }) => replicaId === prediction.replicaId)?.status;
+  if (status?.refresh === undefined) return prediction;
+  const { readPolicy } = config.cluster;
+  const needed = readPolicy === "session" ? client.lastWrite.logIndex : status.lastApplied;
+  if (status.refresh.searchableIndex >= needed) return prediction;
+  const isCertain = readPolicy !== "bounded";
+  const reason = `${prediction.reason} The search ${isCertain ? "waits" : "may wait"} for the next refresh.`;
+  return { ...prediction, reason, waits: isCertain ? "yes" : "perhaps" };
 }
 
 function predictByPolicy(facts: PolicyFacts, client: ClientFrame): ReadPrediction {

@@ -10,7 +10,7 @@ import type { ReplicaSummary } from "./runState.ts";
 import { classifyMissingItem, classifyReturnedItem } from "./searchTable.ts";
 
 /** The mark of a recommendation; `unconfirmed` is no fault. `newerLost`, `deleteLost`: the correcting write is lost. */
-export type RecommendationMark = "outdated" | "ghost" | "unconfirmed" | "newerLost" | "deleteLost";
+export type RecommendationMark = "outdated" | "ghost" | "unsearchable" | "unconfirmed" | "newerLost" | "deleteLost";
 
 export interface RecommendationCard {
   /** The product as this replica has it. */
@@ -27,6 +27,8 @@ export interface ShopWindow {
   readonly cards: readonly RecommendationCard[];
   /** Products that should be recommended, but that the replica lacks. */
   readonly missing: readonly Item[];
+  /** Products that the replica has, but finds only after its next refresh. */
+  readonly unsearchable: readonly Item[];
   /** Products that the replica has in the right version, but whose place is taken by a wrong one. */
   readonly displaced: readonly Item[];
   /** Products that the replica has, but that its approximate search does not find. */
@@ -39,9 +41,9 @@ export interface ShopWindow {
 function markOf(
   neighbour: JudgedNeighbour,
   standing: SearchComparison["standing"][number] | undefined,
-  replaced: ReplicaAnswer["replaced"],
+  answer: ReplicaAnswer | undefined,
 ): RecommendationMark | undefined {
-  const mark = classifyReturnedItem(neighbour, standing, replaced);
+  const mark = classifyReturnedItem(neighbour, standing, answer);
   if (mark !== "lost") return mark;
   return standing?.deleted === true ? "deleteLost" : "newerLost";
 }
@@ -81,7 +83,7 @@ export function buildRecommendations(
   const truths = new Map(comparison.truth.map(({ id, item }) => [id, item]));
   const cards = shown.map((neighbour) => {
     const { id, item } = neighbour;
-    return { item, mark: markOf(neighbour, standings.get(id), answer?.replaced), truth: truths.get(id) };
+    return { item, mark: markOf(neighbour, standings.get(id), answer), truth: truths.get(id) };
   });
   const absent = truth.filter(({ id }) => !shown.some((other) => other.id === id)).map(({ item }) => item);
   const absentAs = (reason: Absence) =>
@@ -90,7 +92,7 @@ export function buildRecommendations(
   const [unconfirmed, lost] = [absentAs("unconfirmed"), absentAs("lost")];
   const isWrong = cards.some(isFault) || absent.length > unconfirmed.length;
   const state = cards.length === 0 ? "empty" : isWrong ? "wrong" : "right";
-  return { state, cards, missing, displaced, skipped, unconfirmed, lost };
+  return { state, cards, missing, unsearchable: absentAs("unsearchable"), displaced, skipped, unconfirmed, lost };
 }
 
 /** The newest state of a product. `lost`: its newest write is lost. `deleteLost`: the write that deleted it is lost. */
@@ -119,7 +121,16 @@ export function describeMissingPrice(answer: ReplicaAnswer | undefined): string 
 export function toPendingRecommendations(window: ShopWindow): ShopWindow {
   return window.state === "right"
     ? { ...window, state: "waits" }
-    : { state: "waits", cards: [], missing: [], displaced: [], skipped: [], unconfirmed: [], lost: [] };
+    : {
+        state: "waits",
+        cards: [],
+        missing: [],
+        unsearchable: [],
+        displaced: [],
+        skipped: [],
+        unconfirmed: [],
+        lost: [],
+      };
 }
 
 function named(items: readonly Item[]): string {
@@ -177,6 +188,9 @@ export function explainRecommendations(window: ShopWindow, replica: ReplicaSumma
   }
   const loss = describeLoss(window);
   if (loss !== undefined) return `${name}: ${loss}.`;
+  const pending = [...window.unsearchable, ...markedAs("unsearchable", window)];
+  if (pending.length > 0)
+    return `${name} has the latest change to ${named(pending)}, but has not refreshed its search index yet.`;
   const { skipped, displaced } = window;
   if (skipped.length === 0) return `${name} has ${named(displaced)}, but recommends something else instead.`;
   return `${name} has ${named(skipped)}, but its approximate search misses ${skipped.length === 1 ? "it" : "them"}.`;

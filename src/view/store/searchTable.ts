@@ -11,12 +11,21 @@ import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../mod
 /**
  * `missing`, `outdated` and `ghost` (a deleted item) disappear by themselves, `lost` does not. `displaced`: a wrong
  * item took its place. `skipped`: an approximate index missed it. `unconfirmed` is no fault: a newer write is not
- * acknowledged yet.
+ * acknowledged yet. `unsearchable`: the replica has the newest write, and its next refresh corrects the answer.
  */
 export type SearchMark = (typeof SEARCH_MARKS)[number];
 
 /** The marks in the order in which the legend lists them. */
-const SEARCH_MARKS = ["missing", "displaced", "skipped", "outdated", "ghost", "unconfirmed", "lost"] as const;
+const SEARCH_MARKS = [
+  "missing",
+  "unsearchable",
+  "displaced",
+  "skipped",
+  "outdated",
+  "ghost",
+  "unconfirmed",
+  "lost",
+] as const;
 
 /** The place of one item in the answer of one replica, and the mark for its fault. */
 export interface SearchCell {
@@ -70,13 +79,14 @@ type Standing = SearchComparison["standing"][number];
 export function classifyReturnedItem(
   { id, version }: JudgedNeighbour,
   standing: Standing | undefined,
-  replaced: ReplicaAnswer["replaced"] = [],
+  { replaced = [], unsearchable = [] }: Pick<ReplicaAnswer, "replaced" | "unsearchable"> = {},
 ) {
   if (standing === undefined) return "unconfirmed";
   const order = replaced.includes(id) ? -1 : compareVersions(version, standing.version);
   if (order > 0) return "unconfirmed";
   if (order === 0 && !standing.deleted) return undefined;
   if (standing.lost) return "lost";
+  if (unsearchable.includes(id)) return "unsearchable";
   return standing.deleted ? "ghost" : "outdated";
 }
 
@@ -106,7 +116,7 @@ function cellOf(
     return { replicaId, alive, rank: undefined, mark, shift: 0, moved: false };
   }
   const shift = trueRank === undefined ? 0 : place.rank - trueRank;
-  const mark = classifyReturnedItem(place.found, standing, answer.replaced);
+  const mark = classifyReturnedItem(place.found, standing, answer);
   // When an item is at its true rank, no movement is visible. The items that passed it show it instead.
   return { replicaId, alive, rank: place.rank, mark, shift, moved: place.moved && shift !== 0 };
 }
@@ -116,11 +126,12 @@ export function classifyMissingItem(
   answer: ReplicaAnswer,
   id: string,
   { isLost, k, score }: { readonly isLost: boolean; readonly k: number; readonly score: number | undefined },
-): "missing" | "displaced" | "skipped" | "unconfirmed" | "lost" {
+): "missing" | "unsearchable" | "displaced" | "skipped" | "unconfirmed" | "lost" {
   if (answer.unconfirmed?.includes(id) === true) return "unconfirmed";
   if (isMissedByIndex(answer, id, k, score)) return "skipped";
   if (answer.unanswered?.includes(id) === true) return "displaced";
-  return isLost ? "lost" : "missing";
+  if (isLost) return "lost";
+  return answer.unsearchable?.includes(id) === true ? "unsearchable" : "missing";
 }
 
 /** True when an exact search at this replica would have found the item: it is there, with too few better ones. */
@@ -209,6 +220,7 @@ function countFaults(rows: readonly SearchRow[], slot: number): SearchFaults {
   const count = (wanted: SearchMark) => cells.filter(({ mark }) => mark === wanted).length;
   return {
     missing: count("missing"),
+    unsearchable: count("unsearchable"),
     displaced: count("displaced"),
     skipped: count("skipped"),
     outdated: count("outdated"),
@@ -286,6 +298,7 @@ function getGroundTruth(standings: ReadonlyMap<string, Standing>, item: Item, is
 
 const faultNames: readonly (readonly [keyof SearchFaults, string, string])[] = [
   ["missing", "missing", "missing"],
+  ["unsearchable", "not yet searchable", "not yet searchable"],
   ["displaced", "displaced", "displaced"],
   ["skipped", "missed by the search", "missed by the search"],
   ["outdated", "stale", "stale"],

@@ -149,6 +149,7 @@ describe("the recommendation list", () => {
     const tableMarks = {
       outdated: "outdated",
       ghost: "ghost",
+      unsearchable: "unsearchable",
       unconfirmed: "unconfirmed",
       newerLost: "lost",
       deleteLost: "lost",
@@ -169,6 +170,7 @@ describe("the recommendation list", () => {
       state: "waits",
       cards: [],
       missing: [],
+      unsearchable: [],
       displaced: [],
       skipped: [],
       unconfirmed: [],

@@ -10,7 +10,7 @@ import { checkScenario, compileScenario } from "../../../src/data/scenarios/scen
 import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import type { Frame } from "../../../src/model/protocol/frame.ts";
 import type { RunInputs } from "../../../src/model/protocol/session.ts";
-import { describeDroppedOverloadOptions } from "../../../src/view/store/droppedOverloadOptions.ts";
+import { describeDroppedOptions } from "../../../src/view/store/droppedOptions.ts";
 import { convertRunToMode, describeModeConversion } from "../../../src/view/store/modeConversion.ts";
 import { aConfig, healthyTrio } from "../../support/frames.ts";
 import { leaderlessTrouble } from "../../support/leaderlessFrames.ts";
@@ -68,8 +68,8 @@ it("mentions dropped options only if a leaderless run drops some", () => {
     { ...plain, commands: storm.commands },
   ])
     expect(describeModeConversion("leaderless", "Main", inputs)).toContain("leaves them out");
-  expect(describeDroppedOverloadOptions(plain, ["leaderless"])).toBeUndefined();
-  expect(describeDroppedOverloadOptions(storm, ["quorum"])).toBeUndefined();
+  expect(describeDroppedOptions(plain, ["leaderless"])).toBeUndefined();
+  expect(describeDroppedOptions(storm, ["quorum"])).toBeUndefined();
 });
 
 it("saves and reopens a storm that was converted to leaderless", () => {

@@ -11,7 +11,7 @@ import { kindOfCluster } from "../../../model/protocol/config.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { currentLeader } from "../../store/clusterSelectors.ts";
-import { describeDroppedOverloadOptions } from "../../store/droppedOverloadOptions.ts";
+import { describeDroppedOptions } from "../../store/droppedOptions.ts";
 import { filterVoters, getInitialMembersConfig, withCurrentMembers } from "../../store/membershipView.ts";
 import type { Branch } from "../../store/viewStore.ts";
 import { LARGE_VIEWPORT } from "../browser/breakpoints.ts";
@@ -227,7 +227,7 @@ function describeSetup(open: DescribedRun, chosen: UserChoices, order: Compariso
     basis === "here"
       ? [...open.beginning, ...describeInjectedFault(open, trouble, open.down)]
       : describeOwnFaults(open.inputs, order.to);
-  return faults.concat(describeDroppedOverloadOptions(open.inputs, modes) ?? []).join(" ");
+  return faults.concat(describeDroppedOptions(open.inputs, modes) ?? []).join(" ");
 }
 
 function describeProgress(found: ComparisonResults | undefined): string {

@@ -21,7 +21,7 @@ function describeAccuracy({ isOfColours, isArranged, plane }: MapModel, arrangem
 }
 
 /** The states that the simple view explains. The others come and go with every write. */
-const PERSISTENT_STATES: readonly ReplicaItemState[] = ["missing", "outdated", "ghost", "lost"];
+const PERSISTENT_STATES: readonly ReplicaItemState[] = ["unsearchable", "missing", "outdated", "ghost", "lost"];
 
 function Legend({ scene }: { readonly scene: MapScene }) {
   const showsAll = useView((state) => state.showsAll);

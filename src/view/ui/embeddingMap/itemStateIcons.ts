@@ -14,6 +14,7 @@ export const ITEM_STATE_LABELS: Readonly<Record<ReplicaItemState, string>> = {
   held: "held",
   unconfirmedDelete: "unacknowledged delete",
   unconfirmed: "unacknowledged",
+  unsearchable: "not yet searchable",
   onItsWay: "in flight",
   outdated: "stale",
   missing: "missing",
@@ -73,6 +74,17 @@ export function paintStateIcon(
       stroke(colours.amberText, line + 1);
       stroke(colours.amber, line - 0.5);
       context.setLineDash([]);
+      return;
+    case "unsearchable":
+      // An hourglass, as in the search results.
+      context.beginPath();
+      context.moveTo(-inner, -radius);
+      context.lineTo(inner, -radius);
+      context.lineTo(-inner, radius);
+      context.lineTo(inner, radius);
+      context.closePath();
+      fill(colours.amber);
+      stroke(colours.amberText, 1);
       return;
     case "onItsWay":
       disc();

@@ -6,6 +6,7 @@ import type { MapModel, MapReplicaFilter } from "./mapModel.ts";
 const WORDS: Readonly<Record<Exclude<ReplicaItemState, "held">, (where: string) => string>> = {
   absent: (where) => `is not on ${where}`,
   missing: (where) => `has not reached ${where} yet`,
+  unsearchable: (where) => `awaits a refresh on ${where}`,
   onItsWay: (where) => `is on its way to ${where}`,
   outdated: (where) => `is stale on ${where}`,
   ghost: (where) => `was deleted but is still on ${where}`,
@@ -42,6 +43,7 @@ export function describeReplicaGaps(
   const wrong = lacking + counted("outdated") + counted("ghost");
   const lost = counted("lost");
   if (lost > 0) return wrong > 0 ? `${lost} lost, ${wrong} wrong` : `${lost} lost`;
-  if (wrong === 0) return "up to date";
+  const unsearchable = counted("unsearchable");
+  if (wrong === 0) return unsearchable > 0 ? `${unsearchable} to refresh` : "up to date";
   return wrong === lacking ? `${lacking} missing` : `${wrong} wrong`;
 }

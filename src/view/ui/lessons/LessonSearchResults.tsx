@@ -128,7 +128,8 @@ const FAULT_NOTES: Readonly<Record<NonNullable<UserSearchHit["fault"]>, string>>
   unconfirmed: "not acknowledged yet",
 };
 
-function hitToRow({ name, fault, isLost }: UserSearchHit, isShown: boolean): Row {
+function hitToRow({ name, fault, isLost, isUnsearchable }: UserSearchHit, isShown: boolean): Row {
+  if (isUnsearchable && !isLost) return { name, isShown, price: "", wrong: "awaits a refresh" };
   return { name, isShown, price: "", wrong: fault === undefined ? "" : isLost ? "lost" : FAULT_NOTES[fault] };
 }
 

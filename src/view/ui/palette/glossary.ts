@@ -92,6 +92,11 @@ export const GLOSSARY: readonly GlossaryEntry[] = [
     synonyms: ["availability", "consistency"],
   },
   { term: "stale", definition: "Older than the latest acknowledged write.", synonyms: ["outdated"] },
+  {
+    term: "refresh",
+    definition: "The periodic step in which a replica makes its recent writes searchable.",
+    synonyms: ["near real-time search"],
+  },
   { term: "lag", definition: "How far a replica is behind, measured in time.", synonyms: [] },
   {
     term: "linearizability",

@@ -54,6 +54,7 @@ const SETTINGS: readonly Setting[] = [
   ["Load balancing", "How clients spread reads over the replicas", ["overload", "round robin"], "overload"],
   ["Queue timeout", "Drop reads that have waited too long", ["overload", "load shedding"], "overload"],
   ["Queue priority", "Let heartbeats and writes overtake reads", ["overload", "FIFO"], "overload"],
+  ["Refresh interval", "How long a write takes to become searchable", ["near real-time"], "noPuzzle", "refresh"],
   ["Quorum reads wait", "Wait for the newest entry in the read quorum", [], "readPolicy"],
   ["Allow degraded mode", "Stop waiting for an unresponsive replica", ["semi-synchronous"], "degradedMode"],
   ["Conflict rule", "Which concurrent write wins", ["last write wins", "LWW"], "leaderlessSettings"],

@@ -2,12 +2,13 @@
  * The marks in the search results table, and their legend. Amber marks clear once the replica catches up; red marks are
  * permanent.
  */
-import { ArrowDown, ArrowUp, ChevronDown, ChevronUp, X } from "lucide-react";
+import { ArrowDown, ArrowUp, ChevronDown, ChevronUp, Hourglass, X } from "lucide-react";
 import type { SearchMark } from "../../../store/searchTable.ts";
 import { useView } from "../../hooks/appContext.ts";
 
 export const MARK_NAMES: Record<SearchMark, string> = {
   missing: "missing",
+  unsearchable: "not yet searchable",
   displaced: "displaced",
   skipped: "missed by the search",
   outdated: "stale",
@@ -18,6 +19,7 @@ export const MARK_NAMES: Record<SearchMark, string> = {
 
 const explanations: Record<SearchMark, string> = {
   missing: "acknowledged, but not correctly stored on this replica",
+  unsearchable: "applied on this replica, but searches see the write only after the next refresh",
   displaced: "stored correctly, but displaced by an item that should not be in the results",
   skipped: "stored on this replica, but not found by the search",
   outdated: "an older version",
@@ -35,6 +37,7 @@ export function MarkBox({ mark, text }: { readonly mark: SearchMark; readonly te
       data-absent={mark === "missing" || mark === "lost" ? "" : undefined}
     >
       {mark === "lost" && text === "" ? <X size={13} strokeWidth={3} aria-hidden="true" /> : null}
+      {mark === "unsearchable" ? <Hourglass size={11} strokeWidth={2.5} aria-hidden="true" /> : null}
       {mark === "ghost" ? <s>{text}</s> : text}
     </span>
   );
@@ -66,7 +69,10 @@ function explainMarks(marks: readonly SearchMark[], isReembedding: boolean): rea
       ]
     : [];
   const outdated = marks.includes("outdated") ? ["Recall counts only results with the correct version."] : [];
-  return [...describeRecovery(marks), ...unconfirmed, ...outdated, ...displaced, ...skipped];
+  const unsearchable = marks.includes("unsearchable")
+    ? ["A write that is not yet searchable has already reached the replica, and takes effect at its next refresh."]
+    : [];
+  return [...describeRecovery(marks), ...unsearchable, ...unconfirmed, ...outdated, ...displaced, ...skipped];
 }
 
 function describeRecovery(marks: readonly SearchMark[]): readonly string[] {

@@ -44,6 +44,8 @@ function whyQuestion(
 ): WhyQuestion | undefined {
   const version = standing.find((known) => known.id === id)?.version;
   if (mark === "lost") return version === undefined ? undefined : lossQuestion(feed, id, version);
+  if (mark === "unsearchable")
+    return version && { kind: "unapplied", at, replicaId, version, id, isUnsearchable: true };
   const isBehind = mark === "missing" || mark === "outdated" || mark === "ghost";
   const isHeld = answers.find((answer) => answer.replicaId === replicaId)?.unanswered?.includes(id) === true;
   return version !== undefined && isBehind && !isHeld ? { kind: "unapplied", at, replicaId, version, id } : undefined;

@@ -12,6 +12,7 @@ import { useServices } from "../../hooks/appContext.ts";
 import { DatabasesButton } from "./DatabasesButton.tsx";
 import { NumberSettingField } from "./NumberSettingField.tsx";
 import { STALENESS_SETTING } from "./numberSettings.ts";
+import { RefreshField } from "./RefreshField.tsx";
 
 const policies: readonly ReadPolicy[] = ["any", "session", "bounded", "leader", "linearizable", "quorum"];
 
@@ -48,6 +49,7 @@ export function ReadSection({ config }: { readonly config: RunConfig }) {
       />
       <p className="note">{describeCost(config.cluster)}</p>
       {readPolicy === "bounded" ? <NumberSettingField setting={STALENESS_SETTING} config={config} /> : null}
+      <RefreshField config={config} />
       <SwitchField
         label="Quorum reads wait"
         note="Waits until one of the R replicas has applied the newest entry among them. When off, even W + R > N may miss a write."
