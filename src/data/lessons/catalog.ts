@@ -172,6 +172,18 @@ export const catalogParts: readonly CatalogPart[] = [
       lesson(22, "nearest-shard", "Recall across shards", ["routing", "nearest neighbours"]),
     ],
   },
+  {
+    number: 8,
+    title: "Real databases",
+    entries: [
+      lesson(42, "not-yet-searchable", "Acknowledged but not searchable", [
+        "refresh interval",
+        "near real-time",
+        "OpenSearch",
+        "Elasticsearch",
+      ]),
+    ],
+  },
 ];
 
 export const catalogEntries: readonly CatalogEntry[] = catalogParts.flatMap((part) => part.entries);

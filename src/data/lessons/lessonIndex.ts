@@ -23,6 +23,7 @@ import monotonicReadsAgain from "./again/monotonic-reads.json" with { type: "jso
 import nearestShardAgain from "./again/nearest-shard.json" with { type: "json" };
 import neverStartsAgain from "./again/never-starts.json" with { type: "json" };
 import newThenOldAgain from "./again/new-then-old.json" with { type: "json" };
+import notYetSearchableAgain from "./again/not-yet-searchable.json" with { type: "json" };
 import oneDeadMachineAgain from "./again/one-dead-machine.json" with { type: "json" };
 import oneLeaderOfSixAgain from "./again/one-leader-of-six.json" with { type: "json" };
 import oneMoreReplicaAgain from "./again/one-more-replica.json" with { type: "json" };
@@ -64,6 +65,7 @@ import monotonicReads from "./monotonic-reads.json" with { type: "json" };
 import nearestShard from "./nearest-shard.json" with { type: "json" };
 import neverStarts from "./never-starts.json" with { type: "json" };
 import newThenOld from "./new-then-old.json" with { type: "json" };
+import notYetSearchable from "./not-yet-searchable.json" with { type: "json" };
 import oneDeadMachine from "./one-dead-machine.json" with { type: "json" };
 import oneLeaderOfSix from "./one-leader-of-six.json" with { type: "json" };
 import oneMoreReplica from "./one-more-replica.json" with { type: "json" };
@@ -134,6 +136,7 @@ const files: LessonFiles = {
   "hash-ring": [hashRing, hashRingAgain],
   "retry-storm": [retryStorm, retryStormAgain],
   "bad-delete": [badDelete, badDeleteAgain],
+  "not-yet-searchable": [notYetSearchable, notYetSearchableAgain],
 };
 
 const lessons = new Map(Object.entries(files));
