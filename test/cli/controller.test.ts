@@ -17,6 +17,7 @@ import {
   type ScenarioParts,
 } from "../support/controllerScenarios.ts";
 import { withMonitor } from "../support/withMonitor.ts";
+import { compileTestScenario } from "./scenarioHelpers.ts";
 
 const crash = (at: string, replica: string, lasts?: string) => ({ at, do: "crash", replica, for: lasts });
 const unclean = { controller: { uncleanElection: true }, actions: [crash("1s", "r2", "2s"), crash("2s", "r1")] };
@@ -135,6 +136,14 @@ describe("experiments", () => {
       { controller: { lease: "1s" } },
     ]);
     expect(() => sweep("cluster.controller.leas=1s")).toThrow('Did you mean "lease"?');
+  });
+
+  it("remove an option that a preset supplies", () => {
+    const file = { format: "replicascope-scenario", version: 1, cluster: { preset: "patroni" } } as const;
+    const result = applySweptSettings(file, [{ key: "cluster.controller.lease", value: null }]);
+    if (!result.ok) throw new Error(result.problem);
+    const { controller } = compileTestScenario(result.value).config.cluster;
+    expect([controller?.failoverAfter, controller?.lease]).toEqual([seconds(30), undefined]);
   });
 
   it("add up unclean elections, and average the time with one in-sync replica", () => {

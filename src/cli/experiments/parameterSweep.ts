@@ -2,6 +2,7 @@
 import { replicaIds } from "../../base/ids.ts";
 import { currentSpelling, otherSpellingAt } from "../../data/scenarios/aliases.ts";
 import { suggestWord } from "../../data/scenarios/didYouMean.ts";
+import { expandPreset } from "../../data/scenarios/presetOptions.ts";
 import { checkScenario, type ScenarioResult } from "../../data/scenarios/scenario.ts";
 import { formatJsonSchema, type ScenarioFile } from "../../data/scenarios/schema.ts";
 import { DEFAULT_SHARDS, machineName, spreadOverZones } from "../../model/protocol/shards.ts";
@@ -186,6 +187,12 @@ function coversMachines(zones: Readonly<Record<string, readonly string[]>>, coun
   );
 }
 
+function applyAndCheck(file: ScenarioFile, settings: readonly SweptSetting[]): ScenarioResult<ScenarioFile> {
+  return checkScenario(
+    settings.reduce<unknown>((made, { key, value }) => setAtPath(made, key.split("."), value), file),
+  );
+}
+
 /** Applies the settings and validates the resulting scenario. Throws for a list position that the file lacks. */
 export function applySweptSettings(
   file: ScenarioFile,
@@ -193,12 +200,11 @@ export function applySweptSettings(
 ): ScenarioResult<ScenarioFile> {
   // `nprobe` applies only when items are sharded by similarity.
   const probes = isByHash(settings) ? [{ key: "shards.nprobe", value: undefined }] : [];
-  return checkScenario(
-    [...probes, ...settings, ...respreadZones(file, settings)].reduce<unknown>(
-      (made, { key, value }) => setAtPath(made, key.split("."), value),
-      file,
-    ),
-  );
+  const result = applyAndCheck(file, [...probes, ...settings, ...respreadZones(file, settings)]);
+  const removals = settings.filter(({ value }) => value === null);
+  if (!result.ok || removals.length === 0 || result.value.cluster?.preset === undefined) return result;
+  // The preset would supply the removed options again.
+  return applyAndCheck(expandPreset(result.value), removals);
 }
 
 /** A setting's value as text: `1`, `any`, `["1s","2s"]`; `all` for undefined, since a search then asks all shards. */
