@@ -136,7 +136,7 @@ describe.each(["asynchronous", "synchronous"] as const)("maintenance with a cont
   });
 });
 
-it("measures the capacity for replicated writes, not that of a leader that has dropped its follower", () => {
+it("measures the capacity for replicated writes, with every follower in sync", () => {
   const { config } = start().sharded.state;
   const { controller: _, ...cluster } = config.cluster;
   const size = { shards: 1, machines: 2 };

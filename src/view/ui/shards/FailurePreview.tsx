@@ -8,7 +8,7 @@ import { shardNames } from "../../store/shardedSelectors.ts";
 const IMPACT_LABELS: Readonly<Record<ShardImpact, string>> = {
   same: "unaffected",
   elects: "elects a leader",
-  appoints: "new leader",
+  appoints: "fails over",
   adapts: "drops a follower",
   stuck: "writes stop",
   silent: "no replica left",
