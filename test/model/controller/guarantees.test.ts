@@ -81,7 +81,9 @@ describe("liveness and leader stability", () => {
   });
 
   it("are not guaranteed on a network that loses pings", () => {
-    const { verdicts } = runWithController([], { network: { loss: 0.85 } }).report;
+    const { verdicts } = runWithController([
+      act(0, "link", undefined, { from: "r1", to: "controller", loss: 0.95 }),
+    ]).report;
     expect(verdicts.LeaderStability).toMatchObject(ALLOWED_ANOMALY);
   });
 
