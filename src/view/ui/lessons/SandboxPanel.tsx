@@ -1,6 +1,8 @@
 /** The panel of a lesson's sandbox ("What if" on screen): narration, fault buttons and a button back to the lesson. */
+
 import { Minus, Pause, Play, Plus } from "lucide-react";
 import { useEffect } from "react";
+import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import { replicasToAcknowledge, waitsForW } from "../../../model/protocol/effectiveConfig.ts";
 import { selectStory } from "../../narration/selectStory.ts";
@@ -52,7 +54,7 @@ function WriteQuorumStepper({ cluster }: { readonly cluster: ClusterConfig }) {
       <legend className="only-read">Write quorum</legend>
       {step("-", "Decrease the write quorum", copies - 1)}
       <output className="grow to-middle unbroken">
-        Write quorum: {copies} of {cluster.replicaCount}
+        {hasController(cluster) ? "In sync: up to" : "Write quorum:"} {copies} of {cluster.replicaCount}
       </output>
       {step("+", "Increase the write quorum", copies + 1)}
     </fieldset>

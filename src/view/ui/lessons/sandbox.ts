@@ -168,12 +168,12 @@ export async function leaveSandbox(services: AppServices): Promise<void> {
   await playLesson(services, { ...lesson, chapter: { ...left.chapter } }, left);
 }
 
-/** Raises the playback speed if an election would take too long to watch. */
-async function speedUpForElection({ session, store }: AppServices): Promise<void> {
+/** Raises the playback speed if a failover would take too long to watch. */
+async function speedUpForFailover({ session, store }: AppServices): Promise<void> {
   const { config, playbackRate } = store.getState();
-  const timeout = config && electionTimeoutOf(config.cluster);
+  const timeout = config && (config.cluster.controller?.failoverAfter ?? electionTimeoutOf(config.cluster)?.max);
   if (timeout === undefined) return;
-  const speed = speedFor(toSeconds(timeout.max));
+  const speed = speedFor(toSeconds(timeout));
   if (speed > playbackRate) await session.setPlaybackRate(speed);
 }
 
@@ -190,7 +190,7 @@ export function getFaultTarget(state: ViewState): { readonly id: ReplicaId; read
 async function kill(services: AppServices): Promise<void> {
   const target = getFaultTarget(getLatestState(services));
   if (target === undefined) return;
-  await speedUpForElection(services);
+  await speedUpForFailover(services);
   await dispatchCommand(services, createKillCommand(target.id));
 }
 
@@ -211,7 +211,7 @@ async function toggleIsolation(services: AppServices): Promise<void> {
   const target = getFaultTarget(state);
   const cut = target && buildIsolateCommand(target.id, state);
   if (cut === undefined) return;
-  await speedUpForElection(services);
+  await speedUpForFailover(services);
   await dispatchCommand(services, cut);
 }
 
