@@ -87,5 +87,6 @@ export function randomControllerScenario(seed: number, isSharded = seed % 4 === 
     const valid = forms.find((form) => isValid({ ...file, actions: [...actions, form] }));
     if (valid !== undefined) actions.push(valid);
   }
-  return { ...file, actions };
+  const stop = { at: "10s", do: "randomFaults", fault: "none" };
+  return { ...file, actions: actions.some((action) => action.do === stop.do) ? [...actions, stop] : actions };
 }

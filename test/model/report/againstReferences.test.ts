@@ -1,4 +1,5 @@
 // The report computes its figures incrementally. These tests compare them with slow references, in runs that use every action.
+
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { micros } from "../../../src/base/units.ts";
@@ -10,6 +11,7 @@ import { measureRun, REPORT_MONITORING } from "../../../src/model/report/measure
 import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { caseCount } from "../../support/cases.ts";
+import { randomControllerScenario } from "../../support/controllerFuzzer.ts";
 import { ACTION_NAMES, randomScenario } from "../../support/everyAction.ts";
 import { couldAcknowledgeWrite } from "./referenceAvailability.ts";
 import { ReferenceBusy } from "./referenceBusy.ts";
@@ -72,6 +74,16 @@ it.each(SEEDS)("reports the reference's outage and losses, seed %i", (seed) => {
   if (report.verdicts.ElectionSafety?.holds === false) return;
   expect.soft(report.writes.lost, "lost").toBe(reference?.losses.sample());
 });
+
+it.each(SEEDS.slice(0, caseCount(100, 6)))(
+  "reports the reference's outage and losses with a controller, seed %i",
+  (seed) => {
+    const { report, shards } = runWithReferences({ ...randomControllerScenario(seed, false), until: "9s" });
+    expect.soft(report.unavailableSeconds, "outage").toBeCloseTo(shards[0]?.unavailable ?? -1, 2);
+    // The reference forgets restored writes.
+    if (!report.backups?.restores) expect.soft(report.writes.lost, "lost").toBe(shards[0]?.losses.sample());
+  },
+);
 
 it.each(SEEDS)("reports the reference's figures for a sharded cluster, seed %i", (seed) => {
   const { report, shards, intervals, busy } = runWithReferences(randomScenario(seed, true));

@@ -1,10 +1,15 @@
 // A slow reference for `unavailableSeconds`. It reads the replicas' own memory after every instant, and follows no events.
+
 import type { Address, ReplicaId } from "../../../src/base/ids.ts";
 import { type AnyReplica, hasLog } from "../../../src/model/cluster/replicaRuntime.ts";
 import type { LocalCluster } from "../../../src/model/cluster/run.ts";
 import { hasReadQuorum, hasWriteQuorum, readReplicas } from "../../../src/model/leaderless/quorums.ts";
 import { linkKey } from "../../../src/model/network/network.ts";
-import { asksBeforeWriting, replicasToAcknowledge } from "../../../src/model/protocol/effectiveConfig.ts";
+import {
+  asksBeforeWriting,
+  minimumInSync,
+  replicasToAcknowledge,
+} from "../../../src/model/protocol/effectiveConfig.ts";
 import { voterSetsOf } from "../../../src/model/protocol/membership.ts";
 import { effectiveMembers } from "../../../src/model/replica/configurations.ts";
 
@@ -27,6 +32,11 @@ export function couldAcknowledgeWrite({ state, replicas }: LocalCluster): boolea
       return canRead && hasWriteQuorum(coordinator, storing);
     }
     if (one.role !== "leader" || one.handover !== undefined) return false;
+    if (one.controller !== undefined) {
+      const { awaited, assignment } = one.controller;
+      const minimum = minimumInSync(config, assignment?.members.voters.length);
+      return awaited.length >= minimum && awaited.every((id) => id === one.id || storing.includes(id));
+    }
     const hasOpenChange = one.log.entries.some(
       ({ index, operation }) => operation.kind === "members" && index > one.commitIndex,
     );

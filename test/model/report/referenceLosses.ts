@@ -1,4 +1,5 @@
 // A slow reference for `writes.lost`. It remembers every acknowledged write, and looks for each on every disk after every instant.
+import { readControllerFacts } from "../../../src/model/cluster/controllerFacts.ts";
 import { committedMembers, remainingReplicas } from "../../../src/model/cluster/membership.ts";
 import type { LocalCluster } from "../../../src/model/cluster/run.ts";
 import { liveLeader, type Member } from "../../../src/model/cluster/world.ts";
@@ -91,16 +92,18 @@ export class ReferenceLosses {
     const logs = new Map(members.map((member) => [member, this.#termsOf(member)]));
     const group = committedMembers(this.#state);
     const voters = members.filter(({ id }) => votersOf(group).includes(id));
-    const winners = voters.filter((one) =>
-      this.#isMajority(({ disk }) => compareVersions(logEnd(disk), logEnd(one.disk)) <= 0),
-    );
+    const eligible = readControllerFacts(this.#state)?.eligible;
+    const winners =
+      eligible === undefined
+        ? voters.filter((one) => this.#isMajority(({ disk }) => compareVersions(logEnd(disk), logEnd(one.disk)) <= 0))
+        : members.filter(({ id }) => eligible.length === 0 || eligible.includes(id));
     const leader = liveLeader(this.#state);
     if (leader && voters.every(({ disk }) => logEnd(disk).term <= leader.status.currentTerm)) winners.push(leader);
     const lost = this.#writes.filter((write) => {
       const { term, logIndex } = write.version;
       const termOn = (member: Member) => logs.get(member)?.[logIndex] ?? 0;
       write.isLost ||= !members.some((member) => allMembersOf(group).includes(member.id) && termOn(member) === term);
-      write.isLost ||= this.#isMajority((member) => termOn(member) > term);
+      write.isLost ||= eligible === undefined && this.#isMajority((member) => termOn(member) > term);
       const isOverruled = leader !== undefined && leader.status.currentTerm > term && termOn(leader) !== term;
       return write.isLost || isOverruled || !winners.some((member) => termOn(member) === term);
     });
