@@ -174,7 +174,7 @@ const muchToRepair: readonly TimedCommand[] = [
 function withController(): RunConfig {
   const { cluster, ...config } = fiveOnALossyNetwork();
   const controller = { ...DEFAULT_CONTROLLER, detectsDisconnect: true, lease: millis(400) };
-  return { ...config, cluster: { ...cluster, mode: "synchronous", controller } };
+  return { ...config, cluster: { ...cluster, mode: "synchronous", controller, refreshInterval: millis(300) } };
 }
 
 const controllerFaults: readonly TimedCommand[] = [

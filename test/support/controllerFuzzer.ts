@@ -49,6 +49,7 @@ export function randomControllerScenario(seed: number, isSharded = seed % 4 === 
       writeQuorum: 2,
       readPolicy: pick("linearizable", "linearizable", "session", "any"),
       fsyncTime: pick("0s", "20ms"),
+      refreshInterval: pick("0s", "300ms"),
       controller: {
         minInSync: pick(1, 1, 2),
         maxLag: pick("250ms", "500ms", "1s"),
