@@ -182,6 +182,21 @@ export const catalogParts: readonly CatalogPart[] = [
         "OpenSearch",
         "Elasticsearch",
       ]),
+      lesson(43, "two-replicas", "Two replicas and a controller", [
+        "primary-backup",
+        "in-sync set",
+        "ISR",
+        "OpenSearch",
+        "Qdrant",
+      ]),
+      lesson(44, "unclean-election", "Unclean election", ["controller", "stale replica", "forced promotion", "Kafka"]),
+      lesson(45, "leases-and-fencing", "Leases and fencing", [
+        "controller",
+        "fencing token",
+        "clock drift",
+        "Patroni",
+        "PostgreSQL",
+      ]),
     ],
   },
 ];

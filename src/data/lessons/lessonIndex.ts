@@ -17,6 +17,7 @@ import halfReembeddedAgain from "./again/half-reembedded.json" with { type: "jso
 import hashRingAgain from "./again/hash-ring.json" with { type: "json" };
 import justSavedAgain from "./again/just-saved.json" with { type: "json" };
 import keptLetterAgain from "./again/kept-letter.json" with { type: "json" };
+import leasesAndFencingAgain from "./again/leases-and-fencing.json" with { type: "json" };
 import logRepairAgain from "./again/log-repair.json" with { type: "json" };
 import lostReplyAgain from "./again/lost-reply.json" with { type: "json" };
 import monotonicReadsAgain from "./again/monotonic-reads.json" with { type: "json" };
@@ -39,6 +40,8 @@ import sixSecondsAgain from "./again/six-seconds.json" with { type: "json" };
 import sixTimesTheSavesAgain from "./again/six-times-the-saves.json" with { type: "json" };
 import threeBecomeFiveAgain from "./again/three-become-five.json" with { type: "json" };
 import twoDeadMachinesAgain from "./again/two-dead-machines.json" with { type: "json" };
+import twoReplicasAgain from "./again/two-replicas.json" with { type: "json" };
+import uncleanElectionAgain from "./again/unclean-election.json" with { type: "json" };
 import weekAsleepAgain from "./again/week-asleep.json" with { type: "json" };
 import whatIsAnEmbeddingAgain from "./again/what-is-an-embedding.json" with { type: "json" };
 import whoCanSaveAgain from "./again/who-can-save.json" with { type: "json" };
@@ -59,6 +62,7 @@ import halfReembedded from "./half-reembedded.json" with { type: "json" };
 import hashRing from "./hash-ring.json" with { type: "json" };
 import justSaved from "./just-saved.json" with { type: "json" };
 import keptLetter from "./kept-letter.json" with { type: "json" };
+import leasesAndFencing from "./leases-and-fencing.json" with { type: "json" };
 import logRepair from "./log-repair.json" with { type: "json" };
 import lostReply from "./lost-reply.json" with { type: "json" };
 import monotonicReads from "./monotonic-reads.json" with { type: "json" };
@@ -81,6 +85,8 @@ import sixSeconds from "./six-seconds.json" with { type: "json" };
 import sixTimesTheSaves from "./six-times-the-saves.json" with { type: "json" };
 import threeBecomeFive from "./three-become-five.json" with { type: "json" };
 import twoDeadMachines from "./two-dead-machines.json" with { type: "json" };
+import twoReplicas from "./two-replicas.json" with { type: "json" };
+import uncleanElection from "./unclean-election.json" with { type: "json" };
 import weekAsleep from "./week-asleep.json" with { type: "json" };
 import whatIsAnEmbedding from "./what-is-an-embedding.json" with { type: "json" };
 import whoCanSave from "./who-can-save.json" with { type: "json" };
@@ -137,6 +143,9 @@ const files: LessonFiles = {
   "retry-storm": [retryStorm, retryStormAgain],
   "bad-delete": [badDelete, badDeleteAgain],
   "not-yet-searchable": [notYetSearchable, notYetSearchableAgain],
+  "two-replicas": [twoReplicas, twoReplicasAgain],
+  "unclean-election": [uncleanElection, uncleanElectionAgain],
+  "leases-and-fencing": [leasesAndFencing, leasesAndFencingAgain],
 };
 
 const lessons = new Map(Object.entries(files));

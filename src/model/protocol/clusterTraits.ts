@@ -9,22 +9,21 @@ export type Protocol = "raft" | "primaryBackup" | "leaderless";
 /** The settings that select the protocol. */
 export type ProtocolSettings = Pick<ClusterConfig, "mode"> & { readonly controller?: object | undefined };
 
-const PROTOCOL_OF_MODE: Readonly<Record<ReplicationMode, Protocol>> = {
-  asynchronous: "raft",
-  quorum: "raft",
-  synchronous: "raft",
-  leaderless: "leaderless",
+const PROTOCOLS_OF_MODE: Readonly<Record<ReplicationMode, readonly [plain: Protocol, withController: Protocol]>> = {
+  asynchronous: ["raft", "primaryBackup"],
+  quorum: ["raft", "primaryBackup"],
+  synchronous: ["raft", "primaryBackup"],
+  leaderless: ["leaderless", "leaderless"],
 };
 
-const TRAITS: Readonly<Record<Protocol, { readonly hasLeader: boolean; readonly electsLeader: boolean }>> = {
-  raft: { hasLeader: true, electsLeader: true },
-  primaryBackup: { hasLeader: true, electsLeader: false },
-  leaderless: { hasLeader: false, electsLeader: false },
+const TRAITS: Readonly<Record<Protocol, Readonly<Record<"hasLeader" | "electsLeader" | "hasController", boolean>>>> = {
+  raft: { hasLeader: true, electsLeader: true, hasController: false },
+  primaryBackup: { hasLeader: true, electsLeader: false, hasController: true },
+  leaderless: { hasLeader: false, electsLeader: false, hasController: false },
 };
 
 export function protocolOf({ mode, controller }: ProtocolSettings): Protocol {
-  const protocol = PROTOCOL_OF_MODE[mode];
-  return controller !== undefined && protocol === "raft" ? "primaryBackup" : protocol;
+  return PROTOCOLS_OF_MODE[mode][controller === undefined ? 0 : 1];
 }
 
 /** True if one replica takes all writes and the others copy its log, however that replica is chosen. */
@@ -39,5 +38,5 @@ export function electsLeader(cluster: ProtocolSettings): boolean {
 
 /** True if a controller appoints the leader, and writes wait for an in-sync set. */
 export function hasController(cluster: ProtocolSettings): boolean {
-  return protocolOf(cluster) === "primaryBackup";
+  return TRAITS[protocolOf(cluster)].hasController;
 }
