@@ -15,6 +15,7 @@ import {
   distanceToSegment,
   inflateBox,
   isInPolygon,
+  type Point,
   pointsAlong,
   pointsAround,
   segmentIntersectsBox,
@@ -35,6 +36,8 @@ const STEP = 5;
 const LABEL_OFFSETS = [0, 9, -9];
 /** Any closer to a client or to a replica outside the area, a label would seem to describe that figure. */
 const LABEL_CLEARANCE = 12;
+/** A label is this many times closer to a member than to any other replica. Halfway, it would say that both are in sync. */
+const MEMBER_DISTANCE_RATIO = 2;
 
 const closed = (polygon: Polygon): Polygon => [...polygon, ...polygon.slice(0, 1)];
 
@@ -95,14 +98,19 @@ function outlineSet(layout: StageLayout, inSync: readonly ReplicaId[]): readonly
 function placeLabel(area: Polygon, layout: StageLayout, isGroup: boolean): InSyncLabel | undefined {
   const bounds = boundsOf(area);
   const foot = { x: centreOf(bounds).x, y: bounds.y + bounds.height };
+  const inside = layout.replicas.filter((replica) => isInPolygon(area, replica));
+  const outside = layout.replicas.filter((replica) => !inside.includes(replica));
+  const nearest = (point: Point, replicas: readonly Point[]) =>
+    Math.min(...replicas.map((replica) => distance(point, replica)));
   const centres = pointsAlong(closed(area), STEP)
     .flatMap(({ x, y }) =>
       LABEL_OFFSETS.map((offset) => ({ x, y: y + offset, cost: distance({ x, y }, foot) + 4 * Math.abs(offset) })),
     )
+    .filter((centre) => MEMBER_DISTANCE_RATIO * nearest(centre, inside) < nearest(centre, outside))
     .sort((a, b) => a.cost - b.cost);
   const strangers = [
     ...layout.clients.map(({ pill }) => pill),
-    ...layout.replicas.flatMap((replica) => (isInPolygon(area, replica) ? [] : boxesOf(replica, layout))),
+    ...outside.flatMap((replica) => boxesOf(replica, layout)),
   ];
   const solid = withBoxes(
     { ...layout.taken, walls: [] },

@@ -6,7 +6,7 @@ import { CONTROLLER, replicaIds } from "../../../src/base/ids.ts";
 import { millis } from "../../../src/base/units.ts";
 import { placeController } from "../../../src/view/layout/controllerPlacement.ts";
 import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
-import { distance, isInPolygon } from "../../../src/view/layout/geometry.ts";
+import { centreOf, distance, isInPolygon } from "../../../src/view/layout/geometry.ts";
 import { partitionAlongLine } from "../../../src/view/layout/partitionFromLine.ts";
 import type { StageInput } from "../../../src/view/layout/stageInput.ts";
 import type { StageScope, StageSize } from "../../../src/view/layout/stageSizes.ts";
@@ -83,6 +83,13 @@ describe("a stage with a controller", () => {
         expect(layout.countdowns).toHaveLength(2);
         expect(layout.replicas).toEqual(replicas);
       }
+    });
+
+    it("labels a set of one beside its member, not between the two replicas", () => {
+      const { inSync, replicas } = computeFullLayout(size, { ...buildInput(size, 2), inSync: [r1] });
+      const label = centreOf(present(inSync?.labels[0], "a label"));
+      const [member = 0, other = 0] = replicas.map((replica) => distance(label, replica));
+      expect(other).toBeGreaterThan(2 * member);
     });
 
     const regions = [

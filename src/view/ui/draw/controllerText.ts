@@ -85,7 +85,7 @@ export function describeCountdown(
     case "lag":
       return { subject: `${who} stalled for`, ...spent };
     case "lease":
-      return { subject: `${who}'s lease ends`, ...left };
+      return { subject: `${who}’s lease ends`, ...left };
     case "demotion":
       return { subject: `${who} steps down`, ...left };
   }

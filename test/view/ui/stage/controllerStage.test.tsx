@@ -94,11 +94,11 @@ describe("the controller on the stage", () => {
 
   it("has a bar that follows the clock, and leaves nothing behind in a run without a controller", async () => {
     const countdowns = [{ kind: "silence", replicaId: r2, since: seconds(1), endsAt: seconds(34) }] as const;
-    const { emit } = await renderStage({ frame: withController({ countdowns }) });
+    const { emit, services } = await renderStage({ frame: withController({ countdowns }) });
     expect(screen.getByRole("timer")).toHaveTextContent("r2 silent for 12 of 33 s");
     await emit({ virtualNow: seconds(21) });
     expect(screen.getByRole("timer")).toHaveTextContent("r2 silent for 20 of 33 s");
-    await emit({ ...healthyTrio, runId: 2, controller: undefined });
+    act(() => services.frames.publish({ ...healthyTrio, runId: 2 }));
     expect(document.querySelector(".stage-controller, .stage-timeout, .stage .stage-in-sync")).toBeNull();
   });
 
@@ -117,7 +117,7 @@ describe("the controller's text", () => {
     ["silence", 500, 120, "r1 silent for 120 of 500 ms", 0.24],
     ["silence", 500, 530, "r1 silent for 500 of 500 ms", 1],
     ["lag", 2_000, 1_000, "r1 stalled for 1.0 of 2.0 s", 0.5],
-    ["lease", 20_000, 19_800, "r1's lease ends in 1 s", 0.01],
+    ["lease", 20_000, 19_800, "r1’s lease ends in 1 s", 0.01],
     ["demotion", 10_000, 2_000, "r1 steps down in 8 s", 0.8],
   ] as const)("describes a %s timeout of %i ms after %i ms", (kind, total, now, text, filled) => {
     const { subject, time, share } = describeCountdown(
