@@ -36,4 +36,6 @@ export const phonePagePlugin: Plugin = {
 export const PHONE_WORKER_REPLACEMENTS = {
   "src/data/link/legacyScript.ts": "src/phone/run/replacements/legacyScript.ts",
   "src/data/scenarios/crossValidation.ts": "src/phone/run/replacements/crossValidation.ts",
+  "src/data/scenarios/warnings.ts": "src/phone/run/replacements/warnings.ts",
+  "src/data/databases/presets.ts": "src/phone/run/replacements/presets.ts",
 };

@@ -1,0 +1,4 @@
+/** A phone shows no warnings about the lecturer's scenario. */
+import type * as original from "../../../data/scenarios/warnings.ts";
+
+export const scenarioWarnings: typeof original.scenarioWarnings = () => [];
