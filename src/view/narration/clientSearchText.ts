@@ -42,7 +42,10 @@ function describeQuorumSearch({ coordinator, parts, wanted, waitedFor, answeredB
   return `${begun}. ${answerer} was the most up to date, so it answered.`;
 }
 
-function describeSingleReplicaSearch({ policy, sentTo, answeredBy, clientId, appliedTo }: UserSearch): string {
+function describeSingleReplicaSearch(
+  { policy, sentTo, answeredBy, clientId, appliedTo }: UserSearch,
+  hasController: boolean,
+): string {
   const [first] = sentTo;
   if (first === undefined) return "";
   const me = nameOf(clientId);
@@ -54,7 +57,7 @@ function describeSingleReplicaSearch({ policy, sentTo, answeredBy, clientId, app
     case "leader":
       return `${asked}. ${nameOf(answeredBy)} believed it was the leader${applied}.`;
     case "linearizable":
-      return `${asked}. ${nameOf(answeredBy)} confirmed its leadership with a majority${applied}.`;
+      return `${asked}. ${nameOf(answeredBy)} confirmed its leadership with ${hasController ? "its in-sync set" : "a majority"}${applied}.`;
     case "session":
       return `${asked}. The replica needed ${me}’s last write${applied}.`;
     case "bounded":
@@ -73,14 +76,15 @@ function describeLeaderlessSearch({ sentTo, answeredBy, clientId, wanted }: User
   return `${asked}. ${nameOf(answeredBy)} asked all replicas, itself included, and ${merged}.`;
 }
 
-const REASONS: Readonly<Record<ClusterKind, (search: UserSearch) => string>> = {
-  led: (search) => (search.policy === "quorum" ? describeQuorumSearch(search) : describeSingleReplicaSearch(search)),
+const REASONS: Readonly<Record<ClusterKind, (search: UserSearch, hasController: boolean) => string>> = {
+  led: (search, hasController) =>
+    search.policy === "quorum" ? describeQuorumSearch(search) : describeSingleReplicaSearch(search, hasController),
   leaderless: describeLeaderlessSearch,
 };
 
 /** Sentences about the replicas that a client's search asked, and the reason why one of them answered. */
-export function describeSearchRouting(search: UserSearch): string {
-  return REASONS[search.kind](search);
+export function describeSearchRouting(search: UserSearch, hasController = false): string {
+  return REASONS[search.kind](search, hasController);
 }
 
 /** The quality of the answer to a client's search: its faults and its recall. Empty while there is no answer. */

@@ -8,7 +8,7 @@ import {
   describeNprobe,
   describeRandomFault,
   formatLinkLatency,
-  RAFT_RULE_LABELS,
+  labelRule,
   READ_POLICY_LABELS,
   ROUTING_LABELS,
 } from "./commandText.ts";
@@ -27,14 +27,14 @@ function indexValue(index: SearchIndexConfig | undefined): string {
 }
 
 /** The texts for a setting with a single value; undefined for a setting with several parts. */
-function describeSimpleSetting(setting: Setting): SettingText | undefined {
+function describeSimpleSetting(setting: Setting, hasController = false): SettingText | undefined {
   switch (setting.kind) {
     case "setMode":
       return { thing: "the replication mode", value: setting.mode };
     case "setDegrade":
       return { thing: "degraded mode", value: setting.synchronousDegrades ? "allowed" : "not allowed" };
     case "setRule":
-      return { thing: `the rule “${RAFT_RULE_LABELS[setting.rule]}”`, value: setting.on ? "on" : "off" };
+      return { thing: `the rule “${labelRule(setting.rule, hasController)}”`, value: setting.on ? "on" : "off" };
     case "setSearchIndex":
       return { thing: "search", value: indexValue(setting.index) };
     case "setNprobe":
@@ -160,7 +160,7 @@ export function describeSkippedStep(
   holds: Setting | undefined,
   hasController = false,
 ): string {
-  const words = describeSimpleSetting(step);
+  const words = describeSimpleSetting(step, hasController);
   if (words === undefined) return describePartialSkip(step, parts, holds ?? step, hasController);
   const { thing, value } = words;
   const held = holds === undefined ? undefined : describeSimpleSetting(holds)?.value;

@@ -32,8 +32,8 @@ import type { SpacetimeStore } from "./spacetimeStore.ts";
 
 /** Free space around the diagram in CSS pixels, for both directions of time. */
 const INSETS = { right: { left: 40, top: 8, after: 26 }, down: { left: 66, top: 28, after: 6 } } as const;
-/** Replaces the left inset where the name "controller" has to fit into it. */
-const CONTROLLER_INSET_PX = 76;
+/** Leaves space for the controller's name, and for its decisions above its line. */
+const CONTROLLER_INSETS = { ...INSETS, right: { ...INSETS.right, left: 76, top: 18 } } as const;
 /** Size in CSS pixels of a diagram whose element has no size, as in tests. */
 const FALLBACK_SIZE = { width: 800, height: 480 };
 /** Position of the playhead in a visible part that follows it, from 0 to 1. */
@@ -157,8 +157,7 @@ export class DiagramView {
   /** The area of the diagram on the canvas: its corner, its length along the timeline, and its breadth. */
   #plot() {
     const direction = this.#direction;
-    const { top, after } = INSETS[direction];
-    const left = direction === "right" && this.#hasController ? CONTROLLER_INSET_PX : INSETS[direction].left;
+    const { left, top, after } = (this.#hasController ? CONTROLLER_INSETS : INSETS)[direction];
     const [width, height] = [this.#surface.size.width - left, this.#surface.size.height - top];
     return direction === "right"
       ? { left, top, length: width, breadth: height - after }

@@ -267,6 +267,11 @@ function hasRoom(
   return Math.hypot(dx, dy) > room.length && (direction === "right" ? dx : dy) > room.along;
 }
 
+/** Pings cross many lines, where their shapes would hide other messages unless the diagram is zoomed in. */
+function minSizeForShape({ arrow: { message } }: PositionedArrow): typeof MIN_SIZE_FOR_SHAPE {
+  return message.shape === "ping" || message.shape === "pingReply" ? MIN_SIZE_FOR_NAME : MIN_SIZE_FOR_SHAPE;
+}
+
 /** The letter and the name beside the arrow of a message. */
 function arrowLabels(
   { arrow, from, to }: PositionedArrow,
@@ -341,7 +346,7 @@ export function buildDisplayList(
     const isBold = id === message || (past !== undefined && isPart);
     if (density === "dense" && !isBold && !places.isNew(plan, planned)) continue;
     drawArrow(strokes, planned, palette, { opacity: isPart || id === message ? 1 : FAINT, isBold, density });
-    if (!isPart || !((density === "sparse" && hasRoom(plan, planned, MIN_SIZE_FOR_SHAPE)) || isBold)) continue;
+    if (!isPart || !((density === "sparse" && hasRoom(plan, planned, minSizeForShape(planned))) || isBold)) continue;
     figures.push(...shapeFigures(planned, palette));
     labels.push(...arrowLabels(planned, palette, isBold, isBold || hasRoom(plan, planned, MIN_SIZE_FOR_NAME)));
   }

@@ -13,6 +13,7 @@ import {
   describeSearchQuality,
   describeSearchRouting,
 } from "../../../narration/clientSearchText.ts";
+import { selectHasController } from "../../../store/clusterKind.ts";
 import { describeReadPath } from "../../../store/readPrediction.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
@@ -32,13 +33,14 @@ function MissingItems({ of, words }: { readonly of: UserSearch["missing"]; reado
 
 function Answer({ search }: { readonly search: UserSearch }) {
   const { neighbours, missing } = search;
+  const hasController = useView(selectHasController);
   const worth = describeSearchQuality(search);
   return (
     <li className="rows gap-1 frame raised pad-y-2 pad-x-3" data-outcome={search.outcome}>
       <p>
         <b>{nameOf(search.clientId)}</b> at {formatClock(search.askedAt)}: {describeSearchOutcome(search)}
       </p>
-      <p className="note">{describeSearchRouting(search)}</p>
+      <p className="note">{describeSearchRouting(search, hasController)}</p>
       {worth === "" ? null : <p>{worth}</p>}
       {neighbours.length === 0 ? null : (
         <ol className="points quiet">
