@@ -70,7 +70,7 @@ function validateVoters(world: World, voters: readonly ReplicaId[]): Problem {
     return problem("voters", `New replicas must be numbered consecutively, starting at r${given + 1}.`);
   }
   const isSame = fresh.length === 0 && planned.every((id) => voters.includes(id));
-  return isSame ? problem("voters", "These replicas are already the voters.") : undefined;
+  return isSame ? problem("voters", `These replicas are already the ${memberNoun(world)}s.`) : undefined;
 }
 
 function findRequest({ group }: World, number: number | undefined): OperatorRequest | undefined {
@@ -86,11 +86,17 @@ function validateCancellation(world: World, order: OperatorRequest | undefined):
       group?.orders.filter(({ partOf }) => partOf !== order.partOf),
     ).length === 0
   ) {
-    return problem("order", "The later membership changes would then remove every voter. Cancel them first.");
+    return problem(
+      "order",
+      `The later membership changes would then remove every ${memberNoun(world)}. Cancel them first.`,
+    );
   }
   // Without a pending request, the operator would shut this replica down although a log may list it as a member.
   const newcomer = order.kind === "members" ? order.leaving.find((id) => !group?.haveVoted.includes(id)) : undefined;
-  return newcomer && problem("order", `${nameOf(newcomer)} never became a voter, so its removal cannot be cancelled.`);
+  return (
+    newcomer &&
+    problem("order", `${nameOf(newcomer)} never became a ${memberNoun(world)}, so its removal cannot be cancelled.`)
+  );
 }
 
 /** The reason why the operator cannot take this command now; undefined if it can. */
@@ -216,4 +222,8 @@ export function enqueueOperatorRequests(state: ClusterState, command: OperatorCo
       cancelRequests(state, group, findRequest(state, command.order)?.partOf);
   }
   return state.members.filter(({ id }) => slotOf(id) >= given).map(({ id }) => ({ kind: "start", id }));
+}
+
+function memberNoun({ config }: World): string {
+  return hasController(config.cluster) ? "full member" : "voter";
 }

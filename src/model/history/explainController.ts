@@ -54,6 +54,10 @@ function appointmentSteps(past: ChronicleIndex, event: ChronicleEvent, term: num
   );
 }
 
+function lastAppointmentSteps(past: ChronicleIndex, event: ChronicleEvent): Steps {
+  return decisionSteps(past, event, ({ kind }) => kind === "leaderAppointed");
+}
+
 function declaredDownSteps(past: ChronicleIndex, event: ChronicleEvent, who: ReplicaId): Steps {
   return orEarlier(
     past,
@@ -288,13 +292,11 @@ export function controllerReasons(
     case "inSyncChanged":
       return inSyncReasons(past, event, fact);
     case "verdictBroken": {
+      if (fact.name === "LeaseSafety") return orEarlier(past, lastAppointmentSteps(past, event));
       if (fact.name !== "AcknowledgedWritesKept" || factOf(event, "writeLost") !== undefined) return undefined;
       // A periodic check finds a write that only a deposed leader has, so `event` itself is unrelated.
       const unclean = decisionSteps(past, event, (other) => other.kind === "leaderAppointed" && other.isUnclean);
-      return firstFound(
-        orEarlier(past, unclean),
-        decisionSteps(past, event, ({ kind }) => kind === "leaderAppointed"),
-      );
+      return firstFound(orEarlier(past, unclean), lastAppointmentSteps(past, event));
     }
     default:
       return undefined;
