@@ -128,14 +128,8 @@ function compare(inputs: RunInputs, basis: "here" | "faults") {
 
 it("compares long enough for a slow controller to fail over, which two Raft replicas cannot", () => {
   const { runs } = compare(createRunInputs(applyPreset(defaultRun(1), presetNamed("patroni"))), "here");
-  expect(runs.map(({ title }) => title)).toEqual([
-    "Asynchronous",
-    "Quorum",
-    "Synchronous",
-    "Leaderless",
-    "Quorum by election",
-  ]);
-  const [asynchronous, , synchronous, , elected] = runs.map(({ run }) => run.measures);
+  expect(runs.map(({ title }) => title)).toEqual(["Asynchronous", "Quorum", "Synchronous", "Quorum by election"]);
+  const [asynchronous, , synchronous, elected] = runs.map(({ run }) => run.measures);
   expect(asynchronous?.lost).toBeGreaterThan(0);
   expect(synchronous).toMatchObject({ lost: 0, leaderChanges: 1 });
   expect(synchronous?.unavailable).toBeLessThan(seconds(31));
@@ -144,7 +138,7 @@ it("compares long enough for a slow controller to fail over, which two Raft repl
 
 it("says that columns without a controller leave out its faults", () => {
   const { runs, notes } = compare(FAULTY, "faults");
-  expect(runs.map(({ run }) => run.inputs.commands.length)).toEqual([5, 5, 5, 1, 1]);
+  expect(runs.map(({ run }) => run.inputs.commands.length)).toEqual([5, 5, 5, 1]);
   expect(notes[0]).toMatch(/^Columns without a controller leave out/);
 });
 

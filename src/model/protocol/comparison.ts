@@ -33,14 +33,14 @@ export function comparedSettingsOf(cluster: ClusterConfig): ComparedSettings {
   return { mode, writeQuorum, readQuorum, readPolicy, stalenessBound, ...(controller && { controller }) };
 }
 
-/** The settings of `cluster` once for each replication mode. A controller is also compared with ordinary Raft. */
+/** The settings of `cluster` once for each replication mode. With a controller, Raft replaces leaderless mode. */
 export function inEveryMode(cluster: ClusterConfig): readonly ComparedSettings[] {
   const modes: readonly ReplicationMode[] = ["asynchronous", "quorum", "synchronous", "leaderless"];
   const settings = comparedSettingsOf(cluster);
   const columns = modes.map((mode) => ({ ...settings, mode }));
   if (!hasController(cluster)) return columns;
   const writeQuorum = defaultQuorumSize(cluster.replicaCount);
-  return [...columns, { ...settings, mode: "quorum", writeQuorum, controller: undefined }];
+  return [...columns.filter(hasController), { ...settings, mode: "quorum", writeQuorum, controller: undefined }];
 }
 
 /** True for a command that changes a setting by which the columns of a comparison differ. */

@@ -37,7 +37,7 @@ function describeInSyncSet(cluster: ClusterConfig): string {
   const [size, minimum] = [replicasToAcknowledge(cluster), minimumInSync(cluster)];
   const total = cluster.replicaCount;
   const isSafe = keepsWritesOnFailover(cluster);
-  const members = size === total ? "every in-sync replica" : `an in-sync set of ${size} of ${total}`;
+  const members = cluster.mode === "synchronous" ? "every in-sync replica" : `an in-sync set of ${size} of ${total}`;
   const waits = `Waits for ${size === 1 ? "the leader only" : members}.`;
   if (minimum === total) return `${waits} One failure stops all writes.`;
   if (!isSafe) return `${waits} A failover can lose acknowledged writes.`;

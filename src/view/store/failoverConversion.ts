@@ -1,4 +1,4 @@
-/** Converts the settings of a cluster that elects its leader into those of a cluster with a controller. */
+/** Gives a controller to a cluster that elects its leader. */
 import { later, micros } from "../../base/units.ts";
 import { VOTING_RULES } from "../../model/protocol/commandFeatures.ts";
 import { DEFAULT_RULES, type RunConfig } from "../../model/protocol/config.ts";

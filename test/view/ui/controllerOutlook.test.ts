@@ -1,7 +1,7 @@
 // Checks the partition dialog's predictions for a cluster with a controller against real runs.
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
-import { type Address, CONTROLLER, clientId } from "../../../src/base/ids.ts";
+import { type Address, CONTROLLER, clientId, clientIds } from "../../../src/base/ids.ts";
 import { millis, seconds } from "../../../src/base/units.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
 import { defaultRun, type ReplicationMode, type RunConfig } from "../../../src/model/protocol/config.ts";
@@ -68,6 +68,7 @@ it.each(SETTINGS)("says which sides keep writing in %s mode with %j", (mode, opt
     cluster: { ...base.cluster, mode, controller: { ...DEFAULT_CONTROLLER, ...options } },
     workload: { ...base.workload, clients: 3, writesPerSecond: 15, readsPerSecond: 0, searchesPerSecond: 0 },
   };
+  checkPartition(config, [[r1], [r2, r3, CONTROLLER, ...clientIds(3)]], false);
   for (const split of SPLITS) {
     for (const side of [0, 1]) {
       const groups = split.map((ids, at) => [

@@ -2,6 +2,7 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import axe from "axe-core";
 import { describe, expect, it } from "vitest";
+import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
 import { ACTIONS } from "../../../src/view/ui/actions/actions.ts";
 import { buildActionItems } from "../../../src/view/ui/palette/actionItems.ts";
 import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/paletteGroups.ts";
@@ -118,19 +119,20 @@ describe("the palette's search", () => {
     }
   });
 
-  it.each(["quorum", "leaderless"] as const)(
-    "offers exactly the settings that it can focus in %s mode",
-    async (mode) => {
-      const { services, store, emit } = await renderPanel();
-      await emit({ config: aConfig(3, { mode }) });
-      act(() => store.getState().setPanel("settings"));
-      await screen.findByLabelText("Seed");
-      const tab = screen.getByRole("tab", { name: "Settings" });
-      for (const { title, unavailable, perform } of buildSettingItems(store.getState())) {
-        tab.focus();
-        await act(async () => perform(services));
-        expect.soft(document.activeElement !== tab, title).toBe(unavailable === undefined);
-      }
-    },
-  );
+  it.each([
+    ["quorum mode", { mode: "quorum" }],
+    ["leaderless mode", { mode: "leaderless" }],
+    ["a controller", { controller: DEFAULT_CONTROLLER }],
+  ] as const)("offers exactly the settings that it can focus with %s", async (_, cluster) => {
+    const { services, store, emit } = await renderPanel();
+    await emit({ config: aConfig(3, cluster) });
+    act(() => store.getState().setPanel("settings"));
+    await screen.findByLabelText("Seed");
+    const tab = screen.getByRole("tab", { name: "Settings" });
+    for (const { title, unavailable, perform } of buildSettingItems(store.getState())) {
+      tab.focus();
+      await act(async () => perform(services));
+      expect.soft(document.activeElement !== tab, title).toBe(unavailable === undefined);
+    }
+  });
 });

@@ -266,8 +266,7 @@ function describeOtherClusterKind({
 }: Extract<ComparisonRequest, { readonly kind: "settings" }>): string {
   const { cluster } = inputs.config;
   if (since === "beginning" || columns.every((column) => protocolOf(column) === protocolOf(cluster))) return "";
-  if (hasController(cluster))
-    return "Columns without a controller are simulated from the start, so their roles may differ. ";
+  if (hasController(cluster)) return "Columns without a controller rerun from the start, so roles may differ. ";
   return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].others;
 }
 
@@ -277,7 +276,7 @@ function description(order: ComparisonRequest | undefined, { columns }: UserChoi
   if (order.kind === "runs")
     return `Two branches, starting shortly before they diverge at ${formatClock(order.from)}. ${how}`;
   const since = order.since === "here" ? `from ${formatClock(order.from)}` : "from the start";
-  const what = columns === undefined ? "every mode" : "other settings";
+  const what = columns === undefined && !hasController(order.inputs.config.cluster) ? "every mode" : "other settings";
   return `Seed ${order.inputs.config.seed}, same commands, ${what} ${since}. ${describeOtherClusterKind(order)}${how}`;
 }
 

@@ -1,9 +1,9 @@
 import { Check, Minus } from "lucide-react";
 import { useMemo } from "react";
 import { buildGuaranteeTables, type GuaranteeGrid, type VoidedGuarantees } from "../../../data/guaranteeTables.ts";
-import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import { GUARANTEE_TITLES } from "../../../model/protocol/verdict.ts";
 import { RAFT_RULE_LABELS } from "../../narration/commandText.ts";
+import { selectHasController } from "../../store/clusterKind.ts";
 import { useView } from "../hooks/appContext.ts";
 
 /** The read policy table seems to contradict the textbooks, whose result is about leaderless quorums. */
@@ -86,7 +86,7 @@ function Withdrawals({ heading, list }: { readonly heading: string; readonly lis
 /** Shows which guarantees hold for each mode, read policy, disabled safety rule and fault. */
 export function GuaranteeTable() {
   const { modes, reads, controller, leaderless, regional, rules, faults } = useMemo(buildGuaranteeTables, []);
-  const isAppointed = useView(({ config }) => config !== undefined && hasController(config.cluster));
+  const isAppointed = useView(selectHasController);
   const controllerGrid = <Grid caption="With a controller" grid={controller} />;
   // The other tables would be mistaken for claims about this cluster.
   if (isAppointed) return controllerGrid;

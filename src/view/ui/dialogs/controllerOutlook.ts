@@ -1,5 +1,5 @@
 /** Predicts what each side of a partition can still do in a cluster with a controller. */
-import { type Address, CONTROLLER, isReplica, nameOf } from "../../../base/ids.ts";
+import { type Address, CONTROLLER, isClient, isReplica, nameOf } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { ControllerFrame } from "../../../model/protocol/controller.ts";
 import { countGuaranteedCopies, quorumRulesAmong } from "../../../model/protocol/quorumRules.ts";
@@ -69,6 +69,7 @@ export function describeControlledSide(
   const members = filterVoters(replicas);
   const onSide = members.filter(({ replicaId }) => group.includes(replicaId));
   if (classifyVoters(onSide).running.length === 0) return `${who}: no replica on this side can lead.`;
+  if (!group.some(isClient)) return `${who}: no client is on this side, so no writes arrive.`;
   const reached = controller.status === "up" ? groups.find((side) => side.includes(CONTROLLER)) : undefined;
   const facts = { config, members, onSide, controller: { ...controller, connected: reached?.filter(isReplica) ?? [] } };
   return `${who}: ${reached === group ? describeConnectedSide(facts) : describeDisconnectedSide(facts)}.`;

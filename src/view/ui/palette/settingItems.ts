@@ -4,6 +4,7 @@ import { capitalize } from "../../../base/formatText.ts";
 import { featureOfRule } from "../../../model/protocol/commandFeatures.ts";
 import type { Rules } from "../../../model/protocol/config.ts";
 import type { Feature } from "../../../model/protocol/featureTable.ts";
+import { selectHasController } from "../../store/clusterKind.ts";
 import { selectSupports, selectUnsupportedReason } from "../../store/featureSupport.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
@@ -75,9 +76,9 @@ const SETTINGS: readonly Setting[] = [
   ],
 ];
 
-function listRuleSettings({ controller }: ViewState): readonly Setting[] {
+function listRuleSettings(state: ViewState): readonly Setting[] {
   return RULE_NOTES.map(([rule, usualNote]): Setting => {
-    const { label, note } = describeRule(rule, usualNote, controller !== undefined);
+    const { label, note } = describeRule(rule, usualNote, selectHasController(state));
     // Without the switch beside it, a note that starts with "On:" would read as the current value.
     const description = note.replace(/^(On|Off):/, (prefix) => `When ${prefix.toLowerCase()}`);
     return [capitalize(label), description, ["safety rule", ...(RULE_SYNONYMS[rule] ?? [])], featureOfRule(rule)];

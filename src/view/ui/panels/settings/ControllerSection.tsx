@@ -38,9 +38,9 @@ interface OptionFieldProps {
 function OptionField({ option, text, problem, onText }: OptionFieldProps) {
   const { label, unit, note, placeholder } = CONTROLLER_FIELDS[option];
   return (
-    <Field label={label} problem={problem} row>
-      {(control) => (
-        <>
+    <>
+      <Field label={label} problem={problem} row>
+        {(control) => (
           <span className="field-with-unit row">
             <input
               {...control}
@@ -53,10 +53,10 @@ function OptionField({ option, text, problem, onText }: OptionFieldProps) {
             />
             <span className="field-unit faint fine">{unit}</span>
           </span>
-          <p className="note">{note}</p>
-        </>
-      )}
-    </Field>
+        )}
+      </Field>
+      <p className="note">{note}</p>
+    </>
   );
 }
 

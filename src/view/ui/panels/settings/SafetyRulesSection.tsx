@@ -4,7 +4,8 @@ import { useShallow } from "zustand/react/shallow";
 import { featureOfRule } from "../../../../model/protocol/commandFeatures.ts";
 import { type ClusterConfig, DEFAULT_RULES, type Rules, TUTORIAL_RULES } from "../../../../model/protocol/config.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
-import { RAFT_RULE_LABELS } from "../../../narration/commandText.ts";
+import { labelRule } from "../../../narration/commandText.ts";
+import { selectHasController } from "../../../store/clusterKind.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
@@ -37,18 +38,15 @@ export function describeRule(
   note: string,
   isAppointed: boolean,
 ): { readonly label: string; readonly note: string } {
-  return isAppointed && rule === "persistTermAndVote"
-    ? {
-        label: "persist the term",
-        note: "Off: a replica forgets its term on restart, so it can follow a deposed leader.",
-      }
-    : { label: RAFT_RULE_LABELS[rule], note };
+  const label = labelRule(rule, isAppointed);
+  if (!isAppointed || rule !== "persistTermAndVote") return { label, note };
+  return { label, note: "Off: a replica forgets its term on restart, so it can follow a deposed leader." };
 }
 
 /** A switch for each rule in `notes`. */
 export function RuleSwitches({ notes, rules }: { readonly notes: RuleNotes; readonly rules: Rules }) {
   const services = useServices();
-  const isAppointed = useView((state) => state.controller !== undefined);
+  const isAppointed = useView(selectHasController);
   return notes.map(([rule, note]) => (
     <SwitchField
       key={rule}
