@@ -11,7 +11,7 @@ export function useSettingFocus(): RefObject<HTMLDivElement | null> {
     store.setState({ settingToFocus: undefined });
     const labels = [...(panel.current?.querySelectorAll<HTMLElement>("label, h3") ?? [])];
     const label = labels.find(({ textContent }) => textContent.toLowerCase() === wanted);
-    if (label === undefined) return;
+    if (label === undefined || label.closest("fieldset[disabled]")) return;
     label.closest("details")?.setAttribute("open", "");
     const control = label instanceof HTMLLabelElement ? label.control : null;
     if (control === null) label.tabIndex = -1;
