@@ -92,6 +92,7 @@ export const OPENSEARCH: Database = {
         "A killed replica stops real writes for up to 3 s, but simulated writes for only a few round trips.",
         "Real replicas can show writes that are not yet acknowledged, and a coordinating node retries writes after a failover.",
         "With refresh=wait_for, the write waits for the refresh. Under the session read policy, the search waits instead.",
+        "A rebuild starts a minute after a machine goes silent. OpenSearch starts that minute only once it has noticed the failure.",
         "Writes continue while the cluster manager is down, as measured on OpenSearch. Elasticsearch blocks them by default.",
       ],
     },

@@ -4,11 +4,13 @@
  */
 import { protocolOf } from "../../model/protocol/clusterTraits.ts";
 import { type Preset, presetNamed } from "../databases/presets.ts";
+import { parseDuration } from "./duration.ts";
 import { formatScenarioProblem, type JsonPath, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
 import type { ScenarioFile } from "./schema.ts";
 import { shapeOfScenario } from "./unsupportedFeatures.ts";
 
 type ClusterFile = NonNullable<ScenarioFile["cluster"]>;
+type ControllerFile = NonNullable<ClusterFile["controller"]>;
 
 /** An option that a program sets to `undefined` counts as omitted. */
 function override<Options extends object>(base: Options, given: Options | undefined): Options {
@@ -21,13 +23,19 @@ function changesProtocol(preset: Preset, given: ClusterFile): boolean {
   return protocol(override<ClusterFile>(preset.cluster, given)) !== protocol(preset.cluster);
 }
 
+/** The author cannot omit a preset's lease, so a lease of zero removes it. */
+function mergeController(base: ControllerFile, given: ControllerFile | undefined): ControllerFile {
+  const { lease, ...others } = override(base, given);
+  return lease === undefined || parseDuration(lease) === 0 ? others : { ...others, lease };
+}
+
 function mergeCluster({ cluster }: Preset, given: ClusterFile): ClusterFile {
   const { writeQuorum, controller, leaderless, rules }: ClusterFile = cluster;
   const { replicas = cluster.replicas } = given;
   return {
     ...override<ClusterFile>(cluster, given),
     ...(writeQuorum && { writeQuorum: given.writeQuorum ?? Math.min(writeQuorum, replicas) }),
-    ...(controller && { controller: override(controller, given.controller) }),
+    ...(controller && { controller: mergeController(controller, given.controller) }),
     ...(leaderless && { leaderless: override(leaderless, given.leaderless) }),
     ...(rules && { rules: override(rules, given.rules) }),
   };

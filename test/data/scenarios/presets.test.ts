@@ -84,6 +84,10 @@ describe("cluster.preset", () => {
     });
   });
 
+  it("removes the lease if it is set to zero", () => {
+    expect(configOf({ preset: "patroni", controller: { lease: "0s" } }).cluster.controller).not.toHaveProperty("lease");
+  });
+
   it("scales a majority with the replicas, but keeps a fixed quorum", () => {
     expect(configOf({ preset: "cassandra", replicas: 5 }).cluster).toMatchObject({ writeQuorum: 3, readQuorum: 1 });
     expect(configOf({ preset: "patroni-sync", replicas: 5 }).cluster.writeQuorum).toBe(2);
