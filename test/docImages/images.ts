@@ -120,6 +120,19 @@ async function showComparison(page: Page): Promise<void> {
   await expect(page.getByText("Computing this run")).toHaveCount(0);
 }
 
+async function showController(page: Page): Promise<void> {
+  await openFirstScreen(page);
+  await page.keyboard.press("c");
+  await page.getByRole("button", { name: "Start from a database…" }).click();
+  await page.getByRole("button", { name: "Start from OpenSearch" }).click();
+  await expect(replica(page, "r3")).toHaveCount(0);
+  await pause(page);
+  await seekAndWait(page, 11);
+  await chooseReplicaAction(page, replica(page, "r2"), /^Pause/);
+  await seekAndWait(page, 23);
+  await expect(page.getByRole("button", { name: /^Skip ahead/ })).toBeVisible();
+}
+
 const LARGE_VIEWPORT = { width: 1440, height: 900 };
 
 export const DOC_IMAGES: readonly DocImage[] = [
@@ -132,6 +145,7 @@ export const DOC_IMAGES: readonly DocImage[] = [
   { file: "tutorial-7-quorum.png", show: showQuorumReplay },
   { file: "tutorial-8-stale-search.png", show: showStaleSearch },
   { file: "interface.png", viewport: LARGE_VIEWPORT, show: showDetails },
+  { file: "controller.png", show: showController },
   { file: "lessons.png", show: showLessonCatalog },
   { file: "compare.png", viewport: LARGE_VIEWPORT, show: showComparison },
   { file: "failover.gif", show: recordFailover },
