@@ -54,7 +54,7 @@ function labelReplicaProblem(health: ClusterHealth, copy: ReplicaSummary): strin
   if (copy.conditions.refusesWrites && copy.role !== "leader") return "rejects";
   const { controller } = health.facts;
   if (controller !== undefined) {
-    if (copy.role === "leader" && copy.replicaId !== controller.assignment.leader) return "replaced";
+    if (copy.role === "leader" && copy.replicaId !== controller.assignment.leader) return "deposed";
     return controller.connected.length > 0 && !controller.connected.includes(copy.replicaId) ? "isolated" : undefined;
   }
   if (copy.quarantined) return "no vote";
