@@ -213,13 +213,13 @@ export class ChronicleRecorder implements RunObserver {
   sent(flight: InFlightMessage): void {
     // A delayed message is reported again under its old id.
     const known = this.#inFlight.get(flight.id);
-    if (known === undefined) this.#trackMessage(flight, this.#current?.id);
+    if (known === undefined) this.#trackMessage(flight, this.#originOf(flight));
     else known.arrivesAt = flight.deliverAt;
   }
 
   lost(flight: LostMessage): void {
     const known = this.#inFlight.get(flight.id);
-    const message = known ?? this.#trackMessage(flight, this.#current?.id);
+    const message = known ?? this.#trackMessage(flight, this.#originOf(flight));
     this.#inFlight.delete(flight.id);
     message.lost = { at: flight.lostAt, ...this.#whyLost(flight, known !== undefined) };
   }
@@ -270,6 +270,12 @@ export class ChronicleRecorder implements RunObserver {
     const message = this.#inFlight.get(flight.id) ?? this.#trackMessage(flight, undefined);
     this.#inFlight.delete(flight.id);
     message.arrivedIn = event.id;
+  }
+
+  /** The machine of a killed replica refuses requests between events, so those messages stem from the crash. */
+  #originOf({ from }: InFlightMessage): EventId | undefined {
+    const isDown = isReplica(from) && this.run.state.members[slotOf(from)]?.alive === false;
+    return isDown ? this.#downSince.get(from) : this.#current?.id;
   }
 
   #trackMessage(flight: InFlightMessage, sentIn: EventId | undefined): OpenMessage {

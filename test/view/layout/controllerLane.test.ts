@@ -34,6 +34,11 @@ it("ties every message of the controller to one of its events, or to its crash",
   expect(new Set(pings.flatMap(({ lost }) => lost?.reason ?? []))).toEqual(new Set(["down"]));
 });
 
+it("attributes no message to another sender's event, not even a killed replica's refusal", () => {
+  const senders = new Map(chronicle.events.map(({ id, who }) => [id, who]));
+  expect(chronicle.messages.filter(({ from, sentIn = 0 }) => senders.get(sentIn) !== from)).toEqual([]);
+});
+
 it("lists and labels decisions, but not routine pings", () => {
   const notable = steps.filter((event) => event.id > 0 && isNotable(event));
   expect(notable.map(labelDecisions)).toEqual(["r1 down, appoints r2", "in sync: r2"]);
