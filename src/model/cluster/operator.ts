@@ -21,6 +21,7 @@ import { advanceLeaderlessChange } from "./leaderlessMembership.ts";
 import { committedMembers, leavingReplicas, membershipOf, removeRequests } from "./membership.ts";
 import { reportWorldEvent } from "./reportEvents.ts";
 import {
+  cannotBeAppointed,
   describeAbandonedRestart,
   describeSkippedReplicas,
   mustTransferFirst,
@@ -92,7 +93,11 @@ function getRequestProgress(group: MembershipGroup, { number }: OperatorRequest,
 function pickSuccessor(state: ClusterState, leader: Member, leaving: readonly ReplicaId[]): ReplicaId | undefined {
   const { voters } = committedMembers(state);
   const able = leader.status.progress.filter(
-    ({ replicaId: id }) => voters.includes(id) && !leaving.includes(id) && state.members[slotOf(id)]?.alive === true,
+    ({ replicaId: id }) =>
+      voters.includes(id) &&
+      !leaving.includes(id) &&
+      state.members[slotOf(id)]?.alive === true &&
+      !cannotBeAppointed(state, id),
   );
   return able.toSorted((a, b) => b.matchIndex - a.matchIndex)[0]?.replicaId;
 }

@@ -7,7 +7,7 @@ import type { CommandProblem } from "../protocol/commands.ts";
 import { minimumInSync } from "../protocol/effectiveConfig.ts";
 import { restartRulesAmong } from "../protocol/quorumRules.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards.ts";
-import { readControllerFacts } from "./controllerFacts.ts";
+import { lacksController, readControllerFacts } from "./controllerFacts.ts";
 import { canStoreWrites } from "./disk.ts";
 import { committedMembers } from "./membership.ts";
 import type { ClusterView } from "./observer.ts";
@@ -56,6 +56,13 @@ export function mustTransferFirst(cluster: ClusterView, stopped: readonly Replic
     stopped.includes(leader) &&
     inSync.every((id) => stopped.includes(id))
   );
+}
+
+/** True if the cluster has a controller, and a transfer to this replica would only hold up writes. */
+export function cannotBeAppointed(cluster: ClusterView, id: ReplicaId): boolean {
+  if (cluster.controller === undefined) return false;
+  const isAble = cluster.members.some((one) => one.id === id && !one.conditions.paused && canStoreWrites(one));
+  return !isAble || lacksController(cluster, id);
 }
 
 /** The warning for a rolling restart that timed out. `skipped` names the replicas or machines that it never reached. */

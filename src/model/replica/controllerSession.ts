@@ -15,6 +15,8 @@ export interface ControllerSession {
   nextPingAt: Micros;
   /** When the last answered ping was sent. */
   answeredPingAt: Micros;
+  /** When the last ping that reported an empty disk was sent. */
+  emptyPingAt: Micros | undefined;
   /** Repeated with every ping until the assignment changes. */
   request: AssignmentRequest | undefined;
   /** Followers outside the in-sync set that the leader already waits for. */
@@ -35,6 +37,7 @@ export function createControllerSession(config: ControllerConfig, { restoredAt }
     down: [],
     nextPingAt: at,
     answeredPingAt: at,
+    emptyPingAt: undefined,
     request: undefined,
     joining: [],
     awaited: [],

@@ -18,6 +18,7 @@ export function sendPing(context: StepContext, session: ControllerSession): void
     at,
     ownDuration(state, earlier(state.config.heartbeatInterval, session.config.pingInterval)),
   );
+  if (isEmpty(state)) session.emptyPingAt = at;
   send(context, CONTROLLER, {
     kind: "ping",
     startedAt: session.startedAt,

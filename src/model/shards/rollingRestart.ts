@@ -5,13 +5,11 @@ import { type ReplicaId, slotOf } from "../../base/ids.ts";
 import { after, between, type Micros } from "../../base/units.ts";
 import { replacePlannedStop } from "../cluster/activeFaults.ts";
 import { executeCommand } from "../cluster/applyCommand.ts";
-import { memberOf } from "../cluster/applyEffects.ts";
-import { lacksController } from "../cluster/controllerFacts.ts";
-import { canStoreWrites } from "../cluster/disk.ts";
 import { committedMembers } from "../cluster/membership.ts";
 import { DELAY_AFTER_HANDOVER, hasCaughtUp, TRANSFER_RETRY_DELAY } from "../cluster/operator.ts";
 import { reportWorldEvent } from "../cluster/reportEvents.ts";
 import {
+  cannotBeAppointed,
   describeAbandonedRestart,
   describeCrashDuringRestart,
   mustTransferFirst,
@@ -105,12 +103,6 @@ function canSpare({ state, clusters }: ShardedWorld, turn: readonly MachineId[],
   });
 }
 
-/** A transfer to a replica that the controller cannot appoint would only hold up writes. */
-function canBeAppointed(cluster: ClusterState, id: ReplicaId): boolean {
-  const member = memberOf(cluster, id);
-  return !lacksController(cluster, id) && !member.conditions.paused && canStoreWrites(member);
-}
-
 /**
  * Transfers leadership away from the machines that restart next, preferably to machines that have already restarted.
  * Returns true if any transfer began.
@@ -126,7 +118,7 @@ function handOver(sharded: ShardedWorld, { plan, turn, open }: RollingRestartSta
     const able = committedMembers(cluster).voters.flatMap((replicaId) => {
       const machine = state.table[shard]?.[slotOf(replicaId)];
       if (machine === undefined || turn.includes(machine) || !reaches(state, lead, machine)) return [];
-      if (cluster.controller !== undefined && !canBeAppointed(cluster, replicaId)) return [];
+      if (cannotBeAppointed(cluster, replicaId)) return [];
       return [{ replicaId, isRestarted: !open.includes(machine) }];
     });
     const next = able.find(({ isRestarted }) => isRestarted) ?? able[0];
