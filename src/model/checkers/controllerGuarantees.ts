@@ -2,6 +2,7 @@
 import { earlier, micros, NEVER, toMillis } from "../../base/units.ts";
 import type { ClusterConfig, NetworkConfig } from "../protocol/config.ts";
 import type { ControllerConfig } from "../protocol/controller.ts";
+import { maxLagToJoin } from "../protocol/effectiveConfig.ts";
 import { explainUnboundedDelay, worstCaseTimingsOf } from "./worstCaseTimings.ts";
 
 /** The reason why a healthy leader may be declared down or lose its lease; empty if it cannot. */
@@ -12,13 +13,11 @@ export function explainLatePings(cluster: ClusterConfig, network: NetworkConfig,
 }
 
 /** The reason why a healthy follower may never get close enough to the leader to join the in-sync set. */
-export function explainLateFollowers(
-  cluster: ClusterConfig,
-  network: NetworkConfig,
-  { maxLag }: ControllerConfig,
-): string {
+export function explainLateFollowers(cluster: ClusterConfig, network: NetworkConfig, config: ControllerConfig): string {
   const lag = micros(cluster.heartbeatInterval + worstCaseTimingsOf(cluster, network).syncedAnswer);
-  return 2 * lag <= maxLag ? "" : `a healthy follower may lag by ${toMillis(lag)} ms, more than half of maxLag`;
+  return lag <= maxLagToJoin(cluster, config)
+    ? ""
+    : `a healthy follower may lag by ${toMillis(lag)} ms, too much to join the in-sync set`;
 }
 
 /** True if a lease that is measured by a clock with this drift may still be running when the controller fails over. */

@@ -14,6 +14,7 @@ import { liveLeader, type Member } from "../cluster/world.ts";
 import { linkKey } from "../network/network.ts";
 import type { Command } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config.ts";
+import { maxLagToJoin } from "../protocol/effectiveConfig.ts";
 import type { ReplicaEvent } from "../protocol/events.ts";
 import { longestLatency } from "../protocol/latency.ts";
 import { allMembersOf, voterSetsOf } from "../protocol/membership.ts";
@@ -150,8 +151,11 @@ function isTooLate({ config }: ClusterView, lateBy: Micros): boolean {
   const { quality, overrides } = config.network;
   const longest = [quality, ...overrides.map((link) => link.quality)].map(({ latency }) => longestLatency(latency));
   if (controller !== undefined) {
-    const { failoverAfter, lease = failoverAfter, maxLag, pingInterval } = controller;
-    return 2 * (lateBy + Math.max(...longest)) > Math.min(Math.min(failoverAfter, lease) - pingInterval, maxLag / 2);
+    const { failoverAfter, lease = failoverAfter, pingInterval } = controller;
+    return (
+      2 * (lateBy + Math.max(...longest)) >
+      Math.min(Math.min(failoverAfter, lease) - pingInterval, maxLagToJoin(config.cluster, controller))
+    );
   }
   return 2 * lateBy > electionTimeout.min - heartbeatInterval - Math.max(...longest);
 }

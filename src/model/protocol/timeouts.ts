@@ -4,7 +4,7 @@ import { ln, pow } from "../../base/deterministicMath.ts";
 import { type Address, CONTROLLER, clientIds, nameOf, replicaIds } from "../../base/ids.ts";
 import { later, type Micros, micros, millis, NEVER, toMillis, ZERO } from "../../base/units.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER, type NetworkConfig, type RunConfig } from "./config.ts";
-import { electionTimeoutOf } from "./effectiveConfig.ts";
+import { electionTimeoutOf, maxLagToJoin } from "./effectiveConfig.ts";
 import { longestLatency } from "./latency.ts";
 import { latencyOneWay } from "./roundTrips.ts";
 
@@ -104,6 +104,10 @@ function checkControllerTimeouts({ cluster, network }: RunConfig): readonly stri
   if (2 * lag > maxLag)
     warnings.push(
       `A round trip between replicas takes up to ${formatMillis(lag)}, more than half of maxLag, ${formatMillis(maxLag)}. A healthy follower may be unable to join the in-sync set.`,
+    );
+  else if (lag > maxLagToJoin(cluster, cluster.controller))
+    warnings.push(
+      `A round trip between replicas takes up to ${formatMillis(lag)}. A healthy follower may be unable to join the in-sync set unless electionTimeout is longer than that.`,
     );
   return warnings;
 }

@@ -42,3 +42,13 @@ it("does not delay the demotion of a leader whose own transfer is granted late",
   expect(run.eventsOf("leaderAppointed")).toMatchObject([{ leader: 2, cause: "transfer" }]);
   expect(run.eventsOf("steppedDown")).toHaveLength(1);
 });
+
+it("does not wait for a returning follower that is far behind, however long maxLag is", () => {
+  const run = runWithController([act(1, "crash", "r2", { for: "30s" })], {
+    controller: { ...controller, detectsDisconnect: true, maxLag: "900s" },
+    network: { bandwidth: 200_000 },
+    until: "40s",
+  });
+  expect(run.eventsOf("inSyncChanged")).toMatchObject([{ removed: [2] }, { added: [2] }]);
+  expect(run.acknowledgedBetween(31.5, 32.5)).toBeGreaterThan(0);
+});
