@@ -128,7 +128,7 @@ async function showController(page: Page): Promise<void> {
   await expect(replica(page, "r3")).toHaveCount(0);
   await pause(page);
   await seekAndWait(page, 11);
-  await chooseReplicaAction(page, replica(page, "r2"), /^Pause/);
+  await chooseReplicaAction(page, replica(page, "r2"), "Process", /^Pause/, /^Until resumed/);
   await seekAndWait(page, 23);
   await expect(page.getByRole("button", { name: /^Skip ahead/ })).toBeVisible();
 }
