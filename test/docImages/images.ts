@@ -126,7 +126,6 @@ async function showController(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Start from a database…" }).click();
   await page.getByRole("button", { name: "Start from OpenSearch" }).click();
   await expect(replica(page, "r3")).toHaveCount(0);
-  await pause(page);
   await seekAndWait(page, 11);
   await chooseReplicaAction(page, replica(page, "r2"), "Process", /^Pause/, /^Until resumed/);
   await seekAndWait(page, 23);

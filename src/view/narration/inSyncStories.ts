@@ -53,6 +53,8 @@ function describeAbsence({ facts }: ControllerContext, leader: ReplicaSummary, a
 }
 
 export function describeWaitingWrites(context: ControllerContext, leader: ReplicaSummary): string {
+  if (!isReachableByClient(context.health, leader))
+    return `No client can reach the leader ${nameOf(leader.replicaId)}.`;
   const missing = findMissing(context, leader);
   return `Writes are waiting for ${missing.length === 0 ? "the in-sync set to grow" : nameOrCount(missing)}.`;
 }

@@ -15,6 +15,7 @@ import { pickMachineToKill, withAttachedClients } from "../store/shardedSelector
 import { isShardOverview } from "../store/shardSelection.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { describeNprobe } from "./commandText.ts";
+import { createSkipButton } from "./controllerButtons.ts";
 import { putFailingClientsFirst } from "./failingClientStories.ts";
 import { describeUnavailableMachines, joinReasonsIfShort } from "./machineStatusText.ts";
 import { narrateOutagePreview } from "./outagePreviewStory.ts";
@@ -243,10 +244,24 @@ function narrateHealthyShards(context: ShardedStoryContext): Story {
   };
 }
 
-/** Offers real-time playback while a repair delay is running, which takes minutes in slow motion. */
-function offerRealTime({ sharded, facts: { playbackRate = 1 } }: ShardedStoryContext): Pick<Story, "more"> {
-  const isWaiting = playbackRate < 1 && sharded.missing.some(({ obstacle }) => obstacle === undefined);
-  return isWaiting && listShardCountdowns(sharded).length === 0 ? { more: REAL_TIME_BUTTON } : {};
+/** A repair delay takes minutes in slow motion. Runs with a controller can skip it, like their other timeouts. */
+function offerShorterWait({
+  sharded,
+  cluster,
+  facts: { playbackRate = 1, virtualNow },
+}: ShardedStoryContext): Pick<Story, "more"> {
+  const [next] = sharded.missing
+    .filter(({ obstacle }) => obstacle === undefined)
+    .sort((a, b) => a.givenUpAt - b.givenUpAt);
+  if (next === undefined || listShardCountdowns(sharded).length > 0) return {};
+  if (hasController(cluster) && next.givenUpAt > virtualNow)
+    return {
+      more: createSkipButton(
+        { kind: "silence", replicaId: next.copy, since: virtualNow, endsAt: next.givenUpAt },
+        virtualNow,
+      ),
+    };
+  return playbackRate < 1 ? { more: REAL_TIME_BUTTON } : {};
 }
 
 /** The story for the overview of all shards. Undefined if the run is not sharded. */
@@ -265,7 +280,7 @@ function narrateMachines(context: ShardedStoryContext): Story {
   const { sharded } = context;
   if (context.stuck.length > 0)
     return withRestartProgress(
-      { explains: "writeOutage", ...narrateUnavailableShards(context), ...offerRealTime(context) },
+      { explains: "writeOutage", ...narrateUnavailableShards(context), ...offerShorterWait(context) },
       sharded.restarts,
     );
   if (sharded.restarts !== undefined) return narrateShardedRestart(context, sharded.restarts);
@@ -277,7 +292,7 @@ function narrateMachines(context: ShardedStoryContext): Story {
         narrateShardLosses(context) ??
         narrateRebalance(context) ??
         narrateHealthyShards(context))
-    : { explains: "strayRequests", ...narrateUnavailableMachines(context, away), ...offerRealTime(context) };
+    : { explains: "strayRequests", ...narrateUnavailableMachines(context, away), ...offerShorterWait(context) };
 }
 
 /** The story of the single shard that the stage shows. */

@@ -137,6 +137,13 @@ describe("operations", () => {
     expect(run.report.writes.lost).toBe(0);
   });
 
+  it("keeps W when the cluster grows", () => {
+    const run = runWithController([act(1, "addReplica"), act(2, "addReplica")], {
+      cluster: { mode: "quorum", writeQuorum: 2 },
+    });
+    expect(run.controller.assignment).toMatchObject({ inSync: [1, 2], members: { voters: [1, 2, 3, 4] } });
+  });
+
   it("does not restart the last in-sync replica", () => {
     const run = runWithController([act(1, "crash", "r2"), act(2, "restartAll")]);
     expect(run.state.group?.orders).toMatchObject([{ isBlocked: true, stopped: [] }]);

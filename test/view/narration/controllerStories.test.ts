@@ -177,6 +177,12 @@ describe("stories with a controller", () => {
     );
   });
 
+  it("do not blame a follower for writes that never reach the leader", () => {
+    expect(start(LIKE_OPENSEARCH).give({ kind: "isolate", replicaId: r1 }).sentence).toBe(
+      "No client can reach the leader r1.",
+    );
+  });
+
   it("follow an isolated leader through its lease, the failover and the loss", () => {
     const { give, press } = start(LIKE_PATRONI, { mode: "asynchronous" });
     const stories = [give(separate(r1, clientId(1)))];

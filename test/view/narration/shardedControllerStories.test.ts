@@ -53,6 +53,15 @@ describe("shards with a controller", () => {
     expect(look(run).story.sentence).toMatch(/All shards are available/);
   });
 
+  it("skip the delay before a rebuild", () => {
+    const run = start({}, { healAfter: seconds(8) });
+    runAfter(run, 2, crash(1));
+    const { story, config } = look(run);
+    if (story.more?.action.kind !== "skip") throw new Error("The story offers no skip.");
+    run.runUntil(findSkipTarget(config, story.more.action.countdown));
+    expect(look(run).sharded.rebuilds).not.toEqual([]);
+  });
+
   it.each<[Command, string, string]>([
     [{ kind: "crashController" }, "down", "Restart the controller"],
     [{ kind: "pauseController" }, "paused", "Resume the controller"],
