@@ -69,9 +69,16 @@ export function runWithDataChurn(
   {
     stepping = "event",
     dataset = tinyDataset,
-  }: { readonly stepping?: Stepping; readonly dataset?: DatasetContent } = {},
+    refreshInterval,
+  }: {
+    readonly stepping?: Stepping;
+    readonly dataset?: DatasetContent;
+    readonly refreshInterval?: Micros | undefined;
+  } = {},
 ): InlineRun {
-  const run = withMonitor(new InlineRun(dataChurnConfig(seed), dataset, stepping));
+  const config = dataChurnConfig(seed);
+  const cluster = { ...config.cluster, ...(refreshInterval && { refreshInterval }) };
+  const run = withMonitor(new InlineRun({ ...config, cluster }, dataset, stepping));
   const rng = rngStream(seed, Stream.faults, 13);
   const commands = [...dataChurnCommands(seed, until)];
   for (let at = millis(10); at <= until; at = after(at, millis(1 + nextBelow(rng, 20)))) {

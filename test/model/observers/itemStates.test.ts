@@ -1,10 +1,12 @@
 // Checks each item's reported state on each replica against the replicas' own stores, and that updates are incremental.
+
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
 import { InlineRun } from "../../../src/model/cluster/inlineRun.ts";
+import { hasLog } from "../../../src/model/cluster/replicaRuntime.ts";
 import { copyRun } from "../../../src/model/history/copyRun.ts";
 import { ItemLedger } from "../../../src/model/observers/itemStates.ts";
 import { monitorOf } from "../../../src/model/observers/monitor.ts";
@@ -75,10 +77,21 @@ function isSent(run: InlineRun, slot: number): boolean {
   );
 }
 
+/** True if the replica has applied this version, but its searches do not reflect it. */
+function awaitsRefresh(run: InlineRun, slot: number, id: string, { term, logIndex }: Version): boolean {
+  const replica = run.replicas.get(replicaId(slot + 1));
+  if (replica === undefined || !hasLog(replica) || replica.refresh === undefined) return false;
+  const entry = replica.log.entries.find((one) => one.index === logIndex && one.term === term);
+  if (entry === undefined || logIndex <= replica.refresh.searchableIndex || logIndex > replica.lastApplied)
+    return false;
+  return entry.operation.kind === "put" || replica.refresh.store.items.has(id);
+}
+
 function referenceItemState(run: InlineRun, slot: number, id: string): ReplicaItemState {
   const member = present(run.state.members[slot], "a member");
   if (!member.alive) return "absent";
   const truth = monitorOf(run.state).truth.truth.get(id);
+  if (truth !== undefined && awaitsRefresh(run, slot, id, truth.version)) return "unsearchable";
   const here = run.replicas.get(member.id)?.store.items.get(id)?.version;
   const onItsWay = referenceIncoming(run, slot, id).some(
     (version) => !isNewer(truth?.version, version) && (here === undefined || isNewer(version, here)),
@@ -142,18 +155,24 @@ function expectShown(run: InlineRun, reader: Reader): void {
 describe("item states", () => {
   it("match the reference under random faults", () => {
     const seen = new Set<ReplicaItemState>();
-    for (const seed of [2, 3, 4, 6].slice(0, caseCount(4, 2))) {
+    const plain = [2, 3, 4, 6].slice(0, caseCount(4, 2)).map((seed) => ({ seed, refreshInterval: undefined }));
+    for (const { seed, refreshInterval } of [...plain, { seed: 2, refreshInterval: seconds(0.3) }]) {
       const ledger = new ItemLedger(seed);
       const reader = new Reader();
       let looks = 0;
-      runWithDataChurn(seed, seconds(6), (run) => {
-        looks += 1;
-        if (looks % caseCount(4, 24) !== 0) return;
-        const holdings = ledger.holdings(run.state, monitorOf(run.state).truth, reader.known);
-        reader.take(holdings);
-        expectRight(run, holdings, reader, seen);
-        expectShown(run, reader);
-      });
+      runWithDataChurn(
+        seed,
+        seconds(6),
+        (run) => {
+          looks += 1;
+          if (looks % caseCount(4, 24) !== 0) return;
+          const holdings = ledger.holdings(run.state, monitorOf(run.state).truth, reader.known);
+          reader.take(holdings);
+          expectRight(run, holdings, reader, seen);
+          expectShown(run, reader);
+        },
+        { refreshInterval },
+      );
     }
     expect([...seen].sort()).toEqual([...REPLICA_ITEM_STATES].sort());
   });

@@ -38,10 +38,12 @@ export function describeLongestLag(
     Math.min(picture.now, picture.window.start + picture.window.span),
   );
   let longest: { readonly value: number; readonly slot: number; readonly at: number } | undefined;
-  for (const { at, lag } of samples.slice(from, to)) {
+  for (const { at, lag, queueDepth } of samples.slice(from, to)) {
     const peak = highestReplicaValue(lag);
-    if (peak !== undefined && peak.value >= MIN_LABELLED_LAG_MICROS && peak.value > (longest?.value ?? 0))
-      longest = { ...peak, at };
+    if (peak === undefined || peak.value < MIN_LABELLED_LAG_MICROS || peak.value <= (longest?.value ?? 0)) continue;
+    // While nothing commits, all replicas lag equally. The replica with the longest queue holds up the others.
+    const slowest = highestReplicaValue(queueDepth.map((depth, slot) => (lag[slot] === peak.value ? depth + 1 : 0)));
+    longest = { value: peak.value, slot: (slowest ?? peak).slot, at };
   }
   if (longest === undefined) return undefined;
   const { value, slot, at } = longest;

@@ -22,7 +22,7 @@ it("orders the timed lessons and the remaining lessons separately", () => {
   expect(rowFrom(1)).toEqual([1, 3, 5, 7, 8, 9]);
   // The lesson on embeddings has no number. It comes before the first lesson that searches.
   const later = Array.from({ length: 22 }, (_, at) => 10 + at);
-  expect(rowFrom(2)).toEqual([2, undefined, 4, 6, ...later, 36, 37, 39, 40, 41]);
+  expect(rowFrom(2)).toEqual([2, undefined, 4, 6, ...later, 36, 37, 39, 40, 41, 42, 43, 44, 45]);
 });
 
 it("leads through the lecture on consistency in 45 minutes", () => {

@@ -40,3 +40,12 @@ it("appears once lag reaches a second, without moving other rows", () => {
   expect(without.lag).toBeUndefined();
   expect({ ...with_, lag: undefined }).toEqual(without);
 });
+
+it("names the follower that a waiting leader's lag comes from", () => {
+  const lanes = {
+    ...createEmptyRunState().lanes,
+    samples: [{ at: seconds(3), lag: [seconds(2), seconds(2)], queueDepth: [0, 9] }],
+  };
+  const window = { start: seconds(0), span: seconds(4) };
+  expect(describeLongestLag({ lanes, window, width: 400, now: seconds(4) })?.words).toMatch(/^r2/);
+});
