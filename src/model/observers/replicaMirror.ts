@@ -209,7 +209,7 @@ export function tryMirrorOf(member: Member): ReplicaMirror | undefined {
   return followStore(member, APPLIED);
 }
 
-/** Like {@link tryMirrorOf}, but with the items that searches see: those of the replica's last refresh. */
+/** Like {@link tryMirrorOf}, but with the items that searches see, as of the replica's last refresh. */
 export function trySearchableMirrorOf(member: Member): ReplicaMirror | undefined {
   return followStore(member, member.status.refresh === undefined ? APPLIED : SEARCHABLE);
 }

@@ -105,7 +105,7 @@ it.each(isLongSuite ? lessonNames.filter((name) => lessonNamed(name).inputs.conf
     const questions = await marksOfCluster(lessonNamed(name));
     expect(questions.length).toBeGreaterThan(0);
     for (const { ask, named, marked, hasSearch, signs, early } of questions) {
-      expect(signs.size).toBeGreaterThanOrEqual(3);
+      expect(signs.size).toBeGreaterThanOrEqual(Math.min(3, lessonNamed(name).inputs.config.cluster.replicaCount));
       expect(early, ask.words).toEqual([]);
       if (named.length > 0) expect(named, ask.words).toContain(marked);
       expect(hasSearch, ask.words).toBe("client" in ask.measure && ask.measure.of !== "price");
