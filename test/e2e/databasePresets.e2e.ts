@@ -11,10 +11,12 @@ test("OpenSearch fails over, and the run survives undo, a reload and a link", as
   await expectAccessible(page, "database presets");
   await page.getByRole("button", { name: "Start from OpenSearch" }).click();
   await expect(replicas(page)).toHaveCount(2);
+  await expect(page.getByRole("button", { name: "Undo", exact: true })).toBeVisible();
   await page.keyboard.press("ControlOrMeta+z");
   await expect(replicas(page)).toHaveCount(3);
   await page.getByRole("button", { name: "Redo" }).click();
   await expect(replicas(page)).toHaveCount(2);
+  await expect(page.getByRole("button", { name: "Undo", exact: true })).toBeVisible();
 
   await partitionNetwork(page, "Leader alone");
   await seekAndWait(page, 40);
