@@ -25,13 +25,13 @@ test("OpenSearch fails over, and the run survives undo, a reload and a link", as
   const hash = await runHash(page);
   await waitForAutosave(page, 1);
   await page.reload();
-  await expect.poll(() => runHash(page)).toBe(hash);
+  await expect(page.getByRole("button", { name: /^Copy run hash/ })).toHaveAccessibleName(new RegExp(hash));
 
   await page.getByRole("button", { name: "Share", exact: true }).click();
   const link = await page.getByRole("dialog").getByLabel("Link", { exact: true }).inputValue();
   await page.goto("about:blank");
   await page.goto(`./?show=all${new URL(link).hash}`);
-  await expect.poll(() => runHash(page)).toBe(hash);
+  await expect(page.getByRole("button", { name: /^Copy run hash/ })).toHaveAccessibleName(new RegExp(hash));
   await page.getByRole("switch", { name: "Details" }).click();
   await expect(page.getByRole("button", { name: "OpenSearch", exact: true })).toBeVisible();
 });
