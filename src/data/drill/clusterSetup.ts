@@ -1,0 +1,31 @@
+/** Converts between a cluster's description, scenario files and run configurations. */
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { buildRunConfig } from "../scenarios/buildConfig.ts";
+import { checkScenario, type ScenarioResult } from "../scenarios/scenario.ts";
+import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile } from "../scenarios/schema.ts";
+import type { ClusterSetup } from "./drillTypes.ts";
+
+export function setupOfScenario({ cluster, shards, network, workload }: ClusterSetup): ClusterSetup {
+  return {
+    ...(cluster && { cluster }),
+    ...(shards && { shards }),
+    ...(network && { network }),
+    ...(workload && { workload }),
+  };
+}
+
+/** A scenario without actions. */
+export function scenarioOfSetup(setup: ClusterSetup): ScenarioFile {
+  return { format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...setupOfScenario(setup) };
+}
+
+/** Validates a setup as a handwritten scenario is validated. The problem names the option. */
+export function checkSetup(setup: object): ScenarioResult<ClusterSetup> {
+  const checked = checkScenario({ format: SCENARIO_FORMAT, version: SCENARIO_VERSION, ...setupOfScenario(setup) });
+  return checked.ok ? { ok: true, value: setupOfScenario(checked.value) } : checked;
+}
+
+/** The setup must be valid. */
+export function configOfSetup(setup: ClusterSetup, seed?: number): RunConfig {
+  return buildRunConfig(scenarioOfSetup(setup), seed);
+}

@@ -1,0 +1,161 @@
+/** The inputs and results of the failover drill. All of them are plain data, so they can cross threads and processes. */
+import type { Micros } from "../../base/units.ts";
+import type { ScenarioFile } from "../scenarios/schema.ts";
+import type { FailureId } from "./failures.ts";
+
+/** The sections of a scenario file that describe a cluster. `cluster.preset` stays unexpanded. */
+export type ClusterSetup = Pick<ScenarioFile, "cluster" | "shards" | "network" | "workload">;
+
+/** One column of the table. */
+export interface DrillCluster {
+  /** May come from a user, so it must stay text wherever it appears. */
+  readonly name: string;
+  readonly setup: ClusterSetup;
+}
+
+/** One run of a standard failure. */
+export interface FailureTask {
+  readonly kind: "failure";
+  readonly setup: ClusterSetup;
+  readonly failure: FailureId;
+  /** The zone or region that goes down, for `zone-outage` only. */
+  readonly zone?: string;
+  readonly seed: number;
+  readonly faultLength: Micros;
+}
+
+/** What the clients of one run saw. Apart from lost writes, the figures leave out clients that the fault isolates. */
+export interface TrialFigures {
+  readonly lostWrites: number;
+  /** The longest wait of a client for an acknowledgement from one shard. In a healthy run, about one write's latency. */
+  readonly writeOutageSeconds: number;
+  readonly failedWrites: number;
+  readonly failedSearches: number;
+  /** Searches that some shards did not answer. Always 0 without shards. */
+  readonly partialSearches: number;
+}
+
+/** When writes resumed: during the fault, only after its repair, or not before the run ended. */
+export type Recovery = "alone" | "afterRepair" | "never";
+
+export interface FailureTrial {
+  readonly kind: "failure";
+  /** A complete scenario file that repeats this run. `view.at` is shortly before the fault, and `about` describes it. */
+  readonly scenario: ScenarioFile;
+  readonly zone?: string;
+  readonly figures: TrialFigures;
+  /** False if every wait was ordinary latency, so that the timeline shows no outage either. */
+  readonly hasOutage: boolean;
+  readonly recovery: Recovery;
+  /** The names of the clients that the figures leave out, such as `c1`. */
+  readonly isolatedClients: readonly string[];
+  /** Only for the failure `none`. The latency is the median, and null if no write was acknowledged. */
+  readonly baseline?: {
+    readonly writeLatencyMs: number | null;
+    readonly staleSearches: number;
+    readonly searches: number;
+  };
+  /** Why the run did not go as planned, such as a rolling restart that gave up. */
+  readonly warning?: string;
+}
+
+/** One step of a sequence of faults. Members are replicas (`r1`), or machines (`m1`) in a sharded cluster. */
+export type LossStep =
+  | { readonly kind: "crash" | "restart" | "wipe"; readonly member: string }
+  /** Separates `members` and one client from everything else. It replaces an earlier partition. */
+  | { readonly kind: "partition"; readonly members: readonly string[] }
+  | { readonly kind: "heal" };
+
+/** One run of the search for a lost write. */
+export interface SequenceTask {
+  readonly kind: "sequence";
+  readonly setup: ClusterSetup;
+  readonly steps: readonly LossStep[];
+}
+
+/** A replica of the searched shard, or its machine, at the time when a further step would be due. */
+export interface MemberRole {
+  readonly member: string;
+  readonly role: "leader" | "inSync" | "follower";
+}
+
+export interface SequenceTrial {
+  readonly kind: "sequence";
+  readonly scenario: ScenarioFile;
+  readonly lostWrites: number;
+  /** One phrase for each step, such as "isolate the leader r1 with its client c1". */
+  readonly faults: readonly string[];
+  readonly roles: readonly MemberRole[];
+}
+
+export type TrialTask = FailureTask | SequenceTask;
+export type TrialResult = FailureTrial | SequenceTrial;
+
+/** Runs trials in workers, in processes or in this thread. */
+export interface TrialRunner {
+  /** The drill never has more than this many trials in progress. */
+  readonly capacity: number;
+  run(task: TrialTask): Promise<TrialResult>;
+}
+
+/** Workers that run trials. They queue any tasks beyond their capacity, so a table and searches can share them. */
+export interface TrialPool extends TrialRunner {
+  /** Ends the workers at once, and rejects all unfinished trials. */
+  close(): void;
+}
+
+export interface Range {
+  readonly min: number;
+  readonly max: number;
+}
+
+/** The runs of one cell so far, summarised. */
+export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> {
+  /** The number of seeds that the ranges cover. */
+  readonly seeds: number;
+  readonly hasOutage: boolean;
+  /** The worst recovery of any seed. */
+  readonly recovery: Recovery;
+  /** The run with the most lost writes, and then the longest outage. */
+  readonly worst: FailureTrial;
+  readonly warning?: string;
+}
+
+export type DrillCell =
+  | { readonly id: FailureId; readonly status: "notApplicable"; readonly reason: string }
+  | { readonly id: FailureId; readonly status: "pending" }
+  /** A "partial" cell has results for some of its seeds. */
+  | { readonly id: FailureId; readonly status: "partial" | "complete"; readonly result: CellResult };
+
+export interface DrillColumn extends DrillCluster {
+  /** One cell for each of `FAILURE_IDS`, in that sequence. */
+  readonly cells: readonly DrillCell[];
+  /** The setup that the runs use: the cluster's own, with a first leader and the drill's workload. */
+  readonly tested: ClusterSetup;
+  /** True if the settings guarantee that failures without disk loss never lose an acknowledged write. */
+  readonly guaranteesWrites: boolean;
+  /** Problems with the settings that do not prevent a run, such as timeouts that are too short. */
+  readonly warnings: readonly string[];
+}
+
+export interface DrillTable {
+  readonly columns: readonly DrillColumn[];
+  readonly seeds: number;
+  readonly faultLength: Micros;
+  readonly finishedRuns: number;
+  readonly totalRuns: number;
+}
+
+/** The state of the search for the shortest sequence of faults that loses a write. */
+export type LossSearch = {
+  /** The number of sequences tried, in breadth-first order. */
+  readonly sequences: number;
+  readonly includesDiskLoss: boolean;
+} & /** "exhausted": no sequence of up to `MAX_LOSS_STEPS` lost a write. "limited": `MAX_LOSS_SEQUENCES` ended the search. */
+(
+  | { readonly status: "searching" | "exhausted" | "limited" }
+  | { readonly status: "found"; readonly trial: SequenceTrial }
+);
+
+/** Starts workers for the page's drill. */
+export type OpenTrialPool = () => TrialPool;
