@@ -3,6 +3,7 @@
 
 import { expect, type Page } from "@playwright/test";
 import {
+  causeSiteOutage,
   chooseReplicaAction,
   headline,
   openPaused,
@@ -115,6 +116,7 @@ async function showLessonCatalog(page: Page): Promise<void> {
 
 async function showComparison(page: Page): Promise<void> {
   await openFirstScreen(page);
+  await causeSiteOutage(page);
   await page.keyboard.press("m");
   await page.getByRole("list", { name: "Results by concern" }).waitFor();
   await expect(page.getByText("Computing this run")).toHaveCount(0);

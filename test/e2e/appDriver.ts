@@ -305,6 +305,18 @@ export async function partitionNetwork(page: Page, sides: string): Promise<void>
   await expect(dialog).toHaveCount(0);
 }
 
+/** From the default run at 5 s: isolates the leader with its clients, then kills it, and restarts it 7 s later. */
+export async function causeSiteOutage(page: Page): Promise<void> {
+  await partitionNetwork(page, "Leader and its clients");
+  await seekAndWait(page, 7);
+  await chooseReplicaAction(page, replica(page, "r1"), /^Kill/);
+  await expect(replica(page, "r1", "down")).toBeVisible();
+  await page.keyboard.press("h");
+  await seekAndWait(page, 14);
+  await chooseReplicaAction(page, replica(page, "r1"), /^Restart/);
+  await seekAndWait(page, 15);
+}
+
 /** The button on the partition line. */
 export function healPartitionButton(page: Page): Locator {
   return page.getByRole("button", { name: /^Heal\b.*partition/ });

@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
 import {
+  causeSiteOutage,
   chooseReplicaAction,
   clock,
   expectWorkerCount,
@@ -41,6 +42,8 @@ test("in a site outage, asynchronous loses writes, quorum loses none and synchro
 }, async ({ page }) => {
   await openPaused(page);
   await waitForPrefetch(page);
+  await causeSiteOutage(page);
+  await expectWorkerCount(page, 3);
   const workers = page.workers().length;
   await page.getByRole("button", { name: "Compare modes" }).click();
   const dialog = dialogOf(page);
@@ -48,7 +51,6 @@ test("in a site outage, asynchronous loses writes, quorum loses none and synchro
   // The comparison adds one worker and leaves the open run's workers alone.
   expect(page.workers().length).toBe(workers + 1);
 
-  await expect(dialog.getByRole("combobox", { name: "Fault" })).toHaveValue("darkSite");
   await expect(tableOf(page).getByRole("row", { name: /^Acknowledged writes lost [1-9]/ })).toBeVisible();
   // The conclusion is on the page without scrolling.
   await expect(dialog.getByRole("list", { name: "Results by concern" })).toBeInViewport({ ratio: 1 });
@@ -111,9 +113,9 @@ test("class mode plays the runs with their counters, then shows a large table", 
 }, async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await openPaused(page);
+  await causeSiteOutage(page);
   await page.keyboard.press("m");
   const dialog = dialogOf(page);
-  await dialog.getByRole("combobox", { name: "Fault" }).selectOption("isolate the leader with a client, then kill it");
   await expect(tableOf(page).getByRole("row", { name: /^Acknowledged writes lost [1-9]/ })).toBeVisible();
   await dialog.getByRole("button", { name: "Present" }).click();
   const asynchronous = dialog.getByRole("figure").first();
@@ -143,10 +145,8 @@ test("no replica is cut off when a presenter compares the modes", { tag: "@long"
 
 test("the comparison dialog passes the accessibility audit", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
+  await causeSiteOutage(page);
   await page.keyboard.press("m");
-  await dialogOf(page)
-    .getByRole("combobox", { name: "Fault" })
-    .selectOption("isolate the leader with a client, then kill it");
   await expect(tableOf(page).getByRole("row", { name: /^Acknowledged writes lost [1-9]/ })).toBeVisible();
   await expect(dialogOf(page).getByRole("img", { name: /^Quorum: r\d/ })).toBeVisible();
   await expectAccessible(page, "the comparison", { within: "[role=dialog]" });

@@ -101,24 +101,10 @@ it("keeps the controller's faults with shards, and drops them without a leader",
     expect(buildRunLink("", inputs, span)).toBeDefined();
 });
 
-function compare(inputs: RunInputs, basis: "here" | "faults") {
+function compareFaults(inputs: RunInputs) {
   const { cluster } = inputs.config;
-  const open = {
-    cluster,
-    inputs,
-    leader: r1,
-    replicas: [r1, r2],
-    clients: [clientId(1)],
-    at: seconds(1),
-    end: seconds(1),
-  };
-  const order = buildSettingsComparison(
-    open,
-    inEveryMode(cluster),
-    basis,
-    defaultComparisonSpan(open, basis),
-    "darkSite",
-  );
+  const open = { cluster, inputs, at: seconds(1), end: seconds(1) };
+  const order = buildSettingsComparison(open, inEveryMode(cluster), "faults", defaultComparisonSpan(open, "faults"));
   const comparer = new RunComparer(order, () => tinyDataset);
   comparer.advance();
   const runs = completedRuns(namedColumns(order, comparer.result ?? []));
@@ -127,7 +113,18 @@ function compare(inputs: RunInputs, basis: "here" | "faults") {
 }
 
 it("compares long enough for a slow controller to fail over, which two Raft replicas cannot", () => {
-  const { runs } = compare(createRunInputs(applyPreset(defaultRun(1), presetNamed("patroni"))), "here");
+  const groups = [
+    [r1, clientId(1)],
+    [r2, CONTROLLER],
+  ];
+  const { runs } = compareFaults({
+    ...createRunInputs(applyPreset(defaultRun(1), presetNamed("patroni"))),
+    commands: [
+      { at: seconds(3), command: { kind: "partition", groups } },
+      { at: seconds(5), command: { kind: "crash", replicaId: r1 } },
+      { at: seconds(5), command: { kind: "heal" } },
+    ],
+  });
   expect(runs.map(({ title }) => title)).toEqual(["Asynchronous", "Quorum", "Synchronous", "Quorum by election"]);
   const [asynchronous, , synchronous, elected] = runs.map(({ run }) => run.measures);
   expect(asynchronous?.lost).toBeGreaterThan(0);
@@ -137,7 +134,7 @@ it("compares long enough for a slow controller to fail over, which two Raft repl
 });
 
 it("says that columns without a controller leave out its faults", () => {
-  const { runs, notes } = compare(FAULTY, "faults");
+  const { runs, notes } = compareFaults(FAULTY);
   expect(runs.map(({ run }) => run.inputs.commands.length)).toEqual([5, 5, 5, 1]);
   expect(notes[0]).toMatch(/^Columns without a controller leave out/);
 });

@@ -261,7 +261,7 @@ export const FEATURES = {
     primaryBackup: true,
     leaderless: true,
     unsharded: true,
-    sharded: "The page cannot compare sharded clusters.",
+    sharded: "Compare cannot show a sharded cluster. Use the failover drill instead.",
   },
   valueTable: {
     title: "Table of the timeline's values",

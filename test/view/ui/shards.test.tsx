@@ -260,7 +260,9 @@ describe("a sharded cluster", () => {
     const { user } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
     await user.keyboard("m");
-    expect(await screen.findByText("The page cannot compare sharded clusters.")).toBeVisible();
+    expect(
+      await screen.findByText("Compare cannot show a sharded cluster. Use the failover drill instead."),
+    ).toBeVisible();
     await user.keyboard("u");
     expect(await screen.findByText(/^Each shard has its own replicas/)).toBeVisible();
     expect(screen.queryByRole("dialog")).toBeNull();

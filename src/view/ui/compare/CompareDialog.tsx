@@ -10,9 +10,8 @@ import { type ComparedSettings, type ComparisonRequest, inEveryMode } from "../.
 import { kindOfCluster } from "../../../model/protocol/config.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
-import { currentLeader } from "../../store/clusterSelectors.ts";
 import { describeDroppedOptions } from "../../store/droppedOptions.ts";
-import { filterVoters, getInitialMembersConfig, withCurrentMembers } from "../../store/membershipView.ts";
+import { getInitialMembersConfig, withCurrentMembers } from "../../store/membershipView.ts";
 import type { Branch } from "../../store/viewStore.ts";
 import { LARGE_VIEWPORT } from "../browser/breakpoints.ts";
 import { Button } from "../controls/Button.tsx";
@@ -27,16 +26,13 @@ import {
   buildBranchComparison,
   buildSettingsComparison,
   type ComparisonBasis,
-  defaultComparisonFault,
   defaultComparisonSpan,
-  describeInjectedFault,
-  listComparisonFaults,
   type OpenRun,
   SPAN_CHOICES,
   type SpanChoice,
 } from "./comparisonRequest.ts";
 import { describeStartingState } from "./comparisonSummary.ts";
-import { COMPARISON_OPTIONS_BY_KIND, type ComparisonFault } from "./optionsByClusterKind.ts";
+import { COMPARISON_OPTIONS_BY_KIND } from "./optionsByClusterKind.ts";
 import { describeOwnFaults, findFaultPeriod } from "./ownFaults.ts";
 import { ProjectorComparison } from "./ProjectorComparison.tsx";
 import { type ComparisonResults, type ComparisonState, useRunComparison } from "./useRunComparison.ts";
@@ -46,22 +42,13 @@ interface DescribedRun extends OpenRun {
   readonly beginning: readonly string[];
   /** The cluster settings before any membership change. */
   readonly firstCluster: OpenRun["cluster"];
-  /** Number of its replicas that are down. */
-  readonly down: number;
 }
 
 function summarizeOpenRun({ store, frames }: AppServices, { config }: RunInputs): Omit<DescribedRun, "inputs" | "at"> {
-  const { virtualNow, replicas, clients } = store.getState();
-  const leader = currentLeader(replicas)?.replicaId;
-  const beside = clients.filter(({ home }) => home === leader);
   return {
     cluster: (frames.latest === undefined ? config : withCurrentMembers(frames.latest).config).cluster,
     firstCluster: getInitialMembersConfig(frames.latest ?? { config }).cluster,
-    end: frames.latest?.travelled.end ?? virtualNow,
-    leader,
-    replicas: replicas.map(({ replicaId }) => replicaId),
-    clients: (beside.length > 0 ? beside : clients).map(({ clientId }) => clientId),
-    down: filterVoters(replicas).filter(({ alive }) => !alive).length,
+    end: frames.latest?.travelled.end ?? store.getState().virtualNow,
     beginning: frames.latest === undefined ? [] : describeStartingState(frames.latest),
   };
 }
@@ -99,7 +86,6 @@ interface UserChoices {
   readonly basis?: ComparisonBasis;
   readonly span?: SpanChoice | undefined;
   readonly branch?: number;
-  readonly trouble?: ComparisonFault;
   readonly columns?: readonly ComparedSettings[] | undefined;
 }
 
@@ -112,14 +98,13 @@ function hasFaults({ inputs }: OpenRun): boolean {
   return findFaultPeriod(inputs) !== undefined;
 }
 
-/** All choices: by default every mode under the run's own faults, or else under a fault that tells the modes apart. */
+/** All choices: by default every mode under the run's own faults, or from the playhead on if it has none. */
 function withDefaults(chosen: UserChoices, open: DescribedRun, branches: readonly Branch[]) {
-  const { basis = hasFaults(open) ? "faults" : "here", span, branch, trouble, columns } = chosen;
+  const { basis = hasFaults(open) ? "faults" : "here", span, branch, columns } = chosen;
   return {
     basis,
     span: span ?? defaultComparisonSpan(open, basis),
     branch: branches.find(({ id }) => id === branch) ?? branches.at(-1),
-    trouble: trouble ?? defaultComparisonFault(open),
     columns: columns ?? inEveryMode(clusterFor(basis, open)),
   };
 }
@@ -129,8 +114,8 @@ function useComparisonRequest(open: DescribedRun | undefined, chosen: UserChoice
   const current = useView((state) => state.currentBranch);
   return useMemo(() => {
     if (open === undefined) return undefined;
-    const { basis, span, branch, trouble, columns } = withDefaults(chosen, open, branches);
-    if (basis !== "branches") return buildSettingsComparison(open, columns, basis, span, trouble);
+    const { basis, span, branch, columns } = withDefaults(chosen, open, branches);
+    if (basis !== "branches") return buildSettingsComparison(open, columns, basis, span);
     return branch === undefined ? undefined : buildBranchComparison(open, current, branch, span);
   }, [open, chosen, branches, current]);
 }
@@ -168,8 +153,7 @@ function Columns({ open, chosen, onChoose }: ChoicesProps) {
 
 function Choices({ open, chosen, onChoose }: ChoicesProps) {
   const branches = useView((state) => state.branches);
-  const { basis, span, branch, trouble, columns } = withDefaults(chosen, open, branches);
-  const troubles = listComparisonFaults(open);
+  const { basis, span, branch, columns } = withDefaults(chosen, open, branches);
   // Columns that were chosen for another number of voters do not carry over.
   const kept =
     open.cluster.replicaCount === open.firstCluster.replicaCount ? chosen : { ...chosen, columns: undefined };
@@ -198,15 +182,6 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
         choices={SPAN_CHOICES}
         onChoose={(next) => onChoose({ ...chosen, span: next })}
       />
-      {basis === "here" && troubles.length > 0 ? (
-        <SelectField
-          row
-          label="Fault"
-          value={trouble}
-          choices={troubles}
-          onChoose={(next) => onChoose({ ...chosen, trouble: next })}
-        />
-      ) : null}
       {basis === "branches" ? null : (
         <AddColumn
           cluster={clusterFor(basis, open)}
@@ -220,13 +195,10 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
 
 /** Describes the faults that all runs share, and any options that a column lacks. */
 function describeSetup(open: DescribedRun, chosen: UserChoices, order: ComparisonRequest): string {
-  const { basis, trouble, columns } = withDefaults(chosen, open, []);
+  const { basis, columns } = withDefaults(chosen, open, []);
   if (basis === "branches") return "";
   const modes = columns.map(({ mode }) => mode);
-  const faults =
-    basis === "here"
-      ? [...open.beginning, ...describeInjectedFault(open, trouble, open.down)]
-      : describeOwnFaults(open.inputs, order.to);
+  const faults = [...(basis === "here" ? open.beginning : []), ...describeOwnFaults(open.inputs, order)];
   return faults.concat(describeDroppedOptions(open.inputs, modes) ?? []).join(" ");
 }
 

@@ -6,7 +6,13 @@ import { Button } from "../controls/Button.tsx";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { CompareStages } from "./CompareStages.tsx";
 import { CompareTable } from "./CompareTable.tsx";
-import { concludeRuns, describeBacklogWrites, describeSharedFault, describeWhoLostWhat } from "./comparisonSummary.ts";
+import {
+  concludeRuns,
+  describeBacklogWrites,
+  describeMissingFailure,
+  describeSharedFault,
+  describeWhoLostWhat,
+} from "./comparisonSummary.ts";
 import { Findings } from "./Findings.tsx";
 import { describeOmittedActions } from "./omittedActions.ts";
 import { PlayheadBar } from "./PlayheadBar.tsx";
@@ -80,7 +86,7 @@ export function ProjectorComparison({ found, setUp }: ProjectorComparisonProps) 
     <div className="compare-class column gap-3 medium">
       {notes === "" ? null : <p>{notes}</p>}
       <p className="compare-answer bold balanced" role="status">
-        {isTable ? conclusion.verdict : isOver ? answer : question}
+        {isTable ? conclusion.verdict : (describeMissingFailure(order) ?? (isOver ? answer : question))}
       </p>
       {waited === "" ? null : <p className="quiet">{waited}</p>}
       {isTable ? (

@@ -1,20 +1,10 @@
 /** Builds a comparison request from the user's choices in the Compare dialog. */
 
-import { capitalize } from "../../../base/formatText.ts";
-import { type ClientId, CONTROLLER, nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { after, between, earlier, later, type Micros, micros, seconds, toSeconds, ZERO } from "../../../base/units.ts";
-import { hasController } from "../../../model/protocol/clusterTraits.ts";
-import { createKillCommand, type TimedCommand } from "../../../model/protocol/commands.ts";
 import type { ComparedSettings, ComparisonRequest } from "../../../model/protocol/comparison.ts";
-import { type ClusterConfig, kindOfCluster } from "../../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
-import { formatReplicaCount, spellNumber } from "../../narration/storyPhrases.ts";
 import type { Branch, BranchName } from "../../store/viewStore.ts";
-import {
-  COMPARISON_OPTIONS_BY_KIND,
-  type ComparisonFault,
-  type ComparisonFaultChoice,
-} from "./optionsByClusterKind.ts";
 import { findFaultPeriod } from "./ownFaults.ts";
 
 /** The compared runs: several modes from the run's first fault, the playhead or the beginning on, or two branches. */
@@ -46,26 +36,9 @@ function extendByFailover(duration: Micros, { controller }: ClusterConfig): Micr
   return after(duration, seconds(Math.floor(toSeconds(after(controller.failoverAfter, controller.demoteAfter)))));
 }
 
-/** The faults that can be added to the open run; empty while it has no leader that could fail. */
-export function listComparisonFaults({ cluster, leader }: OpenRun): readonly ComparisonFaultChoice[] {
-  return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].troubles(
-    leader,
-    toSeconds(extendByFailover(DOWNTIME, cluster)),
-  );
-}
-
-/** A fault is injected by default, because asynchronous replication always looks best without one. */
-export function defaultComparisonFault(open: OpenRun): ComparisonFault {
-  return listComparisonFaults(open).at(-1)?.value ?? "none";
-}
-
 /** The open run as it was when the comparison began. */
 export interface OpenRun {
   readonly cluster: ClusterConfig;
-  readonly leader: ReplicaId | undefined;
-  readonly replicas: readonly ReplicaId[];
-  /** The clients that would be cut off together with the leader. */
-  readonly clients: readonly ClientId[];
   readonly inputs: RunInputs;
   readonly at: Micros;
   readonly end: Micros;
@@ -97,77 +70,16 @@ export function defaultComparisonSpan(open: OpenRun, basis: ComparisonBasis): Sp
   return findSpanCovering(earlier(extendByFailover(length, open.cluster), MAX_DEFAULT_FAULT_SPAN));
 }
 
-/** Virtual time from the playhead to a fault, from a leader's isolation to its crash, and from there to its restart. */
-const FAULT_DELAY = seconds(2);
-const ISOLATION_DURATION = seconds(2);
-const DOWNTIME = seconds(10);
-
-/** Commands that crash the leader of each run, or else the replica that took its last write, and restart it later. */
-function outageOfLeader({ commands }: RunInputs, at: Micros): readonly TimedCommand[] {
-  const labels = commands.map(({ command }) => (command.kind === "aimed" ? command.label : 0));
-  const label = Math.max(0, ...labels) + 1;
-  return [
-    { at, command: { kind: "aimed", aim: "leader", label, verb: { kind: "crash", silent: false } } },
-    { at: after(at, DOWNTIME), command: { kind: "aimed", aim: "same", label, verb: { kind: "restart" } } },
-  ];
-}
-
-/** The commands of a fault. A leader is cut off together with a client, whose writes may then be lost. */
-function buildFaultCommands(open: OpenRun, trouble: ComparisonFault): readonly TimedCommand[] {
-  const { cluster, leader, replicas, clients, at } = open;
-  const begins = after(at, FAULT_DELAY);
-  if (trouble === "none" || !listComparisonFaults(open).some(({ value }) => value === trouble)) return [];
-  if (leader === undefined) return outageOfLeader(open.inputs, begins);
-  const dies = trouble === "crash" ? begins : after(begins, ISOLATION_DURATION);
-  const crash: TimedCommand = { at: dies, command: createKillCommand(leader) };
-  const restart: TimedCommand = {
-    at: after(dies, extendByFailover(DOWNTIME, cluster)),
-    command: { kind: "restart", replicaId: leader },
-  };
-  if (trouble === "crash") return [crash, restart];
-  const others = [...replicas.filter((id) => id !== leader), ...(hasController(cluster) ? [CONTROLLER] : [])];
-  const groups = [[leader, ...clients], others];
-  return [
-    { at: begins, command: { kind: "partition", groups } },
-    crash,
-    { at: dies, command: { kind: "heal" } },
-    restart,
-  ];
-}
-
-/** Describes the fault injected into every run. `down` counts the replicas that were already down. */
-export function describeInjectedFault(
-  { cluster, leader }: OpenRun,
-  trouble: ComparisonFault,
-  down: number,
-): readonly string[] {
-  if (trouble === "none") return [];
-  const who = leader === undefined ? "one replica" : `${nameOf(leader)}, the leader,`;
-  const how = trouble === "darkSite" ? "was isolated with a client, then went down" : "was down";
-  const together = `${capitalize(spellNumber(down + 1))} of ${formatReplicaCount(cluster.replicaCount)} were down at that point.`;
-  return [
-    `In each cluster, ${who} ${how} for ${toSeconds(extendByFailover(DOWNTIME, cluster))} s.`,
-    ...(down === 0 ? [] : [together]),
-  ];
-}
-
-function withFault(open: OpenRun, trouble: ComparisonFault): RunInputs {
-  const commands = [...open.inputs.commands, ...buildFaultCommands(open, trouble)];
-  return { ...open.inputs, commands: commands.sort((a, b) => a.at - b.at) };
-}
-
-/** The request to compare the open run under several settings. `trouble` is added only from the playhead on. */
+/** The request to compare the open run under several settings. */
 export function buildSettingsComparison(
   open: OpenRun,
   columns: readonly ComparedSettings[],
   basis: Exclude<ComparisonBasis, "branches">,
   span: SpanChoice,
-  trouble: ComparisonFault = "none",
 ): ComparisonRequest {
   const from = findStart(open, basis);
   const since = basis !== "here" && from === ZERO ? "beginning" : "here";
-  const inputs = basis === "here" ? withFault(open, trouble) : open.inputs;
-  return { kind: "settings", columns, inputs, since, from, to: after(from, seconds(Number(span))) };
+  return { kind: "settings", columns, inputs: open.inputs, since, from, to: after(from, seconds(Number(span))) };
 }
 
 /** The time of the first command that differs between two runs, or undefined if none does. */

@@ -18,6 +18,7 @@ import { countUnsuccessful } from "../../../model/protocol/requests.ts";
 import { formatReplicaCount, formatWriteCount, isOrAre } from "../../narration/storyPhrases.ts";
 import { formatCount, formatList, formatNames } from "../../store/format.ts";
 import { filterVoters } from "../../store/membershipView.ts";
+import { includesFault } from "./ownFaults.ts";
 import type { NamedRun } from "./runNames.ts";
 
 /** Says how many acknowledged writes each run lost. */
@@ -130,11 +131,20 @@ function toComparedCase({ title, run: { settings, voters, inputs, measures } }: 
   };
 }
 
+/** Replaces the verdict if there is no fault, because the least durable mode would then always win. */
+export function describeMissingFailure(order: ComparisonRequest): string | undefined {
+  if (includesFault(order)) return undefined;
+  const subject = order.kind === "runs" ? "Neither branch has a failure" : "Your run has no failure";
+  return `${subject} in this period, so this shows what replication costs, but not what it protects.`;
+}
+
 /** The conclusion about the compared runs, which agrees with the numbers in the table. */
-export function concludeRuns(runs: readonly NamedRun[], { kind }: Pick<ComparisonRequest, "kind">): Conclusion {
+export function concludeRuns(runs: readonly NamedRun[], order: ComparisonRequest): Conclusion {
   const differInMode = new Set(runs.map(({ run }) => run.settings.mode)).size === runs.length;
-  const noun = kind === "runs" ? "branch" : differInMode ? "mode" : "configuration";
-  return concludeComparison(runs.map(toComparedCase), { noun, scope: "in this period", isBesideTable: true });
+  const noun = order.kind === "runs" ? "branch" : differInMode ? "mode" : "configuration";
+  const cases = runs.map(toComparedCase);
+  const { verdict, findings } = concludeComparison(cases, { noun, scope: "in this period", isBesideTable: true });
+  return { verdict: describeMissingFailure(order) ?? verdict, findings };
 }
 
 /**

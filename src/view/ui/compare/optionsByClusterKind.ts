@@ -1,5 +1,4 @@
 /** The comparison options and explanations that differ between leader-based and leaderless clusters. */
-import type { ReplicaId } from "../../../base/ids.ts";
 import type { ComparedSettings } from "../../../model/protocol/comparison.ts";
 import type { ClusterConfig, ClusterKind, ReadPolicy } from "../../../model/protocol/config.ts";
 import { READ_POLICY_LABELS } from "../../narration/commandText.ts";
@@ -12,20 +11,10 @@ export interface ColumnChoice {
   readonly sets: Partial<ComparedSettings>;
 }
 
-/** A fault injected into every compared run. "darkSite" isolates the leader with a client and then crashes it. */
-export type ComparisonFault = "none" | "crash" | "darkSite";
-
-export interface ComparisonFaultChoice {
-  readonly value: ComparisonFault;
-  readonly label: string;
-}
-
 interface ClusterKindOptions {
   /** The read policy for exported tables; null when a cluster of this kind has none. */
   readonly policy: (settings: ComparedSettings) => ReadPolicy | null;
   readonly reads: (cluster: ClusterConfig) => readonly ColumnChoice[];
-  /** The faults that can be injected, given the open run's current leader. */
-  readonly troubles: (leader: ReplicaId | undefined, downSeconds: number) => readonly ComparisonFaultChoice[];
   /** Explanations of measures that are needed only for this cluster type. */
   readonly notes: readonly string[];
   /** A note about columns with the other cluster type, when the open run is of this kind. */
@@ -58,19 +47,10 @@ function policyChoices({ replicaCount, stalenessBound }: ClusterConfig): readonl
   ];
 }
 
-function listLeaderFaults(downSeconds: number): readonly ComparisonFaultChoice[] {
-  return [
-    { value: "none", label: "none" },
-    { value: "crash", label: `kill the leader for ${downSeconds} s` },
-    { value: "darkSite", label: "isolate the leader with a client, then kill it" },
-  ];
-}
-
 export const COMPARISON_OPTIONS_BY_KIND: Readonly<Record<ClusterKind, ClusterKindOptions>> = {
   led: {
     policy: ({ readPolicy }) => readPolicy,
     reads: policyChoices,
-    troubles: (leader, downSeconds) => (leader === undefined ? [] : listLeaderFaults(downSeconds)),
     notes: [],
     others: "Leaderless is a separate cluster, simulated from the start. ",
     struck: "the leader",
@@ -85,11 +65,6 @@ export const COMPARISON_OPTIONS_BY_KIND: Readonly<Record<ClusterKind, ClusterKin
         label: `reads: R = ${readQuorum}`,
         sets: { readQuorum },
       })),
-    // The crash hits the replica that took the last acknowledged write. In a column with a leader, it hits the leader.
-    troubles: (_, downSeconds) => [
-      { value: "none", label: "none" },
-      { value: "crash", label: `kill one replica for ${downSeconds} s` },
-    ],
     notes: [
       "Without a leader, a write is lost when no disk holds it or a version that supersedes it. A replica’s lag is how long it has been missing a version, and its queue is the number of items it is missing. A client whose nearest replica is down writes through another, but occasionally retries its own. Such a write has an unknown outcome, even though other replicas could have accepted it.",
     ],

@@ -1,10 +1,10 @@
-/** Finds the faults that the open run already has, so that a comparison can repeat them instead of adding another. */
+/** Finds the faults that the open run already has, so that a comparison can repeat them or say that there are none. */
 import { formatCount, formatList } from "../../../base/formatText.ts";
 import { formatClock } from "../../../base/formatTime.ts";
 import { groupBy } from "../../../base/groupBy.ts";
 import { later, type Micros } from "../../../base/units.ts";
 import type { Command, SelectorCommand, TimedCommand } from "../../../model/protocol/commands.ts";
-import type { ComparedSpan } from "../../../model/protocol/comparison.ts";
+import type { ComparedSpan, ComparisonRequest } from "../../../model/protocol/comparison.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 
 type CommandKind = (Command | SelectorCommand)["kind"];
@@ -88,12 +88,18 @@ export function findFaultPeriod(inputs: RunInputs): ComparedSpan | undefined {
   return { from: first.at, to: later(last.at, inputs.commands.findLast(isRepair)?.at ?? last.at) };
 }
 
-/** Names the faults up to the time `end`, and says if the comparison ends before others. */
-export function describeOwnFaults(inputs: RunInputs, end: Micros): readonly string[] {
+/** True if a compared run has a fault before the comparison ends. An earlier fault counts, since it may still last. */
+export function includesFault(order: ComparisonRequest): boolean {
+  const runs = order.kind === "runs" ? order.runs : [order];
+  return runs.some(({ inputs }) => listFaults(inputs).some(({ at }) => at <= order.to));
+}
+
+/** Names the faults within the span, and says if the comparison ends before others. */
+export function describeOwnFaults(inputs: RunInputs, { from, to }: ComparedSpan): readonly string[] {
   const faults = listFaults(inputs);
   // Both directions of a link, or several replicas, can fail at one instant.
   const all = groupBy(
-    faults.filter(({ at }) => at <= end),
+    faults.filter(({ at }) => at >= from && at <= to),
     ({ at, name }) => `${name} at ${formatClock(at)}`,
   );
   const named = all
@@ -102,6 +108,6 @@ export function describeOwnFaults(inputs: RunInputs, end: Micros): readonly stri
   const more = all.length > named.length ? [`${formatCount(all.length - named.length)} more`] : [];
   return [
     ...(all.length === 0 ? [] : [`Each cluster repeats your run, with ${formatList([...named, ...more])}.`]),
-    ...(faults.some(({ at }) => at > end) ? ["Your run has faults after this period, which are not compared."] : []),
+    ...(faults.some(({ at }) => at > to) ? ["Your run has faults after this period, which are not compared."] : []),
   ];
 }

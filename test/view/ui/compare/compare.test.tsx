@@ -1,21 +1,41 @@
 // Tests the Compare dialog against the real simulation, run without a worker.
 import { screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { replicaId } from "../../../../src/base/ids.ts";
+import { clientId, replicaId } from "../../../../src/base/ids.ts";
 import { seconds } from "../../../../src/base/units.ts";
 import { createCompareApi } from "../../../../src/host/compareService.ts";
+import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
 import type { OpenComparison } from "../../../../src/model/protocol/comparison.ts";
 import { choosePlaybackRate } from "../../../../src/view/ui/compare/ProjectorComparison.tsx";
 import { isLongSuite } from "../../../support/cases.ts";
-import { healthyTrio } from "../../../support/frames.ts";
+import { healthyTrio, r1, r2, r3 } from "../../../support/frames.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 
 /** Fix the initial leader, so that the frame fixture matches the simulated run. */
 const cluster = { ...healthyTrio.config.cluster, initialLeader: replicaId(1) };
 const picture = { ...healthyTrio, virtualNow: seconds(3), config: { ...healthyTrio.config, cluster } };
 
-async function openCompare(parts: Parameters<typeof renderApp>[0] = {}) {
+/** Isolates the leader with a client and then crashes it, which separates the modes. */
+const SITE_OUTAGE: readonly TimedCommand[] = [
+  {
+    at: seconds(4),
+    command: {
+      kind: "partition",
+      groups: [
+        [r1, clientId(1)],
+        [r2, r3],
+      ],
+    },
+  },
+  { at: seconds(6), command: { kind: "crash", replicaId: r1 } },
+  { at: seconds(6), command: { kind: "heal" } },
+  { at: seconds(13), command: { kind: "restart", replicaId: r1 } },
+];
+
+async function openCompare(parts: Parameters<typeof renderApp>[0] = {}, commands = SITE_OUTAGE) {
   const app = await renderApp({ frame: { ...picture, playing: true }, ...parts });
+  const open = await app.session.inputs();
+  app.session.inputs = () => Promise.resolve({ ...open, inputs: { ...open.inputs, commands } });
   await app.user.click(screen.getByRole("button", { name: "Compare modes" }));
   const dialog = await screen.findByRole("dialog", { name: "Compare" });
   return { ...app, dialog };
@@ -45,18 +65,16 @@ describe("comparing the modes", () => {
         .getAllByRole("columnheader")
         .map(({ textContent }) => textContent),
     ).toEqual(["Asynchronous", "Quorum", "Synchronous", "Leaderless"]);
-    // The default fault isolates the leader with a client and then crashes it, which separates the modes.
     const [lost, ...others] = cells(table, "Acknowledged writes lost").map(Number);
     expect(lost).toBeGreaterThan(0);
     expect(others).toEqual([0, 0, 0]);
     expect(
-      within(dialog).getByText("In each cluster, r1, the leader, was isolated with a client, then went down for 10 s."),
+      within(dialog).getByText("Each cluster repeats your run, with a partition at 4.000 s and a crash at 6.000 s."),
     ).toBeVisible();
     expect(within(dialog).getByText("No mode is best on every concern in this period.")).toBeVisible();
     expect(within(dialog).getByRole("list", { name: "Results by concern" })).toHaveTextContent(
       /^Durability. Quorum, Synchronous and Leaderless have no lost writes./,
     );
-    expect(within(dialog).queryByRole("button", { name: "Your faults" })).toBeNull();
     expect(
       within(table)
         .getAllByRole("rowheader")
@@ -161,12 +179,7 @@ describe("comparing the modes", () => {
   });
 
   it("starts with the run's own faults, and adds none", async () => {
-    const { user, session } = await renderApp({ frame: picture });
-    const open = await session.inputs();
-    const commands = [{ at: seconds(2), command: { kind: "crash", replicaId: replicaId(1) } } as const];
-    session.inputs = () => Promise.resolve({ ...open, inputs: { ...open.inputs, commands } });
-    await user.keyboard("m");
-    const dialog = await screen.findByRole("dialog", { name: "Compare" });
+    const { dialog } = await openCompare({}, [{ at: seconds(2), command: { kind: "crash", replicaId: r1 } }]);
     const table = await tableIn(dialog);
     expect(within(dialog).getByRole("button", { name: "Your faults", pressed: true })).toBeVisible();
     expect(within(dialog).getByText("Each cluster repeats your run, with a crash at 2.000 s.")).toBeVisible();
@@ -177,6 +190,17 @@ describe("comparing the modes", () => {
       true,
       false,
     ]);
+  });
+
+  it("names no winner for a run without a failure", async () => {
+    const { user, dialog } = await openCompare({}, []);
+    expect(cells(await tableIn(dialog), "Acknowledged writes lost")).toEqual(["0", "0", "0", "0"]);
+    expect(within(dialog).queryByRole("button", { name: "Your faults" })).toBeNull();
+    expect(within(dialog).getByText(/^Your run has no failure in this period/)).toBeVisible();
+    expect(dialog.textContent).not.toContain("is best");
+    await user.click(within(dialog).getByRole("button", { name: "Present" }));
+    expect(within(dialog).getByText(/^Your run has no failure in this period/)).toBeVisible();
+    expect(dialog.textContent).not.toContain("Who loses what?");
   });
 
   it("shares one playhead between all stages and charts", async () => {
@@ -226,7 +250,7 @@ describe("comparing the modes", () => {
     expect(within(dialog).queryByRole("table")).toBeNull();
     await user.click(within(dialog).getByRole("button", { name: "Settings and details" }));
     expect(within(dialog).getByRole("combobox", { name: "Speed" })).toHaveDisplayValue("1×");
-    expect(within(dialog).getByRole("combobox", { name: "Fault" })).toBeVisible();
+    expect(within(dialog).getByRole("combobox", { name: "Duration" })).toBeVisible();
   });
 
   it.each([
@@ -248,7 +272,7 @@ describe("comparing the modes", () => {
   });
 
   it.runIf(isLongSuite)("offers to compare branches when there are any", async () => {
-    const { user, dialog, store, session } = await openCompare();
+    const { user, dialog, store, session } = await openCompare({}, []);
     expect(within(dialog).queryByRole("button", { name: "Branches" })).toBeNull();
     const { inputs } = await session.inputs();
     const commands = [{ at: seconds(5), command: { kind: "heal" } as const }];

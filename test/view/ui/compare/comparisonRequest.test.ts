@@ -1,6 +1,6 @@
 // Tests how the Compare dialog builds requests, describes faults and exports its table.
 import { describe, expect, it } from "vitest";
-import { clientIds, type ReplicaId, replicaId, replicaIds } from "../../../../src/base/ids.ts";
+import { clientIds, type ReplicaId, replicaId } from "../../../../src/base/ids.ts";
 import { micros, seconds, ZERO } from "../../../../src/base/units.ts";
 import type { TimedCommand } from "../../../../src/model/protocol/commands.ts";
 import {
@@ -17,9 +17,7 @@ import {
   buildBranchComparison,
   buildSettingsComparison,
   defaultComparisonSpan,
-  describeInjectedFault,
   findDivergenceTime,
-  listComparisonFaults,
   type OpenRun,
 } from "../../../../src/view/ui/compare/comparisonRequest.ts";
 import { describeSharedFault } from "../../../../src/view/ui/compare/comparisonSummary.ts";
@@ -54,15 +52,8 @@ function openRun(parts: Partial<OpenRun> = {}): OpenRun {
     cluster: DEFAULT_CLUSTER,
     at: seconds(8),
     end: seconds(9),
-    leader: replicaId(2),
-    replicas: replicaIds(3),
-    clients: clientIds(3),
     ...parts,
   };
-}
-
-function commandsOf(order: ComparisonRequest): readonly TimedCommand[] {
-  return order.kind === "settings" ? order.inputs.commands : [];
 }
 
 describe("a comparison request", () => {
@@ -76,38 +67,16 @@ describe("a comparison request", () => {
       from: seconds(8),
       to: seconds(68),
     });
-    expect(buildSettingsComparison(open, MODES, "beginning", "60", "crash")).toMatchObject({
+    expect(buildSettingsComparison(open, MODES, "beginning", "60")).toMatchObject({
       inputs: open.inputs,
       from: ZERO,
       to: seconds(60),
     });
   });
 
-  it("merges an injected leader fault into the scheduled commands", () => {
-    const open = openRun({ inputs: inputsOf([crash(6), crash(12, 3)]) });
-    const commands = commandsOf(buildSettingsComparison(open, MODES, "here", "30", "darkSite"));
-    expect(commands.map(({ at, command }) => [at, command.kind])).toEqual([
-      [seconds(6), "crash"],
-      [seconds(10), "partition"],
-      [seconds(12), "crash"],
-      [seconds(12), "crash"],
-      [seconds(12), "heal"],
-      [seconds(22), "restart"],
-    ]);
-    expect(commands[1]?.command).toEqual({
-      kind: "partition",
-      groups: [
-        [replicaId(2), ...clientIds(3)],
-        [replicaId(1), replicaId(3)],
-      ],
-    });
-    expect(commandsOf(buildSettingsComparison(openRun({ leader: undefined }), MODES, "here", "30", "crash"))).toEqual(
-      [],
-    );
-  });
-
   it("describes the fault that all runs currently share", () => {
-    const order = buildSettingsComparison(openRun({ inputs: inputsOf([crash(6)]) }), MODES, "here", "30", "darkSite");
+    const restart: TimedCommand = { at: seconds(22), command: { kind: "restart", replicaId: r2 } };
+    const order = buildSettingsComparison(openRun({ inputs: inputsOf([crash(12, 2), restart]) }), MODES, "here", "30");
     const groups = [
       [r2, ...clientIds(3)],
       [r1, r3],
@@ -144,30 +113,6 @@ describe("a comparison request", () => {
     expect(
       describeSharedFault(buildSettingsComparison(openRun(), MODES, "beginning", "60"), parts.map(frameWith)),
     ).toBe(said);
-  });
-
-  it("lets each run resolve the crash target when the open run is leaderless", () => {
-    const cluster = { ...DEFAULT_CLUSTER, mode: "leaderless" } as const;
-    const earlier = { kind: "aimed", aim: "leader", label: 1, verb: { kind: "crash" } } as const;
-    const open = openRun({ cluster, leader: undefined, inputs: inputsOf([{ at: seconds(3), command: earlier }]) });
-    expect(listComparisonFaults(open).map(({ value }) => value)).toEqual(["none", "crash"]);
-    expect(commandsOf(buildSettingsComparison(open, MODES, "here", "30", "crash")).slice(1)).toEqual([
-      { at: seconds(10), command: { ...earlier, label: 2, verb: { kind: "crash", silent: false } } },
-      { at: seconds(20), command: { kind: "aimed", aim: "same", label: 2, verb: { kind: "restart" } } },
-    ]);
-    expect(listComparisonFaults(openRun()).map(({ value }) => value)).toContain("darkSite");
-    expect(listComparisonFaults(openRun({ leader: undefined }))).toEqual([]);
-  });
-
-  it("describes the injected fault and how many replicas it leaves down", () => {
-    expect(describeInjectedFault(openRun(), "none", 1)).toEqual([]);
-    expect(describeInjectedFault(openRun(), "darkSite", 0)).toEqual([
-      "In each cluster, r2, the leader, was isolated with a client, then went down for 10 s.",
-    ]);
-    expect(describeInjectedFault(openRun({ leader: undefined }), "crash", 1)).toEqual([
-      "In each cluster, one replica was down for 10 s.",
-      "Two of three replicas were down at that point.",
-    ]);
   });
 
   it("covers the whole run by default when it begins at virtual 0", () => {

@@ -30,7 +30,8 @@ import { findFalseConclusions } from "../../../support/conclusionCheck.ts";
 import { healthyTrio } from "../../../support/frames.ts";
 import { buildClientFigures, buildRequestCounts, CALM_MEASURES } from "../../../support/runMeasures.ts";
 
-const inputs = { modelVersion: MODEL_VERSION, config: defaultRun(47), commands: [] };
+const crash = { at: seconds(6), command: { kind: "crash", replicaId: replicaId(1) } } as const;
+const inputs = { modelVersion: MODEL_VERSION, config: defaultRun(47), commands: [crash] };
 const span = { from: seconds(5), to: seconds(12) };
 const order = { kind: "settings", columns: [], inputs, since: "here", ...span } as const;
 
@@ -159,6 +160,15 @@ describe("the conclusion", () => {
       "Asynchronous is best in this period, but can lose acknowledged writes.",
       "Durability: Asynchronous lost nothing here, but can lose acknowledged writes if a leader fails.",
     ]);
+  });
+
+  it("names no winner if nothing fails", () => {
+    const [runs, calm] = [runsOf(MODES, [{ clientWriteP50: 25 }]), { ...inputs, commands: [] }];
+    expect(concludeRuns(runs, { ...order, inputs: calm }).verdict).toMatch(/^Your run has no failure in this period/);
+    const concludeBranches = (other: typeof inputs) =>
+      concludeRuns(runs, { kind: "runs", ...span, runs: [calm, other].map((one) => ({ name: "A", inputs: one })) });
+    expect(concludeBranches(calm).verdict).toMatch(/^Neither branch has a failure in this period/);
+    expect(concludeBranches(inputs).verdict).toMatch(/^Asynchronous is best/);
   });
 
   it("warns about a lost disk rather than a leader crash for leaderless W = 1", () => {

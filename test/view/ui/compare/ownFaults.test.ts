@@ -17,9 +17,9 @@ import {
 } from "../../../../src/view/ui/compare/comparisonRequest.ts";
 import { tableAsMarkdown } from "../../../../src/view/ui/compare/exportTable.ts";
 import { describeOmittedActions } from "../../../../src/view/ui/compare/omittedActions.ts";
-import { describeOwnFaults, findFaultPeriod } from "../../../../src/view/ui/compare/ownFaults.ts";
+import { describeOwnFaults, findFaultPeriod, includesFault } from "../../../../src/view/ui/compare/ownFaults.ts";
 import { completedRuns, namedColumns } from "../../../../src/view/ui/compare/runNames.ts";
-import { c1, r1, r2, r3 } from "../../../support/frames.ts";
+import { r1, r2, r3 } from "../../../support/frames.ts";
 
 const config = defaultRun(47);
 const MODES = inEveryMode(config.cluster);
@@ -33,14 +33,11 @@ function openRun(...timed: readonly (readonly [number, Command])[]): OpenRun {
     cluster: config.cluster,
     at: seconds(3),
     end: seconds(600),
-    leader: r1,
-    replicas: [r1, r2, r3],
-    clients: [c1],
   };
 }
 
 function compare(open: OpenRun, basis: "faults" | "here" | "beginning") {
-  const order = buildSettingsComparison(open, MODES, basis, "10", "darkSite");
+  const order = buildSettingsComparison(open, MODES, basis, "10");
   const comparer = new RunComparer(order, datasetByName);
   comparer.advance();
   return { order, runs: completedRuns(namedColumns(order, present(comparer.result, "the result"))) };
@@ -48,7 +45,7 @@ function compare(open: OpenRun, basis: "faults" | "here" | "beginning") {
 
 it("covers the faults and their repairs, and adds no fault", () => {
   const open = openRun([100, CRASH], [115, { kind: "restart", replicaId: r1 }]);
-  const order = buildSettingsComparison(open, MODES, "faults", defaultComparisonSpan(open, "faults"), "darkSite");
+  const order = buildSettingsComparison(open, MODES, "faults", defaultComparisonSpan(open, "faults"));
   expect(order).toMatchObject({ inputs: open.inputs, since: "here", from: seconds(99), to: seconds(129) });
   expect(buildSettingsComparison(openRun([0, CRASH]), MODES, "faults", "10")).toMatchObject({
     since: "beginning",
@@ -84,10 +81,24 @@ it("does not take settings or repairs for faults", () => {
 });
 
 it("names the faults, and says if the period misses some", () => {
-  expect(describeOwnFaults(openRun([2, CRASH], [30, CRASH]).inputs, seconds(11))).toEqual([
+  expect(describeOwnFaults(openRun([2, CRASH], [30, CRASH]).inputs, { from: seconds(1), to: seconds(11) })).toEqual([
     "Each cluster repeats your run, with a crash at 2.000 s.",
     "Your run has faults after this period, which are not compared.",
   ]);
+});
+
+it("leaves out the faults before the period", () => {
+  expect(describeOwnFaults(openRun([2, CRASH], [30, CRASH]).inputs, { from: seconds(3), to: seconds(40) })).toEqual([
+    "Each cluster repeats your run, with a crash at 30.000 s.",
+  ]);
+});
+
+it.each([
+  [2, true],
+  [13, true],
+  [14, false],
+])("knows whether a crash at %i s affects a comparison from 3 s to 13 s", (at, expected) => {
+  expect(includesFault(buildSettingsComparison(openRun([at, CRASH]), MODES, "here", "10"))).toBe(expected);
 });
 
 it("names the columns that ignored an action, and the changes of mode that it removed", () => {
