@@ -34,12 +34,12 @@ export type HypotheticalChange =
 
 export type PanelName = "search" | "shop" | "write" | "events" | "settings";
 
-/** The main view. `map` is the embedding map, and `rules` compares conflict resolution rules. */
-export type MainViewName = "stage" | "spacetime" | "both" | "map" | "rules" | DiagramName;
+/** The main view. `map` is the embedding map, `rules` compares conflict resolution rules, and `drill` is the failover drill. */
+export type MainViewName = "stage" | "spacetime" | "both" | "map" | "rules" | "drill" | DiagramName;
 
 /** True for views that replace the stage and cannot explain why an event happened. */
 export function isStandaloneView(picture: MainViewName): boolean {
-  return picture === "map" || picture === "rules" || isDiagramName(picture);
+  return picture === "map" || picture === "rules" || picture === "drill" || isDiagramName(picture);
 }
 
 /** A rectangle in the browser window, in CSS pixels. */
@@ -104,6 +104,8 @@ export interface LoadedScenario {
   readonly chapter?: GuidedLesson | undefined;
   /** The goal and the rules of a puzzle; absent for other scenarios. */
   readonly puzzle?: Puzzle | undefined;
+  /** The figures of a run that was opened from the failover drill, as a sentence; absent for other scenarios. */
+  readonly drillResult?: string | undefined;
   /** The lesson that the user suspended to open this scenario, and the progress to resume from. */
   readonly within?: { readonly lesson: LoadedScenario; readonly left: LessonProgress } | undefined;
 }
@@ -224,6 +226,8 @@ export interface UiState {
   readonly hoveredMessage: number | undefined;
   readonly panel: PanelName;
   readonly picture: MainViewName;
+  /** The fragment of a link to a drill, until the drill's view has loaded and read it. */
+  readonly drillLink: string | undefined;
   /** The shard shown on the stage. Undefined in the overview of all shards. */
   readonly shard: number | undefined;
   /** The user's most recent search across all shards. */
@@ -332,6 +336,7 @@ export const INITIAL_UI_STATE: UiState = {
   hoveredMessage: undefined,
   panel: "search",
   picture: "stage",
+  drillLink: undefined,
   shard: undefined,
   storeSearch: undefined,
   heldAnswer: undefined,

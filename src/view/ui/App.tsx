@@ -11,6 +11,7 @@ import "./app.css";
 import "./aroundStage.css";
 import "./notices/notices.css";
 import "./timeline/foot.css";
+import { isDrillShown, isWatchingDrillRun } from "../controllers/drillNavigation.ts";
 import { isStorefrontOpen } from "../controllers/storefront.ts";
 import { isComputingRun } from "../narration/selectStory.ts";
 import { isExploringLesson, isLessonOpen, selectMessageDiagramSpan } from "../store/lessonProgress.ts";
@@ -112,6 +113,7 @@ function StageCards() {
   const isOpening = useView((state) => state.opening !== undefined);
   const isIndexing = useView((state) => state.indexing !== undefined);
   const isCourse = useView(hasLessonText);
+  const isOfDrill = useView((state) => isDrillShown(state) || isWatchingDrillRun(state));
   const isFree = !looksBack && !isOpening && !isIndexing;
   return (
     <div className="stage-notes">
@@ -122,7 +124,7 @@ function StageCards() {
       <div className="notice-place" role="status">
         {hasNotice && isFree ? <NoticeCard /> : null}
       </div>
-      {isFree && !hasNotice && !isCourse ? <ScenarioCard /> : null}
+      {isFree && !hasNotice && !isCourse && !isOfDrill ? <ScenarioCard /> : null}
     </div>
   );
 }
@@ -132,6 +134,8 @@ const Spacetime = lazyComponent("The space-time diagram", () => import("./spacet
 const MapPicture = lazyComponent("The map", () => import("./embeddingMap/EmbeddingMap.tsx"));
 const MessageDiagram = lazyComponent("The message diagram", () => import("./lessons/MessageDiagram.tsx"));
 const RulesPicture = lazyComponent("The conflict resolution view", () => import("./conflicts/ConflictRulesView.tsx"));
+const DrillView = lazyComponent("The failover drill", () => import("./drill/DrillView.tsx"));
+const DrillRunCard = lazyComponent("The drill’s result", () => import("./drill/DrillRunCard.tsx"));
 
 /** Renders the selected view. Every view except the stage is loaded lazily. */
 function MainView() {
@@ -142,6 +146,7 @@ function MainView() {
   if (picture === "map") return isOfShards ? <StoreMap /> : <MapPicture />;
   if (isDiagramName(picture)) return <Diagram name={picture} />;
   if (picture === "rules") return <RulesPicture />;
+  if (picture === "drill") return <DrillView />;
   if (isOfShards) return <ShardGrid />;
   if (isOfMessages && picture === "stage") return <MessageDiagram />;
   return (
@@ -182,7 +187,7 @@ function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   return useView((state) => {
     const { presents, picture, showsAll, sheetOpen } = state;
-    if (hasDiagramStory(state)) return "none";
+    if (hasDiagramStory(state) || isDrillShown(state)) return "none";
     if (presents && !isPuzzleOpen(state)) return "class";
     if (hasLessonText(state)) return "lesson";
     if (isStandaloneView(picture) || (picture !== "stage" && !isLarge)) return "none";
@@ -222,14 +227,16 @@ function Page({ services }: { readonly services: AppServices }) {
   const picture = useView((state) => state.picture);
   const words = useTextLayout();
   const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
+  const isDrill = useView(isDrillShown);
+  const isDrillRun = useView(isWatchingDrillRun);
   const isShopOpen = useView(isStorefrontOpen);
-  const hasWindow = useView((state) => isStorefrontOpen(state) && state.sharded === undefined);
+  const hasWindow = useView((state) => isStorefrontOpen(state) && state.sharded === undefined) && !isDrill;
   const isPuzzle = useView(isPuzzleOpen);
   // A presented puzzle or diagram story keeps its own panel and the normal shortcuts.
   const isPresented = useView((state) => state.presents && !hasDiagramStory(state)) && !isPuzzle;
   const isOfShards = useView(isShardOverview);
   const isBehind = useView(isPreviewPending);
-  useRootAttribute("computing", useView(isComputingRun) ? "" : undefined);
+  useRootAttribute("computing", useView(isComputingRun) && !isDrill ? "" : undefined);
   useEffect(() => {
     if (queryParams.has("present")) services.store.setState({ presents: true });
   }, [services]);
@@ -241,7 +248,7 @@ function Page({ services }: { readonly services: AppServices }) {
   }, [services, hasNoRoom]);
   // On touch screens, the back gesture also closes the topmost dialog or panel.
   const isTouched = useMediaQuery("(pointer: coarse)");
-  useEffect(() => (isTouched ? listenForBackButton(services) : undefined), [services, isTouched]);
+  useEffect(() => listenForBackButton(services, window, isTouched ? "all" : "drill"), [services, isTouched]);
   usePaletteShortcut(services);
   useTheme();
   useFocusRecovery([picture, isShopOpen, isOfShards].join());
@@ -251,6 +258,7 @@ function Page({ services }: { readonly services: AppServices }) {
       {isPresented ? null : <KeyboardShortcuts />}
       <Toolbar />
       <div className="app-middle">
+        {isDrillRun && !isPresented ? <DrillRunCard /> : null}
         <main className="app-stage" data-picture={picture}>
           {/* Standalone views fill the stage, without narration or counters. */}
           {isStandaloneView(picture) || words === "none" ? null : (
@@ -271,12 +279,16 @@ function Page({ services }: { readonly services: AppServices }) {
         </main>
         {isPresented ? <Presentation /> : null}
       </div>
-      <SidePanel isTall={isTall} onTall={setTall} />
-      <section className="app-time" aria-label="Time">
-        <ErrorBoundary name="The timeline">
-          <TimePanel />
-        </ErrorBoundary>
-      </section>
+      {isDrill ? null : (
+        <>
+          <SidePanel isTall={isTall} onTall={setTall} />
+          <section className="app-time" aria-label="Time">
+            <ErrorBoundary name="The timeline">
+              <TimePanel />
+            </ErrorBoundary>
+          </section>
+        </>
+      )}
       <OpenDialog />
       <LiveRegion />
     </div>

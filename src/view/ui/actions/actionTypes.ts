@@ -21,6 +21,7 @@ export const ACTION_IDS = [
   "write",
   "events",
   "guarantees",
+  "drill",
   "compare",
   "presets",
   "databases",
@@ -95,6 +96,8 @@ export interface ActionRecord {
   readonly isKeyListed?: (state: ViewState) => boolean;
   /** True if the action leaves a what-if preview open. */
   readonly keepsPreview?: boolean;
+  /** True if the action leaves the failover drill open. Any other action closes it first, and its key is ignored there. */
+  readonly keepsDrill?: boolean;
   /**
    * A presentation has its own keys, and ignores the action's key unless this is "keepsKey". An action is "unavailable"
    * if it needs the toolbar, side panel or timeline, which a presentation hides.

@@ -1,6 +1,7 @@
 /** The stack of dialogs, panels and modes that can be dismissed. Escape and a phone's Back button close the top one. */
 
 import { resetWhatIfValues } from "../../controllers/closePreview.ts";
+import { closeDrill, isDrillShown, isWatchingDrillRun, showDrill } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { leaveLessons } from "../../controllers/runLifecycle.ts";
 import { showShard } from "../../controllers/showShard.ts";
@@ -28,14 +29,22 @@ export function stopPresenting({ store }: Pick<AppServices, "store">): void {
  */
 function isOverStage(state: ViewState): boolean {
   const progress = selectLessonProgress(state) ?? state.lesson?.within?.left;
+  if (isDrillShown(state)) return false;
   return state.picture !== "stage" && state.picture !== progress?.chapter.scenes[progress.at]?.picture;
 }
 
-/** Everything that can be closed, the topmost first. */
-const LAYERS: readonly {
+interface Layer {
   readonly isOpen: (state: ViewState) => boolean;
   readonly close: (services: AppServices) => unknown;
-}[] = [
+}
+
+const DRILL_TABLE: Layer = { isOpen: isDrillShown, close: closeDrill };
+const DRILL_RUN: Layer = { isOpen: isWatchingDrillRun, close: showDrill };
+/** The table stays open below one of its runs, so that it keeps its entry in the browser's history. */
+const COVERED_DRILL_TABLE: Layer = { ...DRILL_TABLE, isOpen: isWatchingDrillRun };
+
+/** Everything that can be closed, the topmost first. */
+const LAYERS: readonly Layer[] = [
   { isOpen: ({ overlays }) => overlays.length > 0, close: ({ store }) => store.getState().overlays.at(-1)?.() },
   { isOpen: ({ dialog }) => dialog !== undefined, close: ({ store }) => store.getState().closeDialog() },
   // During a presentation, Escape closes no notices, because they disappear by themselves.
@@ -43,6 +52,7 @@ const LAYERS: readonly {
     isOpen: ({ notice, presents }) => notice !== undefined && !presents,
     close: ({ store }) => store.getState().dismissNotice(),
   },
+  DRILL_TABLE,
   { isOpen: (state) => selectActiveWhatIf(state) !== undefined, close: resetWhatIfValues },
   // These views hide the stage and its selection, so they close before the selection does.
   {
@@ -75,27 +85,33 @@ const LAYERS: readonly {
     close: (services) =>
       notifyOnError(services, async () => (await import("../lessons/sandbox.ts")).leaveSandbox(services)),
   },
+  DRILL_RUN,
+  COVERED_DRILL_TABLE,
   {
-    isOpen: ({ lesson }) => lesson !== undefined,
+    isOpen: ({ lesson }) => lesson !== undefined && lesson.drillResult === undefined,
     close: (services) => notifyOnError(services, () => leaveLessons(services)),
   },
   { isOpen: ({ endsSteps }) => !endsSteps, close: ({ store }) => store.setState({ endsSteps: true }) },
 ];
 
+/** What the back button closes: every layer on a touch screen, and elsewhere only the drill's, which look like pages. */
+export type BackScope = "all" | "drill";
+
 /** Back skips notices, the selection and the story, because closing those would look as if nothing had happened. */
-function layersForBack(state: ViewState): typeof LAYERS {
+function layersForBack(state: ViewState, scope: BackScope): readonly Layer[] {
+  if (scope === "drill") return [DRILL_TABLE, DRILL_RUN, COVERED_DRILL_TABLE].filter(({ isOpen }) => isOpen(state));
   const seen = { ...state, notice: undefined, selection: undefined, endsSteps: true };
   return LAYERS.filter(({ isOpen }) => isOpen(seen));
 }
 
-/** The number of things that a phone's back button can close. */
-export function countBackLayers(state: ViewState): number {
-  return layersForBack(state).length;
+/** The number of things that the back button can close. */
+export function countBackLayers(state: ViewState, scope: BackScope): number {
+  return layersForBack(state, scope).length;
 }
 
-/** Closes the topmost of the things that a phone's back button can close. Resolves when it is gone. */
-export async function closeLayerOnBack(services: AppServices): Promise<void> {
-  await layersForBack(services.store.getState())[0]?.close(services);
+/** Closes the topmost of the things that the back button can close. Resolves when it is gone. */
+export async function closeLayerOnBack(services: AppServices, scope: BackScope): Promise<void> {
+  await layersForBack(services.store.getState(), scope)[0]?.close(services);
 }
 
 /** Closes the topmost dialog or panel. */

@@ -1,5 +1,6 @@
 /** The global keyboard shortcuts. They are ignored in text fields, menus, lists and dialogs. */
 import { useEffect } from "react";
+import { isDrillShown } from "../../controllers/drillNavigation.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { FIRST_LESSON_INPUT, takeEarlyInput } from "../startup/earlyInput.ts";
 import { ACTIONS, actionById } from "./actions.ts";
@@ -43,7 +44,8 @@ function listenToSpace(services: AppServices, isByPointer: () => boolean, signal
   const onDown = (event: KeyboardEvent) => {
     const { target: focused } = event;
     const isOnButton = isByPointer() && focused instanceof Element && focused.matches(PRESSABLE_SELECTOR);
-    const isFree = !isKeyHandledByTarget(focused, "Space", true) && services.store.getState().dialog === undefined;
+    const state = services.store.getState();
+    const isFree = !isKeyHandledByTarget(focused, "Space", true) && state.dialog === undefined && !isDrillShown(state);
     isHeld = toShortcutKey(event) === "Space" && isOnButton && isFree;
     if (!isHeld) return;
     event.preventDefault();
@@ -72,7 +74,7 @@ function listenToKeys(services: AppServices): () => void {
     // With speech input, a single letter may be part of a word (WCAG 2.1.4).
     if (isKeyHandledByTarget(event.target, key, reachedByPointer) || (key.length === 1 && !singleKeys)) return;
     const action = ACTIONS.find((known) => known.key === key);
-    if (action === undefined) return;
+    if (action === undefined || (isDrillShown(services.store.getState()) && action.keepsDrill !== true)) return;
     if (key !== "Escape") event.preventDefault();
     void performAction(action, services);
   };

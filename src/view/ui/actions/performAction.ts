@@ -2,6 +2,7 @@
 
 import { afterPreview } from "../../controllers/closePreview.ts";
 import { getLatestState } from "../../controllers/dispatchCommand.ts";
+import { closeDrill } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { selectClusterKind } from "../../store/clusterKind.ts";
 import { selectUnsupportedReason } from "../../store/featureSupport.ts";
@@ -26,6 +27,7 @@ export function whyActionUnavailable({ feature, whyUnavailable }: Action, state:
 
 /** Executes an action if it is possible now. If a lesson or the cluster prevents it, a notice gives the reason. */
 export async function performAction(action: Action, services: AppServices): Promise<void> {
+  if (action.keepsDrill !== true) closeDrill(services);
   if (action.keepsPreview === true) return await performNow(action, services);
   // A preview is always paused, so the button says "Play" even if the real run was playing.
   const isPlay = action.id === "playPause" && services.store.getState().preview !== undefined;

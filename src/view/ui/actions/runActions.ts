@@ -1,5 +1,6 @@
 /** The actions that start, compare, save and share runs and lessons. */
 
+import { showDrill } from "../../controllers/drillNavigation.ts";
 import {
   endScript,
   leaveLessons,
@@ -21,6 +22,7 @@ export const RUN_ACTIONS = {
     group: "Run",
     help: { description: "Browse lessons, puzzles and corner cases", synonyms: ["catalog", "course", "tutorial"] },
     isAllowed: hasConfig,
+    keepsDrill: true,
     ...opensDialog({ kind: "lessons" }),
   },
   addScene: {
@@ -38,6 +40,19 @@ export const RUN_ACTIONS = {
     isAllowed: ({ ownLesson }) => ownLesson !== undefined,
     notAllowedReason: "Add a scene first.",
     ...opensDialog({ kind: "ownLesson", first: "takeRun" }),
+  },
+  drill: {
+    name: "Test my cluster",
+    group: "Run",
+    help: {
+      description: "Run the failover drill: outages and lost writes in standard failures",
+      synonyms: ["failover drill", "zone outage", "downtime", "RPO", "RTO"],
+    },
+    isAllowed: hasConfig,
+    whyBlocked: (state) => (isPuzzleOpen(state) ? UNAVAILABLE.puzzle : getCompareBlockedReason(state)),
+    keepsDrill: true,
+    whenPresenting: "unavailable",
+    perform: showDrill,
   },
   compare: {
     name: "Compare modes…",

@@ -168,6 +168,7 @@ export const VIEW_ACTIONS = {
     isAllowed: always,
     keepsPreview: true,
     whenPresenting: "keepsKey",
+    keepsDrill: true,
     perform: ({ store }) => store.setState({ theme: store.getState().appliedTheme === "light" ? "dark" : "light" }),
   },
   kind: {
@@ -236,6 +237,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: undefined,
     isAllowed: always,
+    keepsDrill: true,
     ...opensDialog({ kind: "palette" }),
   },
   keys: {
@@ -244,6 +246,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "List every shortcut", synonyms: ["help", "hotkeys", "single-key"] },
     isAllowed: always,
+    keepsDrill: true,
     ...opensDialog({ kind: "keys" }),
   },
   glossary: {
@@ -251,6 +254,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "Look up a term", synonyms: ["help", "definitions"] },
     isAllowed: always,
+    keepsDrill: true,
     ...opensDialog({ kind: "glossary" }),
   },
   about: {
@@ -258,6 +262,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "What Replicascope is", synonyms: ["help", "licence"] },
     isAllowed: always,
+    keepsDrill: true,
     ...opensDialog({ kind: "about" }),
   },
   escape: {
@@ -267,6 +272,7 @@ export const VIEW_ACTIONS = {
     help: undefined,
     isAllowed: always,
     keepsPreview: true,
+    keepsDrill: true,
     perform: closeTopmostLayer,
   },
 } satisfies ActionRecords;

@@ -1,9 +1,10 @@
 /**
- * Lets the back button of a phone close the topmost dialog or panel. The browser's history has an extra entry for each
- * open one, added when it opens: browsers skip entries that a page adds after Back, and would leave the site.
+ * Lets the back button close the failover drill and, on a phone, the topmost dialog or panel. The browser's history has
+ * an extra entry for each open one, added when it opens: browsers skip entries that a page adds after Back, and would
+ * leave the site.
  */
 import { getHistoryAutosaveId, updateHistoryTabId } from "../../storage/tabId.ts";
-import { closeLayerOnBack, countBackLayers } from "../actions/dismissibleLayers.ts";
+import { type BackScope, closeLayerOnBack, countBackLayers } from "../actions/dismissibleLayers.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 
 const HISTORY_DEPTH_KEY = "replicascope-layer";
@@ -21,7 +22,11 @@ function depthOf(state: unknown): number {
 }
 
 /** Lets the back button of the browser close the topmost dialog or panel, until the returned function is called. */
-export function listenForBackButton(services: AppServices, target: BackWindow = window): () => void {
+export function listenForBackButton(
+  services: AppServices,
+  target: BackWindow = window,
+  scope: BackScope = "all",
+): () => void {
   const { store } = services;
   const { history } = target;
   /** True while the page itself removes extra entries, because something was closed in another way. */
@@ -32,7 +37,7 @@ export function listenForBackButton(services: AppServices, target: BackWindow = 
   /** The autosave id in each earlier history entry. */
   const below = Array.from({ length: depth }, () => getHistoryAutosaveId(history.state));
   const syncHistory = () => {
-    const open = countBackLayers(store.getState());
+    const open = countBackLayers(store.getState(), scope);
     if (isNavigating || closing > 0) return;
     for (depth = depthOf(history.state); depth < open; depth += 1) {
       below[depth] = getHistoryAutosaveId(history.state);
@@ -44,7 +49,7 @@ export function listenForBackButton(services: AppServices, target: BackWindow = 
   };
   const close = async () => {
     closing += 1;
-    await closeLayerOnBack(services);
+    await closeLayerOnBack(services, scope);
     // A menu leaves the store only after React has rendered it closed.
     await new Promise((rendered) => setTimeout(rendered));
     closing -= 1;

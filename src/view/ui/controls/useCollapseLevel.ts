@@ -33,7 +33,11 @@ export function observeRow(row: HTMLElement, onResize: () => void, onChildrenCha
  * expands again when it gains the width it lacked, or when `content` or the breakpoint changes. It does not expand when
  * a label gets shorter, so controls do not flicker while a run plays.
  */
-export function useCollapseLevel(row: RefObject<HTMLElement | null>, maxLevel: number, content = false): number {
+export function useCollapseLevel(
+  row: RefObject<HTMLElement | null>,
+  maxLevel: number,
+  content: boolean | string = false,
+): number {
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   // For each active level, the width needed to undo it, or 0 if that has not been measured.
   const [needs, setNeeds] = useState<readonly number[]>(() => Array.from({ length: isPhone ? maxLevel : 0 }, () => 0));

@@ -70,7 +70,7 @@ export default function MenuPopup(props: PopupProps) {
       <Separator />
       <ActionItems ids={["killLeader", "partition", "heal", "gameDay"]} />
       <Separator />
-      <ActionItems ids={["lessons", "present"]} />
+      <ActionItems ids={["drill", "lessons", "present"]} />
       {isInLesson ? <ActionItems ids={["leaveLessons"]} /> : null}
       <Submenu name="Lesson editor">
         <ActionItems ids={["addScene", "ownLesson"]} />

@@ -1,12 +1,25 @@
 /** The toolbar at the top of the page: replication mode, search, lessons, sharing and the menu. */
 import "./bar.css";
-import { BookOpen, Columns3, Menu, ScatterChart, Search, Share2, SquareTerminal, Waypoints } from "lucide-react";
+import {
+  ArrowLeft,
+  BookOpen,
+  ClipboardCheck,
+  Columns3,
+  Menu,
+  ScatterChart,
+  Search,
+  Share2,
+  SquareTerminal,
+  Waypoints,
+} from "lucide-react";
 import { useRef } from "react";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
+import { closeDrill, isDrillShown } from "../../controllers/drillNavigation.ts";
 import { closeStorefront, isStorefrontOpen, openSearch } from "../../controllers/storefront.ts";
 import { formatShortcut } from "../actions/performAction.ts";
 import { LARGE_VIEWPORT, PHONE_VIEWPORT } from "../browser/breakpoints.ts";
 import { ActionButton, TooltipButton, useAction } from "../controls/ActionButton.tsx";
+import { Button } from "../controls/Button.tsx";
 import { lazyPopup, PopupButton } from "../controls/PopupButton.tsx";
 import { useCollapseLevel } from "../controls/useCollapseLevel.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
@@ -117,6 +130,17 @@ function DetailsSwitch() {
   );
 }
 
+/** Replaces the controls of the run while the drill hides it. */
+function CloseDrillButton() {
+  const services = useServices();
+  return (
+    <Button onClick={() => closeDrill(services)}>
+      <ArrowLeft size={16} aria-hidden="true" />
+      Back to the cluster
+    </Button>
+  );
+}
+
 /** The stages in which the toolbar collapses when it overflows. Only phones use the last two. */
 const COLLAPSE_LEVEL = {
   shortVerdict: 1,
@@ -132,11 +156,16 @@ const COLLAPSE_LEVEL = {
 /** A narrow toolbar hides some buttons. Their actions remain available in the menu. */
 export function Toolbar() {
   const cluster = useView((state) => state.config?.cluster);
-  const showsAll = useView((state) => state.showsAll);
+  const isDrill = useView(isDrillShown);
+  const showsAll = useView((state) => state.showsAll) && !isDrill;
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const bar = useRef<HTMLElement>(null);
-  const crowding = useCollapseLevel(bar, isPhone ? COLLAPSE_LEVEL.noSwitch : COLLAPSE_LEVEL.fewButtons, showsAll);
+  const crowding = useCollapseLevel(
+    bar,
+    isPhone ? COLLAPSE_LEVEL.noSwitch : COLLAPSE_LEVEL.fewButtons,
+    `${showsAll} ${isDrill}`,
+  );
   const isNarrow = crowding >= COLLAPSE_LEVEL.fewButtons;
   const isBare = crowding >= COLLAPSE_LEVEL.bare;
   // Only a large viewport has space below the toolbar for the quorum warnings.
@@ -152,16 +181,25 @@ export function Toolbar() {
     >
       <Wordmark isNarrow={isNarrow} isBare={isBare} />
       {/* The switch precedes the controls that it expands, so that it stays under the pointer. */}
-      {crowding < COLLAPSE_LEVEL.noSwitch ? <DetailsSwitch /> : null}
-      {cluster === undefined ? null : isFull ? (
+      {crowding < COLLAPSE_LEVEL.noSwitch && !isDrill ? <DetailsSwitch /> : null}
+      {isDrill ? <CloseDrillButton /> : null}
+      {cluster === undefined || isDrill ? null : isFull ? (
         <ClusterControls cluster={cluster} />
       ) : (
         <ModeButton cluster={cluster} isNarrow={isNarrow} hasWords={crowding < COLLAPSE_LEVEL.noWords} />
       )}
       <div className="row gap-1 last">
-        {showsAll || !isLarge ? <VerdictChip isShort={!isLarge || crowding >= COLLAPSE_LEVEL.shortVerdict} /> : null}
+        {(showsAll || !isLarge) && !isDrill ? (
+          <VerdictChip isShort={!isLarge || crowding >= COLLAPSE_LEVEL.shortVerdict} />
+        ) : null}
         {showsAll && !isNarrow ? <ViewButtons /> : null}
-        {isBare ? null : <SearchButton hasWord={hasWords} />}
+        {isNarrow || isDrill ? null : (
+          <ActionButton id="drill" kind={hasWords ? "quiet" : "icon"}>
+            <ClipboardCheck size={18} aria-hidden="true" />
+            {hasWords ? "Test my cluster" : null}
+          </ActionButton>
+        )}
+        {isBare || isDrill ? null : <SearchButton hasWord={hasWords} />}
         {isNarrow ? null : (
           <>
             <ActionButton id="lessons" kind={hasWords ? "quiet" : "icon"} name="Lessons" aria-haspopup="dialog">
@@ -176,9 +214,11 @@ export function Toolbar() {
                 </span>
               ) : null}
             </ActionButton>
-            <ActionButton id="share" kind="icon" name="Share" aria-haspopup="dialog">
-              <Share2 size={18} aria-hidden="true" />
-            </ActionButton>
+            {isDrill ? null : (
+              <ActionButton id="share" kind="icon" name="Share" aria-haspopup="dialog">
+                <Share2 size={18} aria-hidden="true" />
+              </ActionButton>
+            )}
           </>
         )}
         <PopupButton kind="icon" name="Menu" opens="menu" popup={MenuPopup}>

@@ -1,0 +1,3 @@
+export default function DrillView() {
+  return <section className="drill" aria-label="Failover drill" />;
+}
