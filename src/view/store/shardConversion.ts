@@ -16,6 +16,10 @@ import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type ShardsConfig, spreadOverZones } f
 import { withRemainingMembers } from "./machineCommands.ts";
 import { restrictCommand, restrictNetwork } from "./runInputs.ts";
 
+/** The largest sharded cluster that the stage can show. */
+export const MAX_DISPLAYED_SHARDS = 12;
+export const MAX_DISPLAYED_MACHINES = 9;
+
 /** Kinds of commands for a single message or request, which does not exist in another run. */
 const RUN_SPECIFIC_COMMANDS: ReadonlySet<TimedCommand["command"]["kind"]> = new Set(["message", "retry"]);
 

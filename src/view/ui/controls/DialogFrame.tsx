@@ -13,12 +13,15 @@ interface DialogFrameProps {
   readonly focus?: RefObject<HTMLElement | null> | "dialog" | undefined;
   /** Called on close. Return false to stop focus from returning to the button that opened the dialog. */
   readonly returnsFocus?: () => boolean;
+  /** For a dialog that is not the view state's `dialog`. */
+  readonly onClose?: () => void;
   readonly children: ReactNode;
 }
 
 /** The shared frame of all modal dialogs. It is open for as long as it is rendered. */
-export function DialogFrame({ title, description, wide = false, focus, returnsFocus, children }: DialogFrameProps) {
-  const close = useCloseDialog();
+export function DialogFrame(props: DialogFrameProps) {
+  const closeDialog = useCloseDialog();
+  const { title, description, wide = false, focus, returnsFocus, onClose: close = closeDialog, children } = props;
   const popup = useRef<HTMLDivElement>(null);
   return (
     <Dialog.Root open onOpenChange={(open) => open || close()}>

@@ -19,7 +19,7 @@ interface LazyComponentOptions<Props> {
 }
 
 /** Registers an open overlay, so that Escape and a phone's Back button call `close`. */
-function useOverlay(close: (() => void) | undefined): void {
+export function useOverlay(close: (() => void) | undefined): void {
   const store = useContext(AppContext)?.store;
   const isOpen = close !== undefined;
   const closeNow = useEffectEvent(() => close?.());

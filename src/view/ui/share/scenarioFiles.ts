@@ -17,6 +17,7 @@ import { MODEL_VERSION } from "../../../model/protocol/config.ts";
 import type { ImportedDataset, RequiredDataset } from "../../../model/protocol/dataset.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
+import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../store/shardConversion.ts";
 import type { LoadedScenario } from "../../store/uiState.ts";
 import { isEmbedded } from "../browser/embedUrl.ts";
 import type { AppServices } from "../hooks/appContext.ts";
@@ -64,9 +65,6 @@ function applyOverrides(file: ScenarioFile, { seed, data }: ScenarioOverrides): 
 export async function loadWordVectorsIfNeeded(text: string): Promise<void> {
   if (/"(write|search)"/.test(text)) await loadWordTable().catch(() => undefined);
 }
-
-const MAX_DISPLAYED_SHARDS = 12;
-const MAX_DISPLAYED_MACHINES = 9;
 
 /** Returns an error message if a valid run has too many shards or machines to display. */
 export function checkDisplayLimits({ config }: Pick<RunInputs, "config">): string | undefined {

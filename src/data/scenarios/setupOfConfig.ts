@@ -1,0 +1,96 @@
+/** Describes a run's configuration with as few scenario options as possible. */
+import { deepEqual } from "../../base/equality.ts";
+import { replicaIds } from "../../base/ids.ts";
+import type { Micros } from "../../base/units.ts";
+import { configAfterCommand } from "../../model/cluster/configAfterCommand.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import type { RunInputs } from "../../model/protocol/session.ts";
+import { spreadOverZones } from "../../model/protocol/shards.ts";
+import type { PresetName } from "../databases/presets.ts";
+import { configOfSetup, setupOfScenario } from "../drill/clusterSetup.ts";
+import type { ClusterSetup } from "../drill/drillTypes.ts";
+import { encodeRunConfig } from "./exportScenario.ts";
+import { clusterCodec } from "./schema.ts";
+
+type Path = readonly string[];
+
+/** Options that stay even if they have their default value, because a reader wants to see them. */
+const ALWAYS_WRITTEN = ["cluster.preset", "cluster.replicas", "shards.count", "shards.machines"];
+const NESTED_OPTIONS = ["controller", "leaderless", "rules"];
+
+/** A deep copy without the fields that are `undefined`. */
+function copyPlain<Value extends object>(value: Value): Value {
+  return JSON.parse(JSON.stringify(value));
+}
+
+/** True if both configurations have the same settings. An option that is `undefined` counts as omitted. */
+export function hasSameSettings(one: RunConfig, other: RunConfig): boolean {
+  const encode = (config: RunConfig): ClusterSetup => copyPlain(setupOfScenario(encodeRunConfig(config)));
+  return deepEqual(encode(one), encode(other));
+}
+
+function omitPath<Value extends object>(value: Value, [key, ...rest]: Path): Value {
+  if (key === undefined || !(key in value)) return value;
+  if (rest.length > 0) return { ...value, [key]: omitPath(Object(Reflect.get(value, key)), rest) };
+  const copy = { ...value };
+  Reflect.deleteProperty(copy, key);
+  return copy;
+}
+
+function listOptions(setup: ClusterSetup, section: keyof ClusterSetup): readonly Path[] {
+  return Object.entries(setup[section] ?? {})
+    .flatMap(([key, value]) => {
+      const inner = NESTED_OPTIONS.includes(key) ? Object.keys(value).map((name) => [section, key, name]) : [];
+      return [...inner, [section, key]];
+    })
+    .filter((path) => !ALWAYS_WRITTEN.includes(path.join(".")));
+}
+
+/** Defaults depend on the preset and on other options, so each option is tried instead of looked up. */
+function omitRedundant(setup: ClusterSetup, paths: readonly Path[]): ClusterSetup {
+  const config = configOfSetup(setup);
+  return paths.reduce((kept, path) => {
+    const shorter = omitPath(kept, path);
+    return hasSameSettings(configOfSetup(shorter), config) ? shorter : kept;
+  }, setup);
+}
+
+/** Writes default values too, so that they override a preset. */
+function encodeEveryOption(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
+  const { cluster, shards } = encodeRunConfig(config);
+  const all = { ...clusterCodec.write(config.cluster), ...cluster };
+  const { zones = [], machines = 0 } = config.shards ?? {};
+  const hasEvenZones = zones.length > 0 && deepEqual(zones, spreadOverZones(replicaIds(machines), zones.length));
+  const controller = all.controller && preset ? { lease: "0s", ...copyPlain(all.controller) } : all.controller;
+  return copyPlain({
+    cluster: { preset, ...all, rules: config.cluster.rules, controller },
+    shards: hasEvenZones ? { ...shards, zones: zones.length } : shards,
+  });
+}
+
+/**
+ * The sections `cluster`, `shards` and `network`. `preset` is left out if no overrides of it give this configuration,
+ * as when the preset rebuilds lost replicas and the cluster never does.
+ */
+export function encodeTopology(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
+  const plain = encodeEveryOption(config, undefined);
+  const named = encodeEveryOption(config, preset);
+  const whole = hasSameSettings(configOfSetup(named), configOfSetup(plain)) ? named : plain;
+  const { network } = encodeRunConfig(config);
+  return {
+    ...omitRedundant(whole, [...listOptions(whole, "cluster"), ...listOptions(whole, "shards")]),
+    ...(network && { network: copyPlain(network) }),
+  };
+}
+
+export function setupOfConfig(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
+  const whole = { ...encodeTopology(config, preset), workload: copyPlain(encodeRunConfig(config).workload ?? {}) };
+  return omitRedundant(whole, [...listOptions(whole, "workload"), ["workload"]]);
+}
+
+/** The configuration after the commands up to `at`. Commands for a single shard do not count. */
+export function configAt({ config, commands }: RunInputs, at: Micros): RunConfig {
+  return commands
+    .filter((timed) => timed.at <= at && timed.shard === undefined)
+    .reduce((before, { command }) => configAfterCommand(before, command), config);
+}

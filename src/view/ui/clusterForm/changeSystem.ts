@@ -1,0 +1,52 @@
+/** Gives a configuration the replication settings of the database or mode that the form has selected. */
+import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
+import { mode as modeCodec } from "../../../data/scenarios/valueCodecs.ts";
+import { hasController, hasLeader } from "../../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig, RunConfig } from "../../../model/protocol/config.ts";
+import { convertConfig, removeController } from "../../../model/protocol/convertClusterType.ts";
+import { addController } from "../../store/failoverConversion.ts";
+import { type ClusterDraft, isPlainMode } from "./clusterDraft.ts";
+
+export type SystemChoice = Pick<ClusterDraft, "system" | "failover">;
+
+/** The configuration that a sharded scenario gets if it names only the system and the replica count. */
+export function buildSystemDefaults({ system, failover }: SystemChoice, replicas?: number): RunConfig {
+  if (!isPlainMode(system)) return configOfSetup({ cluster: { preset: system, replicas }, shards: {} });
+  const controller = failover === "controller" && hasLeader({ mode: system }) ? {} : undefined;
+  return configOfSetup({ cluster: { mode: modeCodec.write(system), replicas, controller }, shards: {} });
+}
+
+/** Replaces all replication settings. The hardware, the index and the regions stay. */
+function replaceReplication(config: RunConfig, choice: SystemChoice): RunConfig {
+  const {
+    replicaCount,
+    processingCost,
+    scanTime,
+    visitTime,
+    diskSync,
+    queueTimeout,
+    queueOrder,
+    searchIndex,
+    regions,
+  } = config.cluster;
+  const { controller, ...fresh } = buildSystemDefaults(choice, replicaCount).cluster;
+  const cluster: ClusterConfig = {
+    ...fresh,
+    ...{ processingCost, scanTime, visitTime, diskSync, queueTimeout, queueOrder, searchIndex, regions },
+    ...(controller && { controller: { ...controller, region: config.cluster.controller?.region } }),
+  };
+  return { ...(controller === undefined ? removeController(config) : config), cluster };
+}
+
+/** Between two plain modes, the settings that both support stay. A preset has its own replication settings. */
+export function changeSystem(config: RunConfig, from: SystemChoice, to: SystemChoice): RunConfig {
+  if (!isPlainMode(from.system) || !isPlainMode(to.system)) {
+    if (from.system === to.system) return config;
+    const replaced = replaceReplication(config, to);
+    return convertConfig(replaced.cluster.mode, replaced, []);
+  }
+  const converted = convertConfig(to.system, config, []);
+  if (!hasLeader(converted.cluster)) return converted;
+  if (to.failover === "election") return removeController(converted);
+  return hasController(converted.cluster) ? converted : addController(converted);
+}

@@ -1,0 +1,128 @@
+/** Applies a draft to the cluster with which the form opened. The result is a valid setup, or problems on fields. */
+import { deepEqual } from "../../../base/equality.ts";
+import { checkSetup, configOfSetup, scenarioOfSetup } from "../../../data/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
+import { workloadRates } from "../../../data/scenarios/defaults.ts";
+import { serializeDuration } from "../../../data/scenarios/duration.ts";
+import { encodeTopology, hasSameSettings } from "../../../data/scenarios/setupOfConfig.ts";
+import type { RunConfig } from "../../../model/protocol/config.ts";
+import { convertConfig } from "../../../model/protocol/convertClusterType.ts";
+import { waitsForW } from "../../../model/protocol/effectiveConfig.ts";
+import { supports } from "../../../model/protocol/features.ts";
+import { withoutOverloadOptions } from "../../../model/protocol/overload.ts";
+import { PAGE_HEAL_DELAY } from "../../../model/protocol/shards.ts";
+import { checkHeartbeatInterval } from "../../../model/protocol/timeouts.ts";
+import { changeSize, type Purpose, readSize, sizeOf } from "./changeSize.ts";
+import { buildSystemDefaults, changeSystem } from "./changeSystem.ts";
+import { readTimings } from "./changeTimings.ts";
+import { type ClusterDraft, draftOfSetup, type FieldTexts, isPlainMode, presetOfSystem } from "./clusterDraft.ts";
+import { listDroppedSettings } from "./droppedSettings.ts";
+import { countFormat, FieldReader } from "./fieldReader.ts";
+
+export interface FormContext {
+  /** Must be valid. */
+  readonly initial: ClusterSetup;
+  readonly purpose: Purpose;
+  /** The reason why shards and machines must stay as they are, if there is one. */
+  readonly shardingLock?: string | undefined;
+}
+
+export interface ResolvedDraft {
+  /** The text of each field that applies to this cluster. */
+  readonly texts: FieldTexts;
+  /** "system" has a problem that belongs to no single field. */
+  readonly problems: FieldTexts & { readonly system?: string };
+  /** Undefined if there is a problem. */
+  readonly setup?: ClusterSetup;
+  /** The settings outside the form that the new cluster does not keep. */
+  readonly dropped: readonly string[];
+  /** Timeouts that are allowed but probably not meant. */
+  readonly warnings: readonly string[];
+}
+
+/** Quorums that had their default keep it at the new size. */
+function readQuorums(reader: FieldReader, draft: ClusterDraft, before: RunConfig, config: RunConfig): RunConfig {
+  const { replicaCount } = config.cluster;
+  const then = buildSystemDefaults(draft, before.cluster.replicaCount).cluster;
+  const now = buildSystemDefaults(draft, replicaCount).cluster;
+  const follow = (key: "writeQuorum" | "readQuorum"): number =>
+    before.cluster[key] === then[key] ? now[key] : config.cluster[key];
+  const tooLarge = `A write cannot wait for more replicas than there are. Enter at most ${replicaCount}, or add replicas.`;
+  const writeQuorum = waitsForW(config.cluster)
+    ? reader.read("writeQuorum", follow("writeQuorum"), countFormat(replicaCount, tooLarge))
+    : follow("writeQuorum");
+  const cluster = { ...config.cluster, writeQuorum, readQuorum: follow("readQuorum") };
+  return convertConfig(cluster.mode, { ...config, cluster }, []);
+}
+
+/** A cluster that gains shards or changes its database takes the rebuild delay of the new system. */
+function followHealDelay(config: RunConfig, draft: ClusterDraft, purpose: Purpose): RunConfig {
+  const { shards, cluster } = config;
+  const healAfter =
+    isPlainMode(draft.system) && purpose === "stage"
+      ? PAGE_HEAL_DELAY
+      : buildSystemDefaults(draft, cluster.replicaCount).shards?.healAfter;
+  return { ...config, shards: shards && { ...shards, healAfter } };
+}
+
+/** The workload stays as it was written, so that its hedge delay still follows the latency. */
+function encodeWorkload(initial: ClusterSetup, before: RunConfig, config: RunConfig): ClusterSetup["workload"] {
+  const { clientTimeout } = config.workload;
+  const workload =
+    clientTimeout === before.workload.clientTimeout
+      ? initial.workload
+      : {
+          ...workloadRates(scenarioOfSetup(initial)),
+          ...initial.workload,
+          clientTimeout: serializeDuration(clientTimeout),
+        };
+  if (workload === undefined || supports("overload", config)) return workload;
+  return withoutOverloadOptions({ cluster: {}, workload }).workload;
+}
+
+function encodeSetup(initial: ClusterSetup, draft: ClusterDraft, before: RunConfig, config: RunConfig): ClusterSetup {
+  if (hasSameSettings(before, config)) return initial;
+  const workload = encodeWorkload(initial, before, config);
+  const setup = { ...encodeTopology(config, presetOfSystem(draft.system)?.name), workload };
+  // Round trips between regions are much shorter than the links that they stand for.
+  const keepsNetwork = deepEqual(sizeOf(before), sizeOf(config)) && deepEqual(before.network, config.network);
+  const shorter = { ...setup, network: initial.network };
+  return keepsNetwork && checkSetup(shorter).ok && hasSameSettings(configOfSetup(shorter), configOfSetup(setup))
+    ? shorter
+    : setup;
+}
+
+function listWarnings({ cluster }: RunConfig): readonly string[] {
+  const { lease, failoverAfter = 0 } = cluster.controller ?? {};
+  const longLease =
+    lease !== undefined && lease >= failoverAfter
+      ? "The lease is not shorter than the failover timeout, so two replicas can lead at once. Shorten the lease."
+      : undefined;
+  return [longLease, checkHeartbeatInterval(cluster)].filter((warning) => warning !== undefined);
+}
+
+export function resolveDraft({ initial, purpose, shardingLock }: FormContext, draft: ClusterDraft): ResolvedDraft {
+  const reader = new FieldReader(draft.typed);
+  const before = configOfSetup(initial);
+  const first = draftOfSetup(initial);
+  const old = sizeOf(before);
+  const newPreset = draft.system === first.system ? undefined : presetOfSystem(draft.system);
+  const size = readSize(reader, old, newPreset?.cluster.replicas ?? old.replicas, purpose);
+  if (shardingLock !== undefined && size.shards !== old.shards) reader.refuse("shards", "shards", shardingLock);
+  else if (shardingLock !== undefined && size.machines !== old.machines)
+    reader.refuse("machines", "machines", shardingLock);
+
+  const converted = changeSystem(before, first, draft);
+  const resized = readQuorums(reader, draft, converted, changeSize(converted, size));
+  const keepsDelay =
+    supports("healing", before) &&
+    (draft.system === first.system || (isPlainMode(draft.system) && isPlainMode(first.system)));
+  const config = readTimings(reader, keepsDelay ? resized : followHealDelay(resized, draft, purpose));
+
+  const { texts, problems } = reader;
+  if (Object.keys(problems).length > 0) return { texts, problems, dropped: [], warnings: [] };
+  const checked = checkSetup(encodeSetup(initial, draft, before, config));
+  if (!checked.ok) return { texts, problems: { system: checked.problem }, dropped: [], warnings: [] };
+  const dropped = listDroppedSettings(before, buildSystemDefaults(first, old.replicas), config);
+  return { texts, problems, setup: checked.value, dropped, warnings: listWarnings(config) };
+}
