@@ -6,6 +6,7 @@ import { present } from "./base/assert.ts";
 import { preloadLazyModules } from "./base/lazyModules.ts";
 import { ZERO } from "./base/units.ts";
 import { openComparison } from "./host/compareClient.ts";
+import { openTrialPool } from "./host/drillClient.ts";
 import { readFileInWorker } from "./host/fileReaderClient.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "./host/firstRun.ts";
 import { openSession, type PageSession } from "./host/openSession.ts";
@@ -33,6 +34,7 @@ import { startFrameLoop } from "./view/ui/startup/frameLoop.ts";
 
 const workerServices = {
   openComparison,
+  openTrialPool,
   planScenes: planInWorker,
   planMany: planManyInWorker,
   measureStores: measureShardingInWorker,

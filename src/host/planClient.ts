@@ -1,6 +1,6 @@
 /** The main-thread client of `planService.ts`. Each request gets its own worker until it completes or is aborted. */
 
-import { copyOfTable } from "../data/loadedDatasets.ts";
+import { copyOfTable, type LoadedTable } from "../data/loadedDatasets.ts";
 import type { MeasureExercises } from "../model/protocol/classExercise.ts";
 import { type DatasetName, isImportedDataset } from "../model/protocol/dataset.ts";
 import type { AbortSignalLike, PlanMany, PlanScenes } from "../model/protocol/lessonScenes.ts";
@@ -10,17 +10,12 @@ import type { PlanApi, PlanStart } from "./planService.ts";
 import { NO_TIMEOUT, RpcConnection } from "./rpcConnection.ts";
 import { launchWorker } from "./workerLauncher.ts";
 
-/** Starts a worker, passes its connection to `work`, and terminates the worker afterwards. */
-async function withPlanWorker<Result>(
-  dataset: DatasetName,
-  work: (connection: RpcConnection<PlanApi>) => Promise<Result>,
-  signal: AbortSignalLike | undefined,
-): Promise<Result> {
-  const table = isImportedDataset(dataset) ? copyOfTable(dataset) : undefined;
+/** Starts a worker that runs until its connection ends. Errors begin with `subject`. The worker takes `table` over. */
+export function connectPlanWorker(name: string, subject: string, table?: LoadedTable): RpcConnection<PlanApi> {
   const { port1: localPort, port2: service } = new MessageChannel();
   const start: PlanStart = { service, table };
   const transferables = table === undefined ? [service] : [service, table.vectors.buffer];
-  const worker = launchWorker("lesson", { part: "plan", start }, transferables, (reason) =>
+  const worker = launchWorker(name, { part: "plan", start }, transferables, (reason) =>
     connection.end("broken", reason),
   );
   const end = () => {
@@ -28,7 +23,18 @@ async function withPlanWorker<Result>(
     localPort.close();
   };
   // No timeout, because a lesson can simulate a whole week.
-  const connection = new RpcConnection<PlanApi>("the answers", localPort, end, { patience: NO_TIMEOUT });
+  const connection = new RpcConnection<PlanApi>(subject, localPort, end, { patience: NO_TIMEOUT });
+  return connection;
+}
+
+/** Starts a worker, passes its connection to `work`, and terminates the worker afterwards. */
+async function withPlanWorker<Result>(
+  dataset: DatasetName,
+  work: (connection: RpcConnection<PlanApi>) => Promise<Result>,
+  signal: AbortSignalLike | undefined,
+): Promise<Result> {
+  const table = isImportedDataset(dataset) ? copyOfTable(dataset) : undefined;
+  const connection = connectPlanWorker("lesson", "the answers", table);
   signal?.addEventListener("abort", () => connection.end("closed", "nobody waits for them any more"));
   try {
     return await work(connection);

@@ -1,11 +1,13 @@
 /**
- * The worker that simulates background runs to compute lesson answers, exercise and puzzle outcomes, and the benefit of
- * sharding.
+ * The worker that simulates background runs to compute lesson answers, exercise and puzzle outcomes, the benefit of
+ * sharding and the drill's trials.
  */
 
 import { expose } from "comlink";
+import { lazyModule } from "../base/lazyModules.ts";
 import type { Micros } from "../base/units.ts";
 import { datasetByName } from "../data/dataset.ts";
+import type { TrialResult, TrialTask } from "../data/drill/drillTypes.ts";
 import { type LoadedTable, registerLoadedTable } from "../data/loadedDatasets.ts";
 import { computeExerciseOutcome } from "../model/history/exerciseOutcome.ts";
 import { planScenes } from "../model/history/scenePlan.ts";
@@ -20,6 +22,9 @@ import { measureCapacity } from "../model/shards/measureCapacity.ts";
 import "../model/shards/shardedRun.ts";
 import { installFastestKernel } from "./kernel.ts";
 
+/** The drill compiles scenarios, which lessons need not wait for. */
+const drill = lazyModule(() => import("../data/drill/runTrial.ts"));
+
 /** The message that starts the worker. Its port is transferred. */
 export interface PlanStart {
   /** The port on which to expose {@link PlanApi}. */
@@ -33,6 +38,7 @@ export interface PlanApi {
   turns(runs: readonly RunInputs[], gauging: ExerciseSampling): Promise<readonly ExerciseOutcome[]>;
   judge(inputs: RunInputs, rules: PuzzleRules): Promise<PuzzleOutcome>;
   worth(config: RunConfig, size: ShardedClusterSize): Promise<ClusterCapacity>;
+  trial(task: TrialTask): Promise<TrialResult>;
 }
 
 /** Exposes the API on `service`. Returns a function that closes the port. */
@@ -47,6 +53,7 @@ export function servePlanning({ service, table }: PlanStart): () => void {
       runs.map((inputs) => computeExerciseOutcome(inputs, datasetByName(inputs.config.workload.dataset), gauging)),
     judge: async (inputs, rules) => evaluatePuzzle(inputs, datasetByName(inputs.config.workload.dataset), rules),
     worth: async (config, size) => measureCapacity(config, datasetByName(config.workload.dataset), size),
+    trial: async (task) => (await drill.load()).runTrial(task),
   };
   expose(api, service);
   return () => service.close();

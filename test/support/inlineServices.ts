@@ -1,6 +1,8 @@
 /** Same-thread versions of the services that the app runs in workers. */
 
 import { datasetByName } from "../../src/data/dataset.ts";
+import type { OpenTrialPool } from "../../src/data/drill/drillTypes.ts";
+import { runTrial } from "../../src/data/drill/runTrial.ts";
 import { computeExerciseOutcome } from "../../src/model/history/exerciseOutcome.ts";
 import { planScenes } from "../../src/model/history/scenePlan.ts";
 import type { MeasureExercises } from "../../src/model/protocol/classExercise.ts";
@@ -26,7 +28,24 @@ export const measureExercisesInline: MeasureExercises = async (runs, gauging) =>
 export const judgePuzzleInline: JudgePuzzle = async (inputs, rules) =>
   evaluatePuzzle(inputs, datasetByName(inputs.config.workload.dataset), rules);
 
+/** Yields before each trial, so that a page can render and a test can cancel. */
+export const openInlineTrialPool: OpenTrialPool = () => {
+  let isClosed = false;
+  return {
+    capacity: 1,
+    run: async (task) => {
+      await new Promise((resolve) => setTimeout(resolve));
+      if (isClosed) throw new Error("The drill was cancelled.");
+      return runTrial(task);
+    },
+    close: () => {
+      isClosed = true;
+    },
+  };
+};
+
 export const inlineServices = {
+  openTrialPool: openInlineTrialPool,
   planScenes: planInline,
   planMany: planManyInline,
   measureStores: measureScalingInline,

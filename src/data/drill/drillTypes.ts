@@ -49,11 +49,11 @@ export interface FailureTrial {
   readonly recovery: Recovery;
   /** The names of the clients that the figures leave out, such as `c1`. */
   readonly isolatedClients: readonly string[];
-  /** Only for the failure `none`. The latency is the median, and null if no write was acknowledged. */
+  /** Only for the failure `none`. The latency is the median, and null if no write was acknowledged. Answers are those to reads and searches. */
   readonly baseline?: {
     readonly writeLatencyMs: number | null;
-    readonly staleSearches: number;
-    readonly searches: number;
+    readonly staleAnswers: number;
+    readonly answers: number;
   };
   /** Why the run did not go as planned, such as a rolling restart that gave up. */
   readonly warning?: string;
@@ -151,8 +151,7 @@ export type LossSearch = {
   /** The number of sequences tried, in breadth-first order. */
   readonly sequences: number;
   readonly includesDiskLoss: boolean;
-} & /** "exhausted": no sequence of up to `MAX_LOSS_STEPS` lost a write. "limited": `MAX_LOSS_SEQUENCES` ended the search. */
-(
+} /** "exhausted": no sequence of up to `MAX_LOSS_STEPS` lost a write. "limited": `MAX_LOSS_SEQUENCES` ended the search. */ & (
   | { readonly status: "searching" | "exhausted" | "limited" }
   | { readonly status: "found"; readonly trial: SequenceTrial }
 );

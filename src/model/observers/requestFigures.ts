@@ -88,6 +88,11 @@ function isFailing(stream: RequestStream, now: Micros): boolean {
   return wait.pausedAt !== undefined && now - wait.failedAt <= FAILING_GRACE;
 }
 
+/** True if the client is still waiting for a success, and for longer than latency explains. */
+export function isStalled(stream: RequestStream, now: Micros): boolean {
+  return findNotableStretch(stream, now) !== undefined || isFailing(stream, now);
+}
+
 function pickLatest(a: Micros | undefined, b: Micros | undefined): Micros | undefined {
   return a === undefined || b === undefined ? (a ?? b) : later(a, b);
 }

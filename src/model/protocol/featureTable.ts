@@ -272,12 +272,12 @@ export const FEATURES = {
     sharded: "The table of values cannot show a sharded cluster.",
   },
   newRun: {
-    title: "Changing the replica count, dataset or seed on the page",
+    title: "Changing the dataset or seed on the page",
     raft: true,
     primaryBackup: true,
     leaderless: true,
     unsharded: true,
-    sharded: "The page cannot change the replica count, dataset or seed of a sharded cluster.",
+    sharded: "The page cannot change the dataset or seed of a sharded cluster.",
   },
   lessonEditor: {
     title: "Lesson editor",

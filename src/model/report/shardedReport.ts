@@ -15,6 +15,7 @@ import { worstVerdict } from "../shards/combinedVerdicts.ts";
 import { loadTotalsAt, summarizeLoad } from "../shards/machineLoad.ts";
 import type { ShardedCluster } from "../shards/shardedCluster.ts";
 import { collectRequestStreams } from "../shards/shardedRequests.ts";
+import { countPartialAnswer } from "./clientMeter.ts";
 import { countStalledRebuilds, type ShardRiskRecorder, summarizeExposure } from "./shardRiskOverTime.ts";
 
 export interface MeasuredShard {
@@ -27,6 +28,7 @@ export interface MeasuredShard {
 /** Counts a sharded cluster's merged answers, replica moves and replacements. */
 export class ShardedCounts {
   readonly answers = { whole: 0, partial: 0, none: 0, skipped: 0 };
+  readonly partialByClient: Record<string, number> = {};
   /** Number of true nearest items that answers lacked, by the reason. */
   readonly lacked = { silent: 0, notAsked: 0, missing: 0, unsearchable: 0, skipped: 0 };
   readonly moves = { begun: 0, arrived: 0, calledOff: 0, bytes: 0 };
@@ -45,6 +47,7 @@ export class ShardedCounts {
   note(answer: MergedAnswer): void {
     const { outcome, neighbours, missing = [], recall, askedAt, endedAt } = answer;
     this.answers[outcome] += 1;
+    countPartialAnswer(this.partialByClient, answer);
     if (outcome === "skipped") return;
     if (neighbours.length === 0) this.empty += 1;
     if (outcome === "none") return;
@@ -219,7 +222,12 @@ export function buildShardedReport(
       delivered: total(({ messages }) => messages.delivered),
       dropped: total(({ messages }) => messages.dropped),
     },
-    answers: { ...counts.answers, read: counts.read, lacked: counts.lacked },
+    answers: {
+      ...counts.answers,
+      partialByClient: { ...counts.partialByClient },
+      read: counts.read,
+      lacked: counts.lacked,
+    },
     moves: counts.moves,
     healing: { ...counts.healing, stalled: sum(shards, ({ exposure }) => countStalledRebuilds(exposure)) },
     exposure: summarizeExposure(shards.map(({ exposure }) => exposure)),

@@ -1,5 +1,6 @@
 /** The app's dependencies, which `main.tsx` creates and injects into the view. */
 
+import type { OpenTrialPool } from "../../data/drill/drillTypes.ts";
 import type { ReadFileInWorker } from "../../data/fileReading.ts";
 import type { MeasureExercises } from "../../model/protocol/classExercise.ts";
 import type { OpenComparison } from "../../model/protocol/comparison.ts";
@@ -16,6 +17,7 @@ export interface AppServices {
   readonly store: ViewStore;
   /** Computes other runs for a comparison, without touching the open one. */
   readonly openComparison: OpenComparison;
+  readonly openTrialPool: OpenTrialPool;
   readonly planScenes: PlanScenes;
   readonly planMany: PlanMany;
   readonly measureStores: MeasureCapacities;

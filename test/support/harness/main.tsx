@@ -6,6 +6,7 @@
 import { createRoot } from "react-dom/client";
 import { present } from "../../../src/base/assert.ts";
 import { openComparison } from "../../../src/host/compareClient.ts";
+import { openTrialPool } from "../../../src/host/drillClient.ts";
 import { readFileInWorker } from "../../../src/host/fileReaderClient.ts";
 import {
   judgePuzzleInWorker,
@@ -35,6 +36,7 @@ const services = {
   frames: new FrameSource(),
   store: createViewStore(),
   openComparison,
+  openTrialPool,
   planScenes: planInWorker,
   measureStores: measureShardingInWorker,
   planMany: planManyInWorker,

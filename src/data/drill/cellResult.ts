@@ -1,0 +1,32 @@
+/** Summarises the runs of one cell. */
+import { present } from "../../base/assert.ts";
+import type { CellResult, FailureTrial, Range, Recovery, TrialFigures } from "./drillTypes.ts";
+
+const WORST_RECOVERY_FIRST: readonly Recovery[] = ["never", "afterRepair"];
+const SEVERITY: readonly (keyof TrialFigures)[] = ["lostWrites", "writeOutageSeconds", "failedSearches"];
+
+function compareSeverity(a: FailureTrial, b: FailureTrial): number {
+  return SEVERITY.map((figure) => b.figures[figure] - a.figures[figure]).find((gap) => gap !== 0) ?? 0;
+}
+
+/** `bySeed` has the runs of each seed: one run, or one for each zone, of which the worst figure counts. */
+export function summarizeCell(bySeed: readonly (readonly FailureTrial[])[]): CellResult {
+  const trials = bySeed.flat();
+  const rangeOf = (figure: keyof TrialFigures): Range => {
+    const values = bySeed.map((runs) => Math.max(...runs.map(({ figures }) => figures[figure])));
+    return { min: Math.min(...values), max: Math.max(...values) };
+  };
+  const warning = trials.find((trial) => trial.warning !== undefined)?.warning;
+  return {
+    seeds: bySeed.length,
+    lostWrites: rangeOf("lostWrites"),
+    writeOutageSeconds: rangeOf("writeOutageSeconds"),
+    failedWrites: rangeOf("failedWrites"),
+    failedSearches: rangeOf("failedSearches"),
+    partialSearches: rangeOf("partialSearches"),
+    hasOutage: trials.some(({ hasOutage }) => hasOutage),
+    recovery: WORST_RECOVERY_FIRST.find((one) => trials.some(({ recovery }) => recovery === one)) ?? "alone",
+    worst: present(trials.toSorted(compareSeverity)[0], "a run of the cell"),
+    ...(warning !== undefined && { warning }),
+  };
+}

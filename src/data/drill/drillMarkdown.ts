@@ -1,0 +1,97 @@
+/** The drill as Markdown for a design review or a pull request. Users' names appear as literal text. */
+import { listSettings, type NamedSetting } from "../databases/equivalentSettings.ts";
+import { presetLabel } from "../databases/presets.ts";
+import { escapeMarkdown, formatMarkdownCode } from "../markdown.ts";
+import { configOfSetup } from "./clusterSetup.ts";
+import { describeCell, describeLossSearch, describeMethod, listColumnNotes, summarizeDrill } from "./drillText.ts";
+import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
+import { FAILURE_IDS, FAILURE_TITLES } from "./failures.ts";
+import { describeSetupSize, presetOfSetup } from "./setupText.ts";
+
+interface MarkdownOptions {
+  /** For each column, its search for a lost write, if there was one. */
+  readonly searches?: readonly (LossSearch | undefined)[] | undefined;
+  /** The address that reopens the table. */
+  readonly link?: string | undefined;
+}
+
+function formatRow(cells: readonly string[]): string {
+  return `| ${cells.join(" | ")} |`;
+}
+
+function formatCell(cell: DrillCell, column: DrillColumn): string {
+  const { main, lost, notes } = describeCell(cell, column);
+  const provisional = cell.status === "partial" ? ["provisional"] : [];
+  return [main, ...(lost === undefined ? [] : [`**${lost}**`]), ...notes.map(escapeMarkdown), ...provisional].join(
+    "; ",
+  );
+}
+
+function formatSearch(search: LossSearch | undefined): string {
+  if (search === undefined) return "Not searched";
+  return search.status === "searching" ? "The search has not finished" : escapeMarkdown(describeLossSearch(search));
+}
+
+function formatTable({ columns }: DrillTable, searches: NonNullable<MarkdownOptions["searches"]>): string {
+  const rows = FAILURE_IDS.map((id) => [
+    FAILURE_TITLES[id],
+    ...columns.flatMap((column) =>
+      column.cells.filter((cell) => cell.id === id).map((cell) => formatCell(cell, column)),
+    ),
+  ]);
+  if (searches.some((search) => search !== undefined))
+    rows.push(["Shortest way to lose a write", ...columns.map((_, at) => formatSearch(searches[at]))]);
+  const header = ["Failure", ...columns.map(({ name }) => escapeMarkdown(name))];
+  return [header, header.map(() => "---"), ...rows].map(formatRow).join("\n");
+}
+
+function formatSetting([name, { kind, text, note }]: NamedSetting): string {
+  const value = kind === "setting" ? formatMarkdownCode(text) : escapeMarkdown(text);
+  return `${name}: ${value}${note === "" ? "" : ` (${escapeMarkdown(note)})`}`;
+}
+
+function formatListBlock(title: string, items: readonly string[]): readonly string[] {
+  return items.length === 0 ? [] : [title, items.map((item) => `- ${item}`).join("\n")];
+}
+
+function formatCluster(column: DrillColumn): readonly string[] {
+  const { name, setup, tested, warnings } = column;
+  const preset = presetOfSetup(setup);
+  const notes = [...listColumnNotes(column), ...warnings].map(escapeMarkdown);
+  const size = `${describeSetupSize(setup)}.`;
+  return [
+    `### ${escapeMarkdown(name)}: settings and limits`,
+    preset === undefined ? size : `${size} ${presetLabel(preset)}.`,
+    ...(preset === undefined
+      ? []
+      : [
+          ...formatListBlock(
+            `Settings of ${preset.database.name}:`,
+            listSettings(preset.database, configOfSetup(tested)).map(formatSetting),
+          ),
+          ...formatListBlock(
+            "How the simulation differs from the real database:",
+            preset.differences.map(escapeMarkdown),
+          ),
+        ]),
+    ...formatListBlock("Notes:", notes),
+    `Scenario options: ${formatMarkdownCode(JSON.stringify(tested))}`,
+  ];
+}
+
+export function formatDrillMarkdown(table: DrillTable, { searches = [], link }: MarkdownOptions = {}): string {
+  const { headline, detail } = summarizeDrill(table);
+  const { columns, finishedRuns, totalRuns } = table;
+  const blocks = [
+    "## Failover drill",
+    `Simulated with Replicascope: ${escapeMarkdown(`${headline} ${detail}`)}`,
+    ...(finishedRuns < totalRuns
+      ? [`The table is incomplete: ${finishedRuns} of ${totalRuns} runs have finished.`]
+      : []),
+    formatTable(table, searches),
+    `Times are the longest that a client could not write, and “lost” counts acknowledged writes. ${describeMethod(table)}`,
+    ...(link === undefined ? [] : [`[Open this table in Replicascope](<${link}>)`]),
+    ...columns.flatMap(formatCluster),
+  ];
+  return `${blocks.join("\n\n")}\n`;
+}

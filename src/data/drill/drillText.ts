@@ -1,0 +1,208 @@
+/** The drill's results in words, for the page, the terminal and Markdown alike. */
+import { formatCount, formatList } from "../../base/formatText.ts";
+import { toSeconds } from "../../base/units.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { formatLatencyMs } from "../metricText.ts";
+import { configOfSetup } from "./clusterSetup.ts";
+import { listZoneNames } from "./drillPlan.ts";
+import type { CellResult, DrillCell, DrillColumn, DrillTable, FailureTrial, LossSearch, Range } from "./drillTypes.ts";
+import type { FailureId } from "./failures.ts";
+import { MAX_LOSS_STEPS } from "./lossSearch.ts";
+import { formatAmount, modifiesPreset, presetOfSetup } from "./setupText.ts";
+
+export interface CellText {
+  readonly main: string;
+  readonly tone: "quiet" | "ok" | "outage";
+  readonly lost?: string;
+  readonly notes: readonly string[];
+}
+
+/** The failures after which another replica may take over without the newest writes. */
+const RISKY_FAILURES: ReadonlySet<FailureId> = new Set([
+  "leader-crash",
+  "leader-pause",
+  "leader-isolated",
+  "follower-then-leader",
+  "zone-outage",
+  "disk-loss",
+]);
+
+function formatOutage(value: number): string {
+  return value < 9.95 ? Math.max(0.1, value).toFixed(1) : formatCount(Math.round(value));
+}
+
+function formatRange({ min, max }: Range, format: (value: number) => string): string {
+  return format(min) === format(max) ? format(max) : `${format(min)}–${format(max)}`;
+}
+
+/** Such as "3–10 failed searches"; nothing if the count is always zero. */
+function describeCount(range: Range, one: string, many: string): readonly string[] {
+  if (range.max === 0) return [];
+  return [`${formatRange(range, formatCount)} ${range.min === 1 && range.max === 1 ? one : many}`];
+}
+
+function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main" | "tone"> {
+  const { recovery, hasOutage, writeOutageSeconds, worst } = result;
+  if (recovery === "never") return { main: "Writes do not resume", tone: "outage" };
+  if (recovery === "afterRepair")
+    return { main: id === "leader-isolated" ? "Until it heals" : "Until it returns", tone: "outage" };
+  if (hasOutage) return { main: `${formatRange(writeOutageSeconds, formatOutage)} s`, tone: "outage" };
+  const latency = worst.baseline?.writeLatencyMs ?? null;
+  return latency === null
+    ? { main: "No outage", tone: "ok" }
+    : { main: `Writes take ${formatLatencyMs(latency)}`, tone: "quiet" };
+}
+
+function describeStaleAnswers({ baseline }: FailureTrial): readonly string[] {
+  if (baseline === undefined || baseline.staleAnswers === 0) return [];
+  return [`${formatCount(baseline.staleAnswers)} of ${formatCount(baseline.answers)} answers stale`];
+}
+
+export function describeCell(cell: DrillCell, { guaranteesWrites }: DrillColumn): CellText {
+  if (cell.status === "notApplicable") return { main: `Does not apply: ${cell.reason}`, tone: "quiet", notes: [] };
+  if (cell.status === "pending") return { main: "No result yet", tone: "quiet", notes: [] };
+  const { id, result } = cell;
+  const [lost] = describeCount(result.lostWrites, "lost", "lost");
+  const notes = [
+    ...(result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes")),
+    ...describeCount(result.failedSearches, "failed search", "failed searches"),
+    ...describeCount(result.partialSearches, "incomplete search", "incomplete searches"),
+    ...describeStaleAnswers(result.worst),
+    ...(lost === undefined && !guaranteesWrites && RISKY_FAILURES.has(id)
+      ? ["None lost here, but not guaranteed"]
+      : []),
+    ...(result.warning === undefined ? [] : [result.warning]),
+  ];
+  return { ...describeOutage(id, result), ...(lost !== undefined && { lost }), notes };
+}
+
+/** The cell on one line. */
+export function formatCell(cell: DrillCell, column: DrillColumn): string {
+  const { main, lost, notes } = describeCell(cell, column);
+  return [main, ...(lost === undefined ? [] : [lost]), ...notes].join("; ");
+}
+
+function describeLosses(count: number): string {
+  if (count === 0) return "no acknowledged write is lost";
+  return `${formatCount(count)} acknowledged ${count === 1 ? "write is" : "writes are"} lost`;
+}
+
+/** The figures of a single run. */
+export function describeTrial(trial: FailureTrial): string {
+  const { figures, hasOutage, recovery, isolatedClients, baseline } = trial;
+  const { lostWrites, writeOutageSeconds, failedSearches, partialSearches } = figures;
+  const ending = { alone: "", afterRepair: " (until the repair)", never: " (and do not resume)" }[recovery];
+  const latency = baseline === undefined ? "continue" : `take ${formatLatencyMs(baseline.writeLatencyMs)}`;
+  const parts = [
+    hasOutage ? `writes stop for up to ${formatOutage(writeOutageSeconds)} s${ending}` : `writes ${latency}`,
+    describeLosses(lostWrites),
+    failedSearches === 0
+      ? "no search fails"
+      : `${formatCount(failedSearches)} ${failedSearches === 1 ? "search fails" : "searches fail"}`,
+    ...(partialSearches === 0
+      ? []
+      : [`${formatCount(partialSearches)} ${partialSearches === 1 ? "is" : "are"} incomplete`]),
+  ];
+  const without =
+    isolatedClients.length === 0
+      ? ""
+      : ` The outage and the searches leave out the isolated ${formatList(isolatedClients)}.`;
+  return `In this run, ${formatList(parts)}.${without}`;
+}
+
+export function describeLossSearch(search: LossSearch): string {
+  const sequences = `${formatCount(search.sequences)} ${search.sequences === 1 ? "sequence" : "sequences"}`;
+  const scope = search.includesDiskLoss ? "with disk loss" : "without disk loss";
+  switch (search.status) {
+    case "searching":
+      return `Searching… ${sequences} tried`;
+    case "exhausted":
+      return `Nothing found in ${sequences} of up to ${MAX_LOSS_STEPS} steps, ${scope}`;
+    case "limited":
+      return `Nothing found before the search reached its limit of ${sequences}, ${scope}`;
+    case "found": {
+      const { faults } = search.trial;
+      return faults.length === 0
+        ? "Writes are lost without any fault"
+        : `${formatAmount(faults.length, "step")}: ${faults.join(", then ")}`;
+    }
+  }
+}
+
+export function describeMethod({ columns, seeds, faultLength }: DrillTable): string {
+  const workloads = columns.map(({ tested }) => configOfSetup(tested).workload);
+  const describeRate = (rate: "writesPerSecond" | "searchesPerSecond", one: string, many: string): string => {
+    const rates = workloads.map((workload) => workload[rate]);
+    return describeCount({ min: Math.min(...rates), max: Math.max(...rates) }, one, many).join();
+  };
+  const rates = `${describeRate("writesPerSecond", "write", "writes")} and ${describeRate("searchesPerSecond", "search", "searches")}`;
+  const runs = seeds === 1 ? "Each result comes from one run." : `Ranges cover ${seeds} runs.`;
+  return `Each failure lasts ${toSeconds(faultLength)} s, at ${rates} a second. ${runs}`;
+}
+
+/** What a reader must know in order to interpret a column. */
+export function listColumnNotes({ setup, tested }: DrillColumn): readonly string[] {
+  const config = configOfSetup(tested);
+  const { cluster, shards } = config;
+  const controller = presetOfSetup(setup)?.controllerName;
+  const sparesController =
+    cluster.controller !== undefined && cluster.controller.region === undefined && listZoneNames(config).length > 0;
+  return [
+    ...(modifiesPreset(setup) ? ["Some settings differ from the preset’s."] : []),
+    ...(hasLeader(cluster)
+      ? []
+      : [`There is no leader, so those failures hit any ${shards === undefined ? "replica" : "machine"}.`]),
+    ...(hasLeader(cluster) && shards !== undefined
+      ? ["“The leader” is the machine that leads the most shards. Outages are those of the worst shard."]
+      : []),
+    ...(sparesController
+      ? [`The controller${controller === undefined ? "" : ` (${controller})`} is assumed to survive a zone outage.`]
+      : []),
+  ];
+}
+
+function listResults({ cells }: DrillColumn): readonly CellResult[] {
+  return cells.flatMap((cell) => (cell.id !== "none" && "result" in cell ? [cell.result] : []));
+}
+
+function summarizeLosses(column: DrillColumn): string {
+  const results = listResults(column);
+  const losing = results.filter(({ lostWrites }) => lostWrites.max > 0).length;
+  const failures = formatAmount(results.length, "failure");
+  return losing === 0 ? `lost no writes in ${failures}` : `lost writes in ${losing} of ${failures}`;
+}
+
+function summarizeOutages(column: DrillColumn): string {
+  const results = listResults(column).filter(({ hasOutage }) => hasOutage);
+  if (results.length === 0) return "Its writes never stopped.";
+  const recovering = results.filter(({ recovery }) => recovery === "alone");
+  const longest = Math.max(0, ...recovering.map(({ writeOutageSeconds }) => writeOutageSeconds.max));
+  const lasting = results.length - recovering.length;
+  const parts = [
+    ...(recovering.length === 0
+      ? []
+      : [`for up to ${formatOutage(longest)} s in ${formatAmount(recovering.length, "failure")}`]),
+    ...(lasting === 0 ? [] : [`did not resume without a repair in ${formatAmount(lasting, "failure")}`]),
+  ];
+  return recovering.length === 0 ? `Its writes ${parts.join()}.` : `Its writes stopped ${parts.join(", and ")}.`;
+}
+
+/** The headline is about the first cluster. Both sentences are true at every stage of the drill. */
+export function summarizeDrill({ columns, finishedRuns, totalRuns }: DrillTable): {
+  readonly headline: string;
+  readonly detail: string;
+} {
+  const [first, ...others] = columns;
+  if (first === undefined || listResults(first).length === 0)
+    return {
+      headline: "What happens when something fails?",
+      detail: "Each cell shows the write outage, lost writes and failed searches.",
+    };
+  const comparisons = others
+    .filter((column) => listResults(column).length > 0)
+    .map((column) => `${column.name} ${summarizeLosses(column)}.`);
+  return {
+    headline: `${first.name} ${summarizeLosses(first)}${finishedRuns < totalRuns ? " so far" : ""}.`,
+    detail: [summarizeOutages(first), ...comparisons].join(" "),
+  };
+}

@@ -1,0 +1,57 @@
+/** Derives the times of the drill's faults from a cluster's timeouts. */
+import { after, later, type Micros, micros, millis, seconds, toMillis, ZERO } from "../../base/units.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { electionTimeoutOf, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+
+/** Long enough for every client to have found the leader. */
+const WARM_UP = seconds(5);
+const FAULT_LENGTH_STEP = seconds(10);
+/** Time for clients to notice a change and to send a few more writes. */
+const CLIENT_MARGIN = seconds(2);
+/** Multiples of this number spread evenly between 0 and 1, however many are taken. */
+const GOLDEN_FRACTION = 0.618_033_988_749_895;
+
+function roundUp(time: number, step: Micros): Micros {
+  return micros(Math.ceil(time / step) * step);
+}
+
+/** The longest time that the cluster needs to notice a silent replica. Without a leader, only the clients notice. */
+function findFailoverTime({ cluster, workload }: RunConfig): Micros {
+  return cluster.controller?.failoverAfter ?? electionTimeoutOf(cluster)?.max ?? workload.clientTimeout;
+}
+
+/** About twice the slowest failover. All columns share it, so that their figures are comparable. */
+export function chooseFaultLength(configs: readonly RunConfig[]): Micros {
+  return roundUp(2 * Math.max(1, ...configs.map(findFailoverTime)), FAULT_LENGTH_STEP);
+}
+
+/** The seeds spread the fault over the ping interval, because its phase decides when the failure is noticed. */
+export function chooseFaultTime({ cluster, seed }: RunConfig): Micros {
+  const period = later(seconds(1), cluster.controller?.pingInterval ?? cluster.heartbeatInterval);
+  return after(WARM_UP, millis(Math.round(toMillis(period) * ((seed * GOLDEN_FRACTION) % 1))));
+}
+
+/** More than one failover, so that the cluster has reacted to a fault before the next one. */
+export function chooseStepInterval(config: RunConfig): Micros {
+  return after(roundUp(1.1 * findFailoverTime(config), seconds(1)), CLIENT_MARGIN);
+}
+
+/** How long writes go on between the death of a follower and the death of the leader. */
+export function chooseFollowerAbsence(config: RunConfig, faultLength: Micros): Micros {
+  const { cluster } = config;
+  const usual = roundUp(faultLength / 3, seconds(1));
+  const waitsForTimeout = cluster.controller?.detectsDisconnect === false && replicasToAcknowledge(cluster) > 1;
+  return waitsForTimeout ? later(usual, chooseStepInterval(config)) : usual;
+}
+
+/** The least time that a run continues after a repair, so that a former leader learns of its successor and rolls back. */
+export function chooseSettlingTime({ cluster }: RunConfig): Micros {
+  const { pingInterval = cluster.heartbeatInterval, demoteAfter = ZERO } = cluster.controller ?? {};
+  return after(roundUp(after(pingInterval, demoteAfter), seconds(1)), CLIENT_MARGIN);
+}
+
+/** Opens a run one second of real time before `at`, at a speed that shows a fault of this length in about 15 s. */
+export function chooseView(at: Micros, faultLength: Micros): { readonly at: Micros; readonly speed: number } {
+  const speed = [1, 2, 5, 10, 20, 50].find((rate) => faultLength <= seconds(15 * rate)) ?? 100;
+  return { at: later(ZERO, micros(at - seconds(Math.min(speed, 3)))), speed };
+}

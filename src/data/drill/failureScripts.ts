@@ -1,0 +1,174 @@
+/** What each standard failure does to a run, from the fault up to its repair. */
+import { present } from "../../base/assert.ts";
+import { formatList } from "../../base/formatText.ts";
+import { nameOf } from "../../base/ids.ts";
+import { type Micros, seconds, toSeconds } from "../../base/units.ts";
+import type { Run } from "../../model/cluster/run.ts";
+import { combineObservers } from "../../model/observers/combineObservers.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
+import { ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards.ts";
+import { ShardedRun } from "../../model/shards/shardedRun.ts";
+import type { ActionFile } from "../scenarios/actionSchema.ts";
+import { chooseFollowerAbsence } from "./drillTiming.ts";
+import type { FailureTask } from "./drillTypes.ts";
+import type { FailureId } from "./failures.ts";
+import {
+  aimAt,
+  createIsolation,
+  findClientBeside,
+  findFollowerTarget,
+  findLeaderTarget,
+  type Target,
+} from "./faultTargets.ts";
+import type { ScriptedRun } from "./scriptedRun.ts";
+
+/** A failure that has lasted for its whole length. */
+export interface PlayedFailure {
+  readonly about: string;
+  /** The actions that end the failure. */
+  readonly repair: readonly ActionFile[];
+  readonly isolatedClients?: readonly string[];
+  readonly warning?: string | undefined;
+}
+
+type FailureScript = (script: ScriptedRun, task: FailureTask) => PlayedFailure;
+
+/** How long a run without a failure continues after the warm-up. */
+const BASELINE_LENGTH = seconds(10);
+/** How long the follower and the leader are both down. */
+const OVERLAP = seconds(3);
+
+function formatSeconds(duration: Micros): string {
+  return `${toSeconds(duration)} s`;
+}
+
+/** Such as "the leader r1", or "the machine m2, which leads 3 shards,". */
+function describeTarget({ cluster, shards }: RunConfig, { member, leads }: Target): string {
+  if (!hasLeader(cluster)) return `the ${shards === undefined ? "replica" : "machine"} ${member}`;
+  if (shards === undefined) return `the ${leads > 0 ? "leader" : "follower"} ${member}`;
+  return `the machine ${member}, which leads ${leads === 0 ? "no shard" : leads === 1 ? "one shard" : `${leads} shards`},`;
+}
+
+function freeze(script: ScriptedRun, target: Target, length: Micros): PlayedFailure {
+  const aim = aimAt(script.config, target.member);
+  script.act({ do: "pause", ...aim });
+  script.wait(length);
+  const about = `${describeTarget(script.config, target)} freezes for ${formatSeconds(length)}. The others hear only silence from it.`;
+  return { about, repair: [{ do: "resume", ...aim }] };
+}
+
+const crashLeader: FailureScript = (script, { faultLength }) => {
+  const { run, config } = script;
+  const leader = findLeaderTarget(run, config);
+  const aim = aimAt(config, leader.member);
+  script.act({ do: "crash", ...aim, silent: false });
+  script.wait(faultLength);
+  const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(faultLength)} later.`;
+  return { about, repair: [{ do: "restart", ...aim }] };
+};
+
+const loseDisk: FailureScript = (script, { faultLength }) => {
+  const { run, config } = script;
+  const leader = findLeaderTarget(run, config);
+  const aim = aimAt(config, leader.member);
+  script.act({ do: "crash", ...aim, silent: true });
+  script.wait(faultLength);
+  const about = `${describeTarget(config, leader)} loses power, and returns with an empty disk ${formatSeconds(faultLength)} later.`;
+  return { about, repair: [{ do: "wipe", ...aim }] };
+};
+
+const isolateLeader: FailureScript = (script, { faultLength }) => {
+  const { run, config } = script;
+  const leader = findLeaderTarget(run, config);
+  const client = findClientBeside(config, leader.member);
+  script.act(createIsolation(config, [leader.member], client));
+  script.wait(faultLength);
+  const about = `${describeTarget(config, leader)} and the client ${client} are separated from everything else for ${formatSeconds(faultLength)}.`;
+  return { about, repair: [{ do: "heal" }], isolatedClients: [client] };
+};
+
+const crashFollowerThenLeader: FailureScript = (script, { faultLength }) => {
+  const { run, config } = script;
+  const leader = findLeaderTarget(run, config);
+  const follower = findFollowerTarget(run, config, leader);
+  const absence = chooseFollowerAbsence(config, faultLength);
+  script.act({ do: "crash", ...aimAt(config, follower.member), silent: false });
+  script.wait(absence);
+  script.act({ do: "crash", ...aimAt(config, leader.member), silent: false });
+  script.wait(OVERLAP);
+  script.act({ do: "restart", ...aimAt(config, follower.member) });
+  script.wait(faultLength);
+  const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} follows ${formatSeconds(absence)} later. After another ${formatSeconds(OVERLAP)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
+  return { about, repair: [{ do: "restart", ...aimAt(config, leader.member) }] };
+};
+
+const crashController: FailureScript = (script, { faultLength }) => {
+  script.act({ do: "crashController" });
+  script.wait(faultLength);
+  return { about: `The controller is down for ${formatSeconds(faultLength)}.`, repair: [{ do: "restartController" }] };
+};
+
+const crashZone: FailureScript = (script, task) => {
+  const { cluster, shards } = script.config;
+  const zone = present(task.zone, "the zone that goes down");
+  const hitsController = cluster.controller?.region === zone;
+  const replicas = (cluster.regions.find(({ name }) => name === zone)?.replicas ?? []).map(nameOf);
+  const aims = shards === undefined ? replicas.map((replica) => ({ replica })) : [{ zone }];
+  // An action on a zone includes its controller, but a region is not a target.
+  const namesController = hitsController && shards === undefined;
+  script.act(...aims.map((aim): ActionFile => ({ do: "crash", ...aim, silent: true })));
+  if (namesController) script.act({ do: "crashController" });
+  script.wait(task.faultLength);
+  const repair = aims.map((aim): ActionFile => ({ do: "restart", ...aim }));
+  const victims = [
+    ...(shards === undefined ? replicas : ["its machines"]),
+    ...(hitsController ? ["the controller"] : []),
+  ];
+  return {
+    about: `The zone “${zone}”, with ${formatList(victims)}, loses power for ${formatSeconds(task.faultLength)}.`,
+    repair: namesController ? [...repair, { do: "restartController" }] : repair,
+  };
+};
+
+function isRestarting(run: Run): boolean {
+  if (run instanceof ShardedRun) return run.sharded.state.restarts !== undefined;
+  return run.state.group?.orders.some(({ kind }) => kind === "restarts") === true;
+}
+
+const restartAll: FailureScript = (script) => {
+  const { run, config } = script;
+  let warning: string | undefined;
+  run.state.observer = combineObservers([
+    {
+      fact: ({ fact }) => {
+        if (fact.kind === "commandIgnored" && fact.command.kind === "restartAll") warning ??= fact.problem.message;
+      },
+    },
+  ]);
+  script.act({ do: "restartAll" });
+  // The operator gives up by itself, at the latest after a timeout before and after each member.
+  script.waitWhile(() => isRestarting(run), seconds(2 * memberCount(config) * toSeconds(ROLLING_RESTART_TIMEOUT)));
+  if (isRestarting(run)) warning ??= "The rolling restart had not finished when the run ended.";
+  const about = `Each ${config.shards === undefined ? "replica" : "machine"} restarts in turn, once the previous one has caught up.`;
+  return { about, repair: [], warning };
+};
+
+export const FAILURE_SCRIPTS: Readonly<Record<FailureId, FailureScript>> = {
+  none: (script) => {
+    script.wait(BASELINE_LENGTH);
+    return { about: "Clients write and search, and nothing fails.", repair: [] };
+  },
+  "leader-crash": crashLeader,
+  "leader-pause": (script, { faultLength }) => freeze(script, findLeaderTarget(script.run, script.config), faultLength),
+  "follower-pause": (script, { faultLength }) => {
+    const { run, config } = script;
+    return freeze(script, findFollowerTarget(run, config, findLeaderTarget(run, config)), faultLength);
+  },
+  "leader-isolated": isolateLeader,
+  "follower-then-leader": crashFollowerThenLeader,
+  "controller-down": crashController,
+  "zone-outage": crashZone,
+  "disk-loss": loseDisk,
+  "rolling-restart": restartAll,
+};

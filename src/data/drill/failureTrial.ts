@@ -1,0 +1,88 @@
+/** Runs one standard failure with one seed, and measures what the clients saw. */
+import { capitalize } from "../../base/formatText.ts";
+import { type ClientId, nameOf } from "../../base/ids.ts";
+import { ZERO } from "../../base/units.ts";
+import type { Run } from "../../model/cluster/run.ts";
+import type { ClientFigures, Report } from "../../model/protocol/report.ts";
+import { countUnsuccessful } from "../../model/protocol/requests.ts";
+import {
+  type ClientReport,
+  listClientsWithOutage,
+  listWriteStalls,
+  measureClients,
+} from "../../model/report/clientMeter.ts";
+import { measureRun } from "../../model/report/measureRun.ts";
+import { chooseFaultTime, chooseView } from "./drillTiming.ts";
+import type { FailureTask, FailureTrial, TrialFigures } from "./drillTypes.ts";
+import { FAILURE_SCRIPTS } from "./failureScripts.ts";
+import { FAILURE_TITLES } from "./failures.ts";
+import { ScriptedRun } from "./scriptedRun.ts";
+
+/** Writes count as stopped if a wait has lasted for this share of a fault. A shorter one may be a dropped message. */
+const STOPPED_SHARE = 0.25;
+
+/** The drill's figures in a run's report. */
+export function readFigures(
+  { clients, writes, answers }: ClientReport,
+  isolatedClients: readonly string[],
+): TrialFigures {
+  const counted = Object.entries(clients.byClient).filter(([name]) => !isolatedClients.includes(name));
+  const sum = (count: (name: string, figures: ClientFigures) => number): number =>
+    counted.reduce((total, [name, figures]) => total + count(name, figures), 0);
+  return {
+    lostWrites: writes.lost,
+    writeOutageSeconds: Math.max(0, ...counted.map(([, figures]) => figures.longestWriteOutageSeconds)),
+    failedWrites: sum((_, figures) => countUnsuccessful(figures.writes)),
+    failedSearches: sum((_, figures) => countUnsuccessful(figures.searches)),
+    partialSearches: sum((name) => answers?.partialByClient[name] ?? 0),
+  };
+}
+
+function readBaseline({ latencyMs, reads }: Report): NonNullable<FailureTrial["baseline"]> {
+  return { writeLatencyMs: latencyMs.client.write.p50, staleAnswers: reads.stale, answers: reads.served };
+}
+
+/** Only the run without a failure pays for a full report, which has the latencies and the stale answers. */
+function measure(
+  run: Run,
+  isBaseline: boolean,
+): () => Pick<FailureTrial, "baseline"> & { readonly report: ClientReport } {
+  if (!isBaseline) {
+    const reportNow = measureClients(run);
+    return () => ({ report: reportNow() });
+  }
+  const reportNow = measureRun(run, "");
+  return () => {
+    const { report } = reportNow(0);
+    return { report, baseline: readBaseline(report) };
+  };
+}
+
+export function runFailureTrial(task: FailureTask): FailureTrial {
+  const { setup, failure, zone, seed, faultLength } = task;
+  const script = new ScriptedRun(setup, seed);
+  const { run, config } = script;
+  const finish = measure(run, failure === "none");
+  const faultAt = chooseFaultTime(config);
+  script.wait(faultAt);
+  const { about, repair, isolatedClients = [], warning } = FAILURE_SCRIPTS[failure](script, task);
+  const isCounted = (client: ClientId): boolean => !isolatedClients.includes(nameOf(client));
+  const haveWritesStopped = (): boolean =>
+    listWriteStalls(run).some(({ client, waited }) => isCounted(client) && waited >= STOPPED_SHARE * faultLength);
+  const needsRepair = repair.length > 0 && haveWritesStopped();
+  script.act(...repair);
+  script.settle(faultLength);
+  const { report, baseline } = finish();
+  const view = chooseView(faultAt, repair.length > 0 ? faultLength : ZERO);
+  return {
+    kind: "failure",
+    scenario: script.toScenario({ title: FAILURE_TITLES[failure], about: capitalize(about), view }),
+    ...(zone !== undefined && { zone }),
+    figures: readFigures(report, isolatedClients),
+    hasOutage: [...listClientsWithOutage(run)].some(isCounted),
+    recovery: haveWritesStopped() ? "never" : needsRepair ? "afterRepair" : "alone",
+    isolatedClients,
+    ...(baseline && { baseline }),
+    ...(warning !== undefined && { warning }),
+  };
+}

@@ -1,0 +1,102 @@
+/** Chooses the victims of the drill's faults in a running cluster. A member is a replica, or a machine with shards. */
+import { present } from "../../base/assert.ts";
+import { clientIds, homeReplicaOf, nameOf, type ReplicaId, replicaIds, slotOf } from "../../base/ids.ts";
+import { committedMembers } from "../../model/cluster/membership.ts";
+import type { Run } from "../../model/cluster/run.ts";
+import { liveLeader } from "../../model/cluster/world.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
+import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
+import { machineName } from "../../model/protocol/shards.ts";
+import { ShardedRun } from "../../model/shards/shardedRun.ts";
+import type { ActionFile } from "../scenarios/actionSchema.ts";
+import type { MemberRole } from "./drillTypes.ts";
+
+function nameMember({ shards }: RunConfig, id: ReplicaId): string {
+  return shards === undefined ? nameOf(id) : machineName(id);
+}
+
+function listMembers(config: RunConfig): readonly string[] {
+  return replicaIds(memberCount(config)).map((id) => nameMember(config, id));
+}
+
+/** For each shard, or for the only cluster, its voters and their roles. Without a leader, all count as followers. */
+export function listRoles(run: Run): readonly (readonly MemberRole[])[] {
+  const table = run instanceof ShardedRun ? run.sharded.state.table : undefined;
+  return run.clusters.map(({ state }, shard) => {
+    const leader = liveLeader(state)?.id;
+    const inSync = state.controller?.assignment.inSync ?? [];
+    return committedMembers(state).voters.flatMap((id): readonly MemberRole[] => {
+      const role = id === leader ? "leader" : inSync.includes(id) ? "inSync" : "follower";
+      if (table === undefined) return [{ member: nameOf(id), role }];
+      const machine = table[shard]?.[slotOf(id)];
+      return machine === undefined ? [] : [{ member: machineName(machine), role }];
+    });
+  });
+}
+
+export interface Target {
+  readonly member: string;
+  /** The number of shards that the member leads; 0 or 1 in an unsharded cluster. */
+  readonly leads: number;
+}
+
+type Shards = ReturnType<typeof listRoles>;
+
+function countShards(shards: Shards, name: string, ...roles: readonly MemberRole["role"][]): number {
+  return shards.filter((voters) => voters.some(({ member, role }) => member === name && roles.includes(role))).length;
+}
+
+/** The member with the highest scores, of which the first score counts most. Ties go to the lowest number. */
+function pickTarget(shards: Shards, members: readonly string[], score: (member: string) => readonly number[]): Target {
+  const ranked = members.map((member) => ({ member, scores: score(member) }));
+  ranked.sort((a, b) => b.scores.map((value, at) => value - (a.scores[at] ?? 0)).find((gap) => gap !== 0) ?? 0);
+  const { member } = present(ranked[0], "a member to fail");
+  return { member, leads: countShards(shards, member, "leader") };
+}
+
+/** The member that leads the most shards. Without leaders, the member that holds the most. */
+export function findLeaderTarget(run: Run, config: RunConfig): Target {
+  const shards = listRoles(run);
+  return pickTarget(shards, listMembers(config), (member) => {
+    const leads = countShards(shards, member, "leader");
+    return [leads, leads > 0 ? 0 : countShards(shards, member, "follower")];
+  });
+}
+
+/** A member that follows `leader` and leads as little as possible itself, preferably one that writes wait for. */
+export function findFollowerTarget(run: Run, config: RunConfig, leader: Target): Target {
+  const shards = listRoles(run);
+  const led = shards.filter(
+    (voters) => countShards([voters], leader.member, leader.leads > 0 ? "leader" : "follower") > 0,
+  );
+  const followers = listMembers(config).filter(
+    (member) => member !== leader.member && countShards(led, member, "inSync", "follower") > 0,
+  );
+  return pickTarget(shards, followers, (member) => [
+    Math.sign(countShards(led, member, "inSync")),
+    -countShards(shards, member, "leader"),
+    countShards(led, member, "inSync", "follower"),
+  ]);
+}
+
+/** The options with which an action names a member. */
+export function aimAt(
+  { shards }: RunConfig,
+  member: string,
+): { readonly replica: string } | { readonly machine: string } {
+  return shards === undefined ? { replica: member } : { machine: member };
+}
+
+/** The client that is located with `member`, or else the first client. */
+export function findClientBeside(config: RunConfig, member: string): string {
+  const clients = clientIds(config.workload.clients);
+  const own = clients.find((id) => nameMember(config, homeReplicaOf(id, memberCount(config))) === member);
+  return nameOf(own ?? present(clients[0], "a client"));
+}
+
+/** Separates `members` and `client` from all other members and clients, and from the controller. */
+export function createIsolation(config: RunConfig, members: readonly string[], client: string): ActionFile {
+  const isolated = [...members, client];
+  const leavesOnlyController = hasController(config.cluster) && members.length === memberCount(config);
+  return { do: "partition", groups: leavesOnlyController ? [isolated, ["controller"]] : [isolated], alone: true };
+}

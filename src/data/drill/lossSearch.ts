@@ -1,0 +1,68 @@
+/** Searches breadth-first for the shortest sequence of faults that loses an acknowledged write. */
+import { assert } from "../../base/assert.ts";
+import { configOfSetup } from "./clusterSetup.ts";
+import type { ClusterSetup, DrillColumn, LossSearch, LossStep, SequenceTrial, TrialRunner } from "./drillTypes.ts";
+import { listNextSteps } from "./lossSteps.ts";
+import { runTasks } from "./runTasks.ts";
+
+export const MAX_LOSS_STEPS = 3;
+export const MAX_LOSS_SEQUENCES = 2_000;
+
+type Sequence = readonly LossStep[];
+
+/** Runs the sequences until one loses a write. The results have no gaps, and end with the first loss in the list. */
+async function runUntilLoss(
+  setup: ClusterSetup,
+  sequences: readonly Sequence[],
+  runner: TrialRunner,
+  onTrial: () => void,
+): Promise<readonly SequenceTrial[]> {
+  const trials: SequenceTrial[] = [];
+  await runTasks(
+    sequences.map((steps) => ({ kind: "sequence", setup, steps })),
+    runner,
+    (trial, position) => {
+      assert(trial.kind === "sequence", "a sequence's task gave another kind of result");
+      trials[position] = trial;
+      onTrial();
+      return trial.lostWrites > 0 ? "stop" : "continue";
+    },
+  );
+  const loss = trials.findIndex(({ lostWrites }) => lostWrites > 0);
+  return loss < 0 ? trials : trials.slice(0, loss + 1);
+}
+
+/** The result does not depend on the runner's capacity, or on the sequence in which trials finish. */
+export async function findShortestLoss(
+  { tested }: Pick<DrillColumn, "tested">,
+  includesDiskLoss: boolean,
+  runner: TrialRunner,
+  onProgress?: (search: LossSearch) => void,
+  maxSequences: number = MAX_LOSS_SEQUENCES,
+): Promise<LossSearch> {
+  const config = configOfSetup(tested);
+  // The run without faults only finds the members' roles, so it is not counted.
+  let level: readonly Sequence[] = [[]];
+  let sequences = -1;
+  for (let length = 0; level.length > 0; length += 1) {
+    const allowed = level.slice(0, maxSequences - sequences);
+    let tried = sequences;
+    const trials = await runUntilLoss(tested, allowed, runner, () => {
+      tried += 1;
+      onProgress?.({ status: "searching", sequences: tried, includesDiskLoss });
+    });
+    sequences += trials.length;
+    const trial = trials.at(-1);
+    if (trial !== undefined && trial.lostWrites > 0) return { status: "found", trial, sequences, includesDiskLoss };
+    if (allowed.length < level.length) return { status: "limited", sequences, includesDiskLoss };
+    if (length === MAX_LOSS_STEPS) break;
+    // Every run ends with a repair, so healing as the last step would only repeat a shorter sequence.
+    const isUseful = ({ kind }: LossStep): boolean => kind !== "heal" || length + 1 < MAX_LOSS_STEPS;
+    level = allowed.flatMap((steps, at) =>
+      listNextSteps(config, steps, trials[at]?.roles ?? [], includesDiskLoss)
+        .filter(isUseful)
+        .map((step) => [...steps, step]),
+    );
+  }
+  return { status: "exhausted", sequences, includesDiskLoss };
+}

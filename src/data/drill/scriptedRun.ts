@@ -1,0 +1,88 @@
+/**
+ * A run whose scenario is written while it runs, so that a fault can name whichever replica leads at that moment. The
+ * run takes only commands that were compiled from the scenario, so the finished file repeats it exactly.
+ */
+import { present } from "../../base/assert.ts";
+import { after, type Micros, micros, seconds, ZERO } from "../../base/units.ts";
+import type { Run } from "../../model/cluster/run.ts";
+import { createRun } from "../../model/history/replay.ts";
+import { MINIMAL_MONITORING } from "../../model/observers/monitor.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { listWriteStalls } from "../../model/report/clientMeter.ts";
+import { datasetByName } from "../dataset.ts";
+import type { ActionFile } from "../scenarios/actionSchema.ts";
+import { serializeDuration } from "../scenarios/duration.ts";
+import { compileScenario } from "../scenarios/scenario.ts";
+import type { ScenarioFile } from "../scenarios/schema.ts";
+import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
+import { chooseSettlingTime } from "./drillTiming.ts";
+import type { ClusterSetup } from "./drillTypes.ts";
+
+const POLL_INTERVAL = seconds(1);
+
+interface Presentation {
+  readonly title: string;
+  readonly about: string;
+  readonly view: { readonly at: Micros; readonly speed: number };
+}
+
+export class ScriptedRun {
+  readonly config: RunConfig;
+  readonly run: Run;
+  readonly #file: ScenarioFile;
+  readonly #actions: ActionFile[] = [];
+  #now = ZERO;
+
+  constructor(setup: ClusterSetup, seed: number) {
+    this.config = configOfSetup(setup, seed);
+    this.#file = { ...scenarioOfSetup(setup), seed };
+    this.run = createRun(this, datasetByName(this.config.workload.dataset), MINIMAL_MONITORING);
+  }
+
+  get now(): Micros {
+    return this.#now;
+  }
+
+  wait(duration: Micros): void {
+    this.#now = after(this.#now, duration);
+    this.run.runUntil(this.#now);
+  }
+
+  /** Advances until `isBusy` returns false, but by no more than `limit`. */
+  waitWhile(isBusy: () => boolean, limit: Micros): void {
+    const end = after(this.#now, limit);
+    while (this.#now < end && isBusy()) this.wait(POLL_INTERVAL);
+  }
+
+  /** Lets the cluster recover from a repair, and waits up to `limit` longer for writes to resume. */
+  settle(limit: Micros): void {
+    this.wait(chooseSettlingTime(this.config));
+    this.waitWhile(() => listWriteStalls(this.run).length > 0, limit);
+  }
+
+  /** Adds actions at the current time, and carries them out. They must not use `for` or `every`. */
+  act(...actions: readonly ActionFile[]): void {
+    const at = serializeDuration(this.#now);
+    this.#actions.push(...actions.map((action) => ({ at, ...action })));
+    const compiled = compileScenario({ ...this.#file, actions: this.#actions }, { until: after(this.#now, micros(1)) });
+    if (!compiled.ok) throw new Error(`The drill wrote an invalid scenario: ${compiled.problem}`);
+    const { commands } = compiled.value;
+    for (let next = this.run.commands.length; next < commands.length; next += 1)
+      this.run.take(present(commands[next], "a command"));
+  }
+
+  /** The scenario file of the run so far. */
+  toScenario({ title, about, view }: Presentation): ScenarioFile {
+    const { format, version, ...sections } = this.#file;
+    return {
+      format,
+      version,
+      title,
+      about,
+      ...sections,
+      view: { at: serializeDuration(view.at), speed: view.speed },
+      actions: [...this.#actions],
+      until: serializeDuration(this.#now),
+    };
+  }
+}

@@ -1,0 +1,58 @@
+/** Names and describes the clusters of a drill. */
+import { capitalize } from "../../base/formatText.ts";
+import { hasController } from "../../model/protocol/clusterTraits.ts";
+import { waitsForW } from "../../model/protocol/effectiveConfig.ts";
+import { type Preset, presetNamed } from "../databases/presets.ts";
+import { findMatchingPreset } from "../scenarios/presetConfig.ts";
+import { warnAboutPreset } from "../scenarios/presetOptions.ts";
+import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
+import type { ClusterSetup, DrillCluster } from "./drillTypes.ts";
+
+function configWithoutWorkload({ cluster, shards }: ClusterSetup): ReturnType<typeof configOfSetup> {
+  return configOfSetup({ cluster, shards });
+}
+
+/** The preset that the setup names, even if it overrides some options, or else the preset that has its settings. */
+export function presetOfSetup(setup: ClusterSetup): Preset | undefined {
+  const name = setup.cluster?.preset;
+  const applies = name !== undefined && warnAboutPreset(scenarioOfSetup(setup)).length === 0;
+  return applies ? presetNamed(name) : findMatchingPreset(configWithoutWorkload(setup));
+}
+
+/** True if the setup starts from a preset, but changes its replication settings or timeouts. */
+export function modifiesPreset(setup: ClusterSetup): boolean {
+  return presetOfSetup(setup) !== findMatchingPreset(configWithoutWorkload(setup));
+}
+
+export function nameSetup(setup: ClusterSetup): string {
+  const preset = presetOfSetup(setup);
+  if (preset !== undefined) return modifiesPreset(setup) ? `${preset.title}, modified` : preset.title;
+  const { cluster } = configWithoutWorkload(setup);
+  const mode = `${capitalize(cluster.mode)}${hasController(cluster) ? " with a controller" : ""}`;
+  return waitsForW(cluster) ? `${mode}, W = ${cluster.writeQuorum}` : mode;
+}
+
+export function formatAmount(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+/** Such as "3 shards with 2 replicas each, on 4 machines in 2 zones". */
+export function describeSetupSize(setup: ClusterSetup): string {
+  const { cluster, shards } = configWithoutWorkload(setup);
+  const zoneCount = shards?.zones?.length ?? cluster.regions.length;
+  const zones = zoneCount === 0 ? "" : ` in ${formatAmount(zoneCount, "zone")}`;
+  const replicas = formatAmount(cluster.replicaCount, "replica");
+  if (shards === undefined) return `${replicas}${zones}, no shards`;
+  return `${formatAmount(shards.count, "shard")} with ${replicas}${shards.count === 1 ? "" : " each"}, on ${formatAmount(shards.machines, "machine")}${zones}`;
+}
+
+/** Gives each setup its default name, with a number if several would have the same. */
+export function nameClusters(setups: readonly ClusterSetup[]): readonly DrillCluster[] {
+  const named = setups.map((setup) => ({ name: nameSetup(setup), setup }));
+  return named.map((cluster) => {
+    const namesakes = named.filter(({ name }) => name === cluster.name);
+    return namesakes.length === 1
+      ? cluster
+      : { ...cluster, name: `${cluster.name} (${namesakes.indexOf(cluster) + 1})` };
+  });
+}
