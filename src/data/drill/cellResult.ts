@@ -12,10 +12,11 @@ function compareSeverity(a: FailureTrial, b: FailureTrial): number {
 /** `bySeed` has the runs of each seed: one run, or one for each zone, of which the worst figure counts. */
 export function summarizeCell(bySeed: readonly (readonly FailureTrial[])[]): CellResult {
   const trials = bySeed.flat();
-  const rangeOf = (figure: keyof TrialFigures): Range => {
-    const values = bySeed.map((runs) => Math.max(...runs.map(({ figures }) => figures[figure])));
+  const findRange = (read: (trial: FailureTrial) => number): Range => {
+    const values = bySeed.map((runs) => Math.max(...runs.map(read)));
     return { min: Math.min(...values), max: Math.max(...values) };
   };
+  const rangeOf = (figure: keyof TrialFigures): Range => findRange(({ figures }) => figures[figure]);
   const warning = trials.find((trial) => trial.warning !== undefined)?.warning;
   return {
     seeds: bySeed.length,
@@ -24,6 +25,7 @@ export function summarizeCell(bySeed: readonly (readonly FailureTrial[])[]): Cel
     failedWrites: rangeOf("failedWrites"),
     failedSearches: rangeOf("failedSearches"),
     partialSearches: rangeOf("partialSearches"),
+    staleAnswers: findRange(({ baseline }) => baseline?.staleAnswers ?? 0),
     hasOutage: trials.some(({ hasOutage }) => hasOutage),
     recovery: WORST_RECOVERY_FIRST.find((one) => trials.some(({ recovery }) => recovery === one)) ?? "alone",
     worst: present(trials.toSorted(compareSeverity)[0], "a run of the cell"),

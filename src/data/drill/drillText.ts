@@ -53,11 +53,6 @@ function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main
     : { main: `Writes take ${formatLatencyMs(latency)}`, tone: "quiet" };
 }
 
-function describeStaleAnswers({ baseline }: FailureTrial): readonly string[] {
-  if (baseline === undefined || baseline.staleAnswers === 0) return [];
-  return [`${formatCount(baseline.staleAnswers)} of ${formatCount(baseline.answers)} answers stale`];
-}
-
 export function describeCell(cell: DrillCell, { guaranteesWrites }: DrillColumn): CellText {
   if (cell.status === "notApplicable") return { main: `Does not apply: ${cell.reason}`, tone: "quiet", notes: [] };
   if (cell.status === "pending") return { main: "No result yet", tone: "quiet", notes: [] };
@@ -67,7 +62,7 @@ export function describeCell(cell: DrillCell, { guaranteesWrites }: DrillColumn)
     ...(result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes")),
     ...describeCount(result.failedSearches, "failed search", "failed searches"),
     ...describeCount(result.partialSearches, "incomplete search", "incomplete searches"),
-    ...describeStaleAnswers(result.worst),
+    ...describeCount(result.staleAnswers, "stale answer", "stale answers"),
     ...(lost === undefined && !guaranteesWrites && RISKY_FAILURES.has(id)
       ? ["None lost here, but not guaranteed"]
       : []),
@@ -169,7 +164,7 @@ function summarizeLosses(column: DrillColumn): string {
   const results = listResults(column);
   const losing = results.filter(({ lostWrites }) => lostWrites.max > 0).length;
   const failures = formatAmount(results.length, "failure");
-  return losing === 0 ? `lost no writes in ${failures}` : `lost writes in ${losing} of ${failures}`;
+  return losing === 0 ? `no writes lost in ${failures}` : `writes lost in ${losing} of ${failures}`;
 }
 
 function summarizeOutages(column: DrillColumn): string {
@@ -200,9 +195,9 @@ export function summarizeDrill({ columns, finishedRuns, totalRuns }: DrillTable)
     };
   const comparisons = others
     .filter((column) => listResults(column).length > 0)
-    .map((column) => `${column.name} ${summarizeLosses(column)}.`);
+    .map((column) => `${column.name}: ${summarizeLosses(column)}.`);
   return {
-    headline: `${first.name} ${summarizeLosses(first)}${finishedRuns < totalRuns ? " so far" : ""}.`,
+    headline: `${first.name}: ${summarizeLosses(first)}${finishedRuns < totalRuns ? " so far" : ""}.`,
     detail: [summarizeOutages(first), ...comparisons].join(" "),
   };
 }

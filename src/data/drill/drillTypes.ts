@@ -113,6 +113,8 @@ export interface Range {
 export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> {
   /** The number of seeds that the ranges cover. */
   readonly seeds: number;
+  /** Measured only for the failure `none`, and otherwise 0. */
+  readonly staleAnswers: Range;
   readonly hasOutage: boolean;
   /** The worst recovery of any seed. */
   readonly recovery: Recovery;

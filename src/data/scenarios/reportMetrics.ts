@@ -94,6 +94,7 @@ const shardedMetrics = {
     partial: "count",
     none: "count",
     skipped: "count",
+    partialByClient: { c1: "count" },
     read: "share",
     lacked: { silent: "count", notAsked: "count", missing: "count", unsearchable: "count", skipped: "count" },
   },
@@ -150,7 +151,7 @@ export interface TopologySize {
 function canonicalPath(path: string): string {
   // The phones' worker includes this code, and Safari 16 has no lookbehind assertions.
   return path
-    .replace(/\.byClient\.c[1-9]\d*(?=\.)/, ".byClient.c1")
+    .replace(/([bB]yClient)\.c[1-9]\d*\b/, "$1.c1")
     .replace(/^machines\.m[1-9]\d?(?=\.)/, "machines.m1")
     .replace(/(^shards|\breplicas)\.[A-Z]{1,2}(?=\.)/, "$1.A")
     .replace(/\.r[1-9]\d?(?=\.)/, ".r1");
@@ -182,7 +183,7 @@ export function resolveMetric(
   const [, replica] = /\.r(\d+)\./.exec(path) ?? [];
   const [, machine] = /^machines\.m(\d+)\./.exec(path) ?? [];
   const [, shard] = /\.([A-Z]{1,2})\./.exec(path) ?? [];
-  const [, client] = /\.c(\d+)\./.exec(path) ?? [];
+  const [, client] = /\.c(\d+)\b/.exec(path) ?? [];
   if (Number(client) > clients) return [`must name one of the clients c1 to c${clients}`, `c${client}`];
   if (Number(replica) > replicas) return [`must name one of the replicas r1 to r${replicas}`, `r${replica}`];
   if (sharded === undefined) return unit;

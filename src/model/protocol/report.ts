@@ -189,7 +189,7 @@ export interface Report {
     readonly partial: number;
     readonly none: number;
     readonly skipped: number;
-    /** The partial answers of each client that had any, by name, such as `c1`. */
+    /** The partial answers of each client, by name, such as `c1`. */
     readonly partialByClient: Readonly<Record<string, number>>;
     /** Mean share of the store's items, from 0 to 1, in the shards that a search asked; null without searches. */
     readonly read: number | null;

@@ -11,7 +11,7 @@ import type { MergedAnswer } from "../protocol/shards.ts";
 import { collectRequestStreams } from "../shards/shardedRequests.ts";
 import { ShardedRun } from "../shards/shardedRun.ts";
 
-/** A part of `Report`, with the same values. */
+/** A part of `Report`, with the same values. `partialByClient` may omit the clients without a partial answer. */
 export interface ClientReport {
   readonly clients: Report["clients"];
   readonly writes: Pick<Report["writes"], "lost">;

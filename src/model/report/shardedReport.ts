@@ -224,7 +224,9 @@ export function buildShardedReport(
     },
     answers: {
       ...counts.answers,
-      partialByClient: { ...counts.partialByClient },
+      partialByClient: Object.fromEntries(
+        Object.keys(clients.byClient).map((name) => [name, counts.partialByClient[name] ?? 0]),
+      ),
       read: counts.read,
       lacked: counts.lacked,
     },
