@@ -1,43 +1,9 @@
-/**
- * Encodes a whole run in a URL fragment, and decodes it again. See `docs/reference/urls.md`. Decoding never throws: it
- * verifies the checksum, decompresses up to a size limit and then validates the schema.
- */
-import { createHash, feedUint32 } from "../../base/hash.ts";
-import { concatBytes } from "../concatBytes.ts";
-import { compressText, decompressText } from "./compress.ts";
+/** Encodes a whole run in a URL fragment, and decodes it again. See `docs/reference/urls.md`. */
+import { packFragment, unpackFragment } from "./fragment.ts";
 import type { LinkErrorKind, LinkResult, RunContent } from "./runContent.ts";
 import { parseRunDocument, serializeRunDocument } from "./runDocument.ts";
 
-/** A letter that can be added to a base64 text: its six bits are too few for another byte. */
-const FILLER = "A";
-
-/**
- * The bytes as base64url that ends in a letter or digit: Markdown and chat programs cut "-" and "_" from the end of an
- * address. Only texts whose length is a multiple of four can end in those, and there one more letter changes no byte.
- */
-export function encodeBase64Url(bytes: Uint8Array): string {
-  let letters = "";
-  for (const byte of bytes) letters += String.fromCharCode(byte);
-  const text = btoa(letters).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-  return /[-_]$/.test(text) ? text + FILLER : text;
-}
-
-/** The bytes of a base64url text; undefined when it contains other characters. */
-export function decodeBase64Url(text: string): Uint8Array | undefined {
-  if (!/^[A-Za-z0-9_-]*$/.test(text)) return undefined;
-  const whole = text.length % 4 === 1 ? text.slice(0, -1) : text;
-  return Uint8Array.from(atob(whole.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
-}
-
 export const LINK_PREFIX = "run=";
-/** Version of the links that are written; newer ones are refused. */
-const LINK_VERSION = 1;
-/** Maximum number of characters in the fragment of a link. */
-export const MAX_LINK_LENGTH = 200_000;
-const MAX_DOCUMENT_BYTES = 2_000_000;
-
-/** Length in bytes of the header: the length and checksum of the compressed document. */
-const HEADER_BYTES = 12;
 
 /** The last sentence of every message about a broken link. It says what the page shows instead. */
 const FALLBACK_NOTICE = "The default run is open instead. Your saved runs are unchanged.";
@@ -46,23 +12,9 @@ function failed(fault: LinkErrorKind, what: string): LinkResult {
   return { ok: false, fault, problem: `${what} ${FALLBACK_NOTICE}` };
 }
 
-/** The header for a compressed document. Its checksum finds damage by accident; it does not stop attackers. */
-function createHeader(body: Uint8Array): Uint8Array {
-  const hash = createHash();
-  feedUint32(hash, LINK_VERSION);
-  feedUint32(hash, body.length);
-  for (const byte of body) feedUint32(hash, byte);
-  const view = new DataView(new ArrayBuffer(HEADER_BYTES));
-  view.setUint32(0, body.length);
-  view.setInt32(4, hash.low);
-  view.setInt32(8, hash.high);
-  return new Uint8Array(view.buffer);
-}
-
 /** The fragment of a link, without "#", for the JSON text of a document. */
 export function encodeFragment(text: string): string {
-  const body = compressText(text);
-  return `${LINK_PREFIX}${LINK_VERSION}.${encodeBase64Url(concatBytes([createHeader(body), body]))}`;
+  return packFragment("run", text);
 }
 
 /** The fragment, without "#", of a link to `content`. */
@@ -70,40 +22,10 @@ export function linkFragment(content: RunContent): string {
   return encodeFragment(serializeRunDocument(content));
 }
 
-function verifyBody(whole: Uint8Array): Uint8Array | LinkResult {
-  if (whole.length < HEADER_BYTES)
-    return failed("truncated", "The link is incomplete. Copy the whole link and try again.");
-  const length = new DataView(whole.buffer).getUint32(0);
-  const body = whole.subarray(HEADER_BYTES);
-  if (body.length < length && length < MAX_LINK_LENGTH) {
-    return failed("truncated", `The link is incomplete: it has only ${body.length} of ${length} bytes.`);
-  }
-  const isWhole = createHeader(body).every((byte, at) => byte === whole[at]);
-  return isWhole ? body : failed("damaged", "The link is damaged: its checksum does not match.");
-}
-
 /** The run in the fragment of a link (without "#"), or the problem. Never throws. */
 export function readLink(fragment: string): LinkResult {
-  if (!fragment.startsWith(LINK_PREFIX))
-    return failed("none", "The address does not contain a run that Replicascope recognizes.");
-  if (fragment.length > MAX_LINK_LENGTH) return failed("oversized", "The link is too long for one run.");
-  const [, version, letters = ""] = /^run=(\d{1,6})\.(.*)$/s.exec(fragment) ?? [];
-  if (version === undefined) return failed("damaged", "The link is damaged: its header is invalid.");
-  if (Number(version) > LINK_VERSION) {
-    return failed("newer", `The link was made by a newer Replicascope (link format ${version}).`);
-  }
-  const whole = decodeBase64Url(letters);
-  if (whole === undefined || Number(version) !== LINK_VERSION) {
-    return failed("damaged", "The link is damaged: it contains invalid characters.");
-  }
-  const body = verifyBody(whole);
-  return body instanceof Uint8Array ? readBody(body) : body;
-}
-
-function readBody(body: Uint8Array): LinkResult {
-  const text = decompressText(body, MAX_DOCUMENT_BYTES);
-  if (text === undefined) return failed("damaged", "The link is damaged: it cannot be unpacked.");
-  if (text === "oversized") return failed("oversized", "The run in this link is too large.");
+  const text = unpackFragment("run", fragment);
+  if (typeof text !== "string") return failed(text.fault, text.problem);
   const read = parseRunDocument(text);
   return read.ok || read.fault === "data" ? read : failed(read.fault, `The link cannot be opened. ${read.problem}`);
 }

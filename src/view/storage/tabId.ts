@@ -49,7 +49,7 @@ export function getHistoryAutosaveId(state: unknown = globalThis.history?.state)
 }
 
 /** The browser's sessionStorage, which lasts as long as this tab; undefined when the browser forbids it. */
-function trySessionStorage(): Storage | undefined {
+export function trySessionStorage(): Storage | undefined {
   try {
     return globalThis.sessionStorage;
   } catch {

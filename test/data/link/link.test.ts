@@ -4,15 +4,8 @@ import { describe, expect, it } from "vitest";
 import { hashText } from "../../../src/base/hash.ts";
 import { micros, seconds } from "../../../src/base/units.ts";
 import { datasetByName } from "../../../src/data/dataset.ts";
-import {
-  decodeBase64Url,
-  encodeBase64Url,
-  encodeFragment,
-  LINK_PREFIX,
-  linkFragment,
-  MAX_LINK_LENGTH,
-  readLink,
-} from "../../../src/data/link/link.ts";
+import { decodeBase64Url, encodeBase64Url, MAX_LINK_LENGTH } from "../../../src/data/link/fragment.ts";
+import { encodeFragment, LINK_PREFIX, linkFragment, readLink } from "../../../src/data/link/link.ts";
 import type { LinkResult, RunContent } from "../../../src/data/link/runContent.ts";
 import { parseRunDocument, roundTripsExactly, serializeRunDocument } from "../../../src/data/link/runDocument.ts";
 import { inputsDigest } from "../../../src/data/scenarios/exportScenario.ts";

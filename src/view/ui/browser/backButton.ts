@@ -21,6 +21,11 @@ function depthOf(state: unknown): number {
     : 0;
 }
 
+/** True if the current history entry was added for something that Back closes. */
+export function isLayerEntry(): boolean {
+  return depthOf(history.state) > 0;
+}
+
 /** Lets the back button of the browser close the topmost dialog or panel, until the returned function is called. */
 export function listenForBackButton(
   services: AppServices,

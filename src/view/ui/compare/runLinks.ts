@@ -1,5 +1,6 @@
 /** Links from an exported comparison back to its runs. */
-import { linkFragment, MAX_LINK_LENGTH } from "../../../data/link/link.ts";
+import { MAX_LINK_LENGTH } from "../../../data/link/fragment.ts";
+import { linkFragment } from "../../../data/link/link.ts";
 import { roundTripsExactly } from "../../../data/link/runDocument.ts";
 import { contentToShare } from "../../../data/link/sharing.ts";
 import type { ComparedSpan } from "../../../model/protocol/comparison.ts";

@@ -1,7 +1,8 @@
 import "./editor.css";
 import { Download, Link, Play } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
-import { linkFragment, MAX_LINK_LENGTH } from "../../../data/link/link.ts";
+import { MAX_LINK_LENGTH } from "../../../data/link/fragment.ts";
+import { linkFragment } from "../../../data/link/link.ts";
 import type { LessonMetadata } from "../../../model/protocol/lessonScenes.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";

@@ -25,6 +25,7 @@ import { resumePresenting } from "../presenter/presentationLifecycle.ts";
 import { loadInterruptedLecture } from "../presenter/savedLecture.ts";
 import { dropOutdatedLink, isLinkOpened, openAndTrackLink } from "./addressBarLink.ts";
 import { openSavedRun } from "./openSavedRun.ts";
+import { isDrillLink, openDrillLink, openInitialDrill } from "./requestedDrill.ts";
 import { describeSharedRun, openRunContent } from "./runContent.ts";
 import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
 import { checkDisplayLimits, installFileDrop } from "./scenarioFiles.ts";
@@ -33,8 +34,9 @@ import "./dropping.css";
 
 type PageLocation = Pick<Location, "hash" | "search" | "pathname">;
 
+/** A link to a drill requests no run, so it counts as no fragment. */
 function getFragment({ hash }: PageLocation): string {
-  return hash.replace(/^#/, "");
+  return isDrillLink(hash) ? "" : hash.replace(/^#/, "");
 }
 
 function parseLink(fragment: string): LinkResult {
@@ -185,6 +187,7 @@ export async function openInitialRun(
   first: InitialRun,
   openDefault: () => Promise<void>,
 ): Promise<void> {
+  openInitialDrill(services);
   const saver = isEmbedded(location.search)
     ? undefined
     : getRunSaver(services, first.kind === "former").catch(() => undefined);
@@ -196,6 +199,7 @@ export async function openInitialRun(
 
 /** Replaces the default run with whatever the URL or autosave requests. Errors appear as notices. */
 export async function openRequestedContent(services: AppServices, address: PageLocation): Promise<void> {
+  openInitialDrill(services);
   // The source is read before the link is marked as opened.
   const kind = detectRunSource(address);
   await openAndTrackLink(services.store, () => notifyOnError(services, () => openFromSource(services, address, kind)));
@@ -253,6 +257,7 @@ export async function startAutosaveAndNavigation(services: AppServices): Promise
   const next = (go: () => Promise<void>) => void queue.take(() => notifyOnError(services, go));
   addEventListener("hashchange", () => {
     dropOutdatedLink();
+    if (isDrillLink(location.hash)) openDrillLink(services);
     if (getFragment(location).startsWith(LINK_PREFIX) && !isLinkOpened()) next(() => followLink(services, saver));
   });
   addEventListener("popstate", () => {

@@ -6,6 +6,7 @@ import { loadBuiltInScenario } from "../../../data/scenarios/loadBuiltIn.ts";
 import { MODEL_VERSION } from "../../../model/protocol/config.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import { builtInToLoadedScenario } from "../../controllers/builtInScenario.ts";
+import { isDrillShown } from "../../controllers/drillNavigation.ts";
 import { preemptRunChange, queueRunChange } from "../../controllers/runChangeQueue.ts";
 import { FIRST_BRANCH } from "../../store/branch.ts";
 import type { FrameSource } from "../../store/frameSource.ts";
@@ -131,7 +132,7 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
   }
   const there = await seekToExactEvent(services, place);
   if (left !== undefined) store.getState().rememberRun({ ...left, lesson: leftLesson });
-  restoreViewState(services, content);
+  restoreViewState(services, content, isNew);
   await session.setPlaybackRate(speed);
   const kept = await restoreSavedLesson(content);
   // A lesson controls how far its own run plays.
@@ -145,7 +146,9 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
 }
 
 /** Restores the UI state saved with a run: its branches, scenario, panel and view. */
-function restoreViewState({ store }: AppServices, content: RunContent): void {
+function restoreViewState({ store }: AppServices, content: RunContent, isNew: boolean): void {
+  // After a reload or a link to the drill, the tab's run is restored behind the table.
+  const keepsDrill = !isNew && isDrillShown(store.getState());
   const { branchesMade, adoptBranches, leaveNotice } = store.getState();
   const id = branchesMade + 1;
   const branches = content.branches.map(({ name, inputs, at }, place) => ({ id: id + 1 + place, name, inputs, at }));
@@ -157,7 +160,7 @@ function restoreViewState({ store }: AppServices, content: RunContent): void {
     hidesLesson: false,
     lookBack: undefined,
     ...(panel === undefined ? {} : { panel }),
-    picture: pictures.find((known) => known === content.picture) ?? "stage",
+    picture: keepsDrill ? "drill" : (pictures.find((known) => known === content.picture) ?? "stage"),
     searchK: content.neighbours,
   });
 }

@@ -1,0 +1,122 @@
+/** The top of the table: each cluster's name, size and warnings, and how its preset differs from the real database. */
+import { ChevronDown } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import { presetLabel } from "../../../data/databases/presets.ts";
+import { describeMethod, listColumnNotes } from "../../../data/drill/drillText.ts";
+import type { DrillColumn, DrillTable } from "../../../data/drill/drillTypes.ts";
+import { describeSetupSize, presetOfSetup } from "../../../data/drill/setupText.ts";
+import { Button } from "../controls/Button.tsx";
+import { LinkButton } from "../controls/LinkButton.tsx";
+
+const DIFFERENCES_ID = "drill-differences";
+
+export interface ColumnActions {
+  readonly onEdit: (index: number) => void;
+  readonly onRemove: (index: number) => void;
+}
+
+interface ClusterFactsProps {
+  readonly column: DrillColumn;
+  readonly isWatchable: boolean;
+  readonly isExplained: boolean;
+  readonly onExplain: () => void;
+  readonly onEdit: () => void;
+  /** Undefined for the only column. */
+  readonly onRemove: (() => void) | undefined;
+}
+
+function ClusterFacts({ column, isWatchable, isExplained, onExplain, onEdit, onRemove }: ClusterFactsProps): ReactNode {
+  const preset = presetOfSetup(column.setup);
+  const name = <span className="only-read"> {column.name}</span>;
+  return (
+    <td className="drill-facts small quiet">
+      <p>
+        {describeSetupSize(column.setup)} · <LinkButton onPress={onEdit}>Edit{name}</LinkButton>
+        {onRemove === undefined ? null : (
+          <>
+            {" · "}
+            <LinkButton onPress={onRemove}>Remove{name}</LinkButton>
+          </>
+        )}
+      </p>
+      {preset === undefined ? null : (
+        <p>
+          {presetLabel(preset)} ·{" "}
+          <button
+            type="button"
+            className="link-button"
+            aria-expanded={isExplained}
+            aria-controls={isExplained ? DIFFERENCES_ID : undefined}
+            onClick={onExplain}
+          >
+            How it differs<span className="only-read">, {column.name}</span>
+          </button>
+        </p>
+      )}
+      {listColumnNotes(column).map((note) => (
+        <p key={note}>{note}</p>
+      ))}
+      {isWatchable ? null : <p>Too large for the stage. A result downloads its scenario file instead.</p>}
+      {column.warnings.map((warning) => (
+        <p key={warning} className="warning">
+          Warning: {warning}
+        </p>
+      ))}
+    </td>
+  );
+}
+
+interface ClusterHeadsProps extends ColumnActions {
+  readonly table: DrillTable;
+  /** For each column, whether the stage can show its runs. */
+  readonly watchable: readonly boolean[];
+}
+
+export function ClusterHeads({ table, watchable, onEdit, onRemove }: ClusterHeadsProps): ReactNode {
+  const { columns } = table;
+  const [explainedName, setExplainedName] = useState<string>();
+  const explained = columns.find(({ name }) => name === explainedName);
+  const preset = explained && presetOfSetup(explained.setup);
+  return (
+    <thead>
+      <tr className="drill-names">
+        <td rowSpan={2} className="drill-method small quiet">
+          Write outage and lost writes. {describeMethod(table)}
+        </td>
+        {columns.map(({ name }, index) => (
+          <th key={index} scope="col">
+            <Button className="drill-name" aria-haspopup="dialog" onClick={() => onEdit(index)}>
+              <span>{name}</span>
+              <ChevronDown size={16} aria-hidden="true" />
+            </Button>
+          </th>
+        ))}
+      </tr>
+      <tr>
+        {columns.map((column, index) => (
+          <ClusterFacts
+            key={index}
+            column={column}
+            isWatchable={watchable[index] === true}
+            isExplained={column === explained}
+            onExplain={() => setExplainedName(column === explained ? undefined : column.name)}
+            onEdit={() => onEdit(index)}
+            onRemove={columns.length > 1 ? () => onRemove(index) : undefined}
+          />
+        ))}
+      </tr>
+      {preset === undefined ? null : (
+        <tr>
+          <td id={DIFFERENCES_ID} colSpan={columns.length + 1} className="drill-differences whole-row">
+            <p className="strong">How the simulation differs from {preset.title}</p>
+            <ul className="points">
+              {preset.differences.map((difference) => (
+                <li key={difference}>{difference}</li>
+              ))}
+            </ul>
+          </td>
+        </tr>
+      )}
+    </thead>
+  );
+}

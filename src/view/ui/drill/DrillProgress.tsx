@@ -1,0 +1,32 @@
+/** How far the table is, with a button that cancels, continues or retries it. */
+import type { ReactNode } from "react";
+import type { DrillTable } from "../../../data/drill/drillTypes.ts";
+import { LinkButton } from "../controls/LinkButton.tsx";
+import { useServices } from "../hooks/appContext.ts";
+import { getDrillSession, type Work } from "./drillSession.ts";
+
+const BUTTON_LABELS = { running: "Cancel", cancelled: "Continue", failed: "Try again" } as const;
+
+export function DrillProgress({ work }: { readonly work: Work<DrillTable> }): ReactNode {
+  const drill = getDrillSession(useServices());
+  if (work.status === "complete") return null;
+  const { finishedRuns, totalRuns } = work.value;
+  const count = `${finishedRuns} of ${totalRuns} runs`;
+  return (
+    <div className="drill-progress row wrap small">
+      {work.status === "failed" ? (
+        <p className="strong" role="alert">
+          The drill stopped after {count}: {work.error}
+        </p>
+      ) : (
+        <>
+          <progress aria-label="Finished runs" value={finishedRuns} max={totalRuns} />
+          <p className="quiet digits">{work.status === "running" ? count : `Cancelled after ${count}`}</p>
+        </>
+      )}
+      <LinkButton onPress={() => (work.status === "running" ? drill.cancelTable() : drill.continueTable())}>
+        {BUTTON_LABELS[work.status]}
+      </LinkButton>
+    </div>
+  );
+}

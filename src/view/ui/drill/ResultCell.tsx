@@ -1,0 +1,74 @@
+/** One failure's result for one cluster. A cell with a result is a button that opens its worst run. */
+import { Check, Download, Play, X } from "lucide-react";
+import type { ReactNode } from "react";
+import type { Micros } from "../../../base/units.ts";
+import { describeCell, describeTrial } from "../../../data/drill/drillText.ts";
+import type { CellResult, DrillCell, DrillColumn } from "../../../data/drill/drillTypes.ts";
+import { FAILURE_TITLES } from "../../../data/drill/failures.ts";
+import { plural } from "../../store/format.ts";
+import { useServices } from "../hooks/appContext.ts";
+import { watchTrial } from "./watchTrial.ts";
+
+interface ResultCellProps {
+  readonly id: string;
+  readonly cell: DrillCell;
+  readonly column: DrillColumn;
+  readonly faultLength: Micros;
+  readonly isRunning: boolean;
+  readonly isWatchable: boolean;
+}
+
+/** A full bar is an outage that lasts as long as the fault. */
+function OutageBar({ result, faultLength }: { readonly result: CellResult; readonly faultLength: Micros }): ReactNode {
+  const share = result.recovery === "alone" ? Math.min(1, (result.writeOutageSeconds.max * 1e6) / faultLength) : 1;
+  return <span className="drill-bar" style={{ width: `calc(${share.toFixed(3)} * var(--full-bar))` }} />;
+}
+
+export function WatchLabel({ isWatchable }: { readonly isWatchable: boolean }): ReactNode {
+  const Icon = isWatchable ? Play : Download;
+  return (
+    <>
+      <Icon size={13} fill={isWatchable ? "currentColor" : "none"} aria-hidden="true" />{" "}
+      {isWatchable ? "Watch" : "Download"}
+    </>
+  );
+}
+
+export function ResultCell({ id, cell, column, faultLength, isRunning, isWatchable }: ResultCellProps): ReactNode {
+  const services = useServices();
+  if (cell.status === "pending") return <td className="drill-plain faint">{isRunning ? "Waiting…" : "Not run"}</td>;
+  const { main, tone, lost, notes } = describeCell(cell, column);
+  if (cell.status === "notApplicable") return <td className="drill-plain small faint">{main}</td>;
+  const { result } = cell;
+  const isPartial = cell.status === "partial";
+  const shownNotes = isPartial ? [`Provisional: ${plural(result.seeds, "run")}`, ...notes] : notes;
+  const watch = (): void =>
+    void watchTrial(services, { id, scenario: result.worst.scenario, result: describeTrial(result.worst) });
+  return (
+    <td data-lost={lost === undefined ? undefined : ""}>
+      <button type="button" id={id} className="drill-cell" data-partial={isPartial ? "" : undefined} onClick={watch}>
+        <span className="only-read">
+          {FAILURE_TITLES[cell.id]}, {column.name}:
+        </span>{" "}
+        <span className="drill-figures">
+          {tone === "outage" ? <OutageBar result={result} faultLength={faultLength} /> : null}
+          <span className={tone === "outage" ? "strong warning" : "quiet"}>
+            {tone === "ok" ? <Check className="drill-sign" size={15} aria-hidden="true" /> : null}
+            {tone === "outage" ? <span className="only-read">Write outage: </span> : null}
+            {main}
+          </span>{" "}
+          {lost === undefined ? null : (
+            <span className="strong lost">
+              <X className="drill-sign" size={15} strokeWidth={3} aria-hidden="true" />
+              {lost}
+            </span>
+          )}
+        </span>{" "}
+        {shownNotes.length === 0 ? null : <span className="small quiet">{shownNotes.join(" · ")}</span>}{" "}
+        <span className="drill-watch">
+          <WatchLabel isWatchable={isWatchable} />
+        </span>
+      </button>
+    </td>
+  );
+}

@@ -1,0 +1,154 @@
+/** The page's drill: its table and searches, and the work on them. It outlives the view, so returning computes nothing. */
+import { createStore } from "zustand/vanilla";
+import { errorMessage } from "../../../base/formatText.ts";
+import type { LinkedCluster } from "../../../data/drill/drillLink.ts";
+import { planDrill } from "../../../data/drill/drillPlan.ts";
+import type { DrillCluster, DrillColumn, DrillTable, LossSearch } from "../../../data/drill/drillTypes.ts";
+import { findShortestLoss } from "../../../data/drill/lossSearch.ts";
+import { runDrill } from "../../../data/drill/runDrill.ts";
+import type { AppServices } from "../hooks/appContext.ts";
+import { type TrialJob, TrialJobs } from "./trialJobs.ts";
+
+/** The shortest time between two renders of a computation's progress. */
+const PROGRESS_INTERVAL_MS = 200;
+
+/** A computation and its result so far. */
+export type Work<Value> = { readonly value: Value } & (
+  | { readonly status: "running" | "cancelled" | "complete" }
+  | { readonly status: "failed"; readonly error: string }
+);
+
+interface DrillState {
+  /** Undefined until the user has described a cluster. */
+  readonly table: Work<DrillTable> | undefined;
+  /** By `searchKey`, so that a search stays with its cluster when other columns change. */
+  readonly searches: ReadonlyMap<string, Work<LossSearch>>;
+  /** The stage's setup as JSON, when the user last accepted or declined to test it. */
+  readonly answeredStageSetup?: string;
+}
+
+export function searchKey({ tested }: DrillColumn): string {
+  return JSON.stringify(tested);
+}
+
+interface Computation<Value> {
+  readonly initial: Value;
+  readonly capacity?: number;
+  readonly compute: (job: TrialJob, onProgress: (value: Value) => void) => Promise<Value>;
+  readonly publish: (work: Work<Value>) => void;
+}
+
+export class DrillSession {
+  readonly store = createStore<DrillState>(() => ({ table: undefined, searches: new Map() }));
+  /** The id of the button whose run the user is watching. It gets the focus when the table returns. */
+  watchedId: string | undefined;
+  /** True if the user's own run was playing when the table paused it. */
+  resumesStage = false;
+  readonly #jobs: TrialJobs;
+  #cancelTable: (() => void) | undefined;
+  readonly #cancelSearch = new Map<string, () => void>();
+
+  constructor({ openTrialPool }: Pick<AppServices, "openTrialPool">) {
+    this.#jobs = new TrialJobs(openTrialPool);
+  }
+
+  /** Replaces the columns. Clusters that stay keep their results and searches. */
+  setClusters(clusters: readonly DrillCluster[]): void {
+    const plan = planDrill(clusters.map(({ name, setup }) => ({ name, setup })));
+    const keys = plan.columns.map(searchKey);
+    for (const key of this.#cancelSearch.keys()) if (!keys.includes(key)) this.#dropSearch(key);
+    this.#runTable(plan, plan);
+  }
+
+  openLinked(clusters: readonly LinkedCluster[]): void {
+    this.setClusters(clusters);
+    for (const [index, column] of (this.store.getState().table?.value.columns ?? []).entries()) {
+      const search = clusters[index]?.search;
+      if (search !== undefined) this.search(column, search.includesDiskLoss);
+    }
+  }
+
+  cancelTable(): void {
+    this.#cancelTable?.();
+  }
+
+  continueTable(): void {
+    const shown = this.store.getState().table?.value;
+    if (shown !== undefined)
+      this.#runTable(planDrill(shown.columns.map(({ name, setup }) => ({ name, setup }))), shown);
+  }
+
+  search(column: DrillColumn, includesDiskLoss: boolean): void {
+    const key = searchKey(column);
+    this.cancelSearch(column);
+    const cancel = this.#start<LossSearch>({
+      initial: { status: "searching", sequences: 0, includesDiskLoss },
+      compute: (job, onProgress) => findShortestLoss(column, includesDiskLoss, job, onProgress),
+      publish: (work) => this.store.setState(({ searches }) => ({ searches: new Map(searches).set(key, work) })),
+    });
+    this.#cancelSearch.set(key, cancel);
+  }
+
+  cancelSearch(column: DrillColumn): void {
+    this.#cancelSearch.get(searchKey(column))?.();
+  }
+
+  #dropSearch(key: string): void {
+    this.#cancelSearch.get(key)?.();
+    this.#cancelSearch.delete(key);
+    this.store.setState(({ searches }) => ({ searches: new Map([...searches].filter(([other]) => other !== key)) }));
+  }
+
+  #runTable(plan: DrillTable, initial: DrillTable): void {
+    this.cancelTable();
+    this.#cancelTable = this.#start({
+      initial,
+      // Cached runs must not wait behind the runs of a new column.
+      capacity: plan.totalRuns,
+      compute: (job, onProgress) => runDrill(plan, job, onProgress),
+      publish: (table) => this.store.setState({ table }),
+    });
+  }
+
+  /** Returns a function that cancels the computation, and does nothing once it has ended. */
+  #start<Value>({ initial, capacity, compute, publish }: Computation<Value>): () => void {
+    let value = initial;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let job: TrialJob;
+    try {
+      job = this.#jobs.start(capacity);
+    } catch (error) {
+      publish({ status: "failed", value, error: errorMessage(error) });
+      return () => undefined;
+    }
+    const finish = (work: Work<Value>): void => {
+      if (job.isEnded) return;
+      clearTimeout(timer);
+      job.end();
+      publish(work);
+    };
+    const onProgress = (latest: Value): void => {
+      if (job.isEnded) return;
+      value = latest;
+      timer ??= setTimeout(() => {
+        timer = undefined;
+        publish({ status: "running", value });
+      }, PROGRESS_INTERVAL_MS);
+    };
+    publish({ status: "running", value });
+    compute(job, onProgress).then(
+      (result) => finish({ status: "complete", value: result }),
+      (error: unknown) => finish({ status: "failed", value, error: errorMessage(error) }),
+    );
+    return () => finish({ status: "cancelled", value });
+  }
+}
+
+const sessions = new WeakMap<AppServices, DrillSession>();
+
+/** Returns the page's single session, creating it on the first call. */
+export function getDrillSession(services: AppServices): DrillSession {
+  const session = sessions.get(services) ?? new DrillSession(services);
+  sessions.set(services, session);
+  return session;
+}

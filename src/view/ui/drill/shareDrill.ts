@@ -1,0 +1,31 @@
+/** The link and the Markdown for the table as it is now. */
+import { drillLinkFragment } from "../../../data/drill/drillLink.ts";
+import { formatDrillMarkdown } from "../../../data/drill/drillMarkdown.ts";
+import type { DrillTable, LossSearch } from "../../../data/drill/drillTypes.ts";
+import { buildShareUrl } from "../share/LinkField.tsx";
+import { searchKey, type Work } from "./drillSession.ts";
+
+export type Searches = ReadonlyMap<string, Work<LossSearch>>;
+
+/** The link repeats every search that the user has not cancelled. */
+export function buildDrillFragment({ columns }: DrillTable, searches: Searches): string {
+  return drillLinkFragment(
+    columns.map((column) => {
+      const work = searches.get(searchKey(column));
+      const isRequested = work !== undefined && work.status !== "cancelled";
+      return { ...column, search: isRequested ? { includesDiskLoss: work.value.includesDiskLoss } : undefined };
+    }),
+  );
+}
+
+export function buildDrillUrl(table: DrillTable, searches: Searches): string {
+  return buildShareUrl(buildDrillFragment(table, searches));
+}
+
+export function buildDrillMarkdown(table: DrillTable, searches: Searches): string {
+  const finished = table.columns.map((column) => {
+    const work = searches.get(searchKey(column));
+    return work?.status === "complete" ? work.value : undefined;
+  });
+  return formatDrillMarkdown(table, { searches: finished, link: buildDrillUrl(table, searches) });
+}

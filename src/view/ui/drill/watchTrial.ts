@@ -1,0 +1,47 @@
+/** Opens one of the drill's runs on the stage, or downloads it if the stage cannot show its cluster. */
+
+import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
+import type { ScenarioFile } from "../../../data/scenarios/schema.ts";
+import { notifyOnError } from "../../controllers/notifyOnError.ts";
+import { replaceRun } from "../../controllers/runLifecycle.ts";
+import { download } from "../controls/download.ts";
+import type { AppServices } from "../hooks/appContext.ts";
+import { checkDisplayLimits, loadWordVectorsIfNeeded, parseScenarioRun } from "../share/scenarioFiles.ts";
+import { getDrillSession } from "./drillSession.ts";
+
+export interface WatchRequest {
+  /** The id of the pressed button. */
+  readonly id: string;
+  readonly scenario: ScenarioFile;
+  /** The run's figures as a sentence. */
+  readonly result: string;
+}
+
+export function fitsStage(setup: ClusterSetup): boolean {
+  return checkDisplayLimits({ config: configOfSetup(setup) }) === undefined;
+}
+
+async function openOnStage(services: AppServices, text: string, { id, result }: WatchRequest): Promise<void> {
+  const { store } = services;
+  await loadWordVectorsIfNeeded(text);
+  const run = parseScenarioRun(text, "Failover drill");
+  if ("problem" in run) return store.getState().notify(run.problem);
+  const lesson = { ...run, drillResult: result };
+  getDrillSession(services).watchedId = id;
+  await replaceRun(services, { inputs: run.inputs, at: run.at, lesson, picture: "stage" }, "");
+  // The run's card already says what was opened and how to return.
+  if (store.getState().lesson === lesson) store.setState({ notice: undefined, selection: undefined, shard: undefined });
+}
+
+export async function watchTrial(services: AppServices, request: WatchRequest): Promise<void> {
+  const text = `${JSON.stringify(request.scenario, undefined, 2)}\n`;
+  if (fitsStage(request.scenario)) return await notifyOnError(services, () => openOnStage(services, text, request));
+  const name = `${request.id}.json`;
+  download(name, new Blob([text], { type: "application/json" }));
+  services.store
+    .getState()
+    .notifyToStay(
+      `This cluster is too large for the stage, so its run was downloaded. Run it with: replicascope sim ${name}`,
+    );
+}
