@@ -41,7 +41,9 @@ const SETTLE_MS = 400;
 async function setUpNine(page: Page): Promise<void> {
   await page.getByRole("tab", { name: "Settings" }).click();
   const settings = page.getByRole("tabpanel", { name: "Settings" });
-  await settings.getByRole("combobox", { name: "Replicas" }).selectOption("9");
+  await settings.getByRole("button", { name: "Describe your cluster…" }).click();
+  await page.getByRole("textbox", { name: "Replicas" }).fill("9");
+  await page.keyboard.press("Enter");
   await page.getByRole("dialog").getByRole("button", { name: "From the beginning" }).click();
   await page.getByRole("group", { name: "Cluster of 9 replicas" }).waitFor();
   for (const [name, value] of busy) {

@@ -18,7 +18,9 @@ async function setUp(page: Page, address: string): Promise<void> {
   await page.goto(toFullUiUrl(address));
   await page.getByRole("tab", { name: "Settings" }).click();
   const settings = page.getByRole("tabpanel", { name: "Settings" });
-  await settings.getByRole("combobox", { name: "Replicas" }).selectOption("5");
+  await settings.getByRole("button", { name: "Describe your cluster…" }).click();
+  await page.getByRole("textbox", { name: "Replicas" }).fill("5");
+  await page.keyboard.press("Enter");
   await page.getByRole("dialog").getByRole("button", { name: "From the beginning" }).click();
   await page.getByRole("group", { name: "Cluster of 5 replicas" }).waitFor();
   for (const [name, value] of [

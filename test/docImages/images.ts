@@ -125,8 +125,9 @@ async function showComparison(page: Page): Promise<void> {
 async function showController(page: Page): Promise<void> {
   await openFirstScreen(page);
   await page.keyboard.press("c");
-  await page.getByRole("button", { name: "Start from a database…" }).click();
-  await page.getByRole("button", { name: "Start from OpenSearch" }).click();
+  await page.getByRole("button", { name: "Describe your cluster…" }).click();
+  await page.getByRole("combobox", { name: "Database or mode" }).selectOption("OpenSearch");
+  await page.getByRole("dialog").getByRole("button", { name: "Start", exact: true }).click();
   await expect(replica(page, "r3")).toHaveCount(0);
   await seekAndWait(page, 11);
   await chooseReplicaAction(page, replica(page, "r2"), "Process", /^Pause/, /^Until resumed/);

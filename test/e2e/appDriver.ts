@@ -325,8 +325,12 @@ export function healPartitionButton(page: Page): Locator {
 /** Changes a setting that requires a new run, and confirms the dialog. */
 export async function startOtherRun(page: Page, list: "Replicas" | "Dataset", choice: string): Promise<void> {
   const settings = await openPanel(page, "Settings");
-  await settings.getByRole("combobox", { name: list }).selectOption(choice);
   const dialog = page.getByRole("dialog");
+  if (list === "Replicas") {
+    await settings.getByRole("button", { name: "Describe your cluster…" }).click();
+    await dialog.getByRole("textbox", { name: list }).fill(choice);
+    await page.keyboard.press("Enter");
+  } else await settings.getByRole("combobox", { name: list }).selectOption(choice);
   await dialog.getByRole("button", { name: list === "Replicas" ? "From the beginning" : "Start new run" }).click();
   await expect(dialog).toHaveCount(0);
 }

@@ -6,10 +6,12 @@ import { expect, test } from "./fixtures.ts";
 test("OpenSearch fails over, and the run survives undo, a reload and a link", async ({ page }) => {
   await openPaused(page);
   await page.getByRole("button", { name: "All replication modes" }).click();
-  await page.getByRole("button", { name: "Start from a database…" }).click();
-  await expect(page.getByRole("dialog", { name: "Start from a database" })).toContainText("Calibrated on OpenSearch");
+  await page.getByRole("button", { name: "Describe your cluster…" }).click();
+  const form = page.getByRole("dialog", { name: "Describe your cluster" });
+  await form.getByRole("combobox", { name: "Database or mode" }).selectOption("OpenSearch");
+  await expect(form).toContainText("Calibrated on OpenSearch");
   await expectAccessible(page, "database presets");
-  await page.getByRole("button", { name: "Start from OpenSearch" }).click();
+  await form.getByRole("button", { name: "Start", exact: true }).click();
   await expect(replicas(page)).toHaveCount(2);
   await expect(page.getByRole("button", { name: "Undo", exact: true })).toBeVisible();
   await page.keyboard.press("ControlOrMeta+z");

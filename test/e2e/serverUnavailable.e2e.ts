@@ -44,7 +44,7 @@ test("panels and menus open and killed replicas restart without a network", { ta
   await blockAllRequests(page);
 
   const settings = await openPanel(page, "Settings");
-  await expect(settings.getByRole("combobox", { name: "Replicas" })).toBeVisible();
+  await expect(settings.getByRole("combobox", { name: "Dataset" })).toBeVisible();
   await page.getByRole("button", { name: "Menu", exact: true }).click();
   await expect(page.getByRole("menu")).toBeVisible();
   await page.keyboard.press("Escape");
@@ -83,7 +83,7 @@ test("a panel whose script fails to load shows an error, then appears once the s
   await expect(panel.getByRole("alert")).toContainText("The settings panel could not be loaded.");
   await expectRunning(page);
   await letThrough();
-  await expect(panel.getByRole("combobox", { name: "Replicas" })).toBeVisible();
+  await expect(panel.getByRole("combobox", { name: "Dataset" })).toBeVisible();
   mishaps.length = 0;
 });
 

@@ -276,7 +276,7 @@ describe("a control that cannot work", () => {
   it("is disabled in the settings and says why", async () => {
     await renderControls(CLUSTERS["sharded leaderless"]);
     for (const [role, name, feature] of [
-      ["combobox", "Replicas", "newRun"],
+      ["combobox", "Dataset", "newRun"],
       ["button", "Set up regions…", "regions"],
       ["button", "Conflict resolution…", "conflictView"],
     ] as const) {
@@ -300,9 +300,8 @@ describe("a control that cannot work", () => {
   it("is disabled in the list of modes and says why", async () => {
     await (await renderControls(CLUSTERS["sharded leaderless"])).openModes();
     const modes = await screen.findByRole("dialog", { name: "Replication mode" });
-    expect(within(modes).getByRole("combobox", { name: "N, replicas" })).toBeDisabled();
+    expect(within(modes).getByRole("button", { name: /^N, replicas/ })).toBeEnabled();
     expect(within(modes).getByRole("button", { name: /^After/ })).toBeDisabled();
-    expect(modes).toHaveTextContent(FEATURES.newRun.sharded);
     expect(modes).toHaveTextContent(FEATURES.healing.leaderless);
   });
 

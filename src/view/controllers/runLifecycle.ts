@@ -137,13 +137,16 @@ export async function replayWithLeader(services: AppServices, leader: ReplicaId,
   await startRun(services, inputs, open.at, `Replayed with ${nameOf(leader)} in ${where} as the first leader.`);
 }
 
-/** Opens a dialog that offers to start the open run again with changed settings (`patch`). */
-export async function proposeNewRun(services: AppServices, patch: RunPatch): Promise<void> {
+/**
+ * Opens a dialog that offers to start the open run again with changed settings (`patch`). A run without a script
+ * starts with `patched`, if the caller has already applied the patch.
+ */
+export async function proposeNewRun(services: AppServices, patch: RunPatch, patched?: RunConfig): Promise<void> {
   const { openDialog, ...state } = services.store.getState();
   const config = configForNewRun(state);
   if (config === undefined) return;
   const story = patch.replicaCount === undefined ? undefined : await resizeScenario(services, patch.replicaCount);
-  const inputs = createPatchedRun(config, patch);
+  const inputs = patched === undefined ? createPatchedRun(config, patch) : createRunInputs(patched);
   const change = story ?? { sentence: describeRunPatch(config, patch), inputs, at: INITIAL_PLAYHEAD_TIME };
   const { cluster, workload } = change.inputs.config;
   const memory = isImportedDataset(workload.dataset)

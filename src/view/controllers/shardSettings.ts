@@ -16,7 +16,6 @@ import {
   getShardingBlocker,
   withOtherShardingStrategy,
   withRepairDelay,
-  withZoneCount,
 } from "../store/shardConversion.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { setReplicationMode } from "./replicationMode.ts";
@@ -86,14 +85,5 @@ export async function setRepairDelay(services: AppServices, healAfter: Micros | 
     services,
     (inputs, at) => withRepairDelay(inputs, at, healAfter),
     () => (healAfter === undefined ? "Re-replication off" : "Re-replication on"),
-  );
-}
-
-/** Replays the run with `count` zones. Zero disables zones. */
-export async function setZoneCount(services: AppServices, count: number): Promise<void> {
-  await replayConverted(
-    services,
-    (inputs, at) => withZoneCount(inputs, at, count),
-    () => (count === 0 ? "No zones" : `${count} zones`),
   );
 }

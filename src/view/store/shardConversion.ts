@@ -12,7 +12,7 @@ import { findShardingGap } from "../../model/protocol/features.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
 import { findOverloadOption } from "../../model/protocol/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type ShardsConfig, spreadOverZones } from "../../model/protocol/shards.ts";
+import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type ShardsConfig } from "../../model/protocol/shards.ts";
 import { withRemainingMembers } from "./machineCommands.ts";
 import { restrictCommand, restrictNetwork } from "./runInputs.ts";
 
@@ -100,14 +100,6 @@ export function withRepairDelay(inputs: RunInputs, at: Micros, healAfter: Micros
   return withShardSettings(inputs, at, ({ healAfter: _, ...shards }) =>
     healAfter === undefined ? shards : { ...shards, healAfter },
   );
-}
-
-/** Groups adjacent machines into `count` zones. Zero removes the zones. */
-export function withZoneCount(inputs: RunInputs, at: Micros, count: number): RunInputs {
-  return withShardSettings(inputs, at, ({ zones: _, ...shards }) => {
-    const zones = spreadOverZones(replicaIds(shards.machines), count);
-    return count === 0 ? shards : { ...shards, zones };
-  });
 }
 
 /** The command for the unsharded cluster; undefined for a machine that is missing there, or another shard. */

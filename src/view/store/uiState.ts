@@ -10,6 +10,7 @@ import type { Item, ItemPayload } from "../../model/protocol/item.ts";
 import type { Puzzle } from "../../model/protocol/puzzle.ts";
 import type { SearchComparison } from "../../model/protocol/searchComparison.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
+import type { ShardedClusterSize } from "../../model/protocol/shardingCapacity.ts";
 import type { MachineId, MergedAnswer } from "../../model/protocol/shards.ts";
 import type { VerdictName } from "../../model/protocol/verdict.ts";
 import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
@@ -153,7 +154,8 @@ export type OpenDialog =
   | { readonly kind: "verdicts" }
   /** The settings of the cluster in the terms of real databases. */
   | { readonly kind: "databases" }
-  | { readonly kind: "presets" }
+  /** The cluster form. `size` replaces the open run's numbers of shards and machines. */
+  | { readonly kind: "cluster"; readonly size?: ShardedClusterSize }
   /** Measures the benefit of sharding. */
   | { readonly kind: "worth" }
   | { readonly kind: "lessons" }

@@ -6,6 +6,7 @@ import { millis, seconds } from "../../../src/base/units.ts";
 import { DEFAULT_CLUSTER } from "../../../src/model/protocol/config.ts";
 import { describeKeyEvents } from "../../../src/view/ui/notices/eventAnnouncements.ts";
 import { findKeyEventsSince, joinAnnouncement } from "../../../src/view/ui/notices/LiveRegion.tsx";
+import { submitReplicaCount } from "../../support/clusterForm.ts";
 import { aConfig, aFrame, healthyTrio, partitionOfFive, r1, r2 } from "../../support/frames.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 import { acknowledged, done, lost, rolledBack } from "../store/eventFixtures.ts";
@@ -100,14 +101,14 @@ describe("the toolbar", () => {
     },
   );
 
-  it("shows a scenario's N even if it exceeds the dropdown's range", async () => {
+  it("shows a scenario's N even if it exceeds the page's limit", async () => {
     await renderApp({ frame: aFrame({ config: aConfig(12) }) });
-    expect(screen.getByRole("combobox", { name: "N, replicas" })).toHaveDisplayValue("12");
+    expect(screen.getByRole("button", { name: "N, replicas: 12" })).toHaveTextContent("12");
   });
 
   it("asks for confirmation before changing N", async () => {
     const { user, session } = await renderApp();
-    await user.selectOptions(screen.getByRole("combobox", { name: "N, replicas" }), "5");
+    await submitReplicaCount(user, 5, "N, replicas: 3");
     const anew = await screen.findByRole("button", { name: "From the beginning" });
     expect(anew).toHaveAccessibleDescription(/with 5 replicas\. Undo brings this run back/);
     expect(session.commands).toEqual([]);

@@ -61,7 +61,7 @@ it("shows every control and panel tab, initially or after pressing I", async () 
   for (const name of ["Search", "Shop", "Write", "Events", "Settings"])
     expect(screen.getByRole("tab", { name })).toBeVisible();
   for (const name of ["Speed", "Playhead"]) expect(screen.getByRole("slider", { name })).toBeVisible();
-  expect(screen.getByRole("combobox", { name: "N, replicas" })).toBeVisible();
+  expect(screen.getByRole("button", { name: "N, replicas: 3" })).toBeVisible();
 });
 
 async function expectMenuItems(names: readonly string[]): Promise<void> {

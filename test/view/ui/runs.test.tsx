@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { redoRun, startRun, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
 import { createRunInputs } from "../../../src/view/store/runInputs.ts";
+import { submitReplicaCount } from "../../support/clusterForm.ts";
 import { aConfig, aFrame } from "../../support/frames.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 
@@ -17,7 +18,7 @@ async function withSettings() {
 describe("changing a run's basic settings", () => {
   it("starts a run with a new replica count after confirmation, at 5 s and the same speed", async () => {
     const { user, session } = await withSettings();
-    await user.selectOptions(screen.getByRole("combobox", { name: "Replicas" }), "5");
+    await submitReplicaCount(user, 5);
     const dialog = within(await screen.findByRole("dialog", { name: "Change to five replicas" }));
     expect(dialog.getByText(/with 5 replicas\. Undo brings this run back/)).toBeVisible();
     expect(session.opened).toEqual([]);
@@ -33,7 +34,7 @@ describe("changing a run's basic settings", () => {
 
   it("offers a live membership change, and explains its effect", async () => {
     const { user, session } = await withSettings();
-    await user.selectOptions(screen.getByRole("combobox", { name: "Replicas" }), "4");
+    await submitReplicaCount(user, 4);
     const now = await screen.findByRole("button", { name: "From now on" });
     expect(now).toHaveAccessibleDescription(
       "r4 joins while this run continues. Quorum: 3 of 4. Tolerates one failure, the same as now.",

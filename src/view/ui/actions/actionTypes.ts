@@ -23,7 +23,7 @@ export const ACTION_IDS = [
   "guarantees",
   "drill",
   "compare",
-  "presets",
+  "cluster",
   "databases",
   "worth",
   "badImport",
@@ -81,7 +81,9 @@ export interface ActionRecord {
   readonly key?: string;
   readonly group: ActionGroup;
   /** The text for the command palette. Undefined keeps the action out of the palette. */
-  readonly help: { readonly description: string; readonly synonyms: readonly string[] } | undefined;
+  readonly help:
+    | { readonly description: string; readonly synonyms: readonly string[]; readonly ignoresNumbers?: boolean }
+    | undefined;
   /** In a cluster without this feature, the action's controls are disabled and give the feature table's reason. */
   readonly feature?: Feature | undefined;
   /** Any other reason why the action has no meaning in what the page shows. It has the same effect as `feature`. */

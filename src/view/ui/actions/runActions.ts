@@ -65,13 +65,27 @@ export const RUN_ACTIONS = {
     whenPresenting: "keepsKey",
     ...opensDialog({ kind: "compare" }),
   },
-  presets: {
-    name: "Start from a database…",
+  cluster: {
+    name: "Describe your cluster…",
     group: "Run",
-    help: { description: "Use the settings of a real database", synonyms: ["preset"] },
+    help: {
+      description: "Choose a database or mode, and the size of the cluster",
+      synonyms: [
+        "shards",
+        "replicas",
+        "machines",
+        "zones",
+        "nodes",
+        "servers",
+        "replication factor",
+        "start from a database",
+        "preset",
+      ],
+      ignoresNumbers: true,
+    },
     isAllowed: hasConfig,
     whyBlocked: (state) => (isPuzzleOpen(state) ? UNAVAILABLE.puzzle : undefined),
-    ...opensDialog({ kind: "presets" }),
+    ...opensDialog({ kind: "cluster" }),
   },
   databases: {
     name: "Equivalent database settings…",

@@ -1,12 +1,15 @@
 /** Applies a draft to the cluster with which the form opened. The result is a valid setup, or problems on fields. */
 import { deepEqual } from "../../../base/equality.ts";
+import { MAX_REPLICAS } from "../../../base/ids.ts";
 import { checkSetup, configOfSetup, scenarioOfSetup } from "../../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
+import { describeMemoryUse } from "../../../data/memoryEstimate.ts";
 import { workloadRates } from "../../../data/scenarios/defaults.ts";
 import { serializeDuration } from "../../../data/scenarios/duration.ts";
 import { encodeTopology, hasSameSettings } from "../../../data/scenarios/setupOfConfig.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import { convertConfig } from "../../../model/protocol/convertClusterType.ts";
+import { isImportedDataset } from "../../../model/protocol/dataset.ts";
 import { waitsForW } from "../../../model/protocol/effectiveConfig.ts";
 import { supports } from "../../../model/protocol/features.ts";
 import { withoutOverloadOptions } from "../../../model/protocol/overload.ts";
@@ -36,7 +39,7 @@ export interface ResolvedDraft {
   readonly setup?: ClusterSetup;
   /** The settings outside the form that the new cluster does not keep. */
   readonly dropped: readonly string[];
-  /** Timeouts that are allowed but probably not meant. */
+  /** Settings that are allowed but may have unwanted effects. */
   readonly warnings: readonly string[];
 }
 
@@ -48,8 +51,10 @@ function readQuorums(reader: FieldReader, draft: ClusterDraft, before: RunConfig
   const follow = (key: "writeQuorum" | "readQuorum"): number =>
     before.cluster[key] === then[key] ? now[key] : config.cluster[key];
   const tooLarge = `A write cannot wait for more replicas than there are. Enter at most ${replicaCount}, or add replicas.`;
+  // While the replica count is wrong, it cannot limit W.
+  const limit = reader.problems.replicas === undefined ? replicaCount : MAX_REPLICAS;
   const writeQuorum = waitsForW(config.cluster)
-    ? reader.read("writeQuorum", follow("writeQuorum"), countFormat(replicaCount, tooLarge))
+    ? reader.read("writeQuorum", follow("writeQuorum"), countFormat(limit, tooLarge))
     : follow("writeQuorum");
   const cluster = { ...config.cluster, writeQuorum, readQuorum: follow("readQuorum") };
   return convertConfig(cluster.mode, { ...config, cluster }, []);
@@ -92,13 +97,18 @@ function encodeSetup(initial: ClusterSetup, draft: ClusterDraft, before: RunConf
     : setup;
 }
 
-function listWarnings({ cluster }: RunConfig): readonly string[] {
+function listWarnings({ cluster, workload: { dataset } }: RunConfig, purpose: Purpose): readonly string[] {
   const { lease, failoverAfter = 0 } = cluster.controller ?? {};
   const longLease =
     lease !== undefined && lease >= failoverAfter
       ? "The lease is not shorter than the failover timeout, so two replicas can lead at once. Shorten the lease."
       : undefined;
-  return [longLease, checkHeartbeatInterval(cluster)].filter((warning) => warning !== undefined);
+  // The drill replaces an imported dataset with the built-in one.
+  const memory =
+    purpose === "stage" && isImportedDataset(dataset)
+      ? describeMemoryUse(dataset, cluster.replicaCount, cluster.searchIndex).trim()
+      : undefined;
+  return [longLease, checkHeartbeatInterval(cluster), memory].flatMap((warning) => warning || []);
 }
 
 export function resolveDraft({ initial, purpose, shardingLock }: FormContext, draft: ClusterDraft): ResolvedDraft {
@@ -124,5 +134,5 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const checked = checkSetup(encodeSetup(initial, draft, before, config));
   if (!checked.ok) return { texts, problems: { system: checked.problem }, dropped: [], warnings: [] };
   const dropped = listDroppedSettings(before, buildSystemDefaults(first, old.replicas), config);
-  return { texts, problems, setup: checked.value, dropped, warnings: listWarnings(config) };
+  return { texts, problems, setup: checked.value, dropped, warnings: listWarnings(config, purpose) };
 }

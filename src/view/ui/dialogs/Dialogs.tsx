@@ -1,5 +1,6 @@
 import { isShardOverview } from "../../store/shardSelection.ts";
 import { LessonsDialog } from "../catalog/LessonsDialog.tsx";
+import { StageClusterDialog } from "../clusterForm/StageClusterDialog.tsx";
 import CompareDialog from "../compare/CompareDialog.tsx";
 import { useView } from "../hooks/appContext.ts";
 import ImportDialog from "../importVectors/ImportDialog.tsx";
@@ -15,7 +16,6 @@ import DatabasesDialog from "./DatabasesDialog.tsx";
 import { GlossaryDialog } from "./GlossaryDialog.tsx";
 import { MachineFaultsDialog } from "./MachineFaultsDialog.tsx";
 import { PartitionDialog } from "./PartitionDialog.tsx";
-import { PresetsDialog } from "./PresetsDialog.tsx";
 import { RandomFaultsDialog } from "./RandomFaultsDialog.tsx";
 import { ShardedPartitionDialog } from "./ShardedPartitionDialog.tsx";
 import { ShortcutsDialog } from "./ShortcutsDialog.tsx";
@@ -68,8 +68,8 @@ export default function Dialogs() {
       return <VerdictsDialog />;
     case "databases":
       return <DatabasesDialog />;
-    case "presets":
-      return <PresetsDialog />;
+    case "cluster":
+      return <StageClusterDialog size={open.size} />;
     case "worth":
       return <ShardScalingDialog />;
     case "newRun":

@@ -10,7 +10,7 @@ import { getUnavailableReason } from "./actionItems.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 
 export function buildDatabaseItems(state: ViewState): readonly PaletteItem[] {
-  const unavailable = getUnavailableReason(actionById("presets"), state);
+  const unavailable = getUnavailableReason(actionById("cluster"), state);
   return [
     ...PRESETS.map(
       (preset): PaletteItem => ({
@@ -28,7 +28,7 @@ export function buildDatabaseItems(state: ViewState): readonly PaletteItem[] {
         synonyms: ["database"],
         badge: "No preset",
         unavailable,
-        perform: actionById("presets").perform,
+        perform: actionById("cluster").perform,
       }),
     ),
   ];
@@ -40,7 +40,7 @@ export function buildFailoverItem(state: ViewState): PaletteItem {
     title: isAppointed ? "Fail over by election" : "Fail over by a controller",
     description: "Start a new run with this kind of failover",
     synonyms: isAppointed ? ["Raft"] : ["primary-backup", "in-sync set"],
-    unavailable: getUnavailableReason(actionById("presets"), state) ?? selectUnsupportedReason(state, "leaderChange"),
+    unavailable: getUnavailableReason(actionById("cluster"), state) ?? selectUnsupportedReason(state, "leaderChange"),
     perform: (services) => setFailover(services, isAppointed ? "election" : "controller"),
   };
 }

@@ -4,6 +4,8 @@ export interface Searchable {
   readonly title: string;
   readonly description: string;
   readonly synonyms: readonly string[];
+  /** True for an item that a query such as "3 shards" should find, whatever the number. */
+  readonly ignoresNumbers?: boolean;
 }
 
 export interface Match<Item> {
@@ -28,15 +30,19 @@ function isInflectionOf(word: string, typed: string): boolean {
   return typed === `${word}s` || stems.some((stem) => typed === `${stem}ing` || typed === `${stem}ed`);
 }
 
+function isNumber(word: string): boolean {
+  return /^\d+$/.test(word);
+}
+
 /** A typed word matches the start of a word, or its base form. Numbers must match in full. */
 function containsWord(text: string, typed: string): boolean {
-  const isNumber = /^\d+$/.test(typed);
   return splitWords(text).some((word) =>
-    isNumber ? word === typed : word.startsWith(typed) || isInflectionOf(word, typed),
+    isNumber(typed) ? word === typed : word.startsWith(typed) || isInflectionOf(word, typed),
   );
 }
 
-function matchItem<Item extends Searchable>(item: Item, words: readonly string[]): Match<Item> | undefined {
+function matchItem<Item extends Searchable>(item: Item, typed: readonly string[]): Match<Item> | undefined {
+  const words = item.ignoresNumbers && !typed.every(isNumber) ? typed.filter((word) => !isNumber(word)) : typed;
   const missing = words.filter((word) => !containsWord(item.title, word));
   if (missing.length === 0) {
     const [title, query] = [splitWords(item.title).join(" "), words.join(" ")];

@@ -40,7 +40,6 @@ const SETTINGS: readonly Setting[] = [
   ...[...Object.values(CONTROLLER_FIELDS), DISCONNECT_FIELD, UNCLEAN_FIELD].map(
     ({ label, note }): Setting => [label, note, ["controller"], "noPuzzle", "controller"],
   ),
-  ["Replicas", "The size of the cluster", ["replication factor", "node", "server"], "noPuzzle", "newRun"],
   ["Dataset", "The items that the cluster stores", ["products", "colours"], "noPuzzle", "newRun"],
   ["Regions", "Place replicas around the world", ["geo-replication"], "regions"],
   ["Duplication", "The share of messages that arrive twice", ["duplicate packets"]],

@@ -7,6 +7,7 @@ import { type ClusterCapacity, type ShardedClusterSize, WORK_COSTS } from "../..
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { describeShardingBenchmark } from "../../narration/shardedSearchText.ts";
 import { describeDuration, plural } from "../../store/format.ts";
+import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { trackPointer } from "../controls/trackPointer.ts";
@@ -167,6 +168,7 @@ export default function ShardScalingDialog() {
   const [first] = useState<ShardedClusterSize>({ shards: 6, machines: Math.max(copies, 6) });
   const { measured, share } = useMeasurements(copies, first);
   const [shown, setShown] = useState(first);
+  const openDialog = useView((state) => state.openDialog);
   const common = { copies, measured, shown, onShow: setShown };
   const costs = `A machine takes ${describeDuration(message)} to process a message, and ${describeDuration(scan)} to scan all the data.`;
   return (
@@ -210,6 +212,9 @@ export default function ShardScalingDialog() {
         unit="ms"
         read={(worth) => worth.searchTime}
       />
+      <Button className="last" aria-haspopup="dialog" onClick={() => openDialog({ kind: "cluster", size: shown })}>
+        Start a cluster of this size…
+      </Button>
       {share < 1 ? <progress className="wide" aria-label="Cluster sizes measured" value={share} /> : null}
     </DialogFrame>
   );

@@ -77,7 +77,7 @@ export default function MenuPopup(props: PopupProps) {
       </Submenu>
       <Separator />
       <Submenu name="Cluster">
-        <ActionItems ids={["kind", "settings", "guarantees"]} />
+        <ActionItems ids={["cluster", "kind", "settings", "guarantees"]} />
         <Separator />
         <MembershipItems />
         <ActionItems ids={["compare", "databases", "rushHour"]} />

@@ -1,18 +1,18 @@
 /** Controls for the replication mode, write quorum (W), read quorum (R) and replica count (N), with their warnings. */
 
 import { Minus, Plus, TriangleAlert } from "lucide-react";
-import { type ClusterConfig, MAX_INTERFACE_REPLICAS, type ReplicationMode } from "../../../model/protocol/config.ts";
+import type { ClusterConfig, ReplicationMode } from "../../../model/protocol/config.ts";
 import { replicasToAcknowledge, waitsForR, waitsForW } from "../../../model/protocol/effectiveConfig.ts";
 import { changeConfig } from "../../controllers/dispatchCommand.ts";
 import { setReplicationMode } from "../../controllers/replicationMode.ts";
-import { proposeNewRun } from "../../controllers/runLifecycle.ts";
 import { READ_POLICY_LABELS } from "../../narration/commandText.ts";
 import { getQuorumWarnings } from "../../store/clusterSelectors.ts";
+import { useAction } from "../controls/ActionButton.tsx";
 import { ariaButtonProps } from "../controls/ariaButtonProps.ts";
+import { Button } from "../controls/Button.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { Tooltip } from "../controls/Tooltip.tsx";
 import { useServices } from "../hooks/appContext.ts";
-import { useUnsupportedReason } from "../hooks/useUnsupportedReason.ts";
 
 const MODES: readonly SegmentedChoice<ReplicationMode>[] = [
   { value: "asynchronous", label: "Async", tail: "hronous" },
@@ -26,13 +26,6 @@ export function ModeSelector({ label, cluster }: { readonly label: string; reado
   const services = useServices();
   const choose = (mode: ReplicationMode) => void setReplicationMode(services, mode);
   return <SegmentedControl label={label} value={cluster.mode} choices={MODES} onChoose={choose} />;
-}
-
-const REPLICA_COUNTS = Array.from({ length: MAX_INTERFACE_REPLICAS }, (_, at) => at + 1);
-
-/** The choices for N. They include the current number, which may be larger in a run from a file. */
-function countsWith(replicaCount: number): readonly number[] {
-  return REPLICA_COUNTS.includes(replicaCount) ? REPLICA_COUNTS : [...REPLICA_COUNTS, replicaCount];
 }
 
 interface StepperProps {
@@ -108,40 +101,36 @@ function formatAnswerCount(readQuorum: number): string {
   return readQuorum === 1 ? "one replica" : `${readQuorum} replicas`;
 }
 
-/** The selector for N. A dialog then asks whether the change applies from now or from the start of the run. */
-function ReplicaCount({ replicaCount }: Pick<ClusterConfig, "replicaCount">) {
-  const services = useServices();
-  const unsupported = useUnsupportedReason("newRun");
+interface QuorumSteppersProps {
+  readonly cluster: ClusterConfig;
+  /** Called before the cluster form opens. */
+  readonly onLeave?: (() => void) | undefined;
+}
+
+/** Shows N on a button that opens the cluster form. */
+function ReplicaCount({ cluster: { replicaCount }, onLeave }: QuorumSteppersProps) {
+  const { perform } = useAction("cluster");
+  const openForm = () => {
+    onLeave?.();
+    perform();
+  };
   return (
     <span className="row">
-      <Tooltip
-        text={`N: the number of replicas. ${unsupported ?? "You can change it from now on, or from the start of the run."}`}
-      >
+      <Tooltip text="N: the number of replicas. Press the number to change the replicas, shards or zones.">
         <button type="button" className="tip-sign" aria-label="What N means">
           N
         </button>
       </Tooltip>
-      <select
-        className="field-input bar-count"
-        aria-label="N, replicas"
-        disabled={unsupported !== undefined}
-        title={unsupported}
-        value={replicaCount}
-        onChange={({ target }) => void proposeNewRun(services, { replicaCount: Number(target.value) })}
-      >
-        {countsWith(replicaCount).map((count) => (
-          <option key={count} value={count}>
-            {count}
-          </option>
-        ))}
-      </select>
+      <Button aria-label={`N, replicas: ${replicaCount}`} aria-haspopup="dialog" onClick={openForm}>
+        {replicaCount}
+      </Button>
       <span className="bar-quorum-word">replicas</span>
     </span>
   );
 }
 
 /** The controls for W, R and N. */
-export function QuorumSteppers({ cluster }: { readonly cluster: ClusterConfig }) {
+export function QuorumSteppers({ cluster, onLeave }: QuorumSteppersProps) {
   const services = useServices();
   const { readQuorum, replicaCount } = cluster;
   const isFixed = !waitsForW(cluster);
@@ -191,7 +180,7 @@ export function QuorumSteppers({ cluster }: { readonly cluster: ClusterConfig })
         isFixed={false}
         onStep={stepRead}
       />
-      <ReplicaCount replicaCount={replicaCount} />
+      <ReplicaCount cluster={cluster} onLeave={onLeave} />
     </>
   );
 }

@@ -26,7 +26,6 @@ import type { PopupProps } from "../controls/PopupButton.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useRunQuery } from "../hooks/useRunQuery.ts";
-import { useUnsupportedReason } from "../hooks/useUnsupportedReason.ts";
 import { ModeSelector, QuorumSteppers, QuorumWarningList } from "./ModeControls.tsx";
 import { dotsWidth, ModeDots } from "./ModeDots.tsx";
 import { ShardOptions } from "./ShardOptions.tsx";
@@ -112,7 +111,6 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
   const cluster = useView((state) => state.config?.cluster);
   const shards = useView((state) => state.sharded?.config);
   const canCompare = useView((state) => selectSupports(state, "comparison"));
-  const whyFixedSize = useUnsupportedReason("newRun");
   const isPuzzle = useView(isPuzzleOpen);
   const chosen = useRef<HTMLButtonElement>(null);
   const choose = (kind: ReplicationMode) => {
@@ -205,16 +203,15 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
                     />
                   </>
                 ) : null}
-                <Button aria-haspopup="dialog" onClick={() => open("presets")}>
-                  Start from a database…
+                <Button aria-haspopup="dialog" onClick={() => open("cluster")}>
+                  Describe your cluster…
                 </Button>
               </div>
             )}
             {shards === undefined ? null : <ShardOptions shards={shards} />}
             <div className="row gap-4 wrap line-above pad-y-2 pad-x-4">
-              <QuorumSteppers cluster={cluster} />
+              <QuorumSteppers cluster={cluster} onLeave={() => onOpen(false)} />
             </div>
-            {whyFixedSize === undefined ? null : <p className="note pad-x-4">{whyFixedSize}</p>}
             <div className="mode-warnings raised pad-x-4">
               <QuorumWarningList cluster={cluster} />
             </div>

@@ -7,6 +7,7 @@ import type { ImportedDataset } from "../../../../src/model/protocol/dataset.ts"
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
 import "../../../../src/view/ui/importVectors/ImportDialog.tsx";
 import "../../../../src/view/ui/importVectors/SearchByItem.tsx";
+import { submitReplicaCount } from "../../../support/clusterForm.ts";
 import { aConfig, aFrame, healthyTrio } from "../../../support/frames.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 import { readVectorTable, sampleJsonLines } from "../../../support/sampleVectorFiles.ts";
@@ -127,7 +128,7 @@ describe("a run with imported vectors", () => {
     const { data } = await readVectorTable("items.jsonl", sampleJsonLines());
     const { user } = await renderApp({ frame: frameOf({ ...data, rows: 50_000, dimension: 384 }) });
     await user.click(screen.getByRole("tab", { name: "Settings" }));
-    await user.selectOptions(await screen.findByRole("combobox", { name: "Replicas" }), "5");
+    await submitReplicaCount(user, 5);
     expect(
       await screen.findByText(/with 5 replicas\. .* This many vectors will need about 1\.\d GB of memory\./),
     ).toBeVisible();

@@ -1,12 +1,13 @@
-/** Settings that start a new run after a confirmation: replica count, data set and seed. */
+/** Settings that start a new run: the cluster's description, the dataset and the seed. */
 
 import { FileUp } from "lucide-react";
 import { type FormEvent, useEffect, useState } from "react";
-import { kindOfCluster, MAX_INTERFACE_REPLICAS, type RunConfig } from "../../../../model/protocol/config.ts";
+import { kindOfCluster, type RunConfig } from "../../../../model/protocol/config.ts";
 import { type BuiltInDataset, type DatasetName, isImportedDataset } from "../../../../model/protocol/dataset.ts";
 import { proposeNewRun, redoRun, undoRun } from "../../../controllers/runLifecycle.ts";
 import { CLUSTER_KIND_TEXT } from "../../../store/clusterKindText.ts";
 import { selectSupports } from "../../../store/featureSupport.ts";
+import { useAction } from "../../controls/ActionButton.tsx";
 import { ariaButtonProps } from "../../controls/ariaButtonProps.ts";
 import { Button } from "../../controls/Button.tsx";
 import { FeatureFields } from "../../controls/FeatureFields.tsx";
@@ -15,8 +16,6 @@ import { parseSeed } from "../../controls/parseNumber.ts";
 import { Section } from "../../controls/Section.tsx";
 import { SelectField } from "../../controls/SelectField.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
-
-const counts = Array.from({ length: MAX_INTERFACE_REPLICAS }, (_, at) => at + 1);
 
 const OWN = "own";
 
@@ -63,18 +62,14 @@ export function RunSection({ config }: { readonly config: RunConfig }) {
   const canUndo = useView((state) => state.undoRuns.length > 0);
   const canRedo = useView((state) => state.redoRuns.length > 0);
   const canChange = useView((state) => selectSupports(state, "newRun"));
-  const { replicaCount } = config.cluster;
+  const describe = useAction("cluster");
   return (
     <Section title="Run">
+      <Button aria-haspopup="dialog" onClick={describe.perform}>
+        {describe.name}
+      </Button>
+      <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(config.cluster)}</p>
       <FeatureFields feature="newRun">
-        <SelectField
-          label="Replicas"
-          row
-          value={String(replicaCount)}
-          choices={counts.map(String)}
-          onChoose={(count) => void proposeNewRun(services, { replicaCount: Number(count) })}
-        />
-        <p className="note">{CLUSTER_KIND_TEXT[kindOfCluster(config.cluster)].survives(config.cluster)}</p>
         <SeedForm seed={config.seed} onSeed={(seed) => void proposeNewRun(services, { seed })} />
         <DatasetField dataset={config.workload.dataset} />
       </FeatureFields>

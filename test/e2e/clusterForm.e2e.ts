@@ -1,0 +1,33 @@
+// Describes a sharded cluster with the keyboard alone.
+import { openPaused, replicas } from "./appDriver.ts";
+import { expectAccessible } from "./axe.ts";
+import { expect, test } from "./fixtures.ts";
+
+test("the form explains an impossible cluster, starts a possible one, and Undo takes it back", async ({ page }) => {
+  const press = async (...keys: readonly string[]): Promise<void> => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  await openPaused(page);
+  await press("ControlOrMeta+k");
+  await page.keyboard.type("3 shards");
+  await press("Enter");
+  const form = page.getByRole("dialog", { name: "Describe your cluster" });
+  await expect(form.getByRole("combobox", { name: "Database or mode" })).toBeFocused();
+  await press("o", "Tab", "Tab", "3", "Tab", "Tab", "2", "Tab");
+  const machines = form.getByRole("textbox", { name: "Machines" });
+  await expect(machines).toHaveValue("4");
+  await press("1", "Tab", "Enter");
+  await expect(form.getByRole("textbox", { name: "Failover timeout" })).toHaveValue("33 s");
+  await expect(machines).toHaveAccessibleDescription(/Enter at least 2 machines/);
+  await expectAccessible(page, "the cluster form with a problem");
+
+  await press("Tab", "Enter");
+  await expect(machines).toBeFocused();
+  await press("ControlOrMeta+a", "4", "Enter");
+  await expect(form).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "N, replicas: 2" })).toBeVisible();
+  await expect(page.getByRole("rowheader")).toHaveCount(3);
+  await expect(page.getByRole("button", { name: "Undo", exact: true })).toBeVisible();
+  await press("ControlOrMeta+z");
+  await expect(replicas(page)).toHaveCount(3);
+});

@@ -1,0 +1,59 @@
+// Tests the cluster form on the page.
+import { screen, waitFor, within } from "@testing-library/react";
+import { expect, it } from "vitest";
+import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/paletteGroups.ts";
+import { fillClusterForm } from "../../support/clusterForm.ts";
+import { renderApp } from "../../support/renderApp.tsx";
+
+async function openForm() {
+  const app = await renderApp();
+  await app.user.click(screen.getByRole("button", { name: "N, replicas: 3" }));
+  return { ...app, form: within(await fillClusterForm(app.user, {})) };
+}
+
+it("refuses an impossible cluster, focuses the field and keeps what was typed", async () => {
+  const { user, session, form } = await openForm();
+  await fillClusterForm(user, { Shards: "3", Machines: "2" });
+  await user.click(form.getByRole("button", { name: "Start" }));
+  const machines = form.getByRole("textbox", { name: "Machines" });
+  expect(machines).toHaveFocus();
+  expect(machines).toHaveValue("2");
+  expect(machines).toHaveAccessibleDescription(/Enter at least 3 machines, or fewer replicas/);
+  expect(session.opened).toEqual([]);
+  await fillClusterForm(user, { Replicas: "2{Enter}" });
+  await waitFor(() => expect(session.opened).toHaveLength(1));
+  expect(session.opened[0]?.inputs.config).toMatchObject({
+    cluster: { replicaCount: 2 },
+    shards: { count: 3, machines: 2 },
+  });
+});
+
+it("reveals a wrong timeout that is hidden behind More", async () => {
+  const { user, form } = await openForm();
+  await user.click(form.getByText("More"));
+  await fillClusterForm(user, { "Client timeout": "soon" });
+  await user.click(form.getByText("More"));
+  await user.click(form.getByRole("button", { name: "Start" }));
+  expect(form.getByRole("textbox", { name: "Client timeout" })).toBeVisible();
+  expect(form.getByRole("textbox", { name: "Client timeout" })).toHaveFocus();
+});
+
+it("says how far a preset can be trusted, and shows only the fields that apply", async () => {
+  const { user, form } = await openForm();
+  await user.selectOptions(form.getByRole("combobox", { name: "Database or mode" }), "OpenSearch");
+  expect(form.getByText(/^Calibrated on OpenSearch/)).toBeVisible();
+  expect(form.getByRole("textbox", { name: "Replicas" })).toHaveAccessibleDescription(/number_of_replicas \+ 1/);
+  for (const name of ["Machines", "Write quorum W"]) expect(form.queryByRole("textbox", { name })).toBeNull();
+  expect(form.queryByRole("combobox", { name: "Failover" })).toBeNull();
+});
+
+it("is found in the command palette by what it sets", async () => {
+  const { store } = await renderApp();
+  const groups = buildPaletteGroups(store.getState(), undefined);
+  const findTitles = (query: string) =>
+    searchPalette(groups, query).flatMap(({ items }) => items.map(({ item }) => item.title));
+  for (const query of ["3 shards", "shards", "zones", "machines", "replicas", "3 shards 2 replicas"])
+    expect(findTitles(query), query).toContain("Describe your cluster…");
+  expect(findTitles("3 shards")[0]).toBe("Describe your cluster…");
+  expect(findTitles("7")).not.toContain("Describe your cluster…");
+});
