@@ -5,17 +5,32 @@ import { getPartRange, mergeParts, serialisePart } from "./experimentParts.ts";
 import { formatExperimentResults, splitByCase } from "./experimentResults.ts";
 import type { ExperimentReporter, Trial } from "./experiments/experiment.ts";
 import { getExperiment } from "./experiments/registry.ts";
-import { chooseBatchSize, runTrialBatches } from "./processPool.ts";
+import { withProcessPool } from "./processPool.ts";
 import { type ExperimentSpec, splitIntoBatches } from "./trialMessages.ts";
 
-/** Runs the trials in [from, to). Trials are numbered consecutively across cases. */
-async function runTrials(order: ExperimentSpec, from: number, to: number): Promise<readonly Trial[]> {
+/** At this size, the messaging overhead is already negligible. */
+const MAX_BATCH_SIZE = 20;
+/** Several small batches keep processes from idling while the last one finishes. */
+const MIN_BATCHES_PER_PROCESS = 4;
+
+function chooseBatchSize(trials: number, processes: number): number {
+  return Math.max(1, Math.min(MAX_BATCH_SIZE, Math.ceil(trials / (MIN_BATCHES_PER_PROCESS * processes))));
+}
+
+/** Runs the trials in [from, to), and returns them in order. Trials are numbered consecutively across cases. */
+function runTrials(order: ExperimentSpec, from: number, to: number): Promise<readonly Trial[]> {
   const all = to - from;
-  let reportedTenths = 0;
-  return await runTrialBatches(splitIntoBatches(order, from, to, chooseBatchSize(all)), (count) => {
-    const tenth = Math.floor((10 * count) / all);
-    if (tenth > reportedTenths) console.error(`${order.experiment}: ${count} of ${all} trials`);
-    reportedTenths = tenth;
+  let finished = 0;
+  const countTenths = (): number => Math.floor((10 * finished) / all);
+  return withProcessPool(async (pool) => {
+    const batches = splitIntoBatches(order, from, to, chooseBatchSize(all, pool.capacity)).map(async (batch) => {
+      const trials = await pool.run({ kind: "experiment", batch });
+      const before = countTenths();
+      finished += batch.count;
+      if (countTenths() > before) console.error(`${order.experiment}: ${finished} of ${all} trials`);
+      return trials;
+    });
+    return (await Promise.all(batches)).flat();
   });
 }
 

@@ -37,10 +37,17 @@ export interface FoundScenario extends Scenario {
   readonly actions: readonly ActionFile[];
 }
 
-/** Validates the scenario `name`, a path or built-in name, and loads its vectors. */
-export async function findScenarioFile(name: string): Promise<ParsedWithWarnings<ScenarioFile>> {
+/** Validates the scenario `name`, a path or built-in name, without loading its vectors. */
+export function readScenarioFile(name: string): ParsedWithWarnings<ScenarioFile> {
   const builtIn = builtInScenario(name) ?? findLessonFile(name) ?? findPuzzleFile(name);
-  const file = builtIn === undefined ? readScenarioFromDisk(name) : { ...checkScenario(builtIn), warnings: [] };
+  if (builtIn === undefined) return readScenarioFromDisk(name);
+  const file = checkScenario(builtIn);
+  return file.ok ? { ...file, warnings: [] } : file;
+}
+
+/** Like {@link readScenarioFile}, but also loads the scenario's vectors. */
+export async function findScenarioFile(name: string): Promise<ParsedWithWarnings<ScenarioFile>> {
+  const file = readScenarioFile(name);
   if (!file.ok) return file;
   const whole = await loadScenarioVectors(file.value, dirname(name));
   return whole.ok ? { ...file, value: whole.value } : whole;

@@ -1,12 +1,18 @@
-/** The public JavaScript API for Node and browsers: `import { parseScenario, run } from "replicascope"`. */
+/** The public JavaScript API for Node and browsers: `import { drill, parseScenario, run } from "replicascope"`. */
+import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS, planDrill } from "../data/drill/drillPlan.ts";
+import type { TrialRunner } from "../data/drill/drillTypes.ts";
+import { runTrial } from "../data/drill/runTrial.ts";
 import { durationTextProblem, parseDuration } from "../data/scenarios/duration.ts";
 import { checkScenario, compileScenario, type ScenarioResult } from "../data/scenarios/scenario.ts";
 import { parseScenarioText } from "../data/scenarios/scenarioText.ts";
 import { installFastestKernel } from "../host/kernel.ts";
 import { installBundledWordVectors } from "./bundledWordVectors.ts";
+import { buildDrillReport } from "./drill/drillReport.ts";
+import { executeDrill } from "./drill/executeDrill.ts";
+import { clustersOfScenarios, MAX_CLUSTERS } from "./drill/scenarioClusters.ts";
 import { runScenario } from "./headless.ts";
 import { HistoryRecorder } from "./historyRecorder.ts";
-import type { HistoryLine, Run, RunChoices, Scenario, TraceLine } from "./publicTypes.ts";
+import type { DrillOptions, DrillReport, HistoryLine, Run, RunChoices, Scenario, TraceLine } from "./publicTypes.ts";
 import { createTraceObserver } from "./trace.ts";
 
 export type * from "./publicTypes.ts";
@@ -75,4 +81,39 @@ export function run(scenario: Scenario, choices: RunChoices = {}): Run {
       return recorded().history;
     },
   };
+}
+
+function validateDrillOptions(options: DrillOptions): { seeds: number; findLoss: boolean; diskLoss: boolean } {
+  const { seeds = DEFAULT_DRILL_SEEDS, findLoss = false, diskLoss = false } = options;
+  if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_DRILL_SEEDS)
+    throw new ScenarioError(`seeds: must be a whole number from 1 to ${MAX_DRILL_SEEDS}, not ${JSON.stringify(seeds)}`);
+  for (const [name, value] of Object.entries({ findLoss, diskLoss })) {
+    if (typeof value !== "boolean")
+      throw new ScenarioError(`${name}: must be true or false, not ${JSON.stringify(value)}`);
+  }
+  return { seeds, findLoss, diskLoss };
+}
+
+const IN_THIS_THREAD: TrialRunner = { capacity: 1, run: async (task) => runTrial(task) };
+
+/**
+ * Runs the standard failures against the cluster of each scenario, in the calling thread. The result is the object that
+ * `replicascope drill --json` prints. Rejects with a `ScenarioError` if anything is wrong.
+ */
+export async function drill(
+  scenarios: Scenario | readonly Scenario[],
+  options: DrillOptions = {},
+): Promise<DrillReport> {
+  const given = [scenarios].flat();
+  if (given.length < 1 || given.length > MAX_CLUSTERS)
+    throw new ScenarioError(`scenarios: must be a list of 1 to ${MAX_CLUSTERS} scenarios, not ${given.length}`);
+  const files = given.map((scenario, at) => {
+    const checked = checkScenario(scenario);
+    if (checked.ok) return { file: checked.value, warnings: textWarnings.get(scenario) ?? [] };
+    throw new ScenarioError(Array.isArray(scenarios) ? `scenarios[${at}]: ${checked.problem}` : checked.problem);
+  });
+  const clusters = unwrap(clustersOfScenarios(files));
+  const { seeds, ...search } = validateDrillOptions(options);
+  installFastestKernel();
+  return buildDrillReport(clusters, await executeDrill(planDrill(clusters, seeds), search, IN_THIS_THREAD));
 }

@@ -12,6 +12,7 @@ interface Command {
 
 const commands: Readonly<Record<string, Command>> = {
   sim: { about: "simulate a scenario and report data loss, outages and latency", run: () => import("./sim.ts") },
+  drill: { about: "test a cluster against standard failures", run: () => import("./drill.ts") },
   experiment: {
     about: "compare settings, or run a built-in experiment, over many seeds",
     run: () => import("./experiment.ts"),

@@ -1,57 +1,69 @@
-/** Runs trials in one child process per core, handing each process one batch at a time. */
+/** Runs the trials of experiments and drills in one child process per core, handing each process one job at a time. */
 import { type ChildProcess, fork } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { extname, join } from "node:path";
-import type { Trial } from "./experiments/experiment.ts";
-import type { TrialBatch } from "./trialMessages.ts";
-
-/** At this size, the messaging overhead is already negligible. */
-const MAX_BATCH_SIZE = 20;
-/** Several small batches keep processes from idling while the last one finishes. */
-const MIN_BATCHES_PER_PROCESS = 4;
-
-export function chooseBatchSize(trials: number): number {
-  return Math.max(1, Math.min(MAX_BATCH_SIZE, Math.ceil(trials / (MIN_BATCHES_PER_PROCESS * availableParallelism()))));
-}
+import type { Job, JobReply, JobResults } from "./trialMessages.ts";
 
 // In the package, the bundled script of the child process is in the same folder as this one.
-const child = join(import.meta.dirname, `trialProcess${extname(import.meta.filename)}`);
+const CHILD_SCRIPT = join(import.meta.dirname, `trialProcess${extname(import.meta.filename)}`);
 
-function runBatch(process: ChildProcess, batch: TrialBatch): Promise<readonly Trial[]> {
+export interface ProcessPool {
+  /** The number of jobs that run at once. Further jobs wait, and start in the sequence of their arrival. */
+  readonly capacity: number;
+  /** A failed job does not give its process back, so its error must end the work. */
+  run<Given extends Job>(job: Given): Promise<JobResults[Given["kind"]]>;
+}
+
+function runInChild<Result>(child: ChildProcess, job: Job): Promise<Result> {
   return new Promise((resolve, reject) => {
-    const ended = (code: number | null) => reject(new Error(`a worker process exited unexpectedly with code ${code}`));
-    process.once("exit", ended);
-    process.once("message", (trials: readonly Trial[]) => {
-      process.off("exit", ended);
-      resolve(trials);
+    const onExit = (code: number | null, signal: string | null): void =>
+      reject(new Error(`a worker process exited unexpectedly with ${signal ?? `code ${code}`}`));
+    child.once("exit", onExit).once("error", reject);
+    child.once("message", (reply: JobReply<Result>) => {
+      child.off("exit", onExit).off("error", reject);
+      if (reply.ok) resolve(reply.result);
+      else reject(Object.assign(new Error(reply.message), { stack: reply.stack }));
     });
-    process.send(batch);
+    child.send(job);
   });
 }
 
-/** Returns the trials in order. `progress` receives the number finished so far. */
-export async function runTrialBatches(
-  batches: readonly TrialBatch[],
-  progress: (trials: number) => void,
-): Promise<readonly Trial[]> {
-  const done: (readonly Trial[])[] = [];
-  // All processes take from this one iterator.
-  const waiting = batches.entries();
-  let trials = 0;
-  const work = async () => {
+/**
+ * Gives `work` a pool whose processes start on demand. When `work` ends or fails, the processes are killed and the
+ * waiting jobs are dropped. If this process dies instead, its children notice and exit.
+ */
+export async function withProcessPool<Result>(work: (pool: ProcessPool) => Promise<Result>): Promise<Result> {
+  const capacity = availableParallelism();
+  const children: ChildProcess[] = [];
+  const idle: ChildProcess[] = [];
+  const waiting: ((child: ChildProcess) => void)[] = [];
+  let isClosed = false;
+
+  const acquire = (): ChildProcess | Promise<ChildProcess> => {
+    if (isClosed) throw new Error("the process pool is closed");
+    const free = idle.pop();
+    if (free !== undefined) return free;
+    if (children.length === capacity) return new Promise((resolve) => waiting.push(resolve));
     // The pipe tells a child process when this one is gone.
-    const process = fork(child, [], { stdio: ["pipe", "ignore", "inherit", "ipc"] });
-    try {
-      for (const [at, batch] of waiting) {
-        done[at] = await runBatch(process, batch);
-        trials += batch.count;
-        progress(trials);
-      }
-    } finally {
-      process.disconnect();
-    }
+    const child = fork(CHILD_SCRIPT, [], { stdio: ["pipe", "ignore", "inherit", "ipc"] });
+    children.push(child);
+    return child;
   };
-  const processes = Math.max(1, Math.min(availableParallelism(), batches.length));
-  await Promise.all(Array.from({ length: processes }, work));
-  return done.flat();
+
+  const run: ProcessPool["run"] = async (job) => {
+    const child = await acquire();
+    const result = await runInChild<JobResults[(typeof job)["kind"]]>(child, job);
+    const next = waiting.shift();
+    if (next === undefined) idle.push(child);
+    else next(child);
+    return result;
+  };
+
+  try {
+    return await work({ capacity, run });
+  } finally {
+    isClosed = true;
+    waiting.length = 0;
+    for (const child of children) child.kill("SIGKILL");
+  }
 }

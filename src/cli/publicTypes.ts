@@ -3,6 +3,7 @@
 import type { Report } from "../model/protocol/report.ts";
 
 export type * from "../model/protocol/report.ts";
+export type * from "./drill/reportTypes.ts";
 export type { Scenario } from "./scenarioFile.ts";
 
 /** Overrides for the scenario's seed and duration. */
@@ -11,6 +12,15 @@ export interface RunChoices {
   readonly seed?: number | undefined;
   /** The virtual time at which the run ends, such as `"60s"`. */
   readonly until?: string | undefined;
+}
+
+export interface DrillOptions {
+  /** The number of runs of each failure, from 1 to 100. The default is 5. */
+  readonly seeds?: number | undefined;
+  /** Also searches for the shortest sequence of faults that loses an acknowledged write. */
+  readonly findLoss?: boolean | undefined;
+  /** Lets that search wipe disks. It implies `findLoss`. */
+  readonly diskLoss?: boolean | undefined;
 }
 
 /** A run that has ended. */

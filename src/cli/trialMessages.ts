@@ -1,5 +1,6 @@
-/** Messages between an experiment and its child processes. */
-import type { ExperimentFlags } from "./experiments/experiment.ts";
+/** Messages between a command and its child processes. */
+import type { TrialResult, TrialTask } from "../data/drill/drillTypes.ts";
+import type { ExperimentFlags, Trial } from "./experiments/experiment.ts";
 
 /** Everything that determines an experiment's results. */
 export interface ExperimentSpec {
@@ -18,6 +19,20 @@ export interface TrialBatch {
   readonly firstSeed: number;
   readonly count: number;
 }
+
+export type Job =
+  | { readonly kind: "experiment"; readonly batch: TrialBatch }
+  | { readonly kind: "drill"; readonly task: TrialTask };
+
+/** The result of each kind of job. */
+export interface JobResults {
+  readonly experiment: readonly Trial[];
+  readonly drill: TrialResult;
+}
+
+export type JobReply<Result> =
+  | { readonly ok: true; readonly result: Result }
+  | { readonly ok: false; readonly message: string; readonly stack: string | undefined };
 
 /** Splits the trials in [from, to) into batches of at most `size`. A batch never spans two cases. */
 export function splitIntoBatches(order: ExperimentSpec, from: number, to: number, size: number): readonly TrialBatch[] {

@@ -1,18 +1,29 @@
-/** The child process of `processPool.ts`. It runs batches of trials until its parent disconnects. */
+/** The child process of `processPool.ts`. It runs jobs until its parent ends it or dies. */
 import { Worker } from "node:worker_threads";
+import { errorMessage } from "../base/formatText.ts";
+import { runTrial } from "../data/drill/runTrial.ts";
 import { installFastestKernel } from "../host/kernel.ts";
+import { installBundledWordVectors } from "./bundledWordVectors.ts";
 import type { PreparedExperiment, Trial } from "./experiments/experiment.ts";
 import { getExperiment } from "./experiments/registry.ts";
-import type { TrialBatch } from "./trialMessages.ts";
+import type { Job, JobReply, JobResults, TrialBatch } from "./trialMessages.ts";
 
 /** All batches belong to one experiment, so its files are read only once. */
 let opened: PreparedExperiment | undefined;
 
-async function run({ order, position, firstSeed, count }: TrialBatch): Promise<readonly Trial[]> {
+async function runBatch({ order, position, firstSeed, count }: TrialBatch): Promise<readonly Trial[]> {
   opened ??= await getExperiment(order.experiment).open(order.flags, order.subject);
   const one = opened.cases[position];
   if (one === undefined) throw new Error(`${order.experiment} has no case ${position}`);
   return Array.from({ length: count }, (_, at) => one.trial(firstSeed + at));
+}
+
+async function runJob(job: Job): Promise<JobReply<JobResults[Job["kind"]]>> {
+  try {
+    return { ok: true, result: job.kind === "drill" ? runTrial(job.task) : await runBatch(job.batch) };
+  } catch (error) {
+    return { ok: false, message: errorMessage(error), stack: error instanceof Error ? error.stack : undefined };
+  }
 }
 
 /**
@@ -25,7 +36,8 @@ const parentWatchdogSource = `
 `;
 new Worker(parentWatchdogSource, { eval: true }).unref();
 
+installBundledWordVectors();
 installFastestKernel();
-process.on("message", async (batch: TrialBatch) => {
-  process.send?.(await run(batch));
+process.on("message", async (job: Job) => {
+  process.send?.(await runJob(job));
 });

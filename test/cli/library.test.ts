@@ -1,7 +1,7 @@
 // Tests the public JavaScript API and runs the examples in its documentation.
 import { readFileSync } from "node:fs";
 import { describe, expect, expectTypeOf, it } from "vitest";
-import { parseScenario, run, type Scenario, ScenarioError } from "../../src/cli/library.ts";
+import { drill, parseScenario, run, type Scenario, ScenarioError } from "../../src/cli/library.ts";
 import { isLongSuite } from "../support/cases.ts";
 
 const short: Scenario = { format: "replicascope-scenario", version: 1, seed: 5, until: "1s" };
@@ -51,24 +51,26 @@ describe("docs/reference/javascript-api.md", () => {
     kind === "js" ? [[content, blocks.slice(at).find((block) => block.kind === "text")?.content]] : [],
   );
 
-  it("has four examples", () => {
-    expect(examples).toHaveLength(4);
+  it("has five examples", () => {
+    expect(examples).toHaveLength(5);
   });
 
-  const [whatHappened = [], oneRun = [], invalidScenario = [], hundredSeeds = []] = examples;
+  const [whatHappened = [], oneRun = [], oneDrill = [], invalidScenario = [], hundredSeeds = []] = examples;
 
-  it.each([oneRun, whatHappened, invalidScenario, ...(isLongSuite ? [hundredSeeds] : [])])(
+  it.each([oneRun, oneDrill, whatHappened, invalidScenario, ...(isLongSuite ? [hundredSeeds] : [])])(
     "prints the documented output: %s",
-    (code = "", printed) => {
+    async (code = "", printed) => {
       const lines: string[] = [];
       const given = {
         run,
+        drill,
         parseScenario,
         ScenarioError,
         readFileSync: () => blocks.find(({ kind }) => kind === "json")?.content,
         console: { log: (...words: readonly unknown[]) => lines.push(`${words.join(" ")}\n`) },
       };
-      new Function(...Object.keys(given), code.replace(/^import .*$/gm, ""))(...Object.values(given));
+      const program = `return (async () => {${code.replace(/^import .*$/gm, "")}})();`;
+      await new Function(...Object.keys(given), program)(...Object.values(given));
       expect(lines.join("")).toBe(printed);
     },
   );

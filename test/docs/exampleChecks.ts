@@ -5,6 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { seconds } from "../../src/base/units.ts";
 import { readCheckOptions } from "../../src/cli/checkOptions.ts";
+import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
+import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
 import { readExperimentOptions } from "../../src/cli/experimentOptions.ts";
 import { getExperiment } from "../../src/cli/experiments/registry.ts";
 import { findScenario } from "../../src/cli/findScenario.ts";
@@ -33,7 +35,8 @@ export function checkScenarioExample(text: string): void {
   if (problems.length > 0) throw new Error(problems.join("\n"));
 }
 
-const COMMAND_LINE = /(?:npm(?:\.cmd)? run (?:-s )?|\breplicascope )(sim|experiment|check|search) +(?:-- )?(\S.*)/g;
+const COMMAND_LINE =
+  /(?:npm(?:\.cmd)? run (?:-s )?|\breplicascope )(sim|drill|experiment|check|search) +(?:-- )?(\S.*)/g;
 
 /** The words of each command line in the page, starting with the command's name and ending before any shell operator. */
 export function listCommandLines(page: string): readonly (readonly string[])[] {
@@ -56,7 +59,10 @@ export async function checkCommandLine([command, ...args]: readonly string[]): P
   if (args.includes("--help")) return;
   if (command === "check") readCheckOptions(args);
   else if (command === "search") readSearchOptions(args);
-  else if (command === "sim") {
+  else if (command === "drill") {
+    const request = readDrillOptions(args);
+    if (!isReadersFile(request.scenario)) buildDrillClusters(request);
+  } else if (command === "sim") {
     const options = readSimOptions(args);
     if (isReadersFile(options.scenario)) return;
     const found = await findScenario(options.scenario, options);
@@ -71,7 +77,7 @@ export async function checkCommandLine([command, ...args]: readonly string[]): P
 }
 
 /** Runs a program with the library. Any file that the program reads contains `scenarioText`. */
-export function runJavaScriptExample(code: string, scenarioText: string | undefined): void {
+export async function runJavaScriptExample(code: string, scenarioText: string | undefined): Promise<void> {
   const modules: Readonly<Record<string, object>> = {
     replicascope: library,
     "node:fs": { readFileSync: () => scenarioText },
@@ -84,7 +90,8 @@ export function runJavaScriptExample(code: string, scenarioText: string | undefi
   const body = code.replace(/^ *import \{(.*)\} from (".*");$/gm, (_, names: string, module: string) =>
     (names.match(/\w+/g) ?? []).map((name) => `const ${name} = importName(${module}, "${name}");`).join(""),
   );
-  new Function("importName", "console", `"use strict";${body}`)(importName, { log: () => {} });
+  const program = new Function("importName", "console", `"use strict";return (async () => {${body}})();`);
+  await program(importName, { log: () => {} });
 }
 
 /** Type-checks the programs in one compiler run, and returns the errors. Program n is named `example-n.mts`. */

@@ -60,6 +60,7 @@ describe("command lines", () => {
   it.each([
     ["sim two-am --sead 1", "--sead"],
     ["sim three-am", "three-am"],
+    ["drill --preset opensearch --set cluster.replicas=99", "replicas"],
     ["experiment compare two-am --set cluster.mood=sync", "mood"],
     ["experiment election-downtime --replicas 99", "--replicas"],
     ["check history.jsonl --seconds 0", "--seconds"],
@@ -70,15 +71,17 @@ describe("command lines", () => {
 });
 
 describe("programs", () => {
-  it.each(listExamples(/^(js|javascript)$/))("run: $name", ({ code, scenarioText }) => {
+  it.each(listExamples(/^(js|javascript)$/))("run: $name", async ({ code, scenarioText }) => {
     // Only the long suite runs all of an example's seeds.
     const program = isLongSuite ? code : code.replace(/\{ length: \d+ \}/, "{ length: 2 }");
-    expect(() => runJavaScriptExample(program, scenarioText)).not.toThrow();
+    await expect(runJavaScriptExample(program, scenarioText)).resolves.toBeUndefined();
   });
 
-  it("fail with a missing export or an invalid scenario", () => {
-    expect(() => runJavaScriptExample('import { walk } from "replicascope";', undefined)).toThrow("walk");
-    expect(() => runJavaScriptExample('import { run } from "replicascope";\nrun({});', undefined)).toThrow("format");
+  it("fail with a missing export or an invalid scenario", async () => {
+    await expect(runJavaScriptExample('import { walk } from "replicascope";', undefined)).rejects.toThrow("walk");
+    await expect(runJavaScriptExample('import { run } from "replicascope";\nrun({});', undefined)).rejects.toThrow(
+      "format",
+    );
   });
 
   it("type-check, unlike a program with a misspelled field", () => {

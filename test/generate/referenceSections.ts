@@ -1,5 +1,6 @@
 /** The parts of the reference pages that are generated from the code. The prose around them is edited by hand. */
 import { CHECK_OPTIONS } from "../../src/cli/checkOptions.ts";
+import { DRILL_OPTIONS } from "../../src/cli/drill/drillOptions.ts";
 import { EXPERIMENT_OPTIONS, MERGE_OPTION } from "../../src/cli/experimentOptions.ts";
 import type { Experiment } from "../../src/cli/experiments/experiment.ts";
 import { experiments } from "../../src/cli/experiments/registry.ts";
@@ -30,7 +31,7 @@ function describeValue(placeholder: string | undefined): string {
   if (placeholder === undefined) return "switch";
   if (placeholder === "N") return "number";
   if (/^(FILES?|PATH)$/.test(placeholder)) return "path";
-  if (/^(DURATION$|\d)/.test(placeholder)) return "duration";
+  if (/^(DURATION$|TIME$|\d)/.test(placeholder)) return "duration";
   return /^[a-z|]+$/.test(placeholder) ? "choice" : "string";
 }
 
@@ -97,6 +98,7 @@ export const GENERATED_PAGES: Readonly<Record<string, Sections>> = {
   "docs/reference/cli.md": {
     serveOptions: renderOptions(SERVE_OPTIONS),
     simOptions: renderOptions(SIM_OPTIONS),
+    drillOptions: renderOptions(DRILL_OPTIONS),
     experimentOptions: renderOptions({
       ...EXPERIMENT_OPTIONS,
       trials: { ...EXPERIMENT_OPTIONS.trials, default: "depends on the experiment" },

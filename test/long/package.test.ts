@@ -75,6 +75,12 @@ describe.each([
     expect(answers).toMatchObject([{ ids: ["a"] }, { ids: ["b"] }]);
   });
 
+  it("runs a drill in child processes, with the same result as the checkout", async () => {
+    expect(await output("npx --no-install replicascope drill --seeds 1 --json", folder)).toBe(
+      await output("npm run -s drill -- --seeds 1 --json", root),
+    );
+  });
+
   itOnce("compares settings, in one go and in parts that are merged", async () => {
     const compare = "npx --no-install replicascope experiment compare rejoin --set cluster.mode=async,sync --seeds 4";
     const whole = await output(`${compare} --json`, folder);
@@ -119,7 +125,10 @@ describe.each([
     }
     writeFileSync(
       join(folder, "typed.mts"),
-      `import { parseScenario, run } from "replicascope";
+      `import { drill, parseScenario, run } from "replicascope";
+      const { clusters } = await drill(parseScenario(""), { seeds: 1 });
+      // @ts-expect-error There is no such failure.
+      clusters[0]?.failures.find(({ id }) => id === "meteor");
       export const lost: number = run(parseScenario(""), { seed: 1 }).report.writes.lost;
       // @ts-expect-error There is no such choice.
       run(parseScenario(""), { sed: 1 });`,

@@ -1,0 +1,71 @@
+/** Builds the clusters that the command line asks for: every combination of the presets and the `--set` values. */
+import { present } from "../../base/assert.ts";
+import { checkSetup, scenarioOfSetup } from "../../data/drill/clusterSetup.ts";
+import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
+import { nameSetup } from "../../data/drill/setupText.ts";
+import { InputError } from "../exit.ts";
+import { applySweptSettings, formatSweptValue, type SweptSetting } from "../experiments/parameterSweep.ts";
+import { shortenOptions } from "../experiments/shortLabels.ts";
+import { readScenarioFile } from "../findScenario.ts";
+import type { DrillRequest } from "./drillOptions.ts";
+import { replacePreset } from "./presetOverride.ts";
+import { clustersOfScenarios, type InputCluster, numberRepeatedNames } from "./scenarioClusters.ts";
+
+type Combinations = DrillRequest["combinations"];
+
+function readCluster(name: string | undefined): InputCluster {
+  if (name === undefined) return { name: nameSetup({}), setup: {}, warnings: [] };
+  const read = readScenarioFile(name);
+  const clusters = read.ok ? clustersOfScenarios([{ file: read.value, warnings: read.warnings }]) : read;
+  if (!clusters.ok) throw new InputError(`${name}: ${clusters.problem}`);
+  return present(clusters.value[0], "the scenario's cluster");
+}
+
+/** `origin` names the scenario and the preset for an error message. */
+function applySettings(
+  setup: ClusterSetup,
+  settings: readonly SweptSetting[],
+  origin: readonly string[],
+): ClusterSetup {
+  const changed = applySweptSettings(scenarioOfSetup(setup), settings);
+  const checked = changed.ok ? checkSetup(changed.value) : changed;
+  if (checked.ok) return checked.value;
+  const flags = settings.map(({ key, value }) => `--set ${key}=${formatSweptValue(value)}`);
+  throw new InputError(`${[...origin, ...flags].join(" ")}: ${checked.problem}`);
+}
+
+/** Names the setup of each combination. A varying option is added unless the usual names already tell its values apart. */
+function nameCombinations(setups: readonly ClusterSetup[], combinations: Combinations): readonly string[] {
+  const names = setups.map(nameSetup);
+  const options = shortenOptions(combinations).filter(({ key }) => {
+    const withoutOption = combinations.map((settings, at) =>
+      JSON.stringify([names[at], settings.filter((setting) => setting.key !== key)]),
+    );
+    return new Set(withoutOption).size < combinations.length;
+  });
+  return combinations.map((settings, at) => {
+    const labels = options.map(({ key, name, values, notes }) => {
+      // A short value with a note is only a number, which would need a legend.
+      const value = notes.length === 0 ? values[at] : formatSweptValue(settings.find((one) => one.key === key)?.value);
+      return `${name}=${value}`;
+    });
+    return [names[at], ...labels].join(", ");
+  });
+}
+
+/** Throws an {@link InputError} if the scenario or any combination is invalid. */
+export function buildDrillClusters({ scenario, presets, combinations }: DrillRequest): readonly InputCluster[] {
+  const base = readCluster(scenario);
+  const hasOwnTitle = base.name !== nameSetup(base.setup) && presets.length === 0 && combinations.length === 1;
+  const clusters = (presets.length === 0 ? [undefined] : presets).flatMap((preset) => {
+    const start = preset === undefined ? { setup: base.setup, warnings: [] } : replacePreset(base.setup, preset);
+    const origin = [scenario ?? [], preset === undefined ? [] : `--preset ${preset.name}`].flat();
+    const setups = combinations.map((settings) => applySettings(start.setup, settings, origin));
+    return nameCombinations(setups, combinations).map((name, at) => ({
+      name: hasOwnTitle ? base.name : name,
+      setup: present(setups[at], "a setup"),
+      warnings: [...base.warnings, ...start.warnings],
+    }));
+  });
+  return numberRepeatedNames(clusters);
+}

@@ -1,0 +1,34 @@
+/** Checks a drill's results against `--max-lost` and `--max-outage`. */
+import { toSeconds } from "../../base/units.ts";
+import type { DrillLimits } from "./drillOptions.ts";
+import type { DrillFailure, DrillReport } from "./reportTypes.ts";
+
+function describeExcessLoss(lost: number, { maxLost }: DrillLimits): readonly string[] {
+  if (maxLost === undefined || lost <= maxLost) return [];
+  return [`lost ${lost} acknowledged ${lost === 1 ? "write" : "writes"}, but --max-lost is ${maxLost}`];
+}
+
+function describeExcessOutage(failure: DrillFailure, { maxOutage }: DrillLimits): readonly string[] {
+  if (maxOutage === undefined) return [];
+  const { recovery, hasOutage, writeOutageSeconds } = failure;
+  const limit = `but --max-outage is ${toSeconds(maxOutage)} s`;
+  // Such an outage lasts as long as the fault, so its measured length says nothing about the cluster.
+  if (recovery === "afterRepair") return [`writes stopped until the fault was repaired, ${limit}`];
+  if (recovery === "never") return [`writes did not resume, ${limit}`];
+  const isTooLong = hasOutage && writeOutageSeconds.max > toSeconds(maxOutage);
+  return isTooLong ? [`writes stopped for ${writeOutageSeconds.max} s, ${limit}`] : [];
+}
+
+/** One line for each exceeded limit, which names the cluster and the failure. */
+export function listExceededLimits({ clusters }: DrillReport, limits: DrillLimits): readonly string[] {
+  return clusters.flatMap(({ name, failures, shortestLoss }) => [
+    ...failures.flatMap((failure) =>
+      [...describeExcessLoss(failure.lostWrites.max, limits), ...describeExcessOutage(failure, limits)].map(
+        (problem) => `${name}: ${failure.id}: ${problem}`,
+      ),
+    ),
+    ...describeExcessLoss(shortestLoss?.lostWrites ?? 0, limits).map(
+      (problem) => `${name}: shortest way to lose a write: ${problem}`,
+    ),
+  ]);
+}

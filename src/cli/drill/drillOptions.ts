@@ -1,0 +1,132 @@
+/** Reads the command line of `npm run drill`. */
+import type { Micros } from "../../base/units.ts";
+import { PRESETS, type Preset } from "../../data/databases/presets.ts";
+import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS } from "../../data/drill/drillPlan.ts";
+import { suggestWord } from "../../data/scenarios/didYouMean.ts";
+import { InputError } from "../exit.ts";
+import { expandCombinations, type SweptSetting } from "../experiments/parameterSweep.ts";
+import { parseDigitsFlag, parseDurationFlag } from "../flags.ts";
+import { type CliOptions, formatHelpPage, formatInvocation, readArguments } from "../help.ts";
+import { layOutLabelled } from "../textLayout.ts";
+import type { SearchChoices } from "./executeDrill.ts";
+import { MAX_CLUSTERS } from "./scenarioClusters.ts";
+
+export interface DrillLimits {
+  readonly maxLost: number | undefined;
+  readonly maxOutage: Micros | undefined;
+}
+
+export interface DrillRequest extends SearchChoices, DrillLimits {
+  /** The path of a file, or the name of a built-in scenario. Undefined for the default cluster. */
+  readonly scenario: string | undefined;
+  readonly presets: readonly Preset[];
+  /** The combinations of the `--set` values. Without that flag, there is one empty combination. */
+  readonly combinations: readonly (readonly SweptSetting[])[];
+  readonly seeds: number;
+  readonly format: "text" | "json" | "markdown";
+}
+
+export const DRILL_OPTIONS = {
+  preset: { value: "A,B", about: "the databases to test, such as opensearch,patroni", repeats: true },
+  set: {
+    value: "OPTION=A,B",
+    about: "a scenario option and the values to try, such as cluster.replicas=3,5; can be repeated",
+    repeats: true,
+  },
+  seeds: {
+    value: "N",
+    about: `number of runs of each failure, from 1 to ${MAX_DRILL_SEEDS}`,
+    default: DEFAULT_DRILL_SEEDS,
+  },
+  "find-loss": { about: "also search for the shortest sequence of faults that loses an acknowledged write" },
+  "disk-loss": { about: "let that search wipe disks; implies --find-loss" },
+  json: { about: "print one JSON object, with a scenario for every result" },
+  markdown: { about: "print Markdown, with each cluster's settings" },
+  "max-lost": { value: "N", about: "exit with code 3 if any run loses more than N acknowledged writes" },
+  "max-outage": {
+    value: "TIME",
+    about: "exit with code 3 if a write outage is longer than TIME, such as 30s, or lasts until the repair",
+  },
+} satisfies CliOptions;
+
+const PRESET_NAMES = PRESETS.map(({ name }) => name);
+const CALL = formatInvocation("drill");
+
+export const DRILL_HELP = formatHelpPage({
+  usage: `${CALL} [SCENARIO] [options]`,
+  about: [
+    "Run standard failures against a cluster, on all cores, and report the write outage, lost writes and failed searches that clients see.",
+    `SCENARIO is a scenario file or a built-in name. It supplies the cluster, shards, network and workload, and its actions are ignored. Without it, the drill starts from the default cluster. Every combination of the --preset and --set values is one column, up to ${MAX_CLUSTERS}.`,
+  ].join("\n\n"),
+  groups: [{ heading: "Options", options: DRILL_OPTIONS }],
+  example: [
+    `${CALL} --preset opensearch,patroni --find-loss`,
+    `${CALL} --set shards.count=3 --set shards.machines=4 --set shards.zones=2`,
+    `${CALL} cluster.json --max-lost 0 --max-outage 5s`,
+  ].join("\n"),
+  more: [
+    ...layOutLabelled([["Presets", [PRESET_NAMES.join(", ")]]]),
+    "",
+    "Exit codes",
+    "  0  no limit was exceeded",
+    "  2  invalid input",
+    "  3  --max-lost or --max-outage was exceeded",
+    "",
+    "See docs/reference/cli.md and docs/reference/report.md.",
+  ].join("\n"),
+});
+
+function parsePresets(text: string | undefined): readonly Preset[] {
+  return (text?.split(/[,\n]/) ?? []).map((word, at, words) => {
+    const preset = PRESETS.find(({ name }) => name === word.trim());
+    if (preset === undefined) {
+      const advice = `choose from ${PRESET_NAMES.join(", ")}${suggestWord(word, PRESET_NAMES)}`;
+      throw new InputError(`--preset: unknown preset ${JSON.stringify(word)}; ${advice}`);
+    }
+    if (words.indexOf(word) < at) throw new InputError(`--preset: ${preset.name} is given twice. List it once.`);
+    return preset;
+  });
+}
+
+function parseCombinations(text: string | undefined, presets: readonly Preset[]): DrillRequest["combinations"] {
+  const sets = text?.split("\n") ?? [];
+  const combinations = expandCombinations(sets, MAX_CLUSTERS);
+  for (const { key } of combinations[0] ?? []) {
+    if (!/^(cluster|shards|network|workload)(\.|$)/.test(key))
+      throw new InputError(
+        `--set ${key}: has no effect on a drill. Set an option of cluster, shards, network or workload.`,
+      );
+    if (presets.length > 0 && (key === "cluster" || key === "cluster.preset"))
+      throw new InputError(`--set ${key}: would replace --preset. Use only one of them.`);
+  }
+  const count = presets.length * combinations.length;
+  if (count > MAX_CLUSTERS)
+    throw new InputError(
+      `--preset and --set: make ${count} clusters, but the limit is ${MAX_CLUSTERS}. Try fewer values.`,
+    );
+  return combinations;
+}
+
+/** Throws an {@link InputError} for invalid arguments. */
+export function readDrillOptions(args: readonly string[]): DrillRequest {
+  const { values, positionals } = readArguments(args, DRILL_OPTIONS, { allowPositionals: true });
+  const [scenario, surplus] = positionals;
+  if (surplus !== undefined)
+    throw new InputError(
+      `Unexpected argument ${JSON.stringify(surplus)}: drill takes one scenario. Use --preset or --set to compare clusters.`,
+    );
+  if (values.json && values.markdown)
+    throw new InputError("--markdown: cannot be combined with --json. Choose one format.");
+  const presets = parsePresets(values.preset);
+  return {
+    scenario,
+    presets,
+    combinations: parseCombinations(values.set, presets),
+    seeds: parseDigitsFlag(values, "seeds", 1, MAX_DRILL_SEEDS) ?? DEFAULT_DRILL_SEEDS,
+    findLoss: values["find-loss"] ?? false,
+    diskLoss: values["disk-loss"] ?? false,
+    format: values.json ? "json" : values.markdown ? "markdown" : "text",
+    maxLost: parseDigitsFlag(values, "max-lost", 0, Number.MAX_SAFE_INTEGER),
+    maxOutage: parseDurationFlag(values, "max-outage"),
+  };
+}

@@ -1,0 +1,95 @@
+/** Lays out a finished drill for a terminal. */
+import { present } from "../../base/assert.ts";
+import {
+  describeCell,
+  describeLossSearch,
+  describeMethod,
+  formatCell,
+  listColumnNotes,
+  summarizeDrill,
+} from "../../data/drill/drillText.ts";
+import type { DrillColumn } from "../../data/drill/drillTypes.ts";
+import { FAILURE_IDS, FAILURE_TITLES } from "../../data/drill/failures.ts";
+import { describeSetupSize } from "../../data/drill/setupText.ts";
+import { removeControlCharacters, TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
+import type { DrillOutcome } from "./executeDrill.ts";
+
+/** More clusters are printed in several tables. */
+const MAX_CLUSTERS_PER_TABLE = 3;
+const GAP = "  ";
+/** The width of the failures' titles when the cells have to be wrapped. */
+const NARROW_TITLE_WIDTH = 23;
+
+/** Each cell is a list of paragraphs. */
+type Row = readonly (readonly string[])[];
+
+/** Also breaks long words, because a name need not have spaces. */
+function wrap(text: string, width: number): readonly string[] {
+  const pieces = new RegExp(`.{1,${width}}`, "gu");
+  return wrapAtSpaces(removeControlCharacters(text), width).flatMap((line) => line.match(pieces) ?? []);
+}
+
+function layOutRow(row: Row, widths: readonly number[]): readonly string[] {
+  const cells = widths.map((width, at) => (row[at] ?? []).flatMap((paragraph) => wrap(paragraph, width)));
+  return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
+    widths
+      .map((width, at) => (cells[at]?.[line] ?? "").padEnd(width))
+      .join(GAP)
+      .trimEnd(),
+  );
+}
+
+function drawRule(widths: readonly number[]): string {
+  return widths.map((width) => "-".repeat(width)).join(GAP);
+}
+
+function listRows(columns: readonly DrillColumn[], isStacked: boolean): readonly Row[] {
+  return FAILURE_IDS.map((id, at) => [
+    [FAILURE_TITLES[id]],
+    ...columns.map((column) => {
+      const cell = present(column.cells[at], "a cell");
+      if (!isStacked) return [formatCell(cell, column)];
+      const { main, lost, notes } = describeCell(cell, column);
+      return [main, lost ?? [], notes].flat();
+    }),
+  ]);
+}
+
+/** Gives each failure one line if that fits, and otherwise wraps the cells and separates the rows with rules. */
+function layOutColumns(columns: readonly DrillColumn[]): readonly string[] {
+  const head: Row = [["Failure"], ...columns.map(({ name }) => [name])];
+  const lines = listRows(columns, false);
+  const natural = head.map((_, at) => Math.max(...[head, ...lines].map((row) => row[at]?.[0]?.length ?? 0)));
+  if (drawRule(natural).length <= TEXT_COLUMNS)
+    return [...layOutRow(head, natural), drawRule(natural), ...lines.flatMap((row) => layOutRow(row, natural))];
+  const width = Math.floor((TEXT_COLUMNS - NARROW_TITLE_WIDTH) / columns.length) - GAP.length;
+  const widths = [NARROW_TITLE_WIDTH, ...columns.map(() => width)];
+  const rows = listRows(columns, true).flatMap((row) => [drawRule(widths), ...layOutRow(row, widths)]);
+  return [...layOutRow(head, widths), ...rows];
+}
+
+function layOutNotes({ table, searches }: DrillOutcome, column: DrillColumn): readonly string[] {
+  const search = searches[table.columns.indexOf(column)];
+  const notes = [
+    `${describeSetupSize(column.setup)}.`,
+    ...listColumnNotes(column),
+    ...(search === undefined ? [] : [`Shortest way to lose a write: ${describeLossSearch(search)}.`]),
+  ];
+  const indented = notes.flatMap((note) => wrap(note, TEXT_COLUMNS - GAP.length)).map((line) => GAP + line);
+  return [...wrap(column.name, TEXT_COLUMNS), ...indented];
+}
+
+export function formatDrillSummary(outcome: DrillOutcome): string {
+  const { table } = outcome;
+  const { headline, detail } = summarizeDrill(table);
+  const groups = Array.from({ length: Math.ceil(table.columns.length / MAX_CLUSTERS_PER_TABLE) }, (_, at) =>
+    table.columns.slice(at * MAX_CLUSTERS_PER_TABLE, (at + 1) * MAX_CLUSTERS_PER_TABLE),
+  );
+  const blocks = [
+    [headline, detail].flatMap((text) => wrap(text, TEXT_COLUMNS)),
+    ...groups.map(layOutColumns),
+    wrap(describeMethod(table), TEXT_COLUMNS),
+    ...table.columns.map((column) => layOutNotes(outcome, column)),
+  ];
+  return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
+}

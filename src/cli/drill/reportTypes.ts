@@ -1,0 +1,81 @@
+/** The public result of a drill, as `drill --json` prints it and the library returns it. */
+import type { FailureId } from "../../data/drill/failures.ts";
+import type { Scenario } from "../scenarioFile.ts";
+
+export type DrillFailureId = FailureId;
+
+/** The least and the greatest value over all seeds. */
+export interface DrillRange {
+  readonly min: number;
+  readonly max: number;
+}
+
+/** What clients saw. Apart from lost writes, the figures leave out the clients that the fault itself isolates. */
+export interface DrillFigures<Value> {
+  readonly lostWrites: Value;
+  /** The longest wait of a client for an acknowledgement from one shard. Without an outage, about one write's latency. */
+  readonly writeOutageSeconds: Value;
+  readonly failedWrites: Value;
+  readonly failedSearches: Value;
+  /** Searches that some shards did not answer. */
+  readonly partialSearches: Value;
+}
+
+export interface DrillFailure extends DrillFigures<DrillRange> {
+  readonly id: DrillFailureId;
+  /** False if every wait in every run was ordinary latency. */
+  readonly hasOutage: boolean;
+  /** When writes resumed with the worst seed: during the fault, only after its repair, or not before the run ended. */
+  readonly recovery: "alone" | "afterRepair" | "never";
+  readonly recoversAlone: boolean;
+  /** The clients that the figures of the worst run leave out, such as `c1`. */
+  readonly isolatedClients: readonly string[];
+  /** The zone or region that went down in the worst run. Only for `zone-outage`. */
+  readonly zone?: string;
+  /** Only for `none`. The latency is the median, or null without any write. Answers are to reads and searches. */
+  readonly baseline?: {
+    readonly writeLatencyMs: number | null;
+    readonly staleAnswers: number;
+    readonly answers: number;
+  };
+  /** Why a run did not go as planned, such as a rolling restart that gave up. */
+  readonly warning?: string;
+  /** The figures of the run with the most lost writes, and then the longest outage. */
+  readonly worst: DrillFigures<number>;
+  /** Repeats the worst run. */
+  readonly scenario: Scenario;
+}
+
+export interface DrillLoss {
+  /** One phrase for each step. */
+  readonly faults: readonly string[];
+  readonly lostWrites: number;
+  readonly scenario: Scenario;
+}
+
+export interface DrillLossSearch {
+  /** "exhausted": no sequence of up to three steps lost a write. "limited": the search reached its limit of runs. */
+  readonly status: "found" | "exhausted" | "limited";
+  /** The number of sequences tried. */
+  readonly sequences: number;
+  readonly includesDiskLoss: boolean;
+}
+
+export interface DrillClusterReport {
+  readonly name: string;
+  readonly warnings: readonly string[];
+  /** Only the failures that apply to this cluster. */
+  readonly failures: readonly DrillFailure[];
+  readonly notApplicable: readonly { readonly id: DrillFailureId; readonly reason: string }[];
+  /** Null if the search found nothing, which is no guarantee. Absent without a search. */
+  readonly shortestLoss?: DrillLoss | null;
+  readonly lossSearch?: DrillLossSearch;
+}
+
+export interface DrillReport {
+  /** The number of runs of each failure. */
+  readonly seeds: number;
+  /** How long each failure lasts, in every cluster. */
+  readonly faultLengthSeconds: number;
+  readonly clusters: readonly DrillClusterReport[];
+}
