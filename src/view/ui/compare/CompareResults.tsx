@@ -6,6 +6,7 @@ import { CompareCharts } from "./CompareCharts.tsx";
 import { CompareStages } from "./CompareStages.tsx";
 import { CompareTable, ExportButtons, MetricNotes } from "./CompareTable.tsx";
 import { concludeRuns, describeBacklogWrites } from "./comparisonSummary.ts";
+import { DrillOffer } from "./DrillOffer.tsx";
 import { FaultTargetNotes } from "./FaultTargetNotes.tsx";
 import { Findings } from "./Findings.tsx";
 import { describeOmittedActions } from "./omittedActions.ts";
@@ -34,6 +35,7 @@ export function CompareOutcome({ found: { order, runs }, setUp }: OutcomeProps) 
           {conclusion?.verdict}
         </p>
         {notes === "" ? null : <p>{notes}</p>}
+        <DrillOffer order={order} />
       </div>
       <div className="compare-outcome">
         <CompareTable columns={columns} span={order} showsAll={showsAll}>

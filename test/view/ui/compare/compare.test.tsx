@@ -182,6 +182,7 @@ describe("comparing the modes", () => {
     const { dialog } = await openCompare({}, [{ at: seconds(2), command: { kind: "crash", replicaId: r1 } }]);
     const table = await tableIn(dialog);
     expect(within(dialog).getByRole("button", { name: "Your faults", pressed: true })).toBeVisible();
+    expect(within(dialog).queryByRole("button", { name: "Test my cluster" })).toBeNull();
     expect(within(dialog).getByText("Each cluster repeats your run, with a crash at 2.000 s.")).toBeVisible();
     expect(table).toHaveTextContent("Measured from 1.000 s to 21.000 s");
     expect(cells(table, "Longest write outage").map((text) => Number.parseFloat(text ?? "") > 15)).toEqual([
@@ -192,8 +193,8 @@ describe("comparing the modes", () => {
     ]);
   });
 
-  it("names no winner for a run without a failure", async () => {
-    const { user, dialog } = await openCompare({}, []);
+  it("names no winner for a run without a failure, and offers the drill", async () => {
+    const { user, dialog, store } = await openCompare({}, []);
     expect(cells(await tableIn(dialog), "Acknowledged writes lost")).toEqual(["0", "0", "0", "0"]);
     expect(within(dialog).queryByRole("button", { name: "Your faults" })).toBeNull();
     expect(within(dialog).getByText(/^Your run has no failure in this period/)).toBeVisible();
@@ -201,6 +202,9 @@ describe("comparing the modes", () => {
     await user.click(within(dialog).getByRole("button", { name: "Present" }));
     expect(within(dialog).getByText(/^Your run has no failure in this period/)).toBeVisible();
     expect(dialog.textContent).not.toContain("Who loses what?");
+    await user.click(within(dialog).getByRole("button", { name: "Settings and details" }));
+    await user.click(within(dialog).getByRole("button", { name: "Test my cluster" }));
+    await waitFor(() => expect(store.getState()).toMatchObject({ picture: "drill", dialog: undefined }));
   });
 
   it("shares one playhead between all stages and charts", async () => {
