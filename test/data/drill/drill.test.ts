@@ -1,0 +1,205 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { seconds } from "../../../src/base/units.ts";
+import { runScenario } from "../../../src/cli/headless.ts";
+import { describeCell, formatCell } from "../../../src/data/drill/drillText.ts";
+import type { ClusterSetup, DrillTable, TrialRunner } from "../../../src/data/drill/drillTypes.ts";
+import { readFigures } from "../../../src/data/drill/failureTrial.ts";
+import { runDrill } from "../../../src/data/drill/runDrill.ts";
+import { runTrial } from "../../../src/data/drill/runTrial.ts";
+import { checkScenario, compileScenario } from "../../../src/data/scenarios/scenario.ts";
+import { caseCount, isLongSuite } from "../../support/cases.ts";
+import { createReversingRunner, drillSetup, inlineRunner, planSetups, resultOf } from "../../support/drills.ts";
+
+/** Runs each cell's scenario as `sim` does, from its text. */
+function expectReproducible(table: DrillTable) {
+  const trials = table.columns.flatMap(({ cells }) =>
+    cells.flatMap((cell) => ("result" in cell ? cell.result.worst : [])),
+  );
+  expect(trials.length).toBeGreaterThan(5);
+  for (const { scenario, figures, isolatedClients, warning } of trials) {
+    const checked = checkScenario(JSON.parse(JSON.stringify(scenario)));
+    const compiled = checked.ok ? compileScenario(checked.value) : checked;
+    if (!compiled.ok) throw new Error(compiled.problem);
+    const { report, leftOut } = runScenario(compiled.value);
+    const context = JSON.stringify(scenario);
+    expect(readFigures(report, isolatedClients), context).toEqual(figures);
+    if (warning === undefined) expect(leftOut, context).toEqual([]);
+    if (isolatedClients.length === 0) expect(figures.writeOutageSeconds).toBe(report.clients.longestWriteOutageSeconds);
+  }
+}
+
+const setups = fc
+  .record({
+    mode: fc.constantFrom("async", "quorum", "sync", "leaderless" as const),
+    replicas: fc.integer({ min: 1, max: 4 }),
+    controller: fc.constantFrom(undefined, {}, { detectsDisconnect: true }, { lease: "400ms" }),
+    shards: fc.constantFrom(0, 0, 1, 3),
+    spareMachines: fc.integer({ min: 0, max: 2 }),
+    hasZones: fc.boolean(),
+    isControllerInZone: fc.boolean(),
+    clients: fc.integer({ min: 1, max: 4 }),
+    healAfter: fc.constantFrom(undefined, "3s"),
+  })
+  .map(
+    ({
+      mode,
+      replicas,
+      controller,
+      shards,
+      spareMachines,
+      hasZones,
+      isControllerInZone,
+      clients,
+      healAfter,
+    }): ClusterSetup => {
+      const isZoned = hasZones && replicas > 1;
+      const others = Array.from({ length: replicas - 1 }, (_, at) => `r${at + 2}`);
+      const regions = [
+        { name: "a", replicas: ["r1"] },
+        { name: "b", replicas: others },
+      ];
+      return {
+        cluster: {
+          mode,
+          replicas,
+          ...(controller &&
+            mode !== "leaderless" && {
+              controller: { ...controller, ...(isZoned && isControllerInZone && { region: "a" }) },
+            }),
+          ...(isZoned && shards === 0 && { regions }),
+        },
+        ...(shards > 0 && {
+          shards: {
+            count: shards,
+            machines: replicas + spareMachines,
+            ...(healAfter && { healAfter }),
+            ...(isZoned && { zones: 2 }),
+          },
+        }),
+        workload: { clients },
+      };
+    },
+  );
+
+describe("a cell's scenario", () => {
+  it("gives the cell's figures in sim, for any kind of cluster", async () => {
+    await fc.assert(
+      fc.asyncProperty(setups, async (setup) => expectReproducible(await drillSetup(setup))),
+      { seed: 11, numRuns: caseCount(60, 3), endOnFailure: true },
+    );
+  });
+
+  it("gives the cell's figures with shards, zones and a controller", async () => {
+    const table = await drillSetup({
+      cluster: { replicas: 2, mode: "sync", controller: {} },
+      shards: { count: 3, machines: 4, zones: 2 },
+    });
+    expectReproducible(table);
+    expect(resultOf(table, "follower-then-leader").partialSearches.max).toBeGreaterThan(0);
+    expect(resultOf(table, "leader-isolated").partialSearches.max).toBe(0);
+  });
+
+  it.runIf(isLongSuite).each(["opensearch", "patroni", "redis-sentinel", "mongodb", "weaviate"] as const)(
+    "gives the cell's figures for %s",
+    async (preset) => expectReproducible(await drillSetup({ cluster: { preset } })),
+  );
+});
+
+describe("the drill", () => {
+  it("shows what Patroni's clients experience", async () => {
+    const table = await drillSetup({ cluster: { preset: "patroni" } }, 2);
+    const isolated = resultOf(table, "leader-isolated");
+    // The isolated client waits for the whole minute, and the cluster lacks a write quorum for only 10 s.
+    expect(isolated.worst.isolatedClients).toEqual(["c1"]);
+    expect(isolated.writeOutageSeconds.min).toBeGreaterThan(20);
+    expect(isolated.writeOutageSeconds.max).toBeLessThan(31);
+    expect(isolated.writeOutageSeconds.max - isolated.writeOutageSeconds.min).toBeGreaterThan(2);
+    expect(isolated.lostWrites.min).toBeGreaterThan(0);
+    expect(isolated.worst.figures.lostWrites).toBe(isolated.lostWrites.max);
+    const [column] = table.columns;
+    const texts = Object.fromEntries(column?.cells.map((cell) => [cell.id, formatCell(cell, column)]) ?? []);
+    expect(texts).toMatchObject({
+      none: expect.stringMatching(/^Writes take 2\d\.\d ms$/),
+      "leader-crash": expect.stringMatching(/^2\d–2\d s; None lost here, but not guaranteed$/),
+      "follower-pause": "No outage",
+      "follower-then-leader": expect.stringMatching(/s; 100 lost; \d failed searches$/),
+      "controller-down": "Until it returns",
+      "zone-outage": "Does not apply: no zones",
+      "rolling-restart": "No outage",
+    });
+  });
+
+  it("does not count the first election, and shows the worst zone", async () => {
+    const regions = [
+      { name: "small", replicas: ["r1"] },
+      { name: "large", replicas: ["r2", "r3"] },
+    ];
+    const table = await drillSetup({ cluster: { regions } });
+    expect(resultOf(table, "none")).toMatchObject({ hasOutage: false, recovery: "alone" });
+    expect(resultOf(table, "leader-pause")).toMatchObject({ hasOutage: true, recovery: "alone" });
+    expect(resultOf(table, "zone-outage")).toMatchObject({ recovery: "afterRepair", worst: { zone: "large" } });
+  });
+
+  it("says when writes do not resume even after the repair", async () => {
+    const table = await drillSetup({ cluster: { replicas: 1, controller: { uncleanElection: false } } });
+    const [column] = table.columns;
+    const cell = column?.cells.find(({ id }) => id === "disk-loss");
+    expect(resultOf(table, "leader-crash").recovery).toBe("afterRepair");
+    expect(column && cell && describeCell(cell, column)).toMatchObject({
+      main: "Writes do not resume",
+      lost: expect.stringMatching(/lost$/),
+    });
+  });
+
+  it("gives all columns the same fault length, and enough writes for every shard", () => {
+    const { faultLength, columns } = planSetups([
+      {},
+      { cluster: { preset: "patroni" }, shards: { count: 4 } },
+      { workload: { writesPerSecond: 50, clients: 1 } },
+    ]);
+    expect(faultLength).toBe(seconds(60));
+    expect(columns.map(({ tested }) => tested.workload)).toMatchObject([
+      { writesPerSecond: 12, searchesPerSecond: 2 },
+      { writesPerSecond: 12, searchesPerSecond: 2 },
+      { writesPerSecond: 50, searchesPerSecond: 2, clients: 2 },
+    ]);
+  });
+
+  it("says which rows do not apply, and that it does not use a vector file", () => {
+    const { columns } = planSetups([{ cluster: { mode: "leaderless" }, workload: { dataset: { file: "mine.npy" } } }]);
+    const [column] = columns;
+    expect(column?.cells.filter(({ status }) => status === "notApplicable").map(({ id }) => id)).toEqual([
+      "follower-pause",
+      "controller-down",
+      "zone-outage",
+    ]);
+    expect(column?.warnings).toEqual([expect.stringContaining("instead of your vectors")]);
+    expect(column?.tested.workload).not.toHaveProperty("dataset");
+  });
+
+  it("fills every cell before it refines any, and does not depend on the order of replies", async () => {
+    const plan = planSetups([{}, { cluster: { mode: "async" } }], 2);
+    const tables: DrillTable[] = [];
+    const final = await runDrill(plan, inlineRunner, (table) => tables.push(table));
+    const halfway = tables[plan.totalRuns / 2 - 1]?.columns.flatMap(({ cells }) => cells.map(({ status }) => status));
+    expect(new Set(halfway)).toEqual(new Set(["partial", "notApplicable"]));
+    expect(final.finishedRuns).toBe(plan.totalRuns);
+    expect(await runDrill(plan, createReversingRunner(5))).toEqual(final);
+  });
+
+  it("starts no further trial after one has failed", async () => {
+    let started = 0;
+    const runner: TrialRunner = {
+      capacity: 2,
+      run: async (task) => {
+        started += 1;
+        if (started === 1) throw new Error("The worker is gone.");
+        return runTrial(task);
+      },
+    };
+    await expect(runDrill(planSetups([{}]), runner)).rejects.toThrow("The worker is gone.");
+    await new Promise((resolve) => setImmediate(resolve));
+    expect(started).toBe(2);
+  });
+});

@@ -1,0 +1,83 @@
+import { describe, expect, it } from "vitest";
+import { formatDrillMarkdown } from "../../../src/data/drill/drillMarkdown.ts";
+import { planDrill } from "../../../src/data/drill/drillPlan.ts";
+import { describeTrial, summarizeDrill } from "../../../src/data/drill/drillText.ts";
+import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
+import { runDrill } from "../../../src/data/drill/runDrill.ts";
+import { describeSetupSize, nameClusters } from "../../../src/data/drill/setupText.ts";
+import { formatMarkdownCode } from "../../../src/data/markdown.ts";
+import { inlineRunner, planSetups, resultOf } from "../../support/drills.ts";
+
+describe("the names of clusters", () => {
+  it("follow the preset or the mode, and differ from each other", () => {
+    const setups: ClusterSetup[] = [
+      {},
+      { cluster: { replicas: 2 } },
+      { cluster: { mode: "sync", controller: {} } },
+      { cluster: { preset: "opensearch", replicas: 3 } },
+      { cluster: { preset: "opensearch", controller: { failoverAfter: "5s" } } },
+      { cluster: { preset: "opensearch", mode: "leaderless" } },
+    ];
+    expect(nameClusters(setups).map(({ name }) => name)).toEqual([
+      "Quorum, W = 2 (1)",
+      "Quorum, W = 2 (2)",
+      "Synchronous with a controller",
+      "OpenSearch",
+      "OpenSearch, modified",
+      "Leaderless, W = 2",
+    ]);
+  });
+
+  it("come with the cluster's size", () => {
+    expect(describeSetupSize({ cluster: { replicas: 1 } })).toBe("1 replica, no shards");
+    expect(describeSetupSize({ cluster: { preset: "opensearch" }, shards: { count: 3, machines: 4, zones: 2 } })).toBe(
+      "3 shards with 2 replicas each, on 4 machines in 2 zones",
+    );
+  });
+});
+
+describe("the drill's sentences", () => {
+  it("claim only what has been run", async () => {
+    const plan = planSetups([{ cluster: { mode: "async" } }]);
+    const headlines = [summarizeDrill(plan).headline];
+    const table = await runDrill(plan, inlineRunner, (partial) => headlines.push(summarizeDrill(partial).headline));
+    expect(headlines.slice(0, 3)).toEqual([
+      "What happens when something fails?",
+      "What happens when something fails?",
+      "Asynchronous: no writes lost in 1 failure so far.",
+    ]);
+    expect(headlines.at(-1)).toMatch(/^Asynchronous: writes lost in [1-6] of 7 failures\.$/);
+    expect(describeTrial(resultOf(table, "leader-isolated").worst)).toMatch(
+      /^In this run, writes stop for up to 0\.\d s, \d+ acknowledged writes are lost and no search fails\. .* isolated c1\.$/,
+    );
+  });
+});
+
+describe("the drill's Markdown", () => {
+  it("has the database's own settings, the preset's limits and the link", () => {
+    const table = planSetups([{ cluster: { preset: "opensearch" }, shards: { count: 3, machines: 4, zones: 2 } }]);
+    const searches = [{ status: "exhausted", sequences: 99, includesDiskLoss: false } as const];
+    const text = formatDrillMarkdown(table, { searches, link: "http://localhost/#drill=1.abc" });
+    expect(text).toContain("- Replicas: `index.number_of_replicas: 1`");
+    expect(text).toContain("Calibrated on OpenSearch 3.5.0.");
+    expect(text).toContain("- A killed replica stops real writes for up to 3 s");
+    expect(text).toContain("The controller (cluster manager) is assumed to survive a zone outage.");
+    expect(text).toContain("| Shortest way to lose a write | Nothing found in 99 sequences");
+    expect(text).toContain("The table is incomplete: 0 of 11 runs have finished.");
+    expect(text).toContain("(<http://localhost/#drill=1.abc>)");
+    expect(text).not.toMatch(/\bsafe\b/i);
+  });
+
+  it("keeps users' names as text", async () => {
+    const name = "a | b\n# <img src=x> [c](d)";
+    const regions = [{ name: "`` <b>", replicas: ["r1"] }];
+    const table = await runDrill(
+      planDrill([{ name, setup: { cluster: { preset: "cassandra", regions } } }], 1),
+      inlineRunner,
+    );
+    const text = formatDrillMarkdown(table);
+    expect(text).toContain(String.raw`| Failure | a \| b # \<img src=x\> \[c\](d) |`);
+    expect(text.replace(/``` .*? ```/g, "")).not.toMatch(/(?<!\\)</);
+    expect(formatMarkdownCode("a`b\nc")).toBe("`` a`b c ``");
+  });
+});

@@ -1,0 +1,61 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../../src/base/assert.ts";
+import { runScenario } from "../../../src/cli/headless.ts";
+import { describeLossSearch } from "../../../src/data/drill/drillText.ts";
+import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
+import { findShortestLoss } from "../../../src/data/drill/lossSearch.ts";
+import { compileScenario } from "../../../src/data/scenarios/scenario.ts";
+import { isLongSuite } from "../../support/cases.ts";
+import { createReversingRunner, inlineRunner, planSetups } from "../../support/drills.ts";
+
+function columnOf(setup: ClusterSetup) {
+  return present(planSetups([setup]).columns[0], "the column");
+}
+
+describe("the search for the shortest way to lose a write", () => {
+  it.each<[string, ClusterSetup, boolean, number]>([
+    ["three asynchronous replicas", { cluster: { mode: "async" } }, false, 1],
+    ["Patroni", { cluster: { preset: "patroni" } }, false, 1],
+    ["five replicas with W = 2", { cluster: { replicas: 5, writeQuorum: 2 } }, false, 1],
+    ["three replicas with W = 2 and disk loss", {}, true, 3],
+    ["OpenSearch with disk loss", { cluster: { preset: "opensearch" } }, true, 2],
+    ["a leaderless cluster with W = 1 and disk loss", { cluster: { mode: "leaderless", writeQuorum: 1 } }, true, 2],
+    ["asynchronous shards", { cluster: { mode: "async" }, shards: { count: 3, machines: 4 } }, false, 1],
+  ])("finds a run for %s that loses the same writes in sim", async (_, setup, includesDiskLoss, length) => {
+    const search = await findShortestLoss(columnOf(setup), includesDiskLoss, inlineRunner);
+    if (search.status !== "found") throw new Error(describeLossSearch(search));
+    expect(search.trial.faults).toHaveLength(length);
+    const compiled = compileScenario(search.trial.scenario);
+    if (!compiled.ok) throw new Error(compiled.problem);
+    const { report, leftOut } = runScenario(compiled.value);
+    expect(report.writes.lost).toBe(search.trial.lostWrites);
+    expect(report.writes.lost).toBeGreaterThan(0);
+    expect(leftOut).toEqual([]);
+  });
+
+  it("finds nothing for a majority quorum, and says how much it tried", async () => {
+    const search = await findShortestLoss(columnOf({}), false, inlineRunner);
+    expect(describeLossSearch(search)).toMatch(
+      /^Nothing found in \d{3} sequences of up to 3 steps, without disk loss$/,
+    );
+  });
+
+  it.runIf(isLongSuite)("finds nothing for OpenSearch without disk loss", async () => {
+    const search = await findShortestLoss(columnOf({ cluster: { preset: "opensearch" } }), false, inlineRunner);
+    expect(search.status).toBe("exhausted");
+  });
+
+  it("says when its limit ended the search", async () => {
+    const search = await findShortestLoss(columnOf({}), false, inlineRunner, undefined, 8);
+    expect(describeLossSearch(search)).toBe(
+      "Nothing found before the search reached its limit of 8 sequences, without disk loss",
+    );
+  });
+
+  it("does not depend on the order of replies", async () => {
+    const column = columnOf({ cluster: { mode: "leaderless", writeQuorum: 1 } });
+    expect(await findShortestLoss(column, true, createReversingRunner(7))).toEqual(
+      await findShortestLoss(column, true, inlineRunner),
+    );
+  });
+});
