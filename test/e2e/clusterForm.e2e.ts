@@ -26,7 +26,7 @@ test("the form explains an impossible cluster, starts a possible one, and Undo t
   await press("ControlOrMeta+a", "4", "Enter");
   await expect(form).toHaveCount(0);
   await expect(page.getByRole("button", { name: "N, replicas: 2" })).toBeVisible();
-  await expect(page.getByRole("rowheader")).toHaveCount(3);
+  await expect(page.getByRole("rowheader", { name: /^Open shard/ })).toHaveCount(3);
   await expect(page.getByRole("button", { name: "Undo", exact: true })).toBeVisible();
   await press("ControlOrMeta+z");
   await expect(replicas(page)).toHaveCount(3);

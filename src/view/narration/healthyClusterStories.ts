@@ -87,6 +87,11 @@ export function narrateMixedEmbeddings({ facts }: StoryContext): Story | undefin
   };
 }
 
+/** A name such as "a" would read as an article. */
+function nameRegion(name: string): string {
+  return name.length === 1 ? `region ${name}` : name;
+}
+
 /** Names the region that writes wait for, and offers to isolate it. */
 function narrateRegions({ run, config, facts, past }: StoryContext, { replicaId }: ReplicaSummary): Story | undefined {
   const regionOf = (id: number | undefined) =>
@@ -102,11 +107,11 @@ function narrateRegions({ run, config, facts, past }: StoryContext, { replicaId 
   return {
     sentence: isNear
       ? pickFittingHeadline(
-          `${who} is the leader in ${home.name}. Its quorum is nearby.`,
+          `${who} is the leader in ${nameRegion(home.name)}. Its quorum is nearby.`,
           `${who} is the leader. Its quorum is nearby.`,
         )
       : pickFittingHeadline(
-          `Every write waits ${wait} for ${awaitedRegion.name}.`,
+          `Every write waits ${wait} for ${nameRegion(awaitedRegion.name)}.`,
           `Every write waits ${wait} for a distant region.`,
         ),
     reason: isNear

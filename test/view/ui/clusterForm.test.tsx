@@ -1,5 +1,5 @@
 // Tests the cluster form on the page.
-import { screen, waitFor, within } from "@testing-library/react";
+import { act, screen, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/paletteGroups.ts";
 import { fillClusterForm } from "../../support/clusterForm.ts";
@@ -45,6 +45,14 @@ it("says how far a preset can be trusted, and shows only the fields that apply",
   expect(form.getByRole("textbox", { name: "Replicas" })).toHaveAccessibleDescription(/number_of_replicas \+ 1/);
   for (const name of ["Machines", "Write quorum W"]) expect(form.queryByRole("textbox", { name })).toBeNull();
   expect(form.queryByRole("combobox", { name: "Failover" })).toBeNull();
+});
+
+it("opens with the size that the sharding benchmark shows", async () => {
+  const { user, store } = await renderApp();
+  act(() => store.getState().openDialog({ kind: "cluster", size: { shards: 12, machines: 7 } }));
+  const form = within(await fillClusterForm(user, {}));
+  expect(form.getByRole("textbox", { name: "Shards" })).toHaveValue("12");
+  expect(form.getByRole("textbox", { name: "Machines" })).toHaveValue("7");
 });
 
 it("is found in the command palette by what it sets", async () => {

@@ -60,18 +60,20 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
     <DialogFrame title={title} description={description} onClose={onClose} wide>
       <form className="rows one-column" onSubmit={submit} noValidate>
         <SystemFields draft={draft} problem={problems.system} onChange={setDraft} />
-        <DraftFields
-          fields={SIZE_FIELDS}
-          resolved={resolved}
-          hints={draft.system === "opensearch" ? OPENSEARCH_HINTS : {}}
-          inputMode="numeric"
-          onText={onText}
-        />
+        <div className="rows one-column gap-1">
+          <DraftFields
+            fields={SIZE_FIELDS}
+            resolved={resolved}
+            hints={draft.system === "opensearch" ? OPENSEARCH_HINTS : {}}
+            inputMode="numeric"
+            onText={onText}
+          />
+        </div>
         <details ref={more}>
           <summary className="pad-y-1">
             More <span className="quiet">({hasTimingProblem ? "a value needs a change" : "timeouts and latency"})</span>
           </summary>
-          <div className="rows one-column pad-y-1">
+          <div className="rows one-column gap-1 pad-y-1">
             <DraftFields fields={TIMING_FIELDS} resolved={resolved} inputMode="text" onText={onText} />
           </div>
         </details>

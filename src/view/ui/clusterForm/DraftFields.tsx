@@ -6,7 +6,7 @@ import type { ResolvedDraft } from "./resolveDraft.ts";
 
 const FIELD_TEXT: Readonly<Record<DraftField, readonly [label: string, hint: string]>> = {
   shards: ["Shards", "1 means no shards."],
-  replicas: ["Replicas", "All copies of the data, including the leader."],
+  replicas: ["Replicas", "All copies, including any leader."],
   zones: ["Zones", "1 means no zones."],
   machines: ["Machines", "The shards share them."],
   writeQuorum: ["Write quorum W", "Replicas that a write waits for."],
@@ -50,6 +50,8 @@ export function DraftFields({ fields, resolved, hints, inputMode, onText }: Draf
           aria-invalid={problem !== undefined}
           aria-describedby={`${id}-note`}
           value={text}
+          // Otherwise, clicking on "1" and typing 3 would give 13.
+          onFocus={({ target }) => target.select()}
           onChange={({ target }) => onText(field, target.value)}
         />
         {problem === undefined ? (

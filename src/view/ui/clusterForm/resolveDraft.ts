@@ -118,9 +118,9 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const old = sizeOf(before);
   const newPreset = draft.system === first.system ? undefined : presetOfSystem(draft.system);
   const size = readSize(reader, old, newPreset?.cluster.replicas ?? old.replicas, purpose);
-  if (shardingLock !== undefined && size.shards !== old.shards) reader.refuse("shards", "shards", shardingLock);
-  else if (shardingLock !== undefined && size.machines !== old.machines)
-    reader.refuse("machines", "machines", shardingLock);
+  const lockable = old.machines === undefined ? (["shards"] as const) : (["shards", "zones", "machines"] as const);
+  const locked = lockable.find((field) => size[field] !== old[field]);
+  if (shardingLock !== undefined && locked !== undefined) reader.refuse(locked, locked, shardingLock);
 
   const converted = changeSystem(before, first, draft);
   const resized = readQuorums(reader, draft, converted, changeSize(converted, size));
