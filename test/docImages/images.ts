@@ -2,6 +2,8 @@
 // simulated time, so it shows the same state on every machine.
 
 import { expect, type Page } from "@playwright/test";
+import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
+import { nameClusters } from "../../src/data/drill/setupText.ts";
 import {
   causeSiteOutage,
   chooseReplicaAction,
@@ -135,6 +137,20 @@ async function showController(page: Page): Promise<void> {
   await expect(page.getByRole("button", { name: /^Skip ahead/ })).toBeVisible();
 }
 
+async function showDrill(page: Page): Promise<void> {
+  const presets = ["patroni", "patroni-sync", "opensearch"] as const;
+  const clusters = nameClusters(presets.map((preset) => ({ cluster: { preset } })));
+  await page.goto(`./#${drillLinkFragment(clusters)}`);
+  await expect(page.getByText("The drill is complete")).toBeAttached();
+  await page.getByRole("button", { name: "Find it" }).first().click();
+  await expect(page.getByRole("button", { name: /^Watch the lost write/ })).toBeVisible();
+  await page.getByRole("heading", { level: 2 }).click();
+  await page
+    .getByRole("button", { name: /^The leader is isolated/ })
+    .first()
+    .hover();
+}
+
 const LARGE_VIEWPORT = { width: 1440, height: 900 };
 
 export const DOC_IMAGES: readonly DocImage[] = [
@@ -150,5 +166,6 @@ export const DOC_IMAGES: readonly DocImage[] = [
   { file: "controller.png", show: showController },
   { file: "lessons.png", show: showLessonCatalog },
   { file: "compare.png", viewport: LARGE_VIEWPORT, show: showComparison },
+  { file: "drill.png", viewport: { width: 1366, height: 768 }, show: showDrill },
   { file: "failover.gif", show: recordFailover },
 ];

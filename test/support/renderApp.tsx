@@ -62,7 +62,9 @@ export const compareInline: OpenComparison = (order) => {
 
 interface RenderAppOptions
   extends FakeSessionOptions,
-    Partial<Pick<AppServices, "openComparison" | "planScenes" | "measureStores" | "readFileInWorker">> {
+    Partial<
+      Pick<AppServices, "openComparison" | "openTrialPool" | "planScenes" | "measureStores" | "readFileInWorker">
+    > {
   /** "all" shows every control, as pressing I does. "plain" shows the first-visit view. */
   readonly shows?: "all" | "plain";
   /** Renders only this component. The stage alone is five times faster than the whole page. */
@@ -93,6 +95,7 @@ export async function renderApp(parts: RenderAppOptions = {}) {
     store: createViewStore(),
     openComparison: parts.openComparison ?? compareInline,
     ...inlineServices,
+    openTrialPool: parts.openTrialPool ?? inlineServices.openTrialPool,
     planScenes: parts.planScenes ?? inlineServices.planScenes,
     measureStores: parts.measureStores ?? inlineServices.measureStores,
     readFileInWorker: parts.readFileInWorker ?? inlineServices.readFileInWorker,

@@ -80,9 +80,7 @@ export function ClusterHeads({ table, watchable, onEdit, onRemove }: ClusterHead
   return (
     <thead>
       <tr className="drill-names">
-        <td rowSpan={2} className="drill-method small quiet">
-          Write outage and lost writes. {describeMethod(table)}
-        </td>
+        <td className="drill-hint small strong">Select a result to watch it happen.</td>
         {columns.map(({ name }, index) => (
           <th key={index} scope="col">
             <Button className="drill-name" aria-haspopup="dialog" onClick={() => onEdit(index)}>
@@ -93,6 +91,7 @@ export function ClusterHeads({ table, watchable, onEdit, onRemove }: ClusterHead
         ))}
       </tr>
       <tr>
+        <td className="drill-method small quiet">Write outage and lost writes. {describeMethod(table)}</td>
         {columns.map((column, index) => (
           <ClusterFacts
             key={index}

@@ -50,11 +50,13 @@ export function CopyButtons({ table, searches }: CopyButtonsProps): ReactNode {
         return (
           <Button key={format.label} onClick={() => void copy(format)}>
             <Icon size={16} aria-hidden="true" />
-            {format.label}
+            <span className="drill-copy" data-copied={format === copied ? "" : undefined}>
+              {format.label}
+            </span>
           </Button>
         );
       })}
-      <span className="drill-copied small quiet" role="status">
+      <span className="only-read" role="status">
         {copied === undefined ? "" : `Copied the ${copied.noun}.`}
       </span>
       {attempt?.refused === undefined ? null : (

@@ -39,8 +39,12 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
     return () => saveShownDrill(undefined);
   }, [fragment]);
   useEffect(() => {
-    (document.getElementById(drill.watchedId ?? "") ?? heading.current)?.focus();
-    drill.watchedId = undefined;
+    // The form that has just closed first returns the focus to the toolbar.
+    const timer = setTimeout(() => {
+      (document.getElementById(drill.watchedId ?? "") ?? heading.current)?.focus();
+      drill.watchedId = undefined;
+    });
+    return () => clearTimeout(timer);
   }, [drill]);
   // Buttons such as Cancel and Remove disappear while they have the focus.
   const hadFocus = page.current?.contains(document.activeElement) === true;

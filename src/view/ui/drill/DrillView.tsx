@@ -30,7 +30,11 @@ function useStageSetup(services: AppServices): ClusterSetup | undefined {
   useEffect(() => {
     const { drillLink, lesson } = services.store.getState();
     if (drillLink !== undefined || lesson?.drillResult !== undefined) return;
-    void notifyOnError(services, async () => setSetup(await readOpenSetup(services)));
+    // If the stage's settings cannot be used, the form starts from the default cluster.
+    const hasTable = getDrillSession(services).store.getState().table !== undefined;
+    void notifyOnError(services, () => readOpenSetup(services)).then((read) =>
+      setSetup(hasTable ? read : (read ?? {})),
+    );
   }, [services]);
   return setup;
 }

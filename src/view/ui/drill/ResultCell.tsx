@@ -5,7 +5,6 @@ import type { Micros } from "../../../base/units.ts";
 import { describeCell, describeTrial } from "../../../data/drill/drillText.ts";
 import type { CellResult, DrillCell, DrillColumn } from "../../../data/drill/drillTypes.ts";
 import { FAILURE_TITLES } from "../../../data/drill/failures.ts";
-import { plural } from "../../store/format.ts";
 import { useServices } from "../hooks/appContext.ts";
 import { watchTrial } from "./watchTrial.ts";
 
@@ -28,7 +27,7 @@ export function WatchLabel({ isWatchable }: { readonly isWatchable: boolean }): 
   const Icon = isWatchable ? Play : Download;
   return (
     <>
-      <Icon size={13} fill={isWatchable ? "currentColor" : "none"} aria-hidden="true" />{" "}
+      <Icon className="drill-sign" size={12} fill={isWatchable ? "currentColor" : "none"} aria-hidden="true" />
       {isWatchable ? "Watch" : "Download"}
     </>
   );
@@ -41,7 +40,6 @@ export function ResultCell({ id, cell, column, faultLength, isRunning, isWatchab
   if (cell.status === "notApplicable") return <td className="drill-plain small faint">{main}</td>;
   const { result } = cell;
   const isPartial = cell.status === "partial";
-  const shownNotes = isPartial ? [`Provisional: ${plural(result.seeds, "run")}`, ...notes] : notes;
   const watch = (): void =>
     void watchTrial(services, { id, scenario: result.worst.scenario, result: describeTrial(result.worst) });
   return (
@@ -62,9 +60,10 @@ export function ResultCell({ id, cell, column, faultLength, isRunning, isWatchab
               <X className="drill-sign" size={15} strokeWidth={3} aria-hidden="true" />
               {lost}
             </span>
-          )}
+          )}{" "}
+          {isPartial ? <span className="small faint">provisional</span> : null}
         </span>{" "}
-        {shownNotes.length === 0 ? null : <span className="small quiet">{shownNotes.join(" · ")}</span>}{" "}
+        {notes.length === 0 ? null : <span className="small quiet">{notes.join(" · ")}</span>}{" "}
         <span className="drill-watch">
           <WatchLabel isWatchable={isWatchable} />
         </span>

@@ -193,8 +193,8 @@ export function Toolbar() {
           <VerdictChip isShort={!isLarge || crowding >= COLLAPSE_LEVEL.shortVerdict} />
         ) : null}
         {showsAll && !isNarrow ? <ViewButtons /> : null}
-        {isNarrow || isDrill ? null : (
-          <ActionButton id="drill" kind={hasWords ? "quiet" : "icon"}>
+        {isNarrow ? null : (
+          <ActionButton id="drill" kind={hasWords ? "quiet" : "icon"} aria-current={isDrill ? "page" : undefined}>
             <ClipboardCheck size={18} aria-hidden="true" />
             {hasWords ? "Test my cluster" : null}
           </ActionButton>
@@ -209,7 +209,7 @@ export function Toolbar() {
             <ActionButton id="palette" kind={hasWords ? "quiet" : "icon"} name="Commands" aria-haspopup="dialog">
               <SquareTerminal size={18} aria-hidden="true" />
               {hasWords ? (
-                <span className="bar-commands row" data-shortcut={formatShortcut("Mod+k")}>
+                <span className="bar-commands row" data-shortcut={crowding === 0 ? formatShortcut("Mod+k") : undefined}>
                   Commands
                 </span>
               ) : null}

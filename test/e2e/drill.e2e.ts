@@ -1,0 +1,109 @@
+// The failover drill in a real browser: workers, history, links, the keyboard and small screens.
+import type { Locator, Page } from "@playwright/test";
+import { runScenario } from "../../src/cli/headless.ts";
+import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
+import { planDrill } from "../../src/data/drill/drillPlan.ts";
+import { describeCell } from "../../src/data/drill/drillText.ts";
+import type { DrillCluster } from "../../src/data/drill/drillTypes.ts";
+import { FAILURE_TITLES } from "../../src/data/drill/failures.ts";
+import { runDrill } from "../../src/data/drill/runDrill.ts";
+import { runTrial } from "../../src/data/drill/runTrial.ts";
+import { compileScenario } from "../../src/data/scenarios/scenario.ts";
+import { chooseFromMainMenu, goTo, leader, openApp, pause, runHash, waitForAutosave } from "./appDriver.ts";
+import { expectAccessible } from "./axe.ts";
+import { expect, test } from "./fixtures.ts";
+
+const ASYNC: DrillCluster = { name: "Ours", setup: { cluster: { mode: "async" } } };
+
+const table = (page: Page): Locator => page.getByRole("table", { name: "Failover drill" });
+const result = (page: Page, failure: string): Locator => table(page).getByRole("button", { name: failure }).first();
+const runCard = (page: Page): Locator => page.getByRole("region", { name: "Run from the failover drill" });
+
+test("a newcomer tests a sharded cluster, watches a zone outage and copies the table, by keyboard", async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openApp(page);
+  await page.getByText("Test my cluster").first().press("Enter");
+  await page.getByRole("combobox", { name: "Database or mode" }).pressSequentially("OpenS");
+  await page.getByRole("textbox", { name: "Shards" }).fill("3");
+  await page.getByRole("textbox", { name: "Zones" }).fill("2");
+  await page.keyboard.press("Enter");
+  await expect(table(page)).toContainText("3 shards with 2 replicas each");
+  await expect(page.getByRole("heading", { level: 2 })).toBeFocused();
+  const outage = result(page, "A zone goes down");
+  await expect(outage).toContainText(/\d s/);
+  await page.getByRole("button", { name: "Cancel" }).press("Enter");
+  await page.getByRole("button", { name: "How it differs" }).press("Enter");
+  await expectAccessible(page, "a provisional table");
+
+  await outage.press("Enter");
+  await expect(runCard(page)).toContainText("writes stop for up to");
+  await expectAccessible(page, "the run's card", { within: ".drill-run" });
+  await page.keyboard.press("Escape");
+  await expect(outage).toBeFocused();
+  await page.getByRole("button", { name: "Copy as Markdown" }).press("Enter");
+  await expect(page.getByText("Copied the Markdown.")).toBeAttached();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\| A zone goes down \| .*\d s/);
+});
+
+test("a link gives the figures and runs that Node computes, and survives Back and a reload", async ({ page }) => {
+  await page.goto(`./#${drillLinkFragment([{ ...ASYNC, search: { includesDiskLoss: false } }])}`);
+  const { columns } = await runDrill(planDrill([ASYNC]), { capacity: 1, run: async (task) => runTrial(task) });
+  await expect(page.getByText("The drill is complete")).toBeAttached();
+  for (const column of columns) {
+    for (const cell of column.cells) {
+      const { main, lost = "", notes } = describeCell(cell, column);
+      const row = table(page).getByRole("row", { name: FAILURE_TITLES[cell.id] });
+      for (const text of [main, lost, ...notes]) await expect(row).toContainText(text);
+    }
+  }
+  await expect(result(page, "Watch the lost write")).toBeVisible();
+  await expectAccessible(page, "a complete table");
+
+  const isolated = result(page, "The leader is isolated");
+  await isolated.click();
+  await expect(runCard(page)).toBeVisible();
+  const cell = columns[0]?.cells.find(({ id }) => id === "leader-isolated");
+  const compiled = cell?.status === "complete" ? compileScenario(cell.result.worst.scenario) : undefined;
+  if (compiled?.ok !== true) throw new Error("The cell has no valid scenario.");
+  const { report } = runScenario(compiled.value);
+  await pause(page);
+  await goTo(page, `${compiled.value.until} us`);
+  await expect.poll(() => runHash(page)).toBe(report.runHash);
+  await page.goBack();
+  await expect(isolated).toBeFocused();
+  await page.reload();
+  await expect(table(page).getByRole("columnheader")).toHaveText("Ours");
+  await page.goBack();
+  await expect(leader(page)).toBeVisible();
+  await expect(table(page)).toBeHidden();
+});
+
+test("a phone opens the drill from the menu, and shows three pasted clusters without scrolling sideways", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openApp(page);
+  await chooseFromMainMenu(page, "Test my cluster");
+  await page.getByRole("button", { name: "Run the drill" }).click();
+  const findOverflow = () =>
+    page
+      .locator(".drill *")
+      .evaluateAll((parts) =>
+        parts.filter((part) => part.getBoundingClientRect().right > innerWidth).map((part) => part.className),
+      );
+  await expect(result(page, "Rolling restart")).toBeVisible();
+  expect(await findOverflow()).toEqual([]);
+
+  // The page follows pasted links once it has started to save its run.
+  await waitForAutosave(page, 0);
+  const clusters = ["A", "B", "W".repeat(40)].map((name) => ({ ...ASYNC, name }));
+  await page.goto(`./#${drillLinkFragment(clusters)}`);
+  await expect(table(page).getByRole("button", { name: "The leader is isolated" })).toHaveCount(3);
+  expect(await findOverflow()).toEqual([]);
+  await page.getByRole("button", { name: "Cancel" }).click();
+  await expectAccessible(page, "three clusters on a phone");
+});

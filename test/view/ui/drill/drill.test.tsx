@@ -1,0 +1,208 @@
+// The drill's page, with trials that the test releases one by one.
+import { act, screen, waitFor, within } from "@testing-library/react";
+import { expect, it, vi } from "vitest";
+import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../../src/data/drill/drillLink.ts";
+import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../src/data/drill/drillTypes.ts";
+import { runTrial } from "../../../../src/data/drill/runTrial.ts";
+import { actionById } from "../../../../src/view/ui/actions/actions.ts";
+import { performAction } from "../../../../src/view/ui/actions/performAction.ts";
+import { renderApp } from "../../../support/renderApp.tsx";
+
+const ASYNC: LinkedCluster = { name: "Async", setup: { cluster: { mode: "async" } } };
+
+const results = new Map<string, TrialResult>();
+
+/** One real run stands for all seeds and sizes, which keeps the tests quick. */
+function computeTrial(task: TrialTask): TrialResult {
+  const simple = task.kind === "failure" ? { ...task, seed: 1, setup: ASYNC.setup } : task;
+  const key = JSON.stringify(task.kind === "failure" ? task.failure : task);
+  const result = results.get(key) ?? runTrial(simple);
+  results.set(key, result);
+  return task.kind === "failure" && result.kind === "failure" && task.setup.shards !== undefined
+    ? { ...result, scenario: { ...result.scenario, ...task.setup } }
+    : result;
+}
+
+/** Workers that finish `allowed` trials and then wait. */
+function createWorkers(allowed: number) {
+  const workers = { allowed, openPools: 0, finished: [] as string[], failure: undefined as string | undefined };
+  const open: OpenTrialPool = () => {
+    let isClosed = false;
+    workers.openPools += 1;
+    return {
+      capacity: 1,
+      run: async (task) => {
+        do await new Promise((resolve) => setTimeout(resolve));
+        while (!isClosed && workers.finished.length >= workers.allowed && workers.failure === undefined);
+        if (isClosed || workers.failure !== undefined) throw new Error(workers.failure ?? "Closed.");
+        workers.finished.push(JSON.stringify(task));
+        return computeTrial(task);
+      },
+      close: () => {
+        isClosed = true;
+        workers.openPools -= 1;
+      },
+    };
+  };
+  return { workers, open };
+}
+
+async function renderDrill(clusters: readonly LinkedCluster[] | undefined, allowed = Number.POSITIVE_INFINITY) {
+  const { workers, open } = createWorkers(allowed);
+  const app = await renderApp({ shows: "plain", openTrialPool: open });
+  if (clusters !== undefined) {
+    act(() => app.store.setState({ picture: "drill", drillLink: drillLinkFragment(clusters) }));
+    await screen.findByRole("table", { name: "Failover drill" });
+  }
+  return { ...app, workers };
+}
+
+const complete = () => screen.findByText(/^The drill is complete/);
+const button = (name: string | RegExp) => screen.getByRole("button", { name });
+const expectNoRepeats = (tasks: readonly string[]) => expect(new Set(tasks).size).toBe(tasks.length);
+
+it("starts with the form, pauses the run, ignores its keys, and resumes it afterwards", async () => {
+  const { user, session, store, emit } = await renderDrill(undefined);
+  await emit({ playing: true });
+  await user.click(button("Test my cluster"));
+  await user.click(await screen.findByRole("button", { name: "Cancel" }));
+  expect(store.getState().picture).toBe("stage");
+  await user.click(button("Test my cluster"));
+  await user.click(await screen.findByRole("button", { name: "Run the drill" }));
+  await complete();
+  await emit();
+  expect(session.frame.playing).toBe(false);
+  expect(screen.queryByRole("region", { name: "Time" })).toBeNull();
+  await user.keyboard("k ");
+  expect([session.commands, session.frame.playing, store.getState().picture]).toEqual([[], false, "drill"]);
+  await user.keyboard("{Escape}");
+  expect([store.getState().picture, session.frame.playing]).toEqual(["stage", true]);
+});
+
+it("fills in as results arrive, and continues after a cancel without repeating a run", async () => {
+  const { user, workers } = await renderDrill([ASYNC], 2);
+  expect(await screen.findByRole("button", { name: /^The leader crashes, Async/ })).toHaveTextContent("provisional");
+  expect(screen.getByRole("row", { name: /^Rolling restart/ })).toHaveTextContent("Waiting…");
+  expect(screen.getByRole("row", { name: /^A zone goes down/ })).toHaveTextContent("Does not apply");
+  await user.click(button("Cancel"));
+  expect(screen.getByText(/^Cancelled after 2 of/)).toBeVisible();
+  expect(workers.openPools).toBe(0);
+  workers.allowed = Number.POSITIVE_INFINITY;
+  await user.click(button("Continue"));
+  await complete();
+  expect(screen.queryByText("provisional")).toBeNull();
+  expect(button(/^The leader is isolated/)).toHaveTextContent(/\d lost/);
+  expect(workers.openPools).toBe(0);
+  expectNoRepeats(workers.finished);
+});
+
+it("opens a result on the stage, and returns to the same cell and the user's run without computing", async () => {
+  const { user, session, workers } = await renderDrill([ASYNC]);
+  await complete();
+  const [own, runs] = [session.frame.config, workers.finished.length];
+  await user.click(button(/^The leader is isolated/));
+  const card = await screen.findByRole("region", { name: "Run from the failover drill" });
+  expect(card).toHaveTextContent(/The leader is isolated with a client.*acknowledged writes are lost/);
+  expect(session.frame).toMatchObject({ playing: true, config: { cluster: { mode: "asynchronous" } } });
+  await user.click(within(card).getByRole("button", { name: "Back to the table" }));
+  await waitFor(() => expect(button(/^The leader is isolated/)).toHaveFocus());
+  await waitFor(() => expect(session.frame.config).toEqual(own));
+  expect(workers.finished).toHaveLength(runs);
+});
+
+it("adds and removes clusters without computing the others again", async () => {
+  const { user, workers } = await renderDrill([ASYNC]);
+  await complete();
+  await user.click(button("Add a cluster"));
+  await user.selectOptions(screen.getByRole("combobox", { name: "Database or mode" }), "quorum");
+  await user.click(button("Run the drill"));
+  expect(screen.getAllByRole("columnheader").map(({ textContent }) => textContent)).toEqual(["Async", "Quorum, W = 2"]);
+  await complete();
+  await user.click(button("Remove Async"));
+  await complete();
+  expect(screen.getAllByRole("columnheader")).toHaveLength(1);
+  expectNoRepeats(workers.finished);
+});
+
+it("offers the stage's cluster if the table lacks it", async () => {
+  const { user } = await renderDrill([ASYNC]);
+  await complete();
+  await user.click(button("Back to the cluster"));
+  await user.click(button("Test my cluster"));
+  await user.click(await screen.findByRole("button", { name: "Add it" }));
+  await complete();
+  expect(screen.getAllByRole("columnheader")).toHaveLength(2);
+  expect(screen.queryByRole("button", { name: "Add it" })).toBeNull();
+});
+
+it("closes for an action that changes the run", async () => {
+  const { services, session, store } = await renderDrill([ASYNC]);
+  await complete();
+  await act(() => performAction(actionById("killLeader"), services));
+  expect(store.getState().picture).toBe("stage");
+  expect(session.commands).toHaveLength(1);
+});
+
+it("shows a worker's failure, and tries again", async () => {
+  const { user, workers } = await renderDrill([ASYNC], 1);
+  workers.failure = "The worker stopped.";
+  expect(await screen.findByRole("alert")).toHaveTextContent("The worker stopped.");
+  expect(workers.openPools).toBe(0);
+  Object.assign(workers, { failure: undefined, allowed: Number.POSITIVE_INFINITY });
+  await user.click(button("Try again"));
+  await complete();
+});
+
+it("searches for a lost write, can cancel the search, and puts it in the link", async () => {
+  const { user, workers } = await renderDrill([ASYNC]);
+  await complete();
+  workers.allowed = 0;
+  await user.click(button(/^Find it/));
+  expect(screen.getByText(/^Searching… 0 sequences tried/)).toBeVisible();
+  expect(button(/^Cancel the search/)).toHaveFocus();
+  await user.keyboard("{Enter}");
+  expect(workers.openPools).toBe(0);
+  workers.allowed = Number.POSITIVE_INFINITY;
+  await user.click(button(/^Continue/));
+  await user.click(await screen.findByRole("button", { name: /^Include disk loss/ }));
+  const watch = await screen.findByRole("button", { name: /^Watch the lost write/ });
+  await user.click(button("Copy link"));
+  const link = new URL(await navigator.clipboard.readText());
+  expect(readDrillLink(link.hash.slice(1))).toEqual({
+    ok: true,
+    value: [{ ...ASYNC, search: { includesDiskLoss: true } }],
+  });
+  await user.click(watch);
+  expect(await screen.findByText(/^This run loses \d+ acknowledged write/)).toBeVisible();
+});
+
+it("keeps a hostile name as text, and shows the Markdown if the browser blocks copying", async () => {
+  const name = '<img src=x onerror="alert(1)"> | [a](b)';
+  const { user } = await renderDrill([{ ...ASYNC, name }]);
+  await complete();
+  expect(screen.getByRole("columnheader")).toHaveTextContent(name);
+  expect(document.querySelector(".drill img")).toBeNull();
+  vi.spyOn(navigator.clipboard, "writeText").mockRejectedValueOnce(new Error("Blocked."));
+  await user.click(button("Copy as Markdown"));
+  const field = await screen.findByRole<HTMLTextAreaElement>("textbox", { name: /blocked copying/ });
+  expect(field).toHaveFocus();
+  expect(field.value).toContain("#drill=1.");
+  expect(field.value).not.toContain(name);
+});
+
+it("downloads the run of a cluster that is too large for the stage", async () => {
+  const { user, session } = await renderDrill([{ name: "Large", setup: { shards: { count: 20, machines: 10 } } }]);
+  await complete();
+  const save = vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementationOnce(() => undefined);
+  await user.click(button(/^The leader crashes.*Download$/));
+  expect(save).toHaveBeenCalledOnce();
+  expect(screen.getByText(/replicascope sim drill-1-leader-crash\.json$/)).toBeVisible();
+  expect(session.opened).toEqual([]);
+});
+
+it("shows the stage and a notice for a truncated link", async () => {
+  const { store } = await renderDrill(undefined);
+  act(() => store.setState({ picture: "drill", drillLink: drillLinkFragment([ASYNC]).slice(0, -8) }));
+  expect(await screen.findByText(/^The link is incomplete/)).toBeVisible();
+  expect(store.getState().picture).toBe("stage");
+});
