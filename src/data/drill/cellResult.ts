@@ -21,6 +21,7 @@ export function summarizeCell(bySeed: readonly (readonly FailureTrial[])[]): Cel
   return {
     seeds: bySeed.length,
     lostWrites: rangeOf("lostWrites"),
+    lostAfterTimeout: rangeOf("lostAfterTimeout"),
     writeOutageSeconds: rangeOf("writeOutageSeconds"),
     failedWrites: rangeOf("failedWrites"),
     failedSearches: rangeOf("failedSearches"),

@@ -5,6 +5,7 @@ import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import { formatLatencyMs } from "../metricText.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { listZoneNames } from "./drillPlan.ts";
+import { BOTH_DOWN_TIME } from "./drillTiming.ts";
 import type { CellResult, DrillCell, DrillColumn, DrillTable, FailureTrial, LossSearch, Range } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { MAX_LOSS_STEPS } from "./lossSearch.ts";
@@ -53,12 +54,22 @@ function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main
     : { main: `Writes take ${formatLatencyMs(latency)}`, tone: "quiet" };
 }
 
+/** Part of that outage is the drill's choice, and not the cluster's doing. */
+function describeOverlap(id: FailureId, { recovery, writeOutageSeconds }: CellResult): readonly string[] {
+  const overlap = toSeconds(BOTH_DOWN_TIME);
+  const applies =
+    id === "follower-then-leader" && recovery === "alone" && Math.round(writeOutageSeconds.max) >= overlap;
+  return applies ? [`Both are down for ${overlap} s`] : [];
+}
+
 export function describeCell(cell: DrillCell, { guaranteesWrites }: DrillColumn): CellText {
   if (cell.status === "notApplicable") return { main: `Does not apply: ${cell.reason}`, tone: "quiet", notes: [] };
   if (cell.status === "pending") return { main: "No result yet", tone: "quiet", notes: [] };
   const { id, result } = cell;
   const [lost] = describeCount(result.lostWrites, "lost", "lost");
   const notes = [
+    ...describeCount(result.lostAfterTimeout, "was acknowledged late", "were acknowledged late"),
+    ...describeOverlap(id, result),
     ...(result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes")),
     ...describeCount(result.failedSearches, "failed search", "failed searches"),
     ...describeCount(result.partialSearches, "incomplete search", "incomplete searches"),

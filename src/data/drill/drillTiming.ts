@@ -5,6 +5,8 @@ import { electionTimeoutOf, replicasToAcknowledge } from "../../model/protocol/e
 
 /** Long enough for every client to have found the leader. */
 const WARM_UP = seconds(5);
+/** How long the follower and the leader are both down, before the follower returns. */
+export const BOTH_DOWN_TIME = seconds(3);
 const FAULT_LENGTH_STEP = seconds(10);
 /** Time for clients to notice a change and to send a few more writes. */
 const CLIENT_MARGIN = seconds(2);

@@ -27,6 +27,8 @@ export interface FailureTask {
 /** What the clients of one run saw. Apart from lost writes, the figures leave out clients that the fault isolates. */
 export interface TrialFigures {
   readonly lostWrites: number;
+  /** The lost writes that were acknowledged only after their client had given up. */
+  readonly lostAfterTimeout: number;
   /** The longest wait of a client for an acknowledgement from one shard. In a healthy run, about one write's latency. */
   readonly writeOutageSeconds: number;
   readonly failedWrites: number;

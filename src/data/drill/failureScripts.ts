@@ -10,7 +10,7 @@ import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
-import { chooseFollowerAbsence } from "./drillTiming.ts";
+import { BOTH_DOWN_TIME, chooseFollowerAbsence } from "./drillTiming.ts";
 import type { FailureTask } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import {
@@ -36,8 +36,6 @@ type FailureScript = (script: ScriptedRun, task: FailureTask) => PlayedFailure;
 
 /** How long a run without a failure continues after the warm-up. */
 const BASELINE_LENGTH = seconds(10);
-/** How long the follower and the leader are both down. */
-const OVERLAP = seconds(3);
 
 function formatSeconds(duration: Micros): string {
   return `${toSeconds(duration)} s`;
@@ -96,10 +94,10 @@ const crashFollowerThenLeader: FailureScript = (script, { faultLength }) => {
   script.act({ do: "crash", ...aimAt(config, follower.member), silent: false });
   script.wait(absence);
   script.act({ do: "crash", ...aimAt(config, leader.member), silent: false });
-  script.wait(OVERLAP);
+  script.wait(BOTH_DOWN_TIME);
   script.act({ do: "restart", ...aimAt(config, follower.member) });
   script.wait(faultLength);
-  const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} follows ${formatSeconds(absence)} later. After another ${formatSeconds(OVERLAP)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
+  const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} follows ${formatSeconds(absence)} later. After another ${formatSeconds(BOTH_DOWN_TIME)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
   return { about, repair: [{ do: "restart", ...aimAt(config, leader.member) }] };
 };
 

@@ -1,7 +1,7 @@
 /** Runs one standard failure with one seed, and measures what the clients saw. */
 import { capitalize } from "../../base/formatText.ts";
 import { type ClientId, nameOf } from "../../base/ids.ts";
-import { ZERO } from "../../base/units.ts";
+import { type Micros, ZERO } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import type { ClientFigures, Report } from "../../model/protocol/report.ts";
 import { countUnsuccessful } from "../../model/protocol/requests.ts";
@@ -18,8 +18,19 @@ import { FAILURE_SCRIPTS } from "./failureScripts.ts";
 import { FAILURE_TITLES } from "./failures.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
 
-/** Writes count as stopped if a wait has lasted for this share of a fault. A shorter one may be a dropped message. */
-const STOPPED_SHARE = 0.25;
+/** The shares of a fault's length after which a whole shard, or a single client, counts as unable to write. */
+const STOPPED_SHARD_SHARE = 0.4;
+const STOPPED_CLIENT_SHARE = 0.75;
+
+/** A client may wait for seconds while the cluster works, such as when it tries a dead replica again. */
+function haveWritesStopped(run: Run, faultLength: Micros, isCounted: (client: ClientId) => boolean): boolean {
+  const shardLimit = STOPPED_SHARD_SHARE * faultLength;
+  return listWriteStalls(run).some(({ client, waited, sinceSuccess }) => {
+    if (!isCounted(client) || waited < shardLimit) return false;
+    const isShardSilent = [...sinceSuccess].every(([other, since]) => !isCounted(other) || since >= shardLimit);
+    return isShardSilent || waited >= STOPPED_CLIENT_SHARE * faultLength;
+  });
+}
 
 /** The drill's figures in a run's report. */
 export function readFigures(
@@ -31,6 +42,7 @@ export function readFigures(
     counted.reduce((total, [name, figures]) => total + count(name, figures), 0);
   return {
     lostWrites: writes.lost,
+    lostAfterTimeout: writes.lostAfterTimeout,
     writeOutageSeconds: Math.max(0, ...counted.map(([, figures]) => figures.longestWriteOutageSeconds)),
     failedWrites: sum((_, figures) => countUnsuccessful(figures.writes)),
     failedSearches: sum((_, figures) => countUnsuccessful(figures.searches)),
@@ -67,9 +79,7 @@ export function runFailureTrial(task: FailureTask): FailureTrial {
   script.wait(faultAt);
   const { about, repair, isolatedClients = [], warning } = FAILURE_SCRIPTS[failure](script, task);
   const isCounted = (client: ClientId): boolean => !isolatedClients.includes(nameOf(client));
-  const haveWritesStopped = (): boolean =>
-    listWriteStalls(run).some(({ client, waited }) => isCounted(client) && waited >= STOPPED_SHARE * faultLength);
-  const needsRepair = repair.length > 0 && haveWritesStopped();
+  const needsRepair = repair.length > 0 && haveWritesStopped(run, faultLength, isCounted);
   script.act(...repair);
   script.settle(faultLength);
   const { report, baseline } = finish();
@@ -80,7 +90,7 @@ export function runFailureTrial(task: FailureTask): FailureTrial {
     ...(zone !== undefined && { zone }),
     figures: readFigures(report, isolatedClients),
     hasOutage: [...listClientsWithOutage(run)].some(isCounted),
-    recovery: haveWritesStopped() ? "never" : needsRepair ? "afterRepair" : "alone",
+    recovery: haveWritesStopped(run, faultLength, isCounted) ? "never" : needsRepair ? "afterRepair" : "alone",
     isolatedClients,
     ...(baseline && { baseline }),
     ...(warning !== undefined && { warning }),

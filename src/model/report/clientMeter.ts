@@ -1,6 +1,6 @@
 /** Reads only the clients' part of a report. It needs no checkers or recall probes, which dominate a full report's cost. */
 import { type ClientId, nameOf } from "../../base/ids.ts";
-import { type Micros, micros } from "../../base/units.ts";
+import { between, type Micros, micros, ZERO } from "../../base/units.ts";
 import type { Run } from "../cluster/run.ts";
 import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
@@ -14,7 +14,7 @@ import { ShardedRun } from "../shards/shardedRun.ts";
 /** A part of `Report`, with the same values. `partialByClient` may omit the clients without a partial answer. */
 export interface ClientReport {
   readonly clients: Report["clients"];
-  readonly writes: Pick<Report["writes"], "lost">;
+  readonly writes: Pick<Report["writes"], "lost" | "lostAfterTimeout">;
   readonly answers?: Pick<NonNullable<Report["answers"]>, "partialByClient">;
 }
 
@@ -22,6 +22,8 @@ export interface ClientReport {
 export interface WriteStall {
   readonly client: ClientId;
   readonly waited: Micros;
+  /** For each client, the time since the same shard last acknowledged one of its writes. */
+  readonly sinceSuccess: ReadonlyMap<ClientId, Micros>;
 }
 
 export function countPartialAnswer(byClient: Record<string, number>, { outcome, client }: MergedAnswer): void {
@@ -38,19 +40,28 @@ function collectStreams(run: Run): RequestStreams {
 export function measureClients(run: Run): () => ClientReport {
   const partialByClient: Record<string, number> = {};
   if (run instanceof ShardedRun) run.sharded.onAnswer = (answer) => countPartialAnswer(partialByClient, answer);
-  return () => ({
-    clients: buildClientsReport(collectStreams(run), run.at),
-    writes: { lost: run.clusters.reduce((sum, { state }) => sum + computeLosses(state, monitorOf(state)).count, 0) },
-    answers: { partialByClient: { ...partialByClient } },
-  });
+  return () => {
+    const losses = run.clusters.map(({ state }) => computeLosses(state, monitorOf(state)));
+    return {
+      clients: buildClientsReport(collectStreams(run), run.at),
+      writes: {
+        lost: losses.reduce((sum, { count }) => sum + count, 0),
+        lostAfterTimeout: losses.reduce((sum, { late }) => sum + late, 0),
+      },
+      answers: { partialByClient: { ...partialByClient } },
+    };
+  };
 }
 
 export function listWriteStalls(run: Run): readonly WriteStall[] {
-  return collectStreams(run).writes.flatMap((stream) => {
-    const { client, wait } = stream;
-    return wait !== undefined && isStalled(stream, run.at)
-      ? [{ client, waited: micros(measureWait(wait, run.at)) }]
-      : [];
+  return run.clusters.flatMap(({ state }) => {
+    const { writes } = monitorOf(state).requests;
+    return writes.flatMap((stream) => {
+      const { client, wait } = stream;
+      if (wait === undefined || !isStalled(stream, run.at)) return [];
+      const successes = writes.map((other) => [other.client, between(other.lastSucceededAt ?? ZERO, run.at)] as const);
+      return [{ client, waited: micros(measureWait(wait, run.at)), sinceSuccess: new Map(successes) }];
+    });
   });
 }
 

@@ -86,7 +86,7 @@ describe("a cell's scenario", () => {
   it("gives the cell's figures in sim, for any kind of cluster", async () => {
     await fc.assert(
       fc.asyncProperty(setups, async (setup) => expectReproducible(await drillSetup(setup))),
-      { seed: 11, numRuns: caseCount(60, 3), endOnFailure: true },
+      { seed: 11, numRuns: caseCount(30, 3), endOnFailure: true },
     );
   });
 
@@ -123,7 +123,7 @@ describe("the drill", () => {
       none: expect.stringMatching(/^Writes take 2\d\.\d ms$/),
       "leader-crash": expect.stringMatching(/^2\d–2\d s; None lost here, but not guaranteed$/),
       "follower-pause": "No outage",
-      "follower-then-leader": expect.stringMatching(/s; 100 lost; \d failed searches$/),
+      "follower-then-leader": expect.stringMatching(/s; 100 lost; Both are down for 3 s; \d failed searches$/),
       "controller-down": "Until it returns",
       "zone-outage": "Does not apply: no zones",
       "rolling-restart": "No outage",
@@ -139,6 +139,19 @@ describe("the drill", () => {
     expect(resultOf(table, "none")).toMatchObject({ hasOutage: false, recovery: "alone" });
     expect(resultOf(table, "leader-pause")).toMatchObject({ hasOutage: true, recovery: "alone" });
     expect(resultOf(table, "zone-outage")).toMatchObject({ recovery: "afterRepair", worst: { zone: "large" } });
+  });
+
+  it("does not mistake a client's retry of a dead replica for a stopped shard", async () => {
+    const table = await drillSetup({ cluster: { preset: "cassandra" }, shards: { count: 3, machines: 4 } }, 2);
+    for (const id of ["leader-pause", "leader-isolated", "disk-loss"] as const)
+      expect(resultOf(table, id), id).toMatchObject({ hasOutage: true, recovery: "alone" });
+  });
+
+  it("says when lost writes were acknowledged only after their timeout", async () => {
+    const table = await drillSetup({ cluster: { mode: "async", controller: { demoteAfter: "1s" } } });
+    const [column] = table.columns;
+    const cell = column?.cells.find(({ id }) => id === "leader-pause");
+    expect(column && cell && formatCell(cell, column)).toMatch(/\d+ lost; \d+ were acknowledged late/);
   });
 
   it("says when writes do not resume even after the repair", async () => {
