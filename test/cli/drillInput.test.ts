@@ -34,6 +34,7 @@ describe("the clusters of a drill", () => {
   it.each([
     ["--set cluster.writeQuorum=2,3", undefined, ["Quorum, W = 2", "Quorum, W = 3"]],
     ["--preset etcd --set cluster.replicas=3,5", undefined, ["etcd, replicas=3", "etcd, replicas=5"]],
+    ["--preset etcd --set shards.count=2,3", undefined, ["etcd, shards=2", "etcd, shards=3"]],
     ["--set cluster.replicas=5", { title: "Shop" }, ["Shop"]],
     ["--preset etcd", { title: "Shop" }, ["etcd"]],
     ["--preset etcd --set cluster.replicas=3,3", undefined, ["etcd", "etcd (2)"]],

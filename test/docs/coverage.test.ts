@@ -72,7 +72,7 @@ function listSchemaGroups(schema: unknown, path: string): readonly NameGroup[] {
 /** A group for each object in a report, except objects that are keyed by the name of a replica, shard and so on. */
 function listReportGroups(value: unknown, path: string): readonly NameGroup[] {
   const entries = Array.isArray(value) ? [] : listEntries(value);
-  const isKeyedByName = /\.(verdicts|replicas|machines|shards|byClient)$/.test(path);
+  const isKeyedByName = /\.(verdicts|replicas|machines|shards|byClient|partialByClient)$/.test(path);
   return [
     ...(isKeyedByName ? [] : [{ path, names: entries.map(([name]) => name) }]),
     ...entries.flatMap(([name, inner]) => listReportGroups(inner, `${path}.${isKeyedByName ? "*" : name}`)),

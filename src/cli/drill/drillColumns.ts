@@ -47,7 +47,7 @@ function nameCombinations(setups: readonly ClusterSetup[], combinations: Combina
     const labels = options.map(({ key, name, values, notes }) => {
       // A short value with a note is only a number, which would need a legend.
       const value = notes.length === 0 ? values[at] : formatSweptValue(settings.find((one) => one.key === key)?.value);
-      return `${name}=${value}`;
+      return `${key === "shards.count" ? "shards" : name}=${value}`;
     });
     return [names[at], ...labels].join(", ");
   });

@@ -136,7 +136,8 @@ describe("comparing the modes", () => {
     await waitFor(() => expect(titles()).toEqual(chosen));
     const sentence = (await within(dialog).findByRole("list", { name: "Results by concern" })).textContent;
     expect(cells(within(dialog).getByRole("table"), "Write latency, p99").every((text) => text !== "none")).toBe(true);
-    expect(sentence).toContain("Quorum W=2 and Leaderless have the fewest failed writes");
+    expect(sentence).toContain("Leaderless has the fewest failed writes");
+    expect(sentence).toContain("Quorum W=2 has the fewest failed reads or searches");
   });
 
   it.runIf(isLongSuite)("recomputes only the edited column", async () => {
