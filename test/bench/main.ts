@@ -2,7 +2,8 @@
  * `npm run bench` prints the median of several runs for each benchmark, with a calibration score. Judge a change by
  * ratios on one machine, never by absolute times. Optional arguments:
  *
- * - `headless`, `memory`, `comlink`, `page`, `search`, `hnsw`, `map`, `link`, `phones`: run only these benchmarks.
+ * - `headless`, `memory`, `comlink`, `page`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`, `drill-50`: run only these
+ *   benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
  * - `loading DIST...`: compare the loading cost of builds.
@@ -13,6 +14,7 @@
 import { benchmarkComlink } from "./comlink.ts";
 import { benchmarkAgainstCheckout } from "./compareCheckouts.ts";
 import { benchmarkDownloads } from "./downloads.ts";
+import { benchmarkDrill, benchmarkLargeDrill } from "./drill.ts";
 import { benchmarkEmbeddingMap } from "./embeddingMap.ts";
 import { benchmarkFrames } from "./frames.ts";
 import { benchmarkHeadless } from "./headless.ts";
@@ -37,6 +39,8 @@ const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>>
   map: benchmarkEmbeddingMap,
   link: benchmarkLinkSize,
   phones: benchmarkPhones,
+  drill: benchmarkDrill,
+  "drill-50": benchmarkLargeDrill,
 };
 
 const given = process.argv.slice(2);
