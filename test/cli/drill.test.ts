@@ -8,6 +8,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { type DrillReport, drill, type Report, type Scenario, ScenarioError } from "../../src/cli/library.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../src/data/drill/failures.ts";
+import { listCodeBlocks, readRepositoryFile } from "../docs/markdown.ts";
 import { type CliResult, runCommand } from "../support/commandLine.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "replicascope-drill-"));
@@ -108,6 +109,13 @@ describe("replicascope drill", () => {
     expect(out).toMatch(format.length === 0 ? /^Failure +Shop/m : /^\|.*\| Shop/m);
     expect(out.replaceAll("\n", "")).not.toMatch(/[\p{Cc}\u202e]/u);
     expect(err).toMatch(/^Warning: The drill runs its own failures, and ignores the scenario's "actions"\.[^\n]*\n$/);
+  });
+
+  it("prints what the README shows", async () => {
+    const blocks = listCodeBlocks(readRepositoryFile("README.md"));
+    const at = blocks.findIndex(({ code }) => code.startsWith("npm run -s drill -- "));
+    const { out } = await runCommand("drill", blocks[at]?.code.trim().split(" ").slice(5) ?? []);
+    expect(out.trim()).toBe(blocks[at + 1]?.code.trim());
   });
 
   it("exits with 2 and one line for invalid input", async () => {

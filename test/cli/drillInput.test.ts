@@ -81,6 +81,7 @@ describe("the clusters of a drill", () => {
     ["--preset etcd,patroni --set cluster.replicas=2,3,4,5,6,7,8", "14 clusters, but the limit is 12"],
     ["--seeds 101", "--seeds: must be a whole number from 1 to 100"],
     ["--max-lost few", "--max-lost: must be a whole number"],
+    ["--exempt leader-crush", '--exempt: unknown failure "leader-crush"'],
     ["--max-outage 5", "--max-outage: needs a unit"],
     ["--json --markdown", "Choose one format"],
   ])("are refused for %s", (line, problem) => {
@@ -117,6 +118,8 @@ describe("the limits of a drill", () => {
   it.each([
     ["--json", { recovery: "never" }, undefined],
     ["--max-lost 2 --max-outage 3s", {}, undefined],
+    ["--max-lost 0 --max-outage 1s --exempt none,leader-crash", {}, undefined],
+    ["--max-lost 1 --exempt disk-loss", {}, "lost 2 acknowledged writes, but --max-lost is 1"],
     ["--max-lost 1", {}, "lost 2 acknowledged writes, but --max-lost is 1"],
     ["--max-outage 2999ms", {}, "writes stopped for 3 s, but --max-outage is 2.999 s"],
     ["--max-outage 0s", { hasOutage: false }, undefined],

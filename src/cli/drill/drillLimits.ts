@@ -22,11 +22,13 @@ function describeExcessOutage(failure: DrillFailure, { maxOutage }: DrillLimits)
 /** One line for each exceeded limit, which names the cluster and the failure. */
 export function listExceededLimits({ clusters }: DrillReport, limits: DrillLimits): readonly string[] {
   return clusters.flatMap(({ name, failures, shortestLoss }) => [
-    ...failures.flatMap((failure) =>
-      [...describeExcessLoss(failure.lostWrites.max, limits), ...describeExcessOutage(failure, limits)].map(
-        (problem) => `${name}: ${failure.id}: ${problem}`,
+    ...failures
+      .filter(({ id }) => !limits.exempt.includes(id))
+      .flatMap((failure) =>
+        [...describeExcessLoss(failure.lostWrites.max, limits), ...describeExcessOutage(failure, limits)].map(
+          (problem) => `${name}: ${failure.id}: ${problem}`,
+        ),
       ),
-    ),
     ...describeExcessLoss(shortestLoss?.lostWrites ?? 0, limits).map(
       (problem) => `${name}: shortest way to lose a write: ${problem}`,
     ),

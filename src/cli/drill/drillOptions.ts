@@ -2,6 +2,7 @@
 import type { Micros } from "../../base/units.ts";
 import { PRESETS, type Preset } from "../../data/databases/presets.ts";
 import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS } from "../../data/drill/drillPlan.ts";
+import { FAILURE_IDS, type FailureId } from "../../data/drill/failures.ts";
 import { suggestWord } from "../../data/scenarios/didYouMean.ts";
 import { InputError } from "../exit.ts";
 import { expandCombinations, type SweptSetting } from "../experiments/parameterSweep.ts";
@@ -14,6 +15,8 @@ import { MAX_CLUSTERS } from "./scenarioClusters.ts";
 export interface DrillLimits {
   readonly maxLost: number | undefined;
   readonly maxOutage: Micros | undefined;
+  /** The failures that the limits do not apply to. */
+  readonly exempt: readonly FailureId[];
 }
 
 export interface DrillRequest extends SearchChoices, DrillLimits {
@@ -47,6 +50,11 @@ export const DRILL_OPTIONS = {
     value: "TIME",
     about: "exit with code 3 if a write outage is longer than TIME, such as 30s, or lasts until the repair",
   },
+  exempt: {
+    value: "A,B",
+    about: "failures that may exceed the limits, such as controller-down; they still appear in the table",
+    repeats: true,
+  },
 } satisfies CliOptions;
 
 const PRESET_NAMES = PRESETS.map(({ name }) => name);
@@ -65,7 +73,10 @@ export const DRILL_HELP = formatHelpPage({
     `${CALL} cluster.json --max-lost 0 --max-outage 5s`,
   ].join("\n"),
   more: [
-    ...layOutLabelled([["Presets", [PRESET_NAMES.join(", ")]]]),
+    ...layOutLabelled([
+      ["Presets", [PRESET_NAMES.join(", ")]],
+      ["Failures", [FAILURE_IDS.join(", ")]],
+    ]),
     "",
     "Exit codes",
     "  0  no limit was exceeded",
@@ -85,6 +96,15 @@ function parsePresets(text: string | undefined): readonly Preset[] {
     }
     if (words.indexOf(word) < at) throw new InputError(`--preset: ${preset.name} is given twice. List it once.`);
     return preset;
+  });
+}
+
+function parseExempt(text: string | undefined): readonly FailureId[] {
+  return (text?.split(/[,\n]/) ?? []).map((word) => {
+    const id = FAILURE_IDS.find((known) => known === word.trim());
+    if (id !== undefined) return id;
+    const advice = `choose from ${FAILURE_IDS.join(", ")}${suggestWord(word, FAILURE_IDS)}`;
+    throw new InputError(`--exempt: unknown failure ${JSON.stringify(word)}; ${advice}`);
   });
 }
 
@@ -128,5 +148,6 @@ export function readDrillOptions(args: readonly string[]): DrillRequest {
     format: values.json ? "json" : values.markdown ? "markdown" : "text",
     maxLost: parseDigitsFlag(values, "max-lost", 0, Number.MAX_SAFE_INTEGER),
     maxOutage: parseDurationFlag(values, "max-outage"),
+    exempt: parseExempt(values.exempt),
   };
 }

@@ -1,5 +1,6 @@
 /** Lays out a finished drill for a terminal. */
 import { present } from "../../base/assert.ts";
+import { presetLabel } from "../../data/databases/presets.ts";
 import {
   describeCell,
   describeLossSearch,
@@ -7,10 +8,11 @@ import {
   formatCell,
   listColumnNotes,
   summarizeDrill,
+  TABLE_LEGEND,
 } from "../../data/drill/drillText.ts";
 import type { DrillColumn } from "../../data/drill/drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../data/drill/failures.ts";
-import { describeSetupSize } from "../../data/drill/setupText.ts";
+import { describeSetupSize, presetOfSetup } from "../../data/drill/setupText.ts";
 import { removeControlCharacters, TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 
@@ -70,8 +72,9 @@ function layOutColumns(columns: readonly DrillColumn[]): readonly string[] {
 
 function layOutNotes({ table, searches }: DrillOutcome, column: DrillColumn): readonly string[] {
   const search = searches[table.columns.indexOf(column)];
+  const preset = presetOfSetup(column.setup);
   const notes = [
-    `${describeSetupSize(column.setup)}.`,
+    `${describeSetupSize(column.setup)}.${preset === undefined ? "" : ` ${presetLabel(preset)}.`}`,
     ...listColumnNotes(column),
     ...(search === undefined ? [] : [`Shortest way to lose a write: ${describeLossSearch(search)}.`]),
   ];
@@ -88,7 +91,7 @@ export function formatDrillSummary(outcome: DrillOutcome): string {
   const blocks = [
     [headline, detail].flatMap((text) => wrap(text, TEXT_COLUMNS)),
     ...groups.map(layOutColumns),
-    wrap(describeMethod(table), TEXT_COLUMNS),
+    wrap(`${TABLE_LEGEND} ${describeMethod(table)}`, TEXT_COLUMNS),
     ...table.columns.map((column) => layOutNotes(outcome, column)),
   ];
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;

@@ -3,7 +3,14 @@ import { listSettings, type NamedSetting } from "../databases/equivalentSettings
 import { presetLabel } from "../databases/presets.ts";
 import { escapeMarkdown, formatMarkdownCode } from "../markdown.ts";
 import { configOfSetup } from "./clusterSetup.ts";
-import { describeCell, describeLossSearch, describeMethod, listColumnNotes, summarizeDrill } from "./drillText.ts";
+import {
+  describeCell,
+  describeLossSearch,
+  describeMethod,
+  listColumnNotes,
+  summarizeDrill,
+  TABLE_LEGEND,
+} from "./drillText.ts";
 import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "./failures.ts";
 import { describeSetupSize, presetOfSetup } from "./setupText.ts";
@@ -89,7 +96,7 @@ export function formatDrillMarkdown(table: DrillTable, { searches = [], link }: 
       ? [`The table is incomplete: ${finishedRuns} of ${totalRuns} runs have finished.`]
       : []),
     formatTable(table, searches),
-    `Times are the longest that a client could not write, and “lost” counts acknowledged writes. ${describeMethod(table)}`,
+    `${TABLE_LEGEND} ${describeMethod(table)}`,
     ...(link === undefined ? [] : [`[Open this table in Replicascope](<${link}>)`]),
     ...columns.flatMap(formatCluster),
   ];

@@ -18,6 +18,9 @@ export interface CellText {
   readonly notes: readonly string[];
 }
 
+export const TABLE_LEGEND =
+  "Times are the longest that a client could not write, and “lost” counts acknowledged writes.";
+
 /** The failures after which another replica may take over without the newest writes. */
 const RISKY_FAILURES: ReadonlySet<FailureId> = new Set([
   "leader-crash",
