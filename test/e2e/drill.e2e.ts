@@ -9,7 +9,8 @@ import { FAILURE_TITLES } from "../../src/data/drill/failures.ts";
 import { runDrill } from "../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../src/data/drill/runTrial.ts";
 import { compileScenario } from "../../src/data/scenarios/scenario.ts";
-import { chooseFromMainMenu, goTo, leader, openApp, pause, runHash, waitForAutosave } from "./appDriver.ts";
+import { getHistoryAutosaveId } from "../../src/view/storage/tabId.ts";
+import { chooseFromMainMenu, goTo, leader, pause, runHash } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -25,8 +26,10 @@ test("a newcomer tests a sharded cluster, watches a zone outage and copies the t
 }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.setViewportSize({ width: 1280, height: 720 });
-  await openApp(page);
-  await page.getByText("Test my cluster").first().press("Enter");
+  await page.goto("./");
+  const entry = page.getByRole("button", { name: "Test my cluster" });
+  await expect(entry).toHaveText("Test my cluster");
+  await entry.press("Enter");
   await page.getByRole("combobox", { name: "Database or mode" }).pressSequentially("OpenS");
   await page.getByRole("textbox", { name: "Shards" }).fill("3");
   await page.getByRole("textbox", { name: "Zones" }).fill("2");
@@ -86,7 +89,7 @@ test("a phone opens the drill from the menu, and shows three pasted clusters wit
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openApp(page);
+  await page.goto("./");
   await chooseFromMainMenu(page, "Test my cluster");
   await page.getByRole("button", { name: "Run the drill" }).click();
   const findOverflow = () =>
@@ -99,7 +102,7 @@ test("a phone opens the drill from the menu, and shows three pasted clusters wit
   expect(await findOverflow()).toEqual([]);
 
   // The page follows pasted links once it has started to save its run.
-  await waitForAutosave(page, 0);
+  await expect.poll(async () => getHistoryAutosaveId(await page.evaluate((): unknown => history.state))).toBeDefined();
   const clusters = ["A", "B", "W".repeat(40)].map((name) => ({ ...ASYNC, name }));
   await page.goto(`./#${drillLinkFragment(clusters)}`);
   await expect(table(page).getByRole("button", { name: "The leader is isolated" })).toHaveCount(3);

@@ -46,7 +46,7 @@ test("a lesson can be created by keyboard, previewed, exported and reopened", { 
   // Commands issued after the scene become part of the lesson.
   await page.keyboard.press("k");
   await page.getByRole("button", { name: "Menu" }).press("Enter");
-  for (const name of ["Lesson editor", "Edit my lesson…"]) await page.getByRole("menuitem", { name }).press("Enter");
+  for (const name of ["Run", "Edit my lesson…"]) await page.getByRole("menuitem", { name }).press("Enter");
   await expect(editor(page).getByRole("textbox", { name: "Sentence", exact: true })).toHaveValue(SAYS);
   await choose(editor(page).getByRole("combobox", { name: "Reveal the answer" }), "when a replica becomes leader");
   await choose(editor(page).getByRole("combobox", { name: /What to ask/ }), "The next leader: r");

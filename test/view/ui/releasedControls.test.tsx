@@ -38,11 +38,13 @@ const CONTROLS = {
 
 /** The released menu entries. */
 const MENU = {
-  "Lesson editor": ["Add a scene…", "Edit my lesson…"],
   Cluster: ["Add a replica", "Rolling restart", "Compare modes…", "Equivalent database settings…", "Rush hour"],
   Data: ["Search products", "Compare replicas’ results…", "Conflict resolution", "A bad import", "Import vectors…"],
   View: ["Details", "Space-time diagram", "Embedding map"],
-  Run: ["Restart run", "Reset cluster", "Change seed…", "Stop scripted events", "Save or open…", "Share…"],
+  Run: [
+    ...["Restart run", "Reset cluster", "Change seed…", "Stop scripted events", "Save or open…", "Share…"],
+    ...["Add a scene…", "Edit my lesson…"],
+  ],
   Help: ["Keyboard shortcuts", "About"],
 };
 const TOP_LEVEL = ["Kill the leader", "Partition", "Heal", "Inject random", "Lessons…", "Present", "Undo", "Redo"];

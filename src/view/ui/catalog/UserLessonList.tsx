@@ -47,7 +47,7 @@ export function UserLessonList({ query }: { readonly query: string }) {
       </h3>
       {kept.length === 0 ? (
         <p className="note pad-x-1">
-          To write a lesson, pause any run and choose Lesson editor, then “Add a scene” from the menu.
+          To write a lesson, pause any run and choose Run, then “Add a scene” from the menu.
         </p>
       ) : null}
       <ul className="rows">

@@ -18,37 +18,32 @@ interface CopyButtonsProps {
   readonly searches: Searches;
 }
 
-interface Attempt extends CopyButtonsProps {
-  readonly format: Format;
-  /** The text, if the browser refused to copy it. */
-  readonly refused?: string;
-}
-
 function selectText(field: HTMLTextAreaElement | null): void {
   field?.focus();
   field?.select();
 }
 
 export function CopyButtons({ table, searches }: CopyButtonsProps): ReactNode {
-  const [attempt, setAttempt] = useState<Attempt>();
+  /** Confirmed until the pointer or the focus leaves the button. */
+  const [copied, setCopied] = useState<Format>();
+  const [refused, setRefused] = useState<{ readonly noun: string; readonly text: string }>();
   const copy = async (format: Format): Promise<void> => {
     const text = format.build(table, searches);
     try {
       await copyToClipboard(text);
-      setAttempt({ format, table, searches });
+      setCopied(format);
+      setRefused(undefined);
     } catch {
-      setAttempt({ format, table, searches, refused: text });
+      setRefused({ noun: format.noun, text });
     }
   };
-  // The tick disappears when the clipboard no longer matches the table.
-  const isCurrent = attempt?.table === table && attempt.searches === searches;
-  const copied = isCurrent && attempt.refused === undefined ? attempt.format : undefined;
+  const forget = (): void => setCopied(undefined);
   return (
     <>
       {FORMATS.map((format) => {
         const Icon = format === copied ? Check : format.Icon;
         return (
-          <Button key={format.label} onClick={() => void copy(format)}>
+          <Button key={format.label} onClick={() => void copy(format)} onBlur={forget} onPointerLeave={forget}>
             <Icon size={16} aria-hidden="true" />
             <span className="drill-copy" data-copied={format === copied ? "" : undefined}>
               {format.label}
@@ -59,16 +54,10 @@ export function CopyButtons({ table, searches }: CopyButtonsProps): ReactNode {
       <span className="only-read" role="status">
         {copied === undefined ? "" : `Copied the ${copied.noun}.`}
       </span>
-      {attempt?.refused === undefined ? null : (
+      {refused === undefined ? null : (
         <label className="drill-refused rows gap-1 small">
-          The browser blocked copying. Copy the {attempt.format.noun} from this field.
-          <textarea
-            key={attempt.refused}
-            ref={selectText}
-            className="field-input mono"
-            readOnly
-            value={attempt.refused}
-          />
+          The browser blocked copying. Copy the {refused.noun} from this field.
+          <textarea key={refused.text} ref={selectText} className="field-input mono" readOnly value={refused.text} />
         </label>
       )}
     </>

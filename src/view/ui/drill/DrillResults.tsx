@@ -82,7 +82,7 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
       {offered === undefined ? null : (
         <div className="buttons frame pad-y-2 pad-x-3">
           <p className="spreads">
-            The stage now has another cluster: {nameSetup(offered)}, {describeSetupSize(offered)}.
+            The stage has a different cluster: {nameSetup(offered)}, {describeSetupSize(offered)}.
           </p>
           {canAdd ? <Button onClick={() => takeOffer(columns.length, offered)}>Add it</Button> : null}
           <Button onClick={() => takeOffer(0, offered)}>

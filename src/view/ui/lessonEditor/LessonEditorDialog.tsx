@@ -167,7 +167,7 @@ function Editor({ lesson, onChange }: LessonProps) {
   return (
     <DialogFrame
       title="My lesson"
-      description="Each scene pauses the run and shows one sentence. To add one, close this dialog, go to the right moment and choose Lesson editor, then “Add a scene”."
+      description="Each scene pauses the run and shows one sentence. To add one, close this dialog, go to the right moment and choose Run, then “Add a scene”."
       wide="gallery"
       focus={sentence}
     >

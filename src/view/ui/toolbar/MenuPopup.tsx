@@ -72,9 +72,6 @@ export default function MenuPopup(props: PopupProps) {
       <Separator />
       <ActionItems ids={["drill", "lessons", "present"]} />
       {isInLesson ? <ActionItems ids={["leaveLessons"]} /> : null}
-      <Submenu name="Lesson editor">
-        <ActionItems ids={["addScene", "ownLesson"]} />
-      </Submenu>
       <Separator />
       <Submenu name="Cluster">
         <ActionItems ids={["cluster", "kind", "settings", "guarantees"]} />
@@ -94,6 +91,8 @@ export default function MenuPopup(props: PopupProps) {
         <ActionItems ids={["restartRun", "startAfresh", "seed", "endScript"]} />
         <Separator />
         <ActionItems ids={["runs", "share"]} />
+        <Separator />
+        <ActionItems ids={["addScene", "ownLesson"]} />
       </Submenu>
       <Separator />
       <ActionItems ids={["undo", "redo"]} />

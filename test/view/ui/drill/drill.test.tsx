@@ -4,6 +4,7 @@ import { expect, it, vi } from "vitest";
 import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../../src/data/drill/drillLink.ts";
 import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../src/data/drill/drillTypes.ts";
 import { runTrial } from "../../../../src/data/drill/runTrial.ts";
+import { startLesson } from "../../../../src/view/controllers/runLifecycle.ts";
 import { actionById } from "../../../../src/view/ui/actions/actions.ts";
 import { performAction } from "../../../../src/view/ui/actions/performAction.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
@@ -108,6 +109,19 @@ it("opens a result on the stage, and returns to the same cell and the user's run
   await waitFor(() => expect(button(/^The leader is isolated/)).toHaveFocus());
   await waitFor(() => expect(session.frame.config).toEqual(own));
   expect(workers.finished).toHaveLength(runs);
+});
+
+it("restores a scenario that was open before the drill", async () => {
+  const { user, services, session, store } = await renderDrill(undefined);
+  const lesson = { ...(await session.inputs()), name: "mine", title: "Mine", about: "", speed: 1 };
+  await act(() => startLesson(services, lesson));
+  await user.click(button("Test my cluster"));
+  await user.click(await screen.findByRole("button", { name: "Run the drill" }));
+  await complete();
+  await user.click(button(/^The leader crashes/));
+  await screen.findByRole("region", { name: "Run from the failover drill" });
+  await user.keyboard("{Escape}");
+  await waitFor(() => expect(store.getState()).toMatchObject({ picture: "drill", lesson, notice: undefined }));
 });
 
 it("adds and removes clusters without computing the others again", async () => {

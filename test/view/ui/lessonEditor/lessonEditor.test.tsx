@@ -161,7 +161,7 @@ it("adopts a diverged run only when the user confirms", async () => {
   const made = present(store.getState().ownLesson, "the lesson");
   const commands = [{ at: seconds(1), command: { kind: "heal" } }] as const;
   act(() => store.setState({ ownLesson: { ...made, inputs: { ...made.inputs, commands } } }));
-  await chooseFromMainMenu(user, "Lesson editor", "Edit my lesson…");
+  await chooseFromMainMenu(user, "Run", "Edit my lesson…");
   const use = await screen.findByRole("button", { name: "Use the current run" });
   expect(store.getState().ownLesson?.inputs.commands).toEqual(commands);
   await user.click(use);
