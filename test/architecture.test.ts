@@ -79,7 +79,7 @@ const features: Readonly<Record<string, readonly string[]>> = {
   diagrams: ["diagrams/backups", "diagrams/overload", "diagrams/history", "diagrams/logs", "diagrams/hashRing"],
   share: ["draw", "importVectors", "lessons", "presenter"],
   spacetime: ["draw", "share"],
-  drill: ["share"],
+  drill: ["share", "clusterForm"],
   lessonEditor: ["importVectors", "lessons", "share"],
   puzzle: ["lessons", "presenter", "cures", "share"],
   catalog: ["lessons", "share", "lessonEditor", "puzzle"],

@@ -145,10 +145,6 @@ async function showDrill(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Find it" }).first().click();
   await expect(page.getByRole("button", { name: /^Watch the lost write/ })).toBeVisible();
   await page.getByRole("heading", { level: 2 }).click();
-  await page
-    .getByRole("button", { name: /^The leader is isolated/ })
-    .first()
-    .hover();
 }
 
 const LARGE_VIEWPORT = { width: 1440, height: 900 };
