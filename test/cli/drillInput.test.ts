@@ -31,6 +31,20 @@ describe("the clusters of a drill", () => {
     ]);
   });
 
+  it("keep the default rates when --set adds a workload option", () => {
+    expect(clustersOf("--set workload.clientTimeout=1s")[0]?.setup.workload).toMatchObject({
+      writesPerSecond: 5,
+      searchesPerSecond: 2,
+    });
+  });
+
+  it("keep the controller's zone under another preset, which is then not a modified preset", () => {
+    const scenario = { cluster: { controller: { region: "a" } }, shards: { zones: 2 } };
+    expect(clustersOf("--preset opensearch", scenario)).toMatchObject([
+      { name: "OpenSearch", setup: { cluster: { controller: { region: "a" } } } },
+    ]);
+  });
+
   it.each([
     ["--set cluster.writeQuorum=2,3", undefined, ["Quorum, W = 2", "Quorum, W = 3"]],
     ["--preset etcd --set cluster.replicas=3,5", undefined, ["etcd, replicas=3", "etcd, replicas=5"]],

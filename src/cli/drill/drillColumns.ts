@@ -3,6 +3,7 @@ import { present } from "../../base/assert.ts";
 import { checkSetup, scenarioOfSetup } from "../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
 import { nameSetup } from "../../data/drill/setupText.ts";
+import { workloadRates } from "../../data/scenarios/defaults.ts";
 import { InputError } from "../exit.ts";
 import { applySweptSettings, formatSweptValue, type SweptSetting } from "../experiments/parameterSweep.ts";
 import { shortenOptions } from "../experiments/shortLabels.ts";
@@ -27,7 +28,10 @@ function applySettings(
   settings: readonly SweptSetting[],
   origin: readonly string[],
 ): ClusterSetup {
-  const changed = applySweptSettings(scenarioOfSetup(setup), settings);
+  const file = scenarioOfSetup(setup);
+  // Creating the `workload` section would otherwise turn the default rates into zeros.
+  const addsWorkload = file.workload === undefined && settings.some(({ key }) => key.startsWith("workload."));
+  const changed = applySweptSettings(addsWorkload ? { ...file, workload: workloadRates(file) } : file, settings);
   const checked = changed.ok ? checkSetup(changed.value) : changed;
   if (checked.ok) return checked.value;
   const flags = settings.map(({ key, value }) => `--set ${key}=${formatSweptValue(value)}`);

@@ -1,13 +1,13 @@
 /** Lays out a finished drill for a terminal. */
 import { present } from "../../base/assert.ts";
 import { presetLabel } from "../../data/databases/presets.ts";
+import { summarizeDrill } from "../../data/drill/drillHeadline.ts";
 import {
   describeCell,
   describeLossSearch,
   describeMethod,
   formatCell,
   listColumnNotes,
-  summarizeDrill,
   TABLE_LEGEND,
 } from "../../data/drill/drillText.ts";
 import type { DrillColumn } from "../../data/drill/drillTypes.ts";

@@ -26,6 +26,7 @@ export function replacePreset(
   preset: Preset,
 ): { readonly setup: ClusterSetup; readonly warnings: readonly string[] } {
   const { cluster, shards } = setup;
+  const region = preset.cluster.controller && cluster?.controller?.region;
   const keepsClusterOption = (option: string): boolean => DEPLOYMENT_OPTIONS.has(option);
   const keepsShardOption = (option: string): boolean => !Object.hasOwn(preset.shards ?? {}, option);
   const replaced = [
@@ -40,6 +41,7 @@ export function replacePreset(
         // Regions name the replicas, so their number must not change.
         ...(cluster?.regions && { replicas: configOfSetup(setup).cluster.replicaCount }),
         ...pickOptions(cluster, keepsClusterOption),
+        ...(region !== undefined && { controller: { region } }),
       },
       ...(shards && { shards: pickOptions(shards, keepsShardOption) }),
     },

@@ -3,14 +3,8 @@ import { listSettings, type NamedSetting } from "../databases/equivalentSettings
 import { presetLabel } from "../databases/presets.ts";
 import { escapeMarkdown, formatMarkdownCode } from "../markdown.ts";
 import { configOfSetup } from "./clusterSetup.ts";
-import {
-  describeCell,
-  describeLossSearch,
-  describeMethod,
-  listColumnNotes,
-  summarizeDrill,
-  TABLE_LEGEND,
-} from "./drillText.ts";
+import { summarizeDrill } from "./drillHeadline.ts";
+import { describeCell, describeLossSearch, describeMethod, listColumnNotes, TABLE_LEGEND } from "./drillText.ts";
 import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "./failures.ts";
 import { describeSetupSize, presetOfSetup } from "./setupText.ts";

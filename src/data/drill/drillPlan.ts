@@ -33,6 +33,27 @@ function prepareClients(setup: ClusterSetup): ClusterSetup {
   return { ...setup, workload };
 }
 
+/** In a partition, a region named like a replica or a client would stand in for that member. */
+function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
+  const { cluster, network } = setup;
+  const rename = (name: string): string => (/^[rc]\d+$/.test(name) ? `region ${name}` : name);
+  if (cluster?.regions === undefined || cluster.regions.every(({ name }) => rename(name) === name)) return setup;
+  const { regions, controller } = cluster;
+  const roundTrips = network?.regions?.map(({ between: [one, other], ...rest }) => ({
+    ...rest,
+    between: [rename(one), rename(other)] satisfies [string, string],
+  }));
+  return {
+    ...setup,
+    cluster: {
+      ...cluster,
+      regions: regions.map((region) => ({ ...region, name: rename(region.name) })),
+      ...(controller?.region && { controller: { ...controller, region: rename(controller.region) } }),
+    },
+    ...(roundTrips && { network: { ...network, regions: roundTrips } }),
+  };
+}
+
 /** An outage shows only in the writes that it delays, so every client must write to every shard about once a second. */
 function findLeastWriteRate({ workload, shards }: RunConfig): number {
   return Math.min(LIMITS.rate.max, workload.clients * (shards?.count ?? 1));
@@ -84,7 +105,7 @@ function guaranteesWrites({ cluster, network }: RunConfig): boolean {
 }
 
 function planColumn({ name, setup }: DrillCluster, leastWriteRate: number): DrillColumn {
-  const tested = prepareRun(prepareClients(setup), leastWriteRate);
+  const tested = prepareRun(prepareClients(renameAmbiguousRegions(setup)), leastWriteRate);
   const compiled = compileScenario(scenarioOfSetup(tested));
   if (!compiled.ok) throw new Error(`${name}: ${compiled.problem}`);
   const { config, warnings } = compiled.value;

@@ -2,6 +2,7 @@
 import { formatCount, formatList } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import { formatLatencyMs } from "../metricText.ts";
 import { configOfSetup } from "./clusterSetup.ts";
 import { listZoneNames } from "./drillPlan.ts";
@@ -31,7 +32,7 @@ const RISKY_FAILURES: ReadonlySet<FailureId> = new Set([
   "disk-loss",
 ]);
 
-function formatOutage(value: number): string {
+export function formatOutage(value: number): string {
   return value < 9.95 ? Math.max(0.1, value).toFixed(1) : formatCount(Math.round(value));
 }
 
@@ -65,7 +66,13 @@ function describeOverlap(id: FailureId, { recovery, writeOutageSeconds }: CellRe
   return applies ? [`Both are down for ${overlap} s`] : [];
 }
 
-export function describeCell(cell: DrillCell, { guaranteesWrites }: DrillColumn): CellText {
+/** True if the settings allow this failure to lose a write. No setting protects a write that only one disk has. */
+function mayLoseWrites(id: FailureId, { guaranteesWrites, tested }: DrillColumn): boolean {
+  if (!guaranteesWrites) return RISKY_FAILURES.has(id);
+  return id === "disk-loss" && replicasToAcknowledge(configOfSetup(tested).cluster) === 1;
+}
+
+export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   if (cell.status === "notApplicable") return { main: `Does not apply: ${cell.reason}`, tone: "quiet", notes: [] };
   if (cell.status === "pending") return { main: "No result yet", tone: "quiet", notes: [] };
   const { id, result } = cell;
@@ -77,9 +84,7 @@ export function describeCell(cell: DrillCell, { guaranteesWrites }: DrillColumn)
     ...describeCount(result.failedSearches, "failed search", "failed searches"),
     ...describeCount(result.partialSearches, "incomplete search", "incomplete searches"),
     ...describeCount(result.staleAnswers, "stale answer", "stale answers"),
-    ...(lost === undefined && !guaranteesWrites && RISKY_FAILURES.has(id)
-      ? ["None lost here, but not guaranteed"]
-      : []),
+    ...(lost === undefined && mayLoseWrites(id, column) ? ["None lost here, but not guaranteed"] : []),
     ...(result.warning === undefined ? [] : [result.warning]),
   ];
   return { ...describeOutage(id, result), ...(lost !== undefined && { lost }), notes };
@@ -168,50 +173,4 @@ export function listColumnNotes({ setup, tested }: DrillColumn): readonly string
       ? [`The controller${controller === undefined ? "" : ` (${controller})`} is assumed to survive a zone outage.`]
       : []),
   ];
-}
-
-function listResults({ cells }: DrillColumn): readonly CellResult[] {
-  return cells.flatMap((cell) => (cell.id !== "none" && "result" in cell ? [cell.result] : []));
-}
-
-function summarizeLosses(column: DrillColumn): string {
-  const results = listResults(column);
-  const losing = results.filter(({ lostWrites }) => lostWrites.max > 0).length;
-  const failures = formatAmount(results.length, "failure");
-  return losing === 0 ? `no writes lost in ${failures}` : `writes lost in ${losing} of ${failures}`;
-}
-
-function summarizeOutages(column: DrillColumn): string {
-  const results = listResults(column).filter(({ hasOutage }) => hasOutage);
-  if (results.length === 0) return "Its writes never stopped.";
-  const recovering = results.filter(({ recovery }) => recovery === "alone");
-  const longest = Math.max(0, ...recovering.map(({ writeOutageSeconds }) => writeOutageSeconds.max));
-  const lasting = results.length - recovering.length;
-  const parts = [
-    ...(recovering.length === 0
-      ? []
-      : [`for up to ${formatOutage(longest)} s in ${formatAmount(recovering.length, "failure")}`]),
-    ...(lasting === 0 ? [] : [`did not resume without a repair in ${formatAmount(lasting, "failure")}`]),
-  ];
-  return recovering.length === 0 ? `Its writes ${parts.join()}.` : `Its writes stopped ${parts.join(", and ")}.`;
-}
-
-/** The headline is about the first cluster. Both sentences are true at every stage of the drill. */
-export function summarizeDrill({ columns, finishedRuns, totalRuns }: DrillTable): {
-  readonly headline: string;
-  readonly detail: string;
-} {
-  const [first, ...others] = columns;
-  if (first === undefined || listResults(first).length === 0)
-    return {
-      headline: "What happens when something fails?",
-      detail: "Each cell shows the write outage, lost writes and failed searches.",
-    };
-  const comparisons = others
-    .filter((column) => listResults(column).length > 0)
-    .map((column) => `${column.name}: ${summarizeLosses(column)}.`);
-  return {
-    headline: `${first.name}: ${summarizeLosses(first)}${finishedRuns < totalRuns ? " so far" : ""}.`,
-    detail: [summarizeOutages(first), ...comparisons].join(" "),
-  };
 }

@@ -1,13 +1,28 @@
 /** Derives the times of the drill's faults from a cluster's timeouts. */
-import { after, later, type Micros, micros, millis, seconds, toMillis, ZERO } from "../../base/units.ts";
+import {
+  after,
+  earlier,
+  later,
+  type Micros,
+  micros,
+  millis,
+  NEVER,
+  seconds,
+  toMillis,
+  ZERO,
+} from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
-import { electionTimeoutOf, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { electionTimeoutOf, healingTime, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 
 /** Long enough for every client to have found the leader. */
 const WARM_UP = seconds(5);
 /** How long the follower and the leader are both down, before the follower returns. */
 export const BOTH_DOWN_TIME = seconds(3);
 const FAULT_LENGTH_STEP = seconds(10);
+/** Split votes and clients' retries can outlast a short fault, but are negligible beside a longer one. */
+const MAX_EXTENSION_FOR_RETRIES = seconds(40);
+/** A longer `healAfter` is the usual way to turn healing off. */
+const MAX_AWAITED_HEALING = seconds(300);
 /** Time for clients to notice a change and to send a few more writes. */
 const CLIENT_MARGIN = seconds(2);
 /** Multiples of this number spread evenly between 0 and 1, however many are taken. */
@@ -25,6 +40,13 @@ function findFailoverTime({ cluster, workload }: RunConfig): Micros {
 /** About twice the slowest failover. All columns share it, so that their figures are comparable. */
 export function chooseFaultLength(configs: readonly RunConfig[]): Micros {
   return roundUp(2 * Math.max(1, ...configs.map(findFailoverTime)), FAULT_LENGTH_STEP);
+}
+
+/** How long to keep a fault in a second run, in case the cluster was merely slow to recover from it in the first. */
+export function chooseExtendedLength(config: RunConfig, faultLength: Micros): Micros {
+  const healAfter = healingTime(config) ?? NEVER;
+  const afterHealing = healAfter <= MAX_AWAITED_HEALING ? roundUp(healAfter + faultLength, FAULT_LENGTH_STEP) : ZERO;
+  return later(earlier(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), afterHealing);
 }
 
 /** The seeds spread the fault over the ping interval, because its phase decides when the failure is noticed. */

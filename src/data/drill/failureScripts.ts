@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { formatList } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
-import { type Micros, seconds, toSeconds } from "../../base/units.ts";
+import { type Micros, micros, seconds, toSeconds } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import { combineObservers } from "../../model/observers/combineObservers.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
@@ -10,7 +10,7 @@ import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
-import { BOTH_DOWN_TIME, chooseFollowerAbsence } from "./drillTiming.ts";
+import { BOTH_DOWN_TIME } from "./drillTiming.ts";
 import type { FailureTask } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import {
@@ -32,7 +32,12 @@ export interface PlayedFailure {
   readonly warning?: string | undefined;
 }
 
-type FailureScript = (script: ScriptedRun, task: FailureTask) => PlayedFailure;
+interface FailureOptions extends Pick<FailureTask, "faultLength" | "zone"> {
+  /** How long writes go on between the death of the follower and the death of the leader. */
+  readonly absence: Micros;
+}
+
+type FailureScript = (script: ScriptedRun, options: FailureOptions) => PlayedFailure;
 
 /** How long a run without a failure continues after the warm-up. */
 const BASELINE_LENGTH = seconds(10);
@@ -86,11 +91,10 @@ const isolateLeader: FailureScript = (script, { faultLength }) => {
   return { about, repair: [{ do: "heal" }], isolatedClients: [client] };
 };
 
-const crashFollowerThenLeader: FailureScript = (script, { faultLength }) => {
+const crashFollowerThenLeader: FailureScript = (script, { faultLength, absence }) => {
   const { run, config } = script;
   const leader = findLeaderTarget(run, config);
   const follower = findFollowerTarget(run, config, leader);
-  const absence = chooseFollowerAbsence(config, faultLength);
   script.act({ do: "crash", ...aimAt(config, follower.member), silent: false });
   script.wait(absence);
   script.act({ do: "crash", ...aimAt(config, leader.member), silent: false });
@@ -107,9 +111,9 @@ const crashController: FailureScript = (script, { faultLength }) => {
   return { about: `The controller is down for ${formatSeconds(faultLength)}.`, repair: [{ do: "restartController" }] };
 };
 
-const crashZone: FailureScript = (script, task) => {
+const crashZone: FailureScript = (script, options) => {
   const { cluster, shards } = script.config;
-  const zone = present(task.zone, "the zone that goes down");
+  const zone = present(options.zone, "the zone that goes down");
   const hitsController = cluster.controller?.region === zone;
   const replicas = (cluster.regions.find(({ name }) => name === zone)?.replicas ?? []).map(nameOf);
   const aims = shards === undefined ? replicas.map((replica) => ({ replica })) : [{ zone }];
@@ -117,14 +121,14 @@ const crashZone: FailureScript = (script, task) => {
   const namesController = hitsController && shards === undefined;
   script.act(...aims.map((aim): ActionFile => ({ do: "crash", ...aim, silent: true })));
   if (namesController) script.act({ do: "crashController" });
-  script.wait(task.faultLength);
+  script.wait(options.faultLength);
   const repair = aims.map((aim): ActionFile => ({ do: "restart", ...aim }));
   const victims = [
     ...(shards === undefined ? replicas : ["its machines"]),
     ...(hitsController ? ["the controller"] : []),
   ];
   return {
-    about: `The zone “${zone}”, with ${formatList(victims)}, loses power for ${formatSeconds(task.faultLength)}.`,
+    about: `The zone “${zone}”, with ${formatList(victims)}, loses power for ${formatSeconds(options.faultLength)}.`,
     repair: namesController ? [...repair, { do: "restartController" }] : repair,
   };
 };
@@ -134,7 +138,7 @@ function isRestarting(run: Run): boolean {
   return run.state.group?.orders.some(({ kind }) => kind === "restarts") === true;
 }
 
-const restartAll: FailureScript = (script) => {
+const restartAll: FailureScript = (script, { faultLength }) => {
   const { run, config } = script;
   let warning: string | undefined;
   run.state.observer = combineObservers([
@@ -145,8 +149,9 @@ const restartAll: FailureScript = (script) => {
     },
   ]);
   script.act({ do: "restartAll" });
-  // The operator gives up by itself, at the latest after a timeout before and after each member.
-  script.waitWhile(() => isRestarting(run), seconds(2 * memberCount(config) * toSeconds(ROLLING_RESTART_TIMEOUT)));
+  // Each member may need a failover, and a timeout both before and after its restart.
+  const limit = micros(memberCount(config) * (faultLength + 2 * ROLLING_RESTART_TIMEOUT));
+  script.waitWhile(() => isRestarting(run), limit);
   if (isRestarting(run)) warning ??= "The rolling restart had not finished when the run ended.";
   const about = `Each ${config.shards === undefined ? "replica" : "machine"} restarts in turn, once the previous one has caught up.`;
   return { about, repair: [], warning };

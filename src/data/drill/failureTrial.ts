@@ -1,7 +1,7 @@
 /** Runs one standard failure with one seed, and measures what the clients saw. */
 import { capitalize } from "../../base/formatText.ts";
 import { type ClientId, nameOf } from "../../base/ids.ts";
-import { type Micros, ZERO } from "../../base/units.ts";
+import { type Micros, toSeconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
 import type { ClientFigures, Report } from "../../model/protocol/report.ts";
 import { countUnsuccessful } from "../../model/protocol/requests.ts";
@@ -12,7 +12,8 @@ import {
   measureClients,
 } from "../../model/report/clientMeter.ts";
 import { measureRun } from "../../model/report/measureRun.ts";
-import { chooseFaultTime, chooseView } from "./drillTiming.ts";
+import { configOfSetup } from "./clusterSetup.ts";
+import { chooseExtendedLength, chooseFaultTime, chooseFollowerAbsence, chooseView } from "./drillTiming.ts";
 import type { FailureTask, FailureTrial, TrialFigures } from "./drillTypes.ts";
 import { FAILURE_SCRIPTS } from "./failureScripts.ts";
 import { FAILURE_TITLES } from "./failures.ts";
@@ -70,14 +71,15 @@ function measure(
   };
 }
 
-export function runFailureTrial(task: FailureTask): FailureTrial {
-  const { setup, failure, zone, seed, faultLength } = task;
+function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
+  const { setup, failure, zone, seed } = task;
   const script = new ScriptedRun(setup, seed);
   const { run, config } = script;
   const finish = measure(run, failure === "none");
   const faultAt = chooseFaultTime(config);
   script.wait(faultAt);
-  const { about, repair, isolatedClients = [], warning } = FAILURE_SCRIPTS[failure](script, task);
+  const options = { ...task, faultLength, absence: chooseFollowerAbsence(config, task.faultLength) };
+  const { about, repair, isolatedClients = [], warning } = FAILURE_SCRIPTS[failure](script, options);
   const isCounted = (client: ClientId): boolean => !isolatedClients.includes(nameOf(client));
   const needsRepair = repair.length > 0 && haveWritesStopped(run, faultLength, isCounted);
   script.act(...repair);
@@ -95,4 +97,14 @@ export function runFailureTrial(task: FailureTask): FailureTrial {
     ...(baseline && { baseline }),
     ...(warning !== undefined && { warning }),
   };
+}
+
+/** If writes resume only with the repair, a second run checks whether they would have resumed by themselves later. */
+export function runFailureTrial(task: FailureTask): FailureTrial {
+  const trial = runFailure(task, task.faultLength);
+  const extended = chooseExtendedLength(configOfSetup(task.setup), task.faultLength);
+  if (trial.recovery !== "afterRepair" || extended <= task.faultLength) return trial;
+  const longer = runFailure(task, extended);
+  const warning = `Recovery was slow, so the fault was extended to ${toSeconds(extended)} s`;
+  return longer.recovery === "alone" ? { ...longer, warning } : trial;
 }

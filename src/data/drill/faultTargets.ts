@@ -59,24 +59,25 @@ export function findLeaderTarget(run: Run, config: RunConfig): Target {
   const shards = listRoles(run);
   return pickTarget(shards, listMembers(config), (member) => {
     const leads = countShards(shards, member, "leader");
-    return [leads, leads > 0 ? 0 : countShards(shards, member, "follower")];
+    return [leads, leads > 0 ? 0 : countShards(shards, member, "inSync", "follower")];
   });
 }
 
 /** A member that follows `leader` and leads as little as possible itself, preferably one that writes wait for. */
 export function findFollowerTarget(run: Run, config: RunConfig, leader: Target): Target {
   const shards = listRoles(run);
-  const led = shards.filter(
-    (voters) => countShards([voters], leader.member, leader.leads > 0 ? "leader" : "follower") > 0,
-  );
-  const followers = listMembers(config).filter(
-    (member) => member !== leader.member && countShards(led, member, "inSync", "follower") > 0,
-  );
-  return pickTarget(shards, followers, (member) => [
-    Math.sign(countShards(led, member, "inSync")),
-    -countShards(shards, member, "leader"),
-    countShards(led, member, "inSync", "follower"),
-  ]);
+  const roles = leader.leads > 0 ? (["leader"] as const) : (["inSync", "follower"] as const);
+  const led = shards.filter((voters) => countShards([voters], leader.member, ...roles) > 0);
+  const others = listMembers(config).filter((member) => member !== leader.member);
+  return pickTarget(shards, others, (member) => {
+    const follows = countShards(led, member, "inSync", "follower");
+    return [
+      Math.sign(follows),
+      Math.sign(countShards(led, member, "inSync")),
+      -countShards(shards, member, "leader"),
+      follows,
+    ];
+  });
 }
 
 /** The options with which an action names a member. */

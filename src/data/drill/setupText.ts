@@ -1,14 +1,16 @@
 /** Names and describes the clusters of a drill. */
 import { capitalize } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
 import { waitsForW } from "../../model/protocol/effectiveConfig.ts";
 import { type Preset, presetNamed } from "../databases/presets.ts";
 import { findMatchingPreset } from "../scenarios/presetConfig.ts";
 import { warnAboutPreset } from "../scenarios/presetOptions.ts";
 import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
+import { listZoneNames } from "./drillPlan.ts";
 import type { ClusterSetup, DrillCluster } from "./drillTypes.ts";
 
-function configWithoutWorkload({ cluster, shards }: ClusterSetup): ReturnType<typeof configOfSetup> {
+function configWithoutWorkload({ cluster, shards }: ClusterSetup): RunConfig {
   return configOfSetup({ cluster, shards });
 }
 
@@ -38,9 +40,12 @@ export function formatAmount(count: number, noun: string): string {
 
 /** Such as "3 shards with 2 replicas each, on 4 machines in 2 zones". */
 export function describeSetupSize(setup: ClusterSetup): string {
-  const { cluster, shards } = configWithoutWorkload(setup);
-  const zoneCount = shards?.zones?.length ?? cluster.regions.length;
-  const zones = zoneCount === 0 ? "" : ` in ${formatAmount(zoneCount, "zone")}`;
+  const config = configWithoutWorkload(setup);
+  const { cluster, shards } = config;
+  const zoneCount = listZoneNames(config).length;
+  const isPartly =
+    shards === undefined && cluster.regions.flatMap(({ replicas }) => replicas).length < cluster.replicaCount;
+  const zones = zoneCount === 0 ? "" : `${isPartly ? ", some of them" : ""} in ${formatAmount(zoneCount, "zone")}`;
   const replicas = formatAmount(cluster.replicaCount, "replica");
   if (shards === undefined) return `${replicas}${zones}, no shards`;
   return `${formatAmount(shards.count, "shard")} with ${replicas}${shards.count === 1 ? "" : " each"}, on ${formatAmount(shards.machines, "machine")}${zones}`;

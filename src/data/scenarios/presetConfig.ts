@@ -81,7 +81,7 @@ function fingerprint(cluster: ClusterConfig): string {
       readPolicy: effectiveReadPolicy(cluster),
       electionTimeout: electionTimeoutOf(cluster),
       heartbeatInterval: electsLeader(cluster) ? heartbeatInterval : undefined,
-      controller: controller && { ...controller, uncleanElection: allowsUncleanElection(cluster) },
+      controller: controller && { ...controller, region: undefined, uncleanElection: allowsUncleanElection(cluster) },
       leaderless: hasLeader(cluster) ? undefined : leaderlessConfigOf(cluster),
     }),
   );

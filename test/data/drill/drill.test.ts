@@ -2,9 +2,10 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
+import { summarizeDrill } from "../../../src/data/drill/drillHeadline.ts";
 import { describeCell, formatCell } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup, DrillTable, TrialRunner } from "../../../src/data/drill/drillTypes.ts";
-import { readFigures } from "../../../src/data/drill/failureTrial.ts";
+import { readFigures, runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { runDrill } from "../../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../../src/data/drill/runTrial.ts";
 import { checkScenario, compileScenario } from "../../../src/data/scenarios/scenario.ts";
@@ -152,6 +153,33 @@ describe("the drill", () => {
     const [column] = table.columns;
     const cell = column?.cells.find(({ id }) => id === "leader-pause");
     expect(column && cell && formatCell(cell, column)).toMatch(/\d+ lost; \d+ were acknowledged late/);
+  });
+
+  it("extends a fault from which the cluster recovers slowly, instead of saying that it needs the repair", () => {
+    const { faultLength, columns } = planSetups([
+      { cluster: { mode: "sync" }, shards: { count: 2, machines: 4, healAfter: "15s" } },
+    ]);
+    const setup = columns[0]?.tested ?? {};
+    const trial = runFailureTrial({ kind: "failure", setup, failure: "leader-crash", seed: 1, faultLength });
+    expect(trial).toMatchObject({ recovery: "alone", warning: expect.stringContaining("extended to 30 s") });
+    expect(trial.figures.writeOutageSeconds).toBeCloseTo(15, 0);
+  });
+
+  it("says so if a cluster does not work even without a failure", async () => {
+    const table = await drillSetup({
+      cluster: { mode: "sync", controller: { lease: "400ms" } },
+      network: { latency: { constant: "250ms" } },
+    });
+    expect(summarizeDrill(table).headline).toMatch(/: writes fail even when nothing is broken\.$/);
+  });
+
+  it("renames a region that is named like a replica, and never guarantees a write that one disk has", async () => {
+    const regions = [{ name: "r1", replicas: ["r1", "r2"] }];
+    const table = await drillSetup({ cluster: { mode: "leaderless", writeQuorum: 1, regions } });
+    expect(resultOf(table, "zone-outage").worst.zone).toBe("region r1");
+    const [column] = table.columns;
+    const cell = column?.cells.find(({ id }) => id === "disk-loss");
+    expect(column && cell && formatCell(cell, column)).toContain("None lost here, but not guaranteed");
   });
 
   it("says when writes do not resume even after the repair", async () => {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
+import { summarizeDrill } from "../../../src/data/drill/drillHeadline.ts";
 import { formatDrillMarkdown } from "../../../src/data/drill/drillMarkdown.ts";
 import { planDrill } from "../../../src/data/drill/drillPlan.ts";
-import { describeTrial, summarizeDrill } from "../../../src/data/drill/drillText.ts";
+import { describeTrial } from "../../../src/data/drill/drillText.ts";
 import type { ClusterSetup } from "../../../src/data/drill/drillTypes.ts";
 import { runDrill } from "../../../src/data/drill/runDrill.ts";
 import { describeSetupSize, nameClusters } from "../../../src/data/drill/setupText.ts";
@@ -29,6 +30,8 @@ describe("the names of clusters", () => {
   });
 
   it("come with the cluster's size", () => {
+    const regions = [{ name: "east", replicas: ["r1"] }];
+    expect(describeSetupSize({ cluster: { regions } })).toBe("3 replicas, some of them in 1 zone, no shards");
     expect(describeSetupSize({ cluster: { replicas: 1 } })).toBe("1 replica, no shards");
     expect(describeSetupSize({ cluster: { preset: "opensearch" }, shards: { count: 3, machines: 4, zones: 2 } })).toBe(
       "3 shards with 2 replicas each, on 4 machines in 2 zones",

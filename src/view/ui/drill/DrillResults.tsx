@@ -1,8 +1,8 @@
 /** The drill's page once it has clusters: the summary, the buttons and the table. */
 import { Plus } from "lucide-react";
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { summarizeDrill } from "../../../data/drill/drillHeadline.ts";
 import { MAX_DRILL_CLUSTERS } from "../../../data/drill/drillPlan.ts";
-import { summarizeDrill } from "../../../data/drill/drillText.ts";
 import type { ClusterSetup, DrillCluster, DrillTable } from "../../../data/drill/drillTypes.ts";
 import { describeSetupSize, nameSetup } from "../../../data/drill/setupText.ts";
 import { saveShownDrill } from "../../storage/shownDrill.ts";
