@@ -5,6 +5,11 @@ export function formatCount(value: number): string {
   return value < 1_000 ? String(value) : String(value).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
+/** A count with its noun: "1 write", "5 writes". */
+export function plural(value: number, one: string, many = `${one}s`): string {
+  return `${formatCount(value)} ${value === 1 ? one : many}`;
+}
+
 /** Words joined to a list: "r1", "r1 and r2", "r1, r2 and r3". */
 export function formatList(words: readonly string[], joint = "and"): string {
   if (words.length < 2) return words.join("");

@@ -1,8 +1,7 @@
 /** The sentences above the drill's table. They are true at every stage of the drill. */
-import { formatList } from "../../base/formatText.ts";
+import { formatList, plural } from "../../base/formatText.ts";
 import { formatOutage } from "./drillText.ts";
 import type { CellResult, DrillColumn, DrillTable, Recovery } from "./drillTypes.ts";
-import { formatAmount } from "./setupText.ts";
 
 export interface DrillSummary {
   readonly headline: string;
@@ -24,7 +23,7 @@ function summarizeLosses(column: DrillColumn, isComplete: boolean): string {
     return `${column.name}: writes fail even when nothing is broken.`;
   const results = listResults(column);
   const losing = results.filter(({ lostWrites }) => lostWrites.max > 0).length;
-  const failures = `${formatAmount(results.length, "failure")}${isComplete ? "" : " so far"}`;
+  const failures = `${plural(results.length, "failure")}${isComplete ? "" : " so far"}`;
   return `${column.name}: ${losing === 0 ? `no writes lost in ${failures}` : `writes lost in ${losing} of ${failures}`}.`;
 }
 
@@ -42,7 +41,7 @@ function summarizeOutages(column: DrillColumn): string {
   ] as const;
   const parts = lengths.flatMap(([recovery, words]) => {
     const count = ending(recovery).length;
-    return count === 0 ? [] : [`${words} in ${formatAmount(count, "failure")}`];
+    return count === 0 ? [] : [`${words} in ${plural(count, "failure")}`];
   });
   return `Its writes stopped ${formatList(parts)}.`;
 }

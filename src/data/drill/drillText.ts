@@ -1,5 +1,5 @@
 /** The drill's results in words, for the page, the terminal and Markdown alike. */
-import { formatCount, formatList } from "../../base/formatText.ts";
+import { formatCount, formatList, plural } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
@@ -10,7 +10,7 @@ import { BOTH_DOWN_TIME } from "./drillTiming.ts";
 import type { CellResult, DrillCell, DrillColumn, DrillTable, FailureTrial, LossSearch, Range } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { MAX_LOSS_STEPS } from "./lossSearch.ts";
-import { formatAmount, modifiesPreset, presetOfSetup } from "./setupText.ts";
+import { modifiesPreset, presetOfSetup } from "./setupText.ts";
 
 export interface CellText {
   readonly main: string;
@@ -138,7 +138,7 @@ export function describeLossSearch(search: LossSearch): string {
       const { faults } = search.trial;
       return faults.length === 0
         ? "Writes are lost without any fault"
-        : `${formatAmount(faults.length, "step")}: ${faults.join(", then ")}`;
+        : `${plural(faults.length, "step")}: ${faults.join(", then ")}`;
     }
   }
 }

@@ -1,5 +1,5 @@
 /** Names and describes the clusters of a drill. */
-import { capitalize } from "../../base/formatText.ts";
+import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { waitsForW } from "../../model/protocol/effectiveConfig.ts";
@@ -34,10 +34,6 @@ export function nameSetup(setup: ClusterSetup): string {
   return waitsForW(cluster) ? `${mode}, W = ${cluster.writeQuorum}` : mode;
 }
 
-export function formatAmount(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}
-
 /** Such as "3 shards with 2 replicas each, on 4 machines in 2 zones". */
 export function describeSetupSize(setup: ClusterSetup): string {
   const config = configWithoutWorkload(setup);
@@ -45,10 +41,10 @@ export function describeSetupSize(setup: ClusterSetup): string {
   const zoneCount = listZoneNames(config).length;
   const isPartly =
     shards === undefined && cluster.regions.flatMap(({ replicas }) => replicas).length < cluster.replicaCount;
-  const zones = zoneCount === 0 ? "" : `${isPartly ? ", some of them" : ""} in ${formatAmount(zoneCount, "zone")}`;
-  const replicas = formatAmount(cluster.replicaCount, "replica");
+  const zones = zoneCount === 0 ? "" : `${isPartly ? ", some of them" : ""} in ${plural(zoneCount, "zone")}`;
+  const replicas = plural(cluster.replicaCount, "replica");
   if (shards === undefined) return `${replicas}${zones}, no shards`;
-  return `${formatAmount(shards.count, "shard")} with ${replicas}${shards.count === 1 ? "" : " each"}, on ${formatAmount(shards.machines, "machine")}${zones}`;
+  return `${plural(shards.count, "shard")} with ${replicas}${shards.count === 1 ? "" : " each"}, on ${plural(shards.machines, "machine")}${zones}`;
 }
 
 /** Gives each setup its default name, with a number if several would have the same. */

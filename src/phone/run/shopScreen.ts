@@ -3,7 +3,7 @@
  * Searching only inspects the replicas, so it never changes the run.
  */
 import { present } from "../../base/assert.ts";
-import { capitalize } from "../../base/formatText.ts";
+import { capitalize, plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { PhoneShopState } from "../../data/classroom/classMessages.ts";
 import { clientForPhone, PHONE_SEARCH_RESULT_COUNT } from "../../data/classroom/phoneOrders.ts";
@@ -19,7 +19,6 @@ import type { SearchComparison } from "../../model/protocol/searchComparison.ts"
 import { formatProductValue, getProductNote } from "../../view/narration/productNotes.ts";
 import { formatClientName } from "../../view/narration/storyPhrases.ts";
 import { type ClientResults, getClientResults, hasStalePrice } from "../../view/store/clientResults.ts";
-import { plural } from "../../view/store/format.ts";
 import type { StorefrontProduct } from "../../view/store/storefrontResults.ts";
 import { findProductImage } from "../../view/ui/productImages/findProductImage.ts";
 import { buildOrderCard, type OrderCard } from "./orderCard.ts";

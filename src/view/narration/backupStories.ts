@@ -1,7 +1,8 @@
 /** Narrates a bulk delete and the attempts to recover from it, from the current state of the run. */
+import { plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { BackupOverview, ClusterRestore, RestorePoint } from "../../model/protocol/backups.ts";
-import { formatNames, plural } from "../store/format.ts";
+import { formatNames } from "../store/format.ts";
 import { describeSource, formatItems, formatMoment, nameItem } from "./restoreText.ts";
 
 export interface BackupNarration {

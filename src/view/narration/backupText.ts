@@ -1,9 +1,9 @@
 /** Describes backups, restores and bulk deletes in the event feed and the story. */
 
+import { plural } from "../../base/formatText.ts";
 import { formatClock } from "../../base/formatTime.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { BackupCommand } from "../../model/protocol/backups.ts";
-import { plural } from "../store/format.ts";
 import type { StoryContext } from "./storyContext.ts";
 import { pickFittingHeadline } from "./storyPhrases.ts";
 import type { Story } from "./storyTypes.ts";

@@ -1,8 +1,9 @@
 /** Describes each step (claim) of a "Why?" explanation. `causalExplanation.ts` joins the steps into a paragraph. */
+import { plural } from "../../base/formatText.ts";
 import { CONTROLLER, nameOf } from "../../base/ids.ts";
 import type { ChronicleMessage, Claim, LossReason } from "../../model/protocol/chronicle.ts";
 import type { MessageShape } from "../../model/protocol/messages.ts";
-import { describeDuration, formatAddress, formatNames, plural } from "../store/format.ts";
+import { describeDuration, formatAddress, formatNames } from "../store/format.ts";
 import { describeControllerStatement } from "./controllerClaimText.ts";
 import { describeEvent, describeWriteVersion, type NarrationContext } from "./eventText.ts";
 import { formatItem } from "./itemNames.ts";

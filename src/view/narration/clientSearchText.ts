@@ -1,8 +1,9 @@
 /** Describes a search that the user sent through a client: which replicas took part, which one answered, and why. */
+import { plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import type { ClusterKind } from "../../model/protocol/config.ts";
 import type { UserSearch } from "../../model/protocol/receipt.ts";
-import { describeDuration, formatNames, plural } from "../store/format.ts";
+import { describeDuration, formatNames } from "../store/format.ts";
 import { describeWriteVersion } from "./eventText.ts";
 
 /** The outcome of a client's search as one sentence. */

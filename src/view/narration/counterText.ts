@@ -1,7 +1,8 @@
 /** Explains the counters of failed requests, and of lost and recovered writes. */
+import { plural } from "../../base/formatText.ts";
 import { REQUEST_KINDS, type RequestKind } from "../../model/protocol/requests.ts";
 import { countFailedRequests, countFailedWrites, type FailedRequests } from "../store/failedRequests.ts";
-import { formatCount, formatList, plural } from "../store/format.ts";
+import { formatCount, formatList } from "../store/format.ts";
 import type { RunState } from "../store/runState.ts";
 import { type GuaranteeSummary, summarizeGuarantees } from "./guaranteeText.ts";
 

@@ -2,10 +2,11 @@
  * Groups related events into expandable rows of the event feed. One rollback can lose hundreds of writes, and an
  * isolated replica can start hundreds of elections.
  */
+import { plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import { type ClientEvent, type ClusterEvent, isNextFact, type WorldEvent } from "../../model/protocol/events.ts";
 import { type FailedElectionStreak, findFailedElectionStreaks } from "../store/failedElections.ts";
-import { formatCount, formatNames, plural } from "../store/format.ts";
+import { formatCount, formatNames } from "../store/format.ts";
 import { describeEvent, describeWriteVersion, type NarrationContext } from "./eventText.ts";
 import { formatItem } from "./itemNames.ts";
 

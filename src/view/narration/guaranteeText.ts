@@ -2,8 +2,9 @@
  * Summarizes the checkers' verdicts for the status chip. The chip turns red only if a guarantee was violated. Of the
  * anomalies that the settings allow, it names the first and counts the rest.
  */
+import { plural } from "../../base/formatText.ts";
 import { GUARANTEE_DESCRIPTIONS, type Verdict, type VerdictName } from "../../model/protocol/verdict.ts";
-import { formatCount, plural } from "../store/format.ts";
+import { formatCount } from "../store/format.ts";
 import { countLostWrites, type LossCounts } from "../store/lostWrites.ts";
 import type { RunState } from "../store/runState.ts";
 import { RAFT_RULE_LABELS } from "./commandText.ts";

@@ -1,11 +1,12 @@
 /** Describes each step (claim) of a "Why?" explanation in a leaderless cluster. */
 
+import { plural } from "../../base/formatText.ts";
 import { formatClock } from "../../base/formatTime.ts";
 import { nameOf } from "../../base/ids.ts";
 import { type Micros, micros, millis } from "../../base/units.ts";
 import type { Claim } from "../../model/protocol/chronicle.ts";
 import type { LeaderlessClaim, Remedy } from "../../model/protocol/leaderlessChronicle.ts";
-import { describeDuration, formatCount, formatList, formatNames, plural } from "../store/format.ts";
+import { describeDuration, formatCount, formatList, formatNames } from "../store/format.ts";
 import { formatItem, type ItemNameContext } from "./itemNames.ts";
 
 type ClaimOfKind<Kind extends LeaderlessClaim["kind"]> = Extract<LeaderlessClaim, { readonly kind: Kind }>;

@@ -1,8 +1,8 @@
 /** The story that predicts what a machine or zone failure would do to a sharded cluster. */
-import { capitalize } from "../../base/formatText.ts";
+import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
-import { formatList, formatShortDuration, plural } from "../store/format.ts";
+import { formatList, formatShortDuration } from "../store/format.ts";
 import { summarizeController } from "../store/shardedController.ts";
 import { pickMachineToKill } from "../store/shardedSelectors.ts";
 import {

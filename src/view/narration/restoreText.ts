@@ -1,8 +1,9 @@
 /** The wording that the backup diagram and its story share. */
+
+import { plural } from "../../base/formatText.ts";
 import { formatTime } from "../../base/formatTime.ts";
 import type { Micros } from "../../base/units.ts";
 import type { BackupOverview, RestorePoint } from "../../model/protocol/backups.ts";
-import { plural } from "../store/format.ts";
 
 /** The category that the diagram shows until another category is deleted. */
 export const DEFAULT_CATEGORY = "Tents";

@@ -3,10 +3,10 @@
  * derived again from each state, and holds only as long as its condition does.
  */
 
+import { plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import type { ShardedClusterFrame } from "../../model/protocol/frame.ts";
-import { plural } from "../store/format.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { assessClientExperience } from "./clientExperience.ts";
 import { describeNprobe } from "./commandText.ts";

@@ -1,8 +1,9 @@
 /** Describes the result of a scatter-gather search across shards. */
+import { plural } from "../../base/formatText.ts";
 import { between } from "../../base/units.ts";
 import type { ClusterCapacity, ShardedClusterSize } from "../../model/protocol/shardingCapacity.ts";
 import { type MergedAnswer, type ProbeCoverage, shardName } from "../../model/protocol/shards.ts";
-import { describeDuration, formatList, formatPercent, plural } from "../store/format.ts";
+import { describeDuration, formatList, formatPercent } from "../store/format.ts";
 
 /**
  * Reports write throughput and search latency for this cluster size. `worth` is undefined while they are being

@@ -3,12 +3,12 @@
  * next.
  */
 
-import { capitalize } from "../../base/formatText.ts";
+import { capitalize, plural } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster } from "../../model/protocol/config.ts";
 import { type MachineId, machineName, shardName } from "../../model/protocol/shards.ts";
-import { formatList, plural } from "../store/format.ts";
+import { formatList } from "../store/format.ts";
 import { countLostWrites } from "../store/lostWrites.ts";
 import { listShardCountdowns } from "../store/shardedController.ts";
 import { pickMachineToKill, withAttachedClients } from "../store/shardedSelectors.ts";

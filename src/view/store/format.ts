@@ -41,11 +41,6 @@ export function formatElapsed(time: Micros): string {
   return ms >= 2 * MINUTE ? `${Math.floor(ms / MINUTE)} min` : `${Math.floor(ms / 1_000)} s`;
 }
 
-/** A count with its noun: "1 write", "5 writes". */
-export function plural(value: number, one: string, many = `${one}s`): string {
-  return `${formatCount(value)} ${value === 1 ? one : many}`;
-}
-
 /** The names of replicas and clients as a list: "r1, r2 and c1". */
 export function formatNames(addresses: readonly Address[], joint = "and"): string {
   return formatList(addresses.map(formatAddress), joint);

@@ -2,10 +2,11 @@
  * Builds one replica's "You might also like" list and explains whether it is correct. The data comes from a search of
  * all replicas that does not affect the run.
  */
+import { plural } from "../../base/formatText.ts";
 import { nameOf, type ReplicaId } from "../../base/ids.ts";
 import type { Item } from "../../model/protocol/item.ts";
 import type { JudgedNeighbour, ReplicaAnswer, SearchComparison } from "../../model/protocol/searchComparison.ts";
-import { formatList, plural } from "./format.ts";
+import { formatList } from "./format.ts";
 import type { ReplicaSummary } from "./runState.ts";
 import { classifyMissingItem, classifyReturnedItem } from "./searchTable.ts";
 

@@ -1,6 +1,7 @@
 /** The two ways to narrow the catalog: by kind of entry, and by part of the syllabus. */
+
+import { plural } from "../../../base/formatText.ts";
 import { type CatalogKind, CONSISTENCY_LECTURE, catalogParts } from "../../../data/lessons/catalog.ts";
-import { plural } from "../../store/format.ts";
 import { moveFocus } from "../controls/moveFocus.ts";
 import type { CatalogRow } from "./catalogRows.ts";
 

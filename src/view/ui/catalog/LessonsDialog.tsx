@@ -1,9 +1,9 @@
 /** The catalog of built-in lessons, puzzles and corner cases, and of the user's own lessons. */
 import { Printer, Search } from "lucide-react";
 import { type KeyboardEvent, useMemo, useRef, useState } from "react";
+import { plural } from "../../../base/formatText.ts";
 import { lessonNames } from "../../../data/lessons/lessonIndex.ts";
 import { puzzleNames } from "../../../data/puzzles/puzzles.ts";
-import { plural } from "../../store/format.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";

@@ -1,10 +1,10 @@
 import { Pencil, Play } from "lucide-react";
 import { useState } from "react";
+import { plural } from "../../../base/formatText.ts";
 import { decodeLesson } from "../../../data/scenarios/lessonFile.ts";
 import { parseScenarioText } from "../../../data/scenarios/scenarioText.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { deleteStoredLesson, loadStoredLessons, type StoredLesson } from "../../storage/lessonStorage.ts";
-import { plural } from "../../store/format.ts";
 import { Button } from "../controls/Button.tsx";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { useCloseDialog, useServices } from "../hooks/appContext.ts";

@@ -1,10 +1,11 @@
 /** Joins the syllabus with each entry's own text and the user's progress, and searches the result. */
+import { plural } from "../../../base/formatText.ts";
 import { type CatalogEntry, type CatalogPart, catalogParts } from "../../../data/lessons/catalog.ts";
 import { summaryOfBuiltIn } from "../../../data/scenarios/builtInSummaries.ts";
 import { loadBuiltInScenario } from "../../../data/scenarios/loadBuiltIn.ts";
 import { loadCompletedLessons } from "../../storage/completedLessons.ts";
 import { loadSolvedPuzzles } from "../../storage/solvedPuzzles.ts";
-import { formatElapsed, plural } from "../../store/format.ts";
+import { formatElapsed } from "../../store/format.ts";
 import { loadBuiltInLesson } from "../lessons/builtInLessons.ts";
 import { formatMoveCount } from "../puzzle/puzzleText.ts";
 import { loadBuiltInPuzzle } from "../share/puzzleLoading.ts";

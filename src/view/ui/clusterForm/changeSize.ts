@@ -1,4 +1,6 @@
 /** Reads the numbers of shards, replicas, zones and machines from the form, and resizes a configuration to them. */
+
+import { plural } from "../../../base/formatText.ts";
 import { MAX_REPLICAS, replicaIds } from "../../../base/ids.ts";
 import { MAX_INTERFACE_REPLICAS, memberCount, type RunConfig } from "../../../model/protocol/config.ts";
 import { withoutOverloadOptions } from "../../../model/protocol/overload.ts";
@@ -8,7 +10,6 @@ import {
   type ShardsConfig,
   spreadOverZones,
 } from "../../../model/protocol/shards.ts";
-import { plural } from "../../store/format.ts";
 import { createPatchedRun, restrictNetwork } from "../../store/runInputs.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../store/shardConversion.ts";
 import { countFormat, type FieldFormat, type FieldReader } from "./fieldReader.ts";

@@ -1,9 +1,10 @@
 /** A small, non-interactive cluster diagram for one compared run. It shares its drawing code with the main stage. */
 
+import { plural } from "../../../base/formatText.ts";
 import { nameOf } from "../../../base/ids.ts";
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { StageSize } from "../../layout/stageSizes.ts";
-import { formatList, plural } from "../../store/format.ts";
+import { formatList } from "../../store/format.ts";
 import { withCurrentMembers } from "../../store/membershipView.ts";
 import { CanvasSurface } from "../draw/canvasSurface.ts";
 import { ClusterFigure, type StageUiState } from "../draw/clusterFigure.ts";

@@ -1,6 +1,6 @@
 /** Shows the search results that one client's customer sees, with notes on stale or missing products. */
 
-import { capitalize } from "../../../base/formatText.ts";
+import { capitalize, plural } from "../../../base/formatText.ts";
 import { nameOf } from "../../../base/ids.ts";
 import type { Version } from "../../../model/protocol/item.ts";
 import { createSimilarItemsQuery } from "../../controllers/searchQueries.ts";
@@ -8,7 +8,6 @@ import { formatProductValue, getProductNote } from "../../narration/productNotes
 import type { StorefrontContext } from "../../narration/storefrontStories.ts";
 import { formatClientName } from "../../narration/storyPhrases.ts";
 import { selectSupports } from "../../store/featureSupport.ts";
-import { plural } from "../../store/format.ts";
 import { isLessonOpen } from "../../store/lessonProgress.ts";
 import type { StorefrontProduct } from "../../store/storefrontResults.ts";
 import { coordinatorHue } from "../draw/coordinatorHues.ts";

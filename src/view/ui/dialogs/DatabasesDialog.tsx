@@ -1,5 +1,6 @@
 import { Check, Copy, TriangleAlert } from "lucide-react";
 import { Fragment, useId, useState } from "react";
+import { plural } from "../../../base/formatText.ts";
 import type { Database, WriteTopology } from "../../../data/databases/databaseEntry.ts";
 import { DATABASES } from "../../../data/databases/databases.ts";
 import { type EquivalentSetting, listSettings, type NamedSetting } from "../../../data/databases/equivalentSettings.ts";
@@ -15,7 +16,6 @@ import {
 } from "../../../model/protocol/effectiveConfig.ts";
 import { mayDegrade } from "../../../model/protocol/quorumRules.ts";
 import { READ_POLICY_LABELS } from "../../narration/commandText.ts";
-import { plural } from "../../store/format.ts";
 import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";

@@ -1,6 +1,5 @@
 import { useRef, useState } from "react";
-import { capitalize } from "../../../base/formatText.ts";
-import { plural } from "../../store/format.ts";
+import { capitalize, plural } from "../../../base/formatText.ts";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { InputField } from "../controls/InputField.tsx";
 import { GLOSSARY } from "../palette/glossary.ts";

@@ -1,10 +1,10 @@
 import { useState } from "react";
-import { capitalize } from "../../../base/formatText.ts";
+import { capitalize, plural } from "../../../base/formatText.ts";
 import { seconds, toSeconds } from "../../../base/units.ts";
 import type { RandomFault, RandomFaultPlan } from "../../../model/protocol/commands.ts";
 import { inSeconds, LIMITS } from "../../../model/protocol/limits.ts";
 import { describeRandomFault } from "../../narration/commandText.ts";
-import { describeDuration, plural } from "../../store/format.ts";
+import { describeDuration } from "../../store/format.ts";
 import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { FieldError } from "../controls/Field.tsx";

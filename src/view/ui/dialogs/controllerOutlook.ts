@@ -1,11 +1,12 @@
 /** Predicts what each side of a partition can still do in a cluster with a controller. */
+import { plural } from "../../../base/formatText.ts";
 import { type Address, CONTROLLER, isClient, isReplica, nameOf } from "../../../base/ids.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { ControllerFrame } from "../../../model/protocol/controller.ts";
 import { countGuaranteedCopies, quorumRulesAmong } from "../../../model/protocol/quorumRules.ts";
 import { formatStageNames } from "../../narration/storyPhrases.ts";
 import { findLeaders } from "../../store/clusterSelectors.ts";
-import { formatNames, plural } from "../../store/format.ts";
+import { formatNames } from "../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../store/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import { classifyVoters } from "./partitionOutlook.ts";

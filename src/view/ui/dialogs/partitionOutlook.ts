@@ -1,4 +1,6 @@
 /** Predicts what each side of a partition can still do, for the partition dialogs. */
+
+import { plural } from "../../../base/formatText.ts";
 import { type Address, CONTROLLER, isClient, nameOf, type ReplicaId, replicaId } from "../../../base/ids.ts";
 import { type ClusterConfig, type ClusterKind, kindOfCluster } from "../../../model/protocol/config.ts";
 import { usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
@@ -13,7 +15,6 @@ import {
 } from "../../../model/protocol/quorumRules.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { formatReplicaNames, formatStageNames } from "../../narration/storyPhrases.ts";
-import { plural } from "../../store/format.ts";
 import { filterVoters, listReplicaIds } from "../../store/membershipView.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 

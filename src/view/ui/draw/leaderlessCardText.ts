@@ -1,5 +1,6 @@
 /** Builds the text and icons on a leaderless replica's card. */
-import { formatCount, plural } from "../../store/format.ts";
+import { plural } from "../../../base/formatText.ts";
+import { formatCount } from "../../store/format.ts";
 import { ENVELOPE_SIZE, envelopePaths } from "./hintIcon.ts";
 import type { LeaderlessViewModel, ReplicationProgress } from "./leaderlessViewModel.ts";
 import type { CardText } from "./replicaCard.ts";

@@ -1,7 +1,8 @@
 /** The HTML element shared by both kinds of replica figure. It holds the glyph, the card and a fault badge. */
+
+import { plural } from "../../../base/formatText.ts";
 import type { ReplicaLayout } from "../../layout/stageLayout.ts";
 import type { StageSizes } from "../../layout/stageSizes.ts";
-import { plural } from "../../store/format.ts";
 import { appendHtml, appendSvg, setVisible, writeAttribute, writeBox, writeStyle, writeText } from "./domUpdates.ts";
 import { MENU_BUTTON_ATTRIBUTES } from "./figureSet.ts";
 import { FAULT_ICONS, type MachineFault } from "./machineFaults.ts";

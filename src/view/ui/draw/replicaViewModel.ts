@@ -1,11 +1,12 @@
 /**
  * Derives what the stage shows for a replica of a leader-based cluster: role, lag, card content and accessible name.
  */
+import { plural } from "../../../base/formatText.ts";
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { micros, seconds } from "../../../base/units.ts";
 import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { describeOmittedEntries } from "../../narration/logGapText.ts";
-import { describeDuration, formatCount, plural } from "../../store/format.ts";
+import { describeDuration, formatCount } from "../../store/format.ts";
 import { countLostWrites } from "../../store/lostWrites.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {

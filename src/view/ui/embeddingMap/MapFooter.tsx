@@ -1,7 +1,9 @@
 /** The embedding map's footer: the legend, layout progress, and how well the map preserves neighbours. */
+
 import { useStore } from "zustand";
+import { plural } from "../../../base/formatText.ts";
 import type { ReplicaItemState } from "../../../model/protocol/replicaContents.ts";
-import { formatCount, formatPercent, plural } from "../../store/format.ts";
+import { formatCount, formatPercent } from "../../store/format.ts";
 import { Button } from "../controls/Button.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { ItemStateIcon } from "./ItemStateIcon.tsx";

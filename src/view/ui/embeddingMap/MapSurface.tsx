@@ -2,8 +2,8 @@
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
+import { plural } from "../../../base/formatText.ts";
 import { nameOf } from "../../../base/ids.ts";
-import { plural } from "../../store/format.ts";
 import { useView } from "../hooks/appContext.ts";
 import { InteractiveMap } from "./interactiveMap.ts";
 import type { MapRenderer } from "./mapRenderer.ts";

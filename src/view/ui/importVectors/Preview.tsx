@@ -1,10 +1,12 @@
 /** The last import step: shows the file's first rows, how a run will use them, and how much memory they need. */
+
 import { useEffect, useRef, useState } from "react";
+import { plural } from "../../../base/formatText.ts";
 import { formatFileSize } from "../../../data/fileSize.ts";
 import { initialRowCount, type LoadedTable } from "../../../data/loadedDatasets.ts";
 import { estimateMemoryBytes, MAX_REPLICAS_WITHOUT_WARNING, needsMuchMemory } from "../../../data/memoryEstimate.ts";
 import type { SearchIndexConfig } from "../../../model/protocol/config.ts";
-import { formatCount, plural } from "../../store/format.ts";
+import { formatCount } from "../../store/format.ts";
 import { Button } from "../controls/Button.tsx";
 import { SwitchField } from "../controls/SwitchField.tsx";
 import { useView } from "../hooks/appContext.ts";

@@ -3,11 +3,11 @@
  * Outdated text is cleared, because a screen reader could otherwise read it later as if it were still true.
  */
 import { useEffect, useState } from "react";
+import { plural } from "../../../base/formatText.ts";
 import type { ReplicaId } from "../../../base/ids.ts";
 import type { ClusterEvent } from "../../../model/protocol/events.ts";
 import { describeEvent, getEventImportance } from "../../narration/eventText.ts";
 import { getEventContext } from "../../store/clusterKind.ts";
-import { plural } from "../../store/format.ts";
 import type { RunState } from "../../store/runState.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";

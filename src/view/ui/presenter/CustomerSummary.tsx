@@ -1,6 +1,6 @@
 /** Shows on the projector what the students' phones see: how many have a stale price, and which client each uses. */
 
-import { plural } from "../../store/format.ts";
+import { plural } from "../../../base/formatText.ts";
 import type { ClassCustomers, ClientAudience } from "../../store/lectureState.ts";
 import { updateClassSession } from "../../store/updateClassSession.ts";
 import { Button } from "../controls/Button.tsx";

@@ -1,11 +1,12 @@
 /** Groups an exercise's results into chart marks, and summarizes them as text. */
+
+import { plural } from "../../../base/formatText.ts";
 import type { ExercisePress } from "../../../data/classroom/classMessages.ts";
 import {
   describeExerciseOutcome,
   describePress,
   type ScheduledExercise,
 } from "../../../data/scenarios/exerciseRuns.ts";
-import { plural } from "../../store/format.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { getSceneSentence } from "../lessons/LessonNarration.tsx";
 import {

@@ -1,5 +1,6 @@
 /** Explains why a puzzle attempt failed, in terms of the goal metric that it missed. */
 
+import { plural } from "../../../base/formatText.ts";
 import { nameOf } from "../../../base/ids.ts";
 import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
 import { replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
@@ -16,7 +17,6 @@ import {
 import { selectStory } from "../../narration/selectStory.ts";
 import { selectShardedStory } from "../../narration/shardedStories.ts";
 import { acknowledgesAtOnce, formatReplicaNames } from "../../narration/storyPhrases.ts";
-import { plural } from "../../store/format.ts";
 import type { ReplicaSummary } from "../../store/runState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import type { PuzzleAttempt } from "./attempts.ts";

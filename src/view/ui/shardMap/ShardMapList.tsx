@@ -1,9 +1,10 @@
 /** A text alternative to the shard map: each shard with its search results and lost items. */
+import { plural } from "../../../base/formatText.ts";
 import { REPLICA_ITEM_STATES } from "../../../model/protocol/replicaContents.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { showShard } from "../../controllers/showShard.ts";
 import { describeNeighbourResult, describeShardProbe, type ShardMapSearch } from "../../narration/shardMapText.ts";
-import { formatCount, plural } from "../../store/format.ts";
+import { formatCount } from "../../store/format.ts";
 import type { MapModel } from "../embeddingMap/mapModel.ts";
 import type { MapScene } from "../embeddingMap/mapScene.ts";
 import { searchFromMap } from "../embeddingMap/searchFromMap.ts";

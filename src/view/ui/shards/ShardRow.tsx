@@ -1,6 +1,7 @@
 /** A row of the shard grid: the shard's name and state, and each replica in its machine's column. */
 import { type CSSProperties, type MouseEvent, type ReactNode, useState } from "react";
 import { deepEqual } from "../../../base/equality.ts";
+import { plural } from "../../../base/formatText.ts";
 import { type ReplicaId, replicaId, slotOf } from "../../../base/ids.ts";
 import type { ShardFrame } from "../../../model/protocol/frame.ts";
 import type { Rebuild } from "../../../model/protocol/healing.ts";
@@ -15,7 +16,6 @@ import {
 import { showShard } from "../../controllers/showShard.ts";
 import type { ShardProblems } from "../../narration/shardProblemLabels.ts";
 import { getRebuildProgress } from "../../narration/shardRepairText.ts";
-import { plural } from "../../store/format.ts";
 import { getShardTerm } from "../../store/shardedSelectors.ts";
 import { defaultTermHue } from "../draw/termHues.ts";
 import { useServices } from "../hooks/appContext.ts";

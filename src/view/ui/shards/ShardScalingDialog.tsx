@@ -2,11 +2,13 @@
  * Charts how write throughput and search latency scale with shards and machines, measured by short runs of the open
  * cluster.
  */
+
 import { useEffect, useState } from "react";
+import { plural } from "../../../base/formatText.ts";
 import { type ClusterCapacity, type ShardedClusterSize, WORK_COSTS } from "../../../model/protocol/shardingCapacity.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { describeShardingBenchmark } from "../../narration/shardedSearchText.ts";
-import { describeDuration, plural } from "../../store/format.ts";
+import { describeDuration } from "../../store/format.ts";
 import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { SegmentedControl } from "../controls/SegmentedControl.tsx";

@@ -1,6 +1,6 @@
 /** The customer window for a sharded cluster: the merged search results, with notes on wrong or missing products. */
 
-import { capitalize } from "../../../base/formatText.ts";
+import { capitalize, plural } from "../../../base/formatText.ts";
 import { formatClock } from "../../../base/formatTime.ts";
 import { initialItemPayload, itemNames } from "../../../data/itemNames.ts";
 import { type MergedAnswer, shardName } from "../../../model/protocol/shards.ts";
@@ -10,7 +10,6 @@ import { describeNprobe } from "../../narration/commandText.ts";
 import { formatProductValue } from "../../narration/productNotes.ts";
 import { describeShardResponses, RESULT_FAULT_TEXT } from "../../narration/shardedSearchText.ts";
 import { formatClientName } from "../../narration/storyPhrases.ts";
-import { plural } from "../../store/format.ts";
 import { CustomerFrame } from "../customer/CustomerFrame.tsx";
 import { ProductCard } from "../customer/ProductCard.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";

@@ -1,9 +1,9 @@
 import { Pencil, Play, Save } from "lucide-react";
 import { type FormEvent, useCallback, useEffect, useId, useState } from "react";
-import { errorMessage } from "../../../base/formatText.ts";
+import { errorMessage, plural } from "../../../base/formatText.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import type { StoredRunSummary } from "../../storage/storedRun.ts";
-import { formatElapsed, plural } from "../../store/format.ts";
+import { formatElapsed } from "../../store/format.ts";
 import { Button } from "../controls/Button.tsx";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";

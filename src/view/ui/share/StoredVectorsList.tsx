@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react";
+import { plural } from "../../../base/formatText.ts";
 import type { VectorTableMetadata } from "../../storage/vectorStorage.ts";
-import { formatCount, plural } from "../../store/format.ts";
+import { formatCount } from "../../store/format.ts";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { Section } from "../controls/Section.tsx";
 import { dropStoredVectors, listStoredVectors } from "../importVectors/storedVectors.ts";

@@ -12,9 +12,9 @@ import "./peers.css";
 import "./controller.css";
 import "./tags.css";
 import { useCallback, useEffect, useRef, useState } from "react";
+import { plural } from "../../../base/formatText.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { canShowStorefront, isStorefrontOpen, openStorefront } from "../../controllers/storefront.ts";
-import { plural } from "../../store/format.ts";
 import {
   asksForReplica,
   getCompareBlockedReason,

@@ -1,11 +1,11 @@
 /** Lists a run's branches, and lets the user open, rename or delete them. */
 import { Pencil } from "lucide-react";
 import { useState } from "react";
+import { plural } from "../../../base/formatText.ts";
 import { formatClock } from "../../../base/formatTime.ts";
 import { MAX_BRANCHES } from "../../../model/protocol/session.ts";
 import { switchBranch } from "../../controllers/runLifecycle.ts";
 import type { Branch, BranchName } from "../../store/branch.ts";
-import { plural } from "../../store/format.ts";
 import { DeleteButton } from "../controls/DeleteButton.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import { RenameForm } from "../controls/RenameForm.tsx";

@@ -1,9 +1,10 @@
 /** Turns write outages into the bars of a timeline, with their labels and descriptions. */
+import { plural } from "../../../base/formatText.ts";
 import { formatClock } from "../../../base/formatTime.ts";
 import type { WriteOutage } from "../../../model/protocol/requests.ts";
 import { shardName } from "../../../model/protocol/shards.ts";
 import { formatDuration } from "../../layout/timeFormat.ts";
-import { formatList, formatNames, plural } from "../../store/format.ts";
+import { formatList, formatNames } from "../../store/format.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
 import { NO_OUTAGES, type OutageHistory } from "../../store/outageHistory.ts";
 import type { ViewState } from "../../store/viewStore.ts";

@@ -1,9 +1,9 @@
 /** The toolbar button that shows the replication mode or database, and also N, W and R once any of them has changed. */
 import { ChevronDown } from "lucide-react";
+import { plural } from "../../../base/formatText.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import { effectiveReadPolicy, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
 import { MODE_TITLES } from "../../store/clusterKind.ts";
-import { plural } from "../../store/format.ts";
 import { selectVisibleMetrics } from "../../store/toolbarMetrics.ts";
 import { lazyPopup, PopupButton } from "../controls/PopupButton.tsx";
 import { useView } from "../hooks/appContext.ts";

@@ -1,8 +1,9 @@
 /** What the latest restore used, and how many good writes the cluster lacks because of restores. */
+
+import { plural } from "../../../../base/formatText.ts";
 import { nameOf } from "../../../../base/ids.ts";
 import type { BackupOverview } from "../../../../model/protocol/backups.ts";
 import { describeSource, formatMoment } from "../../../narration/restoreText.ts";
-import { plural } from "../../../store/format.ts";
 
 export function RestoreResult({ overview }: { readonly overview: BackupOverview }) {
   const { restore, clusterRestores, discarded } = overview;

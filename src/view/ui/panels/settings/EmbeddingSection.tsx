@@ -1,11 +1,12 @@
 /** Settings for migrating clients to a second embedding model, all at once or region by region. */
 
+import { plural } from "../../../../base/formatText.ts";
 import { type ClientId, clientIds, nameOf } from "../../../../base/ids.ts";
 import type { RunConfig } from "../../../../model/protocol/config.ts";
 import type { EmbeddingFrame } from "../../../../model/protocol/frame.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { replayWithLexicalEmbeddings } from "../../../controllers/lexicalReplay.ts";
-import { formatList, plural } from "../../../store/format.ts";
+import { formatList } from "../../../store/format.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Section } from "../../controls/Section.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";

@@ -1,10 +1,11 @@
 /** The Settings tab. Changes apply immediately, except for those that start a new run. */
+import { plural } from "../../../../base/formatText.ts";
 import { micros } from "../../../../base/units.ts";
 import { electsLeader } from "../../../../model/protocol/clusterTraits.ts";
 import { type ClusterKind, kindOfCluster, type RunConfig } from "../../../../model/protocol/config.ts";
 import { longestLatency } from "../../../../model/protocol/latency.ts";
 import { timingWarnings } from "../../../../model/protocol/timeouts.ts";
-import { describeDuration, plural } from "../../../store/format.ts";
+import { describeDuration } from "../../../store/format.ts";
 import { isPuzzleOpen } from "../../../store/puzzle.ts";
 import { FieldError } from "../../controls/Field.tsx";
 import { Section } from "../../controls/Section.tsx";
