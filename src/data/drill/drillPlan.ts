@@ -1,7 +1,8 @@
 /** Decides what the drill runs: the workload, the length of the faults and the failures that apply to each cluster. */
+import { toSeconds } from "../../base/units.ts";
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../../model/checkers/guarantees.ts";
 import { electsLeader, hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import { DEFAULT_WORKLOAD, type RunConfig } from "../../model/protocol/config.ts";
+import { DEFAULT_WORKLOAD, type RunConfig, type WorkloadConfig } from "../../model/protocol/config.ts";
 import { LIMITS } from "../../model/protocol/limits.ts";
 import { clientCountOf, workloadRates } from "../scenarios/defaults.ts";
 import { compileScenario } from "../scenarios/scenario.ts";
@@ -59,6 +60,18 @@ function findLeastWriteRate({ workload, shards }: RunConfig): number {
   return Math.min(LIMITS.rate.max, workload.clients * (shards?.count ?? 1));
 }
 
+/** The drill's extra writes must not fill a client's open requests while one shard hangs, and so crowd out the others. */
+function makeRoomForWrites(
+  { workload }: ClusterSetup,
+  config: WorkloadConfig,
+  writeRate: number,
+): ClusterSetup["workload"] {
+  const added = Math.floor(((writeRate - config.writesPerSecond) / config.clients) * toSeconds(config.clientTimeout));
+  if (added <= 0 || config.maxOpen !== DEFAULT_WORKLOAD.maxOpen) return workload;
+  const { maxOpen: _oldSpelling, ...others } = workload ?? {};
+  return { ...others, maxInFlight: Math.min(LIMITS.inFlight.max, config.maxOpen + added) };
+}
+
 /** Names a first leader, because the first election would otherwise count as an outage in every row. */
 function prepareRun(setup: ClusterSetup, leastWriteRate: number): ClusterSetup {
   const { cluster, workload } = configOfSetup(setup);
@@ -67,7 +80,7 @@ function prepareRun(setup: ClusterSetup, leastWriteRate: number): ClusterSetup {
     ...setup,
     ...(needsLeader && { cluster: { ...setup.cluster, leader: "r1" } }),
     workload: {
-      ...setup.workload,
+      ...makeRoomForWrites(setup, workload, leastWriteRate),
       writesPerSecond: Math.max(workload.writesPerSecond, leastWriteRate),
       searchesPerSecond: workload.searchesPerSecond || DEFAULT_WORKLOAD.searchesPerSecond,
     },

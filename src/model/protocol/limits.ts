@@ -54,6 +54,8 @@ export const LIMITS = {
   gameDayLasts: { min: millis(1), max: YEAR },
   /** Writes, reads or searches per second. */
   rate: { min: 0, max: HIGHEST_RATE },
+  /** Requests that one client has open. */
+  inFlight: { min: 1, max: 10_000 },
   /** Items per second that are embedded again. */
   reembedRate: { min: 1, max: HIGHEST_RATE },
   /** Number of nearest items that one search asks for. */

@@ -201,8 +201,8 @@ describe("the drill", () => {
     ]);
     expect(faultLength).toBe(seconds(60));
     expect(columns.map(({ tested }) => tested.workload)).toMatchObject([
-      { writesPerSecond: 12, searchesPerSecond: 2 },
-      { writesPerSecond: 12, searchesPerSecond: 2 },
+      { writesPerSecond: 12, searchesPerSecond: 2, maxInFlight: 20 },
+      { writesPerSecond: 12, searchesPerSecond: 2, maxInFlight: 20 },
       { writesPerSecond: 50, searchesPerSecond: 2, clients: 2 },
     ]);
   });

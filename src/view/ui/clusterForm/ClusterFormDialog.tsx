@@ -58,7 +58,7 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
   };
   return (
     <DialogFrame title={title} description={description} onClose={onClose} wide>
-      <form className="rows one-column" onSubmit={submit} noValidate>
+      <form className="cluster-form rows one-column" onSubmit={submit} noValidate>
         <SystemFields draft={draft} problem={problems.system} onChange={setDraft} />
         <div className="rows one-column gap-1">
           <DraftFields
