@@ -55,14 +55,26 @@ function formatListBlock(title: string, items: readonly string[]): readonly stri
   return items.length === 0 ? [] : [title, items.map((item) => `- ${item}`).join("\n")];
 }
 
-function formatCluster(column: DrillColumn): readonly string[] {
-  const { name, setup, tested, warnings } = column;
+/** What a reader needs to know about a column before reading the table. */
+function formatOverview(column: DrillColumn): string {
+  const { name, setup, warnings } = column;
   const preset = presetOfSetup(setup);
-  const notes = [...listColumnNotes(column), ...warnings].map(escapeMarkdown);
-  const size = `${describeSetupSize(setup)}.`;
+  const sentences = [
+    `${describeSetupSize(setup)}.`,
+    ...(preset === undefined ? [] : [`${presetLabel(preset)}.`]),
+    ...listColumnNotes(column),
+    ...warnings,
+  ];
+  return `- **${escapeMarkdown(name)}:** ${escapeMarkdown(sentences.join(" "))}`;
+}
+
+function formatCluster({ name, setup, tested, cells }: DrillColumn): readonly string[] {
+  const preset = presetOfSetup(setup);
+  const failures = cells.flatMap((cell) =>
+    cell.id !== "none" && "result" in cell ? [escapeMarkdown(cell.result.worst.scenario.about ?? "")] : [],
+  );
   return [
     `### ${escapeMarkdown(name)}: settings and limits`,
-    preset === undefined ? size : `${size} ${presetLabel(preset)}.`,
     ...(preset === undefined
       ? []
       : [
@@ -75,8 +87,8 @@ function formatCluster(column: DrillColumn): readonly string[] {
             preset.differences.map(escapeMarkdown),
           ),
         ]),
-    ...formatListBlock("Notes:", notes),
-    `Scenario options: ${formatMarkdownCode(JSON.stringify(tested))}`,
+    ...formatListBlock("The failures, as in the worst run of each:", failures),
+    `To repeat the drill, put these options in a scenario file: ${formatMarkdownCode(JSON.stringify(tested))}`,
   ];
 }
 
@@ -85,12 +97,13 @@ export function formatDrillMarkdown(table: DrillTable, { searches = [], link }: 
   const { columns, finishedRuns, totalRuns } = table;
   const blocks = [
     "## Failover drill",
-    `Simulated with Replicascope: ${escapeMarkdown(`${headline} ${detail}`)}`,
+    `Simulated with Replicascope. ${escapeMarkdown(`${headline} ${detail}`)}`,
+    columns.map(formatOverview).join("\n"),
     ...(finishedRuns < totalRuns
       ? [`The table is incomplete: ${finishedRuns} of ${totalRuns} runs have finished.`]
       : []),
-    formatTable(table, searches),
     `${TABLE_LEGEND} ${describeMethod(table)}`,
+    formatTable(table, searches),
     ...(link === undefined ? [] : [`[Open this table in Replicascope](<${link}>)`]),
     ...columns.flatMap(formatCluster),
   ];

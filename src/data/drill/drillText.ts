@@ -20,7 +20,7 @@ export interface CellText {
 }
 
 export const TABLE_LEGEND =
-  "Times are the longest that a client could not write, and “lost” counts acknowledged writes.";
+  "Times are the longest that a client could not write, and “lost” counts acknowledged writes. Losses and failed searches appear only where there were any.";
 
 /** The failures after which another replica may take over without the newest writes. */
 const RISKY_FAILURES: ReadonlySet<FailureId> = new Set([
@@ -31,6 +31,11 @@ const RISKY_FAILURES: ReadonlySet<FailureId> = new Set([
   "zone-outage",
   "disk-loss",
 ]);
+
+const UNTIL_REPAIR: Readonly<Partial<Record<FailureId, string>>> = {
+  "leader-isolated": "Until it heals",
+  "follower-then-leader": "Until both return",
+};
 
 export function formatOutage(value: number): string {
   return value < 9.95 ? Math.max(0.1, value).toFixed(1) : formatCount(Math.round(value));
@@ -49,8 +54,7 @@ function describeCount(range: Range, one: string, many: string): readonly string
 function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main" | "tone"> {
   const { recovery, hasOutage, writeOutageSeconds, worst } = result;
   if (recovery === "never") return { main: "Writes do not resume", tone: "outage" };
-  if (recovery === "afterRepair")
-    return { main: id === "leader-isolated" ? "Until it heals" : "Until it returns", tone: "outage" };
+  if (recovery === "afterRepair") return { main: UNTIL_REPAIR[id] ?? "Until it returns", tone: "outage" };
   if (hasOutage) return { main: `${formatRange(writeOutageSeconds, formatOutage)} s`, tone: "outage" };
   const latency = worst.baseline?.writeLatencyMs ?? null;
   return latency === null
@@ -170,7 +174,9 @@ export function listColumnNotes({ setup, tested }: DrillColumn): readonly string
       ? ["“The leader” is the machine that leads the most shards. Outages are those of the worst shard."]
       : []),
     ...(sparesController
-      ? [`The controller${controller === undefined ? "" : ` (${controller})`} is assumed to survive a zone outage.`]
+      ? [
+          `The controller${controller === undefined ? "" : ` (${controller})`} is assumed to survive a zone outage${listZoneNames(config).length < 3 ? ", which takes a third location" : ""}.`,
+        ]
       : []),
   ];
 }

@@ -74,8 +74,8 @@ export function chooseSettlingTime({ cluster }: RunConfig): Micros {
   return after(roundUp(after(pingInterval, demoteAfter), seconds(1)), CLIENT_MARGIN);
 }
 
-/** Opens a run one second of real time before `at`, at a speed that shows a fault of this length in about 15 s. */
+/** Opens a run up to one second of real time before `at`, at a speed that shows a fault of this length in about 15 s. */
 export function chooseView(at: Micros, faultLength: Micros): { readonly at: Micros; readonly speed: number } {
   const speed = [1, 2, 5, 10, 20, 50].find((rate) => faultLength <= seconds(15 * rate)) ?? 100;
-  return { at: later(ZERO, micros(at - seconds(Math.min(speed, 3)))), speed };
+  return { at: later(ZERO, micros(at - seconds(Math.min(speed, 5)))), speed };
 }

@@ -64,7 +64,9 @@ describe("the drill's Markdown", () => {
     expect(text).toContain("- Replicas: `index.number_of_replicas: 1`");
     expect(text).toContain("Calibrated on OpenSearch 3.5.0.");
     expect(text).toContain("- A killed replica stops real writes for up to 3 s");
-    expect(text).toContain("The controller (cluster manager) is assumed to survive a zone outage.");
+    expect(text).toContain(
+      "The controller (cluster manager) is assumed to survive a zone outage, which takes a third location.",
+    );
     expect(text).toContain("| Shortest way to lose a write | Nothing found in 99 sequences");
     expect(text).toContain("The table is incomplete: 0 of 11 runs have finished.");
     expect(text).toContain("(<http://localhost/#drill=1.abc>)");

@@ -18,6 +18,7 @@ const FIELD_TEXT: Readonly<Record<DraftField, readonly [label: string, hint: str
   clientTimeout: ["Client timeout", "Until a client gives up on a request."],
   latency: ["Network latency", "One way: a time or a range."],
   healAfter: ["Rebuild delay", "Until a lost replica is rebuilt, or “never”."],
+  controllerZone: ["Controller’s zone", "Such as “a”. With “none”, it outlives any zone."],
 };
 
 interface DraftFieldsProps {

@@ -1,4 +1,4 @@
-/** Reads the timeouts and the latency from the form into a configuration. */
+/** Reads the fields behind "More", mostly timeouts and the latency, into a configuration. */
 import type { Micros } from "../../../base/units.ts";
 import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../model/protocol/config.ts";
@@ -6,6 +6,7 @@ import type { ControllerConfig } from "../../../model/protocol/controller.ts";
 import { supports } from "../../../model/protocol/features.ts";
 import type { LatencyModel } from "../../../model/protocol/latency.ts";
 import { LIMITS, type Limit } from "../../../model/protocol/limits.ts";
+import { readControllerZone } from "./controllerZone.ts";
 import { type FieldReader, formatExactDuration, optionalFormat, rangeFormat, timeFormat } from "./fieldReader.ts";
 
 const TIMING = timeFormat(LIMITS.timing);
@@ -73,5 +74,11 @@ export function readTimings(reader: FieldReader, config: RunConfig): RunConfig {
     ? reader.read("healAfter", config.shards?.healAfter, optionalFormat(LONG_TIMEOUT, "never"))
     : undefined;
   const shards = config.shards && { ...config.shards, healAfter };
-  return { ...config, cluster, network, shards, workload: { ...config.workload, clientTimeout } };
+  return readControllerZone(reader, {
+    ...config,
+    cluster,
+    network,
+    shards,
+    workload: { ...config.workload, clientTimeout },
+  });
 }

@@ -18,6 +18,7 @@ export const TIMING_FIELDS = [
   "clientTimeout",
   "latency",
   "healAfter",
+  "controllerZone",
 ] as const;
 
 export type SizeField = (typeof SIZE_FIELDS)[number];

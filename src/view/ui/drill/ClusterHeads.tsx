@@ -91,7 +91,9 @@ export function ClusterHeads({ table, watchable, onEdit, onRemove }: ClusterHead
         ))}
       </tr>
       <tr>
-        <td className="drill-method small quiet">Write outage and lost writes. {describeMethod(table)}</td>
+        <td className="drill-method small quiet">
+          Write outage, and any lost writes or failed searches. {describeMethod(table)}
+        </td>
         {columns.map((column, index) => (
           <ClusterFacts
             key={index}
