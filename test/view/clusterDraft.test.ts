@@ -125,6 +125,23 @@ describe("a draft", () => {
     expect(edit({}, { shards: "no shards", zones: "2" }).setup).toEqual({ cluster: { replicas: 3, regions } });
   });
 
+  it("renames a zone named “controller” when the cluster gains a controller", () => {
+    const regions = [
+      { name: "controller", replicas: ["r1", "r2"] },
+      { name: "controller-1", replicas: ["r3"] },
+    ];
+    const initials: readonly ClusterSetup[] = [
+      { cluster: { regions }, network: { regions: [{ between: ["controller", "controller-1"], roundTrip: "70ms" }] } },
+      { shards: { count: 2, machines: 3, zones: { controller: ["m1", "m2"], "controller-1": ["m3"] } } },
+    ];
+    for (const initial of initials) {
+      const { problems, setup, warnings } = edit(initial, { replicas: "3" }, { system: "patroni" });
+      expect(problems).toEqual({});
+      expect(JSON.stringify(setup)).toContain('"controller-2"');
+      expect(warnings).toEqual([expect.stringContaining("becomes “controller-2”")]);
+    }
+  });
+
   it("keeps zones and their latencies while their numbers stay", () => {
     expect(edit(REGIONS, { failoverAfter: "2 s" })).toMatchObject({ setup: REGIONS, dropped: [] });
     expect(edit(SHARDED, { shards: "3" })).toMatchObject({

@@ -21,6 +21,7 @@ import { readTimings } from "./changeTimings.ts";
 import { type ClusterDraft, draftOfSetup, type FieldTexts, isPlainMode, presetOfSystem } from "./clusterDraft.ts";
 import { listDroppedSettings } from "./droppedSettings.ts";
 import { countFormat, FieldReader } from "./fieldReader.ts";
+import { renameReservedZone } from "./reservedZoneName.ts";
 
 export interface FormContext {
   /** Must be valid. */
@@ -127,12 +128,14 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const keepsDelay =
     supports("healing", before) &&
     (draft.system === first.system || (isPlainMode(draft.system) && isPlainMode(first.system)));
-  const config = readTimings(reader, keepsDelay ? resized : followHealDelay(resized, draft, purpose));
+  const timed = readTimings(reader, keepsDelay ? resized : followHealDelay(resized, draft, purpose));
+  const { config, warning } = renameReservedZone(timed);
 
   const { texts, problems } = reader;
   if (Object.keys(problems).length > 0) return { texts, problems, dropped: [], warnings: [] };
   const checked = checkSetup(encodeSetup(initial, draft, before, config));
   if (!checked.ok) return { texts, problems: { system: checked.problem }, dropped: [], warnings: [] };
   const dropped = listDroppedSettings(before, buildSystemDefaults(first, old.replicas), config);
-  return { texts, problems, setup: checked.value, dropped, warnings: listWarnings(config, purpose) };
+  const warnings = listWarnings(config, purpose).concat(warning ?? []);
+  return { texts, problems, setup: checked.value, dropped, warnings };
 }
