@@ -80,6 +80,10 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   await expect(isolated).toBeFocused();
   await page.reload();
   await expect(table(page).getByRole("columnheader")).toHaveText("Ours");
+  await isolated.click();
+  await expect(runCard(page)).toBeVisible();
+  await page.reload();
+  await expect(table(page).getByRole("columnheader")).toHaveText("Ours");
   await page.goBack();
   await expect(leader(page)).toBeVisible();
   await expect(table(page)).toBeHidden();

@@ -1,4 +1,5 @@
 /** Moves between the stage, the failover drill's table and the runs that the table opens. */
+import type { SavedRun } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
 import { replaceRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";
@@ -14,16 +15,28 @@ export function isWatchingDrillRun(state: DrillPlace): boolean {
   return !isDrillShown(state) && state.lesson?.drillResult !== undefined;
 }
 
-/** The user's own run may itself be a scenario or a lesson. Undo brings back the drill's run, with any changes. */
+/** Every change to a run from the table, even a restart with other settings, leaves an undo step with its figures. */
+export function isDrillRunChanged({ lesson, undoRuns }: ViewState): boolean {
+  return lesson?.drillResult !== undefined && undoRuns.at(-1)?.lesson?.drillResult === lesson.drillResult;
+}
+
+/** The run behind the open run from the table. It may itself be a scenario or a lesson. */
+export function findOwnRun({ undoRuns, runBeforeDrill }: ViewState): SavedRun | undefined {
+  return undoRuns.findLast(({ lesson }) => lesson?.drillResult === undefined) ?? runBeforeDrill;
+}
+
+/** If the user has changed the drill's run, Undo brings it back. Merely watching it leaves no undo step. */
 async function restoreOwnRun(services: AppServices): Promise<void> {
   const { store } = services;
-  const own = store.getState().undoRuns.findLast(({ lesson }) => lesson?.drillResult === undefined);
+  const left = store.getState();
+  const own = findOwnRun(left);
   if (own === undefined) return;
-  await replaceRun(services, { ...own, picture: undefined }, "");
+  await replaceRun(services, { ...own, picture: undefined, rate: own.watched?.rate }, "", false);
   const { lesson, branches, currentBranch } = store.getState();
   // If the user cancelled, the drill's run is still open.
   if (lesson !== own.lesson) return;
   store.setState({ notice: undefined, branches: own.siblings ?? branches, currentBranch: own.branch ?? currentBranch });
+  if (left.undoRuns.at(-1) === own) store.setState({ undoRuns: left.undoRuns.slice(0, -1) });
 }
 
 /** Shows the table. If one of its runs is open, the user's own run returns behind the table. */

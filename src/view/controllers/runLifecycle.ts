@@ -240,12 +240,15 @@ export async function leaveLessons(services: AppServices): Promise<void> {
   store.getState().openDialog({ kind: "ownLesson" });
 }
 
-/** Replaces the open run with `run` as an undoable step, unless the user cancels. */
-export async function replaceRun(services: AppServices, run: SavedRun, notice: string): Promise<void> {
+/**
+ * Replaces the open run with `run` as an undoable step, unless the user cancels. With `begins`, a scenario plays at its
+ * initial speed.
+ */
+export async function replaceRun(services: AppServices, run: SavedRun, notice: string, begins = true): Promise<void> {
   const { store } = services;
   const begin = async () => {
     const left = { ...(await captureOpenRun(services)), picture: run.picture && store.getState().picture };
-    if (!(await openSavedRun(services, run, true))) return;
+    if (!(await openSavedRun(services, run, begins))) return;
     // Undo restores the speed too, if the new run has its own.
     store.getState().rememberRun(run.watched === undefined ? left : { ...left, rate: left.watched?.rate });
     // The puzzle panel shows its own status.

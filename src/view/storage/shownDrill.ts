@@ -1,4 +1,4 @@
-/** Keeps the link to the drill that this tab shows, so that a reload can reopen the table. */
+/** Keeps the link to the drill whose table or run this tab shows, so that a reload can reopen the table. */
 import { trySessionStorage } from "./tabId.ts";
 
 const KEY = "replicascope-drill";

@@ -230,6 +230,8 @@ export interface UiState {
   readonly picture: MainViewName;
   /** The fragment of a link to a drill, until the drill's view has loaded and read it. */
   readonly drillLink: string | undefined;
+  /** The run that the drill's latest run replaced, in case it drops out of the limited undo history. */
+  readonly runBeforeDrill: SavedRun | undefined;
   /** The shard shown on the stage. Undefined in the overview of all shards. */
   readonly shard: number | undefined;
   /** The user's most recent search across all shards. */
@@ -339,6 +341,7 @@ export const INITIAL_UI_STATE: UiState = {
   panel: "search",
   picture: "stage",
   drillLink: undefined,
+  runBeforeDrill: undefined,
   shard: undefined,
   storeSearch: undefined,
   heldAnswer: undefined,

@@ -5,7 +5,6 @@ import { summarizeDrill } from "../../../data/drill/drillHeadline.ts";
 import { MAX_DRILL_CLUSTERS } from "../../../data/drill/drillPlan.ts";
 import type { ClusterSetup, DrillCluster, DrillTable } from "../../../data/drill/drillTypes.ts";
 import { describeSetupSize, nameSetup } from "../../../data/drill/setupText.ts";
-import { saveShownDrill } from "../../storage/shownDrill.ts";
 import { ClusterFormDialog } from "../clusterForm/ClusterFormDialog.tsx";
 import { Button } from "../controls/Button.tsx";
 import { useServices } from "../hooks/appContext.ts";
@@ -14,7 +13,7 @@ import { draftOfColumn, withCluster } from "./clusterList.ts";
 import { DrillProgress } from "./DrillProgress.tsx";
 import { getDrillSession, type Work } from "./drillSession.ts";
 import { ResultsTable } from "./ResultsTable.tsx";
-import { buildDrillFragment, type Searches } from "./shareDrill.ts";
+import type { Searches } from "./shareDrill.ts";
 
 interface DrillResultsProps {
   readonly work: Work<DrillTable>;
@@ -33,11 +32,6 @@ export function DrillResults({ work, searches, offered, onOfferAnswered }: Drill
   const [edited, setEdited] = useState<number>();
   const page = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
-  const fragment = buildDrillFragment(table, searches);
-  useEffect(() => {
-    saveShownDrill(fragment);
-    return () => saveShownDrill(undefined);
-  }, [fragment]);
   useEffect(() => {
     // The form that has just closed first returns the focus to the toolbar.
     const timer = setTimeout(() => {

@@ -1,16 +1,17 @@
 /** The banner above a run that was opened from the drill's table: its failure, its figures and the way back. */
 import { ArrowLeft } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
-import { showDrill } from "../../controllers/drillNavigation.ts";
+import { isDrillRunChanged, showDrill } from "../../controllers/drillNavigation.ts";
 import { Button } from "../controls/Button.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
+import { useShownDrill } from "./useShownDrill.ts";
 import "./drill.css";
 
 export default function DrillRunCard(): ReactNode {
   const services = useServices();
   const lesson = useView((state) => state.lesson);
-  // The undo step of a command or a restart has the same scenario as the open run.
-  const isChanged = useView((state) => state.undoRuns.at(-1)?.lesson === state.lesson);
+  const isChanged = useView(isDrillRunChanged);
+  useShownDrill(services);
   const heading = useRef<HTMLHeadingElement>(null);
   // The pressed cell is gone. On a heading, unlike on a button, Space still pauses the run.
   useEffect(() => heading.current?.focus(), []);

@@ -12,6 +12,7 @@ import { withCluster } from "./clusterList.ts";
 import { DrillResults } from "./DrillResults.tsx";
 import { getDrillSession } from "./drillSession.ts";
 import { useHiddenStage } from "./useHiddenStage.ts";
+import { useShownDrill } from "./useShownDrill.ts";
 import "./drill.css";
 
 function openLink(services: AppServices, fragment: string): void {
@@ -46,6 +47,11 @@ export default function DrillView(): ReactNode {
   const link = useView((state) => state.drillLink);
   const stageSetup = useStageSetup(services);
   useHiddenStage(services);
+  useShownDrill(services);
+  useEffect(() => {
+    drill.resume();
+    return () => drill.suspend();
+  }, [drill]);
   useEffect(() => {
     if (link !== undefined) void notifyOnError(services, () => openLink(services, link));
   }, [services, link]);

@@ -38,6 +38,9 @@ interface Computation<Value> {
   readonly publish: (work: Work<Value>) => void;
 }
 
+/** Stops a computation unless it has ended. With the status "running", it only waits for `resume`. */
+type Stop = (status: "cancelled" | "running") => void;
+
 export class DrillSession {
   readonly store = createStore<DrillState>(() => ({ table: undefined, searches: new Map() }));
   /** The id of the button whose run the user is watching. It gets the focus when the table returns. */
@@ -45,8 +48,8 @@ export class DrillSession {
   /** True if the user's own run was playing when the table paused it. */
   resumesStage = false;
   readonly #jobs: TrialJobs;
-  #cancelTable: (() => void) | undefined;
-  readonly #cancelSearch = new Map<string, () => void>();
+  #stopTable: Stop | undefined;
+  readonly #stopSearch = new Map<string, Stop>();
 
   constructor({ openTrialPool }: Pick<AppServices, "openTrialPool">) {
     this.#jobs = new TrialJobs(openTrialPool);
@@ -56,7 +59,7 @@ export class DrillSession {
   setClusters(clusters: readonly DrillCluster[]): void {
     const plan = planDrill(clusters.map(({ name, setup }) => ({ name, setup })));
     const keys = plan.columns.map(searchKey);
-    for (const key of this.#cancelSearch.keys()) if (!keys.includes(key)) this.#dropSearch(key);
+    for (const key of this.#stopSearch.keys()) if (!keys.includes(key)) this.#dropSearch(key);
     this.#runTable(plan, plan);
   }
 
@@ -69,7 +72,7 @@ export class DrillSession {
   }
 
   cancelTable(): void {
-    this.#cancelTable?.();
+    this.#stopTable?.("cancelled");
   }
 
   continueTable(): void {
@@ -81,27 +84,42 @@ export class DrillSession {
   search(column: DrillColumn, includesDiskLoss: boolean): void {
     const key = searchKey(column);
     this.cancelSearch(column);
-    const cancel = this.#start<LossSearch>({
+    const stop = this.#start<LossSearch>({
       initial: { status: "searching", sequences: 0, includesDiskLoss },
       compute: (job, onProgress) => findShortestLoss(column, includesDiskLoss, job, onProgress),
       publish: (work) => this.store.setState(({ searches }) => ({ searches: new Map(searches).set(key, work) })),
     });
-    this.#cancelSearch.set(key, cancel);
+    this.#stopSearch.set(key, stop);
   }
 
   cancelSearch(column: DrillColumn): void {
-    this.#cancelSearch.get(searchKey(column))?.();
+    this.#stopSearch.get(searchKey(column))?.("cancelled");
+  }
+
+  /** Ends the workers while the table is hidden, because they would take every core from the stage. */
+  suspend(): void {
+    for (const stop of [this.#stopTable, ...this.#stopSearch.values()]) stop?.("running");
+  }
+
+  /** Continues what `suspend` has stopped. The finished runs come from the cache. */
+  resume(): void {
+    const { table, searches } = this.store.getState();
+    if (table?.status === "running") this.continueTable();
+    for (const column of table?.value.columns ?? []) {
+      const work = searches.get(searchKey(column));
+      if (work?.status === "running") this.search(column, work.value.includesDiskLoss);
+    }
   }
 
   #dropSearch(key: string): void {
-    this.#cancelSearch.get(key)?.();
-    this.#cancelSearch.delete(key);
+    this.#stopSearch.get(key)?.("cancelled");
+    this.#stopSearch.delete(key);
     this.store.setState(({ searches }) => ({ searches: new Map([...searches].filter(([other]) => other !== key)) }));
   }
 
   #runTable(plan: DrillTable, initial: DrillTable): void {
     this.cancelTable();
-    this.#cancelTable = this.#start({
+    this.#stopTable = this.#start({
       initial,
       // Cached runs must not wait behind the runs of a new column.
       capacity: plan.totalRuns,
@@ -110,8 +128,7 @@ export class DrillSession {
     });
   }
 
-  /** Returns a function that cancels the computation, and does nothing once it has ended. */
-  #start<Value>({ initial, capacity, compute, publish }: Computation<Value>): () => void {
+  #start<Value>({ initial, capacity, compute, publish }: Computation<Value>): Stop {
     let value = initial;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let job: TrialJob;
@@ -140,7 +157,7 @@ export class DrillSession {
       (result) => finish({ status: "complete", value: result }),
       (error: unknown) => finish({ status: "failed", value, error: errorMessage(error) }),
     );
-    return () => finish({ status: "cancelled", value });
+    return (status) => finish({ status, value });
   }
 }
 

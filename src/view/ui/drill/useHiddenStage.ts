@@ -3,6 +3,7 @@ import { useEffect } from "react";
 import { closeDrill, isDrillShown, isWatchingDrillRun } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { stopPresenting } from "../actions/dismissibleLayers.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { getDrillSession } from "./drillSession.ts";
 
@@ -21,16 +22,18 @@ export function useHiddenStage(services: AppServices): void {
     const { store, session } = services;
     const drill = getDrillSession(services);
     // A run may also start to play later, because the user's own run is restored behind the table.
-    const pause = (state: ViewState): void => {
+    const pause = (state: ViewState, wasPlaying: boolean): void => {
       if (!state.playing) return;
-      if (state.lesson?.drillResult === undefined) drill.resumesStage = true;
+      if (!wasPlaying && state.lesson?.drillResult === undefined) drill.resumesStage = true;
       void notifyOnError(services, () => session.pause());
     };
-    pause(store.getState());
+    // The browser's Back button can lead here from a presentation, which has no room for the table.
+    if (store.getState().presents) stopPresenting(services);
+    pause(store.getState(), false);
     const unsubscribe = store.subscribe((now, before) => {
       if (!isDrillShown(now)) return;
       if (needsStage(now, before)) closeDrill(services);
-      else pause(now);
+      else pause(now, before.playing);
     });
     return () => {
       unsubscribe();

@@ -3,6 +3,7 @@
 import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
 import type { ScenarioFile } from "../../../data/scenarios/schema.ts";
+import { findOwnRun } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { replaceRun } from "../../controllers/runLifecycle.ts";
 import { download } from "../controls/download.ts";
@@ -24,14 +25,20 @@ export function fitsStage(setup: ClusterSetup): boolean {
 
 async function openOnStage(services: AppServices, text: string, { id, result }: WatchRequest): Promise<void> {
   const { store } = services;
+  const drill = getDrillSession(services);
   await loadWordVectorsIfNeeded(text);
   const run = parseScenarioRun(text, "Failover drill");
   if ("problem" in run) return store.getState().notify(run.problem);
+  // A double click must not open the run twice.
+  if (drill.watchedId === id) return;
+  drill.watchedId = id;
   const lesson = { ...run, drillResult: result };
-  getDrillSession(services).watchedId = id;
   await replaceRun(services, { inputs: run.inputs, at: run.at, lesson, picture: "stage" }, "");
-  // The run's card already says what was opened and how to return.
-  if (store.getState().lesson === lesson) store.setState({ notice: undefined, selection: undefined, shard: undefined });
+  const state = store.getState();
+  if (state.lesson === lesson) {
+    // The run's card already says what was opened and how to return.
+    store.setState({ notice: undefined, selection: undefined, shard: undefined, runBeforeDrill: findOwnRun(state) });
+  } else if (drill.watchedId === id) drill.watchedId = undefined;
 }
 
 export async function watchTrial(services: AppServices, request: WatchRequest): Promise<void> {

@@ -6,6 +6,7 @@
 import { useEffect, useLayoutEffect, useRef } from "react";
 import type { Command } from "../../../model/protocol/commands.ts";
 import { type DiagramName, isDiagramName } from "../../../model/protocol/diagrams.ts";
+import { isDrillShown } from "../../controllers/drillNavigation.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import {
   getCurrentScene,
@@ -106,8 +107,9 @@ export function useLessonLayout(): void {
     const { showsAll, sheetOpen, footOpen, picture } = store.getState();
     store.setState({ showsAll: false, sheetOpen: false, footOpen: false, picture: "stage", watched: undefined });
     return () => {
-      // A diagram that the user opens while presenting replaces the presenter panel, and must stay open.
-      const staysOpen = !hadLesson.current && hasDiagramStory(store.getState());
+      // The drill, or a diagram that the user opens while presenting, replaces the panel and must stay open.
+      const now = store.getState();
+      const staysOpen = isDrillShown(now) || (!hadLesson.current && hasDiagramStory(now));
       store.setState({ showsAll, sheetOpen, footOpen, ...(staysOpen ? {} : { picture }) });
     };
   }, [store]);

@@ -178,7 +178,9 @@ export class RunSaver {
   async #save(): Promise<void> {
     const { store } = this.#services;
     try {
-      await this.#write(await this.#content());
+      const content = await this.#content();
+      // A reload returns from a run of the drill to its table, and the user's own run must still be behind it.
+      if (store.getState().lesson?.drillResult === undefined) await this.#write(content);
       this.#saveError = undefined;
     } catch (error) {
       const complaint = `This run is not being saved: ${errorMessage(error)}`;

@@ -1,10 +1,12 @@
 // The drill's page, with trials that the test releases one by one.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
+import { present } from "../../../../src/base/assert.ts";
 import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../../src/data/drill/drillLink.ts";
 import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../src/data/drill/drillTypes.ts";
 import { runTrial } from "../../../../src/data/drill/runTrial.ts";
-import { startLesson } from "../../../../src/view/controllers/runLifecycle.ts";
+import { showDrill } from "../../../../src/view/controllers/drillNavigation.ts";
+import { restartRun, restartWithConfig, startLesson } from "../../../../src/view/controllers/runLifecycle.ts";
 import { actionById } from "../../../../src/view/ui/actions/actions.ts";
 import { performAction } from "../../../../src/view/ui/actions/performAction.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
@@ -60,6 +62,7 @@ async function renderDrill(clusters: readonly LinkedCluster[] | undefined, allow
 
 const complete = () => screen.findByText(/^The drill is complete/);
 const button = (name: string | RegExp) => screen.getByRole("button", { name });
+const runCard = () => screen.findByRole("region", { name: "Run from the failover drill" });
 const expectNoRepeats = (tasks: readonly string[]) => expect(new Set(tasks).size).toBe(tasks.length);
 
 it("starts with the form, pauses the run, ignores its keys, and resumes it afterwards", async () => {
@@ -102,7 +105,7 @@ it("opens a result on the stage, and returns to the same cell and the user's run
   await complete();
   const [own, runs] = [session.frame.config, workers.finished.length];
   await user.click(button(/^The leader is isolated/));
-  const card = await screen.findByRole("region", { name: "Run from the failover drill" });
+  const card = await runCard();
   expect(card).toHaveTextContent(/The leader is isolated with a client.*acknowledged writes are lost/);
   expect(session.frame).toMatchObject({ playing: true, config: { cluster: { mode: "asynchronous" } } });
   await user.click(within(card).getByRole("button", { name: "Back to the table" }));
@@ -119,9 +122,56 @@ it("restores a scenario that was open before the drill", async () => {
   await user.click(await screen.findByRole("button", { name: "Run the drill" }));
   await complete();
   await user.click(button(/^The leader crashes/));
-  await screen.findByRole("region", { name: "Run from the failover drill" });
+  await runCard();
   await user.keyboard("{Escape}");
   await waitFor(() => expect(store.getState()).toMatchObject({ picture: "drill", lesson, notice: undefined }));
+});
+
+it("gives a paused scenario back paused, at the user's speed and without new undo steps", async () => {
+  const { user, services, session, store, emit } = await renderDrill(undefined);
+  const lesson = { ...(await session.inputs()), name: "mine", title: "Mine", about: "", speed: 1 };
+  await act(() => startLesson(services, lesson));
+  await emit({ playing: false, playbackRate: 0.5 });
+  const { undoRuns } = store.getState();
+  await user.click(button("Test my cluster"));
+  await user.click(await screen.findByRole("button", { name: "Run the drill" }));
+  await complete();
+  await user.dblClick(button(/^The leader crashes/));
+  await runCard();
+  await emit();
+  await user.click(button("Back to the table"));
+  await waitFor(() => expect(store.getState().lesson).toBe(lesson));
+  await emit();
+  await user.click(button("Back to the cluster"));
+  expect(session.frame).toMatchObject({ playing: false, playbackRate: 0.5 });
+  expect(store.getState().undoRuns).toEqual(undoRuns);
+});
+
+it("withdraws the figures of a run that restarts with other settings, and keeps the user's run beyond the undo limit", async () => {
+  const { user, services, session, store } = await renderDrill([ASYNC]);
+  await complete();
+  const own = session.frame.config;
+  await user.click(button(/^The leader is isolated/));
+  const card = await runCard();
+  // The fake session forgets the script, without which the restart would start a plain run.
+  vi.spyOn(session, "inputs").mockResolvedValueOnce(present(session.opened.at(-1), "the drill's run"));
+  await act(() => restartWithConfig(services, 5, (config) => config));
+  expect(card).toHaveTextContent("apply only to the run as it was opened");
+  while (store.getState().undoRuns[0]?.lesson === undefined) await act(() => restartRun(services));
+  await user.click(button("Back to the table"));
+  await waitFor(() => expect(session.frame.config).toEqual(own));
+});
+
+it("frees the workers while a run is watched, and continues the table and the search afterwards", async () => {
+  const { user, workers } = await renderDrill([{ ...ASYNC, search: { includesDiskLoss: false } }], 2);
+  await user.click(await screen.findByRole("button", { name: /^Nothing fails, Async/ }));
+  await runCard();
+  expect(workers.openPools).toBe(0);
+  workers.allowed = Number.POSITIVE_INFINITY;
+  await user.click(button("Back to the table"));
+  await complete();
+  await screen.findByRole("button", { name: /^Watch the lost write/ });
+  expectNoRepeats(workers.finished);
 });
 
 it("adds and removes clusters without computing the others again", async () => {
@@ -155,6 +205,17 @@ it("closes for an action that changes the run", async () => {
   await act(() => performAction(actionById("killLeader"), services));
   expect(store.getState().picture).toBe("stage");
   expect(session.commands).toHaveLength(1);
+});
+
+it("ends a presentation when the table returns", async () => {
+  const { user, services, store } = await renderDrill([ASYNC]);
+  await complete();
+  await user.click(button(/^The leader crashes/));
+  await runCard();
+  await act(() => performAction(actionById("present"), services));
+  await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
+  await act(() => showDrill(services));
+  expect(store.getState()).toMatchObject({ picture: "drill", presents: false });
 });
 
 it("shows a worker's failure, and tries again", async () => {

@@ -68,6 +68,19 @@ describe("RunSaver", () => {
     expect(reloaded.frames.latest).toMatchObject({ virtualNow: seconds(3), travelled: { end: seconds(8) } });
   });
 
+  it("keeps the user's run as the tab's autosave while a run of the drill is open", async () => {
+    const page = await createHeadlessPage();
+    const saver = await RunSaver.open(page, true, aTab());
+    await crash(page);
+    await saver.autosave();
+    const own = await saver.read(saver.tab);
+    const inputs = { ...own.inputs, commands: [] };
+    await startLesson(page, { inputs, at: seconds(1), name: "", title: "", about: "", speed: 1, drillResult: "" });
+    await pauseAndCaptureRun(page);
+    await saver.autosave();
+    expect(await saver.read(saver.tab)).toEqual(own);
+  });
+
   it("keeps a changed run's autosave when another run replaces it", async () => {
     const page = await createHeadlessPage();
     const saver = await RunSaver.open(page, true, aTab());
