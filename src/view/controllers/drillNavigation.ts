@@ -1,6 +1,8 @@
 /** Moves between the stage, the failover drill's table and the runs that the table opens. */
+import { getStopTime, selectLessonProgress } from "../store/lessonProgress.ts";
 import type { SavedRun } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import { notifyOnError } from "./notifyOnError.ts";
 import { replaceRun } from "./runLifecycle.ts";
 import type { AppServices } from "./services.ts";
 
@@ -37,6 +39,9 @@ async function restoreOwnRun(services: AppServices): Promise<void> {
   if (lesson !== own.lesson) return;
   store.setState({ notice: undefined, branches: own.siblings ?? branches, currentBranch: own.branch ?? currentBranch });
   if (left.undoRuns.at(-1) === own) store.setState({ undoRuns: left.undoRuns.slice(0, -1) });
+  // Opening a run has removed the limit that stops a lesson at its next scene.
+  const progress = selectLessonProgress(store.getState());
+  if (progress !== undefined) await notifyOnError(services, () => services.session.hold(getStopTime(progress)));
 }
 
 /** Shows the table. If one of its runs is open, the user's own run returns behind the table. */

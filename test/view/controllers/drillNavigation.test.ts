@@ -1,0 +1,25 @@
+// Returning from a run of the drill to a lesson.
+import { expect, it } from "vitest";
+import { seconds } from "../../../src/base/units.ts";
+import { lessonNames } from "../../../src/data/lessons/lessonIndex.ts";
+import { showDrill } from "../../../src/view/controllers/drillNavigation.ts";
+import { startLesson } from "../../../src/view/controllers/runLifecycle.ts";
+import { getStopTime, selectLessonProgress } from "../../../src/view/store/lessonProgress.ts";
+import { loadBuiltInLesson } from "../../../src/view/ui/lessons/builtInLessons.ts";
+import { playLesson } from "../../../src/view/ui/lessons/lessonPlayback.ts";
+import { createHeadlessPage } from "../../support/headlessPage.ts";
+
+it("keeps a lesson from running past its next scene", async () => {
+  const page = await createHeadlessPage();
+  const lesson = loadBuiltInLesson(lessonNames[0] ?? "");
+  if ("problem" in lesson) throw new Error(lesson.problem);
+  await playLesson(page, lesson);
+  const progress = selectLessonProgress(page.store.getState());
+  const stop = progress && getStopTime(progress);
+  expect(stop).toBeDefined();
+  const { inputs } = lesson;
+  await startLesson(page, { inputs, at: seconds(1), name: "", title: "", about: "", speed: 1, drillResult: "" });
+  await showDrill(page);
+  await page.session.seek(seconds(60));
+  expect((await page.session.inputs()).at).toBe(stop);
+});
