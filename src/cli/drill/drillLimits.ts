@@ -1,11 +1,12 @@
 /** Checks a drill's results against `--max-lost` and `--max-outage`. */
+import { plural } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { DrillLimits } from "./drillOptions.ts";
 import type { DrillFailure, DrillReport } from "./reportTypes.ts";
 
 function describeExcessLoss(lost: number, { maxLost }: DrillLimits): readonly string[] {
   if (maxLost === undefined || lost <= maxLost) return [];
-  return [`lost ${lost} acknowledged ${lost === 1 ? "write" : "writes"}, but --max-lost is ${maxLost}`];
+  return [`lost ${plural(lost, "acknowledged write")}, but --max-lost is ${maxLost}`];
 }
 
 function describeExcessOutage(failure: DrillFailure, { maxOutage }: DrillLimits): readonly string[] {

@@ -3,7 +3,7 @@ import { present } from "../../base/assert.ts";
 import { formatList } from "../../base/formatText.ts";
 import { checkSetup } from "../../data/drill/clusterSetup.ts";
 import type { DrillCluster } from "../../data/drill/drillTypes.ts";
-import { nameClusters } from "../../data/drill/setupText.ts";
+import { chooseDistinctName, nameClusters } from "../../data/drill/setupText.ts";
 import type { ScenarioResult } from "../../data/scenarios/scenario.ts";
 import type { ScenarioFile } from "../../data/scenarios/schema.ts";
 
@@ -32,11 +32,10 @@ function describeIgnoredSections(file: ScenarioFile): readonly string[] {
 
 /** Adds a number to every name that an earlier cluster already has. */
 export function numberRepeatedNames(clusters: readonly InputCluster[]): readonly InputCluster[] {
-  const taken = new Set<string>();
+  const taken: string[] = [];
   return clusters.map((cluster) => {
-    let { name } = cluster;
-    for (let number = 2; taken.has(name); number += 1) name = `${cluster.name} (${number})`;
-    taken.add(name);
+    const name = chooseDistinctName(cluster.name, taken);
+    taken.push(name);
     return { ...cluster, name };
   });
 }

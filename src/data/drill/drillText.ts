@@ -102,7 +102,7 @@ export function formatCell(cell: DrillCell, column: DrillColumn): string {
 
 function describeLosses(count: number): string {
   if (count === 0) return "no acknowledged write is lost";
-  return `${formatCount(count)} acknowledged ${count === 1 ? "write is" : "writes are"} lost`;
+  return `${plural(count, "acknowledged write is", "acknowledged writes are")} lost`;
 }
 
 /** The figures of a single run. */
@@ -114,12 +114,8 @@ export function describeTrial(trial: FailureTrial): string {
   const parts = [
     hasOutage ? `writes stop for up to ${formatOutage(writeOutageSeconds)} s${ending}` : `writes ${latency}`,
     describeLosses(lostWrites),
-    failedSearches === 0
-      ? "no search fails"
-      : `${formatCount(failedSearches)} ${failedSearches === 1 ? "search fails" : "searches fail"}`,
-    ...(partialSearches === 0
-      ? []
-      : [`${formatCount(partialSearches)} ${partialSearches === 1 ? "is" : "are"} incomplete`]),
+    failedSearches === 0 ? "no search fails" : plural(failedSearches, "search fails", "searches fail"),
+    ...(partialSearches === 0 ? [] : [plural(partialSearches, "is incomplete", "are incomplete")]),
   ];
   const without =
     isolatedClients.length === 0
@@ -129,7 +125,7 @@ export function describeTrial(trial: FailureTrial): string {
 }
 
 export function describeLossSearch(search: LossSearch): string {
-  const sequences = `${formatCount(search.sequences)} ${search.sequences === 1 ? "sequence" : "sequences"}`;
+  const sequences = plural(search.sequences, "sequence");
   const scope = search.includesDiskLoss ? "with disk loss" : "without disk loss";
   switch (search.status) {
     case "searching":

@@ -17,6 +17,7 @@ function configWithoutWorkload({ cluster, shards }: ClusterSetup): RunConfig {
 /** The preset that the setup names, even if it overrides some options, or else the preset that has its settings. */
 export function presetOfSetup(setup: ClusterSetup): Preset | undefined {
   const name = setup.cluster?.preset;
+  // A setup that overrides its preset's protocol takes only the replica count from the preset.
   const applies = name !== undefined && warnAboutPreset(scenarioOfSetup(setup)).length === 0;
   return applies ? presetNamed(name) : findMatchingPreset(configWithoutWorkload(setup));
 }
@@ -45,6 +46,13 @@ export function describeSetupSize(setup: ClusterSetup): string {
   const replicas = plural(cluster.replicaCount, "replica");
   if (shards === undefined) return `${replicas}${zones}, no shards`;
   return `${plural(shards.count, "shard")} with ${replicas}${shards.count === 1 ? "" : " each"}, on ${plural(shards.machines, "machine")}${zones}`;
+}
+
+/** Returns `wanted`, with a number added if that name is taken. */
+export function chooseDistinctName(wanted: string, taken: readonly string[]): string {
+  let name = wanted;
+  for (let number = 2; taken.includes(name); number += 1) name = `${wanted} (${number})`;
+  return name;
 }
 
 /** Gives each setup its default name, with a number if several would have the same. */

@@ -8,6 +8,7 @@ import { MODE_TITLES } from "../../store/clusterKind.ts";
 import { Field } from "../controls/Field.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
 import { type ClusterDraft, isPlainMode, presetOfSystem, type System } from "./clusterDraft.ts";
+import { PresetDifferences } from "./PresetDifferences.tsx";
 
 const SYSTEMS: readonly System[] = [...PRESETS.map(({ name }) => name), ...MODE_DISPLAY_ORDER];
 
@@ -24,11 +25,7 @@ function PresetNotes({ preset }: { readonly preset: Preset }): ReactNode {
       </p>
       <details>
         <summary className="quiet pad-y-1">How the simulation differs from {preset.shortTitle}</summary>
-        <ul className="points">
-          {preset.differences.map((difference) => (
-            <li key={difference}>{difference}</li>
-          ))}
-        </ul>
+        <PresetDifferences preset={preset} />
       </details>
     </div>
   );

@@ -1,9 +1,8 @@
 /** What the user has entered in the cluster form. `resolveDraft.ts` turns it into a setup. */
 import { PRESETS, type Preset, type PresetName } from "../../../data/databases/presets.ts";
-import { configOfSetup, scenarioOfSetup } from "../../../data/drill/clusterSetup.ts";
+import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
-import { findMatchingPreset } from "../../../data/scenarios/presetConfig.ts";
-import { warnAboutPreset } from "../../../data/scenarios/presetOptions.ts";
+import { presetOfSetup } from "../../../data/drill/setupText.ts";
 import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import type { Failover } from "../../controllers/failoverSettings.ts";
@@ -47,9 +46,7 @@ export function isPlainMode(system: System): system is ReplicationMode {
 /** The draft of a form that has just opened. The setup must be valid. */
 export function draftOfSetup(setup: ClusterSetup): ClusterDraft {
   const config = configOfSetup(setup);
-  // A setup that overrides its preset's protocol takes only the replica count from the preset.
-  const named = warnAboutPreset(scenarioOfSetup(setup)).length === 0 ? setup.cluster?.preset : undefined;
-  const system = named ?? findMatchingPreset(config)?.name ?? config.cluster.mode;
+  const system = presetOfSetup(setup)?.name ?? config.cluster.mode;
   return {
     system,
     failover: isPlainMode(system) && hasController(config.cluster) ? "controller" : "election",

@@ -5,6 +5,7 @@ import { presetLabel } from "../../../data/databases/presets.ts";
 import { describeMethod, listColumnNotes } from "../../../data/drill/drillText.ts";
 import type { DrillColumn, DrillTable } from "../../../data/drill/drillTypes.ts";
 import { describeSetupSize, presetOfSetup } from "../../../data/drill/setupText.ts";
+import { PresetDifferences } from "../clusterForm/PresetDifferences.tsx";
 import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 
@@ -110,11 +111,7 @@ export function ClusterHeads({ table, watchable, onEdit, onRemove }: ClusterHead
         <tr>
           <td id={DIFFERENCES_ID} colSpan={columns.length + 1} className="drill-differences whole-row">
             <p className="strong">How the simulation differs from {preset.title}</p>
-            <ul className="points">
-              {preset.differences.map((difference) => (
-                <li key={difference}>{difference}</li>
-              ))}
-            </ul>
+            <PresetDifferences preset={preset} />
           </td>
         </tr>
       )}

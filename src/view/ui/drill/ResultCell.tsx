@@ -1,7 +1,7 @@
 /** One failure's result for one cluster. A cell with a result is a button that opens its worst run. */
 import { Check, Download, Play, X } from "lucide-react";
 import type { ReactNode } from "react";
-import type { Micros } from "../../../base/units.ts";
+import { type Micros, toSeconds } from "../../../base/units.ts";
 import { describeCell, describeTrial } from "../../../data/drill/drillText.ts";
 import type { CellResult, DrillCell, DrillColumn } from "../../../data/drill/drillTypes.ts";
 import { FAILURE_TITLES } from "../../../data/drill/failures.ts";
@@ -19,7 +19,7 @@ interface ResultCellProps {
 
 /** A full bar is an outage that lasts as long as the fault. */
 function OutageBar({ result, faultLength }: { readonly result: CellResult; readonly faultLength: Micros }): ReactNode {
-  const share = result.recovery === "alone" ? Math.min(1, (result.writeOutageSeconds.max * 1e6) / faultLength) : 1;
+  const share = result.recovery === "alone" ? Math.min(1, result.writeOutageSeconds.max / toSeconds(faultLength)) : 1;
   return <span className="drill-bar" style={{ width: `calc(${share.toFixed(3)} * var(--full-bar))` }} />;
 }
 

@@ -1,6 +1,6 @@
 /** Adds and replaces the table's clusters, and keeps their names distinct. */
 import type { DrillCluster } from "../../../data/drill/drillTypes.ts";
-import { nameSetup } from "../../../data/drill/setupText.ts";
+import { chooseDistinctName, nameSetup } from "../../../data/drill/setupText.ts";
 
 const NUMBER_SUFFIX = / \(\d\)$/;
 
@@ -12,9 +12,7 @@ export function withCluster(
 ): readonly DrillCluster[] {
   const taken = clusters.toSpliced(index, 1).map((other) => other.name);
   const wanted = name === "" ? nameSetup(setup) : name;
-  let distinct = wanted;
-  for (let number = 2; taken.includes(distinct); number += 1) distinct = `${wanted} (${number})`;
-  return clusters.toSpliced(index, 1, { name: distinct, setup });
+  return clusters.toSpliced(index, 1, { name: chooseDistinctName(wanted, taken), setup });
 }
 
 /**
