@@ -8,7 +8,7 @@ import type { Job, JobReply, JobResults } from "./trialMessages.ts";
 const CHILD_SCRIPT = join(import.meta.dirname, `trialProcess${extname(import.meta.filename)}`);
 
 export interface ProcessPool {
-  /** The number of jobs that run at once. Further jobs wait, and start in the sequence of their arrival. */
+  /** The number of jobs that run at once. Further jobs wait, and start in the order in which they arrived. */
   readonly capacity: number;
   /** A failed job does not give its process back, so its error must end the work. */
   run<Given extends Job>(job: Given): Promise<JobResults[Given["kind"]]>;

@@ -167,7 +167,7 @@ export function listColumnNotes({ setup, tested }: DrillColumn): readonly string
       ? []
       : [`There is no leader, so those failures hit any ${shards === undefined ? "replica" : "machine"}.`]),
     ...(hasLeader(cluster) && shards !== undefined
-      ? ["“The leader” is the machine that leads the most shards. Outages are those of the worst shard."]
+      ? ["“The leader” is the machine that leads the most shards. Each outage is measured on the worst shard."]
       : []),
     ...(sparesController
       ? [

@@ -132,7 +132,7 @@ export type DrillCell =
   | { readonly id: FailureId; readonly status: "partial" | "complete"; readonly result: CellResult };
 
 export interface DrillColumn extends DrillCluster {
-  /** One cell for each of `FAILURE_IDS`, in that sequence. */
+  /** One cell for each of `FAILURE_IDS`, in that order. */
   readonly cells: readonly DrillCell[];
   /** The setup that the runs use: the cluster's own, with a first leader and the drill's workload. */
   readonly tested: ClusterSetup;
@@ -150,12 +150,15 @@ export interface DrillTable {
   readonly totalRuns: number;
 }
 
-/** The state of the search for the shortest sequence of faults that loses a write. */
+/**
+ * The state of the search for the shortest sequence of faults that loses a write. It is "exhausted" if no sequence of up
+ * to `MAX_LOSS_STEPS` lost a write, and "limited" if it stopped at `MAX_LOSS_SEQUENCES`.
+ */
 export type LossSearch = {
   /** The number of sequences tried, in breadth-first order. */
   readonly sequences: number;
   readonly includesDiskLoss: boolean;
-} /** "exhausted": no sequence of up to `MAX_LOSS_STEPS` lost a write. "limited": `MAX_LOSS_SEQUENCES` ended the search. */ & (
+} & (
   | { readonly status: "searching" | "exhausted" | "limited" }
   | { readonly status: "found"; readonly trial: SequenceTrial }
 );

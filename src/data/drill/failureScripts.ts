@@ -101,7 +101,7 @@ const crashFollowerThenLeader: FailureScript = (script, { faultLength, absence }
   script.wait(BOTH_DOWN_TIME);
   script.act({ do: "restart", ...aimAt(config, follower.member) });
   script.wait(faultLength);
-  const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} follows ${formatSeconds(absence)} later. After another ${formatSeconds(BOTH_DOWN_TIME)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
+  const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} is killed ${formatSeconds(absence)} later. After another ${formatSeconds(BOTH_DOWN_TIME)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
   return { about, repair: [{ do: "restart", ...aimAt(config, leader.member) }] };
 };
 

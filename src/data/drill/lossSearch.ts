@@ -32,7 +32,7 @@ async function runUntilLoss(
   return loss < 0 ? trials : trials.slice(0, loss + 1);
 }
 
-/** The result does not depend on the runner's capacity, or on the sequence in which trials finish. */
+/** The result does not depend on the runner's capacity, or on the order in which trials finish. */
 export async function findShortestLoss(
   { tested }: Pick<DrillColumn, "tested">,
   includesDiskLoss: boolean,

@@ -5,7 +5,7 @@ import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
 import type { LossStep, MemberRole } from "./drillTypes.ts";
 
 interface OpenFaults {
-  /** In the sequence in which they crashed. */
+  /** In the order in which they crashed. */
   readonly crashed: readonly string[];
   /** Empty if the network is whole. */
   readonly isolated: readonly string[];

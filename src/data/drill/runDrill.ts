@@ -1,4 +1,4 @@
-/** Fills in the drill's table. The final table does not depend on the sequence in which results arrive. */
+/** Fills in the drill's table. The final table does not depend on the order in which results arrive. */
 import { assert, present } from "../../base/assert.ts";
 import { summarizeCell } from "./cellResult.ts";
 import { listCellTasks } from "./drillPlan.ts";

@@ -2,8 +2,8 @@
 import type { TrialResult, TrialRunner, TrialTask } from "./drillTypes.ts";
 
 /**
- * Starts the tasks in sequence, as many at a time as the runner can take, and passes each result to `receive`. Starts
- * no further task once `receive` has returned "stop" or a trial has failed. Every task before a started one is started too.
+ * Starts the tasks in order, as many at a time as the runner can take, and passes each result to `receive`. Starts
+ * no further task once `receive` has returned "stop" or a trial has failed. No task is skipped before that point.
  */
 export async function runTasks(
   tasks: readonly TrialTask[],

@@ -30,7 +30,7 @@ interface DraftFieldsProps {
   readonly onText: (field: DraftField, text: string) => void;
 }
 
-/** Shows those of `fields` that apply to the cluster. */
+/** Shows only the fields that apply to the cluster. */
 export function DraftFields({ fields, resolved, hints, inputMode, onText }: DraftFieldsProps): ReactNode {
   const prefix = useId();
   return fields.map((field) => {
