@@ -4,7 +4,8 @@ import { type ReactNode, useState } from "react";
 import type { DrillTable } from "../../../data/drill/drillTypes.ts";
 import { Button } from "../controls/Button.tsx";
 import { copyToClipboard } from "../controls/clipboard.ts";
-import { buildDrillMarkdown, buildDrillUrl, type Searches } from "./shareDrill.ts";
+import type { Searches } from "./drillState.ts";
+import { buildDrillMarkdown, buildDrillUrl } from "./shareDrill.ts";
 
 const FORMATS = [
   { label: "Copy link", noun: "link", Icon: Link, build: buildDrillUrl },

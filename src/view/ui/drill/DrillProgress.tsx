@@ -3,7 +3,8 @@ import type { ReactNode } from "react";
 import type { DrillTable } from "../../../data/drill/drillTypes.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { useServices } from "../hooks/appContext.ts";
-import { getDrillSession, type Work } from "./drillSession.ts";
+import { getDrillSession } from "./drillSession.ts";
+import type { Work } from "./drillState.ts";
 
 const BUTTON_LABELS = { running: "Cancel", cancelled: "Continue", failed: "Try again" } as const;
 

@@ -11,9 +11,9 @@ import { useServices } from "../hooks/appContext.ts";
 import { CopyButtons } from "./CopyButtons.tsx";
 import { draftOfColumn, withCluster } from "./clusterList.ts";
 import { DrillProgress } from "./DrillProgress.tsx";
-import { getDrillSession, type Work } from "./drillSession.ts";
+import { getDrillSession } from "./drillSession.ts";
+import type { Searches, Work } from "./drillState.ts";
 import { ResultsTable } from "./ResultsTable.tsx";
-import type { Searches } from "./shareDrill.ts";
 
 interface DrillResultsProps {
   readonly work: Work<DrillTable>;

@@ -4,14 +4,12 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { isDrillRunChanged, showDrill } from "../../controllers/drillNavigation.ts";
 import { Button } from "../controls/Button.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
-import { useShownDrill } from "./useShownDrill.ts";
 import "./drill.css";
 
 export default function DrillRunCard(): ReactNode {
   const services = useServices();
   const lesson = useView((state) => state.lesson);
   const isChanged = useView(isDrillRunChanged);
-  useShownDrill(services);
   const heading = useRef<HTMLHeadingElement>(null);
   // The pressed cell is gone. On a heading, unlike on a button, Space still pauses the run.
   useEffect(() => heading.current?.focus(), []);

@@ -12,7 +12,6 @@ import { withCluster } from "./clusterList.ts";
 import { DrillResults } from "./DrillResults.tsx";
 import { getDrillSession } from "./drillSession.ts";
 import { useHiddenStage } from "./useHiddenStage.ts";
-import { useShownDrill } from "./useShownDrill.ts";
 import "./drill.css";
 
 function openLink(services: AppServices, fragment: string): void {
@@ -47,7 +46,6 @@ export default function DrillView(): ReactNode {
   const link = useView((state) => state.drillLink);
   const stageSetup = useStageSetup(services);
   useHiddenStage(services);
-  useShownDrill(services);
   useEffect(() => {
     drill.resume();
     return () => drill.suspend();

@@ -6,7 +6,8 @@ import type { DrillColumn, LossSearch } from "../../../data/drill/drillTypes.ts"
 import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { useServices } from "../hooks/appContext.ts";
-import { getDrillSession, type Work } from "./drillSession.ts";
+import { getDrillSession } from "./drillSession.ts";
+import type { Work } from "./drillState.ts";
 import { WatchLabel } from "./ResultCell.tsx";
 import { watchTrial } from "./watchTrial.ts";
 

@@ -3,10 +3,9 @@ import type { ReactNode } from "react";
 import type { DrillTable } from "../../../data/drill/drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../../data/drill/failures.ts";
 import { ClusterHeads, type ColumnActions } from "./ClusterHeads.tsx";
-import { searchKey } from "./drillSession.ts";
+import { type Searches, searchKey } from "./drillState.ts";
 import { LossSearchCell } from "./LossSearchCell.tsx";
 import { ResultCell } from "./ResultCell.tsx";
-import type { Searches } from "./shareDrill.ts";
 import { fitsStage } from "./watchTrial.ts";
 
 interface ResultsTableProps extends ColumnActions {

@@ -7,29 +7,12 @@ import type { DrillCluster, DrillColumn, DrillTable, LossSearch } from "../../..
 import { findShortestLoss } from "../../../data/drill/lossSearch.ts";
 import { runDrill } from "../../../data/drill/runDrill.ts";
 import type { AppServices } from "../hooks/appContext.ts";
+import { type DrillState, searchKey, type Work } from "./drillState.ts";
+import { trackShownDrill } from "./trackShownDrill.ts";
 import { type TrialJob, TrialJobs } from "./trialJobs.ts";
 
 /** The shortest time between two renders of a computation's progress. */
 const PROGRESS_INTERVAL_MS = 200;
-
-/** A computation and its result so far. */
-export type Work<Value> = { readonly value: Value } & (
-  | { readonly status: "running" | "cancelled" | "complete" }
-  | { readonly status: "failed"; readonly error: string }
-);
-
-interface DrillState {
-  /** Undefined until the user has described a cluster. */
-  readonly table: Work<DrillTable> | undefined;
-  /** By `searchKey`, so that a search stays with its cluster when other columns change. */
-  readonly searches: ReadonlyMap<string, Work<LossSearch>>;
-  /** The stage's setup as JSON, when the user last accepted or declined to test it. */
-  readonly answeredStageSetup?: string;
-}
-
-export function searchKey({ tested }: DrillColumn): string {
-  return JSON.stringify(tested);
-}
 
 interface Computation<Value> {
   readonly initial: Value;
@@ -165,7 +148,11 @@ const sessions = new WeakMap<AppServices, DrillSession>();
 
 /** Returns the page's single session, creating it on the first call. */
 export function getDrillSession(services: AppServices): DrillSession {
-  const session = sessions.get(services) ?? new DrillSession(services);
-  sessions.set(services, session);
+  let session = sessions.get(services);
+  if (session === undefined) {
+    session = new DrillSession(services);
+    sessions.set(services, session);
+    trackShownDrill(services.store, session.store);
+  }
   return session;
 }

@@ -1,11 +1,9 @@
 /** The link and the Markdown for the table as it is now. */
 import { drillLinkFragment } from "../../../data/drill/drillLink.ts";
 import { formatDrillMarkdown } from "../../../data/drill/drillMarkdown.ts";
-import type { DrillTable, LossSearch } from "../../../data/drill/drillTypes.ts";
+import type { DrillTable } from "../../../data/drill/drillTypes.ts";
 import { buildShareUrl } from "../share/LinkField.tsx";
-import { searchKey, type Work } from "./drillSession.ts";
-
-export type Searches = ReadonlyMap<string, Work<LossSearch>>;
+import { type Searches, searchKey } from "./drillState.ts";
 
 /** The link repeats every search that the user has not cancelled. */
 export function buildDrillFragment({ columns }: DrillTable, searches: Searches): string {

@@ -7,6 +7,7 @@ import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../src/data
 import { runTrial } from "../../../../src/data/drill/runTrial.ts";
 import { showDrill } from "../../../../src/view/controllers/drillNavigation.ts";
 import { restartRun, restartWithConfig, startLesson } from "../../../../src/view/controllers/runLifecycle.ts";
+import { loadShownDrill } from "../../../../src/view/storage/shownDrill.ts";
 import { actionById } from "../../../../src/view/ui/actions/actions.ts";
 import { performAction } from "../../../../src/view/ui/actions/performAction.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
@@ -216,6 +217,23 @@ it("ends a presentation when the table returns", async () => {
   await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
   await act(() => showDrill(services));
   expect(store.getState()).toMatchObject({ picture: "drill", presents: false });
+});
+
+it("keeps the table for a reload until the drill closes, even while neither the table nor a run's card is shown", async () => {
+  const { user, services } = await renderDrill([ASYNC]);
+  await complete();
+  const link = drillLinkFragment([ASYNC]);
+  expect(loadShownDrill()).toBe(link);
+  await user.click(button(/^The leader crashes/));
+  const card = await runCard();
+  await act(() => performAction(actionById("present"), services));
+  await waitFor(() => expect(card).not.toBeInTheDocument());
+  expect(loadShownDrill()).toBe(link);
+  await act(() => showDrill(services));
+  await user.click(button("Back to the cluster"));
+  expect(loadShownDrill()).toBeUndefined();
+  await user.click(button("Test my cluster"));
+  expect(loadShownDrill()).toBe(link);
 });
 
 it("shows a worker's failure, and tries again", async () => {
