@@ -113,6 +113,7 @@ export async function renderApp(parts: RenderAppOptions = {}) {
     });
   const user = userEvent.setup();
   localStorage.clear();
+  sessionStorage.clear();
   render(
     parts.only === undefined ? <App services={services} /> : <AppContext value={services}>{parts.only}</AppContext>,
   );

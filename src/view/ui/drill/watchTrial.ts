@@ -3,8 +3,9 @@
 import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
 import type { ScenarioFile } from "../../../data/scenarios/schema.ts";
-import { findOwnRun } from "../../controllers/drillNavigation.ts";
+import { findOwnRun, isDrillShown } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
+import { queueRunChange } from "../../controllers/runChangeQueue.ts";
 import { replaceRun } from "../../controllers/runLifecycle.ts";
 import { download } from "../controls/download.ts";
 import type { AppServices } from "../hooks/appContext.ts";
@@ -29,6 +30,9 @@ async function openOnStage(services: AppServices, text: string, { id, result }: 
   await loadWordVectorsIfNeeded(text);
   const run = parseScenarioRun(text, "Failover drill");
   if ("problem" in run) return store.getState().notify(run.problem);
+  // The user's own run may still be opening behind the table, and replacing it now would cancel and lose it.
+  if (drill.watchedId === undefined) await queueRunChange(services, async () => undefined);
+  if (!isDrillShown(store.getState())) return;
   // A double click must not open the run twice.
   if (drill.watchedId === id) return;
   drill.watchedId = id;

@@ -2,10 +2,12 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import { present } from "../../../../src/base/assert.ts";
+import { seconds } from "../../../../src/base/units.ts";
 import { drillLinkFragment, type LinkedCluster, readDrillLink } from "../../../../src/data/drill/drillLink.ts";
 import type { OpenTrialPool, TrialResult, TrialTask } from "../../../../src/data/drill/drillTypes.ts";
 import { runTrial } from "../../../../src/data/drill/runTrial.ts";
 import { showDrill } from "../../../../src/view/controllers/drillNavigation.ts";
+import { queueRunChange } from "../../../../src/view/controllers/runChangeQueue.ts";
 import { restartRun, restartWithConfig, startLesson } from "../../../../src/view/controllers/runLifecycle.ts";
 import { loadShownDrill } from "../../../../src/view/storage/shownDrill.ts";
 import { actionById } from "../../../../src/view/ui/actions/actions.ts";
@@ -113,6 +115,36 @@ it("opens a result on the stage, and returns to the same cell and the user's run
   await waitFor(() => expect(button(/^The leader is isolated/)).toHaveFocus());
   await waitFor(() => expect(session.frame.config).toEqual(own));
   expect(workers.finished).toHaveLength(runs);
+});
+
+/** Presses a result while the user's own run is still being restored behind the table, as after a reload. */
+async function watchDuringRestore() {
+  const app = await renderDrill([ASYNC]);
+  await complete();
+  let finish = () => {};
+  void queueRunChange(app.services, () => new Promise<void>((resolve) => (finish = resolve)));
+  await app.emit({ opening: { reached: seconds(1), end: seconds(600) } });
+  await app.user.click(button(/^The leader crashes/));
+  const finishRestore = async () => {
+    await app.emit({ opening: undefined });
+    await act(async () => finish());
+    await act(() => queueRunChange(app.services, async () => undefined));
+  };
+  return { ...app, finishRestore };
+}
+
+it("lets the user's run finish opening before it opens a result", async () => {
+  const { session, finishRestore } = await watchDuringRestore();
+  expect(session.frame.opening).toBeDefined();
+  await finishRestore();
+  expect(await runCard()).toHaveTextContent("The leader crashes");
+});
+
+it("does not open a waiting result after the user has left the table", async () => {
+  const { user, session, finishRestore } = await watchDuringRestore();
+  await user.click(button("Back to the cluster"));
+  await finishRestore();
+  expect(session.opened).toEqual([]);
 });
 
 it("restores a scenario that was open before the drill", async () => {
