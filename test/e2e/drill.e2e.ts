@@ -9,7 +9,6 @@ import { FAILURE_TITLES } from "../../src/data/drill/failures.ts";
 import { runDrill } from "../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../src/data/drill/runTrial.ts";
 import { compileScenario } from "../../src/data/scenarios/scenario.ts";
-import { getHistoryAutosaveId } from "../../src/view/storage/tabId.ts";
 import { chooseFromMainMenu, goTo, leader, pause, runHash } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
@@ -84,6 +83,8 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   await expect(runCard(page)).toBeVisible();
   await page.reload();
   await expect(table(page).getByRole("columnheader")).toHaveText("Ours");
+  // The page leaves the run's history entry by itself, and the browser may merge two steps back that overlap.
+  await expect.poll(() => page.evaluate((): unknown => history.state)).toMatchObject({ "replicascope-layer": 1 });
   await page.goBack();
   await expect(leader(page)).toBeVisible();
   await expect(table(page)).toBeHidden();
@@ -105,12 +106,10 @@ test("a phone opens the drill from the menu, and shows three pasted clusters wit
   await expect(result(page, "Rolling restart")).toBeVisible();
   expect(await findOverflow()).toEqual([]);
 
-  // The page follows pasted links once it has started to save its run.
-  await expect.poll(async () => getHistoryAutosaveId(await page.evaluate((): unknown => history.state))).toBeDefined();
   const clusters = ["A", "B", "W".repeat(40)].map((name) => ({ ...ASYNC, name }));
   await page.goto(`./#${drillLinkFragment(clusters)}`);
   await expect(table(page).getByRole("button", { name: "The leader is isolated" })).toHaveCount(3);
   expect(await findOverflow()).toEqual([]);
-  await page.getByRole("button", { name: "Cancel" }).click();
+  await expect(page.getByText("The drill is complete")).toBeAttached();
   await expectAccessible(page, "three clusters on a phone");
 });

@@ -255,6 +255,8 @@ export async function startAutosaveAndNavigation(services: AppServices): Promise
   // Each queued task reads the current history entry when it runs, so the last navigation wins.
   const queue = new SerialQueue();
   const next = (go: () => Promise<void>) => void queue.take(() => notifyOnError(services, go));
+  // A link that was pasted during startup had no listener.
+  if (isDrillLink(location.hash)) openDrillLink(services);
   addEventListener("hashchange", () => {
     dropOutdatedLink();
     if (isDrillLink(location.hash)) openDrillLink(services);

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { replicaId } from "../../../../src/base/ids.ts";
 import { nextFraction, rngStream } from "../../../../src/base/rng.ts";
 import { seconds, ZERO } from "../../../../src/base/units.ts";
+import { drillLinkFragment } from "../../../../src/data/drill/drillLink.ts";
 import { linkFragment } from "../../../../src/data/link/link.ts";
 import { markAllScripted } from "../../../../src/data/scenarios/scriptedCommands.ts";
 import { firstPageRun, MODEL_VERSION } from "../../../../src/model/protocol/config.ts";
@@ -201,6 +202,18 @@ function aHistory() {
     forward: () => arrive(at + 1),
   };
 }
+
+it("opens a link to the drill that was pasted while the page was starting", async () => {
+  const browser = aHistory();
+  const page = await createHeadlessPage();
+  const drillLink = drillLinkFragment([{ name: "Ours", setup: {} }]);
+  browser.follow(`#${drillLink}`);
+  await startAutosaveAndNavigation(page);
+  const saver = await getRunSaver(page);
+  saver.stop();
+  await saver.autosave();
+  expect(page.store.getState()).toMatchObject({ picture: "drill", drillLink });
+});
 
 describe("back and forward in the browser", () => {
   it("restore each entry's run and clear old notices, however fast the user navigates", async () => {
