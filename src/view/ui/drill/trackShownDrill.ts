@@ -1,6 +1,6 @@
 /**
- * Lets a reload reopen the table while the table or one of its runs is open. It follows the stores instead of a
- * component, because no part of the drill is mounted while a run's card loads or the run is presented.
+ * Lets a reload reopen the table while the table or one of its runs is open. The stored link follows the stores
+ * instead of a component, because no part of the drill is mounted while a run's card loads or the run is presented.
  */
 import type { StoreApi } from "zustand/vanilla";
 import { isDrillShown, isWatchingDrillRun } from "../../controllers/drillNavigation.ts";
