@@ -9,6 +9,7 @@ import { conflictsIn } from "../model/observers/conflictOutcomes.ts";
 import { ItemLedger } from "../model/observers/itemStates.ts";
 import { userWriteOutcomes } from "../model/observers/lostWrites.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
+import { tryMirrorOf } from "../model/observers/replicaMirror.ts";
 import type { BackupOverview } from "../model/protocol/backups.ts";
 import type { Chronicle, ChronicleSpan, Explanation, WhyQuestion } from "../model/protocol/chronicle.ts";
 import type { ConflictQuestion, Conflicts } from "../model/protocol/conflict.ts";
@@ -16,7 +17,7 @@ import { findShardingGap } from "../model/protocol/features.ts";
 import type { Feature } from "../model/protocol/featureTable.ts";
 import type { IndexReport, SearchPath } from "../model/protocol/indexReports.ts";
 import type { Item } from "../model/protocol/item.ts";
-import type { ItemHistory } from "../model/protocol/itemHistory.ts";
+import type { ItemCopy, ItemHistory } from "../model/protocol/itemHistory.ts";
 import type { LoadHistory } from "../model/protocol/overload.ts";
 import {
   type Holdings,
@@ -97,6 +98,15 @@ export class RunQueryHandler implements RunQueryHandlers {
   /** All items in their newest acknowledged versions. */
   items(): Promise<readonly Item[]> {
     return this.#queue.take(async () => listGroundTruthItems(this.#getTarget().run.state));
+  }
+
+  itemCopies(id: string): Promise<readonly ItemCopy[]> {
+    return this.#queue.take(async () =>
+      this.#getTarget().run.state.members.flatMap((member) => {
+        const mirror = tryMirrorOf(member);
+        return mirror === undefined ? [] : { replicaId: member.id, payload: mirror.items.get(id)?.payload };
+      }),
+    );
   }
 
   indexReport(): Promise<IndexReport> {

@@ -59,6 +59,57 @@ describe("a product's history", () => {
     });
   });
 
+  it.each([
+    ["one replica", { leader: "r1", readPolicy: "any" }, [[3], [3]]],
+    [
+      "a Raft read quorum",
+      { leader: "r1", readPolicy: "quorum" },
+      [
+        [2, 3],
+        [1, 3],
+      ],
+    ],
+    [
+      "a leaderless quorum",
+      { mode: "leaderless" },
+      [
+        [2, 3],
+        [1, 3],
+      ],
+    ],
+    [
+      "a busy coordinator's quorum",
+      { mode: "leaderless", processingCost: "5ms" },
+      [
+        [2, 3],
+        [1, 3],
+      ],
+    ],
+    ["a quorum of one", { mode: "leaderless", readQuorum: 1, processingCost: "5ms" }, [[3], [3]]],
+  ])("names the replicas behind a read from %s", async (_, cluster, expected) => {
+    const session = await open(cluster, [
+      { at: "990ms", do: "cut", from: "r3", to: "r1", for: "100ms" },
+      { at: "1s", do: "read", client: "c1", id: "p-001", to: "r3" },
+      { at: "1s", do: "read", client: "c2", id: TENT, to: "r3" },
+      { at: "1990ms", do: "cut", from: "r3", to: "r2" },
+      { at: "2s", do: "read", client: "c3", id: TENT, to: "r3" },
+    ]);
+    const { operations } = await session.ask("itemHistory", TENT);
+    expect(operations.map(({ answeredBy }) => answeredBy)).toEqual(expected);
+  });
+
+  it("lists what each running replica holds", async () => {
+    const session = await open({ leader: "r1" }, [
+      { at: "990ms", do: "isolate", replica: "r3" },
+      { at: "1s", do: "delete", id: TENT },
+      { at: "2s", do: "crash", replica: "r2" },
+    ]);
+    expect(await session.ask("itemCopies", TENT)).toMatchObject([
+      { replicaId: 1, payload: undefined },
+      { replicaId: 3, payload: { priceCents: 28_900 } },
+    ]);
+  });
+
   it("stops recording at its limit", async () => {
     const session = await open({ leader: "r1" }, [{ at: "1s", do: "read", id: TENT, every: "5ms", times: 550 }]);
     expect(await session.ask("itemHistory", TENT)).toMatchObject({

@@ -214,6 +214,7 @@ export class FakeSession implements ClusterSession, SessionActivity {
       this.conflictsAsked.push(question);
       return this.conflictsNow;
     },
+    itemCopies: async () => [],
     itemHistory: async (id) => ({
       id,
       values: [undefined],

@@ -10,11 +10,12 @@ import type { ClusterState } from "../cluster/state.ts";
 import type { ItemPayload } from "../protocol/item.ts";
 import { type ItemHistory, type ItemOperation, MAX_RECORDED_OPERATIONS } from "../protocol/itemHistory.ts";
 import type { Message } from "../protocol/messages.ts";
-import type { Observer } from "./combineObservers.ts";
+import { combineObservers, type Observer } from "./combineObservers.ts";
 import type { ObservingGauge } from "./gauge.ts";
 import { listAcknowledgedItems } from "./groundTruth.ts";
 import { monitorOf } from "./monitor.ts";
 import { type OperationEvent, OperationRecorder, type PendingOperation } from "./operationRecorder.ts";
+import { ReadSources } from "./readSources.ts";
 
 /** The content that a request writes or a reply returns; undefined for a delete or a missing item. */
 function findPayload(message: Message | undefined): ItemPayload | undefined {
@@ -30,8 +31,10 @@ export class ItemHistoryRecorder {
   /** Writes are found by name, so that a late acknowledgement can still complete them. */
   readonly #operations = new Map<PendingOperation | string, ItemOperation>();
   #solved: ItemHistory | undefined;
+  readonly #sources: ReadSources;
+  readonly observer: Observer;
 
-  readonly observer: Observer = new OperationRecorder({
+  readonly #operationObserver: Observer = new OperationRecorder({
     event: (event) => this.#record(event),
     acknowledged: (name, at) => this.#acknowledge(name, at),
     restored: ({ items }) => {
@@ -44,6 +47,8 @@ export class ItemHistoryRecorder {
   /** `state` belongs to a run that has not started yet. */
   constructor(state: ClusterState, id: string) {
     this.#id = id;
+    this.#sources = new ReadSources(state);
+    this.observer = combineObservers([this.#sources.observer, this.#operationObserver]);
     this.#values = [[...listAcknowledgedItems(monitorOf(state).truth)].find((item) => item.id === id)?.payload];
   }
 
@@ -80,6 +85,7 @@ export class ItemHistoryRecorder {
         outcome: "ok",
         endedAt: time,
         value: begun.value ?? this.#indexOf(findPayload(message)),
+        ...(kind === "read" ? { answeredBy: this.#sources.list(message) } : {}),
       });
   }
 

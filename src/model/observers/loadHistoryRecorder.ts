@@ -70,8 +70,9 @@ export class LoadHistoryRecorder {
     const { state } = this.#cluster;
     const voters = state.members.filter(({ id }) => committedMembers(state).voters.includes(id));
     const stopped = voters.filter((member) => !isRunning(member)).map(({ id }) => id);
+    const paused = voters.filter(({ alive, conditions }) => alive && conditions.paused).map(({ id }) => id);
     const capacity = computeCapacity(state, voters.filter(isRunning));
-    this.#samples.push({ at, stopped, capacity, remedies: listRemedies(state.config), ...this.#counts });
+    this.#samples.push({ at, stopped, paused, capacity, remedies: listRemedies(state.config), ...this.#counts });
     if (this.#samples.length > MAX_LOAD_SAMPLES) this.#samples.shift();
     this.#counts = createLoadCounts();
   }

@@ -1,5 +1,5 @@
 /** The reads and writes of one item as its clients saw them, for the history diagram. */
-import type { ClientId } from "../../base/ids.ts";
+import type { ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ItemPayload } from "./item.ts";
 
@@ -18,6 +18,14 @@ export interface ItemOperation {
   readonly startedAt: Micros;
   /** Undefined while the outcome is "pending" or "unknown". */
   readonly endedAt: Micros | undefined;
+  /** For an answered read: the replica that answered, or the replicas of its read quorum. */
+  readonly answeredBy?: readonly ReplicaId[];
+}
+
+/** What one running replica has applied for an item. `payload` is undefined if the replica has no such item. */
+export interface ItemCopy {
+  readonly replicaId: ReplicaId;
+  readonly payload: ItemPayload | undefined;
 }
 
 /** A sequence of operation ids that explains every read, or the operations that no sequence explains together. */

@@ -11,7 +11,7 @@ import type { ConflictQuestion, Conflicts } from "./conflict.ts";
 import type { Frame } from "./frame.ts";
 import type { IndexReport, SearchPath } from "./indexReports.ts";
 import type { Item } from "./item.ts";
-import type { ItemHistory } from "./itemHistory.ts";
+import type { ItemCopy, ItemHistory } from "./itemHistory.ts";
 import type { LoadHistory } from "./overload.ts";
 import type { Receipt } from "./receipt.ts";
 import type { Holdings, HoldingsCursor, ShardedItems } from "./replicaContents.ts";
@@ -146,6 +146,8 @@ export interface RunQueries {
   chronicle(span: ChronicleSpan): Chronicle;
   /** The reads and writes of one item up to now, and whether they are linearizable. */
   itemHistory(id: string): ItemHistory;
+  /** One item as each running replica holds it now. */
+  itemCopies(id: string): readonly ItemCopy[];
   /** The load of the last few minutes, and the replicas' queues now. */
   load(): LoadHistory;
   /** The backups and restore points. Products of `category` are counted until a bulk delete names a category. */
