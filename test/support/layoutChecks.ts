@@ -101,6 +101,7 @@ function listLabelBoxes({
       ({ from, to, labelAt, tellsGap, tellsFar }) =>
         [`distance ${from}-${to}`, tellsGap || tellsFar ? labelBox(labelAt) : undefined] as const,
     ),
+    ...replicas.map(({ lossNote }) => ["note on lost writes", lossNote] as const),
     ["tag", tag],
     ["controller", controller],
     ...countdowns.map((box) => ["countdown", box] as const),

@@ -1,11 +1,11 @@
-/** Computes the extra latency of links to distant replicas, and positions their labels. */
+/** Computes the latency of links to distant replicas and between regions, and positions their labels. */
 import { type Address, isClient } from "../../base/ids.ts";
 import { after, ZERO } from "../../base/units.ts";
-import { withBoxes } from "./freeSpace.ts";
-import { centreOf } from "./geometry.ts";
-import { type DistanceLabels, placeLinkLabel } from "./linkLabels.ts";
+import { type Obstacles, withBoxes } from "./freeSpace.ts";
+import { type Box, centreOf } from "./geometry.ts";
+import { type DistanceLabels, type LinkLayout, placeLinkLabel } from "./linkLabels.ts";
 import { type DrawnLink, linkPathLength } from "./linkPaths.ts";
-import type { StageInput } from "./stageInput.ts";
+import type { StageInput, StageMembers } from "./stageInput.ts";
 
 /** More latency labels than this would only repeat the same value. */
 const MAX_LABELS_PER_REPLICA = 2;
@@ -36,6 +36,30 @@ export function withDistantLinks(
     taken = withBoxes(taken, [box]);
     const tellsFar = box !== undefined || given?.tellsGap === true;
     distant.set(link, { ...given, extra, tellsFar, ...(box && { labelAt: centreOf(box), hasRateRoom: false }) });
+  }
+  return { distant, taken };
+}
+
+/**
+ * Assigns round-trip times to inter-region links. For each pair of regions, labels the shortest link that has space.
+ */
+export function placeRegionDistances(
+  links: readonly DrawnLink[],
+  members: StageMembers,
+  around: Obstacles,
+): DistanceLabels {
+  const distant = new Map<DrawnLink, Partial<LinkLayout>>();
+  let taken = around;
+  for (const { between, roundTrip: gap } of members.gaps ?? []) {
+    const ends = between.map((at) => new Set<Address>(members.regions?.[at]?.replicas));
+    const joining = links.filter(({ from, to }) => ends.every((region) => region.has(from) || region.has(to)));
+    let told: Box | undefined;
+    for (const link of joining.sort((a, b) => linkPathLength(a.path) - linkPathLength(b.path))) {
+      const box = told === undefined ? placeLinkLabel(link.path, taken) : undefined;
+      distant.set(link, box ? { gap, tellsGap: true, labelAt: centreOf(box), hasRateRoom: false } : { gap });
+      told ??= box;
+    }
+    taken = withBoxes(taken, [told]);
   }
   return { distant, taken };
 }

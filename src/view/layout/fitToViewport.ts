@@ -22,8 +22,7 @@ import {
   SMALL_CLUSTER_SIZE,
   type StageShape,
 } from "./layoutCandidates.ts";
-import { layoutRegionMaps } from "./regionMap.ts";
-import { ringOrder } from "./regionOutlines.ts";
+import type { layoutRegionMaps } from "./regionMap.ts";
 import { placeInRow, placeOnRing } from "./ring.ts";
 import type { ControllerBox, StageMembers } from "./stageInput.ts";
 import {
@@ -51,8 +50,14 @@ const MIN_LINK_LENGTH = { few: 135, many: 44 };
 /** Returns the centres of the replicas on a ring in a box. */
 export type RingPlacer = (field: Box) => readonly Point[];
 
-/** Returns the highest-scoring layout for this stage size. `ringIn` replaces the default, evenly spaced ring. */
-export function findBestFit(size: StageSize, members: StageMembers, ringIn?: RingPlacer): StageFit {
+/** Lazily loaded alternatives to the evenly spaced ring. */
+interface Placers {
+  readonly ringIn?: RingPlacer | undefined;
+  readonly mapsIn?: typeof layoutRegionMaps;
+}
+
+/** Returns the highest-scoring layout for this stage size. The replicas go round the ring in the order given. */
+export function findBestFit(size: StageSize, members: StageMembers, placers: Placers = {}): StageFit {
   const { ring, scope = "all" } = members;
   const largest = STAGE_SCOPES[scope].largest * Math.sqrt(3 / Math.max(3, ring.length));
   let best: { readonly fit: StageFit; readonly worth: number } | undefined;
@@ -65,13 +70,13 @@ export function findBestFit(size: StageSize, members: StageMembers, ringIn?: Rin
     const first = best === undefined ? 0 : fitting - 1;
     for (let step = first; tooLarge < step && step < fitting; step = Math.floor((tooLarge + fitting) / 2)) {
       const scale = largest * SCALE_STEP ** step;
-      const found = tryPlan(size, members, plan, stageSizes(scope, plan.form, scale), ringIn);
+      const found = tryPlan(size, members, plan, stageSizes(scope, plan.form, scale), placers);
       if (found === undefined) tooLarge = step;
       else [fitting, best] = [step, { fit: found, worth: scale * plan.worth }];
     }
   }
   // If nothing fits, for example during a resize, show part of a larger layout.
-  return best?.fit ?? findBestFit({ width: 1.2 * size.width + 20, height: 1.2 * size.height + 20 }, members, ringIn);
+  return best?.fit ?? findBestFit({ width: 1.2 * size.width + 20, height: 1.2 * size.height + 20 }, members, placers);
 }
 
 /** Places every element at these sizes. Returns undefined if one does not fit. */
@@ -80,7 +85,7 @@ function tryPlan(
   members: StageMembers,
   { shape, seating, spacing }: LayoutCandidate,
   sizes: StageSizes,
-  ringIn: RingPlacer | undefined,
+  { ringIn, mapsIn }: Placers,
 ): StageFit | undefined {
   const { controller } = members;
   const field = usableArea(size, sizes, seating, controller?.reservedHeight);
@@ -88,7 +93,7 @@ function tryPlan(
   const inners = innerFields(field, sizes, shape, seating);
   const figures: Pick<StageFit, "stands" | "mapScale">[] =
     shape === "map"
-      ? [...layoutRegionMaps(size, members.regions ?? [], members.gaps ?? [], sizes, inners)]
+      ? [...(mapsIn?.(size, members.regions ?? [], members.gaps ?? [], sizes, inners) ?? [])]
       : inners.flatMap((inner) => placeRingOrRow(inner, field, shape, sizes, members, ringIn));
   // In a compact layout, prefer a larger region map to wider margins.
   if (sizes.isTerse) figures.sort((a, b) => (b.mapScale ?? 0) - (a.mapScale ?? 0));
@@ -111,13 +116,13 @@ function tryPlan(
       seating,
       mapScale,
     };
-    const carded = withCards({ ...bare, isUneven: ringIn !== undefined }, () => sizes.card);
+    const carded = withCards({ ...bare, isUneven: ringIn !== undefined });
     if (carded === undefined) continue;
     if (seating === "columns" || seating === "none") return carded;
     // On a region map, cards may block the only position left for a client. If so, place the clients first.
     const shopsFirst = () => {
       const seated = shape === "map" ? withClients(bare, members) : undefined;
-      return seated && withCards(seated, () => sizes.card);
+      return seated && withCards(seated);
     };
     const whole = withClients(carded, members) ?? shopsFirst();
     if (whole !== undefined) return whole;
@@ -148,7 +153,7 @@ function innerFields(field: Box, sizes: StageSizes, shape: StageShape, seating: 
   const wide = [Math.max(shop, beside), shop];
   const narrow = [beside, reach + card.width / 2, Math.max(reach, card.width / 2), reach];
   const sides = new Set(seating === "beside" ? wide : shape === "ring" ? narrow : [...wide, ...narrow]);
-  // Reserve space for a plain card to grow when its log is enlarged or it reports lost writes.
+  // Reserve space below a plain card for a note on lost writes.
   const spare = detail === "plain" && !isTerse && shape !== "row" ? [2 * CARD_LINE_HEIGHT] : [];
   const below = [...spare, 0].map((more) => [reach, stacked + more] as const);
   // A full card is tall, so it fits better beside its glyph.
@@ -176,7 +181,7 @@ function placeRingOrRow(
   field: Box,
   shape: StageShape,
   sizes: StageSizes,
-  { ring, regions = [] }: StageMembers,
+  { ring }: StageMembers,
   ringIn: RingPlacer | undefined,
 ) {
   // On a short stage, flattening the ring makes the links longer.
@@ -186,8 +191,7 @@ function placeRingOrRow(
     ? (ringIn?.(inner) ?? placeOnRing(inner, ring.length, widest))
     : placeInRow(inner, ring.length, 400 * sizes.scale);
   if (!hasRoomForLinks(places, sizes, isRing)) return [];
-  const order = ringOrder(ring, regions);
-  const stands = order.map(
+  const stands = ring.map(
     (replicaId, slot): ReplicaPosition => ({ replicaId, ...present(places[slot], "a place on the ring") }),
   );
   return [{ stands: stands.sort((a, b) => a.replicaId - b.replicaId), mapScale: undefined }];
@@ -214,12 +218,12 @@ function hasRoomForLinks(
   });
 }
 
-/** Places the cards at the given sizes without moving replicas or clients. Returns undefined if a card does not fit. */
-export function withCards(from: StageFit, sizeOf: (stand: ReplicaPosition) => StageSize): StageFit | undefined {
+/** Places the cards without moving replicas or clients. Returns undefined if a card does not fit. */
+function withCards(from: StageFit): StageFit | undefined {
   const cards: CardPlacement[] = [];
   const placed = { ...from, cards };
   for (const stand of from.stands) {
-    const card = placeCard(stand, stand.own?.card ?? sizeOf(stand), placed);
+    const card = placeCard(stand, from.sizes.card, placed);
     if (card === undefined) return undefined;
     cards.push(card);
   }

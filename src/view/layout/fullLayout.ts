@@ -1,43 +1,62 @@
 /**
- * Adds partitions, non-voters, distant replicas and the controller to the stage layout. Loaded lazily, as the first
- * frame needs none of them.
+ * Adds faults, regions, non-voters, distant replicas and the controller to the stage layout. Loaded lazily, as the
+ * first frame needs none of them.
  */
 
 import { withCountdowns } from "./countdownPlacement.ts";
-import { withDistantLinks } from "./distantLinks.ts";
+import { placeRegionDistances, withDistantLinks } from "./distantLinks.ts";
+import type { StageFit } from "./fitToViewport.ts";
 import { withInSyncOutline } from "./inSyncOutline.ts";
-import { withNonVoters } from "./nonVoterPlacement.ts";
+import { listNonVoterLinks, withNonVoters } from "./nonVoterPlacement.ts";
 import { computePartitionBoundary } from "./partitionBoundary.ts";
+import { placeClientsForPartition } from "./partitionedClients.ts";
+import { placeRegions } from "./regionOutlines.ts";
+import { placeFaultBadge, withLossNote } from "./replicaAnnotations.ts";
 import { fillReservedPlaces, vacateUnusedPlaces, withAnnouncedSides } from "./reservedPlaces.ts";
-import type { StageInput } from "./stageInput.ts";
-import { computeStageLayout, type StageLayout } from "./stageLayout.ts";
-import type { StageSize } from "./stageSizes.ts";
+import { membersKey, nonVotersKey, type StageInput } from "./stageInput.ts";
+import { computeStageLayout, type LazyLayoutSteps, type StageLayout } from "./stageLayout.ts";
+import { MIN_DIGIT_WIDTH, type StageSize } from "./stageSizes.ts";
 import { fitStretchedRing, withDraggedReplica } from "./stretchedRing.ts";
+import { placeTag } from "./tagPlacement.ts";
+
+const STEPS: LazyLayoutSteps = {
+  withFarLinks: withDistantLinks,
+  wallBetween: computePartitionBoundary,
+  placeTag,
+  placeRegions,
+  placeRegionDistances,
+  placeFaultBadge,
+};
 
 export function computeFullLayout(size: StageSize, cast: StageInput): StageLayout {
-  const layout = layOutMembers(size, cast);
-  const { inSync, countdowns = [] } = cast;
-  return inSync === undefined ? layout : withInSyncOutline(withCountdowns(layout, countdowns), inSync);
+  const members = layOutMembers(size, cast);
+  const { inSync, countdowns = [], loser, readsLogs } = cast;
+  const layout = inSync === undefined ? members : withInSyncOutline(withCountdowns(members, countdowns), inSync);
+  const { sizes } = layout;
+  const cellDigits = sizes.cellDigits || (readsLogs === true && sizes.cellWidth >= MIN_DIGIT_WIDTH);
+  return withLossNote({ ...layout, sizes: { ...sizes, cellDigits } }, loser);
 }
 
 function layOutMembers(size: StageSize, cast: StageInput): StageLayout {
   const filled = fillReservedPlaces(cast);
-  if (filled === undefined) return computeStageLayout(size, cast, STEPS);
-  const fit = vacateUnusedPlaces(fitStretchedRing(size, filled), cast);
-  const layout = computeStageLayout(
-    size,
-    withAnnouncedSides(cast),
-    { ...STEPS, withHeld: (_size, _cast, resting) => withDraggedReplica(size, filled, resting) },
-    fit,
-  );
+  const input = filled === undefined ? cast : withAnnouncedSides(cast);
+  const fit = filled === undefined ? fitMembers(size, cast) : vacateUnusedPlaces(fitStretchedRing(size, filled), cast);
+  const resting = {
+    ...fit,
+    shops: placeClientsForPartition(size, fit, input),
+    links: [...fit.links, ...listNonVoterLinks(fit, input)],
+  };
+  const layout = computeStageLayout(size, input, withDraggedReplica(size, filled ?? cast, resting), STEPS);
+  if (filled === undefined) return layout;
   const outlines = layout.replicas.filter(({ replicaId }) => cast.reserved?.announced.includes(replicaId));
   return { ...layout, outlines, replicas: layout.replicas.filter((replica) => !outlines.includes(replica)) };
 }
 
-const STEPS = {
-  farFit: fitStretchedRing,
-  withHeld: withDraggedReplica,
-  withFarLinks: withDistantLinks,
-  withOutside: withNonVoters,
-  wallBetween: computePartitionBoundary,
-};
+let lastFit: { readonly key: string; readonly fit: StageFit } | undefined;
+
+/** Places the voters and non-voters. This is the slowest step, and it does not depend on faults or on the leader. */
+function fitMembers(size: StageSize, cast: StageInput): StageFit {
+  const key = `${membersKey(size, cast)} ${nonVotersKey(cast)}`;
+  if (lastFit?.key !== key) lastFit = { key, fit: withNonVoters(size, cast, fitStretchedRing(size, cast)) };
+  return lastFit.fit;
+}

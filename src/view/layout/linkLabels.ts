@@ -1,10 +1,9 @@
 /** Positions latency and rate labels beside their links, clear of passing messages. */
 import type { Address } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import { countLinksUnder, findBestFreeBox, type Obstacles, withBoxes } from "./freeSpace.ts";
+import { countLinksUnder, findBestFreeBox, type Obstacles } from "./freeSpace.ts";
 import { type Box, boxCentredAt, centreOf, direction, movePoint, overlapArea, type Point } from "./geometry.ts";
-import { type DrawnLink, type LinkPath, linkPathLength, pointOnPath } from "./linkPaths.ts";
-import type { StageMembers } from "./stageInput.ts";
+import { type DrawnLink, type LinkPath, pointOnPath } from "./linkPaths.ts";
 
 /** A link and the position of its label. */
 export interface LinkLayout extends DrawnLink, LabelledLink {
@@ -58,30 +57,6 @@ export function placeLinkLabel(path: LinkPath, taken: Obstacles, beside: readonl
     if (box !== undefined) return box;
   }
   return undefined;
-}
-
-/**
- * Assigns round-trip times to inter-region links. For each pair of regions, labels the shortest link that has space.
- */
-export function placeRegionDistances(
-  links: readonly DrawnLink[],
-  members: StageMembers,
-  around: Obstacles,
-): DistanceLabels {
-  const distant = new Map<DrawnLink, Partial<LinkLayout>>();
-  let taken = around;
-  for (const { between, roundTrip: gap } of members.gaps ?? []) {
-    const ends = between.map((at) => new Set<Address>(members.regions?.[at]?.replicas));
-    const joining = links.filter(({ from, to }) => ends.every((region) => region.has(from) || region.has(to)));
-    let told: Box | undefined;
-    for (const link of joining.sort((a, b) => linkPathLength(a.path) - linkPathLength(b.path))) {
-      const box = told === undefined ? placeLinkLabel(link.path, taken) : undefined;
-      distant.set(link, box ? { gap, tellsGap: true, labelAt: centreOf(box), hasRateRoom: false } : { gap });
-      told ??= box;
-    }
-    taken = withBoxes(taken, [told]);
-  }
-  return { distant, taken };
 }
 
 /** Places every link's label clear of `taken` and, if possible, clear of `avoided`. */

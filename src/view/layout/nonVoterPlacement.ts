@@ -1,6 +1,7 @@
 /**
  * Places non-voting replicas, at a smaller size, in the space around the ring, so that nothing moves when one appears.
- * The ring shrinks to free a strip for them only if there is no such space.
+ * The ring shrinks to free a strip for them only if there is no such space. The places suit any leader, so that a
+ * failover moves nothing.
  */
 
 import type { StageFit } from "./fitToViewport.ts";
@@ -42,11 +43,8 @@ function sizesFor({ isSpent }: NonVoter, ring: StageSizes): readonly StageSizes[
   return forms.flatMap((form) => [...new Set(scales)].map((smaller) => stageSizes(scope, form, smaller)));
 }
 
-/** The replica whose link to a non-voter must not pass through a client. Undefined if there is no such constraint. */
-type Feeder = StageInput["feeder"];
-
 /** The centres at which a glyph of this radius is free and outside the ring, the best first. */
-function centresFor({ near }: NonVoter, reach: number, fit: StageFit, feeder: Feeder): readonly Point[] {
+function centresFor({ near }: NonVoter, reach: number, fit: StageFit, avoidsClients: boolean): readonly Point[] {
   const { field, sizes, stands, links, cards, shops } = fit;
   const ring = stands.filter(({ own }) => own === undefined);
   const hull = convexHull([...ring, ...fit.controllerLinks.map(({ a }) => a)]);
@@ -54,7 +52,6 @@ function centresFor({ near }: NonVoter, reach: number, fit: StageFit, feeder: Fe
   const boxes = [...cards, ...shops.flatMap(clientBoxes)];
   const lines = [...links, ...fit.controllerLinks, ...shops.map(clientLinkSegment)];
   const mate = ring.find(({ replicaId }) => replicaId === near);
-  const sender = ring.find(({ replicaId }) => replicaId === feeder);
   const pills = shops.map(({ pill }) => inflateBox(pill, sizes.air));
   const corner = { x: field.x + field.width, y: field.y + field.height };
   const found: (Point & { readonly cost: number })[] = [];
@@ -68,24 +65,23 @@ function centresFor({ near }: NonVoter, reach: number, fit: StageFit, feeder: Fe
         ...lines.map((line) => distanceToSegment(at, line)),
       );
       if (nearest < reach + sizes.air || (ring.length > 2 && isInPolygon(hull, at))) continue;
-      if (sender !== undefined && pills.some((pill) => segmentIntersectsBox({ a: sender, b: at }, pill))) continue;
-      // Penalise positions whose link to a voter runs under a card, since any voter may become leader. The current
-      // sender counts most.
+      if (avoidsClients && ring.some((a) => pills.some((pill) => segmentIntersectsBox({ a, b: at }, pill)))) continue;
+      // Penalise positions whose link to a voter runs under a card, since any voter may become leader.
       const behind = ring.filter((a) => boxes.some((box) => segmentIntersectsBox({ a, b: at }, box)));
-      const hidden = behind.length / ring.length + (behind.some((a) => a === sender) ? 2 : 0);
+      const hidden = behind.length / ring.length;
       const toEdge = Math.min(x - field.x, corner.x - x, y - field.y, corner.y - y);
       const room = Math.min(nearest, 2 * toEdge, 2.6 * reach);
       const away = mate === undefined ? 0.1 * distance(corner, at) : distance(mate, at);
-      found.push({ x, y, cost: 2 * reach * hidden - 2 * room + away });
+      found.push({ x, y, cost: 14 * reach * hidden - 2 * room + away });
     }
   }
   return found.sort((a, b) => a.cost - b.cost);
 }
 
 /** Adds one non-voter to the layout. Returns undefined if it does not fit. */
-function placeNonVoter(fit: StageFit, outsider: NonVoter, feeder: Feeder): StageFit | undefined {
+function placeNonVoter(fit: StageFit, outsider: NonVoter, avoidsClients: boolean): StageFit | undefined {
   for (const own of sizesFor(outsider, fit.sizes)) {
-    for (const { x, y } of centresFor(outsider, own.reach, fit, outsider.isSpent ? undefined : feeder)) {
+    for (const { x, y } of centresFor(outsider, own.reach, fit, avoidsClients && !outsider.isSpent)) {
       const stand: ReplicaPosition = { replicaId: outsider.replicaId, x: Math.round(x), y: Math.round(y), own };
       const stands = [...fit.stands, stand];
       const card = placeCard(stand, own.card, { ...fit, stands });
@@ -96,10 +92,10 @@ function placeNonVoter(fit: StageFit, outsider: NonVoter, feeder: Feeder): Stage
 }
 
 /** Adds all non-voters. Returns undefined if one does not fit, except that those marked `isSpent` may be omitted. */
-function placeAll(ring: StageFit, outside: readonly NonVoter[], feeder: Feeder): StageFit | undefined {
+function placeAll(ring: StageFit, outside: readonly NonVoter[], avoidsClients: boolean): StageFit | undefined {
   let fit = ring;
   for (const outsider of outside) {
-    const next = placeNonVoter(fit, outsider, feeder);
+    const next = placeNonVoter(fit, outsider, avoidsClients);
     if (next === undefined && !outsider.isSpent) return undefined;
     fit = next ?? fit;
   }
@@ -107,10 +103,15 @@ function placeAll(ring: StageFit, outside: readonly NonVoter[], feeder: Feeder):
 }
 
 /** Tries the free space first, then a strip. Returns undefined if neither is large enough. */
-function placeOutsideRing(size: StageSize, cast: StageInput, ring: StageFit, feeder: Feeder): StageFit | undefined {
+function placeOutsideRing(
+  size: StageSize,
+  cast: StageInput,
+  ring: StageFit,
+  avoidsClients: boolean,
+): StageFit | undefined {
   const { outside = [] } = cast;
   const needed = outside.filter(({ isSpent }) => !isSpent);
-  const unmoved = placeAll(ring, outside, feeder) ?? placeAll(ring, needed, feeder);
+  const unmoved = placeAll(ring, outside, avoidsClients) ?? placeAll(ring, needed, avoidsClients);
   if (unmoved !== undefined) return unmoved;
   const side = size.width > 1.5 * size.height && ring.seating !== "columns" ? "width" : "height";
   for (const strip of STRIP_WIDTHS.filter((width) => 2 * width < size[side])) {
@@ -118,7 +119,7 @@ function placeOutsideRing(size: StageSize, cast: StageInput, ring: StageFit, fee
     // Columns of clients stand at the edges of the whole stage.
     if (side === "width" && smaller.seating === "columns") continue;
     const field = { ...smaller.field, [side]: smaller.field[side] + strip };
-    const fit = placeAll({ ...smaller, field }, needed, feeder);
+    const fit = placeAll({ ...smaller, field }, needed, avoidsClients);
     if (fit !== undefined) return fit;
   }
   return undefined;
@@ -126,11 +127,22 @@ function placeOutsideRing(size: StageSize, cast: StageInput, ring: StageFit, fee
 
 /** Adds the non-voting replicas of `cast` to the layout `ring`. */
 export function withNonVoters(size: StageSize, cast: StageInput, ring: StageFit): StageFit {
-  const { feeder, outside = [] } = cast;
+  const { outside = [] } = cast;
   // A message that passed through a client would appear to come from it.
-  const fit = (feeder && placeOutsideRing(size, cast, ring, feeder)) ?? placeOutsideRing(size, cast, ring, undefined);
+  const fit = placeOutsideRing(size, cast, ring, true) ?? placeOutsideRing(size, cast, ring, false);
   if (fit !== undefined) return fit;
   // If no strip is wide enough, put the joining replicas on the ring straight away.
   const all = [...cast.ring, ...outside.flatMap(({ replicaId, isSpent }) => (isSpent ? [] : replicaId))];
   return fitStretchedRing(size, { ...cast, far: [], ring: all.sort((a, b) => a - b) });
+}
+
+/** Links from the leader to the non-voters, except those that are removed and down. */
+export function listNonVoterLinks({ stands }: StageFit, { feeder, outside = [] }: StageInput): StageFit["links"] {
+  const a = stands.find(({ replicaId }) => replicaId === feeder);
+  const isFed = (b: ReplicaPosition) => outside.some(({ replicaId, isSpent }) => replicaId === b.replicaId && !isSpent);
+  return a === undefined
+    ? []
+    : stands.flatMap((b) =>
+        b.own && b !== a && isFed(b) ? [a.replicaId < b.replicaId ? { a, b } : { a: b, b: a }] : [],
+      );
 }

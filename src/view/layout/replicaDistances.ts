@@ -8,6 +8,7 @@ import type { NetworkConfig } from "../../model/protocol/config.ts";
 import type { Frame } from "../../model/protocol/frame.ts";
 import { roundTrip } from "../../model/protocol/roundTrips.ts";
 import { clampBetween, type Point } from "./geometry.ts";
+import { distantRegionGaps } from "./regionMap.ts";
 import type { DistantReplica, StageInput } from "./stageInput.ts";
 
 /** The distances that the user can give a replica, expressed as extra one-way latency. */
@@ -51,7 +52,7 @@ export function latencyToNearestReplica(
   return micros(distance + Math.min(...latencies));
 }
 
-/** Adds the distant replicas and the dragged replica to the layout input. */
+/** Adds the distances between regions, the distant replicas and the dragged replica to the layout input. */
 export function withDistances(
   cast: StageInput,
   frame: Pick<Frame, "replicas" | "config">,
@@ -72,5 +73,5 @@ export function withDistances(
     return distance > 0 || step > 0 ? [{ replicaId, distance, step }] : [];
   });
   const held = pull?.hand && { replicaId: pull.replicaId, ...pull.hand };
-  return far.length === 0 && held === undefined ? cast : { ...cast, far, held };
+  return { ...cast, gaps: distantRegionGaps(network, cast.regions ?? []), far, held };
 }

@@ -8,7 +8,6 @@ import type { Frame } from "../../model/protocol/frame.ts";
 import { votersOf } from "../../model/protocol/membership.ts";
 import type { RegionRoundTrip } from "../../model/protocol/roundTrips.ts";
 import type { Box, Point } from "./geometry.ts";
-import { distantRegionGaps } from "./regionMap.ts";
 import type { StageScope, StageSize } from "./stageSizes.ts";
 
 /** A client and the replica it is drawn next to when there is no partition. */
@@ -76,7 +75,7 @@ export interface StageInput extends StageMembers {
   readonly groups: readonly (readonly Address[])[];
   /** The groups of a healed partition whose line is still drawn. */
   readonly healed?: readonly (readonly Address[])[] | undefined;
-  /** True while the narration refers to the logs, which the simple view then enlarges. */
+  /** True while the narration refers to the logs, whose cells then show their terms. */
   readonly readsLogs?: boolean;
   /** Replicas that need a badge for a machine fault. */
   readonly faulty?: readonly ReplicaId[];
@@ -110,7 +109,7 @@ function listNonVoters({ replicas, config }: Frame, ring: readonly ReplicaId[]):
 
 /** `frame` must exclude replicas that have left. `shop` is the client whose results window is open. */
 export function buildStageInput(frame: Frame, scope: StageScope = "all", shop?: ClientId): StageInput {
-  const { cluster, network } = frame.config;
+  const { cluster } = frame.config;
   const ring = frame.group === undefined ? replicaIds(frame.replicas.length) : votersOf(frame.group.members);
   const regions = cluster.regions
     .map((region) => ({ ...region, replicas: region.replicas.filter((id) => ring.includes(id)) }))
@@ -127,7 +126,6 @@ export function buildStageInput(frame: Frame, scope: StageScope = "all", shop?: 
     })),
     groups: frame.groups,
     regions,
-    gaps: distantRegionGaps(network, regions),
     scope,
   };
 }

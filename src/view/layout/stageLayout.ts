@@ -2,12 +2,11 @@
 
 import { type Address, type ClientId, CONTROLLER, isClient, type ReplicaId } from "../../base/ids.ts";
 import type { CountdownBox, InSyncOutline } from "./controllerOverlays.ts";
-import type { withDistantLinks } from "./distantLinks.ts";
-import { findBestFit, type StageFit, withCards } from "./fitToViewport.ts";
-import { findBestFreeBox, isBoxFree, type Obstacles, withBoxes } from "./freeSpace.ts";
+import type { placeRegionDistances, withDistantLinks } from "./distantLinks.ts";
+import { findBestFit, type StageFit } from "./fitToViewport.ts";
+import { type Obstacles, withBoxes } from "./freeSpace.ts";
 import {
   type Box,
-  boxCentredAt,
   type Circle,
   centreOf,
   clampBetween,
@@ -16,20 +15,17 @@ import {
   distanceToSegment,
   gapBetween,
   inflateBox,
-  type Point,
-  pointsAround,
   type Segment,
   segmentsOf,
 } from "./geometry.ts";
 import {
   type AnchoredBox,
   type CardPlacement,
-  candidateBoxesAround,
   clientBoxes,
   type ReplicaPosition,
   replicaDisc,
 } from "./labelPlacement.ts";
-import { type LinkLayout, placeRegionDistances, withLabels } from "./linkLabels.ts";
+import { type DistanceLabels, type LinkLayout, withLabels } from "./linkLabels.ts";
 import {
   type DrawnLink,
   flattenPath,
@@ -38,20 +34,20 @@ import {
   routeLink,
   withPartitionCrossing,
 } from "./linkPaths.ts";
-import type { withNonVoters } from "./nonVoterPlacement.ts";
 import type { computePartitionBoundary, PartitionBoundary } from "./partitionBoundary.ts";
-import { placeClientsForPartition } from "./partitionedClients.ts";
 import { partitionGroupIndex } from "./partitionGroups.ts";
-import { placeRegions, type RegionOutline } from "./regionOutlines.ts";
-import { membersKey, nonVotersKey, type StageInput } from "./stageInput.ts";
-import { CARD_LINE_HEIGHT, type StageSize, withLargeLogs } from "./stageSizes.ts";
-import type { fitStretchedRing, withDraggedReplica } from "./stretchedRing.ts";
-import { placeTag } from "./tagPlacement.ts";
+import type { placeRegions, RegionOutline } from "./regionOutlines.ts";
+import type { placeFaultBadge } from "./replicaAnnotations.ts";
+import type { StageInput } from "./stageInput.ts";
+import type { StageSize } from "./stageSizes.ts";
+import type { placeTag } from "./tagPlacement.ts";
 
 export interface ReplicaLayout extends ReplicaPosition {
   readonly card: CardPlacement;
   /** Box for the badge that lists the machine's faults. Undefined if there are none. */
   readonly plate: AnchoredBox | undefined;
+  /** Box for the note on lost writes that only this replica had. Without one, the card's title reports them. */
+  readonly lossNote?: Box | undefined;
   /** Radius of the touch target. */
   readonly touch: number;
 }
@@ -93,58 +89,26 @@ export interface StageLayout extends Pick<StageFit, "field" | "sizes" | "mapScal
   readonly pathBetween: (from: Address, to: Address) => LinkPath | undefined;
 }
 
-/** Caches the result of {@link findBestFit}, which is the slowest step and does not depend on partitions. */
-let last: { readonly key: string; readonly fit: StageFit } | undefined;
-/** Caches the same layout with the non-voters added. */
-let lastWhole: typeof last;
-
-function cachedFit(size: StageSize, cast: StageInput, late: LazyLayoutSteps | undefined): StageFit {
-  const key = membersKey(size, cast);
-  if (last?.key !== key)
-    last = { key, fit: ((cast.far || cast.controller) && late ? late.farFit : findBestFit)(size, cast) };
-  if (late === undefined) return last.fit;
-  const wholeKey = `${key} ${nonVotersKey(cast)} ${cast.feeder}`;
-  if (lastWhole?.key !== wholeKey) lastWhole = { key: wholeKey, fit: late.withOutside(size, cast, last.fit) };
-  return lastWhole.fit;
-}
-
-/** Links from the leader to the non-voters, except those that are removed and down. */
-function outsideLinks({ stands }: StageFit, { feeder, outside = [] }: StageInput): StageFit["links"] {
-  const a = stands.find(({ replicaId }) => replicaId === feeder);
-  const isFed = (b: ReplicaPosition) => outside.some(({ replicaId, isSpent }) => replicaId === b.replicaId && !isSpent);
-  return a === undefined
-    ? []
-    : stands.flatMap((b) =>
-        b.own && b !== a && isFed(b) ? [a.replicaId < b.replicaId ? { a, b } : { a: b, b: a }] : [],
-      );
-}
-
 /** The layout steps that are loaded lazily through `fullLayout.ts`. */
-interface LazyLayoutSteps {
-  readonly farFit: typeof fitStretchedRing;
-  readonly withHeld: typeof withDraggedReplica;
+export interface LazyLayoutSteps {
   readonly withFarLinks: typeof withDistantLinks;
-  readonly withOutside: typeof withNonVoters;
   readonly wallBetween: typeof computePartitionBoundary;
+  readonly placeTag: typeof placeTag;
+  readonly placeRegions: typeof placeRegions;
+  readonly placeRegionDistances: typeof placeRegionDistances;
+  readonly placeFaultBadge: typeof placeFaultBadge;
 }
 
 /** How far a client's status icon sticks out from its corner. */
 const STATUS_ICON_OVERHANG = 10;
 
-/** Computes the layout. Partition lines, distant replicas and non-voters are only laid out if `late` is given. */
+/** Adds links and labels to the figures in `placed`. Partition lines, regions, distances and badges need `late`. */
 export function computeStageLayout(
   size: StageSize,
   cast: StageInput,
+  placed: StageFit = findBestFit(size, cast),
   late?: LazyLayoutSteps,
-  fit: StageFit = cachedFit(size, cast, late),
 ): StageLayout {
-  const told = withEnlargedCards(fit, cast);
-  const resting = {
-    ...told,
-    shops: placeClientsForPartition(size, told, cast),
-    links: [...told.links, ...outsideLinks(told, cast)],
-  };
-  const placed = late?.withHeld(size, cast, resting) ?? resting;
   const { field, sizes, mapScale, stands, cards, shops, controller } = placed;
   const isCrowd = placed.seating === "columns";
   const isOverWindow = sizes.scope === "window";
@@ -160,19 +124,19 @@ export function computeStageLayout(
   const healed = cast.groups.length > 0 ? undefined : late?.wallBetween(cast.healed ?? [], placed, bare, standing);
   const signs = shops.map(({ pill }) => inflateBox(pill, STATUS_ICON_OVERHANG));
   // Omit the tag while a results window is open, because that panel has its own heal button.
-  const tag = wall === undefined || isOverWindow ? undefined : placeTag(wall.lines, withBoxes(standing, signs));
+  const tag = wall === undefined || isOverWindow ? undefined : late?.placeTag(wall.lines, withBoxes(standing, signs));
   const lines = wall?.lines.flatMap(segmentsOf) ?? [];
   const walled = withBoxes({ ...standing, walls: [...lines, ...(wall?.marks.flatMap(segmentsOf) ?? [])] }, [tag]);
   const pathBetween = createPathLookup(size, placed, lines, cast.groups);
   const drawn = linksOf(placed, cast, pathBetween);
-  const gaps = placeRegionDistances(drawn, cast, walled);
+  const gaps: DistanceLabels = late?.placeRegionDistances(drawn, cast, walled) ?? { distant: new Map(), taken: walled };
   const distances = late?.withFarLinks(drawn, cast, gaps) ?? gaps;
-  const regions = placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, distances.taken);
+  const regions = late?.placeRegions(isOverWindow ? [] : (cast.regions ?? []), placed, distances.taken) ?? [];
   const named = withBoxes(
     distances.taken,
     regions.map(({ label }) => label),
   );
-  const replicas = replicasOf(placed, cast, named);
+  const replicas = replicasOf(placed, cast, named, late);
   const taken = withBoxes(
     named,
     replicas.map(({ plate }) => plate),
@@ -198,39 +162,6 @@ export function computeStageLayout(
     taken,
     pathBetween,
   };
-}
-
-/** Candidate enlargements for a log that the narration refers to, best first. */
-const LOG_WIDTH_FACTORS = [1.5, 1.25, 1];
-const MIN_READABLE_CELL_WIDTH = 12;
-
-/** Extra card space for reporting lost writes, on one line or two. */
-const LOSS_NOTE_SIZES = [
-  { width: 290, height: CARD_LINE_HEIGHT },
-  { width: 200, height: 2 * CARD_LINE_HEIGHT },
-];
-
-/** Enlarges the cards that the narration refers to in the simple view, as far as they fit. */
-function withEnlargedCards(usual: StageFit, { readsLogs, loser }: StageInput): StageFit {
-  const isTold = readsLogs === true || loser !== undefined;
-  if (!isTold || usual.sizes.detail !== "plain" || usual.sizes.isTerse) return usual;
-  const large = LOG_WIDTH_FACTORS.map((wider) => withLargeLogs(usual.sizes, wider)).filter(
-    ({ cellWidth }) => cellWidth >= MIN_READABLE_CELL_WIDTH,
-  );
-  // A link may temporarily run under an enlarged card, except on a region map.
-  const spacing = usual.shape === "map" ? usual.spacing : "tight";
-  for (const sizes of [...(readsLogs === true ? large : []), usual.sizes]) {
-    const { card } = sizes;
-    const longer = LOSS_NOTE_SIZES.map(({ width, height }) => ({
-      width: Math.max(card.width, width),
-      height: card.height + height,
-    }));
-    for (const size of loser === undefined ? [card] : longer) {
-      const told = withCards({ ...usual, sizes, spacing }, ({ replicaId }) => (replicaId === loser ? size : card));
-      if (told !== undefined) return told;
-    }
-  }
-  return usual;
 }
 
 /** In a row, only links between neighbours are drawn, because the others would run through replicas. */
@@ -306,26 +237,17 @@ function createPathLookup(
 /** Touch target sizes where space allows: a replica's minimum radius and a client's maximum margin. */
 const TOUCH = { replica: 22, client: 8 };
 
-const PLATE_HEIGHT = 24;
-const SIGN = { width: 32, height: PLATE_HEIGHT };
-/** Candidate badge widths, down to the icon alone. */
-const BADGE_WIDTHS = [320, 240, 170, SIGN.width];
-
-/** Falls back to the icon alone anywhere near the glyph, and finally to the glyph's edge. */
-function placeFaultBadge(owner: ReplicaPosition, placed: StageFit, taken: Obstacles): AnchoredBox {
-  const spots = BADGE_WIDTHS.flatMap((width) => candidateBoxesAround(owner, { width, height: PLATE_HEIGHT }, placed));
-  const signAt = (centre: Point): AnchoredBox => ({ ...boxCentredAt(centre, SIGN), side: "beside", align: "middle" });
-  const { reach } = placed.sizes;
-  const near = [20, 28, 36].flatMap((away) => pointsAround(owner, reach + away, 8).map(signAt));
-  return [...spots, ...near].find((spot) => isBoxFree(spot, taken)) ?? signAt({ x: owner.x + reach, y: owner.y });
-}
-
-function replicasOf(placed: StageFit, { faulty = [] }: StageInput, around: Obstacles): readonly ReplicaLayout[] {
+function replicasOf(
+  placed: StageFit,
+  { faulty = [] }: StageInput,
+  around: Obstacles,
+  late?: LazyLayoutSteps,
+): readonly ReplicaLayout[] {
   const { stands, cards, shops, sizes } = placed;
   let taken: Obstacles = { ...around, walls: [] };
   return cards.map((card) => {
     const { owner } = card;
-    const plate = faulty.includes(owner.replicaId) ? placeFaultBadge(owner, placed, taken) : undefined;
+    const plate = faulty.includes(owner.replicaId) ? late?.placeFaultBadge(owner, placed, taken) : undefined;
     taken = withBoxes(taken, [plate]);
     const touch = Math.min(
       Math.max(TOUCH.replica, (owner.own ?? sizes).reach),
@@ -353,34 +275,6 @@ function clientsOf({ shops }: StageFit, replicas: readonly ReplicaLayout[]): rea
       touch: clampBetween(0, Math.floor(room), TOUCH.client),
     };
   });
-}
-
-/** Candidate gaps between a glyph and a box next to it. */
-const GLYPH_GAPS = [4, 20, 40];
-/** A box must be this many times closer to its replica than to any other, so that it clearly belongs to one. */
-const OWNER_DISTANCE_RATIO = 1.4;
-
-/** Finds a free box next to a replica, preferably above it, that is clear of `others`. */
-export function findSpaceBeside(
-  layout: StageLayout,
-  at: ReplicaPosition,
-  size: StageSize,
-  others: readonly Box[],
-): AnchoredBox | undefined {
-  const taken = withBoxes({ ...layout.taken, walls: [] }, others);
-  const spotsAt = (further: number) =>
-    candidateBoxesAround(at, size, { ...layout, sizes: { ...layout.sizes, cardGap: further } }).toSorted(
-      (a, b) => a.y - b.y,
-    );
-  const isOwn = (spot: AnchoredBox) =>
-    layout.replicas.every(
-      (other) =>
-        other.replicaId === at.replicaId ||
-        OWNER_DISTANCE_RATIO * distance(at, centreOf(spot)) < distance(other, centreOf(spot)),
-    );
-  return GLYPH_GAPS.map((further) => findBestFreeBox(spotsAt(further).filter(isOwn), taken)).find(
-    (spot) => spot !== undefined,
-  );
 }
 
 /** The key of the link between two replicas or clients, which is the same for both directions. */

@@ -89,6 +89,9 @@ export interface StageSizes extends DisplayVariant, Readonly<ReturnType<typeof c
 /** Number of cells of a log. */
 export const LOG_CELLS = 10;
 
+/** Least width of a log cell that shows a number. */
+export const MIN_DIGIT_WIDTH = 12;
+
 /** Space for the word "log" after the cells. */
 export const LOG_LABEL_WIDTH = 26;
 
@@ -125,12 +128,6 @@ export function stageSizes(scope: StageScope, form: DisplayVariant, scale: numbe
     pill: pillSize(scope, form, scale),
     messageScale: clampBetween(0.62, scale, 1.15),
   };
-}
-
-/** Enlarges log cells to show their term numbers: taller, and `wider` times as wide. */
-export function withLargeLogs(sizes: StageSizes, wider: number): StageSizes {
-  const [cellWidth, cellHeight] = [Math.round(sizes.cellWidth * wider), Math.round(sizes.cellHeight * 1.7)];
-  return { ...sizes, cellWidth, cellHeight, cellDigits: true, card: cardSize(sizes, cellWidth, cellHeight) };
 }
 
 /** The browser lays out the text within this size, and drops words that do not fit. */

@@ -9,6 +9,8 @@ import { findBestFit, type RingPlacer, type StageFit } from "./fitToViewport.ts"
 import { type Box, boundsOf, centreOf, clampBetween, type Point } from "./geometry.ts";
 import type { ReplicaPosition } from "./labelPlacement.ts";
 import { SMALL_CLUSTER_SIZE } from "./layoutCandidates.ts";
+import { layoutRegionMaps } from "./regionMap.ts";
+import { ringOrder } from "./regionOutlines.ts";
 import { LAST_DISTANCE_STEP } from "./replicaDistances.ts";
 import { ringAngle } from "./ring.ts";
 import { membersKey, type StageInput, type StageMembers } from "./stageInput.ts";
@@ -118,7 +120,9 @@ function stretchedFit(
   stretch?: Stretch | "toScale",
 ): StageFit {
   const key = `${membersKey(size, { ...members, far: [] })} ${steps} ${JSON.stringify(stretch)}`;
-  const fit = fitCache.get(key) ?? findBestFit(size, members, chooseRingPlacer(members, steps, stretch));
+  const ring = ringOrder(members.ring, members.regions ?? []);
+  const placers = { ringIn: chooseRingPlacer(members, steps, stretch), mapsIn: layoutRegionMaps };
+  const fit = fitCache.get(key) ?? findBestFit(size, { ...members, ring }, placers);
   if (fitCache.size >= MAX_CACHED_FITS) fitCache.clear();
   fitCache.set(key, fit);
   return fit;

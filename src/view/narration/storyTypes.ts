@@ -75,7 +75,7 @@ export interface Story {
   readonly step?: StoryButton;
   /** The replica that the story is about. A search opens its client's storefront. */
   readonly about?: ReplicaId;
-  /** True when the logs on the stage show what the sentence says. They are then drawn larger. */
+  /** True when the logs on the stage show what the sentence says. Their cells then show term numbers. */
   readonly readsLogs?: true;
   readonly trace?: StoryTrace;
   /** A line under the button: a side effect, or the reason why nothing needs to be done. */

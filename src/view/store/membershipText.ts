@@ -86,14 +86,6 @@ export function describeRequestOutcome({ order, how }: Extract<WorldEvent, { kin
   return `The request to ${describeRequestGoal(order)} ${ENDINGS[how]}`;
 }
 
-/** Labels a finished membership request on the timeline. */
-export function formatRequestLabel({ order, how }: Extract<WorldEvent, { kind: "orderEnded" }>): string {
-  if (how === "abandoned") return "timed out";
-  if (how !== "done") return how === "refused" ? "rejected" : "cancelled";
-  if (order.kind === "restarts") return "all restarted";
-  return [...order.joining.map((id) => `+${nameOf(id)}`), ...order.leaving.map((id) => `−${nameOf(id)}`)].join(" ");
-}
-
 /** A command to the operator that names no single replica, as one sentence without a full stop. */
 export function describeMembershipCommand(command: OperatorCommand, hasController = false): string {
   const member = hasController ? "full member" : "voter";

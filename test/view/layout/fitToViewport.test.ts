@@ -269,13 +269,13 @@ describe("labels and clients", () => {
 
 describe.each([3, 5])("narration in the simple view with %i replicas", (count) => {
   const cast = buildLayoutInput(count, 3, "plain");
-  const standsOf = ({ replicas, clients }: StageLayout) => [replicas.map(({ x, y }) => [x, y]), clients];
+  const standsOf = ({ replicas, clients }: StageLayout) => [replicas.map(({ x, y, card }) => [x, y, card]), clients];
 
   it.each([DESK, { width: 870, height: 574 }])(
-    "enlarges the logs without moving anything at $width x $height",
+    "numbers the terms in the logs without moving anything at $width x $height",
     (stage) => {
       const [usual, told] = [computeFullLayout(stage, cast), computeFullLayout(stage, { ...cast, readsLogs: true })];
-      expect(told.sizes.cellHeight).toBeGreaterThan(usual.sizes.cellHeight);
+      expect([usual.sizes.cellDigits, told.sizes.cellDigits]).toEqual([false, true]);
       expect([findLayoutOverlaps(told), standsOf(told)]).toEqual([[], standsOf(usual)]);
     },
   );
@@ -283,9 +283,9 @@ describe.each([3, 5])("narration in the simple view with %i replicas", (count) =
   it.each([DESK, { width: 870, height: 574 }])("makes space for lost writes at $width x $height", (stage) => {
     for (const loser of replicaIds(count)) {
       const told = computeFullLayout(stage, { ...cast, readsLogs: true, loser });
-      const taller = told.replicas.filter(({ card }) => card.height > told.sizes.card.height);
+      const noted = told.replicas.filter(({ lossNote }) => lossNote !== undefined);
       // Five replicas fill the smaller stage, so a card may have to report its lost writes in its title.
-      if (stage === DESK || count === 3) expect(taller.map((replica) => replica.replicaId)).toEqual([loser]);
+      if (stage === DESK || count === 3) expect(noted.map((replica) => replica.replicaId)).toEqual([loser]);
       expect([findLayoutOverlaps(told), standsOf(told)]).toEqual([[], standsOf(computeFullLayout(stage, cast))]);
     }
   });

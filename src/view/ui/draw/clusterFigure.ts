@@ -31,9 +31,9 @@ import { createLinkFigure } from "./linkFigure.ts";
 import { listMachineFaults } from "./machineFaults.ts";
 import { MessageCanvas } from "./messageCanvas.ts";
 import type { Palette } from "./palette.ts";
-import { createPartitionFigure } from "./partitionFigure.ts";
+import type { createPartitionFigure } from "./partitionFigure.ts";
 import type { createQuorumArcFigure } from "./quorumArcFigure.ts";
-import { createRegionFigure } from "./regionFigure.ts";
+import type { createRegionFigure } from "./regionFigure.ts";
 import { ReplicaFigures } from "./replicaFigures.ts";
 import { findLiveLeader } from "./replicaViewModel.ts";
 import type { LAZY_STAGE_FEATURES } from "./ringTransition.ts";
@@ -49,7 +49,7 @@ export interface StageUiState {
   /** Keys of the links that the partition line being drawn would block. */
   readonly threatened: ReadonlySet<string>;
   readonly scope: StageScope;
-  /** True while the narration refers to the logs, which the simple view then enlarges. */
+  /** True while the narration refers to the logs, whose cells then show their terms. */
   readonly readsLogs: boolean;
   /** Past events that the narration still mentions, such as a healed partition. */
   readonly trace?: StoryTrace | undefined;
@@ -84,11 +84,11 @@ const MAX_SLOW_RATE = 0.12;
 export class ClusterFigure {
   readonly #surface: HTMLElement;
   readonly #svg: SVGSVGElement;
-  readonly #regions: ReturnType<typeof createRegionFigure>;
+  readonly #regions: ReturnType<typeof createRegionFigure> | undefined;
   readonly #wait: ReturnType<typeof createQuorumArcFigure> | undefined;
   readonly #controller: ReturnType<typeof createControllerFigure> | undefined;
-  readonly #wall: ReturnType<typeof createPartitionFigure>;
-  readonly #healed: ReturnType<typeof createPartitionFigure>;
+  readonly #wall: ReturnType<typeof createPartitionFigure> | undefined;
+  readonly #healed: ReturnType<typeof createPartitionFigure> | undefined;
   readonly #flights: MessageCanvas;
   readonly #traffic = new TrafficEstimator();
   readonly #links: FigureSet<LinkLayout, ReturnType<typeof createLinkFigure>>;
@@ -102,7 +102,7 @@ export class ClusterFigure {
 
   /**
    * Replaces the content of `surface`. Without the lazily loaded `changing`, only a leader-based cluster can
-   * be drawn, and without its controller, non-voters, partitions and quorum arc.
+   * be drawn, and without its controller, non-voters, regions, partitions and quorum arc.
    */
   constructor(surface: HTMLElement, canvas: HTMLCanvasElement, changing?: typeof LAZY_STAGE_FEATURES) {
     surface.replaceChildren();
@@ -113,7 +113,7 @@ export class ClusterFigure {
     const labels = appendHtml(nodes, "div", "", { "aria-hidden": "true" });
     this.#surface = surface;
     this.#svg = svg;
-    this.#regions = createRegionFigure(svg, labels);
+    this.#regions = changing?.createRegionFigure(svg, labels);
     this.#controller = changing?.createControllerFigure(svg, labels, nodes);
     this.#wait = changing?.createQuorumArcFigure(svg);
     const links = appendSvg(svg, "g", "", { role: "group", "aria-label": "Links" });
@@ -121,8 +121,8 @@ export class ClusterFigure {
       ({ from, to }) => undirectedLinkKey(from, to),
       ({ from, to }) => createLinkFigure(links, labels, from, to),
     );
-    this.#healed = createPartitionFigure(svg, true);
-    this.#wall = createPartitionFigure(svg);
+    this.#healed = changing?.createPartitionFigure(svg, true);
+    this.#wall = changing?.createPartitionFigure(svg);
     const clients = group("Clients");
     this.#clients = new FigureSet(
       ({ clientId }) => clientId,
@@ -212,9 +212,9 @@ export class ClusterFigure {
     writeAttribute(this.#surface, "data-crowd", layout.isCrowd ? "" : undefined);
     this.#links.placeAll(layout.links, (figure, link) => figure.place(link, view.isTouch));
     this.#clients.placeAll(layout.clients, (figure, client) => figure.place(client, layout.sizes));
-    this.#regions.draw(layout.regions);
-    this.#wall.draw(layout.wall);
-    this.#healed.draw(layout.healed);
+    this.#regions?.draw(layout.regions);
+    this.#wall?.draw(layout.wall);
+    this.#healed?.draw(layout.healed);
     return layout;
   }
 

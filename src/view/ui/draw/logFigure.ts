@@ -9,7 +9,7 @@
 import type { LogIndex } from "../../../base/ids.ts";
 import type { LogCell } from "../../../model/protocol/frame.ts";
 import { entryCentreX, entryEndX, type LogCellLayout, layoutLogCells } from "../../layout/logCells.ts";
-import type { StageSizes } from "../../layout/stageSizes.ts";
+import { MIN_DIGIT_WIDTH, type StageSizes } from "../../layout/stageSizes.ts";
 import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import type { TermHues } from "./termHues.ts";
 
@@ -28,9 +28,6 @@ export interface LogFigureView {
 }
 
 type CellFigure = ReturnType<typeof createCell>;
-
-/** Least width of a cell that shows the number of voters of a configuration. */
-const MIN_DIGIT_WIDTH = 12;
 
 /** Limit of cells by which the drawing moves smoothly. Beyond it, the drawing jumps. */
 const MAX_SLIDE_CELLS = 3;

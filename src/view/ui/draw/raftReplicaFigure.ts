@@ -21,7 +21,7 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
   const place = (replica: ReplicaLayout, sizes: StageSizes) => {
     at = { replica, sizes };
     body.place(replica, sizes);
-    card.place(replica.card, sizes);
+    card.place(replica.card, sizes, replica.lossNote);
   };
 
   const draw = (story: ReplicaViewModel, strip: LogFigureView, attention: ReplicaUiState) => {
@@ -47,7 +47,7 @@ export function createRaftReplicaFigure(parent: Element, replicaId: number) {
       // The name of the log follows its last cell, which is not always at the end of the row.
       const cells = isPlain ? strip.terms.findLastIndex((held) => held > 0) + 1 : strip.cells.length;
       card.widen(cells * cellWidth);
-      const [isFull, hasGoneLine] = [detail === "full", replica.card.height > sizes.card.height];
+      const [isFull, hasGoneLine] = [detail === "full", replica.lossNote !== undefined];
       const facts = { lag, queueDepth, isTerse };
       if (isPlain)
         card.say(simpleCardText(story, { ...facts, missing: missing.length, gone, hasGoneLine }), hasGoneLine);

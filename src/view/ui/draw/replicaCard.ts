@@ -1,4 +1,5 @@
 /** The card next to a replica: a title, a row of cells and, in the detailed view, two more lines of text. */
+import type { Box } from "../../layout/geometry.ts";
 import type { CardPlacement } from "../../layout/labelPlacement.ts";
 import { LOG_CELLS, LOG_LABEL_WIDTH, type StageSizes } from "../../layout/stageSizes.ts";
 import {
@@ -39,11 +40,12 @@ export function createReplicaCard<Row extends Cells>(parent: Element, makeCells:
   const note = createTextLine(lower, "stage-note");
   const row = createTextLine(lower, "stage-row");
 
-  const place = ({ owner, side, align, lower: opened, ...box }: CardPlacement, sizes: StageSizes) => {
+  const place = ({ owner, side, align, lower: opened, ...box }: CardPlacement, sizes: StageSizes, lossNote?: Box) => {
     const { detail, shows, isTerse, cellWidth, cellHeight } = sizes;
     // All places in a replica are measured from its centre.
     writeBox(element, { ...box, x: box.x - owner.x, y: box.y - owner.y });
-    writeBox(lower, detail === "short" ? { x: opened.x - box.x, y: opened.y - box.y, width: opened.width } : {});
+    const apart = detail === "short" ? opened : lossNote;
+    writeBox(lower, apart ? { x: apart.x - box.x, y: apart.y - box.y, width: apart.width } : {});
     writeAttributes(element, { "data-detail": detail, "data-shows": shows, "data-align": align, "data-side": side });
     writeAttribute(element, "data-terse", isTerse ? "" : undefined);
     writeStyle(element, "--log", `${LOG_CELLS * cellWidth}px`);

@@ -9,7 +9,9 @@ import { nonVotersKey, type StageInput } from "../../layout/stageInput.ts";
 import { createControllerFigure } from "./controllerFigure.ts";
 import { createLeaderlessFigure } from "./leaderlessFigure.ts";
 import { buildLeaderlessContext, buildLeaderlessViewModel } from "./leaderlessViewModel.ts";
+import { createPartitionFigure } from "./partitionFigure.ts";
 import { createQuorumArcFigure } from "./quorumArcFigure.ts";
+import { createRegionFigure } from "./regionFigure.ts";
 
 const MOVE = { duration: 600, easing: "cubic-bezier(.3, 0, .1, 1)" };
 const FADE = { duration: 1_200, easing: "ease-out" };
@@ -94,6 +96,8 @@ export const LAZY_STAGE_FEATURES = {
   RingMovement: RingTransition,
   createQuorumArcFigure,
   createControllerFigure,
+  createPartitionFigure,
+  createRegionFigure,
   leaderless: {
     createFigure: createLeaderlessFigure,
     buildContext: buildLeaderlessContext,

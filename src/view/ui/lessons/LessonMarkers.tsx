@@ -2,7 +2,8 @@
 import { type Address, CONTROLLER } from "../../../base/ids.ts";
 import { explainWrongGuess, explanationHolds } from "../../../data/scenarios/lessonAnswers.ts";
 import { type Box, centreOf, inflateBox, type Point } from "../../layout/geometry.ts";
-import { findSpaceBeside, type StageLayout } from "../../layout/stageLayout.ts";
+import { findSpaceBeside } from "../../layout/replicaAnnotations.ts";
+import type { StageLayout } from "../../layout/stageLayout.ts";
 import {
   getCurrentScene,
   getSceneAnswer,

@@ -1,0 +1,81 @@
+/** Places fault badges, notes on lost writes and lesson markers in the free space near a replica. They move nothing. */
+import type { ReplicaId } from "../../base/ids.ts";
+import type { StageFit } from "./fitToViewport.ts";
+import { findBestFreeBox, isBoxFree, type Obstacles, withBoxes } from "./freeSpace.ts";
+import { type Box, boxCentredAt, centreOf, distance, type Point, pointsAround } from "./geometry.ts";
+import { type AnchoredBox, candidateBoxesAround, type ReplicaPosition } from "./labelPlacement.ts";
+import type { ReplicaLayout, StageLayout } from "./stageLayout.ts";
+import { CARD_LINE_HEIGHT, type StageSize } from "./stageSizes.ts";
+
+const PLATE_HEIGHT = 24;
+const SIGN = { width: 32, height: PLATE_HEIGHT };
+/** Candidate badge widths, down to the icon alone. */
+const BADGE_WIDTHS = [320, 240, 170, SIGN.width];
+
+/** Falls back to the icon alone anywhere near the glyph, and finally to the glyph's edge. */
+export function placeFaultBadge(owner: ReplicaPosition, placed: StageFit, taken: Obstacles): AnchoredBox {
+  const spots = BADGE_WIDTHS.flatMap((width) => candidateBoxesAround(owner, { width, height: PLATE_HEIGHT }, placed));
+  const signAt = (centre: Point): AnchoredBox => ({ ...boxCentredAt(centre, SIGN), side: "beside", align: "middle" });
+  const { reach } = placed.sizes;
+  const near = [20, 28, 36].flatMap((away) => pointsAround(owner, reach + away, 8).map(signAt));
+  return [...spots, ...near].find((spot) => isBoxFree(spot, taken)) ?? signAt({ x: owner.x + reach, y: owner.y });
+}
+
+/** Candidate gaps between a glyph and a box next to it. */
+const GLYPH_GAPS = [4, 20, 40];
+/** A box must be this many times closer to its replica than to any other, so that it clearly belongs to one. */
+const OWNER_DISTANCE_RATIO = 1.4;
+
+/** Finds a free box next to a replica, preferably above it, that is clear of `others`. */
+export function findSpaceBeside(
+  layout: StageLayout,
+  at: ReplicaPosition,
+  size: StageSize,
+  others: readonly Box[],
+): AnchoredBox | undefined {
+  const taken = withBoxes({ ...layout.taken, walls: [] }, others);
+  const spotsAt = (further: number) =>
+    candidateBoxesAround(at, size, { ...layout, sizes: { ...layout.sizes, cardGap: further } }).toSorted(
+      (a, b) => a.y - b.y,
+    );
+  const isOwn = (spot: AnchoredBox) =>
+    layout.replicas.every(
+      (other) =>
+        other.replicaId === at.replicaId ||
+        OWNER_DISTANCE_RATIO * distance(at, centreOf(spot)) < distance(other, centreOf(spot)),
+    );
+  return GLYPH_GAPS.map((further) => findBestFreeBox(spotsAt(further).filter(isOwn), taken)).find(
+    (spot) => spot !== undefined,
+  );
+}
+
+/** The note on lost writes, on one line or two. */
+const LOSS_NOTE_SIZES: readonly StageSize[] = [
+  { width: 290, height: CARD_LINE_HEIGHT },
+  { width: 180, height: 2 * CARD_LINE_HEIGHT },
+];
+const LOSS_NOTE_GAP = 3;
+
+/** Prefers the space below or above the card to the space around the glyph. */
+function placeLossNote(layout: StageLayout, replica: ReplicaLayout): Box | undefined {
+  const { card } = replica;
+  const stacked = LOSS_NOTE_SIZES.flatMap((size) => {
+    const x = card.align === "end" ? card.x + card.width - size.width : card.x;
+    return [card.y + card.height + LOSS_NOTE_GAP, card.y - size.height - LOSS_NOTE_GAP].map((y) => ({ ...size, x, y }));
+  });
+  const around = LOSS_NOTE_SIZES.toReversed().flatMap((size) => findSpaceBeside(layout, replica, size, []) ?? []);
+  return findBestFreeBox([...stacked, ...around], layout.taken);
+}
+
+/** Gives `loser` a note on its lost writes, if the simple view has space for one. */
+export function withLossNote(layout: StageLayout, loser: ReplicaId | undefined): StageLayout {
+  const { replicas, sizes, taken } = layout;
+  const replica = replicas.find(({ replicaId }) => replicaId === loser);
+  if (replica === undefined || sizes.detail !== "plain" || (replica.own ?? sizes).isTerse) return layout;
+  const lossNote = placeLossNote(layout, replica);
+  return {
+    ...layout,
+    replicas: replicas.map((one) => (one === replica ? { ...one, lossNote } : one)),
+    taken: withBoxes(taken, [lossNote]),
+  };
+}
