@@ -102,8 +102,8 @@ function watchIgnoredActions(state: ClusterState, { config }: ScenarioRun, messa
     fact: ({ source, fact, at }) => {
       if (source !== "world" || fact.kind !== "commandIgnored") return;
       if (config.shards !== undefined && !isForOneShard(fact.command)) return;
-      // Commands at other times are random faults or the expiry of an earlier action.
-      if (!fact.problem.isLate && state.commands.at(-1)?.at !== at) return;
+      // Commands at other times are periodic backups, random faults or the expiry of an earlier action.
+      if (!fact.problem.isLate && fact.command.kind !== "backup" && state.commands.at(-1)?.at !== at) return;
       messages.push(describeIgnoredAction({ at, ...fact }, state.config));
     },
   };

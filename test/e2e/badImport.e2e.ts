@@ -31,8 +31,8 @@ test("a restore costs what it said, and survives undo, redo and a reload", async
   await page.keyboard.press("Control+Shift+z");
   await expect(story).toContainText(result);
   await goTo(page, "42");
-  // The script has 30 backups; the delete and the restore make 32 actions.
-  await waitForAutosave(page, 32);
+  // The backup schedule, the delete and the restore.
+  await waitForAutosave(page, 3);
   await page.reload();
   await expect(story).toContainText(result);
 });

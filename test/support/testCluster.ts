@@ -157,10 +157,10 @@ export class TestCluster {
 
   /** The outcome of the latest manual write of `name`. */
   receipt(name: string): Pick<Receipt, "outcome" | "redirects" | "version" | "requestId"> {
-    const { members } = this.watched.run.state;
-    const { receipts, truth } = monitorOf(this.watched.run.state);
+    const { state } = this.watched.run;
+    const { receipts, truth } = monitorOf(state);
     const found = receipts.findLast(({ write }) => write.operation.id === name);
-    return receiptFrame(members, truth.lineage, present(found, `a receipt for ${name}`));
+    return receiptFrame(state, truth.lineage, present(found, `a receipt for ${name}`));
   }
 
   /** The payloads of client events of one kind. */

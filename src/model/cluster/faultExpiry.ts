@@ -3,8 +3,8 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { after, type Micros } from "../../base/units.ts";
 import type { ScheduledFault, World } from "./world.ts";
 
-/** Schedules a command that ends a fault after the time `lasts`. */
-export function scheduleFaultEnd({ now, gameDay: { repairs } }: World, lasts: Micros, strike: ScheduledFault): void {
+/** Schedules a command, usually the end of a fault, for when the time `lasts` has passed. */
+export function scheduleCommand({ now, gameDay: { repairs } }: World, lasts: Micros, strike: ScheduledFault): void {
   const at = after(now, lasts);
   const place = repairs.findIndex((later) => later.at > at);
   repairs.splice(place < 0 ? repairs.length : place, 0, { ...strike, at });

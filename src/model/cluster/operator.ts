@@ -15,7 +15,7 @@ import {
 } from "../protocol/membership.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards.ts";
 import { flushDisk } from "./disk.ts";
-import { scheduleFaultEnd } from "./faultExpiry.ts";
+import { scheduleCommand } from "./faultExpiry.ts";
 import { enqueueReplicaInput, stopProcess } from "./faults.ts";
 import { advanceLeaderlessChange } from "./leaderlessMembership.ts";
 import { committedMembers, leavingReplicas, membershipOf, removeRequests } from "./membership.ts";
@@ -247,6 +247,6 @@ function restartNext(state: ClusterState, group: MembershipGroup, order: Rolling
     hasAsked: false,
     target: undefined,
   });
-  scheduleFaultEnd(state, plan.lasts, { command: { kind: "restart", replicaId: next }, by: "order" });
+  scheduleCommand(state, plan.lasts, { command: { kind: "restart", replicaId: next }, by: "order" });
   return createKillCommand(next);
 }

@@ -6,7 +6,7 @@ import { nextBelow } from "../../base/rng.ts";
 import { after, earlier, type Micros, NEVER } from "../../base/units.ts";
 import type { RandomFaultPlan } from "../protocol/commands.ts";
 import { resolveFaultEnd } from "./activeFaults.ts";
-import { scheduleFaultEnd } from "./faultExpiry.ts";
+import { scheduleCommand } from "./faultExpiry.ts";
 import { recoveryCommandFor } from "./faults.ts";
 import { validateCommand } from "./validateCommand.ts";
 import type { ScheduledFault, World } from "./world.ts";
@@ -30,6 +30,8 @@ export function takeScheduledFault(state: World): ScheduledFault | undefined {
   const due = gameDay.repairs[0];
   if (due !== undefined && due.at <= now) {
     gameDay.repairs.shift();
+    // A backup that has to be skipped is reported, and schedules the next backup.
+    if (due.command.kind === "backup") return due;
     if (due.ends === undefined) return validateCommand(state, due.command) === undefined ? due : undefined;
     const found = resolveFaultEnd(state, due.ends, due.command);
     return "command" in found ? { ...due, command: found.command } : undefined;
@@ -54,6 +56,6 @@ function drawRandomFault(state: World, { fault, lasts }: RandomFaultPlan): Sched
   if (replicaId === undefined) return undefined;
   state.gameDay.lastFault -= 1;
   const number = state.config.faults === "together" ? undefined : state.gameDay.lastFault;
-  scheduleFaultEnd(state, lasts, { command: recoveryCommandFor({ ...fault, replicaId }), by: "gameDay", ends: number });
+  scheduleCommand(state, lasts, { command: recoveryCommandFor({ ...fault, replicaId }), by: "gameDay", ends: number });
   return { command: { ...fault, replicaId }, by: "gameDay", starts: number };
 }

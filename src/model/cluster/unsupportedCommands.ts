@@ -244,7 +244,15 @@ function validateValues(config: RunConfig, command: Command): Problem {
     case "setQueueTimeout":
       return checkDurationRange("queueTimeout", "The queue timeout", command.queueTimeout, LIMITS.queueTimeout);
     case "backup":
-      return checkIntegerRange("keep", command.keep, LIMITS.keptBackups);
+      return (
+        checkIntegerRange("keep", command.keep, LIMITS.keptBackups) ??
+        checkDurationRange(
+          "interval",
+          "The time between two backups",
+          command.interval ?? LIMITS.backupInterval.min,
+          LIMITS.backupInterval,
+        )
+      );
     case "setNprobe":
       return validateNprobe(config, command);
     case "setAskAgain":

@@ -16,7 +16,7 @@ import { currentClusterConfig } from "./membership.ts";
 import { validateOperatorCommand } from "./operatorRequests.ts";
 import { explainUnsupportedCommand } from "./unsupportedCommands.ts";
 import { checkAddress, type Problem, problem } from "./valueChecks.ts";
-import { findRetryableWrite, type World } from "./world.ts";
+import { findRetryableWrite, predatesRestore, type World } from "./world.ts";
 
 function validateMessageInFlight(state: World, { flight }: Extract<Command, { kind: "message" }>): Problem {
   const isUnderWay = state.queue.unordered().some((queued) => queued.kind === "message" && queued.id === flight);
@@ -61,7 +61,7 @@ function validateWrite(state: World, draft: WriteDraft): Problem {
 
 function validateRetry(state: World, requestId: RequestId): Problem {
   const write = findRetryableWrite(state, requestId);
-  if (write !== undefined && write.askedAt <= (state.backups?.restoredAt ?? -1))
+  if (write !== undefined && predatesRestore(state, write))
     return problem("requestId", "The restored cluster does not know this request id. Send a new write instead.");
   if (write?.outcome === "unknown") return undefined;
   return problem("requestId", "Only a write whose outcome is unknown can be sent again.");

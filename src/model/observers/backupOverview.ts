@@ -1,12 +1,14 @@
 /** Lists the points that a cluster could be restored to, and what each would cost, for the backup diagram. */
 import { present } from "../../base/assert.ts";
 import { earlier, later, type Micros, NEVER } from "../../base/units.ts";
-import { findBackup, findCommittedLog, listEntriesAfter, validateRestore } from "../cluster/backups.ts";
-import { isBulkDelete, isInCategory } from "../cluster/bulkDelete.ts";
+import { findBackupSchedule } from "../cluster/backupSchedule.ts";
+import { findBackup, findCommittedLog, listEntriesAfter, validateBackup, validateRestore } from "../cluster/backups.ts";
+import { isBulkDelete } from "../cluster/bulkDelete.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { explainUnsupportedCommand } from "../cluster/unsupportedCommands.ts";
 import type { Backup } from "../cluster/world.ts";
 import {
+  ALL_ITEMS,
   type BackupOverview,
   type ClusterRestore,
   MAX_REPLAY_POINTS,
@@ -15,7 +17,7 @@ import {
 import { isWrite } from "../protocol/item.ts";
 import type { Entry, Snapshot } from "../protocol/log.ts";
 import type { Log } from "../replica/log.ts";
-import { countCategoryAt } from "./categoryCounts.ts";
+import { countCategoryAt, isCounted } from "./categoryCounts.ts";
 import type { Observer } from "./combineObservers.ts";
 import { createDiscardCounter } from "./discardedWrites.ts";
 import { listRestoredIds } from "./entryIds.ts";
@@ -32,7 +34,7 @@ interface ReplayStep {
 }
 
 function listIds({ snapshot }: Pick<Backup, "snapshot">, category: string): readonly string[] {
-  return snapshot.items.flatMap(({ id, payload }) => (isInCategory(payload, category) ? id : []));
+  return snapshot.items.flatMap(({ id, payload }) => (isCounted(payload, category) ? id : []));
 }
 
 /** The state after each write between a backup and the time of the next backup. */
@@ -46,7 +48,7 @@ function listReplaySteps(backup: Backup, nextAt: Micros, log: Log, category: str
     const to = later(appendedAt, backup.at);
     if (to >= nextAt) break;
     if (!isWrite(operation)) continue;
-    if (operation.kind === "put" && isInCategory(operation.payload, category)) ids.add(operation.id);
+    if (operation.kind === "put" && isCounted(operation.payload, category)) ids.add(operation.id);
     else ids.delete(operation.id);
     replayed += 1;
     steps.set(to, { entry, to, backup, replayed, items: ids.size });
@@ -84,13 +86,28 @@ function listRestorePoints(state: ClusterState, category: string): Pick<BackupOv
   };
 }
 
+type RecentWrites = Pick<BackupOverview, "writeTimes" | "omittedUntil">;
+
+/** Adds the writes of the current log to `before`, and keeps the newest writes that have no gap between them. */
+function listRecentWrites(state: ClusterState, before: RecentWrites): RecentWrites {
+  const { snapshot, entries } = findCommittedLog(state);
+  const times = entries.flatMap(({ operation, requestId, appendedAt }) =>
+    isWrite(operation) && !isBulkDelete(state, requestId) ? appendedAt : [],
+  );
+  const isCompacted = snapshot.lastIncludedIndex > (state.backups?.restoredIndex ?? 0);
+  const known = isCompacted ? times : [...before.writeTimes, ...times];
+  const writeTimes = known.slice(-MAX_REPLAY_POINTS);
+  const isCut = isCompacted || writeTimes.length < known.length;
+  return { writeTimes, omittedUntil: isCut ? (writeTimes[0] ?? state.now) : before.omittedUntil };
+}
+
 export class BackupRecorder {
   readonly #state: ClusterState;
   readonly #defaultCategory: string;
   #restore: BackupOverview["restore"];
   #clusterRestores: readonly ClusterRestore[] = [];
   /** From the logs that restores have replaced. */
-  #earlierWriteTimes: readonly Micros[] = [];
+  #earlierWrites: RecentWrites = { writeTimes: [], omittedUntil: undefined };
 
   readonly observer: Observer = {
     restored: (snapshot) => this.#recordClusterRestore(snapshot),
@@ -106,30 +123,26 @@ export class BackupRecorder {
   }
 
   #getCategory(): string {
-    return this.#state.bulkDeletes.at(-1)?.category ?? this.#defaultCategory;
+    const { bulkDeletes, workload } = this.#state;
+    const hasProducts = workload.catalogue[0]?.drafts[0]?.payload.kind === "product";
+    return bulkDeletes.at(-1)?.category ?? (hasProducts ? this.#defaultCategory : ALL_ITEMS);
   }
 
   /** Runs after the command is reported, while the disks still hold the old log. */
   #recordClusterRestore(snapshot: Snapshot): void {
     const { at, command } = present(this.#restore, "the restore command");
-    this.#earlierWriteTimes = this.#listWriteTimes();
+    this.#earlierWrites = listRecentWrites(this.#state, this.#earlierWrites);
     const items = listIds({ snapshot }, this.#getCategory()).length;
     const backupAt = present(findBackup(this.#state, command.to), "the restored backup").at;
     const to = command.replayLog ? earlier(command.to ?? at, at) : backupAt;
     this.#clusterRestores = [...this.#clusterRestores, { at, to, backupAt, items }];
   }
 
-  #listWriteTimes(): readonly Micros[] {
-    const times = findCommittedLog(this.#state).entries.flatMap(({ operation, requestId, appendedAt }) =>
-      isWrite(operation) && !isBulkDelete(this.#state, requestId) ? appendedAt : [],
-    );
-    return [...this.#earlierWriteTimes, ...times].slice(-MAX_REPLAY_POINTS);
-  }
-
   result(): BackupOverview {
     const state = this.#state;
     const deletion = state.bulkDeletes.at(-1);
     const category = this.#getCategory();
+    const unsupported = explainUnsupportedCommand(state.config, RESTORE_NEWEST);
     return {
       at: state.now,
       category,
@@ -137,10 +150,11 @@ export class BackupRecorder {
       deletion: deletion && { at: deletion.at, count: deletion.count },
       restore: this.#restore,
       clusterRestores: this.#clusterRestores,
-      writeTimes: this.#listWriteTimes(),
+      ...listRecentWrites(state, this.#earlierWrites),
+      schedule: findBackupSchedule(state),
+      backupProblem: (unsupported ?? validateBackup(state))?.message,
       discarded: monitorOf(state).discarded.count,
-      problem: (explainUnsupportedCommand(state.config, RESTORE_NEWEST) ?? validateRestore(state, RESTORE_NEWEST))
-        ?.message,
+      problem: (unsupported ?? validateRestore(state, RESTORE_NEWEST))?.message,
       ...listRestorePoints(state, category),
     };
   }

@@ -3,7 +3,7 @@ import type { ReplicaId } from "../../base/ids.ts";
 import { isInRanges } from "../../base/rangeSet.ts";
 import type { Micros } from "../../base/units.ts";
 import type { LogAncestry } from "../checkers/logAncestry.ts";
-import { MAX_USER_WRITES, type Member, type UserWrite } from "../cluster/world.ts";
+import { MAX_USER_WRITES, type Member, predatesRestore, type UserWrite, type World } from "../cluster/world.ts";
 import type { ClientEvent } from "../protocol/events.ts";
 import { compareVersions, type Version } from "../protocol/item.ts";
 import type { StoredVersion } from "../protocol/leaderless.ts";
@@ -119,7 +119,11 @@ export function hasWrite(lineage: LogAncestry, disk: Disk, id: string, version: 
 }
 
 /** The receipt of a write as a frame shows it, with the replicas that have the write now. */
-export function receiptFrame(members: readonly Member[], lineage: LogAncestry, receipt: ReceiptRecord): Receipt {
+export function receiptFrame(
+  state: Pick<World, "members" | "backups">,
+  lineage: LogAncestry,
+  receipt: ReceiptRecord,
+): Receipt {
   const { write, isLost, redirects, version, latency, rolledBack } = receipt;
   const { requestId, clientId, operation, askedAt, outcome } = write;
   const isThere = ({ disk }: Member) => {
@@ -132,7 +136,8 @@ export function receiptFrame(members: readonly Member[], lineage: LogAncestry, r
   return {
     ...{ requestId, clientId, operation, askedAt, redirects, version, latency },
     outcome: isLost ? "lost" : receipt.isDiscarded ? "discarded" : outcome,
-    copies: members.filter(isThere).map(({ id }) => id),
+    copies: state.members.filter(isThere).map(({ id }) => id),
     rolledBack: [...rolledBack].sort((a, b) => a - b),
+    ...(predatesRestore(state, write) && { predatesRestore: true }),
   };
 }

@@ -16,11 +16,18 @@ export function restoresReplica({ only }: RestoreCommand, id: ReplicaId): boolea
   return only === undefined || only === id;
 }
 
+/** Copies the leader's committed state to a place outside the cluster, which holds the newest `keep` backups. */
+export interface TakeBackupCommand {
+  readonly kind: "backup";
+  readonly keep: number;
+  /** Repeats the backup for as long as the run lasts, in place of any earlier schedule. */
+  readonly interval?: Micros | undefined;
+}
+
 export type BackupCommand =
   /** Makes a client send one ordinary delete for each product of a category. */
   | { readonly kind: "deleteCategory"; readonly client: ClientId; readonly category: string }
-  /** Copies the leader's committed state to a place outside the cluster, which holds the newest `keep` backups. */
-  | { readonly kind: "backup"; readonly keep: number }
+  | TakeBackupCommand
   | RestoreCommand;
 
 /** What a restore with this `to` would give if it happened now. */
@@ -44,9 +51,12 @@ export interface ClusterRestore extends Pick<RestorePoint, "to" | "backupAt" | "
 /** The diagram offers this many of the newest writes as restore points. */
 export const MAX_REPLAY_POINTS = 600;
 
+/** Stands in for the category if the data set has no products. The overview then counts every item. */
+export const ALL_ITEMS = "Items";
+
 export interface BackupOverview {
   readonly at: Micros;
-  /** The category of the latest bulk delete, or else the category that was asked about. */
+  /** The category of the latest bulk delete, or else the category that was asked about, or {@link ALL_ITEMS}. */
   readonly category: string;
   /** How many products of the category each replica has applied; undefined while the replica is down. */
   readonly replicas: readonly { readonly replicaId: ReplicaId; readonly items: number | undefined }[];
@@ -62,6 +72,12 @@ export interface BackupOverview {
   readonly clusterRestores: readonly ClusterRestore[];
   /** When the newest committed writes were made, apart from bulk deletes. Includes writes that were discarded. */
   readonly writeTimes: readonly Micros[];
+  /** Writes before this time are missing from `writeTimes`, because of its bound or because the log was compacted. */
+  readonly omittedUntil: Micros | undefined;
+  /** The command that repeats, if backups are scheduled. */
+  readonly schedule: TakeBackupCommand | undefined;
+  /** Why no backup can be taken now, if that is so. */
+  readonly backupProblem: string | undefined;
   /** Acknowledged writes that the cluster lacks because of restores, apart from bulk deletes. */
   readonly discarded: number;
   /** Why no backup can be restored now, if that is so. */

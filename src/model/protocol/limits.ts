@@ -39,6 +39,7 @@ export const LIMITS = {
   stalenessBound: { min: millis(1), max: YEAR },
   askAgain: { min: millis(0), max: YEAR },
   keptBackups: { min: 1, max: 20 },
+  backupInterval: { min: seconds(1), max: YEAR },
   retries: { min: 0, max: 5 },
   retryBackoff: { min: ZERO, max: seconds(60) },
   retryBudget: { min: 0, max: 1 },

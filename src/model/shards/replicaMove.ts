@@ -12,7 +12,7 @@ import { executeCommand } from "../cluster/applyCommand.ts";
 import { dropPartitionedMessages, memberOf } from "../cluster/applyEffects.ts";
 import { lacksController } from "../cluster/controllerFacts.ts";
 import { beginLying, flushDisk } from "../cluster/disk.ts";
-import { scheduleFaultEnd } from "../cluster/faultExpiry.ts";
+import { scheduleCommand } from "../cluster/faultExpiry.ts";
 import { membershipOf } from "../cluster/membership.ts";
 import { wouldLoseQuorum } from "../cluster/rollingRestart.ts";
 import type { ClusterState } from "../cluster/state.ts";
@@ -296,6 +296,6 @@ export function inheritMachineFaults(state: ShardedState, cluster: ClusterState,
   member.lying = machine.lyingFor === undefined ? undefined : beginLying(member.disk, machine.lyingFor);
   if (paused && machine.pausedUntil < NEVER) {
     const resuming = { command: { kind: "resume", replicaId: copy }, by: "time" } as const;
-    scheduleFaultEnd(cluster, between(state.now, machine.pausedUntil), resuming);
+    scheduleCommand(cluster, between(state.now, machine.pausedUntil), resuming);
   }
 }

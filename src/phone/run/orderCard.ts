@@ -75,7 +75,7 @@ export function buildOrderCard(run: Run, number: number): OrderCard | undefined 
     };
   }
   const outcomes = userWriteOutcomes(run.state, monitorOf(run.state));
-  const kept = receiptFrame(run.state.members, truth.lineage, record);
+  const kept = receiptFrame(run.state, truth.lineage, record);
   const receipt = { ...kept, outcome: outcomes.get(phoneOrderId(number)) ?? kept.outcome };
   const othersLost = [...orders.keys()].filter(
     (other) => other !== number && outcomes.get(phoneOrderId(other)) === "lost",

@@ -1,12 +1,27 @@
 /** Narrates a bulk delete and the attempts to recover from it, from the current state of the run. */
 import { plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
-import type { BackupOverview, ClusterRestore, RestorePoint } from "../../model/protocol/backups.ts";
+import { toSeconds } from "../../base/units.ts";
+import {
+  ALL_ITEMS,
+  type BackupOverview,
+  type ClusterRestore,
+  type RestorePoint,
+} from "../../model/protocol/backups.ts";
 import { formatNames } from "../store/format.ts";
 import { describeSource, formatItems, formatMoment, nameItem } from "./restoreText.ts";
 
 export interface BackupNarration {
-  readonly phase: "down" | "empty" | "intact" | "spreading" | "deleted" | "unrecoverable" | "restored";
+  readonly phase:
+    | "down"
+    | "empty"
+    | "unprotected"
+    | "protected"
+    | "intact"
+    | "spreading"
+    | "deleted"
+    | "unrecoverable"
+    | "restored";
   readonly sentence: string;
   readonly reason: string;
   readonly question?: string;
@@ -28,8 +43,12 @@ function narrateBeforeDelete(overview: BackupOverview, noun: string): BackupNarr
       ? "No backup has been taken yet."
       : `Backups are stored outside the cluster. The newest is from ${formatMoment(newest.to)}.`;
   if (holders === 0) return { phase: "empty", sentence: `No running replica has any ${noun}.`, reason };
-  const question = "What if a bad import deletes them all?";
-  return { phase: "intact", sentence: `The ${noun} are on ${plural(holders, "replica")}.`, reason, question };
+  const sentence = `The ${noun} are on ${plural(holders, "replica")}.`;
+  if (newest === undefined) return { phase: "unprotected", sentence, reason };
+  // Only products have a category to delete.
+  return overview.category === ALL_ITEMS
+    ? { phase: "protected", sentence, reason, question: "How many writes would a restore discard?" }
+    : { phase: "intact", sentence, reason, question: "What if a bad import deletes them all?" };
 }
 
 function narrateRestored({ category, discarded }: BackupOverview, restore: ClusterRestore): BackupNarration {
@@ -78,7 +97,11 @@ function narrateAfterDelete(
   const loss = describeLoss(overview, restore, noun);
   return [...overview.backups, ...overview.writes].some(({ items }) => items > 0)
     ? { ...loss, phase: "deleted", question: "Which restore point brings them back at the lowest cost?" }
-    : { ...loss, phase: "unrecoverable", question: `No backup with ${noun} is left.` };
+    : {
+        ...loss,
+        phase: "unrecoverable",
+        question: overview.backups.length === 0 ? "No backup was taken." : `No backup with ${noun} is left.`,
+      };
 }
 
 export function narrateBackups(overview: BackupOverview): BackupNarration {
@@ -90,4 +113,19 @@ export function narrateBackups(overview: BackupOverview): BackupNarration {
   const latest = clusterRestores.at(-1);
   if (latest !== undefined && latest.at >= deletion.at && latest.items > 0) return narrateRestored(overview, latest);
   return narrateAfterDelete(overview, restore !== undefined && restore.at >= deletion.at ? restore : undefined, noun);
+}
+
+/** Says whether backups continue. `isScripted` is true while the run's script has more backups to come. */
+export function describeBackupSchedule(
+  { schedule, backups, backupProblem }: BackupOverview,
+  isScripted: boolean,
+): string | undefined {
+  if (backupProblem !== undefined) return `No backup can be taken now. ${backupProblem}`;
+  if (schedule?.interval !== undefined) {
+    const kept = schedule.keep === 1 ? "is" : `${schedule.keep} are`;
+    return `A backup is taken every ${toSeconds(schedule.interval)}\u00a0s. The newest ${kept} kept.`;
+  }
+  const last = backups.at(-1);
+  if (isScripted) return `The script takes the ${last === undefined ? "first" : "next"} backup later.`;
+  return last && `No more backups are scheduled. The last was taken at ${formatMoment(last.to)}.`;
 }

@@ -3,12 +3,15 @@
 import { plural } from "../../base/formatText.ts";
 import { formatTime } from "../../base/formatTime.ts";
 import type { Micros } from "../../base/units.ts";
-import type { BackupOverview, RestorePoint } from "../../model/protocol/backups.ts";
+import { ALL_ITEMS, type BackupOverview, type RestorePoint } from "../../model/protocol/backups.ts";
 
 /** The category that the diagram shows until another category is deleted. */
 export const DEFAULT_CATEGORY = "Tents";
 
-export const nameItem = (category: string): string => (category === DEFAULT_CATEGORY ? "tent" : "product");
+export function nameItem(category: string): string {
+  if (category === ALL_ITEMS) return "item";
+  return category === DEFAULT_CATEGORY ? "tent" : "product";
+}
 
 export const formatItems = (count: number, category: string): string => plural(count, nameItem(category));
 

@@ -34,6 +34,7 @@ async function openAndDelete(deleteAt = 26.1) {
 
 it.each([26.1, 106.1, 206.1, 326.1])("restores at the cost shown after a delete at %d s", async (deleteAt) => {
   const { seek, restore, noticed } = await openAndDelete(deleteAt);
+  expect(noticed.at - (noticed.backups.at(-1)?.to ?? 0)).toBeLessThan(seconds(10));
   const best = present(
     listOfferedPoints(noticed, true).findLast(({ items }) => items > 0),
     "a good point",
@@ -60,7 +61,10 @@ it("narrates one restored replica, the newest backup, a second restore and the p
   expect(narrateBackups(after).reason).toContain(`from 20\u00a0s. ${good?.discarded} good writes were discarded.`);
   const marked = after.writeTimes.filter((time) => !containsWrite(after.clusterRestores, after.at, time));
   expect(Math.abs(marked.length - after.discarded)).toBeLessThanOrEqual(1);
-  expect(narrateBackups(await seek(5))).toMatchObject({ phase: "intact", reason: "No backup has been taken yet." });
+  expect(narrateBackups(await seek(5))).toMatchObject({
+    phase: "unprotected",
+    reason: "No backup has been taken yet.",
+  });
 });
 
 it("refuses a point whose cost has grown or whose backup has expired", async () => {

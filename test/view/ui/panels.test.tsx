@@ -177,6 +177,9 @@ describe("the write tab", () => {
     await emit({ receipts: [{ ...receipt, outcome: "unknown" }] });
     await user.click(screen.getByRole("button", { name: "Retry with the same request id" }));
     expect(session.commands).toEqual([{ kind: "retry", requestId: 77 }]);
+    await emit({ receipts: [{ ...receipt, outcome: "unknown", predatesRestore: true }] });
+    expect(screen.getByText(/restored since, so this write cannot be retried/)).toBeVisible();
+    expect(screen.queryByRole("button", { name: /^Retry/ })).toBeNull();
     await emit({ receipts: [{ ...receipt, outcome: "lost", copies: [], rolledBack: [r1, r2] }] });
     expect(screen.getByText("acknowledged, then lost, redirected once")).toBeVisible();
     expect(screen.getByText(/rolled back on r1 and r2/)).toBeVisible();

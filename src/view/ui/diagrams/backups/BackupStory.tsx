@@ -9,6 +9,7 @@ import { nameItem } from "../../../narration/restoreText.ts";
 import { Button } from "../../controls/Button.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
 import { DiagramStory } from "../parts/DiagramStory.tsx";
+import { BackupSchedule } from "./BackupSchedule.tsx";
 import { RestoreReplicaButton } from "./RestoreReplicaButton.tsx";
 import { usePauseToDecide } from "./usePauseToDecide.ts";
 
@@ -16,14 +17,14 @@ function StartButton() {
   const services = useServices();
   return (
     <Button onClick={() => void notifyOnError(services, () => startBadImport(services))}>
-      Start a new run with backups
+      Start the example run “A bad import”
     </Button>
   );
 }
 
 export function UnsupportedStory() {
   return (
-    <DiagramStory sentence="This cluster has no backups." reason="You can open a cluster that has them.">
+    <DiagramStory sentence="This cluster cannot take backups." reason="The example run has a cluster that can.">
       <StartButton />
     </DiagramStory>
   );
@@ -33,7 +34,7 @@ function NextStep({ phase, overview }: Pick<BackupNarration, "phase"> & { readon
   const services = useServices();
   const { category } = overview;
   if (phase === "deleted" || phase === "spreading") return <RestoreReplicaButton overview={overview} />;
-  if (phase !== "intact") return <StartButton />;
+  if (phase !== "intact") return null;
   const deleteAll = () =>
     dispatchCommand(services, { kind: "deleteCategory", client: clientId(1), category }, { resume: "always" });
   return (
@@ -57,6 +58,8 @@ export function BackupStory({ overview }: { readonly overview: BackupOverview | 
   return (
     <DiagramStory {...story} note={notes[phase]}>
       <NextStep phase={phase} overview={overview} />
+      <BackupSchedule overview={overview} />
+      {phase === "intact" || phase === "spreading" || phase === "deleted" ? null : <StartButton />}
     </DiagramStory>
   );
 }

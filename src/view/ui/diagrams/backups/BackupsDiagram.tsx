@@ -45,7 +45,8 @@ function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
   const isExploring = useView(isExploringLesson);
   const hidesContents = useView(isQuestionOpen);
   // The story starts with a single button, which deletes the products.
-  const hasControls = useView(canChangeRun) && (!hasStory || answer?.deletion !== undefined);
+  const phase = answer && narrateBackups(answer).phase;
+  const hasControls = useView(canChangeRun) && !(hasStory && (phase === "intact" || phase === "unprotected"));
   return (
     <>
       <DiagramFrame name={NAME} title={`${answer?.category ?? DEFAULT_CATEGORY} on each replica`}>

@@ -68,7 +68,14 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
           <p className="strong" id="restore-cost">
             {describeCost(point, category)}
             {restores > 0 ? " in total" : ""}.
-            {lacksLog ? <span className="quiet"> This backup has no log to replay.</span> : null}
+            {lacksLog ? (
+              <span className="quiet">
+                {" "}
+                {point.backupAt < (overview.omittedUntil ?? 0)
+                  ? "The writes after this backup are too old to choose from."
+                  : "This backup has no log to replay."}
+              </span>
+            ) : null}
           </p>
         </>
       )}

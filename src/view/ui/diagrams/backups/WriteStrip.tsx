@@ -24,7 +24,7 @@ interface WriteStripProps {
 const placeLabel = (percent: number) => ({ left: `${percent}%`, translate: `-${percent}%` });
 
 export function WriteStrip({ overview, showsContents, planned, children }: WriteStripProps) {
-  const { at, backups, deletion, category, clusterRestores, writeTimes } = overview;
+  const { at, backups, deletion, category, clusterRestores, writeTimes, omittedUntil } = overview;
   const scale = createStripScale(overview);
   const x = (time: Micros) => `${scale(time)}%`;
   const point = planned ?? clusterRestores.at(-1);
@@ -38,6 +38,10 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
     times: writeTimes.filter((time) => scale(time) >= 0 && getFate(time) === fate),
   })).filter(({ times }) => times.length > 0);
   const deletedAt = deletion !== undefined && scale(deletion.at) >= 0 ? deletion.at : undefined;
+  const omitted =
+    omittedUntil === undefined || scale(omittedUntil) <= 0
+      ? undefined
+      : { width: scale(omittedUntil), text: `Writes before ${formatMoment(omittedUntil)} are not shown.` };
   return (
     <>
       <div className="backup-strip">
@@ -60,6 +64,7 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
             ))}
           </svg>
           <svg className="backup-writes" viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
+            {omitted === undefined ? null : <path d={`M0 5H${omitted.width}`} strokeDasharray="3 6" />}
             {groups.map(({ fate, times }) => (
               <path key={fate} data-fate={fate} d={times.map((time) => `M${scale(time)} ${MARKS[fate]}`).join("")} />
             ))}
@@ -78,9 +83,17 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
         </div>
         {children}
       </div>
-      <p className="backup-legend quiet" aria-hidden="true">
+      <p className="backup-legend quiet">
+        {omitted === undefined ? null : (
+          <span>
+            <svg viewBox="0 0 10 10" aria-hidden="true">
+              <path d="M0 5h2m2 0h2m2 0h2" />
+            </svg>
+            {omitted.text}
+          </span>
+        )}
         {groups.map(({ fate }) => (
-          <span key={fate}>
+          <span key={fate} aria-hidden="true">
             <svg viewBox="0 0 10 10" aria-hidden="true">
               <path data-fate={fate} d={[2, 5, 8].map((left) => `M${left} ${MARKS[fate]}`).join("")} />
             </svg>
@@ -88,7 +101,7 @@ export function WriteStrip({ overview, showsContents, planned, children }: Write
           </span>
         ))}
         {deletedAt === undefined ? null : (
-          <span>
+          <span aria-hidden="true">
             <svg viewBox="0 0 10 10" aria-hidden="true">
               <path className="backup-delete" d="M6 0v10" />
             </svg>

@@ -62,7 +62,10 @@ function ReceiptRow({ receipt, ref }: ReceiptRowProps) {
       {state === "pending" && isPaused ? (
         <p className="note">The run is paused. Press Play to let the write continue.</p>
       ) : null}
-      {receipt.outcome === "unknown" ? (
+      {receipt.outcome === "unknown" && receipt.predatesRestore ? (
+        <p className="note">The cluster has been restored since, so this write cannot be retried. Send a new write.</p>
+      ) : null}
+      {receipt.outcome === "unknown" && !receipt.predatesRestore ? (
         <>
           {retry.warning === undefined ? null : <p className="note">{retry.warning}</p>}
           <Button

@@ -1,0 +1,18 @@
+/** Periodic backups. The next backup waits among the run's scheduled commands, so the schedule has no end. */
+import type { TakeBackupCommand } from "../protocol/backups.ts";
+import { scheduleCommand } from "./faultExpiry.ts";
+import { explainUnsupportedCommand } from "./unsupportedCommands.ts";
+import type { World } from "./world.ts";
+
+export function findBackupSchedule({ gameDay: { repairs } }: World): TakeBackupCommand | undefined {
+  return repairs.map(({ command }) => command).find((command) => command.kind === "backup");
+}
+
+/** Call this even if the backup is skipped, so that one election does not end the schedule. */
+export function scheduleNextBackup(state: World, command: TakeBackupCommand): void {
+  if (command.interval === undefined || explainUnsupportedCommand(state.config, command) !== undefined) return;
+  const { repairs } = state.gameDay;
+  const earlier = repairs.findIndex((scheduled) => scheduled.command.kind === "backup");
+  if (earlier >= 0) repairs.splice(earlier, 1);
+  scheduleCommand(state, command.interval, { command, by: "time" });
+}
