@@ -27,7 +27,7 @@ async function openMap(page: Page, address: string): Promise<void> {
   await page.getByLabel(/^Choose (a|another) file/).setInputFiles(file);
   await page.getByRole("button", { name: "Start the run" }).click();
   await page.getByText("Started a run with points.npy.").waitFor();
-  await page.getByRole("button", { name: "Embedding map" }).click();
+  await page.keyboard.press("v");
   await page.getByRole("img", { name: /^Map of r3: [1-9]/ }).waitFor();
   await page.waitForTimeout(1_000);
 }

@@ -8,8 +8,7 @@ import { linkFragment } from "../../src/data/link/link.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "../../src/host/firstRun.ts";
 import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { SLOW_RATE } from "../../src/view/layout/playbackSpeeds.ts";
-import { getHistoryAutosaveId } from "../../src/view/storage/tabId.ts";
-import { LINK_OPENED_KEY } from "../../src/view/ui/share/addressBarLink.ts";
+import { TAB_ID_KEY } from "../../src/view/storage/tabId.ts";
 
 /** Opens the app and waits for the first frame. */
 export async function openApp(page: Page): Promise<void> {
@@ -50,11 +49,6 @@ export async function resetToDefaultRun(page: Page): Promise<void> {
     history.replaceState(history.state, "", location.pathname + location.search);
     location.assign(`#${link}`);
   }, PAUSED_LINK);
-  // The app attaches its listener shortly after startup, so repeat the event until it marks the link as opened.
-  await page.waitForFunction(
-    (mark) => history.state?.[mark] === true || !dispatchEvent(new HashChangeEvent("hashchange")),
-    LINK_OPENED_KEY,
-  );
   await expectPausedAtStart(page);
 }
 
@@ -459,7 +453,7 @@ export async function waitForAutosave(page: Page, actions: number): Promise<void
   await expect
     .poll(async () => {
       const at = Math.round(Number.parseFloat(await clock(page).innerText()) * 1_000);
-      const own = getHistoryAutosaveId(await page.evaluate((): unknown => history.state));
+      const own = await page.evaluate((key): unknown => history.state?.[key], TAB_ID_KEY);
       return (await readSavedRuns(page)).some(
         (run) =>
           run.id === own &&
@@ -469,4 +463,19 @@ export async function waitForAutosave(page: Page, actions: number): Promise<void
       );
     })
     .toBe(true);
+}
+
+export function viewSwitcher(page: Page): Locator {
+  return page.getByRole("button", { name: /^View: / });
+}
+
+/** The entry of the View switcher's open list whose name starts with `title`. */
+export function viewEntry(page: Page, title: string): Locator {
+  return page.getByRole("menuitemradio", { name: new RegExp(`^${title}`) });
+}
+
+export async function chooseView(page: Page, title: string): Promise<void> {
+  await viewSwitcher(page).click();
+  await viewEntry(page, title).click();
+  await expect(page.getByRole("menu")).toHaveCount(0);
 }

@@ -1,7 +1,7 @@
 // Every canvas repaints when the device pixel ratio or the theme changes, even while the run is paused.
 
 import type { Page } from "@playwright/test";
-import { openPaused } from "./appDriver.ts";
+import { chooseView, openPaused } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 /** The pixel ratio of each visible canvas. */
@@ -49,7 +49,7 @@ async function expectAllRepaint(page: Page, least: number): Promise<void> {
 
 test("the stage, timeline, space-time diagram and maps repaint for a new pixel ratio and theme", async ({ page }) => {
   await openPaused(page);
-  await page.getByRole("button", { name: "Space-time diagram" }).click();
+  await chooseView(page, "Space-time diagram");
   await expectAllRepaint(page, 3);
   await page.keyboard.press("v");
   await expect(page.getByRole("img", { name: /^Map of r3: \d+ held/ })).toBeVisible();
@@ -59,6 +59,6 @@ test("the stage, timeline, space-time diagram and maps repaint for a new pixel r
 test("the comparison dialog repaints for a new pixel ratio and theme", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
   await page.keyboard.press("m");
-  await expect(page.getByRole("dialog", { name: "Compare" }).getByRole("table")).toBeVisible();
+  await expect(page.getByRole("region", { name: "Compare", exact: true }).getByRole("table")).toBeVisible();
   await expectAllRepaint(page, 6);
 });

@@ -4,6 +4,7 @@ import type { Locator, Page } from "@playwright/test";
 import {
   causeSiteOutage,
   chooseReplicaAction,
+  chooseView,
   clock,
   expectWorkerCount,
   leader,
@@ -21,7 +22,7 @@ import { expect, test } from "./fixtures.ts";
 test.use({ loadsAhead: true });
 
 function dialogOf(page: Page): Locator {
-  return page.getByRole("dialog", { name: "Compare" });
+  return page.getByRole("region", { name: "Compare", exact: true });
 }
 
 function tableOf(page: Page): Locator {
@@ -45,7 +46,7 @@ test("in a site outage, asynchronous loses writes, quorum loses none and synchro
   await causeSiteOutage(page);
   await expectWorkerCount(page, 3);
   const workers = page.workers().length;
-  await page.getByRole("button", { name: "Compare modes" }).click();
+  await chooseView(page, "Compare modes");
   const dialog = dialogOf(page);
   await expect(tableOf(page)).toBeVisible();
   // The comparison adds one worker and leaves the open run's workers alone.

@@ -1,11 +1,11 @@
 // The history diagram in the free run and in lessons, by mouse, keyboard and touch.
-import { chooseFromMainMenu, seekAndWait } from "./appDriver.ts";
+import { chooseView, seekAndWait } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
 import { playUntil } from "./playUntil.ts";
 
 test("the dots decide whether a read that overlaps a write is explained", async ({ still: page }) => {
-  await chooseFromMainMenu(page, "Data", "History of a product");
+  await chooseView(page, "History of a product");
   const diagram = page.getByRole("region", { name: "History of a product" });
   await diagram.getByLabel("Product").selectOption("p-082");
   await diagram.getByRole("button", { name: "Change its price" }).click();

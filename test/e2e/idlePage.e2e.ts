@@ -3,6 +3,7 @@
 import type { Page } from "@playwright/test";
 import {
   chooseReplicaAction,
+  chooseView,
   clock,
   goTo,
   openPaused,
@@ -139,10 +140,10 @@ test("a sleeping page reports a failure of the simulation worker", { tag: "@long
 test("the space-time diagram and the map are idle once they are drawn", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
   await expectIdle(page);
-  await page.getByRole("button", { name: "Space-time diagram" }).click();
+  await chooseView(page, "Space-time diagram");
   await expect(page.locator("[aria-valuetext^='from ']")).toBeVisible();
   await expectIdle(page);
-  await page.getByRole("button", { name: "Embedding map" }).click();
+  await chooseView(page, "Embedding map");
   await expect(page.getByRole("img", { name: /^Map of r3: [1-9]/ })).toBeVisible();
   await expectIdle(page);
 });
@@ -152,7 +153,7 @@ test("Compare shows placeholders, draws its runs and is then idle", { tag: "@lon
   await expectIdle(page);
   const placeholders = page.getByText("Computing this run…");
   const shown = page.waitForFunction(() => document.querySelectorAll(".compare-placeholder").length === 4);
-  await page.getByRole("button", { name: "Compare modes" }).click();
+  await chooseView(page, "Compare modes");
   await shown;
   await expect(page.locator(".compare-field:has([data-replica])")).toHaveCount(4);
   await expect(placeholders).toHaveCount(0);

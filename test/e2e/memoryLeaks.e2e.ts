@@ -2,7 +2,7 @@
 
 import type { CDPSession, Page } from "@playwright/test";
 import { caseCount } from "../support/cases.ts";
-import { openPaused, waitForPrefetch } from "./appDriver.ts";
+import { chooseView, openPaused, waitForPrefetch } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
 
 test.use({ loadsAhead: true });
@@ -22,8 +22,8 @@ async function countLiveObjects(session: CDPSession, className: string): Promise
 }
 
 async function compareAndClose(page: Page): Promise<void> {
-  await page.getByRole("button", { name: "Compare modes" }).click();
-  const dialog = page.getByRole("dialog", { name: "Compare" });
+  await chooseView(page, "Compare modes");
+  const dialog = page.getByRole("region", { name: "Compare", exact: true });
   await expect(dialog.getByRole("table")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(dialog).toHaveCount(0);

@@ -2,6 +2,7 @@
 
 import type { Page } from "@playwright/test";
 import {
+  chooseView,
   clock,
   expectWorkerCount,
   leader,
@@ -65,8 +66,8 @@ test("panels and menus open and killed replicas restart without a network", { ta
   await expect(page.getByRole("region", { name: "Embedding map" })).toBeVisible();
   await page.keyboard.press("v");
 
-  await page.getByRole("button", { name: "Compare modes" }).click();
-  await expect(page.getByRole("dialog", { name: "Compare" }).getByRole("table")).toBeVisible();
+  await chooseView(page, "Compare modes");
+  await expect(page.getByRole("region", { name: "Compare", exact: true }).getByRole("table")).toBeVisible();
   await page.keyboard.press("Escape");
   // The browser logs an error for each script that fails to load.
   expect(mishaps.filter((mishap) => !mishap.includes("ERR_FAILED"))).toEqual([]);

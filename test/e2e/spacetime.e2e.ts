@@ -2,6 +2,7 @@
 
 import type { Locator, Page } from "@playwright/test";
 import {
+  chooseView,
   healPartitionButton,
   leader,
   openPanel,
@@ -36,7 +37,7 @@ test("a vote can be selected, jumped to and traced back to the leader's crash", 
   still: page,
 }) => {
   const killed = await election(page);
-  await page.getByRole("button", { name: "Space-time diagram" }).click();
+  await chooseView(page, "Space-time diagram");
   for (let zoom = 0; zoom < 4; zoom += 1) await diagram(page).getByRole("button", { name: "Zoom out" }).click();
   const vote = listed(page, /r\d votes for r\d in term/);
   const at = Number.parseFloat(await vote.innerText());

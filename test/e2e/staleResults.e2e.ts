@@ -2,8 +2,8 @@
 
 import type { Locator, Page } from "@playwright/test";
 import {
-  chooseFromMainMenu,
   chooseReplicaAction,
+  chooseView,
   fillProduct,
   healPartitionButton,
   openApp,
@@ -172,7 +172,7 @@ test.describe("390x844", () => {
 
   test("the embedding map and shop panel fit on a phone", { tag: "@long" }, async ({ page }) => {
     await openApp(page);
-    await chooseFromMainMenu(page, "View", "Embedding map");
+    await chooseView(page, "Embedding map");
     const map = page.getByRole("region", { name: "Embedding map" });
     await expect(map.getByRole("img", { name: /^Map of r1: \d+ held/ })).toBeAttached();
     const shop = await openShop(page);

@@ -1,6 +1,7 @@
 /** Helpers that choose menu items. A string matches the start of an item's name. */
-import { act, screen } from "@testing-library/react";
+import { act, screen, waitFor } from "@testing-library/react";
 import type { UserEvent } from "@testing-library/user-event";
+import { expect } from "vitest";
 
 type MenuPath = readonly (string | RegExp)[];
 
@@ -18,4 +19,10 @@ export async function chooseMenuItem(user: UserEvent, ...path: MenuPath): Promis
 export async function chooseFromMainMenu(user: UserEvent, ...path: MenuPath): Promise<void> {
   await user.click(screen.getByRole("button", { name: "Menu" }));
   await chooseMenuItem(user, ...path);
+}
+
+export async function chooseView(user: UserEvent, title: string): Promise<void> {
+  await user.click(screen.getByRole("button", { name: /^View: / }));
+  await user.click(await screen.findByRole("menuitemradio", { name: (text) => text.startsWith(title) }));
+  await waitFor(() => expect(screen.queryByRole("menu")).toBeNull());
 }

@@ -6,7 +6,11 @@ import { afterEach } from "vitest";
 import "./patchMatchMedia.ts";
 import { WAIT_TIMEOUT_MS } from "./timeouts.ts";
 
-afterEach(cleanup);
+afterEach(() => {
+  cleanup();
+  // The page keeps its open view in the address.
+  history.replaceState(null, "", location.pathname);
+});
 
 // Ignore the live region in text queries, because it duplicates the narration at unpredictable times.
 configure({ asyncUtilTimeout: WAIT_TIMEOUT_MS, defaultIgnore: "script, style, .only-read[aria-live]" });

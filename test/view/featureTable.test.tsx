@@ -12,12 +12,12 @@ import { healingTime } from "../../src/model/protocol/effectiveConfig.ts";
 import { whyUnsupported } from "../../src/model/protocol/features.ts";
 import { FEATURES, type Feature } from "../../src/model/protocol/featureTable.ts";
 import { setReplicationMode } from "../../src/view/controllers/replicationMode.ts";
+import { getUnavailableReason } from "../../src/view/ui/actions/actionAvailability.ts";
 import { actionById } from "../../src/view/ui/actions/actions.ts";
 import type { ActionId } from "../../src/view/ui/actions/actionTypes.ts";
 import { performAction } from "../../src/view/ui/actions/performAction.ts";
 import Dialogs from "../../src/view/ui/dialogs/Dialogs.tsx";
 import { AppContext, type AppServices } from "../../src/view/ui/hooks/appContext.ts";
-import { getUnavailableReason } from "../../src/view/ui/palette/actionItems.ts";
 import SettingsPanel from "../../src/view/ui/panels/settings/SettingsPanel.tsx";
 import { Toolbar } from "../../src/view/ui/toolbar/Toolbar.tsx";
 import { createHeadlessPage } from "../support/headlessPage.ts";
@@ -187,21 +187,23 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   healing: [healing],
   history: [
     withScene({ picture: "history", item: "p-001" }),
-    onPage("history", async ({ session }) =>
+    onPage("view-history", async ({ session }) =>
       expect(await session.ask("itemHistory", "p-001")).toMatchObject({ id: "p-001" }),
     ),
   ],
   logs: [withScene({ picture: "logs" })],
   spacetime: [
-    onPage("spacetime", async ({ session }) => {
+    onPage("view-spacetime", async ({ session }) => {
       const { events } = await session.ask("chronicle", { from: ZERO, to: seconds(1), limit: 1_000 });
       expect(events).not.toEqual([]);
     }),
   ],
   conflictView: [
-    onPage("rules", async ({ session }) => expect(await session.ask("conflicts", {})).toMatchObject({ items: [] })),
+    onPage("view-conflicts", async ({ session }) =>
+      expect(await session.ask("conflicts", {})).toMatchObject({ items: [] }),
+    ),
   ],
-  comparison: [onPage("compare", showsDialogWith("table"))],
+  comparison: [onPage("view-compare", showsDialogWith("table"))],
   valueTable: [onPage(({ store }) => store.getState().openDialog({ kind: "values" }), showsDialogWith("table"))],
   newRun: [onPage("seed", showsDialogWith("textbox"))],
   lessonEditor: [onPage("addScene", showsDialogWith("textbox"))],
@@ -251,7 +253,7 @@ it("closes a view that the next run lacks, and Undo brings the view back", async
   const page = await openPage(CLUSTERS.leaderless);
   const expectView = (mode: string, picture: string) =>
     vi.waitFor(() => expect(page.store.getState()).toMatchObject({ picture, config: { cluster: { mode } } }));
-  await performAction(actionById("rules"), page);
+  await performAction(actionById("view-conflicts"), page);
   await performAction(actionById("startAfresh"), page);
   await expectView("quorum", "stage");
   await performAction(actionById("undo"), page);

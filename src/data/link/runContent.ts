@@ -6,6 +6,7 @@ import type { Guess } from "../../model/protocol/lessonScenes.ts";
 import type { Puzzle } from "../../model/protocol/puzzle.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { LessonDefinition } from "../scenarios/lessonFile.ts";
+import type { SavedSelection } from "./savedSelection.ts";
 
 /** An exact position in a run: a time and the number of events processed by then. */
 export interface SavedRunPosition {
@@ -36,8 +37,9 @@ export interface RunContent {
   /** The built-in scenario that the run began with. */
   readonly lesson: string | undefined;
   readonly panel: string | undefined;
-  /** The open view: the cluster (the default), the space-time diagram, or both. */
+  /** The open view. Undefined for the cluster. */
   readonly picture: string | undefined;
+  readonly selected?: SavedSelection | undefined;
   /** The k of the user's searches. Defaults to the k of the simulated clients. */
   readonly neighbours?: number | undefined;
   readonly branch: string | undefined;

@@ -34,6 +34,7 @@ import {
   type SavedBranch,
   type SavedLessonProgress,
 } from "./runContent.ts";
+import { savedSelectionSchema } from "./savedSelection.ts";
 
 /** Version of the documents that are written; newer ones are refused. */
 const DOCUMENT_VERSION = 1;
@@ -80,6 +81,7 @@ const document = strictRecord({
   lesson: z.optional(nonEmptyString),
   panel: z.optional(nonEmptyString),
   picture: z.optional(nonEmptyString),
+  selected: z.optional(savedSelectionSchema),
   neighbours: z.optional(integerWithin(1, 50)),
   branch: z.optional(nonEmptyString),
   branches: z.optional(listSchema(branch)),
@@ -154,6 +156,7 @@ export function serializeRunDocument(content: RunContent): string {
     lesson,
     panel,
     picture,
+    selected: content.selected,
     neighbours,
     branch: name,
     branches: branches.length === 0 ? undefined : branches.map((kept) => branchDocument(kept, inputs)),
@@ -227,6 +230,7 @@ function decodeContent(found: LinkDocument): LinkResult {
       lesson,
       panel,
       picture,
+      ...(found.selected === undefined ? {} : { selected: found.selected }),
       ...(neighbours === undefined ? {} : { neighbours }),
       branch: found.branch,
       branches,

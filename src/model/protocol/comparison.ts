@@ -13,6 +13,13 @@ import { defaultQuorumSize } from "./quorumRules.ts";
 import type { ClientFigures } from "./report.ts";
 import type { RunInputs } from "./session.ts";
 
+/** The compared runs: several modes from the run's first fault, the playhead or the beginning on, or two branches. */
+export const COMPARISON_BASES = ["faults", "here", "beginning", "branches"] as const;
+export type ComparisonBasis = (typeof COMPARISON_BASES)[number];
+
+/** With more columns, their line styles would be too hard to tell apart. */
+export const MAX_COMPARISON_COLUMNS = 6;
+
 export interface ComparedSpan {
   readonly from: Micros;
   readonly to: Micros;

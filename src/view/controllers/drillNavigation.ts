@@ -52,7 +52,3 @@ export async function showDrill(services: AppServices): Promise<void> {
   store.getState().leaveNotice();
   if (wasWatching) await restoreOwnRun(services);
 }
-
-export function closeDrill({ store }: Pick<AppServices, "store">): void {
-  if (isDrillShown(store.getState())) store.getState().showPicture("stage");
-}

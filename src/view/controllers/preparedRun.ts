@@ -15,5 +15,9 @@ export async function openPreparedRun(services: AppServices, file: unknown, pict
   const { title, config, commands, view } = compiled.value;
   const inputs = markAllScripted({ modelVersion: MODEL_VERSION, config, commands });
   const watched = { rate: REAL_RATE, playing: true };
-  await replaceRun(services, { inputs, at: view.at, picture, watched }, `Started “${title}”. Your run is kept.`);
+  await replaceRun(
+    services,
+    { inputs, at: view.at, picture, watched },
+    `Started “${title}”. It is an example run, and Undo brings yours back.`,
+  );
 }

@@ -15,6 +15,7 @@ import type { RunInputs } from "../../model/protocol/session.ts";
 import { SLOW_RATE } from "../layout/playbackSpeeds.ts";
 import type { Branch } from "../store/branch.ts";
 import { configForNewRun } from "../store/membershipView.ts";
+import { withViews } from "../store/openViews.ts";
 import { isPuzzleOpen } from "../store/puzzle.ts";
 import {
   createPatchedRun,
@@ -58,8 +59,7 @@ async function openSavedRun({ session, store }: AppServices, run: SavedRun, begi
   await session.setPlaybackRate(starts ? run.lesson.speed : rate);
   if (waits) return true;
   // A lesson chooses its own view. `showPicture` would judge the view by the former run, until the next frame arrives.
-  if (run.picture !== undefined && run.lesson?.chapter === undefined)
-    store.setState({ picture: run.picture, why: undefined, pictureBefore: undefined });
+  if (run.picture !== undefined && run.lesson?.chapter === undefined) store.setState(withViews([run.picture]));
   // Resume if the previous run was paused only by a failure or to show a violation, and not by the user.
   await (starts || playing || failure !== undefined || lookBack?.wasPlaying ? session.play() : session.pause());
   return true;

@@ -11,8 +11,8 @@ import { isDiagramName } from "../../model/protocol/diagrams.ts";
 import type { PlanScenes, SceneTime, WhatIfQuestion } from "../../model/protocol/lessonScenes.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { MAX_SEQUENCE_EVENTS } from "../layout/messageSequence.ts";
-import { isStandaloneView } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import { isStandaloneView } from "../store/views.ts";
 import {
   getSelectedOutcome,
   previewKey,

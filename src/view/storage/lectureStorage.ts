@@ -1,4 +1,6 @@
 /** Stores a serialized lecture in localStorage, so that it can resume after its window is closed. */
+
+import { readEntryField, writeEntry } from "./historyEntry.ts";
 import { tryLocalStorage } from "./safeLocalStorage.ts";
 
 const PREFIX = "replicascope-lecture-";
@@ -29,13 +31,11 @@ export function storeLecture(id: string, text: string, isOver: (text: string) =>
 
 /** The id of the lecture in this entry of the browser's history; undefined if there was none, or if it was ended. */
 export function getHistoryLectureId(): string | undefined {
-  const state: unknown = globalThis.history?.state;
-  if (typeof state !== "object" || state === null || !(HISTORY_STATE_KEY in state)) return undefined;
-  const id = state[HISTORY_STATE_KEY];
+  const id = readEntryField(HISTORY_STATE_KEY);
   return typeof id === "string" ? id : undefined;
 }
 
 /** Stores the id of a lecture in the current entry of the browser's history. Undefined removes it. */
 export function setHistoryLectureId(id: string | undefined): void {
-  history.replaceState({ ...history.state, [HISTORY_STATE_KEY]: id }, "");
+  writeEntry({ [HISTORY_STATE_KEY]: id });
 }

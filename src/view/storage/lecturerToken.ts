@@ -2,6 +2,8 @@
  * Stores the token that authorizes the lecturer of a class session. Tabs of the same origin share it. It is never
  * included in shared links or saved runs.
  */
+
+import { dropFragment } from "./historyEntry.ts";
 import { tryLocalStorage, trySetLocalItem } from "./safeLocalStorage.ts";
 
 const STORAGE_KEY = "replicascope-class-key";
@@ -25,7 +27,7 @@ export function getLecturerToken(): string | undefined {
 export function importLecturerTokenFromUrl(): void {
   const key = /^#lead=([0-9a-f]{32})$/.exec(location.hash)?.[1];
   if (key === undefined) return;
-  history.replaceState(history.state, "", location.pathname + location.search);
+  dropFragment();
   const fallbacks = [getLecturerToken(), ...readFallbacks()].filter((other) => other !== undefined && other !== key);
   trySetLocalItem(FALLBACKS_STORAGE_KEY, fallbacks.slice(0, MAX_FALLBACKS).join(" "));
   inMemoryToken = trySetLocalItem(STORAGE_KEY, key) ? undefined : key;

@@ -4,7 +4,9 @@
  * browser's history has the id too, so that back and forward find the run that was open there.
  */
 
-const KEY = "replicascope-tab";
+import { readEntryField, writeEntry } from "./historyEntry.ts";
+
+export const TAB_ID_KEY = "replicascope-tab";
 
 /** The part of the browser's lock manager that a tab needs. `hold` gets null at once when another tab has the lock. */
 interface TabLocks {
@@ -30,7 +32,7 @@ export function createRandomId(): string {
 /** The id of this tab from before a reload; undefined in a new tab. */
 export function readTabId(storage: TabPlatform["storage"]): string | undefined {
   try {
-    return storage?.getItem(KEY) ?? undefined;
+    return storage?.getItem(TAB_ID_KEY) ?? undefined;
   } catch {
     return undefined;
   }
@@ -41,10 +43,9 @@ export function getPreviousAutosaveId(): string | undefined {
   return readTabId(createTabIdStorage());
 }
 
-/** The id of the autosave for an entry of the browser's history with this `state`; undefined if the entry has none. */
-export function getHistoryAutosaveId(state: unknown = globalThis.history?.state): string | undefined {
-  if (typeof state !== "object" || state === null || !(KEY in state)) return undefined;
-  const id = state[KEY];
+/** The id of the autosave for the current entry of the browser's history; undefined if the entry has none. */
+export function getHistoryAutosaveId(): string | undefined {
+  const id = readEntryField(TAB_ID_KEY);
   return typeof id === "string" ? id : undefined;
 }
 
@@ -63,16 +64,10 @@ export function createTabIdStorage(): TabPlatform["storage"] {
   return {
     getItem: (key) => getHistoryAutosaveId() ?? session?.getItem(key) ?? null,
     setItem: (key, id) => {
-      history.replaceState({ ...history.state, [key]: id }, "");
+      writeEntry({ [key]: id });
       session?.setItem(key, id);
     },
   };
-}
-
-/** Gives the current entry of the browser's history this tab's id, if it still has the `former` one. */
-export function updateHistoryTabId(former: string | undefined): void {
-  const id = trySessionStorage()?.getItem(KEY) ?? undefined;
-  if (id !== undefined && getHistoryAutosaveId() === former) history.replaceState({ ...history.state, [KEY]: id }, "");
 }
 
 /** True when no other tab has `id`. This tab then holds a lock on the id until it closes. */
@@ -101,7 +96,7 @@ export async function claimTabId({ storage, locks, freshId }: TabPlatform, reuse
 /** Stores the id of this tab. A browser that forbids storage ignores it. */
 export function storeTabId(storage: TabPlatform["storage"], id: string): void {
   try {
-    storage?.setItem(KEY, id);
+    storage?.setItem(TAB_ID_KEY, id);
   } catch {
     // If the browser forbids storage, there is also no autosave to find again.
   }

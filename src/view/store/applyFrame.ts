@@ -6,15 +6,17 @@
 import { deepEqual, keepIfEqual } from "../../base/equality.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
+import { isDiagramName } from "../../model/protocol/diagrams.ts";
 import type { ClusterEvent } from "../../model/protocol/events.ts";
 import type { ClientFrame, Frame, LagSample, ReplicaFrame } from "../../model/protocol/frame.ts";
 import { isConnected } from "./clusterSelectors.ts";
 import { addConflictMarks } from "./conflictMarks.ts";
 import { findRepeatedElections, getElectionCandidate } from "./electionEvents.ts";
 import { countFailedSearches, countFailedWrites } from "./failedRequests.ts";
-import { FEATURE_OF_VIEW, selectSupports } from "./featureSupport.ts";
+import { whyViewUnavailable } from "./featureSupport.ts";
 import { type BranchStart, type FrameBatch, isBeforeBranch } from "./frameCollector.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "./membershipView.ts";
+import { listOpenViews, withViews } from "./openViews.ts";
 import { createOutageCollector } from "./outageHistory.ts";
 import {
   type ClientSummary,
@@ -195,6 +197,16 @@ function updatePeaks(before: RunState, past: LaneSeries, { frame, cut, lanes }: 
   });
 }
 
+/** A diagram that is shown stays open, because it says itself why it cannot show the new run. */
+function closeUnavailableViews(before: ViewState, frame: Frame): Partial<UiState> {
+  const open = listOpenViews(before);
+  const kept = open.filter(
+    (picture) =>
+      (picture === before.picture && isDiagramName(picture)) || whyViewUnavailable(frame, picture) === undefined,
+  );
+  return kept.length === open.length ? {} : withViews(kept, before);
+}
+
 /** Resets the UI state that refers to the previous run. */
 function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
   const hasOtherItems = !deepEqual(before.config?.workload.dataset, frame.config.workload.dataset);
@@ -212,7 +224,7 @@ function resetUiForNewRun(before: ViewState, frame: Frame): Partial<UiState> {
     writeTarget: undefined,
     // In a sharded cluster, an open storefront sends a search that changes the run, so only the user may open it.
     ...(before.sharded === undefined && frame.sharded !== undefined ? { watched: undefined } : {}),
-    ...(selectSupports(frame, FEATURE_OF_VIEW[before.picture]) ? {} : { picture: "stage", pictureBefore: undefined }),
+    ...closeUnavailableViews(before, frame),
     ...(hasOtherItems && before.runId !== 0 ? { question: EMPTY_QUERY, historyItem: undefined } : {}),
   };
 }

@@ -1,8 +1,8 @@
 /** Decides whether the open diagram narrates the run itself. */
 import { isExploringLesson, isLessonOpen } from "./lessonProgress.ts";
 import { isPuzzleOpen } from "./puzzle.ts";
-import type { MainViewName } from "./uiState.ts";
 import type { ViewState } from "./viewStore.ts";
+import type { MainViewName } from "./views.ts";
 
 const NARRATED_DIAGRAMS: readonly MainViewName[] = ["load", "backups"];
 

@@ -3,25 +3,19 @@
 import { whyUnsupported } from "../../model/protocol/features.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
 import type { RunState } from "./runState.ts";
-import type { MainViewName, OpenDialog } from "./uiState.ts";
+import type { OpenDialog } from "./uiState.ts";
+import type { MainViewName } from "./views.ts";
+import { getViewName, VIEWS } from "./views.ts";
 
 type OpenCluster = Pick<RunState, "config"> & Partial<Pick<RunState, "sharded">>;
 
 export const FEATURE_OF_DIALOG: Readonly<Partial<Record<OpenDialog["kind"], Feature>>> = {
-  compare: "comparison",
   gameDay: "randomFaults",
   regions: "regions",
   ownLesson: "lessonEditor",
   seed: "newRun",
   newRun: "newRun",
   values: "valueTable",
-};
-
-/** The diagrams are not listed: a link or a lesson opens them before the run's first frame, so they check for themselves. */
-export const FEATURE_OF_VIEW: Readonly<Partial<Record<MainViewName, Feature>>> = {
-  rules: "conflictView",
-  spacetime: "spacetime",
-  both: "spacetime",
 };
 
 /** Why the open run lacks the feature. Undefined if it has the feature, no feature is needed or no run is open. */
@@ -35,4 +29,11 @@ export function selectUnsupportedReason(
 
 export function selectSupports(state: OpenCluster, feature: Feature | undefined): boolean {
   return selectUnsupportedReason(state, feature) === undefined;
+}
+
+/** Why the open run cannot be shown in this view. Undefined if it can, or if no run is open. */
+export function whyViewUnavailable(state: OpenCluster, picture: MainViewName): string | undefined {
+  if (picture === "ring" && state.config !== undefined && state.sharded?.config.placement !== "ring")
+    return "Only shards placed by consistent hashing have a ring.";
+  return selectUnsupportedReason(state, VIEWS[getViewName(picture)].feature);
 }

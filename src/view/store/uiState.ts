@@ -2,9 +2,7 @@
 
 import type { Address, ClientId, ReplicaId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
 import type { ImportedDataset, RequiredDataset } from "../../model/protocol/dataset.ts";
-import { type DiagramName, isDiagramName } from "../../model/protocol/diagrams.ts";
 import type { SearchPath } from "../../model/protocol/indexReports.ts";
 import type { Item, ItemPayload } from "../../model/protocol/item.ts";
 import type { Puzzle } from "../../model/protocol/puzzle.ts";
@@ -17,6 +15,8 @@ import { type Branch, type BranchName, FIRST_BRANCH } from "./branch.ts";
 import type { Lecture } from "./lectureState.ts";
 import type { LessonDraft } from "./lessonDraft.ts";
 import type { GuidedLesson, LessonProgress } from "./lessonProgress.ts";
+import { type OpenViews, withViews } from "./openViews.ts";
+import type { MainViewName } from "./views.ts";
 import type { WhatIfState } from "./whatIfState.ts";
 
 /** The selected element on the stage. A link has a direction. */
@@ -34,14 +34,6 @@ export type HypotheticalChange =
   | { readonly what: "dark"; readonly zone: string };
 
 export type PanelName = "search" | "shop" | "write" | "events" | "settings";
-
-/** The main view. `map` is the embedding map, `rules` compares conflict resolution rules, and `drill` is the failover drill. */
-export type MainViewName = "stage" | "spacetime" | "both" | "map" | "rules" | "drill" | DiagramName;
-
-/** True for views that replace the stage and cannot explain why an event happened. */
-export function isStandaloneView(picture: MainViewName): boolean {
-  return picture === "map" || picture === "rules" || picture === "drill" || isDiagramName(picture);
-}
 
 /** A rectangle in the browser window, in CSS pixels. */
 export interface ViewportRect {
@@ -166,7 +158,6 @@ export type OpenDialog =
   | { readonly kind: "share" }
   /** The runs that are stored in this browser. */
   | { readonly kind: "runs" }
-  | { readonly kind: "compare" }
   /** The answers of all replicas in a wide table. */
   | { readonly kind: "answers" }
   | { readonly kind: "load"; readonly request?: VectorImportRequest }
@@ -220,14 +211,13 @@ export interface SavedRun {
   readonly picture?: MainViewName | undefined;
 }
 
-export interface UiState {
+export interface UiState extends OpenViews {
   readonly selection: Selection | undefined;
   /** The replica under the pointer or with the focus, whose card shows all details. */
   readonly hovered: ReplicaId | undefined;
   /** The message under the pointer, which the stage and the space-time diagram both highlight. */
   readonly hoveredMessage: number | undefined;
   readonly panel: PanelName;
-  readonly picture: MainViewName;
   /** The fragment of a link to a drill, until the drill's view has loaded and read it. */
   readonly drillLink: string | undefined;
   /** The run that the drill's latest run replaced, in case it drops out of the limited undo history. */
@@ -239,10 +229,6 @@ export interface UiState {
   /** A search result that the shard map holds for a few seconds, so that there is time to read it. */
   readonly heldAnswer: MergedAnswer | undefined;
   readonly supposed: HypotheticalChange | undefined;
-  /** The event that the user last asked "Why?" about. The space-time diagram shows the explanation. */
-  readonly why: WhyQuestion | undefined;
-  /** The view to restore when the explanation is closed. */
-  readonly pictureBefore: MainViewName | undefined;
   /** Functions that close the open menus, lists and dialogs, the topmost last. */
   readonly overlays: readonly (() => void)[];
   /** True while the side panel is open. */
@@ -339,15 +325,13 @@ export const INITIAL_UI_STATE: UiState = {
   hovered: undefined,
   hoveredMessage: undefined,
   panel: "search",
-  picture: "stage",
+  ...withViews([]),
   drillLink: undefined,
   runBeforeDrill: undefined,
   shard: undefined,
   storeSearch: undefined,
   heldAnswer: undefined,
   supposed: undefined,
-  why: undefined,
-  pictureBefore: undefined,
   overlays: [],
   sheetOpen: false,
   footOpen: false,

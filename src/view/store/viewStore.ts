@@ -6,14 +6,12 @@
 import { createStore, type StoreApi } from "zustand/vanilla";
 import type { Address, ReplicaId } from "../../base/ids.ts";
 import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
-import type { Feature } from "../../model/protocol/featureTable.ts";
 import type { Branch, BranchName } from "./branch.ts";
-import { FEATURE_OF_DIALOG, FEATURE_OF_VIEW, selectUnsupportedReason } from "./featureSupport.ts";
+import { FEATURE_OF_DIALOG, selectUnsupportedReason, whyViewUnavailable } from "./featureSupport.ts";
+import { withViewOnTop, withViews } from "./openViews.ts";
 import { createEmptyRunState, type RunState } from "./runState.ts";
 import {
   INITIAL_UI_STATE,
-  isStandaloneView,
-  type MainViewName,
   type Notice,
   type OpenDialog,
   type PanelName,
@@ -30,6 +28,7 @@ import {
   recordRunOpened,
   type UndoableChange,
 } from "./undoHistory.ts";
+import { getViewName, type MainViewName } from "./views.ts";
 
 export type { Branch, BranchName } from "./branch.ts";
 export type { ClientSummary, LaneMark, LaneSeries, MarkKind, ReplicaSummary, RunState } from "./runState.ts";
@@ -44,7 +43,10 @@ interface ViewActions {
   readonly setPanel: (panel: PanelName) => void;
   /** Shows all parts of the page, or only those that the run needs. The panel opens if the window has room for it. */
   readonly showAll: (all: boolean, isNarrow?: boolean) => void;
+  /** Opens a view above the others. If the run does not support it, a notice says why. */
   readonly showPicture: (picture: MainViewName) => void;
+  /** Closes the view that is shown, and uncovers the previous view. */
+  readonly closeView: () => void;
   /** Asks why an event happened: the space-time diagram answers, and a dialog closes. Undefined removes the answer. */
   readonly askWhy: (why: WhyQuestion | undefined) => void;
   readonly openDialog: (dialog: OpenDialog) => void;
@@ -81,10 +83,10 @@ export type ViewStore = StoreApi<ViewState>;
 
 type SetState = ViewStore["setState"];
 
-/** Applies `next`, or shows a notification if the open run lacks the feature. */
-function guardFeature(feature: Feature | undefined, next: (state: ViewState) => Partial<ViewState>) {
+/** Applies `next`, or shows a notification if `whyNot` gives a reason. */
+function guard(whyNot: (state: ViewState) => string | undefined, next: (state: ViewState) => Partial<ViewState>) {
   return (state: ViewState): Partial<ViewState> => {
-    const text = selectUnsupportedReason(state, feature);
+    const text = whyNot(state);
     return text === undefined ? next(state) : showNotice({ text, offers: undefined, stays: false })(state);
   };
 }
@@ -107,31 +109,37 @@ function createActions(set: SetState): ViewActions {
     select: (selection) => set({ selection }),
     hover: (hovered) => set({ hovered }),
     hoverMessage: (hoveredMessage) => set({ hoveredMessage }),
-    openDialog: (dialog) => set(guardFeature(FEATURE_OF_DIALOG[dialog.kind], () => ({ dialog }))),
+    openDialog: (dialog) =>
+      set(
+        guard(
+          (state) => selectUnsupportedReason(state, FEATURE_OF_DIALOG[dialog.kind]),
+          () => ({ dialog }),
+        ),
+      ),
     closeDialog: () => set({ dialog: undefined }),
     notify: (text, offers) => set(showNotice({ text, offers, stays: false })),
     notifyToStay: (text) => set(showNotice({ text, offers: undefined, stays: true })),
     dismissNotice: () => set({ notice: undefined }),
     leaveNotice: () => set(({ notice }) => (notice?.stays === true ? {} : { notice: undefined })),
     setPanel: (panel) => set({ panel, sheetOpen: true }),
-    // When the diagram closes, its question is removed, so that it shows the current when it is opened again.
     showPicture: (picture) =>
       set(
-        guardFeature(FEATURE_OF_VIEW[picture], () =>
-          picture === "stage" || isStandaloneView(picture)
-            ? { picture, why: undefined, pictureBefore: undefined }
-            : { picture, pictureBefore: undefined },
+        guard(
+          (state) => whyViewUnavailable(state, picture),
+          (state) => withViewOnTop(picture, state),
         ),
       ),
+    closeView: () => set((state) => withViews(state.coveredViews, state)),
     askWhy: (why) =>
       set(
-        guardFeature(why && "spacetime", ({ picture, pictureBefore }) => {
-          if (why === undefined) return { why, picture: pictureBefore ?? picture, pictureBefore: undefined };
-          const hasDiagram = picture !== "stage" && !isStandaloneView(picture);
-          return hasDiagram
-            ? { why, dialog: undefined }
-            : { why, dialog: undefined, picture: "both", pictureBefore: picture };
-        }),
+        guard(
+          (state) => why && whyViewUnavailable(state, "both"),
+          (state) => {
+            if (why === undefined) return state.isOpenedByWhy ? withViews(state.coveredViews, state) : { why };
+            if (getViewName(state.picture) === "spacetime") return { why, dialog: undefined };
+            return { ...withViewOnTop("both", state), why, dialog: undefined, isOpenedByWhy: true };
+          },
+        ),
       ),
     showAll: (showsAll, isNarrow = false) =>
       set(({ sheetOpen }) => ({ showsAll, sheetOpen: showsAll && (sheetOpen || !isNarrow), footOpen: showsAll })),

@@ -5,19 +5,20 @@ import { useEffect, useState } from "react";
 import { isDiagramName } from "../../model/protocol/diagrams.ts";
 import { hasDiagramStory } from "../store/diagramStory.ts";
 import { isPuzzleOpen } from "../store/puzzle.ts";
+import { isPageView } from "../store/views.ts";
 import { Diagram } from "./diagrams/Diagram.tsx";
 import { AppContext, type AppServices, useCloseDialog, useServices, useView } from "./hooks/appContext.ts";
 import "./app.css";
 import "./aroundStage.css";
 import "./notices/notices.css";
 import "./timeline/foot.css";
-import { isDrillShown, isWatchingDrillRun } from "../controllers/drillNavigation.ts";
+import { isWatchingDrillRun } from "../controllers/drillNavigation.ts";
 import { isStorefrontOpen } from "../controllers/storefront.ts";
 import { isComputingRun } from "../narration/selectStory.ts";
 import { isExploringLesson, isLessonOpen, selectMessageDiagramSpan } from "../store/lessonProgress.ts";
 import { isShardOverview } from "../store/shardSelection.ts";
-import { isStandaloneView } from "../store/uiState.ts";
 import type { ViewState } from "../store/viewStore.ts";
+import { isStandaloneView } from "../store/views.ts";
 import { isPreviewPending } from "../store/whatIfState.ts";
 import { useKeyboardShortcuts } from "./actions/keyboard.ts";
 import { usePaletteShortcut } from "./actions/paletteShortcut.ts";
@@ -113,7 +114,7 @@ function StageCards() {
   const isOpening = useView((state) => state.opening !== undefined);
   const isIndexing = useView((state) => state.indexing !== undefined);
   const isCourse = useView(hasLessonText);
-  const isOfDrill = useView((state) => isDrillShown(state) || isWatchingDrillRun(state));
+  const hidesScenario = useView((state) => isPageView(state.picture) || isWatchingDrillRun(state));
   const isFree = !looksBack && !isOpening && !isIndexing;
   return (
     <div className="stage-notes">
@@ -124,7 +125,7 @@ function StageCards() {
       <div className="notice-place" role="status">
         {hasNotice && isFree ? <NoticeCard /> : null}
       </div>
-      {isFree && !hasNotice && !isCourse && !isOfDrill ? <ScenarioCard /> : null}
+      {isFree && !hasNotice && !isCourse && !hidesScenario ? <ScenarioCard /> : null}
     </div>
   );
 }
@@ -134,6 +135,7 @@ const Spacetime = lazyComponent("The space-time diagram", () => import("./spacet
 const MapPicture = lazyComponent("The map", () => import("./embeddingMap/EmbeddingMap.tsx"));
 const MessageDiagram = lazyComponent("The message diagram", () => import("./lessons/MessageDiagram.tsx"));
 const RulesPicture = lazyComponent("The conflict resolution view", () => import("./conflicts/ConflictRulesView.tsx"));
+const CompareView = lazyComponent("Compare", () => import("./compare/CompareView.tsx"));
 const DrillView = lazyComponent("The failover drill", () => import("./drill/DrillView.tsx"));
 const DrillRunCard = lazyComponent("The drill’s result", () => import("./drill/DrillRunCard.tsx"));
 
@@ -146,6 +148,7 @@ function MainView() {
   if (picture === "map") return isOfShards ? <StoreMap /> : <MapPicture />;
   if (isDiagramName(picture)) return <Diagram name={picture} />;
   if (picture === "rules") return <RulesPicture />;
+  if (picture === "compare") return <CompareView />;
   if (picture === "drill") return <DrillView />;
   if (isOfShards) return <ShardGrid />;
   if (isOfMessages && picture === "stage") return <MessageDiagram />;
@@ -181,13 +184,18 @@ function StageTags() {
   );
 }
 
+/** In a presentation, Compare is a dialog instead. */
+function fillsPage({ picture, presents }: ViewState): boolean {
+  return picture === "drill" || (picture === "compare" && !presents);
+}
+
 /** Chooses which grid layout in `aroundStage.css` places the text around the main view. */
 function useTextLayout(): "class" | "lesson" | "none" | "small" | "large" {
   const isCramped = useMediaQuery(CRAMPED_VIEWPORT);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   return useView((state) => {
     const { presents, picture, showsAll, sheetOpen } = state;
-    if (hasDiagramStory(state) || isDrillShown(state)) return "none";
+    if (hasDiagramStory(state) || fillsPage(state)) return "none";
     if (presents && !isPuzzleOpen(state)) return "class";
     if (hasLessonText(state)) return "lesson";
     if (isStandaloneView(picture) || (picture !== "stage" && !isLarge)) return "none";
@@ -227,16 +235,16 @@ function Page({ services }: { readonly services: AppServices }) {
   const picture = useView((state) => state.picture);
   const words = useTextLayout();
   const hasCard = useView(({ lesson, hidesLesson }) => lesson !== undefined && !hidesLesson);
-  const isDrill = useView(isDrillShown);
+  const isPage = useView(fillsPage);
   const isDrillRun = useView(isWatchingDrillRun);
   const isShopOpen = useView(isStorefrontOpen);
-  const hasWindow = useView((state) => isStorefrontOpen(state) && state.sharded === undefined) && !isDrill;
+  const hasWindow = useView((state) => isStorefrontOpen(state) && state.sharded === undefined) && !isPage;
   const isPuzzle = useView(isPuzzleOpen);
   // A presented puzzle or diagram story keeps its own panel and the normal shortcuts.
   const isPresented = useView((state) => state.presents && !hasDiagramStory(state)) && !isPuzzle;
   const isOfShards = useView(isShardOverview);
   const isBehind = useView(isPreviewPending);
-  useRootAttribute("computing", useView(isComputingRun) && !isDrill ? "" : undefined);
+  useRootAttribute("computing", useView(isComputingRun) && !isPage ? "" : undefined);
   useEffect(() => {
     if (queryParams.has("present")) services.store.setState({ presents: true });
   }, [services]);
@@ -246,15 +254,19 @@ function Page({ services }: { readonly services: AppServices }) {
   useEffect(() => {
     if (services.store.getState().showsAll) services.store.setState({ sheetOpen: !hasNoRoom });
   }, [services, hasNoRoom]);
-  // On touch screens, the back gesture also closes the topmost dialog or panel.
-  const isTouched = useMediaQuery("(pointer: coarse)");
-  useEffect(() => listenForBackButton(services, window, isTouched ? "all" : "drill"), [services, isTouched]);
+  useEffect(() => listenForBackButton(services), [services]);
   usePaletteShortcut(services);
   useTheme();
   useFocusRecovery([picture, isShopOpen, isOfShards].join());
   useSearchPolling();
   return (
-    <div className="app" data-tall={isTall ? "" : undefined} data-words={words} data-card={hasCard ? "" : undefined}>
+    <div
+      className="app"
+      data-tall={isTall ? "" : undefined}
+      data-page={isPage ? "" : undefined}
+      data-words={words}
+      data-card={hasCard ? "" : undefined}
+    >
       {isPresented ? null : <KeyboardShortcuts />}
       <Toolbar />
       <div className="app-middle">
@@ -279,7 +291,7 @@ function Page({ services }: { readonly services: AppServices }) {
         </main>
         {isPresented ? <Presentation /> : null}
       </div>
-      {isDrill ? null : (
+      {isPage ? null : (
         <>
           <SidePanel isTall={isTall} onTall={setTall} />
           <section className="app-time" aria-label="Time">

@@ -162,7 +162,7 @@ it("resets the value when a dialog or a view without preview support opens", asy
   const { page, offer } = await atAnswer("one-write");
   const { openDialog, closeDialog, showPicture } = page.store.getState();
   onTestFinished(startWhatIf(page, offer));
-  for (const leave of [() => openDialog({ kind: "compare" }), () => showPicture("map")]) {
+  for (const leave of [() => showPicture("compare"), () => openDialog({ kind: "share" }), () => showPicture("map")]) {
     closeDialog();
     await move(page, 0, 2);
     leave();

@@ -4,7 +4,7 @@ import { present } from "../../../src/base/assert.ts";
 import { clientId, replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import type { RestorePoint } from "../../../src/model/protocol/backups.ts";
-import { openBadImport } from "../../../src/view/controllers/badImport.ts";
+import { startBadImport } from "../../../src/view/controllers/badImport.ts";
 import { dispatchCommand } from "../../../src/view/controllers/dispatchCommand.ts";
 import { restoreCluster } from "../../../src/view/controllers/restoreCluster.ts";
 import { narrateBackups } from "../../../src/view/narration/backupStories.ts";
@@ -26,7 +26,7 @@ async function openAndDelete(deleteAt = 26.1) {
     return ask();
   };
   const restore = (point: RestorePoint | undefined) => restoreCluster(page, present(point, "a point"), "Tents");
-  await openBadImport(page);
+  await startBadImport(page);
   await seek(deleteAt);
   await dispatchCommand(page, { kind: "deleteCategory", client: clientId(1), category: "Tents" });
   return { page, ask, seek, restore, noticed: await seek(deleteAt + 8) };

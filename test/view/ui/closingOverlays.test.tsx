@@ -1,16 +1,13 @@
-// Tests closing overlays one at a time with Escape or Back, and turning off single-key shortcuts.
+// Tests closing overlays one at a time with Escape, and turning off single-key shortcuts.
 import { act, screen, waitFor } from "@testing-library/react";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { ZERO } from "../../../src/base/units.ts";
 import type { ViewState } from "../../../src/view/store/viewStore.ts";
 import { closeTopmostLayer } from "../../../src/view/ui/actions/dismissibleLayers.ts";
-import { type BackWindow, listenForBackButton } from "../../../src/view/ui/browser/backButton.ts";
 import { announceSimplerLayout } from "../../../src/view/ui/browser/panelPreferences.ts";
-import { r1 } from "../../support/frameBuilders.ts";
 import { chooseFromMainMenu } from "../../support/menus.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 
-/** What is open, the topmost last. */
 function openIn({ overlays, picture, sheetOpen, footOpen }: ViewState): readonly string[] {
   return [
     ...(footOpen ? ["foot"] : []),
@@ -20,7 +17,7 @@ function openIn({ overlays, picture, sheetOpen, footOpen }: ViewState): readonly
   ];
 }
 
-it("closes only the topmost layer on Escape, even from a text field", async () => {
+it("closes only the last thing opened on Escape, even from a text field", async () => {
   const { user, store } = await renderApp();
   act(() => store.getState().showAll(false));
   act(() => store.setState({ footOpen: true, picture: "map" }));
@@ -33,7 +30,7 @@ it("closes only the topmost layer on Escape, even from a text field", async () =
   await waitFor(() => expect(openIn(store.getState())).toEqual(["foot", "panel", "map"]));
   await user.click(screen.getByRole("textbox", { name: /^Search/ }));
   await user.keyboard("{Escape}");
-  expect(openIn(store.getState())).toEqual(["foot", "panel"]);
+  expect(openIn(store.getState())).toEqual(["foot", "map"]);
   await user.keyboard("{Escape}");
   expect(openIn(store.getState())).toEqual(["foot"]);
   await user.keyboard("{Escape}");
@@ -62,82 +59,6 @@ it("closes overlays before leaving a presentation", async () => {
   expect(store.getState()).toMatchObject({ sheetOpen: false, presents: true });
   act(() => closeTopmostLayer(services));
   expect(store.getState().presents).toBe(false);
-});
-
-/** A fake browser history that navigates asynchronously. */
-function aWindow() {
-  const entries: unknown[] = [{}];
-  let listener: (() => void) | undefined;
-  let isLeft = false;
-  const go = (by: number) => {
-    if (entries.length + by < 1) isLeft = true;
-    else entries.splice(by);
-    listener?.();
-  };
-  const target: BackWindow = {
-    history: {
-      get state() {
-        return entries.at(-1);
-      },
-      pushState: (state) => void entries.push(state),
-      go: (by = 0) => queueMicrotask(() => go(by)),
-    },
-    addEventListener: (_: string, heard: unknown) => {
-      if (typeof heard === "function") listener = () => heard();
-    },
-    removeEventListener: () => undefined,
-  };
-  return { ...target, left: () => isLeft, back: () => go(-1) };
-}
-
-it("closes the topmost layer on Back, and leaves the page when nothing is open", async () => {
-  const { services, store } = await renderApp();
-  act(() => store.getState().showAll(false));
-  const browser = aWindow();
-  listenForBackButton(services, browser);
-  act(() => store.getState().setPanel("write"));
-  act(() => store.getState().openDialog({ kind: "keys" }));
-  await screen.findByRole("dialog", { name: "Keyboard shortcuts" });
-  act(() => browser.back());
-  await waitFor(() => expect(screen.queryByRole("dialog")).toBeNull());
-  expect(store.getState().sheetOpen).toBe(true);
-  act(() => browser.back());
-  expect(store.getState().sheetOpen).toBe(false);
-  // Closing a layer in any other way must also remove its history entry.
-  act(() => store.getState().setPanel("write"));
-  act(() => store.setState({ sheetOpen: false }));
-  await waitFor(() => expect(browser.history.state).toEqual({}));
-  expect(browser.left()).toBe(false);
-  act(() => browser.back());
-  expect(browser.left()).toBe(true);
-});
-
-it("pushes history entries as layers open, because browsers skip entries added after Back", async () => {
-  const { services, store } = await renderApp({ shows: "plain" });
-  const browser = aWindow();
-  listenForBackButton(services, browser);
-  act(() => store.setState({ footOpen: true, sheetOpen: true }));
-  // Selections and notices get no history entry.
-  act(() => store.getState().select({ kind: "replica", replicaId: r1 }));
-  act(() => store.getState().notify("Something."));
-  const added = vi.spyOn(browser.history, "pushState");
-  act(() => browser.back());
-  expect(openIn(store.getState())).toEqual(["foot"]);
-  act(() => browser.back());
-  expect(openIn(store.getState())).toEqual([]);
-  expect(added).not.toHaveBeenCalled();
-  expect(browser.left()).toBe(false);
-});
-
-it("returns from a replayed violation on Back", async () => {
-  const { services, store } = await renderApp({ shows: "plain" });
-  const browser = aWindow();
-  listenForBackButton(services, browser);
-  const lookBack = { verdict: "AcknowledgedWritesKept", at: ZERO, message: "", from: ZERO, wasPlaying: false } as const;
-  act(() => store.setState({ lookBack }));
-  act(() => browser.back());
-  await waitFor(() => expect(store.getState().lookBack).toBeUndefined());
-  expect(browser.left()).toBe(false);
 });
 
 it("toggles single-key shortcuts from the help dialog and the menu", async () => {

@@ -17,8 +17,24 @@ afterEach(() => vi.restoreAllMocks());
 const KEYS: Readonly<Record<string, string>> = {
   ...{ ",": "stepBack", b: "turnBefore", n: "turnAfter", j: "jump", e: "backToNow", Space: "playPause", ".": "step" },
   ...{ w: "slowReal", k: "killLeader", p: "partition", h: "heal", g: "gameDay", l: "lessons", a: "addScene" },
-  ...{ m: "compare", s: "share", o: "runs", r: "restartRun", "Mod+z": "undo", "Mod+Shift+z": "redo", f: "present" },
-  ...{ "/": "search", d: "spacetime", v: "map", t: "theme", "?": "keys", Escape: "escape" },
+  ...{
+    m: "view-compare",
+    s: "share",
+    o: "runs",
+    r: "restartRun",
+    "Mod+z": "undo",
+    "Mod+Shift+z": "redo",
+    f: "present",
+  },
+  ...{
+    "/": "search",
+    d: "view-spacetime",
+    v: "view-map",
+    q: "view-conflicts",
+    t: "theme",
+    "?": "keys",
+    Escape: "escape",
+  },
   ...{ 1: "select-r1", 2: "select-r2", 3: "select-r3", 4: "select-r4", 5: "select-r5", 6: "select-r6" },
   ...{ 7: "select-r7", 8: "select-r8", 9: "select-r9" },
 };
@@ -27,9 +43,9 @@ const KEYS: Readonly<Record<string, string>> = {
 const CONTROLS = {
   "": ["Lessons", "Share", "Menu", /Kill the leader/, /^\d+ writes$/, /^Nothing lost/, /^Jump to a time/],
   i: [
-    ...[/^Async/, "Quorum", /^Sync/, "Leaderless", "Compare modes", "What W means", "Decrease W"],
+    ...[/^Async/, "Quorum", /^Sync/, "Leaderless", "What W means", "Decrease W"],
     ...["Increase W", "What R means", "Decrease R", "Increase R", "What N means", /Show all guarantees$/],
-    ...["Space-time diagram", "Embedding map", /stale$/, /failed searches$/, "Restart run"],
+    ...["View: Cluster", /stale$/, /failed searches$/, "Restart run"],
     ...["Previous key event", "Step back one event", "Step forward one event"],
     ...["Next key event", "Run to…", /^Branches/, "slow", "real", "Show a longer period"],
     ...["Show a shorter period", "Lanes and values", "Follow now", /^Copy run hash/],
@@ -38,12 +54,12 @@ const CONTROLS = {
 
 /** The released menu entries. */
 const MENU = {
-  Cluster: ["Add a replica", "Rolling restart", "Compare modes…", "Equivalent database settings…", "Rush hour"],
-  Data: ["Search products", "Compare replicas’ results…", "Conflict resolution", "A bad import", "Import vectors…"],
-  View: ["Details", "Space-time diagram", "Embedding map"],
+  Cluster: ["Add a replica", "Rolling restart", "Equivalent database settings…"],
+  Data: ["Search products", "Compare replicas’ results…", "Import vectors…"],
+  Display: ["Details"],
   Run: [
     ...["Restart run", "Reset cluster", "Change seed…", "Stop scripted events", "Save or open…", "Share…"],
-    ...["Add a scene…", "Edit my lesson…"],
+    ...["Add a scene…", "Edit my lesson…", "Example run: Rush hour", "Example run: A bad import"],
   ],
   Help: ["Keyboard shortcuts", "About"],
 };
@@ -64,6 +80,13 @@ it("shows every control and panel tab, initially or after pressing I", async () 
     expect(screen.getByRole("tab", { name })).toBeVisible();
   for (const name of ["Speed", "Playhead"]) expect(screen.getByRole("slider", { name })).toBeVisible();
   expect(screen.getByRole("button", { name: "N, replicas: 3" })).toBeVisible();
+});
+
+it("keeps every released view in the View switcher", async () => {
+  const { user } = await renderApp({ frame: healthyTrio, shows: "plain", only: <Toolbar /> });
+  await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+  for (const name of [/^Space-time diagram/, /^Embedding map/, /^Compare modes/, /^Conflict resolution/, /^History of/])
+    expect(await screen.findByRole("menuitemradio", { name })).toBeVisible();
 });
 
 async function expectMenuItems(names: readonly string[]): Promise<void> {

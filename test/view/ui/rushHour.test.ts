@@ -10,8 +10,9 @@ import { createKillCommand } from "../../../src/model/protocol/commands.ts";
 import { changeConfig, dispatchCommand } from "../../../src/view/controllers/dispatchCommand.ts";
 import { openPreparedRun } from "../../../src/view/controllers/preparedRun.ts";
 import { redoRun, startDefaultRun, undoRun } from "../../../src/view/controllers/runLifecycle.ts";
-import { openRushHour } from "../../../src/view/controllers/rushHour.ts";
+import { startRushHour } from "../../../src/view/controllers/rushHour.ts";
 import { describeClientLimit, narrateOverload } from "../../../src/view/narration/overloadStories.ts";
+import { openView } from "../../../src/view/ui/actions/mainViewActions.ts";
 import { CURES } from "../../../src/view/ui/cures/cures.ts";
 import { describeLoadChart } from "../../../src/view/ui/diagrams/overload/loadSeries.ts";
 import { captureOpenRun, openRunContent } from "../../../src/view/ui/share/runContent.ts";
@@ -35,7 +36,7 @@ async function openWithOutage(until: number) {
         name,
       ).createCommand(config, true),
     );
-  await openRushHour(page);
+  await startRushHour(page);
   await session.pause();
   await storyAt(5.5);
   await dispatchCommand(page, createKillCommand(r3));
@@ -78,7 +79,7 @@ it("reports no failure after a quick restart", async () => {
 it("keeps the diagram with its run through undo, redo, reset and saving", async () => {
   const page = await createHeadlessPage();
   const picture = () => page.store.getState().picture;
-  await openRushHour(page);
+  await startRushHour(page);
   const saved = await captureOpenRun(page);
   for (const [step, expected] of [
     [undoRun, "stage"],
@@ -92,12 +93,15 @@ it("keeps the diagram with its run through undo, redo, reset and saving", async 
   expect(picture()).toBe("load");
 });
 
-it("keeps a run that already has overload options", async () => {
+it("says that it starts an example run, whereas the load view keeps the open run", async () => {
   const { page } = await openWithOutage(6);
   page.store.getState().showPicture("stage");
-  await openRushHour(page);
+  await openView(page, "load");
   expect(page.store.getState().picture).toBe("load");
   expect((await page.session.inputs()).inputs.commands).toHaveLength(2);
+  await startRushHour(page);
+  expect(page.store.getState().notice).toMatchObject({ text: expect.stringContaining("example run"), offers: "undo" });
+  expect((await page.session.inputs()).inputs.commands).toHaveLength(0);
 });
 
 it("reopens a saved run with a cure at the same hash", async () => {

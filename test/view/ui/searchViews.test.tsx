@@ -12,6 +12,7 @@ import {
 } from "../../../src/model/protocol/replicaContents.ts";
 import type { JudgedNeighbour, SearchComparison } from "../../../src/model/protocol/searchComparison.ts";
 import { c1, cutsBetween, healthyTrio, r1, r2, r3 } from "../../support/frames.ts";
+import { chooseView } from "../../support/menus.ts";
 import { renderApp } from "../../support/renderApp.tsx";
 
 function anItem(id: string, name: string, values: readonly number[]): Item {
@@ -284,7 +285,7 @@ describe("the map", () => {
   async function mapped(holdings = split) {
     const app = await renderApp({ comparison: aComparison(), items });
     app.session.holdingsNow = holdings;
-    await app.user.click(screen.getByRole("button", { name: "Embedding map" }));
+    await chooseView(app.user, "Embedding map");
     await screen.findByRole("region", { name: "Embedding map" });
     await waitFor(() => expect(screen.queryByText(/Loading items/)).toBeNull());
     return app;

@@ -3,6 +3,7 @@
 import type { ClusterKind } from "../../../model/protocol/config.ts";
 import type { Feature } from "../../../model/protocol/featureTable.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import type { ViewName } from "../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 
 /** The command palette suggests the first few actions, and lists equally good matches in this order. */
@@ -21,19 +22,13 @@ export const ACTION_IDS = [
   "write",
   "events",
   "guarantees",
-  "drill",
-  "compare",
   "cluster",
   "databases",
   "worth",
   "badImport",
   "rushHour",
-  "history",
-  "rules",
   "suppose",
   "load",
-  "spacetime",
-  "map",
   "theme",
   "playPause",
   "slowReal",
@@ -65,7 +60,10 @@ export const ACTION_IDS = [
   "escape",
 ] as const;
 
-export type ActionId = (typeof ACTION_IDS)[number];
+/** The actions that have a record. Those that open a view are generated from the list of views. */
+export type RecordId = (typeof ACTION_IDS)[number];
+
+export type ActionId = RecordId | `view-${ViewName}`;
 
 /** The groups in the list of keyboard shortcuts. */
 export type ActionGroup = "Time" | "Faults" | "View" | "Run";
@@ -78,7 +76,7 @@ export interface ActionRecord {
   /** Overrides `name` in the overview of a sharded cluster. */
   readonly shardOverviewName?: string;
   /** The keyboard shortcut, such as "Space", "k", "?" or "Mod+z". */
-  readonly key?: string;
+  readonly key?: string | undefined;
   readonly group: ActionGroup;
   /** The text for the command palette. Undefined keeps the action out of the palette. */
   readonly help:
@@ -98,8 +96,11 @@ export interface ActionRecord {
   readonly isKeyListed?: (state: ViewState) => boolean;
   /** True if the action leaves a what-if preview open. */
   readonly keepsPreview?: boolean;
-  /** True if the action leaves the failover drill open. Any other action closes it first, and its key is ignored there. */
-  readonly keepsDrill?: boolean;
+  /**
+   * True if the action leaves Compare and the drill open, or the one view that it leaves open. Any other action closes
+   * them first, and its key is ignored there.
+   */
+  readonly keepsPage?: true | "compare";
   /**
    * A presentation has its own keys, and ignores the action's key unless this is "keepsKey". An action is "unavailable"
    * if it needs the toolbar, side panel or timeline, which a presentation hides.
@@ -110,7 +111,7 @@ export interface ActionRecord {
   readonly perform: (services: AppServices) => void | Promise<void>;
 }
 
-export type ActionRecords = Partial<Record<ActionId, ActionRecord>>;
+export type ActionRecords = Partial<Record<RecordId, ActionRecord>>;
 
 export interface Action extends ActionRecord {
   /** The actions that select a replica are generated, and only their keys refer to them. */

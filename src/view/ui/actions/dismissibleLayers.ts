@@ -1,14 +1,16 @@
-/** The stack of dialogs, panels and modes that can be dismissed. Escape and a phone's Back button close the top one. */
+/** The stack of dialogs, views, panels and modes that can be dismissed. Escape and Back close the last one opened. */
 
 import { resetWhatIfValues } from "../../controllers/closePreview.ts";
-import { closeDrill, isDrillShown, isWatchingDrillRun, showDrill } from "../../controllers/drillNavigation.ts";
+import { isWatchingDrillRun, showDrill } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { leaveLessons } from "../../controllers/runLifecycle.ts";
 import { showShard } from "../../controllers/showShard.ts";
 import { returnToLive } from "../../controllers/showViolation.ts";
 import { closeStorefront, isStorefrontOpen } from "../../controllers/storefront.ts";
-import { isExploringLesson, selectLessonProgress } from "../../store/lessonProgress.ts";
-import type { ViewState } from "../../store/viewStore.ts";
+import { listUserViews } from "../../controllers/viewNavigation.ts";
+import { isExploringLesson } from "../../store/lessonProgress.ts";
+import type { ViewState, ViewStore } from "../../store/viewStore.ts";
+import { isPageView, VIEW_NAMES } from "../../store/views.ts";
 import { selectActiveWhatIf } from "../../store/whatIfState.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 
@@ -24,51 +26,54 @@ export function stopPresenting({ store }: Pick<AppServices, "store">): void {
   }));
 }
 
-/**
- * True if another view replaces the stage. A map opened by a lesson does not count, because it closes with the lesson.
- */
-function isOverStage(state: ViewState): boolean {
-  const progress = selectLessonProgress(state) ?? state.lesson?.within?.left;
-  if (isDrillShown(state)) return false;
-  return state.picture !== "stage" && state.picture !== progress?.chapter.scenes[progress.at]?.picture;
-}
-
 interface Layer {
   readonly isOpen: (state: ViewState) => boolean;
   readonly close: (services: AppServices) => unknown;
+  /** True if Back passes over the layer, because closing it would look as if nothing had happened. */
+  readonly isSubtle?: true;
 }
 
-const DRILL_TABLE: Layer = { isOpen: isDrillShown, close: closeDrill };
-const DRILL_RUN: Layer = { isOpen: isWatchingDrillRun, close: showDrill };
-/** The table stays open below one of its runs, so that it keeps its entry in the browser's history. */
-const COVERED_DRILL_TABLE: Layer = { ...DRILL_TABLE, isOpen: isWatchingDrillRun };
-
-/** Everything that can be closed, the topmost first. */
-const LAYERS: readonly Layer[] = [
+/** These take the input while they are open, so nothing can be above them. */
+const MODAL_LAYERS: readonly Layer[] = [
   { isOpen: ({ overlays }) => overlays.length > 0, close: ({ store }) => store.getState().overlays.at(-1)?.() },
   { isOpen: ({ dialog }) => dialog !== undefined, close: ({ store }) => store.getState().closeDialog() },
-  // During a presentation, Escape closes no notices, because they disappear by themselves.
-  {
-    isOpen: ({ notice, presents }) => notice !== undefined && !presents,
-    close: ({ store }) => store.getState().dismissNotice(),
-  },
-  DRILL_TABLE,
+];
+
+/** During a presentation, Escape closes no notices, because they disappear by themselves. */
+const NOTICE_LAYER: Layer = {
+  isOpen: ({ notice, presents }) => notice !== undefined && !presents,
+  close: ({ store }) => store.getState().dismissNotice(),
+  isSubtle: true,
+};
+
+/** One layer for each place in the stack of views, the lowest first. */
+const VIEW_LAYERS = VIEW_NAMES.map(
+  (_, index): Layer => ({
+    isOpen: (state) => listUserViews(state).length > index,
+    close: (services) =>
+      index === 0 && isWatchingDrillRun(services.store.getState())
+        ? showDrill(services)
+        : services.store.getState().closeView(),
+  }),
+);
+
+/** These close in the reverse order of their opening. Of those that open together, the first here closes first. */
+const ORDERED_LAYERS: readonly Layer[] = [
+  NOTICE_LAYER,
   { isOpen: (state) => selectActiveWhatIf(state) !== undefined, close: resetWhatIfValues },
-  // These views hide the stage and its selection, so they close before the selection does.
+  ...VIEW_LAYERS.toReversed(),
   {
-    isOpen: ({ picture, shard }) => picture === "rules" || (picture === "map" && shard !== undefined),
-    close: ({ store }) => store.getState().showPicture("stage"),
+    isOpen: ({ selection }) => selection !== undefined,
+    close: ({ store }) => store.getState().select(undefined),
+    isSubtle: true,
   },
-  { isOpen: ({ selection }) => selection !== undefined, close: ({ store }) => store.getState().select(undefined) },
   { isOpen: ({ supposed }) => supposed !== undefined, close: ({ store }) => store.setState({ supposed: undefined }) },
   { isOpen: ({ shard }) => shard !== undefined, close: (services) => showShard(services, undefined) },
-  // If a "Why?" query opened the diagram, closing the answer restores the previous view.
+  // The storefront keeps its place while a view covers it.
   {
-    isOpen: ({ pictureBefore }) => pictureBefore !== undefined,
-    close: ({ store }) => store.getState().askWhy(undefined),
+    isOpen: (state) => state.watched !== undefined && isStorefrontOpen({ ...state, picture: "stage" }),
+    close: closeStorefront,
   },
-  { isOpen: isOverStage, close: ({ store }) => store.getState().showPicture("stage") },
-  { isOpen: isStorefrontOpen, close: closeStorefront },
   // With Details on, the side panel and timeline stay open.
   {
     isOpen: ({ sheetOpen, showsAll }) => sheetOpen && !showsAll,
@@ -80,42 +85,70 @@ const LAYERS: readonly Layer[] = [
   },
   { isOpen: ({ lookBack }) => lookBack !== undefined, close: returnToLive },
   { isOpen: ({ presents }) => presents, close: stopPresenting },
+  { isOpen: isWatchingDrillRun, close: showDrill },
+];
+
+/** Everything else is shown within these, so they close last. */
+const OUTER_LAYERS: readonly Layer[] = [
   {
     isOpen: isExploringLesson,
     close: (services) =>
       notifyOnError(services, async () => (await import("../lessons/sandbox.ts")).leaveSandbox(services)),
   },
-  DRILL_RUN,
-  COVERED_DRILL_TABLE,
   {
     isOpen: ({ lesson }) => lesson !== undefined && lesson.drillResult === undefined,
     close: (services) => notifyOnError(services, () => leaveLessons(services)),
   },
-  { isOpen: ({ endsSteps }) => !endsSteps, close: ({ store }) => store.setState({ endsSteps: true }) },
+  { isOpen: ({ endsSteps }) => !endsSteps, close: ({ store }) => store.setState({ endsSteps: true }), isSubtle: true },
 ];
 
-/** What the back button closes: every layer on a touch screen, and elsewhere only the drill's, which look like pages. */
-export type BackScope = "all" | "drill";
-
-/** Back skips notices, the selection and the story, because closing those would look as if nothing had happened. */
-function layersForBack(state: ViewState, scope: BackScope): readonly Layer[] {
-  if (scope === "drill") return [DRILL_TABLE, DRILL_RUN, COVERED_DRILL_TABLE].filter(({ isOpen }) => isOpen(state));
-  const seen = { ...state, notice: undefined, selection: undefined, endsSteps: true };
-  return LAYERS.filter(({ isOpen }) => isOpen(seen));
+interface LayerOrder {
+  readonly state: ViewState;
+  /** The open ones of `ORDERED_LAYERS`, the topmost first. */
+  readonly layers: readonly Layer[];
 }
 
-/** The number of things that the back button can close. */
-export function countBackLayers(state: ViewState, scope: BackScope): number {
-  return layersForBack(state, scope).length;
+const orders = new WeakMap<ViewStore, LayerOrder>();
+
+/** Notes what has opened since the last call. The Back button counts the layers after every change to the store. */
+function updateLayerOrder(store: ViewStore): readonly Layer[] {
+  const state = store.getState();
+  const { state: before = state, layers: known = [] } = orders.get(store) ?? {};
+  const views = listUserViews(state);
+  const opened = ORDERED_LAYERS.filter((layer) => !known.includes(layer));
+  const isViewReplaced =
+    views.at(-1) === state.picture && state.picture !== before.picture && views.length === listUserViews(before).length;
+  const replaced = [
+    ...(state.notice === before.notice ? [] : [NOTICE_LAYER]),
+    ...(isViewReplaced ? VIEW_LAYERS.slice(views.length - 1) : []),
+  ];
+  const all = [...replaced, ...opened, ...known].filter(({ isOpen }) => isOpen(state));
+  // Compare and the drill hide whatever opens behind them, except a notice.
+  const visible = isPageView(state.picture)
+    ? all.filter((layer) => layer === NOTICE_LAYER || layer === VIEW_LAYERS[views.length - 1])
+    : [];
+  const layers = [...new Set([...visible, ...all])];
+  orders.set(store, { state, layers });
+  return layers;
 }
 
-/** Closes the topmost of the things that the back button can close. Resolves when it is gone. */
-export async function closeLayerOnBack(services: AppServices, scope: BackScope): Promise<void> {
-  await layersForBack(services.store.getState(), scope)[0]?.close(services);
+/** The topmost first. */
+function listOpenLayers(store: ViewStore): readonly Layer[] {
+  const isOpen = (layer: Layer): boolean => layer.isOpen(store.getState());
+  return [...MODAL_LAYERS.filter(isOpen), ...updateLayerOrder(store), ...OUTER_LAYERS.filter(isOpen)];
 }
 
-/** Closes the topmost dialog or panel. */
+export function countBackLayers(store: ViewStore): number {
+  return listOpenLayers(store).filter(({ isSubtle }) => !isSubtle).length;
+}
+
+/** Resolves when the layer is gone. */
+export async function closeLayerOnBack(services: AppServices): Promise<void> {
+  await listOpenLayers(services.store)
+    .find(({ isSubtle }) => !isSubtle)
+    ?.close(services);
+}
+
 export function closeTopmostLayer(services: AppServices): void {
-  const state = services.store.getState();
-  void LAYERS.find(({ isOpen }) => isOpen(state))?.close(services);
+  void listOpenLayers(services.store)[0]?.close(services);
 }

@@ -61,23 +61,23 @@ export const FAULT_ACTIONS = {
     ...opensDialog({ kind: "gameDay" }),
   },
   rushHour: {
-    name: "Rush hour (retry storm)",
+    name: "Example run: Rush hour (retry storm)",
     group: "Faults",
     help: {
-      description: "See an overload outlast its cause",
+      description: "Start a new run in which an overload outlasts its cause",
       synonyms: ["metastable", "goodput", "queues", "incident"],
     },
     isAllowed: hasConfig,
-    perform: async (services) => (await import("../../controllers/rushHour.ts")).openRushHour(services),
+    perform: async (services) => (await import("../../controllers/rushHour.ts")).startRushHour(services),
   },
   badImport: {
-    name: "A bad import (backups)",
+    name: "Example run: A bad import (backups)",
     group: "Faults",
     help: {
-      description: "Delete data by mistake, then restore it",
+      description: "Start a new run, delete data by mistake, then restore it",
       synonyms: ["point-in-time recovery", "PITR", "RPO"],
     },
     isAllowed: hasConfig,
-    perform: async (services) => (await import("../../controllers/badImport.ts")).openBadImport(services),
+    perform: async (services) => (await import("../../controllers/badImport.ts")).startBadImport(services),
   },
 } satisfies ActionRecords;

@@ -1,10 +1,10 @@
 /** The global keyboard shortcuts. They are ignored in text fields, menus, lists and dialogs. */
 import { useEffect } from "react";
-import { isDrillShown } from "../../controllers/drillNavigation.ts";
+import { isPageView } from "../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { FIRST_LESSON_INPUT, takeEarlyInput } from "../startup/earlyInput.ts";
 import { ACTIONS, actionById } from "./actions.ts";
-import { performAction } from "./performAction.ts";
+import { closesPageView, performAction } from "./performAction.ts";
 import { installTypeAhead, startTypeAhead } from "./typeAheadBuffer.ts";
 
 /** Formats a key event like `Action.key`, for example "Mod+z". Returns an empty string if Alt is held. */
@@ -45,7 +45,8 @@ function listenToSpace(services: AppServices, isByPointer: () => boolean, signal
     const { target: focused } = event;
     const isOnButton = isByPointer() && focused instanceof Element && focused.matches(PRESSABLE_SELECTOR);
     const state = services.store.getState();
-    const isFree = !isKeyHandledByTarget(focused, "Space", true) && state.dialog === undefined && !isDrillShown(state);
+    const isFree =
+      !isKeyHandledByTarget(focused, "Space", true) && state.dialog === undefined && !isPageView(state.picture);
     isHeld = toShortcutKey(event) === "Space" && isOnButton && isFree;
     if (!isHeld) return;
     event.preventDefault();
@@ -74,7 +75,7 @@ function listenToKeys(services: AppServices): () => void {
     // With speech input, a single letter may be part of a word (WCAG 2.1.4).
     if (isKeyHandledByTarget(event.target, key, reachedByPointer) || (key.length === 1 && !singleKeys)) return;
     const action = ACTIONS.find((known) => known.key === key);
-    if (action === undefined || (isDrillShown(services.store.getState()) && action.keepsDrill !== true)) return;
+    if (action === undefined || closesPageView(action, services.store.getState())) return;
     if (key !== "Escape") event.preventDefault();
     void performAction(action, services);
   };

@@ -17,6 +17,11 @@ const REPLACEABLE_DIALOGS: readonly OpenDialog["kind"][] = [
   "databases",
 ];
 
+function canOpenOver(dialog: OpenDialog | undefined): boolean {
+  // A view may have a dialog of its own, such as the drill's form.
+  return dialog === undefined ? document.querySelector(".dialog") === null : REPLACEABLE_DIALOGS.includes(dialog.kind);
+}
+
 export function usePaletteShortcut(services: AppServices): void {
   useEffect(() => {
     const { store } = services;
@@ -28,7 +33,7 @@ export function usePaletteShortcut(services: AppServices): void {
       event.preventDefault();
       if (event.repeat) return;
       if (dialog?.kind === "palette") closeDialog();
-      else if (dialog === undefined || REPLACEABLE_DIALOGS.includes(dialog.kind)) {
+      else if (canOpenOver(dialog)) {
         for (const close of overlays) close();
         void performAction(action, services);
       }

@@ -2,12 +2,13 @@
 
 import { afterPreview } from "../../controllers/closePreview.ts";
 import { getLatestState } from "../../controllers/dispatchCommand.ts";
-import { closeDrill } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
+import { closePageViews } from "../../controllers/viewNavigation.ts";
 import { selectClusterKind } from "../../store/clusterKind.ts";
 import { selectUnsupportedReason } from "../../store/featureSupport.ts";
 import { isShardOverview, type ShardSelection } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { isPageView } from "../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import type { Action } from "./actionTypes.ts";
 
@@ -25,9 +26,14 @@ export function whyActionUnavailable({ feature, whyUnavailable }: Action, state:
   return selectUnsupportedReason(state, feature) ?? whyUnavailable?.(state);
 }
 
+/** True if Compare or the drill hides what the action acts on. */
+export function closesPageView({ keepsPage }: Action, { picture }: ViewState): boolean {
+  return isPageView(picture) && keepsPage !== true && keepsPage !== picture;
+}
+
 /** Executes an action if it is possible now. If a lesson or the cluster prevents it, a notice gives the reason. */
 export async function performAction(action: Action, services: AppServices): Promise<void> {
-  if (action.keepsDrill !== true) closeDrill(services);
+  if (closesPageView(action, services.store.getState())) closePageViews(services);
   if (action.keepsPreview === true) return await performNow(action, services);
   // A preview is always paused, so the button says "Play" even if the real run was playing.
   const isPlay = action.id === "playPause" && services.store.getState().preview !== undefined;

@@ -1,6 +1,5 @@
-/** The actions that start, compare, save and share runs and lessons. */
+/** The actions that start, save and share runs and lessons. */
 
-import { showDrill } from "../../controllers/drillNavigation.ts";
 import {
   endScript,
   leaveLessons,
@@ -22,7 +21,7 @@ export const RUN_ACTIONS = {
     group: "Run",
     help: { description: "Browse lessons, puzzles and corner cases", synonyms: ["catalog", "course", "tutorial"] },
     isAllowed: hasConfig,
-    keepsDrill: true,
+    keepsPage: true,
     ...opensDialog({ kind: "lessons" }),
   },
   addScene: {
@@ -40,30 +39,6 @@ export const RUN_ACTIONS = {
     isAllowed: ({ ownLesson }) => ownLesson !== undefined,
     notAllowedReason: "Add a scene first.",
     ...opensDialog({ kind: "ownLesson", first: "takeRun" }),
-  },
-  drill: {
-    name: "Test my cluster",
-    group: "Run",
-    help: {
-      description: "Run the failover drill: outages and lost writes in standard failures",
-      synonyms: ["failover drill", "zone outage", "downtime", "RPO", "RTO"],
-    },
-    isAllowed: hasConfig,
-    whyBlocked: (state) => (isPuzzleOpen(state) ? UNAVAILABLE.puzzle : getCompareBlockedReason(state)),
-    keepsDrill: true,
-    whenPresenting: "unavailable",
-    perform: showDrill,
-  },
-  compare: {
-    name: "Compare modes…",
-    key: "m",
-    group: "Run",
-    help: { description: "Replay this run in every replication mode", synonyms: ["trade-off"] },
-    isAllowed: hasRun,
-    whyBlocked: (state) =>
-      isPuzzleOpen(state) ? "That could give away the puzzle’s solution." : getCompareBlockedReason(state),
-    whenPresenting: "keepsKey",
-    ...opensDialog({ kind: "compare" }),
   },
   cluster: {
     name: "Describe your cluster…",
@@ -108,6 +83,7 @@ export const RUN_ACTIONS = {
     group: "Run",
     help: { description: "Create a link to this moment", synonyms: ["URL", "embed", "export"] },
     isAllowed: hasConfig,
+    keepsPage: "compare",
     ...opensDialog({ kind: "share" }),
   },
   runs: {

@@ -7,7 +7,7 @@ import { openSearch, setDefaultQuery } from "../../controllers/storefront.ts";
 import { getCompareBlockedReason } from "../../store/lessonProgress.ts";
 import { pickMachineToKill, summarizeMachines } from "../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
-import { isStandaloneView, type MainViewName, type PanelName } from "../../store/uiState.ts";
+import type { PanelName } from "../../store/uiState.ts";
 import { applyWhatIfKey, WHAT_IF_SHORTCUTS } from "../../store/whatIfState.ts";
 import { isViewportCramped } from "../browser/panelPreferences.ts";
 import { always, hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
@@ -16,14 +16,6 @@ import { closeTopmostLayer } from "./dismissibleLayers.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";
 
 type ActionBehaviour = Omit<ActionRecord, "name" | "group" | "help">;
-
-/** Returns a handler that switches between the given view and the stage. */
-function toggleView(shown: MainViewName): Action["perform"] {
-  return ({ store }) => {
-    const { picture, showPicture } = store.getState();
-    showPicture(picture === shown ? "stage" : shown);
-  };
-}
 
 function opensPanel(panel: PanelName): ActionBehaviour {
   return {
@@ -68,7 +60,11 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "Show this run to a class", synonyms: ["lecture", "projector", "class session"] },
     isAllowed: always,
-    perform: ({ store }) => store.setState({ presents: true }),
+    whenPresenting: "unavailable",
+    perform: async (services) => {
+      if (!services.store.getState().presents) return services.store.setState({ presents: true });
+      (await import("../presenter/presentationLifecycle.ts")).togglePresentation(services);
+    },
   },
   search: {
     name: "Search products",
@@ -91,54 +87,6 @@ export const VIEW_ACTIONS = {
       await setDefaultQuery(services);
       services.store.getState().openDialog({ kind: "answers" });
     },
-  },
-  spacetime: {
-    name: "Space-time diagram",
-    key: "d",
-    group: "View",
-    help: { description: "Show or hide the messages over time", synonyms: ["Lamport", "sequence diagram"] },
-    feature: "spacetime",
-    isAllowed: always,
-    keepsPreview: true,
-    perform: ({ store }) => {
-      const { picture, showPicture } = store.getState();
-      showPicture(picture === "stage" || isStandaloneView(picture) ? "both" : "stage");
-    },
-  },
-  map: {
-    name: "Embedding map",
-    key: "v",
-    group: "View",
-    help: { description: "Show or hide the map of vectors", synonyms: ["similarity", "projection"] },
-    isAllowed: always,
-    // The shard map shows which items the last search missed, so it can give away an answer.
-    whyBlocked: (state) =>
-      state.picture !== "map" && isShardOverview(state) ? getCompareBlockedReason(state) : undefined,
-    perform: toggleView("map"),
-  },
-  rules: {
-    name: "Conflict resolution",
-    key: "q",
-    group: "View",
-    help: {
-      description: "Compare ways to resolve concurrent writes",
-      synonyms: ["last write wins", "LWW", "siblings"],
-    },
-    feature: "conflictView",
-    isAllowed: hasConfig,
-    whyBlocked: getCompareBlockedReason,
-    perform: toggleView("rules"),
-  },
-  history: {
-    name: "History of a product",
-    group: "View",
-    help: {
-      description: "Check whether its reads and writes are linearizable",
-      synonyms: ["linearizability", "consistency", "operations", "Jepsen"],
-    },
-    isAllowed: hasRun,
-    feature: "history",
-    perform: toggleView("history"),
   },
   suppose: {
     name: "Preview a machine failure",
@@ -168,7 +116,7 @@ export const VIEW_ACTIONS = {
     isAllowed: always,
     keepsPreview: true,
     whenPresenting: "keepsKey",
-    keepsDrill: true,
+    keepsPage: true,
     perform: ({ store }) => store.setState({ theme: store.getState().appliedTheme === "light" ? "dark" : "light" }),
   },
   kind: {
@@ -237,7 +185,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: undefined,
     isAllowed: always,
-    keepsDrill: true,
+    keepsPage: true,
     ...opensDialog({ kind: "palette" }),
   },
   keys: {
@@ -246,7 +194,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "List every shortcut", synonyms: ["help", "hotkeys", "single-key"] },
     isAllowed: always,
-    keepsDrill: true,
+    keepsPage: true,
     ...opensDialog({ kind: "keys" }),
   },
   glossary: {
@@ -254,7 +202,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "Look up a term", synonyms: ["help", "definitions"] },
     isAllowed: always,
-    keepsDrill: true,
+    keepsPage: true,
     ...opensDialog({ kind: "glossary" }),
   },
   about: {
@@ -262,7 +210,7 @@ export const VIEW_ACTIONS = {
     group: "View",
     help: { description: "What Replicascope is", synonyms: ["help", "licence"] },
     isAllowed: always,
-    keepsDrill: true,
+    keepsPage: true,
     ...opensDialog({ kind: "about" }),
   },
   escape: {
@@ -272,7 +220,7 @@ export const VIEW_ACTIONS = {
     help: undefined,
     isAllowed: always,
     keepsPreview: true,
-    keepsDrill: true,
+    keepsPage: true,
     perform: closeTopmostLayer,
   },
 } satisfies ActionRecords;

@@ -1,78 +1,85 @@
 /**
- * Lets the back button close the failover drill and, on a phone, the topmost dialog or panel. The browser's history has
- * an extra entry for each open one, added when it opens: browsers skip entries that a page adds after Back, and would
- * leave the site.
+ * Lets the browser's Back button close the last thing opened, and keeps the open view in the address.
+ *
+ * The history has an entry for each open layer, added when it opens: browsers skip entries that a page adds after Back.
+ * Closing a layer in another way leaves its entry for the next layer, because removing it would need a navigation that
+ * could overtake a reload or a link. Back and Forward pass through such spare entries.
  */
-import { getHistoryAutosaveId, updateHistoryTabId } from "../../storage/tabId.ts";
-import { type BackScope, closeLayerOnBack, countBackLayers } from "../actions/dismissibleLayers.ts";
+
+import { listUserViews } from "../../controllers/viewNavigation.ts";
+import { getLastWrittenEntry, readEntryField, writeEntry } from "../../storage/historyEntry.ts";
+import { createRandomId } from "../../storage/tabId.ts";
+import { closeLayerOnBack, countBackLayers } from "../actions/dismissibleLayers.ts";
+import { openView } from "../actions/mainViewActions.ts";
 import type { AppServices } from "../hooks/appContext.ts";
+import { readEntryViews, writeViewAddress } from "./viewAddress.ts";
 
-const HISTORY_DEPTH_KEY = "replicascope-layer";
+const DEPTH_KEY = "replicascope-layer";
+/** Identifies the entries that belong together. A link that is pasted into the address bar starts another visit. */
+const VISIT_KEY = "replicascope-visit";
 
-/** The parts of the browser's window that this file needs. */
-export type BackWindow = Pick<Window, "addEventListener" | "removeEventListener"> & {
-  readonly history: Pick<History, "state" | "pushState" | "go">;
-};
-
-/** Returns how many layer entries had been pushed when this history state was created. */
-function depthOf(state: unknown): number {
-  return typeof state === "object" && state !== null && HISTORY_DEPTH_KEY in state
-    ? Number(state[HISTORY_DEPTH_KEY]) || 0
-    : 0;
+function readDepth(): number {
+  return Number(readEntryField(DEPTH_KEY)) || 0;
 }
 
-/** True if the current history entry was added for something that Back closes. */
-export function isLayerEntry(): boolean {
-  return depthOf(history.state) > 0;
+function joinVisit(): void {
+  writeEntry({ [VISIT_KEY]: readEntryField(VISIT_KEY) ?? createRandomId() });
 }
 
-/** Lets the back button of the browser close the topmost dialog or panel, until the returned function is called. */
-export function listenForBackButton(
-  services: AppServices,
-  target: BackWindow = window,
-  scope: BackScope = "all",
-): () => void {
+/** Returns a function that stops listening. */
+export function listenForBackButton(services: AppServices): () => void {
   const { store } = services;
-  const { history } = target;
-  /** True while the page itself removes extra entries, because something was closed in another way. */
-  let isNavigating = false;
-  /** Number of layers that are being closed. Their entries are gone already, and must not be added again. */
+  // A frame shares its host's history, so it adds no entries.
+  const isFramed = window.self !== window.top;
+  /** The number of layers that are being closed. Their entries are gone already, and must not be added again. */
   let closing = 0;
-  let depth = depthOf(history.state);
-  /** The autosave id in each earlier history entry. */
-  const below = Array.from({ length: depth }, () => getHistoryAutosaveId(history.state));
-  const syncHistory = () => {
-    const open = countBackLayers(store.getState(), scope);
-    if (isNavigating || closing > 0) return;
-    for (depth = depthOf(history.state); depth < open; depth += 1) {
-      below[depth] = getHistoryAutosaveId(history.state);
-      history.pushState({ ...history.state, [HISTORY_DEPTH_KEY]: depth + 1 }, "");
-    }
-    if (depth === open) return;
-    isNavigating = true;
-    history.go(open - depth);
+  let closed = Promise.resolve();
+  let depth = readDepth();
+  let addressedViews = "";
+  const syncHistory = (): void => {
+    const open = countBackLayers(store);
+    for (; depth < open && closing === 0 && !isFramed; depth += 1)
+      writeEntry({ [DEPTH_KEY]: depth + 1 }, location.href, "pushState");
+    const views = listUserViews(store.getState());
+    if (views.join() === addressedViews) return;
+    addressedViews = views.join();
+    writeViewAddress(views);
   };
-  const close = async () => {
-    closing += 1;
-    await closeLayerOnBack(services, scope);
+  const close = async (): Promise<void> => {
+    await closeLayerOnBack(services);
     // A menu leaves the store only after React has rendered it closed.
     await new Promise((rendered) => setTimeout(rendered));
     closing -= 1;
     syncHistory();
   };
-  const onBack = () => {
-    const [wasOurs, before] = [isNavigating, depth];
-    isNavigating = false;
-    depth = depthOf(history.state);
-    if (depth < before) updateHistoryTabId(below[depth]);
-    if (depth < before && !wasOurs) void close();
-    else syncHistory();
+  const onNavigation = (): void => {
+    const left = getLastWrittenEntry();
+    const steps = readDepth() - depth;
+    depth += steps;
+    if (left === undefined || left.fields[VISIT_KEY] !== readEntryField(VISIT_KEY)) {
+      joinVisit();
+      writeViewAddress(listUserViews(store.getState()));
+      return;
+    }
+    const entryView = readEntryViews()?.at(-1);
+    // The run's autosave, its link and the lecture stay the same throughout a visit.
+    writeEntry({ ...left.fields, [DEPTH_KEY]: depth }, left.url);
+    if (steps > 0) {
+      if (entryView === undefined || listUserViews(store.getState()).includes(entryView)) history.forward();
+      else void openView(services, entryView);
+    } else if (steps < 0 && countBackLayers(store) === 0) history.back();
+    else
+      for (let step = steps; step < 0; step += 1) {
+        closing += 1;
+        closed = closed.then(close);
+      }
   };
+  joinVisit();
   syncHistory();
   const stop = store.subscribe(syncHistory);
-  target.addEventListener("popstate", onBack);
+  addEventListener("popstate", onNavigation);
   return () => {
     stop();
-    target.removeEventListener("popstate", onBack);
+    removeEventListener("popstate", onNavigation);
   };
 }

@@ -2,13 +2,13 @@
 import { Plus, X } from "lucide-react";
 import { hasController, hasLeader, protocolOf } from "../../../model/protocol/clusterTraits.ts";
 import type { ComparedSettings } from "../../../model/protocol/comparison.ts";
+import { MAX_COMPARISON_COLUMNS } from "../../../model/protocol/comparison.ts";
 import { type ClusterConfig, kindOfCluster } from "../../../model/protocol/config.ts";
 import { Button } from "../controls/Button.tsx";
 import { IconButton } from "../controls/IconButton.tsx";
 import {
   columnTitles,
   failoverChoices,
-  MAX_COMPARISON_COLUMNS,
   selectedReadChoice,
   selectedWriteChoice,
   suggestNextColumn,

@@ -3,22 +3,17 @@ import type { ReactNode } from "react";
 import type { ComparisonRequest } from "../../../model/protocol/comparison.ts";
 import { useAction } from "../controls/ActionButton.tsx";
 import { Button } from "../controls/Button.tsx";
-import { useServices, useView } from "../hooks/appContext.ts";
+import { useView } from "../hooks/appContext.ts";
 import { includesFault } from "./ownFaults.ts";
 
 export function DrillOffer({ order }: { readonly order: ComparisonRequest }): ReactNode {
-  const { store } = useServices();
-  const { name, isAllowed, perform } = useAction("drill");
+  const { name, isAllowed, perform } = useAction("view-drill");
   // A presentation cannot show the drill.
   const isPresenting = useView(({ presents }) => presents);
   if (includesFault(order) || !isAllowed || isPresenting) return null;
-  const openDrill = (): void => {
-    store.getState().closeDialog();
-    perform();
-  };
   return (
     <div className="row gap-3 wrap pad-y-3">
-      <Button kind="main" onClick={openDrill}>
+      <Button kind="main" onClick={perform}>
         {name}
       </Button>
       <p>The failover drill tries standard failures. To compare your own, cause a fault and open Compare again.</p>

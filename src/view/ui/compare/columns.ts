@@ -8,9 +8,6 @@ import { defaultQuorumSize } from "../../../model/protocol/quorumRules.ts";
 import { MODE_TITLES } from "../../store/clusterKind.ts";
 import { type ColumnChoice, rangeFromOne } from "./optionsByClusterKind.ts";
 
-/** With more columns, their line styles would be too hard to tell apart. */
-export const MAX_COMPARISON_COLUMNS = 6;
-
 /** The options of a column's Writes dropdown: each replication mode, with each value of W where it applies. */
 export function writeChoices({ replicaCount }: ClusterConfig): readonly ColumnChoice[] {
   const withEveryW = (mode: "quorum" | "leaderless") =>

@@ -1,14 +1,11 @@
-/** Builds a comparison request from the user's choices in the Compare dialog. */
+/** Builds a comparison request from the user's choices in Compare. */
 
 import { after, between, earlier, later, type Micros, micros, seconds, toSeconds, ZERO } from "../../../base/units.ts";
-import type { ComparedSettings, ComparisonRequest } from "../../../model/protocol/comparison.ts";
+import type { ComparedSettings, ComparisonBasis, ComparisonRequest } from "../../../model/protocol/comparison.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import type { Branch, BranchName } from "../../store/viewStore.ts";
 import { findFaultPeriod } from "./ownFaults.ts";
-
-/** The compared runs: several modes from the run's first fault, the playhead or the beginning on, or two branches. */
-export type ComparisonBasis = "faults" | "here" | "beginning" | "branches";
 
 /** The comparison lengths on offer, in virtual seconds. */
 export const SPAN_CHOICES = [
@@ -48,7 +45,7 @@ export interface OpenRun {
 const LEAD_IN = seconds(1);
 /** How long a comparison continues at least after the last fault or repair, for timeouts and recovery to show. */
 const AFTERMATH = seconds(10);
-/** Limits the work that merely opening the dialog starts. The user can choose a longer duration. */
+/** Limits the work that merely opening Compare starts. The user can choose a longer duration. */
 const MAX_DEFAULT_FAULT_SPAN = seconds(300);
 
 function findStart({ inputs, at }: OpenRun, basis: Exclude<ComparisonBasis, "branches">): Micros {

@@ -18,7 +18,7 @@ interface LazyComponentOptions<Props> {
   readonly isQuiet?: boolean;
 }
 
-/** Registers an open overlay, so that Escape and a phone's Back button call `close`. */
+/** Registers an open overlay, so that Escape and Back call `close`. */
 export function useOverlay(close: (() => void) | undefined): void {
   const store = useContext(AppContext)?.store;
   const isOpen = close !== undefined;

@@ -9,6 +9,7 @@ import type { StorefrontContext } from "../../narration/storefrontStories.ts";
 import { formatClientName } from "../../narration/storyPhrases.ts";
 import { selectSupports } from "../../store/featureSupport.ts";
 import { isLessonOpen } from "../../store/lessonProgress.ts";
+import { withViews } from "../../store/openViews.ts";
 import type { StorefrontProduct } from "../../store/storefrontResults.ts";
 import { coordinatorHue } from "../draw/coordinatorHues.ts";
 import { stableTermHues } from "../draw/termHues.ts";
@@ -74,7 +75,7 @@ function Product({ product, isBare }: { readonly product: StorefrontProduct; rea
         )
       }
       onPress={() => ask(createSimilarItemsQuery(item))}
-      onShowHistory={hasHistory ? () => store.setState({ historyItem: item.id, picture: "history" }) : undefined}
+      onShowHistory={hasHistory ? () => store.setState({ historyItem: item.id, ...withViews(["history"]) }) : undefined}
     />
   );
 }

@@ -1,7 +1,6 @@
 import { isShardOverview } from "../../store/shardSelection.ts";
 import { LessonsDialog } from "../catalog/LessonsDialog.tsx";
 import { StageClusterDialog } from "../clusterForm/StageClusterDialog.tsx";
-import CompareDialog from "../compare/CompareDialog.tsx";
 import { useView } from "../hooks/appContext.ts";
 import ImportDialog from "../importVectors/ImportDialog.tsx";
 import LessonEditorDialog from "../lessonEditor/LessonEditorDialog.tsx";
@@ -46,8 +45,6 @@ export default function Dialogs() {
       return <MachineFaultsDialog key={open.replicaId} replicaId={open.replicaId} />;
     case "gameDay":
       return <RandomFaultsDialog />;
-    case "compare":
-      return <CompareDialog />;
     case "answers":
       return <AnswersDialog />;
     case "share":

@@ -3,7 +3,6 @@ import { type ReactNode, useEffect, useState } from "react";
 import { useStore } from "zustand";
 import { readDrillLink } from "../../../data/drill/drillLink.ts";
 import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
-import { closeDrill } from "../../controllers/drillNavigation.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { readOpenSetup } from "../../controllers/openCluster.ts";
 import { ClusterFormDialog } from "../clusterForm/ClusterFormDialog.tsx";
@@ -18,7 +17,7 @@ function openLink(services: AppServices, fragment: string): void {
   const read = readDrillLink(fragment);
   if (read.ok) getDrillSession(services).openLinked(read.value);
   else {
-    closeDrill(services);
+    services.store.getState().closeView();
     services.store.getState().notifyToStay(read.problem);
   }
   services.store.setState({ drillLink: undefined });
@@ -79,7 +78,7 @@ export default function DrillView(): ReactNode {
             noteAnswer();
             drill.setClusters(withCluster([], 0, cluster));
           }}
-          onClose={() => closeDrill(services)}
+          onClose={services.store.getState().closeView}
         />
       ) : null}
     </div>

@@ -3,14 +3,14 @@
  * instead of a component, because no part of the drill is mounted while a run's card loads or the run is presented.
  */
 import type { StoreApi } from "zustand/vanilla";
-import { isDrillShown, isWatchingDrillRun } from "../../controllers/drillNavigation.ts";
+import { listUserViews } from "../../controllers/viewNavigation.ts";
 import { saveShownDrill } from "../../storage/shownDrill.ts";
 import type { ViewState, ViewStore } from "../../store/viewStore.ts";
 import type { DrillState } from "./drillState.ts";
 import { buildDrillFragment } from "./shareDrill.ts";
 
 function isDrillOpen(state: ViewState): boolean {
-  return isDrillShown(state) || isWatchingDrillRun(state);
+  return listUserViews(state).includes("drill");
 }
 
 /** Both stores last as long as the page, so the subscriptions never end. */

@@ -8,8 +8,10 @@ import { useEffect, useState } from "react";
 import { isDiagramName } from "../../../model/protocol/diagrams.ts";
 import { isComputingRun } from "../../narration/selectStory.ts";
 import { isSceneOnMap, selectLessonProgress } from "../../store/lessonProgress.ts";
+import { withViews } from "../../store/openViews.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
+import type { ViewState } from "../../store/viewStore.ts";
 import { actionById } from "../actions/actions.ts";
 import { performAction } from "../actions/performAction.ts";
 import { useTheme } from "../browser/theme.ts";
@@ -38,17 +40,20 @@ import { installEmbeddedInput } from "./embeddedInput.ts";
 
 /** Allows only the stage, the diagrams and a lesson's map. Opening anything else shows a notice that points to the full app. */
 function useBlockPanels({ store }: AppServices): void {
-  useEffect(
-    () =>
-      store.subscribe((state, before) => {
-        const { sheetOpen, picture, notify } = state;
-        const isOfLesson = picture === "map" && (isSceneOnMap(state) || before.picture === "map");
-        if (!sheetOpen && (picture === "stage" || isOfLesson || isDiagramName(picture))) return;
-        store.setState({ sheetOpen: false, picture: "stage" });
-        notify("That does not fit in this frame. Choose “Open full page” to see it.");
-      }),
-    [store],
-  );
+  useEffect(() => {
+    const block = (state: ViewState, before: ViewState): void => {
+      const { sheetOpen, picture, notify } = state;
+      const isOfLesson = picture === "map" && (isSceneOnMap(state) || before.picture === "map");
+      if (!sheetOpen && (picture === "stage" || isOfLesson || isDiagramName(picture))) return;
+      store.setState({ sheetOpen: false, ...withViews([]) });
+      notify(
+        `${picture === "drill" ? "The failover drill" : "That"} does not fit in this frame. Choose “Open full page” to see it.`,
+      );
+    };
+    // The address may have opened a view already.
+    block(store.getState(), store.getState());
+    return store.subscribe(block);
+  }, [store]);
 }
 
 /** The button for play and pause. It does not appear during a lesson, which has its own buttons. */

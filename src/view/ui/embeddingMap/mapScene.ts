@@ -22,11 +22,12 @@ export class MapScene {
   constructor(services: AppServices, store: MapStore) {
     this.services = services;
     this.store = store;
+    this.#showChosenReplica();
     this.#feed = new MapLoader(services, store, () => this.repaint());
     this.#stops.push(
       services.store.subscribe((now, before) => {
         if (OBSERVED_STATE_KEYS.some((key) => now[key] !== before[key])) this.repaint();
-        if (now.replicas !== before.replicas) this.#deselectMissingReplica();
+        if (now.replicas !== before.replicas || now.mapReplica !== before.mapReplica) this.#showChosenReplica();
       }),
       store.subscribe((now, before) => {
         if (now.large !== before.large || now.listed !== before.listed || now.dropped !== before.dropped)
@@ -41,7 +42,9 @@ export class MapScene {
 
   /** Shows one replica on the main map. Choosing it again shows all replicas. */
   choose(replicaId: ReplicaId): void {
-    this.store.setState(({ large }) => ({ large: large === replicaId ? "all" : replicaId }));
+    this.services.store.setState(({ mapReplica }) => ({
+      mapReplica: mapReplica === replicaId ? undefined : replicaId,
+    }));
   }
 
   readonly cancelArranging = (): void => this.#feed.cancelArranging();
@@ -65,10 +68,10 @@ export class MapScene {
   }
 
   /** When a run has fewer replicas, the large map must not show one that no longer exists. */
-  #deselectMissingReplica(): void {
-    const { large } = this.store.getState();
-    const isThere = this.services.store.getState().replicas.some(({ replicaId }) => replicaId === large);
-    if (large !== "all" && !isThere) this.store.setState({ large: "all" });
+  #showChosenReplica(): void {
+    const { replicas, mapReplica } = this.services.store.getState();
+    const large = replicas.find(({ replicaId }) => replicaId === mapReplica)?.replicaId ?? "all";
+    if (large !== this.store.getState().large) this.store.setState({ large });
   }
 
   close(): void {

@@ -6,7 +6,7 @@
 import { useEffect, useLayoutEffect, useRef } from "react";
 import type { Command } from "../../../model/protocol/commands.ts";
 import { type DiagramName, isDiagramName } from "../../../model/protocol/diagrams.ts";
-import { isDrillShown } from "../../controllers/drillNavigation.ts";
+import { listUserViews } from "../../controllers/viewNavigation.ts";
 import { hasDiagramStory } from "../../store/diagramStory.ts";
 import {
   getCurrentScene,
@@ -18,8 +18,10 @@ import {
   selectMessageDiagramSpan,
   selectSceneDiagram,
 } from "../../store/lessonProgress.ts";
+import { withViews } from "../../store/openViews.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../store/uiState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { isPageView, type MainViewName } from "../../store/views.ts";
 import { isEmbedded } from "../browser/embedUrl.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useWaitForView } from "../hooks/useViewReady.ts";
@@ -83,10 +85,12 @@ function useSceneView(): void {
   const count = useView(countVisibleSearches);
   useEffect(() => {
     // The next lesson may need the stage again. After the last lesson, `useLessonLayout` restores the page.
-    if (isMap) store.getState().showPicture("map");
-    else if (isPlayed) store.getState().showPicture(diagram ?? "stage");
-    else if (keptDiagram !== undefined) store.getState().showPicture(keptDiagram);
-    else if (isDiagramName(store.getState().picture)) store.getState().showPicture("stage");
+    // `showPicture` would judge the view by the former run, until the lesson's first frame arrives.
+    const show = (picture: MainViewName): void => store.setState((state) => withViews([picture], state));
+    if (isMap) show("map");
+    else if (isPlayed) show(diagram ?? "stage");
+    else if (keptDiagram !== undefined) show(keptDiagram);
+    else if (isDiagramName(store.getState().picture)) show("stage");
   }, [store, isMap, isPlayed, diagram, keptDiagram]);
   useEffect(() => {
     if (isMap && isPlayed) store.getState().ask(getNthQuery(store.getState(), count));
@@ -104,13 +108,14 @@ export function useLessonLayout(): void {
   }, [hasLesson]);
   useLayoutEffect(() => {
     if (isEmbedded()) return undefined;
-    const { showsAll, sheetOpen, footOpen, picture } = store.getState();
-    store.setState({ showsAll: false, sheetOpen: false, footOpen: false, picture: "stage", watched: undefined });
+    const { showsAll, sheetOpen, footOpen } = store.getState();
+    const views = listUserViews(store.getState()).filter((picture) => !isPageView(picture));
+    store.setState({ showsAll: false, sheetOpen: false, footOpen: false, ...withViews([]), watched: undefined });
     return () => {
-      // The drill, or a diagram that the user opens while presenting, replaces the panel and must stay open.
+      // Compare, the drill, or a diagram that the user opens while presenting, replaces the panel and must stay open.
       const now = store.getState();
-      const staysOpen = isDrillShown(now) || (!hadLesson.current && hasDiagramStory(now));
-      store.setState({ showsAll, sheetOpen, footOpen, ...(staysOpen ? {} : { picture }) });
+      const staysOpen = isPageView(now.picture) || (!hadLesson.current && hasDiagramStory(now));
+      store.setState({ showsAll, sheetOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
     };
   }, [store]);
   useSceneView();

@@ -6,13 +6,15 @@ import { machineName } from "../../../model/protocol/shards.ts";
 import { buildClusterMembershipItems } from "../../controllers/membershipMenu.ts";
 import { canRemoveMachine } from "../../narration/rebalancePlan.ts";
 import { isAwaitingGuess } from "../../store/lessonProgress.ts";
-import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { summarizeMachines } from "../../store/shardedSelectors.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { VIEW_NAMES, VIEWS } from "../../store/views.ts";
+import { getUnavailableReason, hasPresenterControls } from "../actions/actionAvailability.ts";
 import { actionById } from "../actions/actions.ts";
 import { ACTION_IDS, type Action } from "../actions/actionTypes.ts";
-import { formatShortcut, getActionName, performAction, whyActionUnavailable } from "../actions/performAction.ts";
+import { getViewAction, openView } from "../actions/mainViewActions.ts";
+import { formatShortcut, getActionName, performAction } from "../actions/performAction.ts";
 import { UNAVAILABLE } from "../actions/unavailableReasons.ts";
 import { buildMachineMenu, buildZoneMenu, rollingRestartWarning } from "../shards/machineMenus.ts";
 import { buildControllerMenu } from "../stage/controllerMenu.ts";
@@ -21,34 +23,29 @@ import { buildReplicaMenu } from "../stage/replicaMenu.ts";
 import { MENU_ENTRY_HELP } from "./menuEntryHelp.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 
-/** A presented puzzle keeps the normal controls and shortcuts. */
-export function hasPresenterControls(state: ViewState): boolean {
-  return state.presents && !isPuzzleOpen(state);
+function buildRegisteredItems(action: Action, state: ViewState): readonly PaletteItem[] {
+  if (action.help === undefined) return [];
+  return [
+    {
+      title: getActionName(action, state),
+      ...action.help,
+      badge: action.key === undefined || hasPresenterControls(state) ? undefined : formatShortcut(action.key),
+      unavailable: getUnavailableReason(action, state),
+      perform: (services) => performAction(action, services),
+    },
+  ];
 }
 
-export function getUnavailableReason(action: Action, state: ViewState): string | undefined {
-  const blocked = action.whyBlocked?.(state) ?? whyActionUnavailable(action, state);
-  if (blocked !== undefined) return blocked;
-  if (hasPresenterControls(state) && action.whenPresenting === "unavailable") return UNAVAILABLE.presenting;
-  if (action.isAllowed(state)) return undefined;
-  const reason = action.notAllowedReason ?? UNAVAILABLE.noRun;
-  return state.failure === undefined ? reason : UNAVAILABLE.noRun;
-}
-
-function buildRegisteredItems(state: ViewState): readonly PaletteItem[] {
-  return ACTION_IDS.flatMap((id): readonly PaletteItem[] => {
-    const action = actionById(id);
-    if (action.help === undefined) return [];
-    return [
-      {
-        title: getActionName(action, state),
-        ...action.help,
-        badge: action.key === undefined || hasPresenterControls(state) ? undefined : formatShortcut(action.key),
-        unavailable: getUnavailableReason(action, state),
-        perform: (services) => performAction(action, services),
-      },
-    ];
-  });
+/** Unlike a view's key, its item never closes it. */
+export function buildViewItems(state: ViewState): readonly PaletteItem[] {
+  return VIEW_NAMES.flatMap((name) =>
+    buildRegisteredItems(getViewAction(name), state).map(
+      (item): PaletteItem => ({
+        ...item,
+        perform: (services) => openView(services, VIEWS[name].picture),
+      }),
+    ),
+  );
 }
 
 /** Submenus whose entries make sense without the submenu's name. */
@@ -114,5 +111,8 @@ export function buildActionItems(state: ViewState, frame: Frame | undefined): re
   const waiting = isAwaitingGuess(state) ? "Answer the lesson’s question first." : undefined;
   const unavailable = state.failure === undefined ? waiting : UNAVAILABLE.noRun;
   const fromMenus = [...buildMenuItems(state, frame), ...buildControllerItems(state)];
-  return [...buildRegisteredItems(state), ...fromMenus.map((item) => ({ ...item, unavailable }))];
+  return [
+    ...ACTION_IDS.flatMap((id) => buildRegisteredItems(actionById(id), state)),
+    ...fromMenus.map((item) => ({ ...item, unavailable })),
+  ];
 }

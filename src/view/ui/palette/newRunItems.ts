@@ -5,8 +5,8 @@ import { setFailover } from "../../controllers/failoverSettings.ts";
 import { startPreset } from "../../controllers/startPreset.ts";
 import { selectUnsupportedReason } from "../../store/featureSupport.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { getUnavailableReason } from "../actions/actionAvailability.ts";
 import { actionById } from "../actions/actions.ts";
-import { getUnavailableReason } from "./actionItems.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 
 export function buildDatabaseItems(state: ViewState): readonly PaletteItem[] {

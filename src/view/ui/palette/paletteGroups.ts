@@ -4,7 +4,7 @@ import { type CatalogKind, catalogParts } from "../../../data/lessons/catalog.ts
 import type { Frame } from "../../../model/protocol/frame.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { startCatalogEntry } from "../catalog/startCatalogEntry.ts";
-import { buildActionItems } from "./actionItems.ts";
+import { buildActionItems, buildViewItems } from "./actionItems.ts";
 import { GLOSSARY } from "./glossary.ts";
 import { buildDatabaseItems, buildFailoverItem } from "./newRunItems.ts";
 import type { PaletteItem } from "./paletteItem.ts";
@@ -49,6 +49,7 @@ const GLOSSARY_ITEMS = GLOSSARY.map(
 export function buildPaletteGroups(state: ViewState, frame: Frame | undefined): readonly PaletteGroup[] {
   return [
     { name: "Actions", items: [...buildActionItems(state, frame), buildFailoverItem(state)] },
+    { name: "Views", items: buildViewItems(state) },
     { name: "Databases", items: buildDatabaseItems(state) },
     { name: "Lessons, puzzles and corner cases", items: CATALOG_ITEMS },
     { name: "Settings", items: buildSettingItems(state) },

@@ -9,10 +9,10 @@ import { selectSupports, selectUnsupportedReason } from "../../store/featureSupp
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
+import { hasPresenterControls } from "../actions/actionAvailability.ts";
 import { UNAVAILABLE } from "../actions/unavailableReasons.ts";
 import { CONTROLLER_FIELDS, DISCONNECT_FIELD, UNCLEAN_FIELD } from "../panels/settings/controllerForm.ts";
 import { describeRule, RULE_NOTES } from "../panels/settings/SafetyRulesSection.tsx";
-import { hasPresenterControls } from "./actionItems.ts";
 import type { PaletteItem } from "./paletteItem.ts";
 
 type Requirement = Feature | "noPuzzle" | undefined;

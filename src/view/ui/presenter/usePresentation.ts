@@ -18,11 +18,11 @@ import { useLessonLayout } from "../lessons/sceneView.ts";
 import { hostClassSession } from "./hostClassSession.ts";
 import { buildLectureView } from "./lectureView.ts";
 import {
-  enterFullscreen,
   leaveFullscreen,
   onFullscreenExit,
   openLecturerWindow,
   startPresenting,
+  togglePresentation,
 } from "./presentationLifecycle.ts";
 import { handleLecturerRequest, handlePresenterInput, toggleSecondVote } from "./presenterActions.ts";
 import { installPresenterKeys } from "./presenterKeys.ts";
@@ -89,7 +89,7 @@ function onOtherKey(services: AppServices, key: string): boolean {
   // Panels are invisible behind a black screen, so there Escape ends the presentation instead of closing one.
   if (key === "Escape" && !isBlack && classSession?.showsCode === true) handlePresenterInput(services, "code");
   else if (key === "Escape") (isBlack ? stopPresenting : closeTopmostLayer)(services);
-  else if (key === "f") enterFullscreen();
+  else if (key === "f") togglePresentation(services);
   else if (key === "l" && lecture !== undefined) void openLecturerWindow(lecture);
   // Ignore other keys while the QR code hides their effect.
   else if (classSession?.showsCode === true) return key.length === 1;

@@ -9,6 +9,7 @@ import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { leaveLessons, startLesson } from "../../controllers/runLifecycle.ts";
 import { seekTo } from "../../controllers/seek.ts";
 import { saveSolvedPuzzle } from "../../storage/solvedPuzzles.ts";
+import { withViews } from "../../store/openViews.ts";
 import { stopPresenting } from "../actions/dismissibleLayers.ts";
 import { PHONE_VIEWPORT } from "../browser/breakpoints.ts";
 import { isEmbedded } from "../browser/embedUrl.ts";
@@ -266,7 +267,7 @@ export default function PuzzlePanel() {
   useEffect(() => {
     const { picture, showPicture } = store.getState();
     if (puzzle === undefined) return;
-    if (isOverloadPuzzle(puzzle)) showPicture("load");
+    if (isOverloadPuzzle(puzzle)) store.setState(withViews(["load"]));
     else if (picture === "load") showPicture("stage");
   }, [store, puzzle]);
   useRootAttribute("puzzle", "");

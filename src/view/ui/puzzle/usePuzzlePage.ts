@@ -2,7 +2,6 @@
 import { useEffect, useEffectEvent } from "react";
 import { isKeyHandledByTarget, toShortcutKey } from "../actions/keyboard.ts";
 import { useServices } from "../hooks/appContext.ts";
-import { enterFullscreen } from "../presenter/presentationLifecycle.ts";
 
 /** Elements that Enter presses while they have the focus. */
 const PRESSED_BY_ENTER = "button, a[href], [role=button], [role=tab], summary";
@@ -14,10 +13,9 @@ export function usePuzzleKeys(onAdvance: () => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const { target, defaultPrevented, repeat } = event;
-      const { dialog, presents, singleKeys } = store.getState();
+      const { dialog, presents } = store.getState();
       const key = toShortcutKey(event);
       if (defaultPrevented || repeat || dialog !== undefined || isKeyHandledByTarget(target, key, false)) return;
-      if (key === "f" && presents && singleKeys) enterFullscreen();
       const isFree = !(target instanceof Element) || target.closest(PRESSED_BY_ENTER) === null;
       if (!(key === "Enter" ? isFree : key === "PageDown" && presents)) return;
       event.preventDefault();

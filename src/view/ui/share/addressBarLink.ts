@@ -2,11 +2,13 @@
  * Keeps a share link in the address bar until the user changes its run, so that they can pass it on. The history entry
  * is marked, so that Reload or Back resumes the autosave instead of reopening the link.
  */
+
+import { dropFragment, readEntryField, writeEntry } from "../../storage/historyEntry.ts";
 import type { ViewStore } from "../../store/viewStore.ts";
 import { isEmbedded } from "../browser/embedUrl.ts";
 
 /** Marks a history entry whose link has already been opened. */
-export const LINK_OPENED_KEY = "replicascope-link";
+const LINK_OPENED_KEY = "replicascope-link";
 
 /** The URL fragment that the open run came from, or empty. */
 let currentLink = "";
@@ -14,12 +16,7 @@ let stopWatching = () => {};
 
 /** True when the link in the address was opened before. */
 export function isLinkOpened(): boolean {
-  const state: unknown = history.state;
-  return typeof state === "object" && state !== null && LINK_OPENED_KEY in state;
-}
-
-function dropLink(): void {
-  history.replaceState(history.state, "", `${location.pathname}${location.search}`);
+  return readEntryField(LINK_OPENED_KEY) !== undefined;
 }
 
 /**
@@ -31,19 +28,19 @@ export async function openAndTrackLink<Result>(store: ViewStore, open: () => Pro
   if (hash.length <= 1 || isEmbedded(search)) return open();
   stopWatching();
   currentLink = hash;
-  history.replaceState({ ...history.state, [LINK_OPENED_KEY]: true }, "");
+  writeEntry({ [LINK_OPENED_KEY]: true });
   const result = await open();
   if (currentLink !== hash) return result;
   stopWatching = store.subscribe((now, before) => {
     if (now.undoRuns === before.undoRuns) return;
     stopWatching();
     currentLink = "";
-    if (location.hash === hash) dropLink();
+    if (location.hash === hash) dropFragment();
   });
   return result;
 }
 
 /** After history navigation, removes an already opened link unless it belongs to the open run. */
 export function dropOutdatedLink(): void {
-  if (isLinkOpened() && location.hash !== currentLink) dropLink();
+  if (isLinkOpened() && location.hash !== currentLink) dropFragment();
 }

@@ -16,6 +16,7 @@ import { getHistoryAutosaveId, getPreviousAutosaveId } from "../../storage/tabId
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isEmbedded } from "../browser/embedUrl.ts";
 import { announceSimplerLayout } from "../browser/panelPreferences.ts";
+import { listParamsExceptView } from "../browser/viewAddress.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { openWithVectors } from "../importVectors/storedVectors.ts";
 import type { LoadedLesson } from "../lessons/builtInLessons.ts";
@@ -25,7 +26,7 @@ import { resumePresenting } from "../presenter/presentationLifecycle.ts";
 import { loadInterruptedLecture } from "../presenter/savedLecture.ts";
 import { dropOutdatedLink, isLinkOpened, openAndTrackLink } from "./addressBarLink.ts";
 import { openSavedRun } from "./openSavedRun.ts";
-import { isDrillLink, openDrillLink, openInitialDrill } from "./requestedDrill.ts";
+import { isDrillLink, openDrillLink, openWithRequestedView } from "./requestedView.ts";
 import { describeSharedRun, openRunContent } from "./runContent.ts";
 import { describeStorageUnavailable, getRunSaver, type RunSaver } from "./runSaver.ts";
 import { checkDisplayLimits, installFileDrop } from "./scenarioFiles.ts";
@@ -100,7 +101,7 @@ function detectRunSource(address: PageLocation): RunSource {
   const former = getPreviousAutosaveId();
   // A query counts only on the first visit. After a reload or the back button, the autosave of this entry in the
   // browser's history continues.
-  if (address.search !== "" && getHistoryAutosaveId() === undefined) return "query";
+  if (listParamsExceptView(address.search).length > 0 && getHistoryAutosaveId() === undefined) return "query";
   return former === undefined ? undefined : "former";
 }
 
@@ -187,22 +188,23 @@ export async function openInitialRun(
   first: InitialRun,
   openDefault: () => Promise<void>,
 ): Promise<void> {
-  openInitialDrill(services);
   const saver = isEmbedded(location.search)
     ? undefined
     : getRunSaver(services, first.kind === "former").catch(() => undefined);
   const open = () => notifyOnError(services, () => goOnWith(services, first));
-  if ((await openAndTrackLink(services.store, open)) === true) return;
-  if (first.kind === "former") await (await saver)?.renew();
-  await openDefault();
+  await openWithRequestedView(services, async () => {
+    if ((await openAndTrackLink(services.store, open)) === true) return;
+    if (first.kind === "former") await (await saver)?.renew();
+    await openDefault();
+  });
 }
 
 /** Replaces the default run with whatever the URL or autosave requests. Errors appear as notices. */
 export async function openRequestedContent(services: AppServices, address: PageLocation): Promise<void> {
-  openInitialDrill(services);
   // The source is read before the link is marked as opened.
   const kind = detectRunSource(address);
-  await openAndTrackLink(services.store, () => notifyOnError(services, () => openFromSource(services, address, kind)));
+  const open = () => notifyOnError(services, () => openFromSource(services, address, kind));
+  await openWithRequestedView(services, () => openAndTrackLink(services.store, open));
 }
 
 async function openFromSource(services: AppServices, address: PageLocation, kind: RunSource): Promise<void> {
@@ -255,13 +257,14 @@ export async function startAutosaveAndNavigation(services: AppServices): Promise
   // Each queued task reads the current history entry when it runs, so the last navigation wins.
   const queue = new SerialQueue();
   const next = (go: () => Promise<void>) => void queue.take(() => notifyOnError(services, go));
-  // A link that was pasted during startup had no listener.
-  if (isDrillLink(location.hash)) openDrillLink(services);
-  addEventListener("hashchange", () => {
+  const onHashChange = (): void => {
     dropOutdatedLink();
     if (isDrillLink(location.hash)) openDrillLink(services);
     if (getFragment(location).startsWith(LINK_PREFIX) && !isLinkOpened()) next(() => followLink(services, saver));
-  });
+  };
+  // A link that was pasted during startup had no listener.
+  onHashChange();
+  addEventListener("hashchange", onHashChange);
   addEventListener("popstate", () => {
     if (saver !== undefined && getHistoryAutosaveId() !== undefined) next(() => returnToEntry(services, saver));
   });

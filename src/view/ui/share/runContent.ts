@@ -9,12 +9,16 @@ import { builtInToLoadedScenario } from "../../controllers/builtInScenario.ts";
 import { isDrillShown } from "../../controllers/drillNavigation.ts";
 import { preemptRunChange, queueRunChange } from "../../controllers/runChangeQueue.ts";
 import { FIRST_BRANCH } from "../../store/branch.ts";
+import { whyViewUnavailable } from "../../store/featureSupport.ts";
 import type { FrameSource } from "../../store/frameSource.ts";
-import type { LoadedScenario, MainViewName, PanelName } from "../../store/uiState.ts";
+import { withViews } from "../../store/openViews.ts";
+import type { LoadedScenario, PanelName } from "../../store/uiState.ts";
+import { isMainViewName } from "../../store/views.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { resumeOpenLesson } from "../lessons/lessonPlayback.ts";
 import { restoreSavedLesson } from "../lessons/savedProgress.ts";
 import { deserializePuzzle } from "./puzzleLoading.ts";
+import { captureSelection, restoreSelection } from "./viewSelection.ts";
 
 function waitForFrame(frames: FrameSource, predicate: (frame: Frame) => boolean): Promise<Frame> {
   return new Promise((resolve) => {
@@ -32,7 +36,7 @@ function waitForFrame(frames: FrameSource, predicate: (frame: Frame) => boolean)
 }
 
 /** Waits for the second new frame, because the first may have been requested before this call. */
-function waitForFreshFrame(frames: FrameSource): Promise<Frame> {
+export function waitForFreshFrame(frames: FrameSource): Promise<Frame> {
   // Subscribing delivers the current frame first.
   let older = frames.latest === undefined ? 1 : 2;
   return waitForFrame(frames, () => {
@@ -50,6 +54,7 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
   const { inputs, at } = await session.inputs();
   const frame = frames.own;
   const { playing, playbackRate, lesson, panel, picture, searchK, branches, currentBranch } = store.getState();
+  const selected = captureSelection(store.getState());
   const stands = frame !== undefined && !frame.playing && frame.opening === undefined;
   return {
     inputs,
@@ -59,6 +64,7 @@ export async function captureOpenRun({ session, frames, store }: AppServices): P
     lesson: lesson?.name,
     panel,
     picture: picture === "stage" ? undefined : picture,
+    ...(selected === undefined ? {} : { selected }),
     ...(searchK === undefined ? {} : { neighbours: searchK }),
     branch: currentBranch.name === FIRST_BRANCH.name ? undefined : currentBranch.name,
     branches: branches.map(({ name, inputs: kept, at: left }) => ({ name, inputs: kept, at: left })),
@@ -85,7 +91,6 @@ export function pauseAndCaptureRun(services: AppServices): Promise<{
 }
 
 const panels: readonly PanelName[] = ["search", "shop", "write", "events", "settings"];
-const pictures: readonly MainViewName[] = ["stage", "spacetime", "both", "map", "rules", "load", "backups"];
 
 function findBuiltInScenario(name: string | undefined): LoadedScenario | undefined {
   const found = name === undefined ? undefined : loadBuiltInScenario(name);
@@ -132,7 +137,8 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
   }
   const there = await seekToExactEvent(services, place);
   if (left !== undefined) store.getState().rememberRun({ ...left, lesson: leftLesson });
-  restoreViewState(services, content, isNew);
+  restoreViewState(services, content);
+  await restoreView(services, content, isNew);
   await session.setPlaybackRate(speed);
   const kept = await restoreSavedLesson(content);
   // A lesson controls how far its own run plays.
@@ -145,10 +151,22 @@ async function openNow(services: AppServices, content: RunContent, isNew: boolea
   return { isOpen: true, hash: there.runHash === place.hash ? "same" : "other" };
 }
 
-/** Restores the UI state saved with a run: its branches, scenario, panel and view. */
-function restoreViewState({ store }: AppServices, content: RunContent, isNew: boolean): void {
+/** Restores the view that was saved with a run, and its selection. The drill is no view of a run, and has its own links. */
+async function restoreView(
+  services: AppServices,
+  { picture, selected = {} }: RunContent,
+  isNew: boolean,
+): Promise<void> {
+  const { store } = services;
+  const isAvailable = isMainViewName(picture) && whyViewUnavailable(store.getState(), picture) === undefined;
+  const view = isAvailable && picture !== "drill" ? picture : "stage";
+  await restoreSelection(services, view, selected);
   // After a reload or a link to the drill, the tab's run is restored behind the table.
-  const keepsDrill = !isNew && isDrillShown(store.getState());
+  if (isNew || !isDrillShown(store.getState())) store.setState((state) => withViews([view], state));
+}
+
+/** Restores the UI state saved with a run: its branches, scenario and panel. */
+function restoreViewState({ store }: AppServices, content: RunContent): void {
   const { branchesMade, adoptBranches, leaveNotice } = store.getState();
   const id = branchesMade + 1;
   const branches = content.branches.map(({ name, inputs, at }, place) => ({ id: id + 1 + place, name, inputs, at }));
@@ -160,7 +178,6 @@ function restoreViewState({ store }: AppServices, content: RunContent, isNew: bo
     hidesLesson: false,
     lookBack: undefined,
     ...(panel === undefined ? {} : { panel }),
-    picture: keepsDrill ? "drill" : (pictures.find((known) => known === content.picture) ?? "stage"),
     searchK: content.neighbours,
   });
 }

@@ -6,6 +6,7 @@ import type { ChronicleEvent } from "../../../model/protocol/chronicle.ts";
 import { eventsWithin } from "../../layout/spacetimeLayout.ts";
 import type { NarrationContext } from "../../narration/eventText.ts";
 import { SwitchField } from "../controls/SwitchField.tsx";
+import { useView } from "../hooks/appContext.ts";
 import { describeDiagramEvent, isNotable } from "./eventText.ts";
 import type { SpacetimeStore } from "./spacetimeStore.ts";
 
@@ -23,7 +24,7 @@ export function EventList({ diagram, context, onChoose }: EventListProps) {
   const [showsAll, showAll] = useState(false);
   const passage = useStore(diagram, (state) => state.passage);
   const window = useStore(diagram, (state) => state.window);
-  const chosen = useStore(diagram, (state) => state.chosen);
+  const chosen = useView((state) => state.spacetimeSelection);
   const within = eventsWithin(passage.events, window.from, window.to);
   const wanted = showsAll ? within : within.filter(isNotable);
   const rows = wanted.slice(-MAX_LISTED_EVENTS);

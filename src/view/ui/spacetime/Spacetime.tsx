@@ -9,6 +9,7 @@ import { seekTo } from "../../controllers/seek.ts";
 import type { RunSegment } from "../../layout/spacetime.ts";
 import type { DiagramHit } from "../../layout/spacetimeLayout.ts";
 import type { NarrationContext } from "../../narration/eventText.ts";
+import type { DiagramSelection } from "../../store/openViews.ts";
 import { Button } from "../controls/Button.tsx";
 import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
 import { createNarrationContext, useNarrationContext } from "../hooks/narrationContext.ts";
@@ -16,7 +17,7 @@ import { useRootAttribute } from "../hooks/useRootAttribute.ts";
 import { DiagramView } from "./diagramView.ts";
 import { EventList } from "./EventList.tsx";
 import { describeDiagramEvent, describeMessageTiming } from "./eventText.ts";
-import { createSpacetimeStore, type DiagramSelection, type SpacetimeStore } from "./spacetimeStore.ts";
+import { createSpacetimeStore, type SpacetimeStore } from "./spacetimeStore.ts";
 import { Toolbar } from "./Toolbar.tsx";
 import { WhyAnswer } from "./WhyAnswer.tsx";
 import "./spacetime.css";
@@ -82,7 +83,7 @@ function describeSelection(chosen: DiagramSelection, passage: RunSegment, contex
 /** The selected event or message, with buttons for it. */
 function SelectionDetails({ diagram }: { readonly diagram: SpacetimeStore }) {
   const services = useServices();
-  const chosen = useStore(diagram, (state) => state.chosen);
+  const chosen = useView((state) => state.spacetimeSelection);
   const passage = useStore(diagram, (state) => state.passage);
   const context = useNarrationContext();
   const askWhy = useView((state) => state.askWhy);
@@ -159,25 +160,32 @@ function useDiagram(services: AppServices, diagram: SpacetimeStore) {
   return { surface, canvas, hint, view, onKey };
 }
 
+function select({ store }: AppServices, diagram: SpacetimeStore, spacetimeSelection: DiagramSelection): void {
+  diagram.setState({ isFollowing: false });
+  store.setState({ spacetimeSelection });
+}
+
 /** Selects the thing that was clicked. The playhead moves to an event; a message is also highlighted on the stage. */
 function choose(services: AppServices, diagram: SpacetimeStore, pointed: DiagramHit): void {
   if (pointed.kind === "event") {
-    diagram.setState({ chosen: { kind: "event", event: pointed.event.id }, isFollowing: false });
+    select(services, diagram, { kind: "event", at: pointed.event.at, event: pointed.event.id });
     void goTo(services, pointed.event);
     return;
   }
-  const { id: flight, from, to } = pointed.arrow.message;
-  diagram.setState({ chosen: { kind: "message", flight }, isFollowing: false });
+  const { id: flight, from, to, sentAt } = pointed.arrow.message;
+  select(services, diagram, { kind: "message", at: sentAt, flight });
   services.store.getState().select({ kind: "message", flight, from, to });
 }
 
-/** Scrolls the event being explained into view. */
+/** Scrolls the event being explained into view, or else the selection with which the diagram opens. */
 function useRevealExplainedEvent(diagram: SpacetimeStore, view: DiagramView | undefined): void {
-  const at = useView(({ why }) => why?.at);
+  const { store } = useServices();
+  const explainedAt = useView(({ why }) => why?.at);
   useEffect(() => {
+    const at = explainedAt ?? store.getState().spacetimeSelection?.at;
     const { from, to } = diagram.getState().window;
     if (at !== undefined && (at < from || at > to)) view?.show(at);
-  }, [diagram, view, at]);
+  }, [store, diagram, view, explainedAt]);
 }
 
 /**
@@ -196,7 +204,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
   const context = useNarrationContext();
   const go = ({ event, at }: Reason) => {
     if (event === undefined || at === undefined) return;
-    diagram.setState({ chosen: { kind: "event", event } });
+    select(services, diagram, { kind: "event", at, event });
     view?.show(at);
   };
   return (
@@ -235,7 +243,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
           diagram={diagram}
           context={context}
           onChoose={(event) => {
-            diagram.setState({ chosen: { kind: "event", event: event.id }, isFollowing: false });
+            select(services, diagram, { kind: "event", at: event.at, event: event.id });
             view?.show(event.at);
           }}
         />

@@ -188,7 +188,8 @@ export class DiagramView {
       services.frames.subscribe(redraw),
       services.store.subscribe((now, before) => {
         const isMoved = now.hovered !== before.hovered || now.hoveredMessage !== before.hoveredMessage;
-        if (isMoved || now.selection !== before.selection) redraw();
+        if (isMoved || now.selection !== before.selection || now.spacetimeSelection !== before.spacetimeSelection)
+          redraw();
       }),
       diagram.subscribe((now, before) => {
         if (now.spacing !== before.spacing) this.#respace();
@@ -268,8 +269,8 @@ export class DiagramView {
   }
 
   #emphasis(): DiagramHighlights {
-    const { chosen, answer } = this.#parts.diagram.getState();
-    const { hovered, hoveredMessage, selection } = this.#parts.services.store.getState();
+    const { answer } = this.#parts.diagram.getState();
+    const { hovered, hoveredMessage, selection, spacetimeSelection: chosen } = this.#parts.services.store.getState();
     const past =
       answer.kind !== "told"
         ? undefined

@@ -1,16 +1,11 @@
 /**
- * The space-time diagram's state, discarded when it closes. The "why?" query lives in the app's store instead, because
- * other panels also set it.
+ * The space-time diagram's state, discarded when it closes. The selection and the "why?" query live in the app's
+ * store instead, because links hold them.
  */
 import { createStore, type StoreApi } from "zustand/vanilla";
-import type { EventId, Explanation } from "../../../model/protocol/chronicle.ts";
+import type { Explanation } from "../../../model/protocol/chronicle.ts";
 import { EMPTY_SEGMENT, type EventSpacing, type RunSegment } from "../../layout/spacetime.ts";
 import type { TimeDirection } from "../../layout/spacetimeLayout.ts";
-
-/** The selected event or message. */
-export type DiagramSelection =
-  | { readonly kind: "event"; readonly event: EventId }
-  | { readonly kind: "message"; readonly flight: number };
 
 /** The state of the answer to a question "why?". */
 export type ExplanationState =
@@ -27,7 +22,6 @@ interface SpacetimeState {
   readonly shown: TimeDirection;
   /** True while the visible part follows the playhead. */
   readonly isFollowing: boolean;
-  readonly chosen: DiagramSelection | undefined;
   readonly answer: ExplanationState;
   readonly passage: RunSegment;
   /** The visible range, in virtual microseconds. */
@@ -42,7 +36,6 @@ export function createSpacetimeStore(): SpacetimeStore {
     direction: undefined,
     shown: "right",
     isFollowing: true,
-    chosen: undefined,
     answer: { kind: "none" },
     passage: EMPTY_SEGMENT,
     window: { from: 0, to: 0 },

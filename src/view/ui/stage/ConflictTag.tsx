@@ -30,7 +30,7 @@ export default function ConflictTag({ layout }: { readonly layout: StageLayout }
       type="button"
       className="stage-tag conflict-tag box small strong ink digits"
       style={style}
-      onClick={() => void performAction(actionById("rules"), services)}
+      onClick={() => void performAction(actionById("view-conflicts"), services)}
     >
       <VersionIcon
         payload={conflict.texts[0].payload}

@@ -70,25 +70,27 @@ export default function MenuPopup(props: PopupProps) {
       <Separator />
       <ActionItems ids={["killLeader", "partition", "heal", "gameDay"]} />
       <Separator />
-      <ActionItems ids={["drill", "lessons", "present"]} />
+      <ActionItems ids={["view-drill", "lessons", "present"]} />
       {isInLesson ? <ActionItems ids={["leaveLessons"]} /> : null}
       <Separator />
       <Submenu name="Cluster">
         <ActionItems ids={["cluster", "kind", "settings", "guarantees"]} />
         <Separator />
         <MembershipItems />
-        <ActionItems ids={["compare", "databases", "rushHour"]} />
+        <ActionItems ids={["databases"]} />
       </Submenu>
       <Submenu name="Data">
-        <ActionItems ids={["search", "answers", "history", "rules", "badImport", "load"]} />
+        <ActionItems ids={["search", "answers", "load"]} />
       </Submenu>
-      <Submenu name="View">
-        <ActionItems ids={["showAll", "spacetime", "map"]} />
+      <Submenu name="Display">
+        <ActionItems ids={["showAll"]} />
         <Separator />
         <ThemeItems />
       </Submenu>
       <Submenu name="Run">
         <ActionItems ids={["restartRun", "startAfresh", "seed", "endScript"]} />
+        <Separator />
+        <ActionItems ids={["rushHour", "badImport"]} />
         <Separator />
         <ActionItems ids={["runs", "share"]} />
         <Separator />

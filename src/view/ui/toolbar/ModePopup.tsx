@@ -216,7 +216,7 @@ export default function ModePopup({ isOpen, anchor, onOpen, early }: PopupProps)
               <QuorumWarningList cluster={cluster} />
             </div>
             <div className="row gap-4 wrap pad-y-2 pad-x-4">
-              {canCompare ? <LinkButton onPress={() => open("compare")}>Compare modes</LinkButton> : null}
+              {canCompare ? <LinkButton onPress={() => open("view-compare")}>Compare modes</LinkButton> : null}
               <LinkButton onPress={() => open("databases")}>Equivalent database settings</LinkButton>
               <LinkButton onPress={() => open("worth")}>Benefit of sharding</LinkButton>
             </div>

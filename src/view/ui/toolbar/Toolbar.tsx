@@ -1,21 +1,10 @@
-/** The toolbar at the top of the page: replication mode, search, lessons, sharing and the menu. */
+/** The toolbar at the top of the page: view, replication mode, search, lessons, sharing and the menu. */
 import "./bar.css";
-import {
-  ArrowLeft,
-  BookOpen,
-  ClipboardCheck,
-  Columns3,
-  Menu,
-  ScatterChart,
-  Search,
-  Share2,
-  SquareTerminal,
-  Waypoints,
-} from "lucide-react";
+import { ArrowLeft, BookOpen, ClipboardCheck, Menu, Search, Share2, SquareTerminal } from "lucide-react";
 import { useRef } from "react";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
-import { closeDrill, isDrillShown } from "../../controllers/drillNavigation.ts";
 import { closeStorefront, isStorefrontOpen, openSearch } from "../../controllers/storefront.ts";
+import { isPageView } from "../../store/views.ts";
 import { formatShortcut } from "../actions/performAction.ts";
 import { LARGE_VIEWPORT, PHONE_VIEWPORT } from "../browser/breakpoints.ts";
 import { ActionButton, TooltipButton, useAction } from "../controls/ActionButton.tsx";
@@ -27,6 +16,7 @@ import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { ModeButton, MoreModesButton } from "./ModeButton.tsx";
 import { ModeSelector, QuorumSteppers, QuorumWarningList } from "./ModeControls.tsx";
 import { VerdictChip } from "./VerdictChip.tsx";
+import { ViewSwitcher } from "./ViewSwitcher.tsx";
 
 /** The logo and app name. A narrow toolbar hides the name, and the narrowest hides both. */
 function Wordmark({ isNarrow, isBare }: { readonly isNarrow: boolean; readonly isBare: boolean }) {
@@ -42,22 +32,6 @@ function Wordmark({ isNarrow, isBare }: { readonly isNarrow: boolean; readonly i
 }
 
 const MenuPopup = lazyPopup("The menu", () => import("./MenuPopup.tsx"));
-
-/** The buttons that open the space-time diagram and the map, and close them again. */
-function ViewButtons() {
-  const picture = useView((state) => state.picture);
-  const isDiagram = picture === "spacetime" || picture === "both";
-  return (
-    <>
-      <ActionButton id="spacetime" kind="icon" name="Space-time diagram" aria-pressed={isDiagram}>
-        <Waypoints size={18} aria-hidden="true" />
-      </ActionButton>
-      <ActionButton id="map" kind="icon" name="Embedding map" aria-pressed={picture === "map"}>
-        <ScatterChart size={18} aria-hidden="true" />
-      </ActionButton>
-    </>
-  );
-}
 
 /** Toggles the shop window or, with Details on, the side panel with the search field. */
 function SearchButton({ hasWord }: { readonly hasWord: boolean }) {
@@ -84,15 +58,12 @@ function SearchButton({ hasWord }: { readonly hasWord: boolean }) {
   );
 }
 
-/** The mode selector, with buttons that open the mode popup and compare all modes on this run. */
+/** The mode selector, with a button that opens the mode popup. */
 function ModeChoice({ cluster }: { readonly cluster: ClusterConfig }) {
   return (
     <div className="bar-modes row gap-0">
       <ModeSelector label="Replication mode" cluster={cluster} />
       <MoreModesButton />
-      <ActionButton id="compare" kind="icon" name="Compare modes" aria-haspopup="dialog">
-        <Columns3 size={18} aria-hidden="true" />
-      </ActionButton>
     </div>
   );
 }
@@ -130,11 +101,11 @@ function DetailsSwitch() {
   );
 }
 
-/** Replaces the controls of the run while the drill hides it. */
-function CloseDrillButton() {
-  const services = useServices();
+/** Replaces the controls of the run while Compare or the drill hides it. */
+function BackToClusterButton() {
+  const showPicture = useView((state) => state.showPicture);
   return (
-    <Button onClick={() => closeDrill(services)}>
+    <Button onClick={() => showPicture("stage")}>
       <ArrowLeft size={16} aria-hidden="true" />
       Back to the cluster
     </Button>
@@ -156,15 +127,16 @@ const COLLAPSE_LEVEL = {
 /** A narrow toolbar hides some buttons. Their actions remain available in the menu. */
 export function Toolbar() {
   const cluster = useView((state) => state.config?.cluster);
-  const isDrill = useView(isDrillShown);
-  const showsAll = useView((state) => state.showsAll) && !isDrill;
+  const picture = useView((state) => state.picture);
+  const isPage = isPageView(picture);
+  const showsAll = useView((state) => state.showsAll) && !isPage;
   const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const bar = useRef<HTMLElement>(null);
   const crowding = useCollapseLevel(
     bar,
     isPhone ? COLLAPSE_LEVEL.noSwitch : COLLAPSE_LEVEL.fewButtons,
-    `${showsAll} ${isDrill}`,
+    `${showsAll} ${picture}`,
   );
   const isNarrow = crowding >= COLLAPSE_LEVEL.fewButtons;
   const isBare = crowding >= COLLAPSE_LEVEL.bare;
@@ -181,25 +153,29 @@ export function Toolbar() {
     >
       <Wordmark isNarrow={isNarrow} isBare={isBare} />
       {/* The switch precedes the controls that it expands, so that it stays under the pointer. */}
-      {crowding < COLLAPSE_LEVEL.noSwitch && !isDrill ? <DetailsSwitch /> : null}
-      {isDrill ? <CloseDrillButton /> : null}
-      {cluster === undefined || isDrill ? null : isFull ? (
+      {crowding < COLLAPSE_LEVEL.noSwitch && !isPage ? <DetailsSwitch /> : null}
+      <ViewSwitcher isShort={crowding >= COLLAPSE_LEVEL.tight} />
+      {isPage ? <BackToClusterButton /> : null}
+      {cluster === undefined || isPage ? null : isFull ? (
         <ClusterControls cluster={cluster} />
       ) : (
         <ModeButton cluster={cluster} isNarrow={isNarrow} hasWords={crowding < COLLAPSE_LEVEL.noWords} />
       )}
       <div className="row gap-1 last">
-        {(showsAll || !isLarge) && !isDrill ? (
+        {(showsAll || !isLarge) && !isPage ? (
           <VerdictChip isShort={!isLarge || crowding >= COLLAPSE_LEVEL.shortVerdict} />
         ) : null}
-        {showsAll && !isNarrow ? <ViewButtons /> : null}
         {isNarrow ? null : (
-          <ActionButton id="drill" kind={hasWords ? "quiet" : "icon"} aria-current={isDrill ? "page" : undefined}>
+          <ActionButton
+            id="view-drill"
+            kind={hasWords ? "quiet" : "icon"}
+            aria-current={picture === "drill" ? "page" : undefined}
+          >
             <ClipboardCheck size={18} aria-hidden="true" />
             {hasWords ? "Test my cluster" : null}
           </ActionButton>
         )}
-        {isBare || isDrill ? null : <SearchButton hasWord={hasWords} />}
+        {isBare || isPage ? null : <SearchButton hasWord={hasWords} />}
         {isNarrow ? null : (
           <>
             <ActionButton id="lessons" kind={hasWords ? "quiet" : "icon"} name="Lessons" aria-haspopup="dialog">
@@ -214,7 +190,7 @@ export function Toolbar() {
                 </span>
               ) : null}
             </ActionButton>
-            {isDrill ? null : (
+            {picture === "drill" ? null : (
               <ActionButton id="share" kind="icon" name="Share" aria-haspopup="dialog">
                 <Share2 size={18} aria-hidden="true" />
               </ActionButton>

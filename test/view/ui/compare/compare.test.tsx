@@ -9,6 +9,7 @@ import type { OpenComparison } from "../../../../src/model/protocol/comparison.t
 import { choosePlaybackRate } from "../../../../src/view/ui/compare/ProjectorComparison.tsx";
 import { isLongSuite } from "../../../support/cases.ts";
 import { healthyTrio, r1, r2, r3 } from "../../../support/frames.ts";
+import { chooseView } from "../../../support/menus.ts";
 import { renderApp } from "../../../support/renderApp.tsx";
 
 /** Fix the initial leader, so that the frame fixture matches the simulated run. */
@@ -36,8 +37,8 @@ async function openCompare(parts: Parameters<typeof renderApp>[0] = {}, commands
   const app = await renderApp({ frame: { ...picture, playing: true }, ...parts });
   const open = await app.session.inputs();
   app.session.inputs = () => Promise.resolve({ ...open, inputs: { ...open.inputs, commands } });
-  await app.user.click(screen.getByRole("button", { name: "Compare modes" }));
-  const dialog = await screen.findByRole("dialog", { name: "Compare" });
+  await chooseView(app.user, "Compare modes");
+  const dialog = await screen.findByRole("region", { name: "Compare" });
   return { ...app, dialog };
 }
 
@@ -300,7 +301,7 @@ describe("comparing the modes", () => {
     const broken = () => Promise.reject(new Error("out of memory"));
     const openComparison = () => ({ advance: broken, choose: broken, pictures: broken, close: () => undefined });
     const { user } = await renderApp({ frame: picture, openComparison });
-    await user.click(screen.getByRole("button", { name: "Compare modes" }));
+    await chooseView(user, "Compare modes");
     expect((await screen.findByRole("alert")).textContent).toBe("The runs could not be compared: out of memory");
   });
 });

@@ -15,7 +15,7 @@ it("keeps the sticky play bar away from the table, and collapses the options", a
   const frame = { ...healthyTrio, virtualNow: seconds(3), config: { ...healthyTrio.config, cluster } };
   const { user } = await renderApp({ frame });
   await user.keyboard("m");
-  const dialog = await screen.findByRole("dialog", { name: "Compare" });
+  const dialog = await screen.findByRole("region", { name: "Compare" });
   const table = await within(dialog).findByRole("table");
   const play = within(dialog).getByRole("button", { name: "Play" });
   const moving = play.closest(".one-column");

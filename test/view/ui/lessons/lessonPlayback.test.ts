@@ -56,15 +56,15 @@ it("narrates, asks, reveals the answer and ends with the takeaway", async () => 
   goToNextLessonStep(page);
   await page.session.play();
   expect((await page.session.pull()).playing).toBe(false);
-  await performAction(actionById("compare"), page);
+  await performAction(actionById("view-compare"), page);
   expect(page.store.getState()).toMatchObject({
     dialog: undefined,
     notice: { text: expect.stringMatching(/^That would give away an answer/) },
   });
   answerLessonQuestion(page, 2);
   const answered = await waitForStep(page, asked, "answered");
-  await performAction(actionById("compare"), page);
-  expect(page.store.getState().dialog).toEqual({ kind: "compare" });
+  await performAction(actionById("view-compare"), page);
+  expect(page.store.getState().picture).toBe("compare");
   expect(answered?.guesses[asked]).toBe(2);
   const truth = answered && getSceneAnswer(answered);
   expect(currentLeader(page.store.getState().replicas)?.replicaId).toBe(truth?.value);

@@ -147,7 +147,7 @@ it.each(MISSES.slice(0, caseCount(MISSES.length, 3)))(
 
 it("does not compare the modes, which would show a solution", async () => {
   const { page, notice } = await opened("lose-ten");
-  await performAction(actionById("compare"), page);
+  await performAction(actionById("view-compare"), page);
   expect([page.store.getState().dialog, notice()]).toEqual([undefined, "That could give away the puzzle’s solution."]);
 });
 

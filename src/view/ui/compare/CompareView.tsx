@@ -1,35 +1,40 @@
 /**
- * The Compare dialog. It replays the same seed and commands under two to six settings, or compares two branches. A
+ * The Compare view. It replays the same seed and commands under two to six settings, or compares two branches. A
  * separate worker computes the runs while the open run is paused.
  */
 import "./compare.css";
-import { useEffect, useMemo, useState } from "react";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
 import { hasController, protocolOf } from "../../../model/protocol/clusterTraits.ts";
-import { type ComparedSettings, type ComparisonRequest, inEveryMode } from "../../../model/protocol/comparison.ts";
+import {
+  type ComparedSettings,
+  type ComparisonBasis,
+  type ComparisonRequest,
+  inEveryMode,
+} from "../../../model/protocol/comparison.ts";
 import { kindOfCluster } from "../../../model/protocol/config.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { describeDroppedOptions } from "../../store/droppedOptions.ts";
 import { getInitialMembersConfig, withCurrentMembers } from "../../store/membershipView.ts";
+import type { CompareChoices } from "../../store/openViews.ts";
 import type { Branch } from "../../store/viewStore.ts";
 import { LARGE_VIEWPORT } from "../browser/breakpoints.ts";
 import { Button } from "../controls/Button.tsx";
-import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
 import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
+import { useCloseOnRunChange } from "../hooks/useCloseOnRunChange.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { AddColumn, ColumnEditor } from "./ColumnEditor.tsx";
+import { CompareFrame } from "./CompareFrame.tsx";
 import { CompareOutcome, ComparePlayback } from "./CompareResults.tsx";
 import {
   buildBranchComparison,
   buildSettingsComparison,
-  type ComparisonBasis,
   defaultComparisonSpan,
   type OpenRun,
   SPAN_CHOICES,
-  type SpanChoice,
 } from "./comparisonRequest.ts";
 import { describeStartingState } from "./comparisonSummary.ts";
 import { COMPARISON_OPTIONS_BY_KIND } from "./optionsByClusterKind.ts";
@@ -53,7 +58,7 @@ function summarizeOpenRun({ store, frames }: AppServices, { config }: RunInputs)
   };
 }
 
-/** The open run, which is paused while the dialog is open; undefined until its inputs are known. */
+/** The open run, which is paused while the view is open; undefined until its inputs are known. */
 function useOpenRun(): DescribedRun | undefined {
   const services = useServices();
   const [open, setOpen] = useState<DescribedRun>();
@@ -81,14 +86,6 @@ const bases: readonly SegmentedChoice<ComparisonBasis>[] = [
   { value: "branches", label: "Branches" },
 ];
 
-/** What the user has selected. {@link withDefaults} fills in the rest. */
-interface UserChoices {
-  readonly basis?: ComparisonBasis;
-  readonly span?: SpanChoice | undefined;
-  readonly branch?: number;
-  readonly columns?: readonly ComparedSettings[] | undefined;
-}
-
 /** The cluster whose voter count limits W and R in the columns. */
 function clusterFor(basis: ComparisonBasis, { cluster, firstCluster }: DescribedRun): OpenRun["cluster"] {
   return basis === "beginning" || basis === "faults" ? firstCluster : cluster;
@@ -98,18 +95,29 @@ function hasFaults({ inputs }: OpenRun): boolean {
   return findFaultPeriod(inputs) !== undefined;
 }
 
+function listOfferedBases(open: OpenRun, branches: readonly Branch[]): readonly SegmentedChoice<ComparisonBasis>[] {
+  const isOffered = { faults: hasFaults(open), here: true, beginning: true, branches: branches.length > 0 };
+  return bases.filter(({ value }) => isOffered[value]);
+}
+
 /** All choices: by default every mode under the run's own faults, or from the playhead on if it has none. */
-function withDefaults(chosen: UserChoices, open: DescribedRun, branches: readonly Branch[]) {
-  const { basis = hasFaults(open) ? "faults" : "here", span, branch, columns } = chosen;
+function withDefaults(chosen: CompareChoices, open: DescribedRun, branches: readonly Branch[]) {
+  const { seconds, branch, columns } = chosen;
+  // The choices may come from a link, so they need not fit the run.
+  const offered = listOfferedBases(open, branches).find(({ value }) => value === chosen.basis);
+  const basis = offered?.value ?? (hasFaults(open) ? "faults" : "here");
+  const cluster = clusterFor(basis, open);
+  const fits = ({ writeQuorum, readQuorum }: ComparedSettings): boolean =>
+    Math.max(writeQuorum, readQuorum) <= Math.max(cluster.replicaCount, cluster.writeQuorum, cluster.readQuorum);
   return {
     basis,
-    span: span ?? defaultComparisonSpan(open, basis),
+    span: SPAN_CHOICES.find(({ value }) => Number(value) === seconds)?.value ?? defaultComparisonSpan(open, basis),
     branch: branches.find(({ id }) => id === branch) ?? branches.at(-1),
-    columns: columns ?? inEveryMode(clusterFor(basis, open)),
+    columns: columns?.every(fits) ? columns : inEveryMode(cluster),
   };
 }
 
-function useComparisonRequest(open: DescribedRun | undefined, chosen: UserChoices): ComparisonRequest | undefined {
+function useComparisonRequest(open: DescribedRun | undefined, chosen: CompareChoices): ComparisonRequest | undefined {
   const branches = useView((state) => state.branches);
   const current = useView((state) => state.currentBranch);
   return useMemo(() => {
@@ -122,8 +130,8 @@ function useComparisonRequest(open: DescribedRun | undefined, chosen: UserChoice
 
 interface ChoicesProps {
   readonly open: DescribedRun;
-  readonly chosen: UserChoices;
-  readonly onChoose: (chosen: UserChoices) => void;
+  readonly chosen: CompareChoices;
+  readonly onChoose: (chosen: CompareChoices) => void;
 }
 
 /** In a small window the choices are collapsed, so that the results are immediately visible. */
@@ -140,7 +148,8 @@ function CollapsedChoices(props: ChoicesProps) {
 }
 
 function Columns({ open, chosen, onChoose }: ChoicesProps) {
-  const { basis, columns } = withDefaults(chosen, open, []);
+  const branches = useView((state) => state.branches);
+  const { basis, columns } = withDefaults(chosen, open, branches);
   if (basis === "branches") return null;
   return (
     <ColumnEditor
@@ -157,14 +166,13 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
   // Columns that were chosen for another number of voters do not carry over.
   const kept =
     open.cluster.replicaCount === open.firstCluster.replicaCount ? chosen : { ...chosen, columns: undefined };
-  const isOffered = { faults: hasFaults(open), here: true, beginning: true, branches: branches.length > 0 };
   return (
     <div className="compare-choices row gap-4 wrap">
       <SegmentedControl
         label="What to compare"
         value={basis}
-        choices={bases.filter(({ value }) => isOffered[value])}
-        onChoose={(next) => onChoose({ ...kept, basis: next, span: undefined })}
+        choices={listOfferedBases(open, branches)}
+        onChoose={(next) => onChoose({ ...kept, basis: next, seconds: undefined })}
       />
       {basis === "branches" && branch !== undefined ? (
         <SelectField
@@ -180,7 +188,7 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
         label="Duration"
         value={span}
         choices={SPAN_CHOICES}
-        onChoose={(next) => onChoose({ ...chosen, span: next })}
+        onChoose={(next) => onChoose({ ...chosen, seconds: Number(next) })}
       />
       {basis === "branches" ? null : (
         <AddColumn
@@ -194,9 +202,9 @@ function Choices({ open, chosen, onChoose }: ChoicesProps) {
 }
 
 /** Describes the faults that all runs share, and any options that a column lacks. */
-function describeSetup(open: DescribedRun, chosen: UserChoices, order: ComparisonRequest): string {
+function describeSetup(open: DescribedRun, chosen: CompareChoices, order: ComparisonRequest): string {
   const { basis, columns } = withDefaults(chosen, open, []);
-  if (basis === "branches") return "";
+  if (order.kind === "runs") return "";
   const modes = columns.map(({ mode }) => mode);
   const faults = [...(basis === "here" ? open.beginning : []), ...describeOwnFaults(open.inputs, order)];
   return faults.concat(describeDroppedOptions(open.inputs, modes) ?? []).join(" ");
@@ -242,7 +250,7 @@ function describeOtherClusterKind({
   return COMPARISON_OPTIONS_BY_KIND[kindOfCluster(cluster)].others;
 }
 
-function description(order: ComparisonRequest | undefined, { columns }: UserChoices): string {
+function description(order: ComparisonRequest | undefined, { columns }: CompareChoices): string {
   const how = "Your run is paused while you compare.";
   if (order === undefined) return how;
   if (order.kind === "runs")
@@ -252,22 +260,25 @@ function description(order: ComparisonRequest | undefined, { columns }: UserChoi
   return `Seed ${order.inputs.config.seed}, same commands, ${what} ${since}. ${describeOtherClusterKind(order)}${how}`;
 }
 
-export default function CompareDialog() {
+const NO_CHOICES: CompareChoices = {};
+
+function Comparison(): ReactNode {
+  const { store } = useServices();
   const open = useOpenRun();
-  const [chosen, setChosen] = useState<UserChoices>({});
+  const chosen = useView((state) => state.compareChoices) ?? NO_CHOICES;
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const order = useComparisonRequest(open, chosen);
   const { state, cancel, again } = useRunComparison(order);
   const found = state.kind === "done" || state.kind === "computing" ? state.found : undefined;
   const [isForClass, setForClass] = useState(useView(({ presents }) => presents));
   const setUp = open === undefined || order === undefined ? "" : describeSetup(open, chosen, order);
-  const choose = (next: UserChoices) => {
+  const choose = (next: CompareChoices) => {
     again();
-    setChosen(next);
+    store.setState({ compareChoices: next });
   };
   const choices = open === undefined || isForClass ? undefined : { open, chosen, onChoose: choose };
   return (
-    <DialogFrame title="Compare" description={isForClass ? undefined : description(order, chosen)} wide="page">
+    <CompareFrame description={isForClass ? undefined : description(order, chosen)}>
       {choices && (isLarge ? <Choices {...choices} /> : <CollapsedChoices {...choices} />)}
       <Progress state={state} onCancel={cancel} onAgain={again} />
       <Button className="compare-audience" onClick={() => setForClass(!isForClass)}>
@@ -279,6 +290,13 @@ export default function CompareDialog() {
         <ComparePlayback found={found} isBelowEditor={isLarge && found.order.kind === "settings"} />
       )}
       {isForClass && state.kind === "done" ? <ProjectorComparison found={state.found} setUp={setUp} /> : null}
-    </DialogFrame>
+    </CompareFrame>
   );
+}
+
+export default function CompareView(): ReactNode {
+  useCloseOnRunChange(useServices());
+  // Compare replays the real run, so it waits until any what-if preview has closed.
+  const runId = useView((state) => (state.preview === undefined ? state.runId : undefined));
+  return runId === undefined ? null : <Comparison key={runId} />;
 }

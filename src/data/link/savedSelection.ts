@@ -1,0 +1,40 @@
+/** What is selected in a run's view, as a link or an autosave holds it. The page ignores what the run does not have. */
+import * as z from "zod/mini";
+import { MAX_REPLICAS } from "../../base/ids.ts";
+import { COMPARISON_BASES, MAX_COMPARISON_COLUMNS } from "../../model/protocol/comparison.ts";
+import { flag, integerWithin, oneOf, strictRecord } from "../scenarios/validators.ts";
+
+const count = integerWithin(0, Number.MAX_SAFE_INTEGER);
+const ordinal = integerWithin(1, MAX_REPLICAS);
+
+// These times are in microseconds.
+const event = strictRecord({ kind: z.literal("event"), at: count, event: count });
+const message = strictRecord({ kind: z.literal("message"), at: count, flight: count });
+const fact = strictRecord({ kind: z.literal("fact"), at: count, sequence: count });
+
+const column = strictRecord({
+  mode: oneOf(["asynchronous", "quorum", "synchronous", "leaderless"]),
+  writeQuorum: ordinal,
+  readQuorum: ordinal,
+  readPolicy: oneOf(["any", "session", "bounded", "leader", "linearizable", "quorum"]),
+  hasController: flag,
+});
+
+export const savedSelectionSchema = strictRecord({
+  shard: z.optional(count),
+  replica: z.optional(ordinal),
+  item: z.optional(z.string()),
+  query: z.optional(z.string()),
+  spacetime: z.optional(z.union([event, message])),
+  why: z.optional(z.union([event, message, fact])),
+  compare: z.optional(
+    strictRecord({
+      basis: z.optional(oneOf(COMPARISON_BASES)),
+      seconds: z.optional(count),
+      branch: z.optional(count),
+      columns: z.optional(z.array(column).check(z.minLength(2), z.maxLength(MAX_COMPARISON_COLUMNS))),
+    }),
+  ),
+});
+
+export type SavedSelection = z.infer<typeof savedSelectionSchema>;

@@ -1,0 +1,29 @@
+/** Tells which views the user has opened, and leaves the views that hide the open run. */
+import { selectLessonProgress } from "../store/lessonProgress.ts";
+import { listOpenViews, withViews } from "../store/openViews.ts";
+import type { ViewState } from "../store/viewStore.ts";
+import { isPageView, type MainViewName } from "../store/views.ts";
+import { isWatchingDrillRun } from "./drillNavigation.ts";
+import type { AppServices } from "./services.ts";
+
+/**
+ * The open views, the oldest first. A scene's own view does not count, because it closes with the lesson. The drill's
+ * table stays open below one of its runs.
+ */
+export function listUserViews(state: ViewState): readonly MainViewName[] {
+  const progress = selectLessonProgress(state) ?? state.lesson?.within?.left;
+  const views = listOpenViews(state).filter((picture) => picture !== progress?.chapter.scenes[progress.at]?.picture);
+  return isWatchingDrillRun(state) ? ["drill", ...views] : views;
+}
+
+/** Returns from Compare or the drill to the last view of the open run. */
+export function closePageViews({ store }: Pick<AppServices, "store">): void {
+  const state = store.getState();
+  if (!isPageView(state.picture)) return;
+  store.setState(
+    withViews(
+      state.coveredViews.filter((picture) => !isPageView(picture)),
+      state,
+    ),
+  );
+}

@@ -1,0 +1,60 @@
+/** The open views form a stack: closing the view that is shown uncovers the view that was opened before it. */
+
+import type { ReplicaId } from "../../base/ids.ts";
+import type { WhyQuestion } from "../../model/protocol/chronicle.ts";
+import type { ComparedSettings, ComparisonBasis } from "../../model/protocol/comparison.ts";
+import { getViewName, type MainViewName, type ViewName } from "./views.ts";
+
+/** The selected event or message in the space-time diagram. */
+export type DiagramSelection = Extract<WhyQuestion, { readonly kind: "event" | "message" }>;
+
+/** What the user has chosen in Compare. The rest depends on the run. */
+export interface CompareChoices {
+  readonly basis?: ComparisonBasis | undefined;
+  /** The duration in virtual seconds. */
+  readonly seconds?: number | undefined;
+  /** The id of the other branch. */
+  readonly branch?: number | undefined;
+  readonly columns?: readonly ComparedSettings[] | undefined;
+}
+
+export interface OpenViews {
+  /** The view that is shown. */
+  readonly picture: MainViewName;
+  /** The views below it, the oldest first. The stage is below them all, and is not listed. */
+  readonly coveredViews: readonly MainViewName[];
+  /** The event that the user last asked "Why?" about. The space-time diagram shows the explanation. */
+  readonly why: WhyQuestion | undefined;
+  /** True if "Why?" opened the space-time diagram, which then closes with the explanation. */
+  readonly isOpenedByWhy: boolean;
+  readonly spacetimeSelection: DiagramSelection | undefined;
+  /** The replica whose vectors the embedding map shows. Undefined for all replicas. */
+  readonly mapReplica: ReplicaId | undefined;
+  readonly compareChoices: CompareChoices | undefined;
+}
+
+/** The oldest first, and without the stage. */
+export function listOpenViews({ picture, coveredViews }: OpenViews): readonly MainViewName[] {
+  return picture === "stage" ? [] : [...coveredViews, picture];
+}
+
+/** Opens exactly these views, without checking that the run supports them. Views that stay open keep their selection. */
+export function withViews(pictures: readonly MainViewName[], before?: OpenViews): OpenViews {
+  const kept = (name: ViewName): OpenViews | undefined =>
+    pictures.map(getViewName).includes(name) ? before : undefined;
+  return {
+    picture: pictures.at(-1) ?? "stage",
+    coveredViews: pictures.slice(0, -1),
+    why: kept("spacetime")?.why,
+    isOpenedByWhy: false,
+    spacetimeSelection: kept("spacetime")?.spacetimeSelection,
+    mapReplica: kept("map")?.mapReplica,
+    compareChoices: kept("compare")?.compareChoices,
+  };
+}
+
+/** A view that is already open moves to the top. Showing the stage closes every view. */
+export function withViewOnTop(picture: MainViewName, before: OpenViews): OpenViews {
+  const others = listOpenViews(before).filter((open) => getViewName(open) !== getViewName(picture));
+  return withViews(picture === "stage" ? [] : [...others, picture], before);
+}

@@ -1,0 +1,140 @@
+/** The list of views. It feeds the View switcher, the command palette, the shortcuts and `?view=NAME`. */
+
+import { type DiagramName, isDiagramName } from "../../model/protocol/diagrams.ts";
+import type { Feature } from "../../model/protocol/featureTable.ts";
+
+/** The names in addresses, in the order of the switcher. */
+export const VIEW_NAMES = [
+  "cluster",
+  "logs",
+  "history",
+  "spacetime",
+  "map",
+  "load",
+  "backups",
+  "ring",
+  "conflicts",
+  "compare",
+  "drill",
+] as const;
+
+export type ViewName = (typeof VIEW_NAMES)[number];
+
+/** A view as links and saved runs store it. The space-time diagram is "both" beside the stage, and "spacetime" alone. */
+export type MainViewName = "stage" | "spacetime" | "both" | "map" | "rules" | "compare" | "drill" | DiagramName;
+
+interface View {
+  readonly picture: MainViewName;
+  /** The short name on the switcher's button. */
+  readonly label: string;
+  /** The name in the switcher's menu and in the palette, if the label is too short there. */
+  readonly title?: string;
+  readonly key?: string;
+  readonly description: string;
+  readonly synonyms: readonly string[];
+  readonly feature?: Feature;
+}
+
+export const VIEWS: Readonly<Record<ViewName, View>> = {
+  cluster: {
+    picture: "stage",
+    label: "Cluster",
+    description: "Replicas, clients and their messages",
+    synonyms: ["topology"],
+  },
+  logs: {
+    picture: "logs",
+    label: "Logs",
+    description: "The replicas’ logs side by side",
+    synonyms: ["entries"],
+    feature: "logs",
+  },
+  history: {
+    picture: "history",
+    label: "History",
+    title: "History of a product",
+    description: "Whether its reads and writes are linearizable",
+    synonyms: ["linearizability", "consistency", "operations", "Jepsen"],
+    feature: "history",
+  },
+  spacetime: {
+    picture: "both",
+    label: "Space-time",
+    title: "Space-time diagram",
+    key: "d",
+    description: "The messages over time",
+    synonyms: ["Lamport", "sequence diagram"],
+    feature: "spacetime",
+  },
+  map: {
+    picture: "map",
+    label: "Map",
+    title: "Embedding map",
+    key: "v",
+    description: "The vectors that each replica holds",
+    synonyms: ["similarity", "projection"],
+  },
+  load: {
+    picture: "load",
+    label: "Load",
+    description: "Queues and requests per second",
+    synonyms: ["goodput"],
+    feature: "overload",
+  },
+  backups: {
+    picture: "backups",
+    label: "Backups",
+    description: "Writes, backups and restores",
+    synonyms: [],
+    feature: "backups",
+  },
+  ring: {
+    picture: "ring",
+    label: "Hash ring",
+    description: "How consistent hashing places the shards",
+    synonyms: [],
+  },
+  conflicts: {
+    picture: "rules",
+    label: "Conflicts",
+    title: "Conflict resolution",
+    key: "q",
+    description: "Ways to resolve concurrent writes",
+    synonyms: ["last write wins", "LWW", "siblings"],
+    feature: "conflictView",
+  },
+  compare: {
+    picture: "compare",
+    label: "Compare",
+    title: "Compare modes",
+    key: "m",
+    description: "This run in every replication mode",
+    synonyms: ["trade-off"],
+    feature: "comparison",
+  },
+  drill: {
+    picture: "drill",
+    label: "Drill",
+    title: "Test my cluster",
+    description: "The failover drill: outages and lost writes",
+    synonyms: ["failover drill", "zone outage", "downtime", "RPO", "RTO"],
+  },
+};
+
+export function getViewName(picture: MainViewName): ViewName {
+  return VIEW_NAMES.find((name) => VIEWS[name].picture === picture) ?? "spacetime";
+}
+
+export function isMainViewName(value: unknown): value is MainViewName {
+  return value === "spacetime" || VIEW_NAMES.some((name) => VIEWS[name].picture === value);
+}
+
+/** These views compute runs of their own. They fill the page, and the open run waits behind them. */
+export function isPageView(picture: MainViewName): boolean {
+  return picture === "compare" || picture === "drill";
+}
+
+/** True for views that replace the stage and cannot explain why an event happened. */
+export function isStandaloneView(picture: MainViewName): boolean {
+  return picture === "map" || picture === "rules" || isPageView(picture) || isDiagramName(picture);
+}
