@@ -5,11 +5,18 @@
 import type { Micros } from "../base/units.ts";
 import { everyFewEvents } from "../model/cluster/run.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
-import { Replay } from "../model/history/replay.ts";
+import { recordDiagrams } from "../model/history/diagramRecorder.ts";
+import type { Replay } from "../model/history/replay.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { RunInputs } from "../model/protocol/session.ts";
+import { hasShards } from "../model/shards/lazyFactory.ts";
 import type { RealClock } from "./realClock.ts";
+
+function createTimeline(inputs: RunInputs, dataset: DatasetContent): Timeline {
+  const timeline = new Timeline(inputs, dataset);
+  return hasShards(inputs.config) ? timeline : timeline.record(recordDiagrams());
+}
 
 export class Checkpointer {
   readonly timeline: Timeline;
@@ -17,7 +24,12 @@ export class Checkpointer {
   readonly #clock: RealClock;
   #replay: Replay | undefined;
 
-  constructor(inputs: RunInputs, dataset: DatasetContent, clock: RealClock, timeline = new Timeline(inputs, dataset)) {
+  constructor(
+    inputs: RunInputs,
+    dataset: DatasetContent,
+    clock: RealClock,
+    timeline = createTimeline(inputs, dataset),
+  ) {
     this.timeline = timeline;
     this.#dataset = dataset;
     this.#clock = clock;
@@ -38,8 +50,8 @@ export class Checkpointer {
   advance(until: Micros, budget: number): boolean {
     const run = this.#replay?.run;
     if (run !== undefined && run.at >= until) return true;
-    const inputs = this.timeline.inputs;
-    const replay = run === undefined ? this.timeline.replayTo(until) : new Replay(inputs, this.#dataset, until, run);
+    // This skips the part of the run that a seek has already covered with checkpoints.
+    const replay = this.timeline.replayTo(until, run);
     for (const { state } of replay.run.clusters) monitorOf(state).endWaiting();
     this.#replay = replay;
     const end = this.#clock.now() + budget;

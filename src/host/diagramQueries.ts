@@ -1,64 +1,83 @@
-/** Computes the data of diagrams by replaying a copy of the open run in time slices, so the run itself keeps playing. */
+/**
+ * Answers the queries of the history, load and backup diagrams. After a seek, the replay that led there has already
+ * recorded the answers. While the replicas are in their workers, a copy of the run records them.
+ */
 
+import { present } from "../base/assert.ts";
 import { SerialQueue } from "../base/serialQueue.ts";
 import { type Micros, micros } from "../base/units.ts";
-import { RecordedReplay } from "../model/history/recordedReplay.ts";
-import { BackupRecorder } from "../model/observers/backupOverview.ts";
-import { ItemHistoryRecorder } from "../model/observers/itemHistoryRecorder.ts";
-import { LoadHistoryRecorder } from "../model/observers/loadHistoryRecorder.ts";
+import type { Run } from "../model/cluster/run.ts";
+import { Timeline } from "../model/history/checkpointTimeline.ts";
+import { type DiagramRecorder, findDiagramRecorder, recordDiagrams } from "../model/history/diagramRecorder.ts";
+import type { ItemHistoryRecorder } from "../model/observers/itemHistoryRecorder.ts";
 import type { BackupOverview } from "../model/protocol/backups.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { ItemHistory } from "../model/protocol/itemHistory.ts";
 import type { LoadHistory } from "../model/protocol/overload.ts";
-import type { RunInputs } from "../model/protocol/session.ts";
 import type { RealClock } from "./realClock.ts";
-import { advanceInSlices } from "./timeSlices.ts";
+import { RunCopy } from "./runCopy.ts";
+
+export interface ShownPosition {
+  readonly at: Micros;
+  /** The replayed run at that position, while its replicas are in this thread. */
+  readonly held?: Run | undefined;
+}
 
 export class DiagramQueries {
-  readonly #getInputs: () => RunInputs;
   readonly #dataset: DatasetContent;
   readonly #clock: RealClock;
   readonly #queue = new SerialQueue();
-  #history: { readonly id: string; readonly copy: RecordedReplay<ItemHistory> } | undefined;
-  #load: RecordedReplay<LoadHistory> | undefined;
-  #backups: { readonly category: string; readonly copy: RecordedReplay<BackupOverview> } | undefined;
+  readonly #copy: RunCopy;
+  /** Records a single item, once the run has too many operations to log them all. */
+  #itemCopy: { readonly id: string; readonly copy: RunCopy } | undefined;
+  /** Solving a history is slow, so the solution is reused until the item's operations change. */
+  #lastHistory: ItemHistoryRecorder | undefined;
 
-  constructor(getInputs: () => RunInputs, dataset: DatasetContent, clock: RealClock) {
-    this.#getInputs = getInputs;
+  /** `timeline` must record diagrams. */
+  constructor(timeline: Timeline, dataset: DatasetContent, clock: RealClock) {
+    this.#copy = new RunCopy(timeline, clock);
     this.#dataset = dataset;
     this.#clock = clock;
   }
 
-  itemHistory(id: string, at: Micros): Promise<ItemHistory> {
-    if (this.#history?.id !== id)
-      this.#history = {
-        id,
-        copy: new RecordedReplay(this.#dataset, ({ state }) => new ItemHistoryRecorder(state, id)),
-      };
+  async itemHistory(id: string, { at, held }: ShownPosition): Promise<ItemHistory> {
     // A request starts in the event after its command. Including that event shows it at once in a paused run.
-    const hasNewCommand = this.#getInputs().commands.some((command) => command.at === at);
-    return this.#record(this.#history.copy, hasNewCommand ? micros(at + 1) : at);
+    const hasNewCommand = this.#copy.timeline.inputs.commands.some((command) => command.at === at);
+    const position = hasNewCommand ? { at: micros(at + 1) } : { at, held };
+    const read = (recorder: DiagramRecorder): ItemHistoryRecorder | undefined => recorder.readHistory(id);
+    const history =
+      (await this.#read(position, read)) ??
+      present(await this.#read({ at: position.at }, read, this.#getItemCopy(id)), "the item's history");
+    if (!this.#lastHistory?.equals(history)) this.#lastHistory = history;
+    return this.#lastHistory.result();
   }
 
-  load(at: Micros): Promise<LoadHistory> {
-    this.#load ??= new RecordedReplay(this.#dataset, (run) => new LoadHistoryRecorder(run));
-    return this.#record(this.#load, at);
+  load(position: ShownPosition): Promise<LoadHistory> {
+    return this.#read(position, ({ load }) => load.result());
   }
 
-  backups(category: string, at: Micros): Promise<BackupOverview> {
-    if (this.#backups?.category !== category)
-      this.#backups = {
-        category,
-        copy: new RecordedReplay(this.#dataset, ({ state }) => new BackupRecorder(state, category)),
-      };
-    return this.#record(this.#backups.copy, at);
+  backups(category: string, position: ShownPosition): Promise<BackupOverview> {
+    return this.#read(position, ({ backups }) => backups.result(category));
   }
 
-  #record<Result>(copy: RecordedReplay<Result>, at: Micros): Promise<Result> {
-    return this.#queue.take(async () => {
-      const { replay, recorder } = copy.plan(this.#getInputs(), at);
-      await advanceInSlices(this.#clock, (shouldStop) => replay.advance(shouldStop));
-      return recorder.result();
-    });
+  #getItemCopy(id: string): RunCopy {
+    const { inputs } = this.#copy.timeline;
+    if (this.#itemCopy?.id !== id) {
+      const timeline = new Timeline(inputs, this.#dataset).record(recordDiagrams({ only: id }));
+      this.#itemCopy = { id, copy: new RunCopy(timeline, this.#clock) };
+    }
+    const { copy } = this.#itemCopy;
+    if (copy.timeline.inputs !== inputs) copy.timeline.follow(inputs);
+    return copy;
+  }
+
+  async #read<Answer>(
+    { at, held }: ShownPosition,
+    read: (recorder: DiagramRecorder) => Answer,
+    copy: RunCopy = this.#copy,
+  ): Promise<Answer> {
+    const recorder = held && findDiagramRecorder(held);
+    if (recorder !== undefined) return read(recorder);
+    return await this.#queue.take(async () => read(present(findDiagramRecorder(await copy.moveTo(at)), "a recorder")));
   }
 }

@@ -62,6 +62,8 @@ const INDEX_SLICE_MS = 24;
 export interface SchedulingOptions {
   /** Whether to batch all events within the network's minimum latency, instead of processing one at a time. */
   readonly lookahead: boolean;
+  /** Whether to remove the observer of a replay when its replicas move to the host. */
+  readonly dropsObserver?: boolean;
 }
 
 /** Like `Promise.all`, but waits for every task to settle before it throws. */
@@ -134,6 +136,7 @@ export class HostedRun extends ClusterPosition {
     const computed = this.#localRun?.replicas;
     if (computed === undefined) return;
     this.#localRun = undefined;
+    if (this.#scheduling.dropsObserver) this.state.observer = undefined;
     const leftOver = this.#host.running().filter((id) => !computed.has(id));
     await settleAll(leftOver.map((id) => attributeErrors(id, this.#host.stop(id))));
     await settleAll([...computed.values()].map((replica) => attributeErrors(replica.id, this.#host.load(replica))));

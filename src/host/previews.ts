@@ -12,6 +12,7 @@ import type { Frame } from "../model/protocol/frame.ts";
 import type { RunInputs, RunQueryHandlers } from "../model/protocol/session.ts";
 import { buildShardedFrame } from "../model/shards/shardedFrame.ts";
 import { ShardedRun } from "../model/shards/shardedRun.ts";
+import type { ShownPosition } from "./diagramQueries.ts";
 import { HostedRun } from "./hostedRun.ts";
 import { type RealClock, yieldToOtherTasks } from "./realClock.ts";
 import type { ReplicaHost } from "./replicaHost.ts";
@@ -39,10 +40,10 @@ interface PreviewRequest {
   readonly runId: number;
 }
 
-/** Each query replays the preview, except that the events of `span` are computed in advance. */
+/** Diagrams read the held run, and the events of `span` are computed in advance. Other queries replay the preview. */
 async function createHistoryQueries(
   request: PreviewRequest,
-  place: RunPosition,
+  place: RunPosition & ShownPosition,
   clock: RealClock,
 ): Promise<Partial<RunQueryHandlers>> {
   const { inputs, dataset, runId, span } = request;
@@ -51,9 +52,9 @@ async function createHistoryQueries(
   return {
     chronicle: async (asked) =>
       known && deepEqual(asked, span) ? known : await travel().chronicle(asked, place, runId),
-    itemHistory: async (id) => (await travel().diagrams()).itemHistory(id, place.at),
-    load: async () => (await travel().diagrams()).load(place.at),
-    backups: async (category) => (await travel().diagrams()).backups(category, place.at),
+    itemHistory: async (id) => (await travel().diagrams()).itemHistory(id, place),
+    load: async () => (await travel().diagrams()).load(place),
+    backups: async (category) => (await travel().diagrams()).backups(category, place),
     why: (question) => travel().why(question),
   };
 }
@@ -82,10 +83,11 @@ export async function computePreview(
   const frame = { ...own, virtualNow: at, preview: key };
   if (way.run instanceof ShardedRun)
     return { frame: { ...frame, ...buildShardedFrame(way.run.sharded, 0, 1, inputs.commands) }, answers: {} };
-  const past = await createHistoryQueries(request, { at, event: way.run.event, fact: way.run.fact }, clock);
   // A message diagram needs no searches, so release the run. Each replica that has searched holds a WebAssembly memory,
   // and Chromium takes nearly a second to allocate another when many exist.
-  if (request.span !== undefined) return { frame, answers: past };
+  const held = request.span === undefined ? way.run : undefined;
+  const past = await createHistoryQueries(request, { at, event: way.run.event, fact: way.run.fact, held }, clock);
+  if (held === undefined) return { frame, answers: past };
   return {
     frame,
     answers: { ...past, ...createSearchQuery(new HostedRun(host, { lookahead: true }, inputs, way.run)) },

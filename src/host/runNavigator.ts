@@ -173,16 +173,22 @@ export class RunNavigator {
 
   async diagrams(): Promise<DiagramQueries> {
     const { DiagramQueries } = await diagramQueriesModule.load();
-    this.#diagrams ??= new DiagramQueries(() => this.#inputs, this.#dataset, this.#clock);
+    const { timeline } = await this.#loadCheckpointer();
+    this.#diagrams ??= new DiagramQueries(timeline, this.#dataset, this.#clock);
     return this.#diagrams;
   }
 
   async #loadEventHistory(): Promise<EventHistoryReader> {
     const { EventHistoryReader } = await eventHistoryModule.load();
+    const { timeline } = await this.#loadCheckpointer();
+    this.#eventHistory ??= new EventHistoryReader(timeline, this.#clock);
+    return this.#eventHistory;
+  }
+
+  async #loadCheckpointer(): Promise<Checkpointer> {
     const { Checkpointer } = await checkpointerModule.load();
     this.#checkpointer ??= new Checkpointer(this.#inputs, this.#dataset, this.#clock);
-    this.#eventHistory ??= new EventHistoryReader(this.#checkpointer.timeline, this.#clock);
-    return this.#eventHistory;
+    return this.#checkpointer;
   }
 
   /** Stores checkpoints up to `until`, for at most `budget` milliseconds of real time. True once it is there. */

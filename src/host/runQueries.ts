@@ -170,17 +170,17 @@ export class RunQueryHandler implements RunQueryHandlers {
 
   async itemHistory(id: string): Promise<ItemHistory> {
     const { run, travel } = this.#getTargetFor("history");
-    return await (await travel.diagrams()).itemHistory(id, run.at);
+    return await (await travel.diagrams()).itemHistory(id, run);
   }
 
   async load(): Promise<LoadHistory> {
     const { run, travel } = this.#getTargetFor("overload");
-    return await (await travel.diagrams()).load(run.at);
+    return await (await travel.diagrams()).load(run);
   }
 
   async backups(category: string): Promise<BackupOverview> {
     const { run, travel } = this.#getTargetFor("backups");
-    return await (await travel.diagrams()).backups(category, run.at);
+    return await (await travel.diagrams()).backups(category, run);
   }
 
   /** The recorders behind these features observe one cluster, so they refuse a sharded run. */

@@ -104,7 +104,7 @@ export class HostedSession implements ControllableSession {
       return await this.#player.guard(run, () => run.prepareIndex(index, budget));
     };
     this.#prebuilder = new IndexPrebuilder(this.#queue, clock, build, () => this.#player.beginPacing());
-    this.#scheduling = { lookahead };
+    this.#scheduling = { lookahead, dropsObserver: true };
   }
 
   /** Replays the new run before replacing the open one, so that an error leaves the open run intact. */

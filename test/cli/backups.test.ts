@@ -221,7 +221,7 @@ describe("restores among random faults", () => {
 
   it.each(listSeeds(caseCount(30, 2)))("cost what the diagram predicts (seed %i)", (seed) => {
     const start = () => replay(compileInputs(randomRestoreScenario(seed)), datasetByName("products"), millis(7_950));
-    const { backups, writes } = new BackupRecorder(start().state, "Tents").result();
+    const { backups, writes } = new BackupRecorder(start().state).result("Tents");
     expect(backups).not.toEqual([]);
     for (const { to, replayed, items, discarded } of [
       ...backups.slice(0, 2),
@@ -230,7 +230,7 @@ describe("restores among random faults", () => {
     ]) {
       const restored = start();
       restored.take({ command: { kind: "restoreBackup", to, replayLog: replayed > 0 } });
-      expect(new BackupRecorder(restored.state, "Tents").result()).toMatchObject({
+      expect(new BackupRecorder(restored.state).result("Tents")).toMatchObject({
         discarded,
         replicas: [{ items }, { items }, { items }],
       });

@@ -7,8 +7,8 @@ import { summarizeRun } from "../../src/cli/summary/singleRun.ts";
 import { concludeComparison, formatFindings } from "../../src/data/comparisonSummary.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
 import { runToScenario } from "../../src/data/scenarios/exportScenario.ts";
-import { RecordedReplay } from "../../src/model/history/recordedReplay.ts";
-import { LoadHistoryRecorder } from "../../src/model/observers/loadHistoryRecorder.ts";
+import { DiagramRecorder } from "../../src/model/history/diagramRecorder.ts";
+import { Replay } from "../../src/model/history/replay.ts";
 import type { LoadHistory } from "../../src/model/protocol/overload.ts";
 import { caseCount } from "../support/cases.ts";
 import { compileInputs, compileRun } from "../support/compileInputs.ts";
@@ -39,10 +39,10 @@ function published(workload: object, pause = "10s") {
 }
 
 function record(options: object, until: number): LoadHistory {
-  const copy = new RecordedReplay(datasetByName("colours"), (run) => new LoadHistoryRecorder(run));
-  const { replay, recorder } = copy.plan(compileInputs(options), seconds(until));
+  const replay = new Replay(compileInputs(options), datasetByName("colours"), seconds(until));
+  const { load } = new DiagramRecorder(replay.run);
   replay.advance();
-  return recorder.result();
+  return load.result();
 }
 
 function finalRate({ samples }: LoadHistory, name: "attempts" | "answered", length = 10) {

@@ -13,7 +13,7 @@ import type { TimedCommand } from "../protocol/commands.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import type { RunInputs } from "../protocol/session.ts";
 import { PACK_RULES, packRun, resumeFromSnapshot } from "./copyRun.ts";
-import { Replay, type ReplayTarget } from "./replay.ts";
+import { createRun, Replay, type ReplayTarget } from "./replay.ts";
 
 /** The number of events between checkpoints. Replaying this many events takes about 20 ms. */
 const CHECKPOINT_SPACING = 5_000;
@@ -33,11 +33,20 @@ const CHECKPOINT_OVERHEAD_BYTES = 4_000;
 /** Number of a run's elements that one call of {@link Timeline.look} turns into bytes, so that no call takes long. */
 const ELEMENTS_PACKED_PER_CALL = 2_000;
 
+/** Observes a timeline's replays, and keeps what it has seen with their checkpoints. */
+export interface RunRecording<Saved = unknown> {
+  /** Starts observing a new run, or a run that was restored from the checkpoint with `saved`. */
+  attach(run: Run, saved: Saved | undefined): void;
+  /** Returns undefined for a run that it does not observe. Such a run leaves no checkpoints. */
+  save(run: Run): Saved | undefined;
+}
+
 interface Checkpoint extends RunPosition {
   /** Number of commands that the run had taken at the checkpoint, and the digest of these commands. */
   readonly commands: number;
   readonly digest: HashText;
   readonly run: PackedGraph<RunSnapshot>;
+  readonly recorded: unknown;
 }
 
 /** Digests of the first 0, 1, 2, … of these commands. */
@@ -69,6 +78,7 @@ export class Timeline {
   #visited: Checkpoint | undefined;
   /** Checkpoints of other branches of the run, since the user may return to them. */
   #otherBranches: Checkpoint[] = [];
+  #recording: RunRecording | undefined;
 
   /**
    * Makes an empty timeline for the run of `inputs`, with at least `spacing` events between two checkpoints and `room`
@@ -88,6 +98,12 @@ export class Timeline {
     this.#maxBytes = room;
   }
 
+  /** Attaches `recording` to every replay. Call this before the first checkpoint is taken. */
+  record(recording: RunRecording): this {
+    this.#recording = recording;
+    return this;
+  }
+
   /** Makes a timeline for `inputs`, which must have the same configuration, with all checkpoints of this timeline. */
   toward(inputs: RunInputs): Timeline {
     this.#pack(Number.POSITIVE_INFINITY);
@@ -96,6 +112,7 @@ export class Timeline {
     other.#otherBranches = this.#otherBranches.slice();
     other.#chunkBytes = this.#chunkBytes;
     other.#visited = this.#visited;
+    other.#recording = this.#recording;
     other.follow(inputs);
     return other;
   }
@@ -144,7 +161,11 @@ export class Timeline {
       const isNear = (from?.event ?? 0) - near.event < this.#spacing;
       if (isNear) return new Replay(this.#inputs, this.#dataset, to, near);
     }
-    const run = from === undefined ? undefined : resumeFromSnapshot(from.run.unpack(), this.#dataset);
+    const run =
+      from === undefined
+        ? createRun(this.#inputs, this.#dataset)
+        : resumeFromSnapshot(from.run.unpack(), this.#dataset);
+    this.#recording?.attach(run, from?.recorded);
     return new Replay(this.#inputs, this.#dataset, to, run);
   }
 
@@ -164,10 +185,12 @@ export class Timeline {
     const isDue =
       event - before >= spacing && behind - event >= spacing / 2 && !this.#wouldBeEvicted(position + 1, event);
     if (!isVisit && !isDue) return;
+    const recorded = this.#recording?.save(run);
+    if (this.#recording !== undefined && recorded === undefined) return;
     this.#pack(Number.POSITIVE_INFINITY);
     this.#packing = packRun(run, this.#pool);
     const digest = prefixDigests(commands).at(-1) ?? "";
-    const checkpoint = { at, event, fact, commands: commands.length, digest, run: this.#packing };
+    const checkpoint = { at, event, fact, commands: commands.length, digest, run: this.#packing, recorded };
     this.#checkpoints.splice(position + 1, 0, checkpoint);
     if (isVisit) this.#visited = checkpoint;
   }

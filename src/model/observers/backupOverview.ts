@@ -101,13 +101,24 @@ function listRecentWrites(state: ClusterState, before: RecentWrites): RecentWrit
   return { writeTimes, omittedUntil: isCut ? (writeTimes[0] ?? state.now) : before.omittedUntil };
 }
 
+/** The items are counted later, because the query chooses the category unless a bulk delete has named one. */
+interface RecordedRestore extends Omit<ClusterRestore, "items"> {
+  readonly snapshot: Snapshot;
+  readonly deletedCategory: string | undefined;
+}
+
+export interface SavedRestores {
+  readonly restore: BackupOverview["restore"];
+  readonly clusterRestores: readonly RecordedRestore[];
+  /** From the logs that restores have replaced. */
+  readonly earlierWrites: RecentWrites;
+}
+
 export class BackupRecorder {
   readonly #state: ClusterState;
-  readonly #defaultCategory: string;
   #restore: BackupOverview["restore"];
-  #clusterRestores: readonly ClusterRestore[] = [];
-  /** From the logs that restores have replaced. */
-  #earlierWrites: RecentWrites = { writeTimes: [], omittedUntil: undefined };
+  #clusterRestores: readonly RecordedRestore[];
+  #earlierWrites: RecentWrites;
 
   readonly observer: Observer = {
     restored: (snapshot) => this.#recordClusterRestore(snapshot),
@@ -117,31 +128,33 @@ export class BackupRecorder {
     },
   };
 
-  constructor(state: ClusterState, defaultCategory: string) {
+  constructor(state: ClusterState, saved?: SavedRestores) {
     this.#state = state;
-    this.#defaultCategory = defaultCategory;
+    this.#restore = saved?.restore;
+    this.#clusterRestores = saved?.clusterRestores ?? [];
+    this.#earlierWrites = saved?.earlierWrites ?? { writeTimes: [], omittedUntil: undefined };
   }
 
-  #getCategory(): string {
-    const { bulkDeletes, workload } = this.#state;
-    const hasProducts = workload.catalogue[0]?.drafts[0]?.payload.kind === "product";
-    return bulkDeletes.at(-1)?.category ?? (hasProducts ? this.#defaultCategory : ALL_ITEMS);
+  save(): SavedRestores {
+    return { restore: this.#restore, clusterRestores: this.#clusterRestores, earlierWrites: this.#earlierWrites };
   }
 
   /** Runs after the command is reported, while the disks still hold the old log. */
   #recordClusterRestore(snapshot: Snapshot): void {
     const { at, command } = present(this.#restore, "the restore command");
     this.#earlierWrites = listRecentWrites(this.#state, this.#earlierWrites);
-    const items = listIds({ snapshot }, this.#getCategory()).length;
+    const deletedCategory = this.#state.bulkDeletes.at(-1)?.category;
     const backupAt = present(findBackup(this.#state, command.to), "the restored backup").at;
     const to = command.replayLog ? earlier(command.to ?? at, at) : backupAt;
-    this.#clusterRestores = [...this.#clusterRestores, { at, to, backupAt, items }];
+    this.#clusterRestores = [...this.#clusterRestores, { at, to, backupAt, snapshot, deletedCategory }];
   }
 
-  result(): BackupOverview {
+  result(productCategory: string): BackupOverview {
     const state = this.#state;
     const deletion = state.bulkDeletes.at(-1);
-    const category = this.#getCategory();
+    const hasProducts = state.workload.catalogue[0]?.drafts[0]?.payload.kind === "product";
+    const defaultCategory = hasProducts ? productCategory : ALL_ITEMS;
+    const category = deletion?.category ?? defaultCategory;
     const unsupported = explainUnsupportedCommand(state.config, RESTORE_NEWEST);
     return {
       at: state.now,
@@ -149,7 +162,10 @@ export class BackupRecorder {
       replicas: state.members.map((member) => ({ replicaId: member.id, items: countCategoryAt(member, category) })),
       deletion: deletion && { at: deletion.at, count: deletion.count },
       restore: this.#restore,
-      clusterRestores: this.#clusterRestores,
+      clusterRestores: this.#clusterRestores.map(({ snapshot, deletedCategory = defaultCategory, ...times }) => ({
+        ...times,
+        items: listIds({ snapshot }, deletedCategory).length,
+      })),
       ...listRecentWrites(state, this.#earlierWrites),
       schedule: findBackupSchedule(state),
       backupProblem: (unsupported ?? validateBackup(state))?.message,

@@ -1,8 +1,10 @@
 /** Looks for the next fact of a kind, like a commit, while a run is computed event by event. It changes nothing. */
 import type { ReplicaId } from "../../base/ids.ts";
+import type { RunObserver } from "../cluster/observer.ts";
 import type { Run } from "../cluster/run.ts";
 import { type ClusterEvent, isKeyEvent } from "../protocol/events.ts";
 import type { NextEventRequest, SeekableEvent } from "../protocol/session.ts";
+import { combineObservers } from "./combineObservers.ts";
 
 /** True if `event` is a fact of the kind `what`. A commit is not reported as a fact; {@link EventSearch} finds it. */
 export function isWantedEvent(what: SeekableEvent, event: ClusterEvent): boolean {
@@ -25,14 +27,14 @@ export function isWantedEvent(what: SeekableEvent, event: ClusterEvent): boolean
   }
 }
 
-const ignore = () => undefined;
-
 /** Observes `run` until the fact has happened, or until {@link leave} is called. */
 export class EventSearch {
   readonly #run: Run;
   readonly #to: NextEventRequest;
   /** Commit index of each replica, by cluster. */
   readonly #commits: readonly Map<ReplicaId, number>[];
+  /** The observer that each cluster had before the search. It keeps observing. */
+  readonly #observers: readonly (RunObserver | undefined)[];
   #hasSeen = false;
 
   constructor(run: Run, to: NextEventRequest) {
@@ -41,8 +43,8 @@ export class EventSearch {
     const fact = (event: ClusterEvent) => {
       if (run.fact > to.after.fact && isWantedEvent(to.next, event)) this.#hasSeen = true;
     };
-    const observer = { replica: ignore, client: ignore, sent: ignore, lost: ignore, fact };
-    for (const { state } of run.clusters) state.observer = observer;
+    this.#observers = run.clusters.map(({ state }) => state.observer);
+    for (const { state } of run.clusters) state.observer = combineObservers([state.observer ?? {}, { fact }]);
     this.#commits = run.clusters.map(
       ({ replicas }) => new Map([...replicas.values()].map(({ id, commitIndex }) => [id, commitIndex])),
     );
@@ -55,7 +57,7 @@ export class EventSearch {
   }
 
   leave(): void {
-    for (const { state } of this.#run.clusters) state.observer = undefined;
+    for (const [at, { state }] of this.#run.clusters.entries()) state.observer = this.#observers[at];
   }
 
   #lookForCommit(): void {

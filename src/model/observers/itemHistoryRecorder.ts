@@ -7,22 +7,14 @@ import { deepEqual } from "../../base/equality.ts";
 import type { Micros } from "../../base/units.ts";
 import { selectExcerpt } from "../checkers/historyExcerpt.ts";
 import type { ClusterState } from "../cluster/state.ts";
-import type { ItemPayload } from "../protocol/item.ts";
+import type { Item, ItemPayload } from "../protocol/item.ts";
 import { type ItemHistory, type ItemOperation, MAX_RECORDED_OPERATIONS } from "../protocol/itemHistory.ts";
-import type { Message } from "../protocol/messages.ts";
-import { combineObservers, type Observer } from "./combineObservers.ts";
+import type { Observer } from "./combineObservers.ts";
 import type { ObservingGauge } from "./gauge.ts";
 import { listAcknowledgedItems } from "./groundTruth.ts";
 import { monitorOf } from "./monitor.ts";
 import { type OperationEvent, OperationRecorder, type PendingOperation } from "./operationRecorder.ts";
-import { ReadSources } from "./readSources.ts";
-
-/** The content that a request writes or a reply returns; undefined for a delete or a missing item. */
-function findPayload(message: Message | undefined): ItemPayload | undefined {
-  if (message?.kind === "writeRequest") return message.operation.kind === "put" ? message.operation.payload : undefined;
-  if (message?.kind !== "clientReply" || message.answer.kind !== "answered") return undefined;
-  return message.answer.answer.kind === "item" ? message.answer.answer.item?.payload : undefined;
-}
+import type { OperationStep } from "./operationSteps.ts";
 
 export class ItemHistoryRecorder {
   readonly #id: string;
@@ -31,25 +23,34 @@ export class ItemHistoryRecorder {
   /** Writes are found by name, so that a late acknowledgement can still complete them. */
   readonly #operations = new Map<PendingOperation | string, ItemOperation>();
   #solved: ItemHistory | undefined;
-  readonly #sources: ReadSources;
-  readonly observer: Observer;
 
-  readonly #operationObserver: Observer = new OperationRecorder({
+  readonly #recorder = new OperationRecorder({
     event: (event) => this.#record(event),
     acknowledged: (name, at) => this.#acknowledge(name, at),
-    restored: ({ items }) => {
+    restored: (items) => {
       this.#values = [items.find(({ id }) => id === this.#id)?.payload];
       this.#operations.clear();
       this.#solved = undefined;
     },
-  }).observer;
+  });
+  readonly observer: Observer = this.#recorder.observer;
 
-  /** `state` belongs to a run that has not started yet. */
-  constructor(state: ClusterState, id: string) {
+  constructor(id: string, initialItems: readonly Item[]) {
     this.#id = id;
-    this.#sources = new ReadSources(state);
-    this.observer = combineObservers([this.#sources.observer, this.#operationObserver]);
-    this.#values = [[...listAcknowledgedItems(monitorOf(state).truth)].find((item) => item.id === id)?.payload];
+    this.#values = [initialItems.find((item) => item.id === id)?.payload];
+  }
+
+  /** Takes a step that was observed earlier, in place of {@link observer}. */
+  apply(step: OperationStep): void {
+    this.#recorder.apply(step);
+  }
+
+  equals(other: ItemHistoryRecorder): boolean {
+    return (
+      this.#id === other.#id &&
+      deepEqual(this.#values, other.#values) &&
+      deepEqual([...this.#operations.values()], [...other.#operations.values()])
+    );
   }
 
   result(): ItemHistory {
@@ -63,17 +64,17 @@ export class ItemHistoryRecorder {
   }
 
   /** A full history ignores outcomes too, because a read could otherwise return a write that was not recorded. */
-  get #isFull(): boolean {
+  get isFull(): boolean {
     return this.#operations.size >= MAX_RECORDED_OPERATIONS;
   }
 
-  #record({ client, type, time, operation, message }: OperationEvent): void {
-    if (operation.id !== this.#id || this.#isFull) return;
+  #record({ client, type, time, operation, step }: OperationEvent): void {
+    if (operation.id !== this.#id || this.isFull) return;
     const key = operation.name ?? operation;
     const kind = operation.f === "get" ? "read" : "write";
     const begun = this.#operations.get(key);
     if (type === "invoke") {
-      const value = kind === "write" ? this.#indexOf(findPayload(message)) : undefined;
+      const value = kind === "write" ? this.#indexOf(step?.payload) : undefined;
       const id = this.#operations.size;
       this.#set(key, { id, client, kind, value, outcome: "pending", startedAt: time, endedAt: undefined });
     } else if (begun === undefined) return;
@@ -84,14 +85,14 @@ export class ItemHistoryRecorder {
         ...begun,
         outcome: "ok",
         endedAt: time,
-        value: begun.value ?? this.#indexOf(findPayload(message)),
-        ...(kind === "read" ? { answeredBy: this.#sources.list(message) } : {}),
+        value: begun.value ?? this.#indexOf(step?.payload),
+        ...(step?.kind === "answered" ? { answeredBy: step.answeredBy } : {}),
       });
   }
 
   #acknowledge(name: string, at: Micros): void {
     const write = this.#operations.get(name);
-    if (write?.outcome === "unknown" && !this.#isFull) this.#set(name, { ...write, outcome: "ok", endedAt: at });
+    if (write?.outcome === "unknown" && !this.isFull) this.#set(name, { ...write, outcome: "ok", endedAt: at });
   }
 
   #set(key: PendingOperation | string, operation: ItemOperation): void {
@@ -107,7 +108,7 @@ export class ItemHistoryRecorder {
 
 /** Measures 1 if the item's whole history so far is linearizable, and 0 if it is not. */
 export function createLinearizableGauge(state: ClusterState, id: string): ObservingGauge {
-  const recorder = new ItemHistoryRecorder(state, id);
+  const recorder = new ItemHistoryRecorder(id, [...listAcknowledgedItems(monitorOf(state).truth)]);
   const read = (): number | null => {
     const { solution, total } = recorder.result();
     if (solution.kind === "conflict") return 0;

@@ -5,6 +5,7 @@ import type { LocalCluster } from "../cluster/run.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader, type Member } from "../cluster/world.ts";
 import {
+  type LoadCounts,
   type LoadHistory,
   type LoadSample,
   listRemedies,
@@ -46,10 +47,16 @@ function inspectQueues({ state, replicas }: LocalCluster): readonly ReadQueue[] 
   });
 }
 
+export interface SavedLoad {
+  readonly samples: readonly LoadSample[];
+  /** The counts of the unfinished second. */
+  readonly counts: LoadCounts;
+}
+
 export class LoadHistoryRecorder {
   readonly #cluster: LocalCluster;
-  readonly #samples: LoadSample[] = [];
-  #counts = createLoadCounts();
+  readonly #samples: LoadSample[];
+  #counts: Record<keyof LoadCounts, number>;
 
   readonly observer: Observer = {
     ...observeLoad((name, _at, amount) => {
@@ -58,8 +65,14 @@ export class LoadHistoryRecorder {
     second: (at) => this.#takeSample(at),
   };
 
-  constructor(cluster: LocalCluster) {
+  constructor(cluster: LocalCluster, saved: SavedLoad = { samples: [], counts: createLoadCounts() }) {
     this.#cluster = cluster;
+    this.#samples = [...saved.samples];
+    this.#counts = { ...saved.counts };
+  }
+
+  save(): SavedLoad {
+    return { samples: [...this.#samples], counts: { ...this.#counts } };
   }
 
   result(): LoadHistory {

@@ -5,12 +5,16 @@
  */
 import type { ClientId } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
-import type { ClientRecord } from "../cluster/world.ts";
-import type { ClientEvent } from "../protocol/events.ts";
-import { isInitialVersion, type Version, type WriteOperation } from "../protocol/item.ts";
-import { type DiskChange, partsOfRequest, type Snapshot } from "../protocol/log.ts";
-import type { Message } from "../protocol/messages.ts";
+import { type Item, isInitialVersion, type Version } from "../protocol/item.ts";
+import { partsOfRequest } from "../protocol/log.ts";
 import type { Observer } from "./combineObservers.ts";
+import {
+  type ClientStep,
+  type Invocation,
+  type OperationStep,
+  OperationSteps,
+  type ReadAnswer,
+} from "./operationSteps.ts";
 
 type Outcome = "ok" | "fail" | "info";
 
@@ -22,14 +26,14 @@ export interface OperationEvent {
   readonly operation: PendingOperation;
   /** The name of the value that was written or read, or the ids that a search found. */
   readonly value: unknown;
-  /** The request of an invocation, or the reply to a read. */
-  readonly message: Message | undefined;
+  /** The invocation, or the answer to a read. */
+  readonly step: Invocation | ReadAnswer | undefined;
 }
 
 export interface OperationListener {
   event(event: OperationEvent): void;
   /** Called at a restore, once every open operation has ended. The restored values count as "initial" from then on. */
-  restored(snapshot: Snapshot): void;
+  restored(items: readonly Item[]): void;
   /** Called for every acknowledgement of the write `name`, even after its outcome was reported as unknown. */
   acknowledged?(name: string, at: Micros): void;
 }
@@ -78,49 +82,55 @@ export class OperationRecorder {
   /** Names of writes, by the version that each made. */
   readonly #writeOf = new Map<string, string>();
   readonly #attempts = new Map<number, WriteAttempts>();
-  /** Detects resent writes for `#repeated`. Their failure is inconclusive, because the duplicate may still succeed. */
-  readonly #sent = new WeakSet<Message>();
+  /** Resent writes. Their failure is inconclusive, because the duplicate may still succeed. */
   readonly #repeated = new Set<number>();
 
   constructor(listener: OperationListener) {
     this.#listener = listener;
   }
 
-  readonly observer: Observer = {
-    replica: (_, { effects }) => {
-      for (const effect of effects) {
-        if (effect.kind !== "persist") continue;
-        for (const { version, requestId } of writtenBy(effect.change)) {
-          if (requestId !== 0) this.#writerOf(version, requestId);
-        }
-      }
-    },
-    client: (id, record) => this.#client(id, record),
-    restored: (snapshot, at) => this.#restart(snapshot, at),
-    sent: ({ message }) => {
-      if (message.kind !== "writeRequest") return;
-      if (this.#sent.has(message)) this.#repeated.add(message.requestId);
-      this.#sent.add(message);
-    },
-  };
+  readonly observer: Observer = new OperationSteps((step) => this.apply(step)).observer;
 
-  #client(client: ClientId, { at, input, effects }: ClientRecord): void {
-    for (const effect of effects) {
-      if (effect.kind === "send") {
-        if (input.kind === "ask" || (input.kind === "retry" && isIndependentAttempt(effect.message))) {
-          this.#invoke(client, at, effect.message);
-        }
-      } else this.#ended(client, at, effect.event, input.kind === "message" ? input.message : undefined);
+  /** Takes a step that was observed earlier, in place of {@link observer}. */
+  apply(step: OperationStep): void {
+    switch (step.kind) {
+      case "invoked":
+        this.#invoke(step);
+        break;
+      case "stored":
+        this.#writerOf(step.version, step.requestId);
+        break;
+      case "repeated":
+        this.#repeated.add(step.requestId);
+        break;
+      case "writeAcknowledged":
+        this.#acknowledge(step, step.version);
+        break;
+      case "writeFailed":
+        this.#close(step, this.#repeated.has(step.requestId) ? "info" : "fail");
+        break;
+      case "writeUnknown":
+        this.#close(step, "info");
+        break;
+      case "unanswered":
+        // A read without an answer has changed nothing, so it counts as failed.
+        this.#close(step, "fail");
+        break;
+      case "answered":
+        this.#close(step, "ok", step);
+        break;
+      case "restored":
+        this.#restart(step.items, step.at);
     }
   }
 
-  #restart(snapshot: Snapshot, at: Micros): void {
+  #restart(items: readonly Item[], at: Micros): void {
     for (const [client, { open }] of this.#clients)
       for (const [requestId, { name }] of [...open])
-        this.#close(client, at, requestId, name === undefined ? "fail" : "info");
+        this.#close({ client, at, requestId }, name === undefined ? "fail" : "info");
     this.#writeOf.clear();
-    for (const { version } of snapshot.items) this.#writeOf.set(versionKey(version), "initial");
-    this.#listener.restored(snapshot);
+    for (const { version } of items) this.#writeOf.set(versionKey(version), "initial");
+    this.#listener.restored(items);
   }
 
   #slotsOf(client: ClientId): ClientProcesses {
@@ -145,9 +155,8 @@ export class OperationRecorder {
     return name;
   }
 
-  #nextName(message: Message & { readonly kind: "writeRequest" }): string {
-    const { requestId } = message;
-    if (!isIndependentAttempt(message)) return writeName(requestId);
+  #nextName({ requestId, isIndependent }: Invocation): string {
+    if (!isIndependent) return writeName(requestId);
     const attempts = this.#attempts.get(requestId) ?? { count: 0, unmade: [] };
     this.#attempts.set(requestId, attempts);
     attempts.count += 1;
@@ -156,62 +165,34 @@ export class OperationRecorder {
     return name;
   }
 
-  #invoke(client: ClientId, at: Micros, message: Message): void {
-    if (message.kind !== "writeRequest" && message.kind !== "readRequest") return;
+  #invoke(step: Invocation): void {
+    const { client, at, requestId, f, id } = step;
     const slots = this.#slotsOf(client);
     const process = slots.free.shift() ?? slots.next;
     if (process === slots.next) slots.next += 1;
-    const { requestId } = message;
-    const operation =
-      message.kind === "writeRequest"
-        ? toWriteOperation(message.operation, this.#nextName(message))
-        : toReadOperation(message);
-    const open = { process, ...operation };
+    const name = f === "put" || f === "delete" ? this.#nextName(step) : undefined;
+    const open = { process, name, f, id, value: f === "put" ? (name ?? null) : null };
     slots.open.set(requestId, open);
-    this.#listener.event({ client, type: "invoke", time: at, operation: open, value: open.value, message });
+    this.#listener.event({ client, type: "invoke", time: at, operation: open, value: open.value, step });
   }
 
-  #ended(client: ClientId, at: Micros, event: ClientEvent, heard: Message | undefined): void {
-    switch (event.kind) {
-      case "writeAcknowledged": {
-        // This may be the answer to an earlier attempt. The outcome of the current attempt is then unknown.
-        // With a leader, the version does not identify a write: a cluster that lost its disks reuses terms and indexes.
-        const made = this.#attempts.has(event.requestId)
-          ? this.#writerOf(event.version, event.requestId)
-          : writeName(event.requestId);
-        const isThis = this.#slotsOf(client).open.get(event.requestId)?.name === made;
-        this.#close(client, at, event.requestId, isThis ? "ok" : "info");
-        this.#listener.acknowledged?.(made, at);
-        break;
-      }
-      case "writeFailed":
-        this.#close(client, at, event.requestId, this.#repeated.has(event.requestId) ? "info" : "fail");
-        break;
-      case "writeUnknown":
-        this.#close(client, at, event.requestId, "info");
-        break;
-      case "unanswered":
-        // A read without an answer has changed nothing, so it counts as failed.
-        this.#close(client, at, event.requestId, "fail");
-        break;
-      case "answered":
-        this.#close(client, at, event.requestId, "ok", heard);
-        break;
-      default:
-    }
+  #acknowledge(step: ClientStep, version: Version): void {
+    const { client, at, requestId } = step;
+    // This may be the answer to an earlier attempt. The outcome of the current attempt is then unknown.
+    // With a leader, the version does not identify a write: a cluster that lost its disks reuses terms and indexes.
+    const made = this.#attempts.has(requestId) ? this.#writerOf(version, requestId) : writeName(requestId);
+    const isThis = this.#slotsOf(client).open.get(requestId)?.name === made;
+    this.#close(step, isThis ? "ok" : "info");
+    this.#listener.acknowledged?.(made, at);
   }
 
   /** The result of a read: the name of the write that made the item, the ids of the items found, or null. */
-  #readResult(message: Message): unknown {
-    if (message.kind !== "clientReply" || message.answer.kind !== "answered") return null;
-    const { answer } = message.answer;
-    if (answer.kind === "neighbours") return answer.neighbours.map((neighbour) => neighbour.id);
-    if (answer.item === undefined) return null;
-    const { version } = answer.item;
+  #readResult({ found, version }: ReadAnswer): unknown {
+    if (version === undefined) return found ?? null;
     return isInitialVersion(version) ? "initial" : (this.#writeOf.get(versionKey(version)) ?? versionKey(version));
   }
 
-  #close(client: ClientId, at: Micros, requestId: number, type: Outcome, reply?: Message): void {
+  #close({ client, at, requestId }: Omit<ClientStep, "id">, type: Outcome, reply?: ReadAnswer): void {
     const slots = this.#slotsOf(client);
     const open = slots.open.get(requestId);
     // This is a late answer to an operation whose outcome counted as unknown. Its process has ended.
@@ -223,33 +204,6 @@ export class OperationRecorder {
       slots.free.sort((a, b) => a - b);
     }
     const value = reply === undefined ? open.value : this.#readResult(reply);
-    this.#listener.event({ client, type, time: at, operation: open, value, message: reply });
+    this.#listener.event({ client, type, time: at, operation: open, value, step: reply });
   }
-}
-
-function writtenBy(change: DiskChange): readonly { readonly version: Version; readonly requestId: number }[] {
-  switch (change.kind) {
-    case "append":
-      return change.entries.map(({ term, index: logIndex, requestId }) => ({ version: { term, logIndex }, requestId }));
-    case "versions":
-      return change.held;
-    default:
-      return [];
-  }
-}
-
-/** True if each attempt is a write of its own: leaderless replicas do not recognise repeated requests. */
-function isIndependentAttempt(message: Message): boolean {
-  return message.kind === "writeRequest" && message.waits !== undefined;
-}
-
-function toWriteOperation(operation: WriteOperation, name: string): Omit<PendingOperation, "process"> {
-  return { name, f: operation.kind, id: operation.id, value: operation.kind === "put" ? name : null };
-}
-
-function toReadOperation(message: Extract<Message, { kind: "readRequest" }>): Omit<PendingOperation, "process"> {
-  const { question } = message;
-  return question.kind === "get"
-    ? { name: undefined, f: "get", id: question.id, value: null }
-    : { name: undefined, f: "search", id: null, value: null };
 }

@@ -2,6 +2,7 @@
  * Finds the replicas whose answers made up a read by id. A reply names only one replica, and a new field would change
  * the run hash, so the rest of a read quorum is reconstructed from the coordinator's messages.
  */
+import { deepClone } from "../../base/deepClone.ts";
 import { isReplica, type ReplicaId, slotOf } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
 import { committedMembers } from "../cluster/membership.ts";
@@ -43,15 +44,39 @@ function findRound(message: Message): { readonly round: number; readonly itemId?
   return { round: message.readId, itemId: message.question.id };
 }
 
+export interface SavedReadSources {
+  readonly coordinators: Map<ReplicaId, Coordinator>;
+  /** The quorums of the replies in flight, by the id of the flight. */
+  readonly quorums: ReadonlyMap<number, readonly ReplicaId[]>;
+}
+
+export function listFlights({ queue }: ClusterView): readonly InFlightMessage[] {
+  return queue.unordered().filter((queued) => queued.kind === "message");
+}
+
 export class ReadSources {
   readonly #cluster: ClusterView;
-  readonly #coordinators = new Map<ReplicaId, Coordinator>();
+  readonly #coordinators: Map<ReplicaId, Coordinator>;
   readonly #quorums = new WeakMap<Message, readonly ReplicaId[]>();
 
   readonly observer: Observer = { replica: (id, record, flight) => this.#observe(id, record, flight) };
 
-  constructor(cluster: ClusterView) {
+  constructor(cluster: ClusterView, saved?: SavedReadSources) {
     this.#cluster = cluster;
+    this.#coordinators = saved === undefined ? new Map() : deepClone(saved.coordinators, () => false);
+    for (const { id, message } of listFlights(cluster)) {
+      const quorum = saved?.quorums.get(id);
+      if (quorum !== undefined) this.#quorums.set(message, quorum);
+    }
+  }
+
+  save(): SavedReadSources {
+    const quorums = new Map<number, readonly ReplicaId[]>();
+    for (const { id, message } of listFlights(this.#cluster)) {
+      const quorum = this.#quorums.get(message);
+      if (quorum !== undefined) quorums.set(id, quorum);
+    }
+    return { coordinators: deepClone(this.#coordinators, () => false), quorums };
   }
 
   /** The replicas behind a reply to a client, in order of id. */

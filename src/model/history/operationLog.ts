@@ -1,0 +1,103 @@
+/**
+ * The steps of all reads and writes since the start of a run or its latest restore, from which any item's history can
+ * be rebuilt. Steps are packed into a chain of immutable segments, so checkpoints and branches share their past.
+ */
+import { ChunkPool } from "../../base/chunkPool.ts";
+import { deepEqual } from "../../base/equality.ts";
+import { PackedGraph } from "../../base/packedGraph.ts";
+import type { OperationStep } from "../observers/operationSteps.ts";
+import type { Item } from "../protocol/item.ts";
+import { PACK_RULES } from "./copyRun.ts";
+
+/** An operation has two or three steps. Later steps are dropped, and the log counts as truncated. */
+const MAX_LOGGED_STEPS = 200_000;
+const MAX_SEGMENT_STEPS = 1_024;
+/** Every leaderless replica stores the same version. A repetition within this many steps is left out. */
+const DEDUPLICATED_STEPS = 16;
+
+type ItemStep = Exclude<OperationStep, { kind: "restored" }>;
+
+interface Segment {
+  readonly previous: Segment | undefined;
+  readonly steps: PackedGraph<readonly ItemStep[]>;
+  /** The steps of the item that was last asked for. */
+  cache: { readonly id: string; readonly steps: readonly ItemStep[] } | undefined;
+}
+
+export interface OperationLogOptions {
+  /** Log only this item. */
+  readonly only?: string;
+  readonly maxSteps?: number | undefined;
+}
+
+export class OperationLog {
+  readonly #options: OperationLogOptions;
+  readonly #pool: ChunkPool;
+  #initialItems: readonly Item[];
+  #newest: Segment | undefined;
+  #unpacked: ItemStep[] = [];
+  #length = 0;
+
+  constructor(initialItems: readonly Item[], options: OperationLogOptions, pool = new ChunkPool(PACK_RULES)) {
+    this.#initialItems = initialItems;
+    this.#options = options;
+    this.#pool = pool;
+  }
+
+  /** The items before the first step. */
+  get initialItems(): readonly Item[] {
+    return this.#initialItems;
+  }
+
+  get isTruncated(): boolean {
+    return this.#length >= (this.#options.maxSteps ?? MAX_LOGGED_STEPS);
+  }
+
+  append(step: OperationStep): void {
+    if (step.kind === "restored") {
+      this.#initialItems = step.items;
+      this.#newest = undefined;
+      this.#unpacked = [];
+      this.#length = 0;
+    } else if (this.#accepts(step)) {
+      this.#length += 1;
+      if (this.#unpacked.push(step) >= MAX_SEGMENT_STEPS) this.#pack();
+    }
+  }
+
+  /** A log with the same steps that grows independently. */
+  fork(): OperationLog {
+    this.#pack();
+    const fork = new OperationLog(this.#initialItems, this.#options, this.#pool);
+    fork.#newest = this.#newest;
+    fork.#length = this.#length;
+    return fork;
+  }
+
+  /** Yields the steps of one item, oldest first. */
+  *read(id: string): Generator<OperationStep> {
+    const segments: Segment[] = [];
+    for (let segment = this.#newest; segment !== undefined; segment = segment.previous) segments.push(segment);
+    const isWanted = (step: ItemStep): boolean => step.id === id;
+    for (const segment of segments.reverse()) {
+      if (segment.cache?.id !== id) segment.cache = { id, steps: segment.steps.unpack().filter(isWanted) };
+      yield* segment.cache.steps;
+    }
+    yield* this.#unpacked.filter(isWanted);
+  }
+
+  #accepts(step: ItemStep): boolean {
+    if (step.id === null || step.id !== (this.#options.only ?? step.id) || this.isTruncated) return false;
+    if (step.kind !== "stored") return true;
+    const recent = this.#unpacked.slice(-DEDUPLICATED_STEPS);
+    return !recent.some((other) => other.requestId === step.requestId && deepEqual(other, step));
+  }
+
+  #pack(): void {
+    if (this.#unpacked.length === 0) return;
+    const steps = new PackedGraph<readonly ItemStep[]>(this.#unpacked, () => true, this.#pool);
+    steps.pack(Number.POSITIVE_INFINITY);
+    this.#newest = { previous: this.#newest, steps, cache: undefined };
+    this.#unpacked = [];
+  }
+}
