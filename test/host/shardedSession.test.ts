@@ -133,6 +133,24 @@ describe.each(places.slice(0, caseCount(places.length, 1)))("a sharded cluster %
     },
   );
 
+  it("matches a replay through injected random faults, and marks them on the timeline", async () => {
+    const session = await opened();
+    const plan = { fault: { kind: "crash" }, every: millis(500), lasts: millis(700) } as const;
+    await session.command({ kind: "setGameDay", plan });
+    for (let steps = 0; steps < 5; steps += 1) await session.step();
+    await session.runTo(seconds(4));
+    await session.seek(seconds(2));
+    await session.runTo(seconds(3.2));
+    const frame = await session.pull();
+    expect(frame.runHash).toBe(replay((await session.inputs()).inputs, tinyDataset, seconds(3.2)).hash());
+    expect(frame.gameDay).toMatchObject({ plan, struck: 5 });
+    const { allShards } = aggregateShards(frame, present(frame.sharded, "a store"), { ...frame, allShards: undefined });
+    expect(allShards?.marks.slice(0, 2).map((mark) => describeTimelineMark(mark, { leaderships: [] }))).toEqual([
+      expect.stringMatching(/^You started random faults: kill a machine/),
+      expect.stringMatching(/^Random fault: m\d is killed/),
+    ]);
+  });
+
   it("matches a replay through a rolling restart", async () => {
     const session = await opened();
     await session.command({ kind: "restartAll", lasts: millis(100), caughtUp: true, leaderLast: true, handOver: true });

@@ -21,6 +21,7 @@ import { AppContext, type AppServices } from "../../src/view/ui/hooks/appContext
 import SettingsPanel from "../../src/view/ui/panels/settings/SettingsPanel.tsx";
 import { Toolbar } from "../../src/view/ui/toolbar/Toolbar.tsx";
 import { createHeadlessPage } from "../support/headlessPage.ts";
+import { chooseMenuItem } from "../support/menus.ts";
 import { compareInline } from "../support/renderApp.tsx";
 import { readScenario } from "../support/scenarioText.ts";
 
@@ -294,9 +295,10 @@ describe("a control that cannot work", () => {
   it("is disabled in the menu and says why", async () => {
     await renderControls(CLUSTERS["sharded Raft"]);
     await userEvent.click(screen.getByRole("button", { name: "Menu" }));
-    const item = await screen.findByRole("menuitem", { name: /^Inject random faults/ });
+    await chooseMenuItem(userEvent.setup(), "Run");
+    const item = await screen.findByRole("menuitem", { name: /seed/i });
     expect(item).toHaveAttribute("aria-disabled", "true");
-    expect(item).toHaveTextContent(FEATURES.randomFaults.sharded);
+    expect(item).toHaveTextContent(FEATURES.newRun.sharded);
   });
 
   it("is disabled in the list of modes and says why", async () => {

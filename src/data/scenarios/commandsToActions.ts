@@ -14,12 +14,13 @@ type Written = Parameters<typeof form.write>[0];
 
 function randomFaultsAction(plan: RandomFaultPlan | undefined): Written {
   if (plan === undefined) return { kind: "gameDay", fault: "none" };
-  const { fault, every, lasts } = plan;
+  const { fault, every, lasts, byZone } = plan;
   return {
     kind: "gameDay",
     fault: fault.kind,
     every,
     lasts,
+    ...(byZone && { byZone }),
     ...(fault.kind === "crash" ? { silent: fault.silent ?? true } : {}),
     ...(fault.kind === "slow" ? { factor: fault.factor } : {}),
     ...(fault.kind === "pause" ? { pauseLasts: fault.lasts } : {}),

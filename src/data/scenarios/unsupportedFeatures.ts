@@ -71,7 +71,6 @@ const ALTERNATIVES: ReadonlyMap<string, Partial<Advice>> = new Map<Command["kind
   ["removeMachine", { unsharded: "Remove a replica instead." }],
   ["read", { sharded: 'Use "search" or "workload.readsPerSecond" instead.' }],
   ["distance", { sharded: 'Slow the links of a machine with "link", or use "zones".' }],
-  ["setGameDay", { sharded: 'Repeat a fault with "every" instead.' }],
   ["addReplica", { sharded: 'Change "cluster.replicas", or spread the replicas with "addMachine".' }],
   ["removeReplica", { sharded: 'Change "cluster.replicas", or empty a machine with "removeMachine".' }],
   ["changeMembers", { sharded: 'Change "cluster.replicas", or move replicas with "addMachine" and "removeMachine".' }],

@@ -12,10 +12,13 @@ import { validateCommand } from "./validateCommand.ts";
 import type { ScheduledFault, World } from "./world.ts";
 
 /** Starts injecting the faults of `plan`, beginning immediately. Passing undefined stops the injection. */
-export function setRandomFaults(state: World, plan: RandomFaultPlan | undefined): void {
-  const { gameDay } = state;
+export function setRandomFaults(
+  gameDay: Pick<World["gameDay"], "plan" | "nextAt" | "struck">,
+  plan: RandomFaultPlan | undefined,
+  now: Micros,
+): void {
   gameDay.plan = plan;
-  gameDay.nextAt = plan === undefined ? NEVER : state.now;
+  gameDay.nextAt = plan === undefined ? NEVER : now;
   if (plan !== undefined) gameDay.struck = 0;
 }
 

@@ -86,7 +86,9 @@ function validateRetries({ retries, retryBackoff = ZERO, retryBudget = 0 }: Comm
 function validateRandomFaults(config: RunConfig, { plan }: CommandOfKind<"setGameDay">): Problem {
   if (plan === undefined) return undefined;
   const limits = limitsOf(config);
-  const { fault } = plan;
+  const { fault, byZone } = plan;
+  if (byZone && (config.shards?.zones ?? []).length === 0) return problem("byZone", "This cluster has no zones.");
+  if (byZone && fault.kind === "refuseWrites") return problem("byZone", "Only a single replica can reject writes.");
   return (
     checkDurationRange("every", "The time between two faults", plan.every, limits.gameDayEvery) ??
     checkDurationRange("lasts", "The duration of a fault", plan.lasts, limits.gameDayLasts) ??

@@ -137,7 +137,7 @@ export const FEATURES = {
     primaryBackup: true,
     leaderless: true,
     unsharded: true,
-    sharded: "A sharded cluster does not support random faults.",
+    sharded: true,
   },
   regions: {
     title: "Regions",

@@ -471,7 +471,7 @@ export interface ShardedClusterFrame {
   /** Groups of machines and clients into which the network is divided. Those in no group form one more group. */
   readonly groups: readonly (readonly Address[])[];
   /** Commands so far that get a mark on the timeline: all except single writes, searches and messages. */
-  readonly commands: readonly TimedCommand[];
+  readonly commands: readonly (TimedCommand & { readonly isRandom?: true })[];
   /** Searches that have ended, the newest last. */
   readonly answers: readonly MergedAnswer[];
   /** The last search that lacked a shard, however long ago; undefined if none has. */

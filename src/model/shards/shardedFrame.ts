@@ -11,14 +11,14 @@ import { measureQuorumHealth } from "../cluster/quorumHealth.ts";
 import type { ClusterState } from "../cluster/state.ts";
 import { liveLeader } from "../cluster/world.ts";
 import { isDisconnected } from "../network/network.ts";
-import { buildCounts, listVisibleMessages } from "../observers/buildFrame.ts";
+import { buildCounts, listVisibleMessages, randomFaultsFrame } from "../observers/buildFrame.ts";
 import { buildControllerPart } from "../observers/controllerFrame.ts";
 import { computeLosses } from "../observers/lostWrites.ts";
 import { monitorOf } from "../observers/monitor.ts";
 import { buildRequestsFrame } from "../observers/requestFigures.ts";
 import { hasController } from "../protocol/clusterTraits.ts";
 import type { TimedCommand } from "../protocol/commands.ts";
-import type { DisconnectedLink, Frame, MessageFrame, ShardFrame } from "../protocol/frame.ts";
+import type { DisconnectedLink, Frame, MessageFrame, ShardedClusterFrame, ShardFrame } from "../protocol/frame.ts";
 import type { MissingReplica } from "../protocol/healing.ts";
 import type { Verdict } from "../protocol/verdict.ts";
 import { worstVerdict } from "./combinedVerdicts.ts";
@@ -41,6 +41,18 @@ const COMMANDS_WITHOUT_MARKER: ReadonlySet<TimedCommand["command"]["kind"]> = ne
   "message",
   "nextMessage",
 ]);
+
+/** Only the `inputs` of the run say which commands are the script's. */
+function listMarkedCommands(
+  { state }: ShardedCluster,
+  inputs: readonly TimedCommand[],
+): ShardedClusterFrame["commands"] {
+  const given = state.commands.flatMap((taken, at) =>
+    COMMANDS_WITHOUT_MARKER.has(taken.command.kind) || state.skippedCommands.has(at) ? [] : [inputs[at] ?? taken],
+  );
+  const { recent } = state.randomFaults;
+  return recent.length === 0 ? given : [...given, ...recent].sort((a, b) => a.at - b.at);
+}
 
 /** The frame's part about one shard, and all verdicts on it. */
 function shardFrame(
@@ -131,9 +143,8 @@ export function buildShardedFrame(
   shown: number,
   playbackRate: number,
   inputs: readonly TimedCommand[] = [],
-): Pick<Frame, "virtualNow" | "runHash" | "config" | "shardFlights" | "sharded"> {
-  const { config, now, machines, lastMachine, arrived, answers, served, table, commands, network, restarts } =
-    sharded.state;
+): Pick<Frame, "virtualNow" | "runHash" | "config" | "gameDay" | "shardFlights" | "sharded"> {
+  const { config, now, machines, lastMachine, arrived, answers, served, table, network, restarts } = sharded.state;
   const shards = table.map((_, shard) => shardFrame(sharded, shard));
   return {
     virtualNow: now,
@@ -144,6 +155,7 @@ export function buildShardedFrame(
       seed: config.seed,
       cluster: config.cluster,
     },
+    gameDay: randomFaultsFrame(sharded.state.randomFaults),
     shardFlights: sharded.clusters.map((cluster) => listShardMessages(cluster, playbackRate)),
     sharded: {
       config: config.shards,
@@ -167,12 +179,7 @@ export function buildShardedFrame(
       verdicts: verdictsOfAll(shards.map(({ verdicts }) => verdicts)),
       cuts: listDisconnectedLinks(sharded),
       groups: network.groups,
-      // Only the inputs of the run say which commands are the script's.
-      commands: commands.flatMap((taken, at) =>
-        COMMANDS_WITHOUT_MARKER.has(taken.command.kind) || sharded.state.skippedCommands.has(at)
-          ? []
-          : [inputs[at] ?? taken],
-      ),
+      commands: listMarkedCommands(sharded, inputs),
       answers: answers.slice(-MAX_ANSWERS_PER_FRAME),
       lastLacking: sharded.state.lastLacking,
       served,

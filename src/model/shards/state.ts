@@ -10,7 +10,7 @@ import type { LifecycleRequest } from "../cluster/world.ts";
 import type { Link } from "../network/link.ts";
 import { networkWithoutLinks } from "../network/network.ts";
 import { createRequestAccount, type RequestAccount } from "../observers/requestAccount.ts";
-import type { Command, CommandProblem, TimedCommand } from "../protocol/commands.ts";
+import type { Command, CommandProblem, RandomFaultPlan, TimedCommand } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import { healingTime } from "../protocol/effectiveConfig.ts";
@@ -112,6 +112,25 @@ export interface RollingRestartState {
   nextAt: Micros;
 }
 
+/** A command that the sharded cluster gives itself. */
+export interface InternalCommand extends Pick<TimedCommand, "shard" | "starts" | "ends"> {
+  readonly command: Command;
+}
+
+interface RandomFaultsState {
+  plan: RandomFaultPlan | undefined;
+  /** When the next target is drawn. */
+  nextAt: Micros;
+  /** The number of targets that the plan has hit. A zone counts once. */
+  struck: number;
+  /** The id of the last random fault. These ids are negative, so they differ from those of a script. */
+  lastFault: number;
+  /** Faults and their ends, earliest first. The ends still happen after the plan has stopped. */
+  pending: readonly (InternalCommand & { readonly at: Micros })[];
+  /** The newest faults and ends that took effect. Only frames read them. */
+  recent: readonly (TimedCommand & { readonly isRandom: true })[];
+}
+
 /** The state that a sharded cluster has besides its shards, as plain data. */
 export interface ShardedState extends MachinesState {
   config: ShardedConfig;
@@ -126,6 +145,7 @@ export interface ShardedState extends MachinesState {
   /** The moves that have ended, in the order of time. */
   readonly arrived: MoveEvent[];
   readonly healing: HealingState;
+  readonly randomFaults: RandomFaultsState;
   restarts: RollingRestartState | undefined;
   lastRestart: (RestartSpan & Pick<RollingRestartState, "harmBefore">) | undefined;
   /** The shard of each item that is new in the run, by its id, if items are divided by nearness. */
@@ -198,6 +218,7 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
       damage: "",
       joinedAt: new Map(),
     },
+    randomFaults: { plan: undefined, nextAt: NEVER, struck: 0, lastFault: 0, pending: [], recent: [] },
     restarts: undefined,
     lastRestart: undefined,
     settled: new Map(),

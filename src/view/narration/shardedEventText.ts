@@ -25,7 +25,7 @@ export function formatRoutedCommandName(
   context: NarrationContext,
 ): string {
   if (sharded === undefined || command.kind === "write") return formatBranchName(command, at, context);
-  const name = formatBranchName(command, at, { ...context, leaderships: [] });
+  const name = formatBranchName(command, at, { ...context, leaderships: [], isSharded: true });
   return shard === undefined ? withMachineNames(name) : inShard(shard, name);
 }
 
@@ -34,8 +34,8 @@ export function describeTimelineMark({ event, words, ofStore }: LaneMark, contex
   const { shard, isAimed } = ofStore;
   const done = isAimed
     ? "The script targeted a machine"
-    : withMachineNames(describeEvent(event, { ...context, leaderships: [] }));
-  return inShard(shard, done);
+    : describeEvent(event, { ...context, leaderships: [], isSharded: true });
+  return shard === undefined ? withMachineNames(done) : inShard(shard, done);
 }
 
 /** Describes the cluster-wide mark at time `at`. If there is none, prefixes `words` with the visible shard. */

@@ -196,6 +196,11 @@ function createSplitButton({ machines, facts, sharded }: ShardedStoryContext): S
 
 function suggestExperiment(context: ShardedStoryContext): Pick<Story, "question" | "step"> {
   const { sharded } = context;
+  if (context.facts.gameDay !== undefined)
+    return {
+      question: "Random faults are on. What if they stop?",
+      step: createCommandButton("Stop random faults", { kind: "setGameDay", plan: undefined }),
+    };
   const wasDone = (...kinds: readonly string[]) => sharded.commands.some(({ command }) => kinds.includes(command.kind));
   const first = createKillMachineButton(context);
   if (first !== undefined && !wasDone("crash")) return { question: "What stops if one machine dies?", step: first };

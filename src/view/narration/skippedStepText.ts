@@ -55,7 +55,7 @@ function describeSimpleSetting(setting: Setting, hasController = false): Setting
     case "setGameDay": {
       const { plan } = setting;
       const value =
-        plan === undefined ? "none" : `“${describeRandomFault(plan.fault)} every ${describeDuration(plan.every)}”`;
+        plan === undefined ? "none" : `“${describeRandomFault(plan)} every ${describeDuration(plan.every)}”`;
       return { thing: "random faults", value };
     }
     default:

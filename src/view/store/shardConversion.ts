@@ -115,6 +115,10 @@ function toUnshardedCommand({ command, shard }: TimedCommand, config: RunConfig)
     const { byZone: _, ...restart } = command;
     return restart;
   }
+  if (command.kind === "setGameDay" && command.plan !== undefined) {
+    const { byZone: _, ...plan } = command.plan;
+    return { ...command, plan };
+  }
   const kept = restrictCommand(command, count);
   return kept?.kind === "partition" && kept.groups.flat().every(isClient) ? undefined : kept;
 }

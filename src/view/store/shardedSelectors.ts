@@ -134,11 +134,11 @@ export function shardNames(shards: readonly number[]): readonly string[] {
 }
 
 function marksOf({ commands }: ShardedClusterFrame): readonly LaneMark[] {
-  return commands.flatMap(({ at, command, shard, script }, sequence) => {
+  return commands.flatMap(({ at, command, shard, script, isRandom }, sequence) => {
     const aimed = command.kind === "aimed";
     const done = aimed ? { ...command.verb, replicaId: command.was ?? replicaId(1) } : command;
     if (done.kind === "leftOut" || done.kind === "nextMessage") return [];
-    const by = script === true ? { by: "script" as const } : {};
+    const by = isRandom ? { by: "gameDay" as const } : script === true ? { by: "script" as const } : {};
     const mark = createTimelineMark({
       at,
       sequence,

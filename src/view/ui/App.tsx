@@ -179,7 +179,7 @@ function StageTags() {
   return (
     <div className="stage-tags row">
       {hasStage && isTaught && isSharded ? <BackToShards /> : null}
-      {hasStage ? <RandomFaultsBadge /> : null}
+      {hasStage || isSharded ? <RandomFaultsBadge /> : null}
     </div>
   );
 }

@@ -137,7 +137,7 @@ describe("a sharded cluster", () => {
     [inStore({ do: "forceNewCluster", machine: "m2" }), 'Use "restart" on one of its machines'],
     [inStore({ do: "restartAll", shard: "A" }), "this action applies to whole machines"],
     [{ shards: {}, actions: [{ at: "1s", do: "reembed" }] }, "cannot change its embedding model"],
-    [{ shards: {}, actions: [{ at: "1s", do: "gameDay", fault: "crash" }] }, "does not support random faults"],
+    [{ shards: {}, actions: [{ at: "1s", do: "gameDay", fault: "crash", byZone: true }] }, "has no zones"],
     [{ shards: {}, cluster: { regions: [{ name: "east", replicas: ["r1"] }] } }, 'Use "shards.zones" instead'],
   ])("is refused where it makes no sense: %j", (parts, sentence) => {
     const read = readScenario(JSON.stringify({ format: "replicascope-scenario", version: 1, ...parts }));

@@ -267,7 +267,7 @@ describe("a sharded cluster", () => {
     expect(await screen.findByText(/^Each shard has its own replicas/)).toBeVisible();
     expect(screen.queryByRole("dialog")).toBeNull();
     await user.click(screen.getByRole("button", { name: "Menu" }));
-    expect(await screen.findByRole("menuitem", { name: /^Inject random faults/ })).toHaveAttribute(
+    expect(await screen.findByRole("menuitem", { name: /^Inject random faults/ })).not.toHaveAttribute(
       "aria-disabled",
       "true",
     );
@@ -280,6 +280,25 @@ describe("a sharded cluster", () => {
       expect(await screen.findByRole("menuitem", { name })).toHaveAttribute("aria-disabled", "true");
     }
     expect(screen.getByRole("menuitem", { name: /^Embedding map/ })).not.toHaveAttribute("aria-disabled");
+  });
+
+  it("injects random faults by zone, and stops them from the overview", async () => {
+    const zones = [
+      { name: "a", machines: [replicaId(1), replicaId(2)] },
+      { name: "b", machines: [replicaId(3), replicaId(4)] },
+    ];
+    const run = createMonitoredShardedRun(shardedTestConfig(1, { machines: 4, zones }), tinyDataset);
+    const { user, session, emit } = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
+    await grid();
+    await user.keyboard("g");
+    await user.selectOptions(await screen.findByLabelText("Target"), "One zone at a time");
+    await user.click(screen.getByRole("button", { name: "Start" }));
+    const plan = { fault: { kind: "crash" }, every: seconds(10), lasts: seconds(4), byZone: true } as const;
+    expect(session.commands).toEqual([{ kind: "setGameDay", plan }]);
+    run.command({ kind: "setGameDay", plan });
+    await emit(captureShardedFrame(run));
+    await user.click(await screen.findByRole("button", { name: /^Stop random faults, 0 so far: kill a zone/ }));
+    expect(session.commands.at(-1)).toEqual({ kind: "setGameDay", plan: undefined });
   });
 
   it("offers a routing choice, and shows utilisation when work takes time", async () => {

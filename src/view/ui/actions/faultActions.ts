@@ -56,7 +56,7 @@ export const FAULT_ACTIONS = {
     name: "Inject random faults…",
     key: "g",
     group: "Faults",
-    help: { description: "Repeat a fault on random replicas", synonyms: ["chaos", "game day", "nemesis"] },
+    help: { description: "Repeat a fault on random targets", synonyms: ["chaos", "game day", "nemesis"] },
     isAllowed: hasRun,
     ...opensDialog({ kind: "gameDay" }),
   },

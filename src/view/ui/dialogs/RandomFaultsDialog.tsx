@@ -19,26 +19,28 @@ const SLOW_FACTOR = 10;
 
 const kinds: readonly FaultKind[] = ["crash", "pause", "slow", "isolate", "refuseWrites"];
 
-const CRASH = { kind: "crash", silent: false } as const;
+const TARGETS = [
+  { value: "machine", label: "One machine at a time" },
+  { value: "zone", label: "One zone at a time" },
+];
 
-function createFault(kind: FaultKind): RandomFault {
-  if (kind === "crash") return CRASH;
+function createFault(kind: FaultKind, isSharded: boolean): RandomFault {
+  // A killed process refuses connections, but a killed machine is silent.
+  if (kind === "crash" && !isSharded) return { kind, silent: false };
   return kind === "slow" ? { kind, factor: SLOW_FACTOR } : { kind };
 }
 
-const choices = kinds.map((value) => ({ value, label: capitalize(describeRandomFault(createFault(value))) }));
-
 /** A four-second crash every ten seconds leaves three replicas enough time to elect a leader. */
-const DEFAULT_PLAN: RandomFaultPlan = { fault: CRASH, every: seconds(10), lasts: seconds(4) };
+const DEFAULT_TIMES = { every: seconds(10), lasts: seconds(4) };
 
-function ActivePlan({ onEnd }: { readonly onEnd: () => void }) {
+function ActivePlan({ isSharded, onEnd }: { readonly isSharded: boolean; readonly onEnd: () => void }) {
   const gameDay = useView((state) => state.gameDay);
   if (gameDay === undefined) return <p className="note">Random faults are off.</p>;
   const { plan, struck } = gameDay;
   return (
     <div className="row wrap apart" role="status">
       <p>
-        {capitalize(describeRandomFault(plan.fault))} every {describeDuration(plan.every)}, for{" "}
+        {capitalize(describeRandomFault(plan, isSharded))} every {describeDuration(plan.every)}, for{" "}
         {describeDuration(plan.lasts)}: {plural(struck, "fault")} so far.
       </p>
       <Button onClick={onEnd}>Stop random faults</Button>
@@ -46,31 +48,50 @@ function ActivePlan({ onEnd }: { readonly onEnd: () => void }) {
   );
 }
 
-/** Configures a fault that hits a random replica at regular intervals until the user stops it. */
+/** Configures a fault that hits a random replica, machine or zone at regular intervals until the user stops it. */
 export function RandomFaultsDialog() {
   const services = useServices();
   const close = useCloseDialog();
   const activePlan = useView((state) => state.gameDay?.plan);
-  const [plan, setPlan] = useState<RandomFaultPlan>(activePlan ?? DEFAULT_PLAN);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
+  const hasZones = useView(({ sharded }) => (sharded?.config.zones ?? []).length > 1);
+  const [{ byZone, ...draft }, setDraft] = useState<RandomFaultPlan>(
+    activePlan ?? { fault: createFault("crash", isSharded), ...DEFAULT_TIMES },
+  );
+  const hitsMachines = isSharded && draft.fault.kind !== "refuseWrites";
+  const plan: RandomFaultPlan = hitsMachines && byZone ? { ...draft, byZone } : draft;
+  const target = plan.byZone ? "zone" : hitsMachines ? "machine" : "replica";
+  const choices = kinds.map((value) => ({
+    value,
+    label: capitalize(describeRandomFault({ fault: createFault(value, isSharded), byZone }, isSharded)),
+  }));
   const [problem, setProblem] = useState<string>();
   const give = async (next: RandomFaultPlan | undefined) => {
     const wrong = await submitFormCommand(services, { kind: "setGameDay", plan: next });
     setProblem(wrong);
     if (wrong === undefined) close();
   };
-  const change = (part: Partial<RandomFaultPlan>) => setPlan((before) => ({ ...before, ...part }));
+  const change = (part: Partial<RandomFaultPlan>) => setDraft((before) => ({ ...before, ...part }));
   return (
     <DialogFrame
       title="Random faults"
-      description="A fault hits a random running replica at regular intervals of simulated time, starting now. The same seed picks the same replicas."
+      description={`A fault hits a random running ${target} at regular intervals of simulated time, starting now. The same seed picks the same ${target}s.`}
     >
-      <ActivePlan onEnd={() => void give(undefined)} />
+      <ActivePlan isSharded={isSharded} onEnd={() => void give(undefined)} />
       <SelectField
         label="Fault"
         value={plan.fault.kind}
         choices={choices}
-        onChoose={(kind) => change({ fault: createFault(kind) })}
+        onChoose={(kind) => change({ fault: createFault(kind, isSharded) })}
       />
+      {hasZones && hitsMachines ? (
+        <SelectField
+          label="Target"
+          value={target}
+          choices={TARGETS}
+          onChoose={(chosen) => change({ byZone: chosen === "zone" || undefined })}
+        />
+      ) : null}
       <NumberField
         range={{ label: "Every", ...inSeconds(LIMITS.gameDayEvery) }}
         value={toSeconds(plan.every)}

@@ -8,9 +8,10 @@ import { useServices, useView } from "../hooks/appContext.ts";
 export function RandomFaultsBadge() {
   const services = useServices();
   const gameDay = useView((state) => state.gameDay);
+  const isSharded = useView(({ sharded }) => sharded !== undefined);
   if (gameDay === undefined) return null;
   const { plan, struck } = gameDay;
-  const what = `${struck} so far: ${describeRandomFault(plan.fault)} every ${describeDuration(plan.every)}`;
+  const what = `${struck} so far: ${describeRandomFault(plan, isSharded)} every ${describeDuration(plan.every)}`;
   return (
     <button
       type="button"

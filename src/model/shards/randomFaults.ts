@@ -1,0 +1,88 @@
+/** Random faults in a sharded cluster. Each hits a machine or a zone, except that a single replica rejects writes. */
+import { present } from "../../base/assert.ts";
+import type { ReplicaId } from "../../base/ids.ts";
+import { nextBelow } from "../../base/rng.ts";
+import { after, earlier, type Micros, NEVER } from "../../base/units.ts";
+import { resolveFaultEnd } from "../cluster/activeFaults.ts";
+import { recoveryCommandFor } from "../cluster/faults.ts";
+import type { Command, RandomFaultPlan } from "../protocol/commands.ts";
+import { isPossible, runInternalCommand } from "./internalCommands.ts";
+import { recordCrashDuringRestart } from "./rollingRestart.ts";
+import type { InternalCommand, ShardedState, ShardedWorld, ShardLifecycle } from "./state.ts";
+
+/** The timeline marks this many of the newest faults and ends. */
+const MAX_MARKED_COMMANDS = 500;
+
+interface Strike extends InternalCommand {
+  readonly recovery: Command;
+}
+
+/** For each target, the commands that would hit its running members. */
+function listTargets({ state, clusters }: ShardedWorld, { fault, byZone }: RandomFaultPlan): readonly Strike[][] {
+  const strike = (replicaId: ReplicaId, shard?: number): Strike => {
+    const command = { ...fault, replicaId };
+    return { command, shard, recovery: recoveryCommandFor(command) };
+  };
+  if (fault.kind === "refuseWrites")
+    return clusters.flatMap(({ members }, shard) =>
+      members.filter(({ alive }) => alive).map(({ id }) => [strike(id, shard)]),
+    );
+  if (!byZone) return state.machines.filter(({ isUp }) => isUp).map(({ id }) => [strike(id)]);
+  return (state.config.shards.zones ?? []).map((zone) => {
+    const machines = state.machines.filter(({ id }) => zone.machines.includes(id));
+    const running = machines.filter(({ isUp }) => isUp);
+    // The machines of an isolated zone still reach each other.
+    return fault.kind === "isolate" && running.length > 0
+      ? [{ command: { kind: "partition", groups: [machines.map(({ id }) => id)] }, recovery: { kind: "heal" } }]
+      : running.map(({ id }) => strike(id));
+  });
+}
+
+/** Draws a target, if any can be hit, and schedules its faults for now and their ends for later. */
+function drawTarget(sharded: ShardedWorld, plan: RandomFaultPlan): void {
+  const { randomFaults, now, aims, config } = sharded.state;
+  randomFaults.nextAt = after(now, plan.every);
+  const targets = listTargets(sharded, plan)
+    .map((strikes) => strikes.filter((strike) => isPossible(sharded, strike)))
+    .filter((strikes) => strikes.length > 0);
+  if (targets.length === 0) return;
+  randomFaults.struck += 1;
+  const pending = [...randomFaults.pending];
+  for (const { command, recovery, shard } of present(targets[nextBelow(aims.rng, targets.length)], "a target")) {
+    randomFaults.lastFault -= 1;
+    const id = config.faults === "together" ? undefined : randomFaults.lastFault;
+    pending.push(
+      { at: now, command, shard, starts: id },
+      { at: after(now, plan.lasts), command: recovery, shard, ends: id },
+    );
+  }
+  randomFaults.pending = pending.sort((a, b) => a.at - b.at);
+}
+
+/** Undefined if the command would end a fault that is over, or that another fault prolongs. */
+function resolveEnd({ state, clusters }: ShardedWorld, due: InternalCommand): InternalCommand | undefined {
+  if (due.ends === undefined) return due;
+  const owner = due.shard === undefined ? state : present(clusters[due.shard], "a shard");
+  const found = resolveFaultEnd(owner, due.ends, due.command);
+  return "command" in found ? { ...due, command: found.command } : undefined;
+}
+
+export function nextRandomFaultAt({ randomFaults: { nextAt, pending } }: ShardedState): Micros {
+  return earlier(nextAt, pending[0]?.at ?? NEVER);
+}
+
+/** Does one piece of the work that is due at {@link nextRandomFaultAt}. An old fault ends before the next is drawn. */
+export function continueRandomFaults(sharded: ShardedWorld): readonly ShardLifecycle[] {
+  const { randomFaults, now } = sharded.state;
+  const [due, ...rest] = randomFaults.pending;
+  if (due === undefined || due.at > now) {
+    drawTarget(sharded, present(randomFaults.plan, "a plan for random faults"));
+    return [];
+  }
+  randomFaults.pending = rest;
+  const next = resolveEnd(sharded, due);
+  if (next === undefined || !isPossible(sharded, next)) return [];
+  recordCrashDuringRestart(sharded.state, next.command, next.starts);
+  randomFaults.recent = [...randomFaults.recent.slice(1 - MAX_MARKED_COMMANDS), { ...next, at: now, isRandom: true }];
+  return runInternalCommand(sharded, next, "gameDay");
+}
