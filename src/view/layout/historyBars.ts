@@ -14,6 +14,9 @@ const MIN_BAR_EM = 2.8;
 const LABEL_EM = 7.6;
 /** Space for a label that also gives the outcome. */
 const LONG_LABEL_EM = 14;
+/** Space for "from" in a read's label, and for each replica after it. */
+const FROM_EM = 2.2;
+const SOURCE_EM = 1.6;
 /** Space beyond the end of an open bar, where its dot rests if the write never took effect. */
 export const NEVER_SLOT_EM = 3;
 
@@ -47,6 +50,8 @@ function listEndpoints(operations: readonly ItemOperation[]): readonly Endpoint[
 }
 
 function endOfLabel({ left, operation }: HistoryBar): number {
+  const sources = operation.answeredBy?.length ?? 0;
+  if (sources > 0) return left + LABEL_EM + FROM_EM + sources * SOURCE_EM;
   return left + (operation.outcome === "ok" || operation.kind === "read" ? LABEL_EM : LONG_LABEL_EM);
 }
 

@@ -50,7 +50,7 @@ it("narrates each cure, and the past after seeking", async () => {
   const storm = await storyAt(25);
   expect(storm.sentence).toBe("r3 is back, but most searches fail.");
   expect(describeLoadChart((await page.session.ask("load")).samples)).toContain(
-    "At 25 s: attempts 48, capacity 30, goodput 0. Outage of r3 from 5 s to 15 s.",
+    "At 25 s: attempts 48, capacity 30, goodput 0. r3 down from 5 s to 15 s.",
   );
   await apply("Backoff");
   expect(await storyAt(31)).toEqual(storm);

@@ -294,11 +294,11 @@ describe("the map", () => {
   it("counts each replica's differences and shows partitions", async () => {
     const { emit } = await mapped();
     expect(screen.getByRole("img", { name: "Map of r2: 1 held, 1 stale, 1 missing, 1 deleted" })).toBeInTheDocument();
-    expect(screen.getByRole("button", { name: /^r2 .*3 wrong/ })).toBeVisible();
-    expect(screen.getByRole("button", { name: /^r1 .*up to date/ })).toBeVisible();
-    expect(screen.queryByText("partitioned from each other")).toBeNull();
+    expect(screen.getByRole("button", { name: "r2’s map: 3 wrong" })).toBeVisible();
+    expect(screen.getByRole("button", { name: "r1’s map: up to date" })).toBeVisible();
+    expect(screen.queryByRole("img", { name: "Partition" })).toBeNull();
     await emit({ groups: [[r1], [r2, r3]], cuts: cutsBetween([[r1], [r2, r3]]) });
-    expect(screen.getByText("partitioned from each other")).toBeVisible();
+    expect(screen.getByRole("img", { name: "Partition" })).toBeVisible();
     expect(screen.getByRole("list", { name: "Side 2 of the partition" })).toBeInTheDocument();
   });
 
@@ -321,9 +321,9 @@ describe("the map", () => {
 
   it("enlarges one replica's map, and says when that replica is down", async () => {
     const { user, emit } = await mapped();
-    const whose = within(screen.getByRole("group", { name: "Shown on the main map" }));
-    await user.click(whose.getByRole("button", { name: /^r1/ }));
-    expect(whose.getByRole("button", { name: /^r1/ })).toHaveAttribute("aria-pressed", "true");
+    const whose = within(screen.getByRole("group", { name: "Compact cluster" }));
+    await user.click(whose.getByRole("button", { name: /^r1’s map/ }));
+    expect(whose.getByRole("button", { name: /^r1’s map/ })).toHaveAttribute("aria-pressed", "true");
     expect(screen.getByText("No differences on r1.")).toBeVisible();
     await emit({
       replicas: healthyTrio.replicas.map((replica) =>
@@ -340,12 +340,12 @@ describe("the map", () => {
 
   it("selects a replica by digit, and names the nearest items to a typed query", async () => {
     const { user } = await mapped();
-    const whose = within(screen.getByRole("group", { name: "Shown on the main map" }));
+    const whose = within(screen.getByRole("group", { name: "Compact cluster" }));
     await user.keyboard("2");
-    expect(whose.getByRole("button", { name: /^r2/ })).toHaveAttribute("aria-pressed", "true");
+    expect(whose.getByRole("button", { name: /^r2’s map/ })).toHaveAttribute("aria-pressed", "true");
     const field = screen.getByRole("textbox", { name: "Text to place on the map" });
     await user.type(field, "shoe 1{Enter}");
-    expect(whose.getByRole("button", { name: /^r2/ })).toHaveAttribute("aria-pressed", "true");
+    expect(whose.getByRole("button", { name: /^r2’s map/ })).toHaveAttribute("aria-pressed", "true");
     expect(await screen.findByText(/^Nearest: .*Fern road shoe/)).toBeInTheDocument();
     expect(screen.getByText(/Fern road shoe has not reached r2 yet\./)).toBeInTheDocument();
   });

@@ -3,7 +3,6 @@
  * the two versions and one column per rule. Keys 1 to 4 continue the run with that rule.
  */
 import "./conflicts.css";
-import { X } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import { formatClock } from "../../../base/formatTime.ts";
 import { nameOf } from "../../../base/ids.ts";
@@ -16,8 +15,9 @@ import { dispatchCommand } from "../../controllers/dispatchCommand.ts";
 import { CONFLICT_RULE_ORDER, describeConflictKind, describeIndexCaveat } from "../../narration/conflictRuleText.ts";
 import { findCommonNoun, nameConflictSides } from "../../narration/conflictText.ts";
 import { formatList } from "../../store/format.ts";
+import { CompactCluster } from "../compactCluster/CompactCluster.tsx";
 import { Button } from "../controls/Button.tsx";
-import { IconButton } from "../controls/IconButton.tsx";
+import { CloseViewButton } from "../controls/CloseViewButton.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
 import { useDigitKeys } from "../controls/useDigitKeys.ts";
@@ -170,7 +170,6 @@ export default function ConflictRulesView() {
   const { store } = services;
   useEffect(() => store.setState({ seenConflict: endedAt }), [store, endedAt]);
   const asked = useView(({ question }) => (question.vector === undefined ? undefined : question.label));
-  const showPicture = useView((state) => state.showPicture);
   useDigitKeys((digit) => {
     const rule = CONFLICT_RULE_ORDER[digit - 1];
     if (rule !== undefined) void setConflictRule(services, rule);
@@ -180,7 +179,11 @@ export default function ConflictRulesView() {
   const compared = shown === undefined || config === undefined ? undefined : buildConflictContext(shown, config, asked);
   return (
     <section className="rules unringed rows cover scrolls" aria-label="Conflict resolution" ref={picture} tabIndex={-1}>
-      <header className="rules-head line wrap gap-4 relative">
+      <div className="compact-bar">
+        <CompactCluster />
+        <CloseViewButton />
+      </div>
+      <header className="line wrap gap-4">
         <div className="rows starts spreads">
           <h2 className="rules-title bold">
             {formatTitle(conflicts)}{" "}
@@ -208,13 +211,6 @@ export default function ConflictRulesView() {
           )}
         </div>
         {compared === undefined ? null : <ConflictingVersions compared={compared} />}
-        <IconButton
-          className="rules-close"
-          name="Back to the cluster"
-          Icon={X}
-          size={20}
-          onClick={() => showPicture("stage")}
-        />
       </header>
       {compared === undefined || config === undefined ? null : <Columns compared={compared} config={config} />}
     </section>

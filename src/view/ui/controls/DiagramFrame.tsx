@@ -1,24 +1,26 @@
-/** The heading and the outer box of a diagram that replaces the stage. */
+/** The compact cluster, the heading and the outer box of a diagram that replaces the stage. */
 
-import { X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { isLessonLoading } from "../../store/lectureState.ts";
 import { isLessonOpen, selectSceneDiagram } from "../../store/lessonProgress.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
+import { CompactCluster, type ReplicaDetail } from "../compactCluster/CompactCluster.tsx";
 import { useView } from "../hooks/appContext.ts";
-import { IconButton } from "./IconButton.tsx";
+import { CloseViewButton } from "./CloseViewButton.tsx";
 import "./diagramFrame.css";
 
 interface DiagramFrameProps {
   /** The accessible name of the region. */
   readonly name: string;
   readonly title: string;
+  /** A short explanation or legend beside the title. */
+  readonly note?: ReactNode;
+  readonly detail?: ReplicaDetail | undefined;
   readonly children: ReactNode;
 }
 
-export function DiagramFrame({ name, title, children }: DiagramFrameProps) {
+export function DiagramFrame({ name, title, note, detail, children }: DiagramFrameProps) {
   const isScene = useView((state) => selectSceneDiagram(state) === state.picture);
-  const showPicture = useView((state) => state.showPicture);
   const region = useRef<HTMLElement>(null);
   // A lesson keeps the focus on its own text, also in the render between a diagram's scene and the next picture.
   const takesFocus = useRef(
@@ -28,13 +30,21 @@ export function DiagramFrame({ name, title, children }: DiagramFrameProps) {
     if (takesFocus.current) region.current?.focus({ preventScroll: true });
   }, []);
   return (
-    <section className="diagram unringed" aria-label={name} ref={region} tabIndex={-1}>
+    <section
+      className="diagram unringed"
+      aria-label={name}
+      ref={region}
+      tabIndex={-1}
+      data-scene={isScene ? "" : undefined}
+    >
       <div className="diagram-content column">
-        <header className="row apart">
+        <div className="compact-bar">
+          <CompactCluster detail={detail} />
+          {isScene ? null : <CloseViewButton />}
+        </div>
+        <header className="diagram-header">
           <h2 className="diagram-title bold breaks">{title}</h2>
-          {isScene ? null : (
-            <IconButton name="Back to the cluster" Icon={X} size={20} onClick={() => showPicture("stage")} />
-          )}
+          {note}
         </header>
         {children}
       </div>

@@ -6,6 +6,8 @@ import "./map.css";
 import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { selectLessonProgress } from "../../store/lessonProgress.ts";
+import { CompactCluster } from "../compactCluster/CompactCluster.tsx";
+import { CloseViewButton } from "../controls/CloseViewButton.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { useReportViewReady } from "../hooks/useViewReady.ts";
 import type { InteractiveMap } from "./interactiveMap.ts";
@@ -52,25 +54,30 @@ function MapScreen({ scene }: { readonly scene: MapScene }) {
   };
   return (
     <section className="map cover" aria-label="Embedding map" data-listed={showsList ? "" : undefined}>
-      {isTold ? <LessonMapHeader scene={scene} /> : <ClusterMapHeader scene={scene} />}
-      <MapSurface
-        scene={scene}
-        look={look}
-        map={map}
-        onMap={setMap}
-        digits="Keys 1 to 9 select a replica."
-        key={String(isTold)}
-      />
-      <NearestNames scene={scene} isTold={isTold} asked={look.asked} isOwn />
-      {isTold && map !== undefined ? <ZoomToQuery scene={scene} look={look} map={map} /> : null}
-      {isTold ? null : (
-        <>
-          <MapToolbar scene={scene} map={map} />
-          <ReplicaMinimaps scene={scene} />
-          <MapFooter scene={scene} />
-        </>
-      )}
-      <MapList scene={scene} onAsk={ask} />
+      <div className="compact-bar">
+        {isTold ? <CompactCluster /> : <ReplicaMinimaps scene={scene} />}
+        {isTold ? null : <CloseViewButton />}
+      </div>
+      <div className="map-body" data-overlaid={isTold ? "" : undefined}>
+        {isTold ? <LessonMapHeader scene={scene} /> : <ClusterMapHeader scene={scene} />}
+        <MapSurface
+          scene={scene}
+          look={look}
+          map={map}
+          onMap={setMap}
+          digits="Keys 1 to 9 select a replica."
+          key={String(isTold)}
+        />
+        <NearestNames scene={scene} isTold={isTold} asked={look.asked} isOwn />
+        {isTold && map !== undefined ? <ZoomToQuery scene={scene} look={look} map={map} /> : null}
+        {isTold ? null : (
+          <>
+            <MapToolbar scene={scene} map={map} />
+            <MapFooter scene={scene} />
+          </>
+        )}
+        <MapList scene={scene} onAsk={ask} />
+      </div>
     </section>
   );
 }

@@ -1,13 +1,11 @@
-/** The embedding map's zoom, list and close buttons. */
-import { List, Minus, Plus, Scan, X } from "lucide-react";
+/** The embedding map's zoom and list buttons. */
+import { List, Minus, Plus, Scan } from "lucide-react";
 import { useStore } from "zustand";
 import { IconButton } from "../controls/IconButton.tsx";
-import { useView } from "../hooks/appContext.ts";
 import type { InteractiveMap } from "./interactiveMap.ts";
 import type { MapScene } from "./mapScene.ts";
 
 export function MapToolbar({ scene, map }: { readonly scene: MapScene; readonly map: InteractiveMap | undefined }) {
-  const showPicture = useView((state) => state.showPicture);
   const showsList = useStore(scene.store, (state) => state.showsList);
   return (
     <div className="map-tools line gap-0" data-over="">
@@ -20,7 +18,6 @@ export function MapToolbar({ scene, map }: { readonly scene: MapScene; readonly 
         aria-pressed={showsList}
         onClick={() => scene.store.setState({ showsList: !showsList })}
       />
-      <IconButton name="Back to the cluster" Icon={X} onClick={() => showPicture("stage")} />
     </div>
   );
 }

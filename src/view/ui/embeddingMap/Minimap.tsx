@@ -2,22 +2,22 @@
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
-import { nameOf } from "../../../base/ids.ts";
+import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { fitExtent } from "../../layout/mapLayout.ts";
 import { formatCount } from "../../store/format.ts";
-import type { ReplicaSummary } from "../../store/runState.ts";
 import { CanvasSurface } from "../draw/canvasSurface.ts";
+import { useView } from "../hooks/appContext.ts";
 import { ITEM_STATE_LABELS, STATES_WITH_ICONS } from "./itemStateIcons.ts";
 import { describeReplicaGaps } from "./itemStateText.ts";
 import { MAP_RESOLUTION, MapCanvas } from "./mapCanvas.ts";
 import type { MapModel } from "./mapModel.ts";
 import type { MapScene } from "./mapScene.ts";
 
-const ICON_RADIUS = 4;
-const MARGIN = 8;
+const ICON_RADIUS = 3;
+const MARGIN = 6;
 
 /** Repaints the minimap on every change until the returned function is called. */
-function keepPainted(scene: MapScene, replica: ReplicaSummary["replicaId"], canvas: HTMLCanvasElement): () => void {
+function keepPainted(scene: MapScene, replica: ReplicaId, canvas: HTMLCanvasElement): () => void {
   let map: MapCanvas;
   let painted = "";
   const resize = () => {
@@ -50,7 +50,7 @@ function keepPainted(scene: MapScene, replica: ReplicaSummary["replicaId"], canv
   };
 }
 
-function describeMinimap(model: MapModel, { replicaId, alive }: ReplicaSummary): string {
+function describeMinimap(model: MapModel, replicaId: ReplicaId, alive: boolean): string {
   if (!alive) return `Map of ${nameOf(replicaId)}: down`;
   const told = STATES_WITH_ICONS.flatMap((holding) => {
     const found = model.countOf(replicaId, holding);
@@ -61,32 +61,36 @@ function describeMinimap(model: MapModel, { replicaId, alive }: ReplicaSummary):
 
 interface MinimapProps {
   readonly scene: MapScene;
-  readonly replica: ReplicaSummary;
+  readonly replicaId: ReplicaId;
 }
 
-export function Minimap({ scene, replica }: MinimapProps) {
+export function Minimap({ scene, replicaId }: MinimapProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { replicaId, alive, role, term } = replica;
+  const alive = useView(({ replicas }) => replicas.some((one) => one.replicaId === replicaId && one.alive));
   const large = useStore(scene.store, (state) => state.large);
   // Makes React render again for each version of the model, because the numbers of missing items are read here.
   useStore(scene.store, (state) => state.version);
   useEffect(() => keepPainted(scene, replicaId, present(canvas.current, "a small map's canvas")), [scene, replicaId]);
   const isLarge = large === replicaId;
-  const lacks = describeReplicaGaps(scene.model, replica);
+  const lacks = describeReplicaGaps(scene.model, { replicaId, alive });
   return (
-    <li className="map-small relative" data-alive={alive} data-large={isLarge ? "" : undefined}>
-      <canvas className="block wide box" ref={canvas} role="img" aria-label={describeMinimap(scene.model, replica)} />
+    <div className="map-small" data-alive={alive} data-large={isLarge ? "" : undefined}>
+      <canvas
+        className="block box"
+        ref={canvas}
+        role="img"
+        aria-label={describeMinimap(scene.model, replicaId, alive)}
+      />
       <button
         type="button"
-        className="map-small-name medium unbroken ink target"
+        className="map-small-name ink"
         aria-pressed={isLarge}
         aria-description="Shows this replica on the main map"
         onClick={() => scene.choose(replicaId)}
       >
-        <b>{nameOf(replicaId)}</b>{" "}
-        {alive && role === "leader" ? <span className="only-read">leader, term {term} </span> : null}
-        <span className={lacks.startsWith("lost") ? "lost strong" : undefined}>{lacks}</span>
+        <span className="only-read">{nameOf(replicaId)}’s map:</span>{" "}
+        <span className={lacks.includes("lost") ? "lost strong" : undefined}>{lacks}</span>
       </button>
-    </li>
+    </div>
   );
 }

@@ -264,11 +264,15 @@ export class InteractiveMap {
     };
     this.#taken = textsOver(surface)
       .map(boxOf)
-      .filter((box) => box.width > 0 && box.y < height && box.y + box.height > 0);
+      .filter(
+        (box) => box.width > 0 && box.x < width && box.x + box.width > 1 && box.y < height && box.y + box.height > 0,
+      );
     const end = hintElement();
     const words = end === null ? undefined : boxOf(end);
     this.#wordsEnd =
-      words && words.width > 0 ? { x: words.x + words.width + 8, y: words.y + words.height / 2 } : undefined;
+      words && words.width > 0
+        ? { x: Math.max(0, words.x + words.width + 8), y: words.y + words.height / 2 }
+        : undefined;
     this.#home = undefined;
     const whole = [
       [0, 0],

@@ -37,7 +37,7 @@ export function describeReplicaGaps(
   model: MapModel,
   { replicaId, alive }: { readonly replicaId: Exclude<MapReplicaFilter, "all">; readonly alive: boolean },
 ): string {
-  if (!alive) return "is down";
+  if (!alive) return "no map";
   const counted = (holding: ReplicaItemState) => model.countOf(replicaId, holding);
   const lacking = counted("missing") + counted("onItsWay");
   const wrong = lacking + counted("outdated") + counted("ghost");

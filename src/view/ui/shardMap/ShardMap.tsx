@@ -2,6 +2,7 @@
  * The embedding map of a sharded cluster, built on `../embeddingMap`. When items are sharded by similarity, each shard
  * is a region, and the map shows which regions the last search queried.
  */
+
 import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { MergedAnswer } from "../../../model/protocol/shards.ts";
@@ -10,6 +11,8 @@ import { analyzeShardedSearch, probesOnlyRelevantShards } from "../../narration/
 import { hasOpenQuestion, isSceneOnMap, selectLessonProgress } from "../../store/lessonProgress.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT } from "../browser/breakpoints.ts";
+import { CompactCluster } from "../compactCluster/CompactCluster.tsx";
+import { CloseViewButton } from "../controls/CloseViewButton.tsx";
 import { useDigitKeys } from "../controls/useDigitKeys.ts";
 import type { InteractiveMap } from "../embeddingMap/interactiveMap.ts";
 import { MapSurface } from "../embeddingMap/MapSurface.tsx";
@@ -81,36 +84,36 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   // shards without any of its neighbours, since those would be out of view.
   const { x, y } = (toldWords === "" || isFar ? undefined : look.middleOf(scene.model, shown)) ?? {};
   useEffect(() => map?.lookAt(x === undefined || y === undefined ? undefined : { x, y }), [map, x, y]);
-  const section = useRef<HTMLElement>(null);
+  const body = useRef<HTMLDivElement>(null);
   // A lesson's text is beside the map, whereas a presentation's is below it.
   const isNarrow = useMediaQuery(
     useView(({ presents }) => (presents ? `${PHONE_VIEWPORT}, ${SHORT_VIEWPORT}` : CRAMPED_VIEWPORT)),
   );
-  const isTight = useColumnOverflow(section) || isNarrow;
+  const isTight = useColumnOverflow(body) || isNarrow;
   const digits = isNear && !isTold ? "Keys 1 to 9 set how many shards a search queries." : "";
   return (
-    <section
-      ref={section}
-      className="map cover"
-      aria-label="Map of all shards"
-      data-listed={showsList ? "" : undefined}
-      data-scene={isScene ? (isTight ? "tight" : "wide") : undefined}
-    >
-      <ShardMapHeader scene={scene} search={search} isNear={isNear} isTold={isTold} toldWords={toldWords} />
-      <MapSurface scene={scene} look={look} map={map} onMap={setMap} digits={digits} key={String(isTold)} />
-      <NearestNames scene={scene} isOwn={isOwn} asked={(model) => look.asked(model, shown)} isTold={isScene} />
-      {isScene ? null : <MapToolbar scene={scene} map={map} />}
-      {isTold ? null : (
-        <>
-          <MapCommands />
-          <div className="map-replicas map-probe box pad-x-3" data-over="">
-            <NprobeControl />
-          </div>
-        </>
-      )}
-      {hasKey ? <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isTight={isTight} /> : null}
-      <ShardMapFooter scene={scene} search={search} isNear={isNear} hasKey={hasKey} />
-      <ShardMapList scene={scene} search={search} shards={config?.count ?? 0} />
+    <section className="map cover" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
+      <div className="compact-bar">
+        <CompactCluster />
+        {isScene ? null : <CloseViewButton />}
+      </div>
+      <div className="map-body" ref={body} data-scene={isScene ? (isTight ? "tight" : "wide") : undefined}>
+        <ShardMapHeader scene={scene} search={search} isNear={isNear} isTold={isTold} toldWords={toldWords} />
+        <MapSurface scene={scene} look={look} map={map} onMap={setMap} digits={digits} key={String(isTold)} />
+        <NearestNames scene={scene} isOwn={isOwn} asked={(model) => look.asked(model, shown)} isTold={isScene} />
+        {isScene ? null : <MapToolbar scene={scene} map={map} />}
+        {isTold ? null : (
+          <>
+            <MapCommands />
+            <div className="map-probe box pad-x-3" data-over="">
+              <NprobeControl />
+            </div>
+          </>
+        )}
+        {hasKey ? <ShardLegend scene={scene} search={search} shards={config?.count ?? 0} isTight={isTight} /> : null}
+        <ShardMapFooter scene={scene} search={search} isNear={isNear} hasKey={hasKey} />
+        <ShardMapList scene={scene} search={search} shards={config?.count ?? 0} />
+      </div>
     </section>
   );
 }

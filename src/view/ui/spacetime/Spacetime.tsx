@@ -1,4 +1,5 @@
 /** The space-time view: a message diagram with its toolbar, event list and causal explanations. Loaded lazily. */
+
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
@@ -10,6 +11,7 @@ import type { RunSegment } from "../../layout/spacetime.ts";
 import type { DiagramHit } from "../../layout/spacetimeLayout.ts";
 import type { NarrationContext } from "../../narration/eventText.ts";
 import type { DiagramSelection } from "../../store/openViews.ts";
+import { CompactCluster } from "../compactCluster/CompactCluster.tsx";
 import { Button } from "../controls/Button.tsx";
 import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
 import { createNarrationContext, useNarrationContext } from "../hooks/narrationContext.ts";
@@ -198,6 +200,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
   const { surface, canvas, hint, view, onKey } = useDiagram(services, diagram);
   const answer = useStore(diagram, (state) => state.answer);
   const askWhy = useView((state) => state.askWhy);
+  const hasStage = useView(({ picture }) => picture === "both") && !isNarrow;
   useRootAttribute("diagram", "");
   useExplanations(services, diagram);
   useRevealExplainedEvent(diagram, view);
@@ -209,6 +212,7 @@ export default function Spacetime({ isNarrow }: { readonly isNarrow: boolean }) 
   };
   return (
     <section className="spacetime rows gap-0 line-above" aria-label="Space-time diagram">
+      {hasStage ? null : <CompactCluster />}
       <Toolbar diagram={diagram} view={view} isNarrow={isNarrow} />
       <div className="relative">
         <div

@@ -13,23 +13,16 @@ import "./controller.css";
 import "./tags.css";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { plural } from "../../../base/formatText.ts";
-import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { canShowStorefront, isStorefrontOpen, openStorefront } from "../../controllers/storefront.ts";
-import {
-  asksForReplica,
-  getCompareBlockedReason,
-  getLessonPauseReason,
-  isAwaitingGuess,
-  selectLessonProgress,
-} from "../../store/lessonProgress.ts";
+import { getCompareBlockedReason, selectLessonProgress } from "../../store/lessonProgress.ts";
 import { filterVoters } from "../../store/membershipView.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { isEmbedded } from "../browser/embedUrl.ts";
-import { focusNarration } from "../browser/useFocusRecovery.ts";
 import { lazyComponent } from "../controls/lazyComponent.tsx";
 import type { FigureTarget } from "../gestures/figureInput.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { Legend, PresenterLegend } from "./Legend.tsx";
+import { offerPressToLesson } from "./lessonPress.ts";
 import { PartitionTag } from "./PartitionTag.tsx";
 import { ReplicaOutlines } from "./ReplicaOutlines.tsx";
 import { useStageFigure } from "./useStageFigure.ts";
@@ -74,19 +67,7 @@ export function Stage() {
     (figure: FigureTarget) => {
       const state = store.getState();
       const { selection, element } = figure;
-      // When a question asks for a replica, clicking one on the stage is the answer.
-      if (selection.kind === "replica" && asksForReplica(state)) {
-        // The next Enter then continues the lesson, and does not open the menu of this replica.
-        element.blur();
-        focusNarration();
-        void notifyOnError(services, async () =>
-          (await import("../lessons/lessonPlayback.ts")).answerLessonQuestion(services, selection.replicaId),
-        );
-        return;
-      }
-      // Menu actions would change the run that the lesson's question is about.
-      const held = isAwaitingGuess(state) ? getLessonPauseReason(state) : undefined;
-      if (held !== undefined) return state.notify(held);
+      if (offerPressToLesson(services, element, selection.kind === "replica" ? selection.replicaId : undefined)) return;
       // Open the client's results window if one is available, and otherwise its menu.
       if (selection.kind === "client" && opensResultsWindow(state)) {
         void openStorefront(services, selection.clientId, element.getBoundingClientRect());

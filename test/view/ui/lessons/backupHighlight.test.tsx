@@ -1,6 +1,6 @@
 import { act, render, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
-import { ReplicaItems } from "../../../../src/view/ui/diagrams/backups/ReplicaItems.tsx";
+import { CompactCluster } from "../../../../src/view/ui/compactCluster/CompactCluster.tsx";
 import { AppContext } from "../../../../src/view/ui/hooks/appContext.ts";
 import { createHeadlessPage } from "../../../support/headlessPage.ts";
 import { lessonNamed, lessonStops } from "../../../support/lessonStops.ts";
@@ -10,11 +10,10 @@ it("highlights the restored replica in the backup diagram only after the reveal"
   const at = lesson.chapter.scenes.findIndex(({ ask }) => ask?.look !== undefined);
   const { stopAt } = await lessonStops(lesson);
   const page = await createHeadlessPage();
-  const overview = await page.session.ask("backups", "Tents");
   await vi.waitFor(() => expect(page.store.getState().replicas).toHaveLength(3));
   render(
     <AppContext value={page}>
-      <ReplicaItems overview={overview} />
+      <CompactCluster />
     </AppContext>,
   );
   const highlightsAt = async (step: "asking" | "answered") => {

@@ -14,7 +14,7 @@ import { useRunQuery } from "../../hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 import { SandboxStory } from "../parts/SandboxStory.ts";
 import { BackupStory, UnsupportedStory } from "./BackupStory.tsx";
-import { ReplicaItems } from "./ReplicaItems.tsx";
+import { ProductsDetail } from "./ProductsDetail.tsx";
 import { RestoreControls } from "./RestoreControls.tsx";
 import { RestoreReplicaButton } from "./RestoreReplicaButton.tsx";
 import { RestoreResult } from "./RestoreResult.tsx";
@@ -49,28 +49,28 @@ function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
   const hasControls = useView(canChangeRun) && !(hasStory && (phase === "intact" || phase === "unprotected"));
   return (
     <>
-      <DiagramFrame name={NAME} title={`${answer?.category ?? DEFAULT_CATEGORY} on each replica`}>
+      <DiagramFrame
+        name={NAME}
+        title="Writes and backups"
+        detail={(id) => answer && <ProductsDetail overview={answer} id={id} />}
+      >
         {answer === undefined ? (
           <p className="rows centre grow quiet" role="status">
             {problem ?? "Replaying the run…"}
           </p>
         ) : (
-          <>
-            <ReplicaItems overview={answer} />
-            <div className="backup-panel column">
-              {hasControls ? (
-                <RestoreControls overview={answer}>
-                  {hasStory ? null : <RestoreReplicaButton overview={answer} />}
-                </RestoreControls>
-              ) : (
-                <>
-                  <h2 className="bold">Writes and backups</h2>
-                  <WriteStrip overview={answer} showsContents={!hidesContents} />
-                  <RestoreResult overview={answer} />
-                </>
-              )}
-            </div>
-          </>
+          <div className="backup-panel column">
+            {hasControls ? (
+              <RestoreControls overview={answer}>
+                {hasStory ? null : <RestoreReplicaButton overview={answer} />}
+              </RestoreControls>
+            ) : (
+              <>
+                <WriteStrip overview={answer} showsContents={!hidesContents} />
+                <RestoreResult overview={answer} />
+              </>
+            )}
+          </div>
         )}
       </DiagramFrame>
       {isExploring && answer !== undefined ? <SandboxStory story={narrateBackups(answer)} /> : null}

@@ -1,5 +1,8 @@
-/** Replaces the stage in a lesson about consistent hashing: the run's hash ring, and the shards on each machine. */
+/** The run's hash ring, and the shards on each machine. */
+
+import type { ReactNode } from "react";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
 import { useView } from "../../hooks/appContext.ts";
 import { useReportViewReady } from "../../hooks/useViewReady.ts";
 import { HostTable } from "./HostTable.tsx";
@@ -8,7 +11,7 @@ import { RingFigure } from "./RingFigure.tsx";
 import { hidesTakenArcs, showsModulo } from "./ringReveal.ts";
 import "./hashRing.css";
 
-export default function HashRingDiagram() {
+function Ring(): ReactNode {
   const frame = useView(({ sharded }) => sharded);
   const config = useView((state) => state.config);
   const progress = useView(selectLessonProgress);
@@ -20,11 +23,19 @@ export default function HashRingDiagram() {
   const ring = buildHashRing(frame, config);
   const hasModulo = showsModulo(progress);
   return (
-    <section className="hash-ring" aria-label="Hash ring">
+    <div className="hash-ring">
       <div className="hash-ring-frame" data-compared={hasModulo ? "" : undefined}>
         <RingFigure ring={hidesTakenArcs(progress) ? { ...ring, takenArcs: [] } : ring} />
         <HostTable ring={ring} hasModulo={hasModulo} />
       </div>
-    </section>
+    </div>
+  );
+}
+
+export default function HashRingDiagram(): ReactNode {
+  return (
+    <DiagramFrame name="Hash ring" title="Hash ring">
+      <Ring />
+    </DiagramFrame>
   );
 }

@@ -10,7 +10,7 @@ import { useView } from "../../hooks/appContext.ts";
 import { getHighlightedMember } from "../../lessons/LessonMarkers.tsx";
 import { DotHandle } from "./DotHandle.tsx";
 import { HistoryScroller } from "./HistoryScroller.tsx";
-import { describeDot, describeOperation, formatValue, labelOperation } from "./historyText.ts";
+import { describeDot, describeOperation, formatValue, labelOperation, labelSources } from "./historyText.ts";
 
 /** With more clients than this, only those with an operation get a row. */
 const MAX_IDLE_ROWS = 3;
@@ -55,7 +55,10 @@ function OperationBar({
         data-conflict={outlined.includes(operation.id) ? "" : undefined}
         aria-hidden="true"
       >
-        <span className="history-label strong unbroken">{labelOperation(history, operation)}</span>
+        <span className="history-label strong unbroken">
+          {labelOperation(history, operation)}
+          <span className="plain">{labelSources(operation)}</span>
+        </span>
       </div>
       {dot === undefined || onMove === undefined ? (
         <span className="only-read">{description}</span>
@@ -106,7 +109,7 @@ export function HistoryChart(props: HistoryChartProps) {
   const style = {
     minWidth: `${widthEm}em`,
     fontSize: `clamp(var(--smallest), ${92 / widthEm}cqw, 1em)`,
-    gridTemplateRows: `repeat(${Math.max(1, lanes.length)}, minmax(3.1em, 1fr)) auto`,
+    gridTemplateRows: `repeat(${Math.max(1, lanes.length)}, minmax(3em, 1fr)) auto`,
   };
   return (
     <HistoryScroller history={history}>

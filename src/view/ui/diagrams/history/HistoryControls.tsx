@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { nameOf } from "../../../../base/ids.ts";
-import type { WriteDraft } from "../../../../model/protocol/commands.ts";
+import type { UserCommand, WriteDraft } from "../../../../model/protocol/commands.ts";
 import type { Item } from "../../../../model/protocol/item.ts";
 import type { ItemHistory } from "../../../../model/protocol/itemHistory.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
@@ -40,6 +40,11 @@ export function HistoryControls({ id, items, history }: HistoryControlsProps) {
   const choices = listed.map((one) => ({ value: one.id, label: one.payload.name }));
   const draft = createPriceChange(item, history);
   const isWaiting = isPaused && history?.operations.some(({ outcome }) => outcome === "pending") === true;
+  const send = (command: UserCommand): void => {
+    // The product may so far only have stood in for one with a history.
+    services.store.setState({ historyItem: id });
+    void dispatchCommand(services, command);
+  };
   return (
     <div className="history-controls row wrap ends medium">
       <SelectField
@@ -49,11 +54,8 @@ export function HistoryControls({ id, items, history }: HistoryControlsProps) {
         onChoose={(historyItem) => services.store.setState({ historyItem })}
       />
       <SelectField label="Client" value={nameOf(client)} choices={clients.map(nameOf)} onChoose={setClientName} />
-      <Button onClick={() => void dispatchCommand(services, { kind: "read", client, id })}>Read it</Button>
-      <Button
-        disabled={draft === undefined}
-        onClick={() => draft && void dispatchCommand(services, { kind: "write", client, draft })}
-      >
+      <Button onClick={() => send({ kind: "read", client, id })}>Read it</Button>
+      <Button disabled={draft === undefined} onClick={() => draft && send({ kind: "write", client, draft })}>
         Change its price
       </Button>
       <p className="row target quiet" role="status">

@@ -1,18 +1,19 @@
 /** The history of one product, in a lesson or in the free run. It shows what linearizability means. */
 
-import { useCallback, useEffect, useState } from "react";
+import { useCallback } from "react";
 import type { Item } from "../../../../model/protocol/item.ts";
+import { canTakeEffect } from "../../../../model/protocol/itemHistory.ts";
 import type { ClusterSession } from "../../../../model/protocol/session.ts";
-import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { getCurrentScene, isExploringLesson, selectLessonProgress } from "../../../store/lessonProgress.ts";
-import type { ViewState } from "../../../store/viewStore.ts";
 import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
-import { useServices, useView } from "../../hooks/appContext.ts";
+import { useView } from "../../hooks/appContext.ts";
 import { useRunQuery } from "../../hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 import { HistoryControls } from "./HistoryControls.tsx";
 import { HistoryExercise } from "./HistoryExercise.tsx";
 import { hidesDots, PlainHistory } from "./PlainHistory.tsx";
+import { PriceDetail } from "./PriceDetail.tsx";
+import { useHistoryItem } from "./useHistoryItem.ts";
 import "./history.css";
 
 const NAME = "History of a product";
@@ -30,18 +31,31 @@ function ProductHistory({ id, items }: { readonly id: string; readonly items?: r
   const { answer, problem } = useRunQuery(
     useCallback((session: ClusterSession) => session.ask("itemHistory", id), [id]),
   );
+  const { answer: held } = useRunQuery(
+    useCallback(async (session: ClusterSession) => ({ id, copies: await session.ask("itemCopies", id) }), [id]),
+  );
+  const copies = held?.id === id ? held.copies : [];
   // The lesson has already shown the instructions, and its panel leaves little space for the controls.
   const isSandbox = useView(isExploringLesson);
   const isPlain = useView(hidesDots);
   const Chart = isPlain ? PlainHistory : HistoryExercise;
   const history = answer?.id === id ? answer : undefined;
+  const operations = history?.operations ?? [];
+  const hasDots = !isPlain && operations.some(canTakeEffect);
+  const help = (
+    <p className="history-help quiet">
+      A bar lasts from request to reply.{hasDots ? " Drag its dot to when it took effect." : ""}
+    </p>
+  );
   return (
-    <DiagramFrame name={NAME} title={history?.values.find((value) => value !== undefined)?.name ?? NAME}>
-      {isSandbox ? null : (
-        <p className="history-help quiet">
-          A bar lasts from request to reply.{isPlain ? "" : " Drag its dot to when it took effect."}
-        </p>
+    <DiagramFrame
+      name={NAME}
+      title={history?.values.find((value) => value !== undefined)?.name ?? NAME}
+      note={isSandbox || operations.length === 0 ? null : help}
+      detail={(replica) => (
+        <PriceDetail copy={copies.find(({ replicaId }) => replicaId === replica)} history={history} />
       )}
+    >
       {history === undefined ? (
         <p className="rows centre grow quiet" role="status">
           {problem ?? "Replaying the run…"}
@@ -54,22 +68,9 @@ function ProductHistory({ id, items }: { readonly id: string; readonly items?: r
   );
 }
 
-/** The item of the current scene, or else of the next scene with a history, or else of the last one. */
-function selectLessonItem(state: ViewState): string | undefined {
-  const lesson = selectLessonProgress(state) ?? state.lesson?.within?.left;
-  const items = lesson?.chapter.scenes.map(({ picture, item }) => (picture === "history" ? item : undefined)) ?? [];
-  return items.slice(lesson?.at).find(Boolean) ?? items.findLast(Boolean);
-}
-
 function FreeHistory() {
-  const services = useServices();
-  const chosen = useView((state) => state.historyItem ?? selectLessonItem(state));
-  const [items, setItems] = useState<readonly Item[]>();
-  useEffect(() => {
-    void notifyOnError(services, () => services.session.ask("items")).then(setItems);
-  }, [services]);
-  if (items === undefined) return <Message text="Loading the products…" />;
-  const id = chosen ?? items[0]?.id;
+  const { id, items, problem } = useHistoryItem();
+  if (items === undefined) return <Message text={problem ?? "Loading the products…"} />;
   return id === undefined ? (
     <Message text="The cluster holds no products." />
   ) : (

@@ -62,12 +62,14 @@ export function HistoryExercise({ history }: { readonly history: ItemHistory }) 
   const isWrong = steps.some(isUnexplained);
   const verdict =
     conflict.length > 0 ? describeConflict(history, conflict, isGuaranteed) : describeSequence(history, steps);
+  // A question about the next read must not seem to be answered by the verdict on earlier reads.
+  const hidesVerdict = question === "open" ? !isWrong : isAsking;
   return (
     <div className="history-exercise column grow" data-violated={isGuaranteed && conflict.length > 0 ? "" : undefined}>
       <HistoryChart history={history} layout={layout} dots={dots} steps={steps} outlined={conflict} onMove={move} />
       <div className="history-verdict row apart">
         <p className="strong" role="status" data-wrong={isWrong ? "" : undefined}>
-          {question === "open" && !isWrong ? "" : verdict}
+          {hidesVerdict ? "" : verdict}
         </p>
         {isAsking || question === "open" || dots.length === 0 ? null : (
           <Button className="fixed" onClick={() => setAttempt({ ...solve(dots), question })}>

@@ -1,8 +1,10 @@
 /** The labels and sentences of the history diagram. */
+import { deepEqual } from "../../../../base/equality.ts";
 import { formatClock } from "../../../../base/formatTime.ts";
 import { nameOf } from "../../../../base/ids.ts";
 import type { ItemPayload } from "../../../../model/protocol/item.ts";
 import {
+  type ItemCopy,
   type ItemHistory,
   type ItemOperation,
   MAX_RECORDED_OPERATIONS,
@@ -23,6 +25,17 @@ export function formatValue({ values }: ItemHistory, value: number): string {
   return version === 1 ? content : `${content} v${version}`;
 }
 
+/** Names what a replica holds as the bars name the same value. */
+export function formatCopy(history: ItemHistory | undefined, { payload }: ItemCopy): string {
+  const value = history?.values.findIndex((known) => deepEqual(known, payload)) ?? -1;
+  return history === undefined || value < 0 ? formatContent(payload) : formatValue(history, value);
+}
+
+/** For example " from r2, r3"; empty unless the operation is an answered read. */
+export function labelSources({ answeredBy = [] }: ItemOperation): string {
+  return answeredBy.length === 0 ? "" : ` from ${answeredBy.map(nameOf).join(", ")}`;
+}
+
 const WRITE_OUTCOMES: Readonly<Record<ItemOperation["outcome"], string>> = {
   ok: "",
   pending: ", no reply yet",
@@ -41,7 +54,7 @@ export function labelOperation(history: ItemHistory, { kind, value, outcome }: I
 export function describeOperation(history: ItemHistory, operation: ItemOperation): string {
   const { client, startedAt, endedAt } = operation;
   const end = endedAt === undefined ? "onwards" : `to ${formatClock(endedAt)}`;
-  return `${nameOf(client)} ${labelOperation(history, operation)}, from ${formatClock(startedAt)} ${end}`;
+  return `${nameOf(client)} ${labelOperation(history, operation)}${labelSources(operation)}, from ${formatClock(startedAt)} ${end}`;
 }
 
 function nameOperation(history: ItemHistory, { client, kind, value = 0 }: ItemOperation): string {
@@ -68,8 +81,9 @@ export function describeSequence(history: ItemHistory, steps: readonly SequenceS
   const wrong = steps.find(isUnexplained);
   const checked = history.total >= MAX_RECORDED_OPERATIONS ? "the recorded part" : "the history so far";
   if (wrong === undefined) return `This sequence explains every read, so ${checked} is linearizable.`;
-  const { client, value = 0 } = wrong.bar.operation;
-  return `${nameOf(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, wrong.held)}.`;
+  const { id, client, value = 0 } = wrong.bar.operation;
+  const hasReadSince = history.operations.some((one) => one.client === client && one.kind === "read" && one.id > id);
+  return `${hasReadSince ? "Earlier, " : ""}${nameOf(client)} read ${formatValue(history, value)}, but at that dot a single replica would hold ${formatValue(history, wrong.held)}.`;
 }
 
 export function describeConflict(history: ItemHistory, conflict: readonly number[], isGuaranteed: boolean): string {

@@ -1,27 +1,37 @@
 /** The replicas' logs, one above the other, as in Figures 7 and 8 of the Raft paper. */
 
-import { type CSSProperties, useEffect, useState } from "react";
+import { type CSSProperties, type ReactNode, useEffect, useState } from "react";
 import { keepIfEqual } from "../../../../base/equality.ts";
 import { nameOf } from "../../../../base/ids.ts";
-import { useServices } from "../../hooks/appContext.ts";
+import { selectSceneDiagram } from "../../../store/lessonProgress.ts";
+import { PHONE_VIEWPORT } from "../../browser/breakpoints.ts";
+import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
+import { useServices, useView } from "../../hooks/appContext.ts";
+import { useMediaQuery } from "../../hooks/useMediaQuery.ts";
 import { useHighlightedMember } from "../../lessons/LessonMarkers.tsx";
 import { buildLogTable, describeLogRow, type LogRow, type LogTable, type LogTableCell } from "./logTable.ts";
 import "./logsDiagram.css";
 
 type Style = CSSProperties & Readonly<Record<`--${string}`, string | number>>;
 
+/** A steady number of columns keeps the table still while writes arrive. A long run has indices of four digits. */
+const FREE_PLAY_COLUMNS = { phone: 6, wide: 10 } as const;
+
 /** Follows the frames, but renders again only when the table changes. */
 function useLogTable(): LogTable | undefined {
   const { frames } = useServices();
+  const columns = FREE_PLAY_COLUMNS[useMediaQuery(PHONE_VIEWPORT) ? "phone" : "wide"];
+  // A lesson's text refers to whole ranges of entries.
+  const minColumns = useView((state) => (selectSceneDiagram(state) === undefined ? columns : 0));
   const [table, setTable] = useState<LogTable>();
   useEffect(() => {
     let shown: LogTable | undefined;
     return frames.subscribe((frame) => {
-      const next = buildLogTable(frame);
+      const next = buildLogTable(frame, minColumns);
       shown = shown === undefined ? next : keepIfEqual(shown, next);
       setTable(shown);
     });
-  }, [frames]);
+  }, [frames, minColumns]);
   return table;
 }
 
@@ -85,26 +95,42 @@ function Legend() {
   );
 }
 
-export default function LogsDiagram() {
+function Logs(): ReactNode {
   const table = useLogTable();
   if (table === undefined) return null;
   const { columns, rows } = table;
   const widths = columns.map(({ from, to }) => `minmax(min-content, ${from === to ? 2.1 : 6}em)`);
   const style: Style = { "--rows": rows.length, "--columns": widths.join(" ") };
   return (
-    <section className="logs" aria-label="The replicas’ logs">
-      <div className="logs-table" style={style}>
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a wide table must be scrollable by keyboard
+    <div className="logs" style={style} role="group" aria-label="Log entries" tabIndex={0}>
+      <div className="logs-table">
         <div className="logs-indices quiet" aria-hidden="true">
           <span>log index</span>
           {columns.map(({ from, to }) => (
-            <span key={from}>{from === to ? from : `${from}–${to}`}</span>
+            <span key={from}>
+              {from}
+              {from === to ? null : (
+                <>
+                  –<wbr />
+                  {to}
+                </>
+              )}
+            </span>
           ))}
         </div>
         {rows.map((row) => (
           <Row key={row.replicaId} row={row} />
         ))}
-        <Legend />
       </div>
-    </section>
+    </div>
+  );
+}
+
+export default function LogsDiagram(): ReactNode {
+  return (
+    <DiagramFrame name="The replicas’ logs" title="Logs" note={<Legend />}>
+      <Logs />
+    </DiagramFrame>
   );
 }

@@ -44,8 +44,15 @@ const ROLE_NAMES: Readonly<Record<Role, string>> = {
   peer: "replica",
 };
 
-/** Short logs get a column for each index. Longer logs get a new column only where some row changes. */
-function chooseColumns(replicas: readonly ReplicaFrame[], nextIndices: readonly number[]): readonly LogColumn[] {
+/**
+ * Short logs get a column for each index. Longer logs get a new column only where some row changes, and
+ * for as many of the newest indices as it takes to reach `minColumns`.
+ */
+function chooseColumns(
+  replicas: readonly ReplicaFrame[],
+  nextIndices: readonly number[],
+  minColumns: number,
+): readonly LogColumn[] {
   const end = Math.max(0, ...replicas.map(({ lastLogIndex }) => lastLogIndex)) + 1;
   if (end <= MAX_LOG_COLUMNS) return Array.from({ length: end }, (_, at) => ({ from: at + 1, to: at + 1 }));
   const changes = replicas.flatMap(({ termRanges, lastLogIndex, status }) => [
@@ -53,7 +60,9 @@ function chooseColumns(replicas: readonly ReplicaFrame[], nextIndices: readonly 
     lastLogIndex + 1,
     status.commitIndex + 1,
   ]);
-  const starts = [...new Set([1, ...changes, ...nextIndices])].filter((index) => index > 0).sort((a, b) => a - b);
+  const indices = new Set([1, ...changes, ...nextIndices].filter((index) => index > 0));
+  for (let index = end; indices.size < minColumns; index -= 1) indices.add(index);
+  const starts = [...indices].sort((a, b) => a - b);
   return starts.map((from, at) => ({ from, to: (starts[at + 1] ?? from + 1) - 1 })).slice(-MAX_LOG_COLUMNS);
 }
 
@@ -77,13 +86,13 @@ function findNote(
   return controller?.assignment.inSync.includes(id) === false ? "not in sync" : undefined;
 }
 
-export function buildLogTable(frame: Frame): LogTable {
+export function buildLogTable(frame: Frame, minColumns = 0): LogTable {
   const replicas = frame.replicas.filter(({ membership }) => membership !== "left");
   const [leader] = replicas
     .filter(({ alive, status }) => alive && status.role === "leader")
     .sort((a, b) => b.status.currentTerm - a.status.currentTerm);
   const nextIndices = new Map(leader?.status.progress.map(({ replicaId, nextIndex }) => [replicaId, nextIndex]));
-  const columns = chooseColumns(replicas, [...nextIndices.values()]);
+  const columns = chooseColumns(replicas, [...nextIndices.values()], minColumns);
   // Cells show their term, so two terms may share a hue. A cell that turned grey would look overwritten.
   const hueOf = stableTermHues(frame.leaderships);
   const rows = replicas.map((replica): LogRow => {

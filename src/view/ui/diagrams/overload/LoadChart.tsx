@@ -91,7 +91,7 @@ export function LoadChart({ samples }: { readonly samples: readonly LoadSample[]
               dy="1em"
               textAnchor={x(latest.from) > 50 ? "end" : "start"}
             >
-              {latest.names} down
+              {latest.label}
             </text>
           )}
           {remedies.map((remedy, lane) => (

@@ -11,7 +11,7 @@ import { useRunQuery } from "../../hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 import { LoadChart } from "./LoadChart.tsx";
 import { OverloadSandboxStory, OverloadStory, UnsupportedStory } from "./OverloadStory.tsx";
-import { ReplicaQueues } from "./ReplicaQueues.tsx";
+import { QueueDetail, QueueLegend } from "./QueueDetail.tsx";
 import "./overload.css";
 
 const NAME = "Queues and load";
@@ -24,15 +24,18 @@ function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
   const limit = useView(({ config }) => answer && config && describeClientLimit(answer, config.workload));
   return (
     <>
-      <DiagramFrame name={NAME} title="Queues">
+      <DiagramFrame
+        name={NAME}
+        title="Requests per second"
+        note={answer && <QueueLegend queues={answer.queues} />}
+        detail={(id) => answer && <QueueDetail queues={answer.queues} id={id} />}
+      >
         {answer === undefined ? (
           <p className="rows centre grow quiet" role="status">
             {problem ?? "Replaying the run…"}
           </p>
         ) : (
           <>
-            <ReplicaQueues queues={answer.queues} />
-            <h2 className="overload-heading diagram-title bold">Requests per second</h2>
             <LoadChart samples={answer.samples} />
             <p className={limit === undefined ? "only-read" : "warning"} role="status">
               {limit}

@@ -7,18 +7,27 @@ import { formatCount, formatNames } from "../../../store/format.ts";
 interface Outage {
   readonly from: number;
   to: number;
-  readonly names: string;
+  /** For example "r2 down, r3 paused". */
+  readonly label: string;
+}
+
+function labelOutage({ stopped, paused }: LoadSample): string {
+  const down = stopped.filter((id) => !paused.includes(id));
+  return Object.entries({ down, paused })
+    .flatMap(([state, ids]) => (ids.length === 0 ? [] : `${formatNames(ids)} ${state}`))
+    .join(", ");
 }
 
 export function findOutages(samples: readonly LoadSample[]): readonly Outage[] {
   const outages: Outage[] = [];
-  for (const { at, stopped } of samples) {
+  for (const sample of samples) {
+    const { at, stopped } = sample;
     if (stopped.length === 0) continue;
     const to = toSeconds(at);
-    const names = formatNames(stopped);
+    const label = labelOutage(sample);
     const last = outages.at(-1);
-    if (last?.to === to - 1 && last.names === names) last.to = to;
-    else outages.push({ from: to - 1, to, names });
+    if (last?.to === to - 1 && last.label === label) last.to = to;
+    else outages.push({ from: to - 1, to, label });
   }
   return outages;
 }
@@ -56,7 +65,7 @@ export function describeLoadChart(samples: readonly LoadSample[]): string {
   return [
     "Chart of requests per second.",
     ...samples.filter((_, index) => (samples.length - 1 - index) % step === 0).map(describeSample),
-    ...findOutages(samples).map(({ from, to, names }) => `Outage of ${names} from ${from} s to ${to} s.`),
+    ...findOutages(samples).map(({ from, to, label }) => `${label} from ${from} s to ${to} s.`),
     ...findRemedySpans(samples).map(({ from, to, remedy }) => `The ${remedy} was on from ${from} s to ${to} s.`),
   ].join(" ");
 }

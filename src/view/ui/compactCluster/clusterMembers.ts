@@ -1,0 +1,132 @@
+/** What the compact cluster shows of each replica, machine and controller. Nothing here changes with every write. */
+import { type Address, CONTROLLER, nameOf, type ReplicaId } from "../../../base/ids.ts";
+import type { ControllerStatus } from "../../../model/protocol/controller.ts";
+import type { Frame, ReplicaFrame, ShardedClusterFrame } from "../../../model/protocol/frame.ts";
+import { machineName, shardName } from "../../../model/protocol/shards.ts";
+import { filterVoters, isVotingMember } from "../../store/membershipView.ts";
+import { type MachineSummary, summarizeMachines } from "../../store/shardedSelectors.ts";
+import { coordinatorHue } from "../draw/coordinatorHues.ts";
+import { listMachineFaults, type MachineFault } from "../draw/machineFaults.ts";
+import { shapeOfRole } from "../draw/replicaViewModel.ts";
+import { stageHues } from "../draw/termHues.ts";
+
+export interface MemberFault {
+  /** A kind that the stage has no icon for is omitted. */
+  readonly kind?: MachineFault["kind"];
+  readonly words: string;
+}
+
+export interface ClusterMember {
+  readonly id: Address;
+  readonly kind: "replica" | "machine" | "controller";
+  readonly name: string;
+  readonly shape: ReturnType<typeof shapeOfRole>;
+  /** Undefined for the neutral colour. */
+  readonly hue?: number | undefined;
+  readonly role: string;
+  readonly term?: number | undefined;
+  /** The most important first. */
+  readonly faults: readonly MemberFault[];
+}
+
+const PAUSED: MemberFault = { kind: "paused", words: "paused" };
+
+function describeRole(replica: ReplicaFrame, { replicas }: Frame): string {
+  const { alive, membership, status } = replica;
+  if (!alive) return "down";
+  if (status.role === "leader") {
+    const isSucceeded = replicas.some(
+      (other) => other.alive && other.status.role === "leader" && other.status.currentTerm > status.currentTerm,
+    );
+    return isSucceeded ? "old leader" : "leader";
+  }
+  if (membership === "removed") return "removed";
+  if (!isVotingMember(replica)) return membership === "learner" && status.role !== "peer" ? "learner" : "joining";
+  if (status.role === "peer") return "replica";
+  return status.role === "preCandidate" ? "pre-candidate" : status.role;
+}
+
+/** As on the stage, a coordinator has its colour until every replica has its writes, unless that would only flicker. */
+function findLeaderlessHue(
+  id: ReplicaId,
+  { written = [], replicas, cuts, playing, config }: Frame,
+): number | undefined {
+  const voters = filterVoters(replicas);
+  const isLasting =
+    !playing || cuts.length > 0 || voters.some(({ alive, status }) => !alive || status.conditions.paused);
+  const isUnsettled = written.some(
+    ({ version, copies }) => version.stamp?.coordinator === id && copies < voters.length,
+  );
+  return isLasting && isUnsettled ? coordinatorHue(id, config.cluster) : undefined;
+}
+
+function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
+  const { replicaId: id, alive, status, membership } = replica;
+  const term = status.role === "peer" ? undefined : status.currentTerm;
+  const hue = term === undefined ? findLeaderlessHue(id, frame) : stageHues(frame)(term);
+  const isOutOfSync = isVotingMember(replica) && frame.controller?.assignment.inSync.includes(id) === false;
+  return {
+    id,
+    kind: "replica",
+    name: nameOf(id),
+    shape: shapeOfRole(replica),
+    hue: membership === "learner" || membership === "newcomer" ? undefined : hue,
+    role: describeRole(replica, frame),
+    term: alive ? term : undefined,
+    faults: alive ? [...listMachineFaults(replica), ...(isOutOfSync ? [{ words: "not in sync" }] : [])] : [],
+  };
+}
+
+function describeMachineRole({ isUp, isLeaving, shards, leads }: MachineSummary): string {
+  if (!isUp) return "down";
+  if (isLeaving) return "leaving";
+  if (leads.length === 0) return shards.length === 0 ? "empty" : "running";
+  return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
+}
+
+function summarizeMachine(machine: MachineSummary): ClusterMember {
+  const { id, isUp, isPaused, slowFactor, leads } = machine;
+  const slow: readonly MemberFault[] = slowFactor > 1 ? [{ kind: "slow", words: `slow ×${slowFactor}` }] : [];
+  const shape = leads.length > 0 ? "leader" : "follower";
+  return {
+    id,
+    kind: "machine",
+    name: machineName(id),
+    shape: isUp ? shape : "dead",
+    role: describeMachineRole(machine),
+    faults: isUp ? [...(isPaused ? [PAUSED] : []), ...slow] : [],
+  };
+}
+
+function listController(status: ControllerStatus | undefined): readonly ClusterMember[] {
+  if (status === undefined) return [];
+  return [
+    {
+      id: CONTROLLER,
+      kind: "controller",
+      name: "controller",
+      shape: status === "down" ? "dead" : "follower",
+      role: { up: "running", paused: "", down: "down" }[status],
+      faults: status === "paused" ? [PAUSED] : [],
+    },
+  ];
+}
+
+export function listReplicaMembers(frame: Frame): readonly ClusterMember[] {
+  const present = frame.replicas.filter(({ membership }) => membership !== "left");
+  return [...present.map((replica) => summarizeReplica(replica, frame)), ...listController(frame.controller?.status)];
+}
+
+export function listMachineMembers(sharded: ShardedClusterFrame): readonly ClusterMember[] {
+  return [
+    ...summarizeMachines(sharded).map(summarizeMachine),
+    ...listController(sharded.shards[0]?.controller?.status),
+  ];
+}
+
+/** For example "r1, leader, term 2, paused". */
+export function describeMember({ name, role, term, faults }: ClusterMember): string {
+  return [name, role, term === undefined ? "" : `term ${term}`, ...faults.map(({ words }) => words)]
+    .filter((part) => part !== "")
+    .join(", ");
+}

@@ -1,0 +1,69 @@
+/** The reads and searches that wait at one replica, in the compact cluster. */
+import type { ReactNode } from "react";
+import type { ReplicaId } from "../../../../base/ids.ts";
+import type { ReadQueue } from "../../../../model/protocol/overload.ts";
+import { formatCount } from "../../../store/format.ts";
+
+/** Holds the longest queue of the lesson, because a change of scale makes a shrinking queue appear to grow. */
+const COLUMNS = 22;
+const ROWS = 10;
+
+/** Draws the marks from `from` up to `to`, in rows from the bottom. `shape` starts at a cell's top left corner. */
+function traceMarks(from: number, to: number, shape: string): string {
+  const cells = Array.from({ length: to - from }, (_, index) => from + index);
+  return cells.map((cell) => `M${cell % COLUMNS} ${ROWS - 1 - Math.floor(cell / COLUMNS)}${shape}`).join("");
+}
+
+const SQUARE = "m.1 .1h.8v.8h-.8z";
+const CROSS = "m.2 .2l.6 .6m0 -.6l-.6 .6";
+
+function countRequestsPerMark(queues: readonly ReadQueue[]): number {
+  return Math.ceil(Math.max(1, ...queues.map(({ waiting }) => waiting)) / (COLUMNS * ROWS));
+}
+
+export function QueueDetail({
+  queues,
+  id,
+}: {
+  readonly queues: readonly ReadQueue[];
+  readonly id: ReplicaId;
+}): ReactNode {
+  const perMark = countRequestsPerMark(queues);
+  const { waiting = 0, abandoned = 0 } = queues.find(({ replicaId }) => replicaId === id) ?? {};
+  const crosses = Math.ceil(abandoned / perMark);
+  return (
+    <div className="overload-queue">
+      <p className="column">
+        <b className="strong">
+          {formatCount(waiting)}{" "}
+          <span className="overload-unit" data-mark="■">
+            <span>queued</span>
+          </span>
+        </b>{" "}
+        <span className={abandoned > 0 ? "warning" : "quiet"}>
+          {formatCount(abandoned)}{" "}
+          <span className="overload-unit" data-mark="×">
+            <span>abandoned</span>
+          </span>
+        </span>
+      </p>
+      <svg viewBox={`0 0 ${COLUMNS} ${ROWS}`} aria-hidden="true">
+        <path className="overload-abandoned" d={traceMarks(0, crosses, CROSS)} />
+        <path d={traceMarks(crosses, Math.ceil(waiting / perMark), SQUARE)} />
+      </svg>
+    </div>
+  );
+}
+
+export function QueueLegend({ queues }: { readonly queues: readonly ReadQueue[] }): ReactNode {
+  const perMark = countRequestsPerMark(queues);
+  return (
+    <p className="overload-legend quiet" aria-hidden="true">
+      <span>■ queued</span>
+      <span>
+        <b className="warning bold">×</b> queued, but the client gave up
+      </span>
+      {perMark > 1 ? <span>1 mark = {perMark} requests</span> : null}
+    </p>
+  );
+}
