@@ -8,6 +8,7 @@ import type { Micros } from "../../base/units.ts";
 import { committedMembers } from "../cluster/membership.ts";
 import type { ClusterView } from "../cluster/observer.ts";
 import type { InFlightMessage } from "../cluster/world.ts";
+import { hasLeader } from "../protocol/clusterTraits.ts";
 import { asksBeforeWriting } from "../protocol/effectiveConfig.ts";
 import type { RequestId } from "../protocol/log.ts";
 import type { Message } from "../protocol/messages.ts";
@@ -121,7 +122,7 @@ export class ReadSources {
   /** A leaderless write can begin with the same messages as a read, and must not be mistaken for one. */
   #findAskedItem(request: Extract<Message, { kind: "readRequest" | "writeRequest" }>): string | undefined {
     const { cluster } = this.#cluster.config;
-    const isLeaderless = cluster.mode === "leaderless";
+    const isLeaderless = !hasLeader(cluster);
     if (request.kind === "writeRequest")
       return isLeaderless && asksBeforeWriting(cluster) ? request.operation.id : undefined;
     const { question, policy } = request;

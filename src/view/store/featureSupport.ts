@@ -3,11 +3,12 @@
 import { whyUnsupported } from "../../model/protocol/features.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
 import type { RunState } from "./runState.ts";
+import { isShardOverview, type ShardSelection } from "./shardSelection.ts";
 import type { OpenDialog } from "./uiState.ts";
 import type { MainViewName } from "./views.ts";
 import { getViewName, VIEWS } from "./views.ts";
 
-type OpenCluster = Pick<RunState, "config"> & Partial<Pick<RunState, "sharded">>;
+type OpenCluster = Pick<RunState, "config"> & ShardSelection;
 
 export const FEATURE_OF_DIALOG: Readonly<Partial<Record<OpenDialog["kind"], Feature>>> = {
   gameDay: "randomFaults",
@@ -35,5 +36,10 @@ export function selectSupports(state: OpenCluster, feature: Feature | undefined)
 export function whyViewUnavailable(state: OpenCluster, picture: MainViewName): string | undefined {
   if (picture === "ring" && state.config !== undefined && state.sharded?.config.placement !== "ring")
     return "Only shards placed by consistent hashing have a ring.";
+  // An opened shard is shown as a cluster of its own.
+  if (picture === "logs" && state.sharded !== undefined) {
+    const needsShard = isShardOverview(state) ? "Each shard has its own log. Open a shard first." : undefined;
+    return selectUnsupportedReason({ config: state.config }, "logs") ?? needsShard;
+  }
   return selectUnsupportedReason(state, VIEWS[getViewName(picture)].feature);
 }

@@ -9,8 +9,28 @@ import { divideIntoSides } from "./clusterSides.ts";
 import { MemberButton } from "./MemberButton.tsx";
 import "./compactCluster.css";
 
-/** What a diagram shows beside one replica, such as its queue or its price for a product. */
-export type ReplicaDetail = (id: ReplicaId) => ReactNode;
+/** What a view shows beside each replica. */
+export interface ReplicaDetails {
+  /** A line or two below the role, such as the replica's price for a product. */
+  readonly detail?: ((id: ReplicaId) => ReactNode) | undefined;
+  /** A small drawing of the same fact. A phone omits it for a large cluster. */
+  readonly figure?: ((id: ReplicaId) => ReactNode) | undefined;
+}
+
+const MAX_UNCROWDED_MEMBERS = 5;
+
+/** Screen readers get these words from the member's button. */
+function Caption({ member: { kind, name, shape, role, term, faults } }: { readonly member: ClusterMember }): ReactNode {
+  // A clock's error takes too many words, so it has only its icon.
+  const fault = faults.find((one) => one.kind !== "clock");
+  return (
+    <p className="compact-caption" aria-hidden="true">
+      {fault === undefined ? null : <span className="warning strong">{fault.words}</span>}{" "}
+      <span>{shape === "dead" && kind !== "controller" ? `${name} ${role}` : role}</span>{" "}
+      {term === undefined ? null : <span className="quiet">term {term}</span>}
+    </p>
+  );
+}
 
 /** Follows the store instead of the frames, so that it adds nothing to the cost of a frame. */
 function useSides(): readonly (readonly ClusterMember[])[] {
@@ -28,16 +48,31 @@ function countStyle(count: number): CSSProperties & { readonly "--count": number
   return { "--count": count };
 }
 
-export const CompactCluster = memo(function CompactCluster({
-  detail,
-}: {
-  readonly detail?: ReplicaDetail | undefined;
-}): ReactNode {
+export const CompactCluster = memo(function CompactCluster({ detail, figure }: ReplicaDetails): ReactNode {
   const sides = useSides();
   const highlighted = useHighlightedMember();
   const movedFocus = useRef<Address>(undefined);
+  const renderMember = (member: ClusterMember): ReactNode => {
+    const { id, kind } = member;
+    const hasDetails = kind === "replica" && isReplica(id);
+    return (
+      <li key={id} className="compact-member" data-kind={kind} data-looked={id === highlighted ? "" : undefined}>
+        <MemberButton member={member} movedFocus={movedFocus} />
+        <div className="compact-text">
+          <Caption member={member} /> {hasDetails && detail ? <div className="compact-detail">{detail(id)}</div> : null}
+        </div>
+        {hasDetails && figure ? <div className="compact-figure">{figure(id)}</div> : null}
+      </li>
+    );
+  };
+  const isCrowded = sides.flat().length > MAX_UNCROWDED_MEMBERS;
   return (
-    <div className="compact-cluster" role="group" aria-label="Compact cluster" data-detailed={detail && ""}>
+    <div
+      className="compact-cluster"
+      role="group"
+      aria-label="Compact cluster"
+      data-crowded={isCrowded ? "" : undefined}
+    >
       {sides.map((side, index) => (
         <Fragment key={side[0]?.id}>
           {index === 0 ? null : <span className="compact-wall" role="img" aria-label="Partition" title="Partition" />}
@@ -45,16 +80,7 @@ export const CompactCluster = memo(function CompactCluster({
             style={countStyle(side.length)}
             aria-label={sides.length > 1 ? `Side ${index + 1} of the partition` : undefined}
           >
-            {side.map((member) => (
-              <li key={member.id} data-kind={member.kind} data-looked={member.id === highlighted ? "" : undefined}>
-                <div className="compact-member">
-                  <MemberButton member={member} movedFocus={movedFocus} />
-                  {detail !== undefined && member.kind === "replica" && isReplica(member.id) ? (
-                    <div className="compact-detail">{detail(member.id)}</div>
-                  ) : null}
-                </div>
-              </li>
-            ))}
+            {side.map(renderMember)}
           </ul>
         </Fragment>
       ))}

@@ -1,4 +1,4 @@
-/** One member of the compact cluster: its glyph, role and faults. Pressing it opens its menu. */
+/** A member's glyph in the compact cluster. Pressing it opens the member's menu. */
 import { type MouseEvent, memo, type ReactNode, type RefObject, useLayoutEffect, useRef, useState } from "react";
 import { type Address, isReplica } from "../../../base/ids.ts";
 import { resetWhatIfValues } from "../../controllers/closePreview.ts";
@@ -17,7 +17,7 @@ interface MemberButtonProps {
 }
 
 export const MemberButton = memo(function MemberButton({ member, movedFocus }: MemberButtonProps): ReactNode {
-  const { id, kind, name, shape, role, term, faults } = member;
+  const { id, kind, shape } = member;
   const services = useServices();
   const button = useRef<HTMLButtonElement>(null);
   const [opened, setOpened] = useState<"pointer" | "key">();
@@ -38,8 +38,6 @@ export const MemberButton = memo(function MemberButton({ member, movedFocus }: M
     setOpened(detail === 0 ? "key" : "pointer");
   };
   const description = describeMember(member);
-  // A clock's error takes too many words for the caption, so it has only its icon.
-  const fault = faults.find((one) => one.kind !== "clock");
   return (
     <>
       <button
@@ -54,11 +52,6 @@ export const MemberButton = memo(function MemberButton({ member, movedFocus }: M
         onClick={press}
       >
         <MemberGlyph member={member} />
-        <span className="compact-caption">
-          {fault === undefined ? null : <span className="warning strong">{fault.words}</span>}{" "}
-          <span>{shape === "dead" && kind !== "controller" ? `${name} ${role}` : role}</span>{" "}
-          {term === undefined ? null : <span className="compact-term quiet">term {term}</span>}
-        </span>
       </button>
       {opened === undefined || button.current === null ? null : (
         <MemberMenu

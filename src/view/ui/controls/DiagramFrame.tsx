@@ -4,22 +4,21 @@ import { type ReactNode, useEffect, useRef } from "react";
 import { isLessonLoading } from "../../store/lectureState.ts";
 import { isLessonOpen, selectSceneDiagram } from "../../store/lessonProgress.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
-import { CompactCluster, type ReplicaDetail } from "../compactCluster/CompactCluster.tsx";
+import { CompactCluster, type ReplicaDetails } from "../compactCluster/CompactCluster.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { CloseViewButton } from "./CloseViewButton.tsx";
 import "./diagramFrame.css";
 
-interface DiagramFrameProps {
+interface DiagramFrameProps extends ReplicaDetails {
   /** The accessible name of the region. */
   readonly name: string;
   readonly title: string;
   /** A short explanation or legend beside the title. */
   readonly note?: ReactNode;
-  readonly detail?: ReplicaDetail | undefined;
   readonly children: ReactNode;
 }
 
-export function DiagramFrame({ name, title, note, detail, children }: DiagramFrameProps) {
+export function DiagramFrame({ name, title, note, detail, figure, children }: DiagramFrameProps) {
   const isScene = useView((state) => selectSceneDiagram(state) === state.picture);
   const region = useRef<HTMLElement>(null);
   // A lesson keeps the focus on its own text, also in the render between a diagram's scene and the next picture.
@@ -39,7 +38,7 @@ export function DiagramFrame({ name, title, note, detail, children }: DiagramFra
     >
       <div className="diagram-content column">
         <div className="compact-bar">
-          <CompactCluster detail={detail} />
+          <CompactCluster detail={detail} figure={figure} />
           {isScene ? null : <CloseViewButton />}
         </div>
         <header className="diagram-header">

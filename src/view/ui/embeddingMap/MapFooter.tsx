@@ -88,6 +88,7 @@ export function MapFooter({ scene }: { readonly scene: MapScene }) {
   const { model } = scene;
   return (
     <div className="map-foot quiet" data-over="">
+      <p>Each replica has its own map. Select one above to enlarge it.</p>
       <Legend scene={scene} />
       <ModelsLegend scene={scene} />
       <ArrangementProgress scene={scene} />

@@ -1,5 +1,5 @@
 /** One replica's minimap. Missing items are holes large enough to see from the back of a classroom. */
-import { useEffect, useRef } from "react";
+import { type ReactNode, useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import { present } from "../../../base/assert.ts";
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
@@ -64,33 +64,43 @@ interface MinimapProps {
   readonly replicaId: ReplicaId;
 }
 
-export function Minimap({ scene, replicaId }: MinimapProps) {
-  const canvas = useRef<HTMLCanvasElement>(null);
+function useMinimapState({ scene, replicaId }: MinimapProps): { readonly alive: boolean; readonly isLarge: boolean } {
   const alive = useView(({ replicas }) => replicas.some((one) => one.replicaId === replicaId && one.alive));
-  const large = useStore(scene.store, (state) => state.large);
-  // Makes React render again for each version of the model, because the numbers of missing items are read here.
+  const isLarge = useStore(scene.store, ({ large }) => large === replicaId);
+  // Makes React render again for each version of the model, from which the numbers of missing items are read.
   useStore(scene.store, (state) => state.version);
+  return { alive, isLarge };
+}
+
+export function Minimap({ scene, replicaId }: MinimapProps): ReactNode {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const { alive, isLarge } = useMinimapState({ scene, replicaId });
   useEffect(() => keepPainted(scene, replicaId, present(canvas.current, "a small map's canvas")), [scene, replicaId]);
-  const isLarge = large === replicaId;
+  return (
+    <canvas
+      className="map-small block box"
+      ref={canvas}
+      role="img"
+      aria-label={describeMinimap(scene.model, replicaId, alive)}
+      data-alive={alive}
+      data-large={isLarge ? "" : undefined}
+    />
+  );
+}
+
+export function MinimapButton({ scene, replicaId }: MinimapProps): ReactNode {
+  const { alive, isLarge } = useMinimapState({ scene, replicaId });
   const lacks = describeReplicaGaps(scene.model, { replicaId, alive });
   return (
-    <div className="map-small" data-alive={alive} data-large={isLarge ? "" : undefined}>
-      <canvas
-        className="block box"
-        ref={canvas}
-        role="img"
-        aria-label={describeMinimap(scene.model, replicaId, alive)}
-      />
-      <button
-        type="button"
-        className="map-small-name ink"
-        aria-pressed={isLarge}
-        aria-description="Shows this replica on the main map"
-        onClick={() => scene.choose(replicaId)}
-      >
-        <span className="only-read">{nameOf(replicaId)}’s map:</span>{" "}
-        <span className={lacks.includes("lost") ? "lost strong" : undefined}>{lacks}</span>
-      </button>
-    </div>
+    <button
+      type="button"
+      className="map-small-name ink"
+      aria-pressed={isLarge}
+      title="Show this replica on the main map"
+      onClick={() => scene.choose(replicaId)}
+    >
+      <span className="only-read">{nameOf(replicaId)}’s map:</span>{" "}
+      <span className={lacks.includes("lost") ? "lost strong" : undefined}>{lacks}</span>
+    </button>
   );
 }

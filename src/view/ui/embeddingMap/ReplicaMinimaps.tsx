@@ -3,7 +3,7 @@ import { type ReactNode, useCallback } from "react";
 import type { ReplicaId } from "../../../base/ids.ts";
 import { CompactCluster } from "../compactCluster/CompactCluster.tsx";
 import { useDigitKeys } from "../controls/useDigitKeys.ts";
-import { Minimap } from "./Minimap.tsx";
+import { Minimap, MinimapButton } from "./Minimap.tsx";
 import type { MapScene } from "./mapScene.ts";
 
 export function ReplicaMinimaps({ scene }: { readonly scene: MapScene }): ReactNode {
@@ -13,6 +13,7 @@ export function ReplicaMinimaps({ scene }: { readonly scene: MapScene }): ReactN
     if (replica !== undefined) scene.choose(replica.replicaId);
     return replica !== undefined;
   });
-  const detail = useCallback((id: ReplicaId) => <Minimap scene={scene} replicaId={id} />, [scene]);
-  return <CompactCluster detail={detail} />;
+  const detail = useCallback((id: ReplicaId) => <MinimapButton scene={scene} replicaId={id} />, [scene]);
+  const figure = useCallback((id: ReplicaId) => <Minimap scene={scene} replicaId={id} />, [scene]);
+  return <CompactCluster detail={detail} figure={figure} />;
 }

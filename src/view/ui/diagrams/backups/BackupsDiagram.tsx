@@ -14,7 +14,7 @@ import { useRunQuery } from "../../hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 import { SandboxStory } from "../parts/SandboxStory.ts";
 import { BackupStory, UnsupportedStory } from "./BackupStory.tsx";
-import { ProductsDetail } from "./ProductsDetail.tsx";
+import { ProductCount, ProductMarks } from "./ProductsDetail.tsx";
 import { RestoreControls } from "./RestoreControls.tsx";
 import { RestoreReplicaButton } from "./RestoreReplicaButton.tsx";
 import { RestoreResult } from "./RestoreResult.tsx";
@@ -52,7 +52,8 @@ function RecordedBackups({ hasStory }: { readonly hasStory: boolean }) {
       <DiagramFrame
         name={NAME}
         title="Writes and backups"
-        detail={(id) => answer && <ProductsDetail overview={answer} id={id} />}
+        detail={(id) => answer && <ProductCount overview={answer} id={id} />}
+        figure={(id) => answer && <ProductMarks overview={answer} id={id} />}
       >
         {answer === undefined ? (
           <p className="rows centre grow quiet" role="status">

@@ -11,13 +11,17 @@ const MAX_COLUMNS = 15;
 const TENT = "m.5 .12l.42 .76h-.84z";
 const BOX = "m.15 .15h.7v.7h-.7z";
 
-export function ProductsDetail({
-  overview,
-  id,
-}: {
+interface ProductsProps {
   readonly overview: BackupOverview;
   readonly id: ReplicaId;
-}): ReactNode {
+}
+
+export function ProductCount({ overview, id }: ProductsProps): ReactNode {
+  const items = overview.replicas.find(({ replicaId }) => replicaId === id)?.items;
+  return items === undefined ? null : <b className="strong">{formatItems(items, overview.category)}</b>;
+}
+
+export function ProductMarks({ overview, id }: ProductsProps): ReactNode {
   const { category, deletion } = overview;
   const deleted = deletion?.count ?? 0;
   const columns = Math.ceil(Math.max(15, deleted, ...overview.replicas.map(({ items = 0 }) => items)) / ROWS);
@@ -26,16 +30,11 @@ export function ProductsDetail({
       .map((cell) => `M${cell % columns} ${Math.floor(cell / columns)}${category === DEFAULT_CATEGORY ? TENT : BOX}`)
       .join("");
   const items = overview.replicas.find(({ replicaId }) => replicaId === id)?.items;
-  if (items === undefined) return null;
+  if (items === undefined || columns > MAX_COLUMNS) return null;
   return (
-    <p className="backup-products strong">
-      <span>{formatItems(items, category)}</span>
-      {columns > MAX_COLUMNS ? null : (
-        <svg viewBox={`0 0 ${columns} ${ROWS}`} aria-hidden="true">
-          <path d={trace(0, items)} />
-          <path className="backup-missing" d={trace(items, deleted)} />
-        </svg>
-      )}
-    </p>
+    <svg className="backup-products" viewBox={`0 0 ${columns} ${ROWS}`} aria-hidden="true">
+      <path d={trace(0, items)} />
+      <path className="backup-missing" d={trace(items, deleted)} />
+    </svg>
   );
 }

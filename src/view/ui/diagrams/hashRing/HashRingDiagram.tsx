@@ -2,6 +2,7 @@
 
 import type { ReactNode } from "react";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";
+import type { ViewState } from "../../../store/viewStore.ts";
 import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
 import { useView } from "../../hooks/appContext.ts";
 import { useReportViewReady } from "../../hooks/useViewReady.ts";
@@ -32,9 +33,21 @@ function Ring(): ReactNode {
   );
 }
 
+function describePlacement({ sharded }: ViewState): string | undefined {
+  if (sharded?.config.placement !== "ring") return undefined;
+  const { zones, room } = sharded.config;
+  return [
+    "A shard’s replicas go to the next machines clockwise.",
+    ...(zones === undefined ? [] : ["Machines are skipped to spread them over zones."]),
+    ...(room === undefined ? [] : ["Full machines are skipped."]),
+  ].join(" ");
+}
+
 export default function HashRingDiagram(): ReactNode {
+  // A lesson introduces the rule in its own time.
+  const note = useView((state) => (selectLessonProgress(state) === undefined ? describePlacement(state) : undefined));
   return (
-    <DiagramFrame name="Hash ring" title="Hash ring">
+    <DiagramFrame name="Hash ring" title="Hash ring" note={note && <p className="quiet">{note}</p>}>
       <Ring />
     </DiagramFrame>
   );

@@ -24,10 +24,14 @@ function traceArc(from: number, to: number): string {
   return `M${toPoint(from)}${curve}${toPoint((from + to) / 2)}${curve}${toPoint(to)}`;
 }
 
+function isOnArc({ from, at: to }: RingArc, at: number): boolean {
+  return (at > from && at <= to) || at - 1 > from;
+}
+
 function describeRing({ arcs, takenArcs, shards }: HashRing): string {
-  const describeArc = ({ from, at: to }: RingArc) => {
-    const names = shards.filter(({ at }) => (at > from && at <= to) || at - 1 > from).map(({ name }) => name);
-    return `${Math.round(100 * (to - from))}% of the ring, with ${names.join(", ") || "no shards"}.`;
+  const describeArc = (arc: RingArc) => {
+    const names = shards.filter(({ at }) => isOnArc(arc, at)).map(({ name }) => name);
+    return `${Math.round(100 * (arc.at - arc.from))}% of the ring, with ${names.join(", ") || "no shards"}.`;
   };
   return [
     "The arcs of the hash ring, clockwise.",
@@ -45,40 +49,52 @@ function CentreText({ ring: { arcs, shards, takenArcs } }: { readonly ring: Hash
         {hasChanged ? `${moved} of ${shards.length}` : shards.length}
       </text>
       <text y={14}>{hasChanged ? "moved" : `shard${shards.length === 1 ? "" : "s"}`}</text>
-      {arcs.length > MAX_LABELLED_RING_POINTS ? <text y={50}>{arcs.length} unlabelled points</text> : null}
+      {arcs.length > MAX_LABELLED_RING_POINTS ? (
+        <text y={40} fontSize="0.75em">
+          {arcs.length} virtual nodes
+        </text>
+      ) : null}
     </>
   );
 }
 
+/** Of many virtual nodes, only the first after each shard gets a name, as far as the names fit. */
+function selectLabelledArcs({ arcs, shards }: HashRing): readonly RingArc[] {
+  if (arcs.length <= MAX_LABELLED_RING_POINTS) return arcs;
+  const owners = arcs.filter((arc) => shards.some(({ at }) => isOnArc(arc, at)));
+  return owners.length <= MAX_LABELLED_RING_POINTS ? owners : [];
+}
+
 export function RingFigure({ ring }: { readonly ring: HashRing }) {
   const { arcs, takenArcs, shards } = ring;
+  const labelled = selectLabelledArcs(ring);
+  const barWidth = labelled.length === arcs.length ? 8 : 4;
   return (
     <svg className="hash-ring-figure" viewBox="-200 -200 400 400" role="img" aria-label={describeRing(ring)}>
       {takenArcs.map(({ from, at }) => (
         <path key={at} className="hash-ring-taken" d={traceArc(from, at)} />
       ))}
       <circle className="hash-ring-circle" r={RADIUS.ring} />
-      {arcs.map(({ from, at }) => (
+      <path
+        className="hash-ring-line"
+        d={arcs.map(({ at }) => `M${toPoint(at, RADIUS.ring - 6)}L${toPoint(at, RADIUS.ring + 6)}`).join("")}
+      />
+      {labelled.map(({ from, at }) => (
         <g key={at} transform={`rotate(${360 * at})`}>
-          <rect x={-4} y={-RADIUS.ring - 13} width={8} height={26} />
+          <rect x={-barWidth / 2} y={-RADIUS.ring - 13} width={barWidth} height={26} />
           {at - from < MIN_ARROW_LENGTH ? null : (
             <path transform={`rotate(${-360 * ARROW_GAP}) translate(0 ${-RADIUS.ring})`} d="M5 0L-8 -7V7Z" />
           )}
         </g>
       ))}
-      {spreadLabels(arcs.length > MAX_LABELLED_RING_POINTS ? [] : arcs, MACHINE_LABEL_GAP).map(
-        ({ machine, at, labelAt }) => (
-          <g key={at}>
-            <path
-              className="hash-ring-line"
-              d={`M${toPoint(at, RADIUS.bar)}L${toPoint(labelAt, RADIUS.machineLine)}`}
-            />
-            <text className="bold" transform={`translate(${toPoint(labelAt, RADIUS.machineLabel)})`}>
-              {machineName(machine)}
-            </text>
-          </g>
-        ),
-      )}
+      {spreadLabels(labelled, MACHINE_LABEL_GAP).map(({ machine, at, labelAt }) => (
+        <g key={at}>
+          <path className="hash-ring-line" d={`M${toPoint(at, RADIUS.bar)}L${toPoint(labelAt, RADIUS.machineLine)}`} />
+          <text className="bold" transform={`translate(${toPoint(labelAt, RADIUS.machineLabel)})`}>
+            {machineName(machine)}
+          </text>
+        </g>
+      ))}
       {spreadLabels(shards, SHARD_LABEL_GAP).map(({ name, at, labelAt, hasMoved }) => (
         <g key={name}>
           <path className="hash-ring-line" d={`M${toPoint(at)}L${toPoint(labelAt, RADIUS.shardLine)}`} />

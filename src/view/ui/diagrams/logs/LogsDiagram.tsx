@@ -3,6 +3,8 @@
 import { type CSSProperties, type ReactNode, useEffect, useState } from "react";
 import { keepIfEqual } from "../../../../base/equality.ts";
 import { nameOf } from "../../../../base/ids.ts";
+import { shardName } from "../../../../model/protocol/shards.ts";
+import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import { selectSceneDiagram } from "../../../store/lessonProgress.ts";
 import { PHONE_VIEWPORT } from "../../browser/breakpoints.ts";
 import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
@@ -128,9 +130,13 @@ function Logs(): ReactNode {
 }
 
 export default function LogsDiagram(): ReactNode {
+  const unavailable = useView((state) => whyViewUnavailable(state, "logs"));
+  const title = useView(({ sharded, shard }) =>
+    sharded && shard !== undefined ? `Logs of shard ${shardName(shard)}` : "Logs",
+  );
   return (
-    <DiagramFrame name="The replicas’ logs" title="Logs" note={<Legend />}>
-      <Logs />
+    <DiagramFrame name="The replicas’ logs" title={title} note={unavailable === undefined ? <Legend /> : null}>
+      {unavailable === undefined ? <Logs /> : <p role="status">{unavailable}</p>}
     </DiagramFrame>
   );
 }

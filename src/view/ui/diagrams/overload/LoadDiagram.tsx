@@ -11,7 +11,7 @@ import { useRunQuery } from "../../hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
 import { LoadChart } from "./LoadChart.tsx";
 import { OverloadSandboxStory, OverloadStory, UnsupportedStory } from "./OverloadStory.tsx";
-import { QueueDetail, QueueLegend } from "./QueueDetail.tsx";
+import { QueueCounts, QueueLegend, QueueMarks } from "./QueueDetail.tsx";
 import "./overload.css";
 
 const NAME = "Queues and load";
@@ -28,7 +28,8 @@ function MeasuredLoad({ hasStory }: { readonly hasStory: boolean }) {
         name={NAME}
         title="Requests per second"
         note={answer && <QueueLegend queues={answer.queues} />}
-        detail={(id) => answer && <QueueDetail queues={answer.queues} id={id} />}
+        detail={(id) => answer && <QueueCounts queues={answer.queues} id={id} />}
+        figure={(id) => answer && <QueueMarks queues={answer.queues} id={id} />}
       >
         {answer === undefined ? (
           <p className="rows centre grow quiet" role="status">

@@ -21,37 +21,35 @@ function countRequestsPerMark(queues: readonly ReadQueue[]): number {
   return Math.ceil(Math.max(1, ...queues.map(({ waiting }) => waiting)) / (COLUMNS * ROWS));
 }
 
-export function QueueDetail({
-  queues,
-  id,
-}: {
+interface QueueProps {
   readonly queues: readonly ReadQueue[];
   readonly id: ReplicaId;
-}): ReactNode {
+}
+
+/** The legend's marks explain the counts where the words do not fit. */
+export function QueueCounts({ queues, id }: QueueProps): ReactNode {
+  const { waiting = 0, abandoned = 0 } = queues.find(({ replicaId }) => replicaId === id) ?? {};
+  return (
+    <>
+      <p className="overload-count if-space strong">
+        <span data-mark="■">{formatCount(waiting)}</span> <span>queued</span>
+      </p>{" "}
+      <p className={`overload-count if-space ${abandoned > 0 ? "warning" : "quiet"}`}>
+        <span data-mark="×">{formatCount(abandoned)}</span> <span>abandoned</span>
+      </p>
+    </>
+  );
+}
+
+export function QueueMarks({ queues, id }: QueueProps): ReactNode {
   const perMark = countRequestsPerMark(queues);
   const { waiting = 0, abandoned = 0 } = queues.find(({ replicaId }) => replicaId === id) ?? {};
   const crosses = Math.ceil(abandoned / perMark);
   return (
-    <div className="overload-queue">
-      <p className="column">
-        <b className="strong">
-          {formatCount(waiting)}{" "}
-          <span className="overload-unit" data-mark="■">
-            <span>queued</span>
-          </span>
-        </b>{" "}
-        <span className={abandoned > 0 ? "warning" : "quiet"}>
-          {formatCount(abandoned)}{" "}
-          <span className="overload-unit" data-mark="×">
-            <span>abandoned</span>
-          </span>
-        </span>
-      </p>
-      <svg viewBox={`0 0 ${COLUMNS} ${ROWS}`} aria-hidden="true">
-        <path className="overload-abandoned" d={traceMarks(0, crosses, CROSS)} />
-        <path d={traceMarks(crosses, Math.ceil(waiting / perMark), SQUARE)} />
-      </svg>
-    </div>
+    <svg className="overload-queue" viewBox={`0 0 ${COLUMNS} ${ROWS}`} aria-hidden="true">
+      <path className="overload-abandoned" d={traceMarks(0, crosses, CROSS)} />
+      <path d={traceMarks(crosses, Math.ceil(waiting / perMark), SQUARE)} />
+    </svg>
   );
 }
 
