@@ -23,10 +23,10 @@ import { SelectField } from "../controls/SelectField.tsx";
 import { useDigitKeys } from "../controls/useDigitKeys.ts";
 import { coordinatorHue } from "../draw/coordinatorHues.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
+import { VersionIcon } from "../productImages/VersionIcon.tsx";
 import { type ConflictContext, RuleColumn } from "./RuleColumn.tsx";
 import { getPayloadText, stripSharedSentences } from "./resultRows.ts";
 import { useConflicts } from "./useConflicts.ts";
-import { VersionIcon } from "./VersionIcon.tsx";
 
 /** Moves the focus to the view when it opens, so that the view's keys work. Returns a reference for its element. */
 function useFocusOnMount() {

@@ -11,8 +11,8 @@ import {
   formatConflictRuleTitle,
 } from "../../narration/conflictRuleText.ts";
 import { Button } from "../controls/Button.tsx";
+import { VersionIcon } from "../productImages/VersionIcon.tsx";
 import { type ConflictResultRow, getPayloadText, selectResultRows, stripSharedSentences } from "./resultRows.ts";
-import { VersionIcon } from "./VersionIcon.tsx";
 
 /** The conflict, with the names and colours that all columns use for it. */
 export interface ConflictContext {

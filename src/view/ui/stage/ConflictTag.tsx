@@ -5,11 +5,11 @@ import { placeTag } from "../../layout/tagPlacement.ts";
 import { findRecentConflict, formatConflictLabel } from "../../narration/conflictText.ts";
 import { actionById } from "../actions/actions.ts";
 import { performAction } from "../actions/performAction.ts";
-import { VersionIcon } from "../conflicts/VersionIcon.tsx";
 import { coordinatorHue } from "../draw/coordinatorHues.ts";
 import { useServices, useView } from "../hooks/appContext.ts";
+import { VersionIcon } from "../productImages/VersionIcon.tsx";
 import { computeTagStyle } from "./tagStyle.ts";
-import "../conflicts/conflicts.css";
+import "./conflictTag.css";
 
 /**
  * A tag between two replicas that accepted conflicting writes during a partition. Clicking it opens the conflict view.

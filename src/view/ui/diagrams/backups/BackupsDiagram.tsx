@@ -8,10 +8,10 @@ import { getSceneQuestion, isExploringLesson, selectLessonProgress } from "../..
 import { isPuzzleOpen } from "../../../store/puzzle.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
 import { isEmbedded } from "../../browser/embedUrl.ts";
-import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
 import { useView } from "../../hooks/appContext.ts";
 import { useRunQuery } from "../../hooks/useRunQuery.ts";
 import { useUnsupportedReason } from "../../hooks/useUnsupportedReason.ts";
+import { DiagramFrame } from "../parts/DiagramFrame.tsx";
 import { SandboxStory } from "../parts/SandboxStory.ts";
 import { BackupStory, UnsupportedStory } from "./BackupStory.tsx";
 import { ProductCount, ProductMarks } from "./ProductsDetail.tsx";

@@ -3,9 +3,9 @@
 import type { ReactNode } from "react";
 import { selectLessonProgress } from "../../../store/lessonProgress.ts";
 import type { ViewState } from "../../../store/viewStore.ts";
-import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
 import { useView } from "../../hooks/appContext.ts";
 import { useReportViewReady } from "../../hooks/useViewReady.ts";
+import { DiagramFrame } from "../parts/DiagramFrame.tsx";
 import { HostTable } from "./HostTable.tsx";
 import { buildHashRing } from "./hashRing.ts";
 import { RingFigure } from "./RingFigure.tsx";

@@ -7,10 +7,10 @@ import { shardName } from "../../../../model/protocol/shards.ts";
 import { whyViewUnavailable } from "../../../store/featureSupport.ts";
 import { selectSceneDiagram } from "../../../store/lessonProgress.ts";
 import { PHONE_VIEWPORT } from "../../browser/breakpoints.ts";
-import { DiagramFrame } from "../../controls/DiagramFrame.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
 import { useMediaQuery } from "../../hooks/useMediaQuery.ts";
 import { useHighlightedMember } from "../../lessons/LessonMarkers.tsx";
+import { DiagramFrame } from "../parts/DiagramFrame.tsx";
 import { buildLogTable, describeLogRow, type LogRow, type LogTable, type LogTableCell } from "./logTable.ts";
 import "./logsDiagram.css";
 

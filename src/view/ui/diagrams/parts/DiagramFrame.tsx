@@ -1,12 +1,12 @@
 /** The compact cluster, the heading and the outer box of a diagram that replaces the stage. */
 
 import { type ReactNode, useEffect, useRef } from "react";
-import { isLessonLoading } from "../../store/lectureState.ts";
-import { isLessonOpen, selectSceneDiagram } from "../../store/lessonProgress.ts";
-import { isPuzzleOpen } from "../../store/puzzle.ts";
-import { CompactCluster, type ReplicaDetails } from "../compactCluster/CompactCluster.tsx";
-import { useView } from "../hooks/appContext.ts";
-import { CloseViewButton } from "./CloseViewButton.tsx";
+import { isLessonLoading } from "../../../store/lectureState.ts";
+import { isLessonOpen, selectSceneDiagram } from "../../../store/lessonProgress.ts";
+import { isPuzzleOpen } from "../../../store/puzzle.ts";
+import { CompactCluster, type ReplicaDetails } from "../../compactCluster/CompactCluster.tsx";
+import { CloseViewButton } from "../../controls/CloseViewButton.tsx";
+import { useView } from "../../hooks/appContext.ts";
 import "./diagramFrame.css";
 
 interface DiagramFrameProps extends ReplicaDetails {

@@ -1,7 +1,8 @@
 /** An item's icon, coloured by the replica that coordinated the write. */
 import type { ItemPayload } from "../../../model/protocol/item.ts";
-import { findProductImage } from "../productImages/findProductImage.ts";
-import { ProductImage } from "../productImages/ProductImage.tsx";
+import { findProductImage } from "./findProductImage.ts";
+import { ProductImage } from "./ProductImage.tsx";
+import "./versionIcon.css";
 
 interface VersionIconProps {
   readonly payload: ItemPayload;
