@@ -3,7 +3,7 @@
 import { whyUnsupported } from "../../model/protocol/features.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
 import type { RunState } from "./runState.ts";
-import { isShardOverview, type ShardSelection } from "./shardSelection.ts";
+import type { ShardSelection } from "./shardSelection.ts";
 import type { OpenDialog } from "./uiState.ts";
 import type { MainViewName } from "./views.ts";
 import { getViewName, VIEWS } from "./views.ts";
@@ -38,7 +38,7 @@ export function whyViewUnavailable(state: OpenCluster, picture: MainViewName): s
     return "Only shards placed by consistent hashing have a ring.";
   // An opened shard is shown as a cluster of its own.
   if (picture === "logs" && state.sharded !== undefined) {
-    const needsShard = isShardOverview(state) ? "Each shard has its own log. Open a shard first." : undefined;
+    const needsShard = state.shard === undefined ? "Each shard has its own log. Open a shard first." : undefined;
     return selectUnsupportedReason({ config: state.config }, "logs") ?? needsShard;
   }
   return selectUnsupportedReason(state, VIEWS[getViewName(picture)].feature);

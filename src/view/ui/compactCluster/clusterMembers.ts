@@ -64,7 +64,13 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
   const { replicaId: id, alive, status, membership } = replica;
   const term = status.role === "peer" ? undefined : status.currentTerm;
   const hue = term === undefined ? findLeaderlessHue(id, frame) : stageHues(frame)(term);
-  const isOutOfSync = isVotingMember(replica) && frame.controller?.assignment.inSync.includes(id) === false;
+  const isOutOfSync =
+    status.role !== "leader" && isVotingMember(replica) && frame.controller?.assignment.inSync.includes(id) === false;
+  // The logs have the same short word for a replica that takes no entries.
+  const faults = listMachineFaults(replica).map(({ kind, words }) => ({
+    kind,
+    words: kind === "refuses" ? "stalled" : words,
+  }));
   return {
     id,
     kind: "replica",
@@ -73,14 +79,14 @@ function summarizeReplica(replica: ReplicaFrame, frame: Frame): ClusterMember {
     hue: membership === "learner" || membership === "newcomer" ? undefined : hue,
     role: describeRole(replica, frame),
     term: alive ? term : undefined,
-    faults: alive ? [...listMachineFaults(replica), ...(isOutOfSync ? [{ words: "not in sync" }] : [])] : [],
+    faults: alive ? [...faults, ...(isOutOfSync ? [{ words: "not in sync" }] : [])] : [],
   };
 }
 
 function describeMachineRole({ isUp, isLeaving, shards, leads }: MachineSummary): string {
   if (!isUp) return "down";
   if (isLeaving) return "leaving";
-  if (leads.length === 0) return shards.length === 0 ? "empty" : "running";
+  if (leads.length === 0) return shards.length === 0 ? "empty" : "up";
   return `leads ${leads.length > 1 ? `×${leads.length}` : leads.map(shardName).join()}`;
 }
 
@@ -106,7 +112,7 @@ function listController(status: ControllerStatus | undefined): readonly ClusterM
       kind: "controller",
       name: "controller",
       shape: status === "down" ? "dead" : "follower",
-      role: { up: "running", paused: "", down: "down" }[status],
+      role: { up: "up", paused: "", down: "down" }[status],
       faults: status === "paused" ? [PAUSED] : [],
     },
   ];
