@@ -110,6 +110,7 @@ export class ChunkPool {
   private readonly shapes: ObjectShape[] = [];
   private readonly shapesByNames = new Map<string, ObjectShape[]>();
   private readonly stretches = new Map<string, PackedChunk>();
+  private shared: ReadonlySet<PackedChunk> = new Set();
   /**
    * The chunks of the last packed state, most of which the next state reuses. Each is keyed by its first element, or
    * its first value for a map.
@@ -154,8 +155,17 @@ export class ChunkPool {
     return stretch;
   }
 
-  /** Drops every chunk that is not in `used`. Returns the approximate size of the remaining chunks, in bytes. */
-  retain(used: ReadonlySet<PackedChunk>): number {
+  /** True if several graphs used the chunk at the last call of {@link retain}. */
+  isShared(stretch: PackedChunk): boolean {
+    return this.shared.has(stretch);
+  }
+
+  /** Takes the chunks of each graph, and drops all others. Returns the approximate size of the rest, in bytes. */
+  retain(graphs: readonly Iterable<PackedChunk>[]): number {
+    const used = new Set<PackedChunk>();
+    const shared = new Set<PackedChunk>();
+    for (const graph of graphs) for (const stretch of new Set(graph)) (used.has(stretch) ? shared : used).add(stretch);
+    this.shared = shared;
     for (const [text, stretch] of this.stretches) if (!used.has(stretch)) this.stretches.delete(text);
     let bytes = 0;
     for (const stretch of used) bytes += stretch.bytes.length + BYTES_PER_CHUNK;

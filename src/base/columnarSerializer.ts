@@ -204,6 +204,7 @@ export class ColumnarWriter {
 /** A set of objects in which no two have the same content. */
 export class InternedObjects {
   private readonly byNumbers = new Map<number, object[]>();
+  size = 0;
 
   /** Returns the stored object that equals `made`. If there is none, stores and returns `made`. */
   one(made: object): object {
@@ -214,6 +215,7 @@ export class InternedObjects {
     if (known !== undefined) return known;
     if (alike === undefined) this.byNumbers.set(mark, [made]);
     else alike.push(made);
+    this.size += 1;
     return made;
   }
 }

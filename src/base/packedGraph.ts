@@ -119,6 +119,18 @@ function chunkMatchesAt({ elements, from, stretch }: ChunkLocation, others: read
   return true;
 }
 
+/** Above this many elements, decoded chunks are dropped. A long run's chunks would keep too many old objects alive. */
+const MAX_DECODED_ELEMENTS = 150_000;
+
+/** The chunks that earlier calls of `unpack` have decoded. Their elements never change, so copies can share them. */
+interface DecodedChunks {
+  readonly uniques: InternedObjects;
+  readonly chunks: Map<PackedChunk, readonly unknown[]>;
+  elements: number;
+}
+
+const decodedByPool = new WeakMap<ChunkPool, DecodedChunks>();
+
 export class PackedGraph<Root extends object> {
   private readonly pool: ChunkPool;
   private packing: Packer | undefined;
@@ -152,11 +164,14 @@ export class PackedGraph<Root extends object> {
     for (const { stretches } of this.bytes?.sequences ?? []) yield* stretches;
   }
 
-  /** The state as it was copied: a new object for each call. */
+  /** The state as it was copied: a new object for each call, apart from the parts that never change. */
   unpack(): Root {
     this.pack(Number.POSITIVE_INFINITY);
     const holder = Object.create(null);
-    holder.root = new Unpacker(this.pool, present(this.bytes, "a packed copy")).root();
+    const decoded = decodedByPool.get(this.pool) ?? { uniques: new InternedObjects(), chunks: new Map(), elements: 0 };
+    holder.root = new Unpacker(this.pool, present(this.bytes, "a packed copy"), decoded).root();
+    if (decoded.elements + decoded.uniques.size <= MAX_DECODED_ELEMENTS) decodedByPool.set(this.pool, decoded);
+    else decodedByPool.delete(this.pool);
     return holder.root;
   }
 }
@@ -164,10 +179,11 @@ export class PackedGraph<Root extends object> {
 class Unpacker {
   private readonly pool: ChunkPool;
   private readonly bytes: SerializedGraph;
-  private readonly uniques = new InternedObjects();
+  private readonly decoded: DecodedChunks;
   private readonly read = new Map<PackedChunk, readonly unknown[]>();
 
-  constructor(pool: ChunkPool, bytes: SerializedGraph) {
+  constructor(pool: ChunkPool, bytes: SerializedGraph, decoded: DecodedChunks) {
+    this.decoded = decoded;
     this.pool = pool;
     this.bytes = bytes;
   }
@@ -175,7 +191,7 @@ class Unpacker {
   root(): unknown {
     const { root, sequences } = this.bytes;
     const sequence = (at: number) => this.joined(present(sequences[at], "a sequence"));
-    return new ColumnarReader(this.pool, root, this.uniques, sequence).read();
+    return new ColumnarReader(this.pool, root, this.decoded.uniques, sequence).read();
   }
 
   private joined({ stretches, isMap }: ChunkedSequence): object {
@@ -186,12 +202,15 @@ class Unpacker {
   }
 
   private elementsOf(stretch: PackedChunk): readonly unknown[] {
-    const known = this.read.get(stretch);
+    const known = this.decoded.chunks.get(stretch) ?? this.read.get(stretch);
     if (known !== undefined) return known;
-    const reader = new ColumnarReader(this.pool, stretch.bytes, this.uniques, () => []);
+    const reader = new ColumnarReader(this.pool, stretch.bytes, this.decoded.uniques, () => []);
     const elements: unknown[] = [];
     for (let at = 0; at < stretch.length; at += 1) reader.readElement(elements);
-    this.read.set(stretch, elements);
+    if (this.pool.isShared(stretch)) {
+      this.decoded.chunks.set(stretch, elements);
+      this.decoded.elements += elements.length;
+    } else this.read.set(stretch, elements);
     return elements;
   }
 }

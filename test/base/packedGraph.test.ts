@@ -185,3 +185,28 @@ describe("a packed copy", () => {
     expect(own(elsewhere).length).toBeLessThanOrEqual(3);
   });
 });
+
+describe("chunks that several graphs share", () => {
+  function packTwice(length: number) {
+    const pool = createPool();
+    const log = steps(0, length);
+    const graphs = [packed({ first: log[0], log }, pool), packed({ first: log[0], log }, pool)] as const;
+    for (const graph of graphs) graph.pack(Number.POSITIVE_INFINITY);
+    pool.retain(graphs.map((graph) => graph.stretches()));
+    return graphs;
+  }
+
+  it("are decoded once, into lists that stay independent", () => {
+    const [one, other] = packTwice(1_000);
+    const [first] = one.unpack().log.splice(0, 500);
+    const second = other.unpack();
+    expect(second.log).toEqual(steps(0, 1_000));
+    expect(second.log[0]).toBe(first);
+    expect(second.first).toBe(first);
+  });
+
+  it("are not kept decoded if they are very long", () => {
+    const [one, other] = packTwice(80_000);
+    expect(one.unpack().first).not.toBe(other.unpack().first);
+  });
+});

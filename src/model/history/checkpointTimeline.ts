@@ -4,7 +4,7 @@
  * checkpoints are further apart.
  */
 
-import { ChunkPool, type PackedChunk } from "../../base/chunkPool.ts";
+import { ChunkPool } from "../../base/chunkPool.ts";
 import { createHash, type HashText, hashText } from "../../base/hash.ts";
 import type { PackedGraph } from "../../base/packedGraph.ts";
 import { feedTimed } from "../cluster/hashInput.ts";
@@ -27,7 +27,7 @@ const LONG_SEEK_SPACINGS = 4;
 /** Number of latest events whose checkpoints all count as equally new when some checkpoints have to be removed. */
 const RECENT_EVENTS = 200_000;
 /** Maximum number of bytes for all checkpoints of a run together. */
-const MAX_CHECKPOINT_BYTES = 2.75 * 1_024 * 1_024;
+const MAX_CHECKPOINT_BYTES = 3.125 * 1_024 * 1_024;
 /** Approximate number of bytes that a JavaScript engine needs for each checkpoint in addition to its own bytes. */
 const CHECKPOINT_OVERHEAD_BYTES = 4_000;
 /** Number of a run's elements that one call of {@link Timeline.look} turns into bytes, so that no call takes long. */
@@ -224,9 +224,7 @@ export class Timeline {
   }
 
   #recountBytes(): void {
-    const used = new Set<PackedChunk>();
-    for (const { run } of this.#all()) for (const stretch of run.stretches()) used.add(stretch);
-    this.#chunkBytes = this.#pool.retain(used);
+    this.#chunkBytes = this.#pool.retain(this.#all().map(({ run }) => run.stretches()));
   }
 
   /**

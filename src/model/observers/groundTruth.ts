@@ -52,8 +52,8 @@ export interface GroundTruth {
 /** A write of an item, as a log entry describes it. */
 export interface LoggedWrite extends Version {
   readonly deletes: boolean;
-  /** Slots of the replicas whose log has held the write. */
-  readonly by: number[];
+  /** One bit for each slot whose log has held the write. Lists would make up much of every checkpoint. */
+  readonly by: number;
 }
 
 /**

@@ -160,15 +160,20 @@ function loggedAs({ logged }: GroundTruth, { operation, version }: AcknowledgedW
   return logged.get(operation.id)?.find((write) => compareVersions(write, version) === 0);
 }
 
-function recordHolder(write: LoggedWrite | undefined, slot: number): void {
-  if (write?.by.includes(slot) === false) write.by.push(slot);
+/** There are up to 50 slots, and a shift has only 32 bits. */
+function bitOf(slot: number): number {
+  return slot < 30 ? 1 << slot : (1 << 30) * (1 << (slot - 30));
+}
+
+function hasSlot(bits: number, slot: number): boolean {
+  return Math.floor(bits / bitOf(slot)) % 2 === 1;
 }
 
 /** Slots (numbers from 0) of the replicas that have or had `write`, even if they removed it when a leader told them. */
 export function holdersOf(state: GroundTruth, write: AcknowledgedWrite): readonly number[] {
-  const known = loggedAs(state, write)?.by ?? [];
+  const known = loggedAs(state, write)?.by ?? 0;
   return [...write.copies.keys()].filter(
-    (slot) => ((write.copies[slot] ?? 0) & EVER_HELD_FLAG) !== 0 || known.includes(slot),
+    (slot) => ((write.copies[slot] ?? 0) & EVER_HELD_FLAG) !== 0 || hasSlot(known, slot),
   );
 }
 
@@ -255,7 +260,7 @@ function recordLogged({ logged }: GroundTruth, entries: readonly Entry[], slot: 
   for (const { operation, term, index: logIndex } of entries) {
     if (!isWrite(operation)) continue;
     const writes = logged.get(operation.id);
-    const write = { term, logIndex, deletes: operation.kind === "delete", by: [slot] };
+    const write = { term, logIndex, deletes: operation.kind === "delete", by: bitOf(slot) };
     if (writes === undefined) logged.set(operation.id, [write]);
     else insert(writes, write, slot);
   }
@@ -266,8 +271,10 @@ function insert(writes: LoggedWrite[], write: LoggedWrite, slot: number): void {
   for (; place > 0; place -= 1) {
     const before = writes[place - 1];
     const order = before === undefined ? -1 : compareVersions(before, write);
-    if (order === 0) {
-      recordHolder(before, slot);
+    if (before !== undefined && order === 0) {
+      // Copies of the run share the old object.
+      const { term, logIndex, deletes, by } = before;
+      if (!hasSlot(by, slot)) writes[place - 1] = { term, logIndex, deletes, by: by + write.by };
       return;
     }
     if (order < 0) break;
