@@ -1,17 +1,19 @@
 /**
- * Replays the open run in the background and stores checkpoints, so that seeking to a past time needs only a short
- * replay. How the work is sliced does not affect the result.
+ * Replays a copy of the open run in the background and stores checkpoints, so that seeking to a past time needs only a
+ * short replay. Diagrams read the same copy. How the work is sliced does not affect the result.
  */
-import type { Micros } from "../base/units.ts";
-import { everyFewEvents } from "../model/cluster/run.ts";
+import { SerialQueue } from "../base/serialQueue.ts";
+import { earlier, later, type Micros, ZERO } from "../base/units.ts";
+import { everyFewEvents, type Run } from "../model/cluster/run.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
 import { recordDiagrams } from "../model/history/diagramRecorder.ts";
-import type { Replay } from "../model/history/replay.ts";
+import { Replay } from "../model/history/replay.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { RunInputs } from "../model/protocol/session.ts";
 import { hasShards } from "../model/shards/lazyFactory.ts";
 import type { RealClock } from "./realClock.ts";
+import { advanceInSlices } from "./timeSlices.ts";
 
 function createTimeline(inputs: RunInputs, dataset: DatasetContent): Timeline {
   const timeline = new Timeline(inputs, dataset);
@@ -22,7 +24,13 @@ export class Checkpointer {
   readonly timeline: Timeline;
   readonly #dataset: DatasetContent;
   readonly #clock: RealClock;
+  readonly #reads = new SerialQueue();
+  /** Counts across slices, because during playback a slice has only a few events. */
+  readonly #isLookDue = everyFewEvents(() => true);
+  #openReads = 0;
   #replay: Replay | undefined;
+  /** The current branch has its checkpoints up to this time. */
+  #coveredUntil: Micros = ZERO;
 
   constructor(
     inputs: RunInputs,
@@ -40,25 +48,59 @@ export class Checkpointer {
     return new Checkpointer(inputs, this.#dataset, this.#clock, this.timeline.toward(inputs));
   }
 
-  /** Call this when the commands change from `at` onwards. Discards a replay that has already passed that time. */
+  /** Call this when the commands change from `at` onwards. Discards a replay that goes past that time. */
   follow(inputs: RunInputs, at: Micros): void {
     this.timeline.follow(inputs);
-    if (this.#replay !== undefined && this.#replay.run.at > at) this.#replay = undefined;
+    this.#coveredUntil = earlier(this.#coveredUntil, at);
+    if (this.#replay !== undefined && this.#replay.end > at) this.#replay = undefined;
   }
 
-  /** Replays towards `until` for at most `budget` milliseconds of real time. Returns true once it is there. */
+  /** Replays towards `until` for at most `budget` milliseconds of real time. Returns true once it has been there. */
   advance(until: Micros, budget: number): boolean {
-    const run = this.#replay?.run;
-    if (run !== undefined && run.at >= until) return true;
-    // This skips the part of the run that a seek has already covered with checkpoints.
-    const replay = this.timeline.replayTo(until, run);
-    for (const { state } of replay.run.clusters) monitorOf(state).endWaiting();
-    this.#replay = replay;
+    if (until <= this.#coveredUntil) return true;
+    if (this.#openReads > 0) return false;
+    const replay = this.#plan(until);
     const end = this.#clock.now() + budget;
-    const look = () => {
-      this.timeline.look(replay.run);
-      return this.#clock.now() >= end;
-    };
-    return replay.advance(everyFewEvents(look));
+    return this.#continue(
+      replay,
+      everyFewEvents(() => this.#clock.now() >= end),
+    );
+  }
+
+  /** Moves the copy to `at` in time slices, and passes it to `read`, which must not keep it. */
+  async read<Answer>(at: Micros, read: (run: Run) => Answer): Promise<Answer> {
+    this.#openReads += 1;
+    try {
+      return await this.#reads.take(async () => {
+        const replay = this.#plan(at);
+        await advanceInSlices(this.#clock, (shouldStop) => this.#continue(replay, shouldStop));
+        return read(replay.run);
+      });
+    } finally {
+      this.#openReads -= 1;
+    }
+  }
+
+  /** Continues the copy, or restores a checkpoint if that is closer. */
+  #plan(to: Micros): Replay {
+    const last = this.#replay;
+    this.#replay =
+      last?.hasFound && last.end === to
+        ? new Replay(this.timeline.inputs, this.#dataset, to, last.run)
+        : this.timeline.replayTo(to, last?.run);
+    for (const { state } of this.#replay.run.clusters) monitorOf(state).endWaiting();
+    return this.#replay;
+  }
+
+  #continue(replay: Replay, shouldStop: () => boolean): boolean {
+    // The run may have branched since the previous slice.
+    if (replay !== this.#replay) return replay.advance(shouldStop);
+    const hasArrived = replay.advance(() => {
+      // A history looks one microsecond ahead of the run. A checkpoint there would hide events from the page.
+      if (this.#isLookDue() && replay.run.at + 1 < replay.end) this.timeline.look(replay.run);
+      return shouldStop();
+    });
+    if (hasArrived) this.#coveredUntil = later(this.#coveredUntil, replay.end);
+    return hasArrived;
   }
 }

@@ -4,8 +4,7 @@
  */
 
 import { present } from "../base/assert.ts";
-import { SerialQueue } from "../base/serialQueue.ts";
-import { type Micros, micros } from "../base/units.ts";
+import { type Micros, micros, ZERO } from "../base/units.ts";
 import type { Run } from "../model/cluster/run.ts";
 import { Timeline } from "../model/history/checkpointTimeline.ts";
 import { type DiagramRecorder, findDiagramRecorder, recordDiagrams } from "../model/history/diagramRecorder.ts";
@@ -14,8 +13,8 @@ import type { BackupOverview } from "../model/protocol/backups.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { ItemHistory } from "../model/protocol/itemHistory.ts";
 import type { LoadHistory } from "../model/protocol/overload.ts";
+import { Checkpointer } from "./checkpointer.ts";
 import type { RealClock } from "./realClock.ts";
-import { RunCopy } from "./runCopy.ts";
 
 export interface ShownPosition {
   readonly at: Micros;
@@ -26,16 +25,15 @@ export interface ShownPosition {
 export class DiagramQueries {
   readonly #dataset: DatasetContent;
   readonly #clock: RealClock;
-  readonly #queue = new SerialQueue();
-  readonly #copy: RunCopy;
+  readonly #copy: Checkpointer;
   /** Records a single item, once the run has too many operations to log them all. */
-  #itemCopy: { readonly id: string; readonly copy: RunCopy } | undefined;
+  #itemCopy: { readonly id: string; readonly copy: Checkpointer } | undefined;
   /** Solving a history is slow, so the solution is reused until the item's operations change. */
   #lastHistory: ItemHistoryRecorder | undefined;
 
-  /** `timeline` must record diagrams. */
-  constructor(timeline: Timeline, dataset: DatasetContent, clock: RealClock) {
-    this.#copy = new RunCopy(timeline, clock);
+  /** The timeline of `copy` must record diagrams. */
+  constructor(copy: Checkpointer, dataset: DatasetContent, clock: RealClock) {
+    this.#copy = copy;
     this.#dataset = dataset;
     this.#clock = clock;
   }
@@ -60,24 +58,24 @@ export class DiagramQueries {
     return this.#read(position, ({ backups }) => backups.result(category));
   }
 
-  #getItemCopy(id: string): RunCopy {
+  #getItemCopy(id: string): Checkpointer {
     const { inputs } = this.#copy.timeline;
     if (this.#itemCopy?.id !== id) {
       const timeline = new Timeline(inputs, this.#dataset).record(recordDiagrams({ only: id }));
-      this.#itemCopy = { id, copy: new RunCopy(timeline, this.#clock) };
+      this.#itemCopy = { id, copy: new Checkpointer(inputs, this.#dataset, this.#clock, timeline) };
     }
     const { copy } = this.#itemCopy;
-    if (copy.timeline.inputs !== inputs) copy.timeline.follow(inputs);
+    if (copy.timeline.inputs !== inputs) copy.follow(inputs, ZERO);
     return copy;
   }
 
   async #read<Answer>(
     { at, held }: ShownPosition,
     read: (recorder: DiagramRecorder) => Answer,
-    copy: RunCopy = this.#copy,
+    copy: Checkpointer = this.#copy,
   ): Promise<Answer> {
     const recorder = held && findDiagramRecorder(held);
     if (recorder !== undefined) return read(recorder);
-    return await this.#queue.take(async () => read(present(findDiagramRecorder(await copy.moveTo(at)), "a recorder")));
+    return await copy.read(at, (run) => read(present(findDiagramRecorder(run), "a recorder")));
   }
 }

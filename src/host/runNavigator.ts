@@ -173,8 +173,8 @@ export class RunNavigator {
 
   async diagrams(): Promise<DiagramQueries> {
     const { DiagramQueries } = await diagramQueriesModule.load();
-    const { timeline } = await this.#loadCheckpointer();
-    this.#diagrams ??= new DiagramQueries(timeline, this.#dataset, this.#clock);
+    const checkpointer = await this.#loadCheckpointer();
+    this.#diagrams ??= new DiagramQueries(checkpointer, this.#dataset, this.#clock);
     return this.#diagrams;
   }
 

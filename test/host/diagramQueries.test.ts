@@ -4,8 +4,9 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { clientId, replicaId } from "../../src/base/ids.ts";
 import { type Micros, micros, millis, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
+import { Checkpointer } from "../../src/host/checkpointer.ts";
 import { DiagramQueries } from "../../src/host/diagramQueries.ts";
-import { systemClock } from "../../src/host/realClock.ts";
+import { type RealClock, systemClock } from "../../src/host/realClock.ts";
 import { HostedSession } from "../../src/host/session.ts";
 import { InlineRun } from "../../src/model/cluster/inlineRun.ts";
 import { Timeline } from "../../src/model/history/checkpointTimeline.ts";
@@ -144,7 +145,11 @@ describe.each(Object.entries(CLUSTERS))("diagrams of a cluster with %s", (_, clu
     const timeline = new Timeline(inputs, dataset, 200).record(recordDiagrams({ maxSteps }));
     for (let time = 450; time <= caseCount(END_MS, 3_600); time += 450) {
       // New queries have no copy of the run, so each continues from a checkpoint that the previous ones left.
-      const queries = new DiagramQueries(timeline, dataset, systemClock);
+      const queries = new DiagramQueries(
+        new Checkpointer(inputs, dataset, systemClock, timeline),
+        dataset,
+        systemClock,
+      );
       const at = millis(time);
       expect({
         load: await queries.load({ at }),
@@ -177,6 +182,31 @@ describe("the work for a diagram", () => {
     expect(await findReplayStart(session)).toBe(Number.POSITIVE_INFINITY);
     await session.command({ kind: "read", client: clientId(1), id: ITEMS[0] });
     expect(await findReplayStart(session)).toBeGreaterThan(seconds(15));
+  });
+
+  it("is short after playback in small steps, which leaves checkpoints too", () => {
+    const checkpointer = new Checkpointer(createInputs(CLUSTERS["no leader"], 1), dataset, systemClock);
+    for (let time = 0; time <= END_MS; time += 5) checkpointer.advance(millis(time), Number.POSITIVE_INFINITY);
+    expect(checkpointer.timeline.size.checkpoints).toBeGreaterThan(0);
+  });
+
+  it("leaves no checkpoints of the old branch if the run branches meanwhile", async () => {
+    const inputs = createInputs(CLUSTERS["no leader"], 1);
+    const branch = { ...inputs, commands: inputs.commands.filter(({ at }) => at < seconds(1)) };
+    let now = 0;
+    const clock: RealClock = {
+      now: () => (now += 1),
+      after: (delay, then) => {
+        if (timeline.inputs !== branch) checkpointer.follow(branch, seconds(1));
+        return systemClock.after(delay, then);
+      },
+    };
+    const timeline = new Timeline(inputs, dataset, 200).record(recordDiagrams());
+    const checkpointer = new Checkpointer(inputs, dataset, clock, timeline);
+    const queries = new DiagramQueries(checkpointer, dataset, clock);
+    const at = seconds(3);
+    await queries.load({ at });
+    expect(await queries.load({ at })).toEqual(replayAfresh(branch, at, ITEMS[0]).load);
   });
 
   it("shows the event that a step back ends on", async () => {
