@@ -23,6 +23,8 @@ interface AuditOptions {
 /** Fails on any violation, labelled with `state`. The other theme is checked only for colour contrast. */
 export async function expectAccessible(page: Page, state: string, { within }: AuditOptions = {}): Promise<void> {
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(`${source}; 0`);
+  // An outdated diagram is dimmed for a moment, which can begin in the middle of an audit.
+  await page.evaluate(() => document.documentElement.style.setProperty("--outdated-opacity", "1"));
   expect(await runAxe(page, within, undefined), state).toEqual([]);
   await changeTheme(page);
   expect(await runAxe(page, within, ["color-contrast"]), `${state}, in the other theme`).toEqual([]);

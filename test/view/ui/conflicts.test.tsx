@@ -1,10 +1,12 @@
 // Tests the view that compares conflict resolution rules after a partition.
-import { screen, within } from "@testing-library/react";
+import { screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
+import { replicaId } from "../../../src/base/ids.ts";
 import { seconds } from "../../../src/base/units.ts";
 import { conflictsIn } from "../../../src/model/observers/conflictOutcomes.ts";
 import { runPartitionedWorkload } from "../../support/divergedClusters.ts";
+import { FakeSession } from "../../support/fakeSession.ts";
 import { healthyTrio } from "../../support/frames.ts";
 import { leaderlessFive } from "../../support/leaderlessFrames.ts";
 import { renderApp } from "../../support/renderApp.tsx";
@@ -70,6 +72,16 @@ describe("the conflict rules view", () => {
     await user.click(screen.getByRole("tab", { name: "Settings" }));
     await user.click(await screen.findByRole("button", { name: "Conflict resolution…" }));
     expect(await screen.findByText(/^During a partition, both sides/)).toBeVisible();
+  });
+
+  it("drops a partition's conflict after a seek to the time before it", async () => {
+    const { user, session, emit } = await renderAfterConflict();
+    await emit({ cuts: [{ from: replicaId(1), to: replicaId(2) }], virtualNow: seconds(5) });
+    await user.keyboard("q");
+    const columns = await screen.findByRole("group", { name: "Conflict rule" });
+    session.conflictsNow = new FakeSession().conflictsNow;
+    await emit({ virtualNow: seconds(2) });
+    await waitFor(() => expect(columns).not.toBeInTheDocument());
   });
 
   it("shows a conflict that appears during a partition", async () => {

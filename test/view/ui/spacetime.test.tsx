@@ -43,6 +43,15 @@ async function opened() {
 }
 
 describe("the space-time diagram", () => {
+  it("marks the listed events that are later than the clock", async () => {
+    const { user, emit } = await opened();
+    await user.keyboard("d");
+    const list = await screen.findByRole("list", { name: "Visible events", hidden: true });
+    expect(list).not.toHaveTextContent("Later than the clock");
+    await emit({ virtualNow: millis(Math.floor(elected.at / 1_000) - 1) });
+    expect(await within(list).findByText("Later than the clock:")).toBeInTheDocument();
+  });
+
   it("opens by key, labels its controls and closes by button", async () => {
     const { user } = await opened();
     const button = screen.getByRole("button", { name: "Space-time diagram" });

@@ -9,7 +9,8 @@ const POLL_INTERVAL_MS = 500;
 
 /**
  * The run's conflicts, with details for item `chosen`, or undefined while loading. Fetches once, so that the text does
- * not change while it is being read. During a partition, it polls until the first conflict appears.
+ * not change while it is being read. During a partition, it polls until the first conflict appears, and again
+ * after a seek to an earlier time.
  */
 export function useConflicts(chosen: string | undefined): Conflicts | undefined {
   const services = useServices();
@@ -21,12 +22,15 @@ export function useConflicts(chosen: string | undefined): Conflicts | undefined 
   const place = useView(({ runId, travelled }) => `${runId} ${travelled.branch}`);
   // biome-ignore lint/correctness/useExhaustiveDependencies(place): another branch may have other texts.
   useEffect(() => {
+    let foundAt = Number.POSITIVE_INFINITY;
+    const getNow = (): number => services.store.getState().virtualNow;
     const stop = pollOnRunChange(services, {
       interval: POLL_INTERVAL_MS,
-      ask: () => services.session.ask("conflicts", { at, id: chosen, told, query }),
+      ask: () => (getNow() < foundAt ? services.session.ask("conflicts", { at, id: chosen, told, query }) : undefined),
       onAnswer: (found) => {
         setConflicts(found);
-        if (!isCut || found.shown !== undefined) stop();
+        foundAt = found.shown === undefined ? Number.POSITIVE_INFINITY : getNow();
+        if (!isCut) stop();
       },
       onProblem: (error) => {
         stop();

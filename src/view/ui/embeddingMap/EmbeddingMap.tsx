@@ -7,6 +7,7 @@ import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { selectLessonProgress } from "../../store/lessonProgress.ts";
 import { CompactCluster } from "../compactCluster/CompactCluster.tsx";
+import { ClockedSection } from "../controls/ClockedSection.tsx";
 import { CloseViewButton } from "../controls/CloseViewButton.tsx";
 import { useView } from "../hooks/appContext.ts";
 import { useReportViewReady } from "../hooks/useViewReady.ts";
@@ -53,7 +54,7 @@ function MapScreen({ scene }: { readonly scene: MapScene }) {
     scene.services.store.getState().setPanel("search");
   };
   return (
-    <section className="map cover" aria-label="Embedding map" data-listed={showsList ? "" : undefined}>
+    <ClockedSection className="map cover" aria-label="Embedding map" data-listed={showsList ? "" : undefined}>
       <div className="compact-bar">
         {isTold ? <CompactCluster /> : <ReplicaMinimaps scene={scene} />}
         {isTold ? null : <CloseViewButton />}
@@ -78,7 +79,7 @@ function MapScreen({ scene }: { readonly scene: MapScene }) {
         )}
         <MapList scene={scene} onAsk={ask} />
       </div>
-    </section>
+    </ClockedSection>
   );
 }
 

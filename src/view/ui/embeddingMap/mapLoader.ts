@@ -5,8 +5,11 @@
 
 import { errorMessage } from "../../../base/formatText.ts";
 import { getProductPositions } from "../../../data/projection/productPositions.ts";
+import type { Holdings, ShardedItems } from "../../../model/protocol/replicaContents.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import type { AppServices } from "../hooks/appContext.ts";
+import { reportOutdated } from "../hooks/diagramLag.ts";
+import { pollOnRunChange } from "../hooks/pollOnRunChange.ts";
 import { MapModel, type PositionLookup } from "./mapModel.ts";
 import type { ArrangementStatus, MapStore } from "./mapStore.ts";
 import type { ArrangementResult } from "./placesWorker.ts";
@@ -24,10 +27,9 @@ export class MapLoader {
   readonly #services: AppServices;
   readonly #store: MapStore;
   readonly #onChange: (model: MapModel) => void;
-  readonly #timer: ReturnType<typeof setInterval>;
+  readonly #stopPolling: () => void;
   #model: MapModel;
-  #askedAt = "";
-  #isAsking = false;
+  #isLayingOut = false;
   /** No items are requested until this real time in milliseconds, as long as the same run is open. */
   #rest = { until: 0, runId: -1 };
   readonly #end = new AbortController();
@@ -38,8 +40,13 @@ export class MapLoader {
     this.#store = store;
     this.#onChange = onChange;
     this.#model = this.#newModel();
-    this.#timer = setInterval(() => void this.#ask(), POLL_INTERVAL_MS);
-    void this.#ask();
+    this.#stopPolling = pollOnRunChange(services, {
+      interval: POLL_INTERVAL_MS,
+      ask: () => (this.#canAsk() ? this.#ask() : undefined),
+      onAnswer: (holdings) => void this.#take(holdings),
+      onProblem: (error) => this.#fail(error),
+      onOutdated: reportOutdated,
+    });
   }
 
   get model(): MapModel {
@@ -49,7 +56,7 @@ export class MapLoader {
   close(): void {
     this.#end.abort();
     this.#arranging?.abort();
-    clearInterval(this.#timer);
+    this.#stopPolling();
   }
 
   cancelArranging(): void {
@@ -64,33 +71,38 @@ export class MapLoader {
     return new MapModel(this.#services.store.getState().config?.workload.dataset === "colours");
   }
 
-  async #ask(): Promise<void> {
-    const { runId, virtualNow, runHash, config, failure } = this.#services.store.getState();
-    const place = `${runId} ${virtualNow} ${runHash}`;
-    if (runId === this.#rest.runId && performance.now() < this.#rest.until) return;
-    if (this.#isAsking || this.#isClosed || place === this.#askedAt || config === undefined || failure !== undefined)
-      return;
-    this.#isAsking = true;
+  #canAsk(): boolean {
+    const { runId, config, failure } = this.#services.store.getState();
+    const isResting = runId === this.#rest.runId && performance.now() < this.#rest.until;
+    return !isResting && !this.#isLayingOut && config !== undefined && failure === undefined;
+  }
+
+  #ask(): Promise<Holdings | ShardedItems> {
+    const { session, store } = this.#services;
+    const state = store.getState();
+    if (this.#model.isOfColours !== (state.config?.workload.dataset === "colours")) this.#model = this.#newModel();
+    const { known } = this.#model;
+    return isShardOverview(state) ? session.ask("storeItems", known) : session.ask("holdings", known);
+  }
+
+  async #take(holdings: Holdings | ShardedItems): Promise<void> {
+    const { runId } = this.#services.store.getState();
+    if ("shards" in holdings) this.#rest = { until: performance.now() + DELAY_PER_ITEM_MS * holdings.size, runId };
+    this.#isLayingOut = true;
     try {
-      if (this.#model.isOfColours !== (config.workload.dataset === "colours")) this.#model = this.#newModel();
-      const { session, store } = this.#services;
-      const { known } = this.#model;
-      const holdings = isShardOverview(store.getState())
-        ? await session.ask("storeItems", known)
-        : await session.ask("holdings", known);
-      this.#askedAt = place;
-      if (this.#isClosed) return;
       this.#model.take(holdings);
-      if ("shards" in holdings) this.#rest = { until: performance.now() + DELAY_PER_ITEM_MS * holdings.size, runId };
       await this.#layOut();
       this.#show();
     } catch (error) {
-      // The error of an aborted computation also ends here, after the map was closed.
-      if (this.#isClosed) return;
-      this.#store.setState({ stage: { kind: "failed", problem: errorMessage(error) } });
+      this.#fail(error);
     } finally {
-      this.#isAsking = false;
+      this.#isLayingOut = false;
     }
+  }
+
+  #fail(error: unknown): void {
+    // The error of an aborted computation also ends here, after the map was closed.
+    if (!this.#isClosed) this.#store.setState({ stage: { kind: "failed", problem: errorMessage(error) } });
   }
 
   /** Computes positions for a new run. If that fails, the next answer of the session tries again. */

@@ -4,6 +4,7 @@ import { deepEqual } from "../../../base/equality.ts";
 import { errorMessage } from "../../../base/formatText.ts";
 import type { ClusterSession } from "../../../model/protocol/session.ts";
 import { useServices, useView } from "./appContext.ts";
+import { reportOutdated } from "./diagramLag.ts";
 import { pollOnRunChange } from "./pollOnRunChange.ts";
 
 const POLL_INTERVAL_MS = 100;
@@ -13,7 +14,10 @@ export interface RunQueryResult<Answer> {
   readonly problem?: string;
 }
 
-/** `query` must keep its identity between renders. The answer keeps its identity until its content changes. */
+/**
+ * `query` must keep its identity between renders. The answer keeps its identity until its content changes. While it
+ * belongs to another position of the run, the open diagram is marked as outdated.
+ */
 export function useRunQuery<Answer>(query: (session: ClusterSession) => Promise<Answer>): RunQueryResult<Answer> {
   const services = useServices();
   const runId = useView((state) => state.runId);
@@ -25,6 +29,7 @@ export function useRunQuery<Answer>(query: (session: ClusterSession) => Promise<
         ask: () => query(services.session),
         onAnswer: (answer) => setLatest((known) => (deepEqual(known, { runId, answer }) ? known : { runId, answer })),
         onProblem: (error) => setLatest({ runId, problem: errorMessage(error) }),
+        onOutdated: reportOutdated,
       }),
     [services, query, runId],
   );

@@ -12,6 +12,7 @@ import { hasOpenQuestion, isSceneOnMap, selectLessonProgress } from "../../store
 import type { ViewState } from "../../store/viewStore.ts";
 import { CRAMPED_VIEWPORT, PHONE_VIEWPORT, SHORT_VIEWPORT } from "../browser/breakpoints.ts";
 import { CompactCluster } from "../compactCluster/CompactCluster.tsx";
+import { ClockedSection } from "../controls/ClockedSection.tsx";
 import { CloseViewButton } from "../controls/CloseViewButton.tsx";
 import { useDigitKeys } from "../controls/useDigitKeys.ts";
 import type { InteractiveMap } from "../embeddingMap/interactiveMap.ts";
@@ -92,7 +93,7 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
   const isTight = useColumnOverflow(body) || isNarrow;
   const digits = isNear && !isTold ? "Keys 1 to 9 set how many shards a search queries." : "";
   return (
-    <section className="map cover" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
+    <ClockedSection className="map cover" aria-label="Map of all shards" data-listed={showsList ? "" : undefined}>
       <div className="compact-bar">
         <CompactCluster />
         {isScene ? null : <CloseViewButton />}
@@ -114,7 +115,7 @@ function ShardMapContent({ scene }: { readonly scene: MapScene }) {
         <ShardMapFooter scene={scene} search={search} isNear={isNear} hasKey={hasKey} />
         <ShardMapList scene={scene} search={search} shards={config?.count ?? 0} />
       </div>
-    </section>
+    </ClockedSection>
   );
 }
 

@@ -28,6 +28,10 @@ export function EventList({ diagram, context, onChoose }: EventListProps) {
   const within = eventsWithin(passage.events, window.from, window.to);
   const wanted = showsAll ? within : within.filter(isNotable);
   const rows = wanted.slice(-MAX_LISTED_EVENTS);
+  // The diagram veils these events.
+  const firstAhead = useView(({ virtualNow, playing, travelled }) =>
+    playing && virtualNow >= travelled.end ? undefined : rows.find(({ at }) => at > virtualNow)?.id,
+  );
   const messages = new Map(showsAll ? passage.messages.map((message) => [message.id, message]) : []);
   return (
     <>
@@ -36,6 +40,7 @@ export function EventList({ diagram, context, onChoose }: EventListProps) {
       <ol aria-label="Visible events">
         {rows.map((event) => (
           <li key={event.id}>
+            {event.id === firstAhead ? <p className="note strong">Later than the clock:</p> : null}
             <button
               type="button"
               className="spacetime-event inverts row small wide round target"

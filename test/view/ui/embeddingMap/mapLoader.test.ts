@@ -1,6 +1,6 @@
 // Tests loading and laying out the embedding map, including worker failure and cancellation.
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { seconds } from "../../../../src/base/units.ts";
+import { seconds, ZERO } from "../../../../src/base/units.ts";
 import type { Frame } from "../../../../src/model/protocol/frame.ts";
 import { type Holdings, REPLICA_ITEM_STATES } from "../../../../src/model/protocol/replicaContents.ts";
 import { createFrameApplier } from "../../../../src/view/store/applyFrame.ts";
@@ -116,6 +116,16 @@ describe("MapLoader", () => {
     await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
     expect(feed.model.isLaidOut).toBe(true);
     expect(ended).toHaveLength(1);
+    feed.close();
+  });
+
+  it("asks again at once after a seek", async () => {
+    stubWorkers((worker) => queueMicrotask(() => worker.dispatchEvent(new Event("error"))));
+    const { feed, mapStore, emit, session } = await openFeed(two, { playing: false });
+    await vi.waitFor(() => expect(mapStore.getState().stage).toEqual({ kind: "shown" }));
+    const holdings = vi.spyOn(session.answers, "holdings");
+    await emit({ virtualNow: ZERO });
+    expect(holdings).toHaveBeenCalledOnce();
     feed.close();
   });
 

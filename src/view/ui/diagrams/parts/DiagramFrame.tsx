@@ -5,6 +5,7 @@ import { isLessonLoading } from "../../../store/lectureState.ts";
 import { isLessonOpen, selectSceneDiagram } from "../../../store/lessonProgress.ts";
 import { isPuzzleOpen } from "../../../store/puzzle.ts";
 import { CompactCluster, type ReplicaDetails } from "../../compactCluster/CompactCluster.tsx";
+import { ClockedSection } from "../../controls/ClockedSection.tsx";
 import { CloseViewButton } from "../../controls/CloseViewButton.tsx";
 import { useView } from "../../hooks/appContext.ts";
 import "./diagramFrame.css";
@@ -29,7 +30,7 @@ export function DiagramFrame({ name, title, note, detail, figure, children }: Di
     if (takesFocus.current) region.current?.focus({ preventScroll: true });
   }, []);
   return (
-    <section
+    <ClockedSection
       className="diagram unringed"
       aria-label={name}
       ref={region}
@@ -47,6 +48,6 @@ export function DiagramFrame({ name, title, note, detail, figure, children }: Di
         </header>
         {children}
       </div>
-    </section>
+    </ClockedSection>
   );
 }

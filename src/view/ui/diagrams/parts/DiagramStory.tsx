@@ -4,6 +4,7 @@ import type { ShownStory } from "../../../store/viewStore.ts";
 import { stopPresenting } from "../../actions/dismissibleLayers.ts";
 import { LinkButton } from "../../controls/LinkButton.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
+import { useCurrentStory } from "../../hooks/diagramLag.ts";
 import { usePublishStory } from "../../hooks/shownStory.ts";
 import { ProjectorMode } from "../../presenter/ProjectorMode.ts";
 import "./diagramStory.css";
@@ -17,15 +18,20 @@ interface DiagramStoryProps extends ShownStory {
 export function DiagramStory({ note, children, ...story }: DiagramStoryProps) {
   const services = useServices();
   const presents = useView((state) => state.presents);
-  usePublishStory(story);
+  const shown = useCurrentStory(story);
+  usePublishStory(shown);
   return (
-    <section className="diagram-story column" aria-label="What happens">
+    <section
+      className="diagram-story column"
+      aria-label="What happens"
+      data-withheld={shown === story ? undefined : ""}
+    >
       {/* The page's live region is silent during a presentation. */}
       <div className="diagram-story-text fixed" aria-live={presents ? "polite" : undefined}>
-        <h2 className="diagram-story-title bold balanced unringed">{story.sentence}</h2>
-        <p className="quiet">{story.reason}</p>
+        <h2 className="diagram-story-title bold balanced unringed">{shown.sentence}</h2>
+        <p className="quiet">{shown.reason}</p>
       </div>
-      {story.question === undefined ? null : <p className="strong">{story.question}</p>}
+      {story.question === undefined ? null : <p className="diagram-story-question strong">{story.question}</p>}
       {children}
       {note === undefined ? null : <p className="diagram-story-note quiet">{note}</p>}
       {presents ? (
