@@ -2,8 +2,8 @@
  * `npm run bench` prints the median of several runs for each benchmark, with a calibration score. Judge a change by
  * ratios on one machine, never by absolute times. Optional arguments:
  *
- * - `headless`, `memory`, `comlink`, `page`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`, `drill-50`: run only these
- *   benchmarks.
+ * - `headless`, `memory`, `comlink`, `page`, `seek`, `search`, `hnsw`, `map`, `link`, `phones`, `drill`, `drill-50`:
+ *   run only these benchmarks.
  * - `downloads`: print only the download sizes of the build in dist.
  * - `against DIR`: compare headless speed with another checkout.
  * - `loading DIST...`: compare the loading cost of builds.
@@ -25,6 +25,7 @@ import { type BenchmarkResult, describeMachine, formatResultRow } from "./measur
 import { benchmarkMemory } from "./memory.ts";
 import { benchmarkPage } from "./page.ts";
 import { benchmarkPhones } from "./phones.ts";
+import { benchmarkSeeking } from "./scrubbing.ts";
 import { benchmarkSearch } from "./search.ts";
 import { benchmarkWhatIf } from "./whatIf.ts";
 
@@ -34,6 +35,7 @@ const parts: Readonly<Record<string, () => Promise<readonly BenchmarkResult[]>>>
   comlink: benchmarkComlink,
   downloads: benchmarkDownloads,
   page: benchmarkPage,
+  seek: benchmarkSeeking,
   search: benchmarkSearch,
   hnsw: benchmarkHnsw,
   map: benchmarkEmbeddingMap,

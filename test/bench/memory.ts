@@ -4,11 +4,12 @@
  */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
-import { seconds } from "../../src/base/units.ts";
+import { type Micros, seconds } from "../../src/base/units.ts";
 import { datasetByName } from "../../src/data/dataset.ts";
-import type { Run } from "../../src/model/cluster/run.ts";
-import { Timeline } from "../../src/model/history/checkpointTimeline.ts";
-import { Replay } from "../../src/model/history/replay.ts";
+import { Checkpointer } from "../../src/host/checkpointer.ts";
+import { DiagramQueries } from "../../src/host/diagramQueries.ts";
+import { systemClock } from "../../src/host/realClock.ts";
+import { createRun } from "../../src/model/history/replay.ts";
 import { monitorOf } from "../../src/model/observers/monitor.ts";
 import { DEFAULT_WORKLOAD, defaultRun, MODEL_VERSION } from "../../src/model/protocol/config.ts";
 import { type BenchmarkResult, measureRepeatedly } from "./measure.ts";
@@ -23,40 +24,61 @@ function megabytes(): number {
   return (heapUsed + arrayBuffers) / 1e6;
 }
 
-/** Megabytes that the hour after the first minute adds, with or without checkpoints. */
-function measureHourMb(withCheckpoints: boolean): number {
-  const config = { ...defaultRun(3), workload: { ...DEFAULT_WORKLOAD, writesPerSecond: 10 } };
-  const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
-  const dataset = datasetByName("products");
-  const timeline = new Timeline(inputs, dataset);
-  const go = (until: number, from?: Run): Run => {
-    const replay = new Replay(inputs, dataset, seconds(until), from);
-    monitorOf(replay.run.state).endWaiting();
-    let events = 0;
-    replay.advance(() => {
-      events += 1;
-      if (withCheckpoints && events % 64 === 0) timeline.look(replay.run);
-      return false;
-    });
-    return replay.run;
+const config = { ...defaultRun(3), workload: { ...DEFAULT_WORKLOAD, writesPerSecond: 10 } };
+const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
+
+/** Advances to a time, and returns the time that it has reached. */
+type Advance = (until: Micros) => Promise<Micros>;
+
+function createPlainRun(): Advance {
+  const run = createRun(inputs, datasetByName("products"));
+  monitorOf(run.state).endWaiting();
+  return async (until) => {
+    run.runUntil(until);
+    return run.at;
   };
-  const run = go(60);
+}
+
+function createCheckpointedRun(): Advance {
+  const checkpointer = new Checkpointer(inputs, datasetByName("products"), systemClock);
+  return (until) => checkpointer.read(until, ({ at }) => at);
+}
+
+/** What a playing session holds: the run itself, and the copy that takes checkpoints and answers the diagrams. */
+function createRunWithDiagrams(): Advance {
+  const dataset = datasetByName("products");
+  const play = createPlainRun();
+  const queries = new DiagramQueries(new Checkpointer(inputs, dataset, systemClock), dataset, systemClock);
+  return async (at) => {
+    await queries.itemHistory("p-001", { at });
+    await queries.load({ at });
+    await queries.backups("Tents", { at });
+    return await play(at);
+  };
+}
+
+/** Megabytes that the hour after the first minute adds. */
+async function measureHourMb(advance: Advance): Promise<number> {
+  const end = seconds(3_660);
+  await advance(seconds(60));
   const before = megabytes();
-  const after = go(3_660, run);
+  await advance(end);
   const added = megabytes() - before;
-  if (after.state.now !== seconds(3_660) || timeline.inputs !== inputs) throw new Error("the hour was not computed");
+  // This also keeps the run alive during the measurement.
+  if ((await advance(end)) !== end) throw new Error("the hour was not computed");
   return added;
 }
 
-/** With and without the checkpoints that make going back fast. */
 export async function benchmarkMemory(): Promise<readonly BenchmarkResult[]> {
-  const what = "one simulated hour, 3 replicas, 10 writes/s";
-  return [
-    await measureRepeatedly({ what, unit: "MB beyond the first minute", target: "<= 20" }, 3, () =>
-      measureHourMb(false),
-    ),
-    await measureRepeatedly({ what: `${what}, checkpoints with it`, unit: "MB", target: "<= 20" }, 3, () =>
-      measureHourMb(true),
-    ),
-  ];
+  const results: BenchmarkResult[] = [];
+  for (const [variant, create, target] of [
+    ["alone", createPlainRun, "<= 20"],
+    ["with checkpoints", createCheckpointedRun, "<= 20"],
+    ["playing with a diagram open", createRunWithDiagrams, "<= 40"],
+  ] as const) {
+    const what = `one simulated hour, 3 replicas, 10 writes/s, ${variant}`;
+    const unit = "MB beyond the first minute";
+    results.push(await measureRepeatedly({ what, unit, target }, 3, () => measureHourMb(create())));
+  }
+  return results;
 }

@@ -6,7 +6,6 @@ import type { Browser, Page } from "playwright-core";
 import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate, measureRepeatedly, quantile } from "./measure.ts";
 import { LEADER_SELECTOR, measureFrameIntervals, toFullUiUrl, withPage } from "./pageHelpers.ts";
-import { benchmarkScrubbing } from "./scrubbing.ts";
 import { buildAndServeApp } from "./servers.ts";
 
 const RUNS = 5;
@@ -186,7 +185,6 @@ export async function benchmarkPage(): Promise<readonly BenchmarkResult[]> {
           calibration: [calibrate()],
         },
         ...(await smoothFigures(browser, app.address)),
-        ...(await benchmarkScrubbing(browser, app.address)),
       ];
     });
   } finally {

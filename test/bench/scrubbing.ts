@@ -1,12 +1,17 @@
 /**
- * Measures seek latency, and the frame rate while dragging the playhead, in a ten-minute run (5 replicas, quorum, 10
- * writes/s, 5 searches/s). Uses real input events and the page's clock.
+ * Measures seek latency in the cluster view and in each recorded diagram, and the frame rate while dragging the
+ * playhead, in one ten-minute run (5 replicas, quorum, 10 writes/s, 5 searches/s). Uses real input events and the
+ * page's clock.
  */
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
+import { withBrowser } from "./browser.ts";
 import { type BenchmarkResult, calibrate, quantile } from "./measure.ts";
 import { toFullUiUrl, withPage } from "./pageHelpers.ts";
+import { buildAndServeApp } from "./servers.ts";
 
-const RUNS = 3;
+/** Each round visits every view, so that background load affects them equally. */
+const ROUNDS = 3;
+const DIAGRAMS = ["History", "Load", "Backups"] as const;
 /** Seeks per measurement, spread over the whole run. */
 const CLICKS = 40;
 const DRAG_MS = 5_000;
@@ -48,7 +53,6 @@ async function setUp(page: Page, address: string): Promise<void> {
 async function listen(page: Page): Promise<void> {
   await page.evaluate(() => {
     const notes = {
-      clicks: 0,
       clickedAt: 0,
       latencies: Array.of<number>(),
       pictures: 0,
@@ -69,7 +73,11 @@ async function listen(page: Page): Promise<void> {
       const clickedAt = notes.clickedAt;
       notes.clickedAt = 0;
       if (clickedAt === 0) return;
-      requestAnimationFrame(() => notes.latencies.push(performance.now() - clickedAt));
+      const awaitPicture = () => {
+        if (document.querySelector(".diagram[aria-busy=true]") !== null) requestAnimationFrame(awaitPicture);
+        else notes.latencies.push(performance.now() - clickedAt);
+      };
+      requestAnimationFrame(awaitPicture);
     }).observe(clock, { childList: true, characterData: true, subtree: true });
     let last = performance.now();
     const onFrame = (now: number) => {
@@ -98,24 +106,44 @@ async function placeOf(page: Page): Promise<(share: number) => { readonly x: num
   return (share) => ({ x: box.x + box.width * 0.93 * share, y: box.y + box.height / 2 });
 }
 
-interface Scrubbing {
-  readonly p50: number;
-  readonly p95: number;
-  readonly framesPerSecond: number;
-  readonly picturesPerSecond: number;
+/** Milliseconds from choosing a view until it shows the run. */
+async function openView(page: Page, title: string): Promise<number> {
+  await page.getByRole("button", { name: /^View: / }).click();
+  await page.getByRole("menuitemradio", { name: new RegExp(`^${title}`) }).click();
+  const opened = await page.waitForFunction((name) => {
+    const diagram = document.querySelector(".diagram[aria-busy=false]");
+    const isShown =
+      name === "Cluster"
+        ? document.querySelector(".diagram") === null
+        : new RegExp(name, "i").test(diagram?.ariaLabel ?? "") &&
+          !/Replaying the run|Loading/.test(diagram?.textContent ?? "");
+    return isShown && performance.now() - Reflect.get(window, "notes").clickedAt;
+  }, title);
+  await page.waitForTimeout(SETTLE_MS);
+  return Number(await opened.jsonValue());
 }
 
-async function measured(page: Page): Promise<Scrubbing> {
+/** Milliseconds from each click on the time axis until the clock and the view show that time. */
+async function measureSeeks(page: Page): Promise<readonly number[]> {
   const placeAt = await placeOf(page);
-  await listen(page);
+  const before = (await notesOf(page)).latencies.length;
   for (let click = 0; click < CLICKS; click += 1) {
     // Golden-ratio steps cover the run evenly and never land near the previous click.
     const { x, y } = placeAt((0.05 + click * 0.618_034) % 0.98);
     await page.mouse.click(x, y);
-    await page.waitForFunction((done) => Reflect.get(window, "notes").latencies.length > done, click);
+    await page.waitForFunction((done) => Reflect.get(window, "notes").latencies.length > done, before + click);
     await page.waitForTimeout(60);
   }
-  const { latencies } = await notesOf(page);
+  return (await notesOf(page)).latencies.slice(before);
+}
+
+interface Dragging {
+  readonly framesPerSecond: number;
+  readonly picturesPerSecond: number;
+}
+
+async function measureDragging(page: Page): Promise<Dragging> {
+  const placeAt = await placeOf(page);
   const from = placeAt(0.98);
   await page.mouse.click(from.x, from.y);
   await page.waitForTimeout(500);
@@ -132,37 +160,62 @@ async function measured(page: Page): Promise<Scrubbing> {
   const seconds = (performance.now() - began) / 1_000;
   const intervals = after.intervals.slice(before.intervals.length);
   return {
-    p50: quantile(latencies, 0.5),
-    p95: quantile(latencies, 0.95),
     framesPerSecond: intervals.length / seconds,
     picturesPerSecond: (after.pictures - before.pictures) / seconds,
   };
 }
 
-/** Seek latency and the frame rate while dragging. */
-export async function benchmarkScrubbing(browser: Browser, address: string): Promise<readonly BenchmarkResult[]> {
-  const runs: Scrubbing[] = [];
-  const calibration: number[] = [];
-  for (let run = 0; run < RUNS; run += 1) {
-    calibration.push(calibrate());
-    runs.push(
-      await withPage(browser, async (page) => {
-        await setUp(page, address);
-        return await measured(page);
-      }),
+type Figure = readonly [what: string, value: number, unit: string, target?: string];
+
+async function measureRound(page: Page): Promise<readonly Figure[]> {
+  await openView(page, "Cluster");
+  const cluster = await measureSeeks(page);
+  const figures: Figure[] = [
+    ["Cluster, seek, median", quantile(cluster, 0.5), "ms"],
+    ["Cluster, seek, p95", quantile(cluster, 0.95), "ms", "<= 150"],
+  ];
+  for (const title of DIAGRAMS) {
+    await openView(page, title);
+    const seeks = await measureSeeks(page);
+    figures.push(
+      [`${title}, seek, median`, quantile(seeks, 0.5), "ms"],
+      [`${title}, seek, p95`, quantile(seeks, 0.95), "ms"],
+      [`${title}, seek, p95 over the cluster's`, quantile(seeks, 0.95) / quantile(cluster, 0.95), "times", "<= 2"],
     );
   }
-  const figure = (what: string, unit: string, target: string, of: (run: Scrubbing) => number): BenchmarkResult => ({
-    what: `ten-minute run, ${what}`,
-    unit,
-    target,
-    calibration,
-    runs: runs.map(of),
-  });
-  return [
-    figure("seek, click to picture, median", "ms", "", ({ p50 }) => p50),
-    figure("seek, click to picture, p95", "ms", "<= 150", ({ p95 }) => p95),
-    figure("frames while dragging", "per s", ">= 30", ({ framesPerSecond }) => framesPerSecond),
-    figure("other pictures while dragging", "per s", "", ({ picturesPerSecond }) => picturesPerSecond),
-  ];
+  return figures;
+}
+
+async function measureRun(page: Page, address: string): Promise<readonly BenchmarkResult[]> {
+  const results = new Map<string, BenchmarkResult>();
+  const add = (figures: readonly Figure[]): void => {
+    const score = calibrate();
+    for (const [name, value, unit, target = ""] of figures) {
+      const { runs = [], calibration = [] } = results.get(name) ?? {};
+      const what = `ten-minute run, ${name}`;
+      results.set(name, { what, unit, target, runs: [...runs, value], calibration: [...calibration, score] });
+    }
+  };
+  await setUp(page, address);
+  await listen(page);
+  for (const title of DIAGRAMS) add([[`${title}, first opened at the end`, await openView(page, title), "ms"]]);
+  for (let round = 0; round < ROUNDS; round += 1) add(await measureRound(page));
+  await openView(page, "Cluster");
+  for (let round = 0; round < ROUNDS; round += 1) {
+    const { framesPerSecond, picturesPerSecond } = await measureDragging(page);
+    add([
+      ["frames while dragging", framesPerSecond, "per s", ">= 30"],
+      ["other pictures while dragging", picturesPerSecond, "per s"],
+    ]);
+  }
+  return [...results.values()];
+}
+
+export async function benchmarkSeeking(): Promise<readonly BenchmarkResult[]> {
+  const app = await buildAndServeApp();
+  try {
+    return await withBrowser((browser) => withPage(browser, (page) => measureRun(page, app.address)));
+  } finally {
+    await app.close();
+  }
 }
