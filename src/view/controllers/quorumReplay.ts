@@ -4,6 +4,7 @@ import { type Micros, seconds, ZERO } from "../../base/units.ts";
 import type { Command, TimedCommand } from "../../model/protocol/commands.ts";
 import { isImportedDataset } from "../../model/protocol/dataset.ts";
 import type { WhatIfQuestion } from "../../model/protocol/lessonScenes.ts";
+import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import type { RunState } from "../store/runState.ts";
 import type { WhatIfChoice } from "../store/whatIfState.ts";
@@ -82,7 +83,7 @@ export function createQuorumWhatIf(facts: RunState, cause: Micros): WhatIfOffer 
   };
   const inputsOf = (open: RunInputs, [place = 0]: WhatIfChoice) =>
     place + 1 === start ? open : withRetroactiveQuorum(open, cause, place + 1);
-  return { drag, from: ZERO, until: now, end: now, inputsOf };
+  return { drag, suggested: [defaultQuorumSize(values.length) - 1], from: ZERO, until: now, end: now, inputsOf };
 }
 
 /** Replays the partition or crash at time `at` with a write quorum of `copies`. */

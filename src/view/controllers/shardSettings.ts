@@ -3,6 +3,7 @@
  * time.
  */
 
+import { plural } from "../../base/formatText.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
@@ -59,7 +60,10 @@ export async function toggleSharding(services: AppServices): Promise<void> {
       inputs.config.shards === undefined
         ? (getShardingBlocker(inputs) ?? convertToSharded(inputs, at))
         : convertToUnsharded(inputs, at),
-    (shards) => (shards === undefined ? "No sharding" : `${shards.count} shards on ${shards.machines} machines`),
+    (shards) =>
+      shards === undefined
+        ? "No sharding"
+        : `${plural(shards.count, "shard")} on ${plural(shards.machines, "machine")}`,
   );
 }
 

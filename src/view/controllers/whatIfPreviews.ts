@@ -27,6 +27,8 @@ import type { AppServices } from "./services.ts";
 /** A what-if question about the open run, and how to compute its answers. */
 export interface WhatIfOffer {
   readonly drag: WhatIfQuestion;
+  /** The values that the question names at first. Defaults to those of the open run. */
+  readonly suggested?: WhatIfChoice;
   /** Results are measured between `from` and `until`. If `until` is an event, the search for it stops at `end`. */
   readonly from: Micros;
   readonly until: SceneTime;
@@ -39,7 +41,7 @@ let offers = 0;
 
 /** Picks the next combination to compute: the previous selection, then the current one, then its nearest neighbours. */
 function pickNextChoice(dragging: WhatIfState): WhatIfChoice | undefined {
-  const { drag, chosen, before = chosen, outcomes } = dragging;
+  const { drag, chosen, start, before = start, outcomes } = dragging;
   const distance = (choice: WhatIfChoice) =>
     choice.reduce((sum, place, at) => sum + Math.abs(place - (chosen[at] ?? 0)), 0);
   const nearest = listCombinations(drag.numbers).toSorted((one, other) => distance(one) - distance(other));
@@ -98,7 +100,7 @@ function blocksPreview({ dialog, picture, sharded }: ViewState): boolean {
 /** Enables the what-if controls of `offer`. Returns a function that removes them. */
 export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => void {
   const { session, store } = services;
-  const { drag } = offer;
+  const { drag, suggested } = offer;
   const start = initialCombination(drag.numbers);
   let id = 0;
   let computing: AbortController | undefined;
@@ -111,7 +113,7 @@ export function startWhatIf(services: AppServices, offer: WhatIfOffer): () => vo
     store.setState({ dragging: { ...dragging, id, outcomes: {} } });
     void notifyOnError(services, () => computeRuns(services, offer, id, signal));
   };
-  begin({ drag, start, chosen: start, before: undefined, marked: 0 });
+  begin({ drag, start, suggested, chosen: suggested ?? start, before: undefined, marked: 0 });
   let shown: string | undefined;
   const show = async (key: string | undefined) => {
     shown = key;

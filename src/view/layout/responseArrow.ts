@@ -1,6 +1,8 @@
 /** Lays out the arrow from the replica that answered a search to the results window, below or right of the stage. */
 import type { ReplicaId } from "../../base/ids.ts";
+import { type CustomerMarker, crossesPartition, placeCustomerMarker } from "./customerMarker.ts";
 import {
+  direction,
   distance,
   distanceToSegment,
   inflateBox,
@@ -8,14 +10,18 @@ import {
   type Point,
   type Segment,
   segmentIntersectsBox,
+  segmentsOf,
 } from "./geometry.ts";
-import type { StageLayout } from "./stageLayout.ts";
+import { replicaDisc } from "./labelPlacement.ts";
+import type { ReplicaLayout, StageLayout } from "./stageLayout.ts";
 
 interface ResponseArrow {
   readonly line: string;
   readonly head: string;
   /** Position of the label, such as "r2 answered"; undefined when there is no space for it. */
   readonly label: (Point & { readonly anchor: "start" | "end" }) | undefined;
+  /** Set if a partition line lies between the replica and the window. The arrow then ends at this box. */
+  readonly customer?: CustomerMarker;
 }
 
 const ARROWHEAD_PX = 8;
@@ -45,6 +51,8 @@ export function layoutResponseArrow(
   if (isBeside) {
     const level = Math.min(size.height - 12, top + 16);
     const end = size.width - END_GAP_PX;
+    const pieces = segmentsOf([own, { x: own.x, y: level }, { x: end, y: level }]);
+    if (pieces.some((piece) => crossesPartition(layout.taken, piece))) return layoutShortArrow(layout, own);
     return {
       line: `M${own.x} ${top}V${level}H${end - 2}`,
       head: `M${end - ARROWHEAD_PX} ${level - ARROWHEAD_PX}L${end} ${level}L${end - ARROWHEAD_PX} ${level + ARROWHEAD_PX}`,
@@ -54,19 +62,31 @@ export function layoutResponseArrow(
   const end = size.height - END_GAP_PX;
   const foot = { x: findClearEndX(layout, own, top, end), y: end };
   const way = { a: { x: own.x, y: top }, b: foot };
-  const [dx, dy] = [foot.x - own.x, foot.y - top];
-  const length = Math.max(1, Math.hypot(dx, dy));
-  const [ux, uy] = [dx / length, dy / length];
-  const side = (sign: number) =>
-    `${round(foot.x - ARROWHEAD_PX * (ux + sign * uy))} ${round(foot.y - ARROWHEAD_PX * (uy - sign * ux))}`;
+  if (segmentsOf([own, way.a, foot]).some((piece) => crossesPartition(layout.taken, piece)))
+    return layoutShortArrow(layout, own);
   // The label is on the side towards which the arrow points, if it has space there.
-  const isRight = dx < 0 ? foot.x < LABEL_WIDTH : foot.x + LABEL_WIDTH < size.width;
+  const isRight = foot.x < own.x ? foot.x < LABEL_WIDTH : foot.x + LABEL_WIDTH < size.width;
   return {
-    line: `M${own.x} ${round(top)}L${round(foot.x - 2 * ux)} ${round(foot.y - 2 * uy)}`,
-    head: `M${side(1)}L${round(foot.x)} ${foot.y}L${side(-1)}`,
+    ...traceArrow(way),
     label: sizes.isTerse
       ? undefined
       : (placeLabel(layout, own, way, isRight) ?? placeLabel(layout, own, way, !isRight)),
+  };
+}
+
+/** The arrow to a customer on the replica's own side of a partition. Undefined if that side has no space. */
+function layoutShortArrow(layout: StageLayout, own: ReplicaLayout): ResponseArrow | undefined {
+  const customer = placeCustomerMarker(replicaDisc(own, layout.sizes), layout.taken);
+  return customer && { ...traceArrow(customer.arrow), label: undefined, customer };
+}
+
+function traceArrow({ a, b }: Segment): Pick<ResponseArrow, "line" | "head"> {
+  const { x, y } = direction(a, b);
+  const barb = (sign: number): string =>
+    `${round(b.x - ARROWHEAD_PX * (x + sign * y))} ${round(b.y - ARROWHEAD_PX * (y - sign * x))}`;
+  return {
+    line: `M${round(a.x)} ${round(a.y)}L${round(b.x - 2 * x)} ${round(b.y - 2 * y)}`,
+    head: `M${barb(1)}L${round(b.x)} ${round(b.y)}L${barb(-1)}`,
   };
 }
 
@@ -99,17 +119,14 @@ function placeLabel(
   return isTaken || b.x < 0 || b.x > size.width ? undefined : { ...a, anchor: isRight ? "start" : "end" };
 }
 
-/** The nearest x at the stage's lower edge that a straight line from `own` reaches without touching another replica. */
-function findClearEndX(
-  { replicas, sizes, size }: StageLayout,
-  own: StageLayout["replicas"][number],
-  top: number,
-  end: number,
-) {
+/** The nearest x at the stage's lower edge that a straight line from `own` reaches past replicas and partition lines. */
+function findClearEndX(layout: StageLayout, own: StageLayout["replicas"][number], top: number, end: number) {
+  const { replicas, sizes, size } = layout;
   const others = replicas.filter((replica) => replica !== own);
   const isFree = (x: number) => {
     const way: Segment = { a: { x: own.x, y: top }, b: { x, y: end } };
     return (
+      !crossesPartition(layout.taken, way) &&
       others.every((other) => distanceToSegment(other, way) > sizes.reach + 6) &&
       others.every(({ card }) => !segmentIntersectsBox(way, inflateBox(card, 4)))
     );

@@ -49,8 +49,9 @@ export interface RunSummary extends Omit<GuaranteeSummary, "state"> {
 export function summarizeRun(
   facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
   failed: FailedRequests,
+  isLossPending = false,
 ): RunSummary {
-  const summary = summarizeGuarantees(facts);
+  const summary = summarizeGuarantees(facts, isLossPending);
   const total = failed.writes + failed.reads + failed.searches;
   if (summary.state === "intact" && total > 0) {
     const failures = listFailures(failed);

@@ -5,7 +5,7 @@
 import { plural } from "../../base/formatText.ts";
 import { GUARANTEE_DESCRIPTIONS, type Verdict, type VerdictName } from "../../model/protocol/verdict.ts";
 import { formatCount } from "../store/format.ts";
-import { countLostWrites, type LossCounts } from "../store/lostWrites.ts";
+import { countLostWrites } from "../store/lostWrites.ts";
 import type { RunState } from "../store/runState.ts";
 import { RAFT_RULE_LABELS } from "./commandText.ts";
 
@@ -49,22 +49,21 @@ export function describeGuarantee(name: VerdictName): { readonly promise: string
   return { promise: GUARANTEE_DESCRIPTIONS[name], broken: VIOLATION_TEXT[name] };
 }
 
-/** The chip for lost writes. They "will be" lost while all of them are still on some disk. */
-function summarizeLosses(
-  { total, doomed }: LossCounts,
-  state: GuaranteeSummary["state"],
-  note: string,
-): GuaranteeSummary {
-  const will = doomed === total ? "will be " : "";
+interface Losses {
+  readonly total: number;
+  readonly fate: "at risk" | "lost";
+}
+
+function summarizeLosses({ total, fate }: Losses, state: GuaranteeSummary["state"], note: string): GuaranteeSummary {
   return {
     state,
     note,
-    sentence: `${plural(total, "acknowledged write")} ${will}lost`,
-    short: `${formatCount(total)} ${will}lost`,
+    sentence: `${plural(total, "acknowledged write")} ${fate}`,
+    short: `${formatCount(total)} ${fate}`,
   };
 }
 
-function brokenVerdict(broken: Verdict, losses: LossCounts): GuaranteeSummary {
+function brokenVerdict(broken: Verdict, losses: Losses): GuaranteeSummary {
   if (broken.name === "AcknowledgedWritesKept") return summarizeLosses(losses, "broken", "");
   const sentence = VIOLATION_TEXT[broken.name];
   return { state: "broken", note: "", sentence, short: "Violation" };
@@ -119,9 +118,12 @@ function summarizeAnomalies({ name, count: times, withdrawnBy }: Verdict, others
 }
 
 /** Violations take priority, then lost writes, then discarded writes, then other anomalies. */
-export function summarizeGuarantees(facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">): GuaranteeSummary {
+export function summarizeGuarantees(
+  facts: Pick<RunState, "counters" | "verdicts" | "doomedWrites">,
+  isLossPending = false,
+): GuaranteeSummary {
   const broken = facts.verdicts.find((verdict) => verdict.brokenPromise);
-  const losses = countLostWrites(facts);
+  const losses: Losses = { total: countLostWrites(facts).total, fate: isLossPending ? "at risk" : "lost" };
   if (broken !== undefined) return brokenVerdict(broken, losses);
   const kept = facts.verdicts.find((verdict) => verdict.name === "AcknowledgedWritesKept");
   const note = explainNotGuaranteed(kept?.withdrawnBy || "the earlier mode");

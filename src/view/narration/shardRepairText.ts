@@ -40,7 +40,7 @@ export function describeRepairStatus({ missing, rebuilds }: ShardedClusterFrame,
   if (left !== undefined) return `new in ${left} s`;
   const [first] = own;
   if (first === undefined) return "";
-  return first.obstacle === undefined ? "queued" : first.obstacle === "room" ? "no space" : "blocked";
+  return first.obstacle === undefined ? "queued" : first.obstacle === "room" ? "no machine" : "blocked";
 }
 
 function describeUpcomingRepairs({ missing, rebuilds }: ShardedClusterFrame, healAfter: Micros): string {

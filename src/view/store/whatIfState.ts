@@ -23,6 +23,8 @@ export interface WhatIfState {
   readonly drag: WhatIfQuestion;
   /** The values of the original run. */
   readonly start: WhatIfChoice;
+  /** The values that the question names until the user changes one. Defaults to `start`. */
+  readonly suggested?: WhatIfChoice | undefined;
   readonly chosen: WhatIfChoice;
   /**
    * The selection before the current gesture. Undefined until the user changes a value, which means that no preview is
@@ -80,20 +82,25 @@ export function setWhatIfValue(
   place: number,
   isSameGesture = false,
 ): WhatIfState {
-  const { drag, chosen, before } = dragging;
+  const { drag, chosen, before, start } = dragging;
   const within = Math.max(0, Math.min((drag.numbers[number]?.values.length ?? 1) - 1, place));
   if (within === chosen[number]) return dragging;
   return {
     ...dragging,
     chosen: chosen.with(number, within),
-    before: isSameGesture ? (before ?? chosen) : chosen,
+    before: before === undefined ? start : isSameGesture ? before : chosen,
     marked: number,
   };
 }
 
-/** Restores the original run's values, which closes the preview. */
+/** Previews the values that the question names, next to the original run's. */
+export function answerWhatIf(dragging: WhatIfState): WhatIfState {
+  return { ...dragging, before: dragging.start };
+}
+
+/** Restores the question's first values, which closes the preview. */
 export function resetWhatIf(dragging: WhatIfState): WhatIfState {
-  return { ...dragging, chosen: dragging.start, before: undefined };
+  return { ...dragging, chosen: dragging.suggested ?? dragging.start, before: undefined };
 }
 
 /** Keys that decrease or increase the focused parameter, or focus the next parameter. */

@@ -1,11 +1,20 @@
 // Tests the small stage next to a client's results window, and the arrow from the answering replica.
 import { describe, expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
-import { clientId, clientIds, replicaId, replicaIds } from "../../../src/base/ids.ts";
+import { clientId, clientIds, type ReplicaId, replicaId, replicaIds } from "../../../src/base/ids.ts";
 import { computeFullLayout } from "../../../src/view/layout/fullLayout.ts";
-import { distance, distanceToBox, inflateBox, segmentIntersectsBox } from "../../../src/view/layout/geometry.ts";
+import {
+  distance,
+  distanceToBox,
+  inflateBox,
+  segmentIntersectsBox,
+  segmentsCross,
+} from "../../../src/view/layout/geometry.ts";
 import { labelBox } from "../../../src/view/layout/linkLabels.ts";
 import { layoutResponseArrow } from "../../../src/view/layout/responseArrow.ts";
+import type { StageLayout } from "../../../src/view/layout/stageLayout.ts";
+import type { StageSize } from "../../../src/view/layout/stageSizes.ts";
+import { buildLayoutInput } from "../../support/layoutChecks.ts";
 
 const SIZES = [
   ["a laptop's", 770, 431],
@@ -107,4 +116,35 @@ it("omits the partition tag, because the panel below has a heal button", () => {
     expect(wall).toBeDefined();
     expect(tag).toBeUndefined();
   }
+});
+
+describe("across a partition", () => {
+  const isolate = (count: number, id: ReplicaId, size: StageSize): StageLayout => {
+    const cast = buildLayoutInput(count, 3, "window");
+    // The window replaces the isolated replica's client.
+    const clients = cast.clients.filter(({ home }) => home !== id);
+    return computeFullLayout(size, { ...cast, clients, groups: [[id]] });
+  };
+
+  it.each(SIZES)("never passes through the line on %s stage", (_, width, height) => {
+    for (const count of [3, 5, 9]) {
+      const layout = isolate(count, replicaId(1), { width, height });
+      for (const id of replicaIds(count)) {
+        const line = layoutResponseArrow(layout, id, false)?.line ?? "";
+        const [ax = 0, ay = 0, bx = 0, by = 0] = line.slice(1).split(/[ L]/).map(Number);
+        const shaft = { a: { x: ax, y: ay }, b: { x: bx, y: by } };
+        expect(layout.taken.walls.filter((wall) => segmentsCross(wall, shaft))).toEqual([]);
+      }
+    }
+  });
+
+  it.each([false, true])("ends at a customer on the isolated replica's side (window at the side: %s)", (isBeside) => {
+    for (const size of [
+      { width: 684, height: 251 },
+      { width: 770, height: 431 },
+    ]) {
+      const arrow = layoutResponseArrow(isolate(3, replicaId(1), size), replicaId(1), isBeside);
+      expect(arrow?.customer?.hasWords).toBe(true);
+    }
+  });
 });

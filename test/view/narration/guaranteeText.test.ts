@@ -94,8 +94,8 @@ describe("the guarantee summary", () => {
   });
 
   it("announces doomed writes before they are lost", () => {
-    const { sentence } = summarizeGuarantees({ counters: calmCounters, verdicts: [], doomedWrites: 7 });
-    expect(sentence).toBe("7 acknowledged writes will be lost");
+    const { sentence } = summarizeGuarantees({ counters: calmCounters, verdicts: [], doomedWrites: 7 }, true);
+    expect(sentence).toBe("7 acknowledged writes at risk");
   });
 
   it("uses a rule's display name when it is the second of two reasons", () => {

@@ -40,3 +40,20 @@ it("shows what the controller has decided, and keeps it on the larger side of a 
     ]),
   );
 });
+
+it("says in words that further machines are silent", async () => {
+  const run = startShardsWithController({ failoverAfter: seconds(10), maxLag: seconds(60) }, { machines: 3 });
+  for (const id of [3, 2]) runAfter(run, 2, { kind: "pause", replicaId: replicaId(id) });
+  await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
+  expect(await screen.findByText("m3 silent for 4 of 10 s (and 1 more)")).toBeVisible();
+});
+
+it("stops saying where a replica came from a few seconds after its move", async () => {
+  const run = startShardsWithController({}, { machines: 3 });
+  runAfter(run, 2, { kind: "addMachine" });
+  const { emit } = await renderApp({ frame: captureShardedFrame(run), shows: "plain" });
+  expect(await screen.findByText(/^from m\d$/)).toBeVisible();
+  runAfter(run, 4);
+  await emit(captureShardedFrame(run));
+  await waitFor(() => expect(screen.queryByText(/^from m\d$/)).toBeNull());
+});

@@ -6,7 +6,10 @@ interface TooltipProps {
   readonly children: ReactElement<{ "aria-describedby"?: string | undefined }>;
 }
 
-/** Places the tooltip on the side with more space. */
+/**
+ * Places the tooltip on the side with more space. It runs on `pointerover`, because React sends no `pointerenter` to an
+ * element that appears under a resting pointer.
+ */
 function positionTooltip({ currentTarget }: SyntheticEvent<HTMLElement>): void {
   const { left, top } = currentTarget.getBoundingClientRect();
   currentTarget.dataset.align = left > innerWidth / 2 ? "end" : "start";
@@ -21,7 +24,7 @@ export function Tooltip({ text, children }: TooltipProps) {
   const id = useId();
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: nothing can be done here, it only finds room
-    <span className="tip-anchor relative" onPointerEnter={positionTooltip} onFocus={positionTooltip}>
+    <span className="tip-anchor relative" onPointerOver={positionTooltip} onFocus={positionTooltip}>
       {cloneElement(children, { "aria-describedby": id })}
       <span className="tip box small ink pad-y-2 pad-x-3" id={id} role="tooltip">
         {text}

@@ -4,11 +4,13 @@ import { capitalize, plural } from "../../../base/formatText.ts";
 import { nameOf } from "../../../base/ids.ts";
 import type { Version } from "../../../model/protocol/item.ts";
 import { createSimilarItemsQuery } from "../../controllers/searchQueries.ts";
+import { SMALL_CLUSTER_SIZE } from "../../layout/layoutCandidates.ts";
 import { formatProductValue, getProductNote } from "../../narration/productNotes.ts";
 import type { StorefrontContext } from "../../narration/storefrontStories.ts";
 import { formatClientName } from "../../narration/storyPhrases.ts";
 import { selectSupports } from "../../store/featureSupport.ts";
 import { isLessonOpen } from "../../store/lessonProgress.ts";
+import { filterVoters } from "../../store/membershipView.ts";
 import { withViews } from "../../store/openViews.ts";
 import type { StorefrontProduct } from "../../store/storefrontResults.ts";
 import { coordinatorHue } from "../draw/coordinatorHues.ts";
@@ -122,6 +124,7 @@ export default function CustomerWindow() {
   const watched = useView((state) => state.watched);
   const label = useView(({ question }) => question.label);
   const watching = useCustomer();
+  const isClusterLarge = useView(({ replicas }) => filterVoters(replicas).length > SMALL_CLUSTER_SIZE);
   useReportViewReady(watching !== undefined);
   useRootAttribute("customer", watched === undefined ? undefined : watching?.answer?.isWrong === true ? "wrong" : "");
   if (watched === undefined) return null;
@@ -129,7 +132,7 @@ export default function CustomerWindow() {
   const title = `${name} ${watched.server === undefined ? "sees" : "would see"}`;
   return (
     <CustomerFrame
-      className="customer relative"
+      className={`customer relative ${isClusterLarge ? "customer-short" : ""}`}
       name={name}
       title={title}
       needsEnter={false}

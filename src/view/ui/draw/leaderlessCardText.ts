@@ -6,15 +6,26 @@ import type { LeaderlessViewModel, ReplicationProgress } from "./leaderlessViewM
 import type { CardText } from "./replicaCard.ts";
 import { type InlineIcons, repeatPath, type TextSpan } from "./textLine.ts";
 
+function buildStaleSpan(stale: number): TextSpan {
+  return { text: stale === 0 ? "" : `${formatCount(stale)} stale`, look: "warning small" };
+}
+
 /** The simple view shows only problems and stored hints. */
-export function simpleLeaderlessCardText({ name, isDown, state, hints }: LeaderlessViewModel): CardText {
+export function simpleLeaderlessCardText({ name, isDown, state, hints }: LeaderlessViewModel, stale: number): CardText {
   const kept = hints === undefined ? [{ text: state }] : [{ text: plural(hints.count, "hint") }, { text: hints.whose }];
-  return { title: isDown ? [{ text: `${name} is down` }] : kept, cells: "", note: [], row: [] };
+  return {
+    title: isDown ? [{ text: `${name} is down` }] : [...kept, buildStaleSpan(stale)],
+    cells: "",
+    note: [],
+    row: [],
+  };
 }
 
 interface DetailedCardOptions {
   /** The text beside the name. */
   readonly words: string;
+  /** The number of stale items, or 0 if the glyph shows it. */
+  readonly stale: number;
   readonly copies: ReplicationProgress | undefined;
   /** True if the card fits only a name and one short word. */
   readonly isTerse: boolean;
@@ -25,7 +36,7 @@ interface DetailedCardOptions {
 
 export function detailedLeaderlessCardText(
   story: LeaderlessViewModel,
-  { words, copies, isTerse, isFull, hasNote }: DetailedCardOptions,
+  { words, stale, copies, isTerse, isFull, hasNote }: DetailedCardOptions,
 ): CardText {
   const { name, isDown, hints, hue, note } = story;
   // If that line is not visible, show the hint count in the title.
@@ -36,10 +47,11 @@ export function detailedLeaderlessCardText(
       : [{ text: `${formatCount(hints.count)} ${hints.whose}`, look: "faint", signs: envelope(hue) }];
   return {
     title: [
-      { text: name, look: "stage-name" },
+      { text: isFull || isDown ? name : "", look: "stage-name" },
       isKept
         ? { text: formatCount(hints.count), look: "strong quiet small", signs: envelope(hue) }
-        : { text: isTerse && !isDown ? "" : words, look: "quiet small" },
+        : { text: isTerse && !isDown ? "" : stale > 0 ? story.state : words, look: "quiet small" },
+      buildStaleSpan(stale),
     ],
     cells: "",
     note: hasNote ? [...kept, { text: note, look: "faint" }] : [],

@@ -8,6 +8,7 @@ import type { LeaderlessViewModel } from "./leaderlessViewModel.ts";
 import { createRecentItemsRow } from "./recentItemsRow.ts";
 import { createReplicaCard } from "./replicaCard.ts";
 import { createReplicaElement, type ReplicaUiState } from "./replicaElement.ts";
+import { glyphTextMetrics } from "./replicaGlyph.ts";
 
 export function createLeaderlessFigure(parent: Element, replicaId: number) {
   const body = createReplicaElement(parent, replicaId, createLeaderlessGlyph);
@@ -42,9 +43,11 @@ export function createLeaderlessFigure(parent: Element, replicaId: number) {
       card.widen(story.cells.length * sizes.cellWidth);
       const { detail, isTerse, hasNote } = sizes;
       const isFull = detail === "full";
+      // A disc that is too small for the word leaves the count to the card.
+      const stale = isBehind && !story.isDown && !glyphTextMetrics(sizes.disc).hasWord ? story.lacks : 0;
       const hasLower = isFull || (detail === "short" && isOpen);
-      if (detail === "plain") card.say(simpleLeaderlessCardText(story), false);
-      else card.say(detailedLeaderlessCardText(story, { words, copies, isTerse, isFull, hasNote }), hasLower);
+      if (detail === "plain") card.say(simpleLeaderlessCardText(story, stale), false);
+      else card.say(detailedLeaderlessCardText(story, { words, stale, copies, isTerse, isFull, hasNote }), hasLower);
     }
     body.draw(story, attention);
   };

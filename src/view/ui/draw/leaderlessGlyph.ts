@@ -42,10 +42,10 @@ export function createLeaderlessGlyph(parent: Element) {
     ring.draw(ranges);
     setVisible(name, !isDown);
     writeText(name, called);
-    const { hasNumber, hasWord, nameAt } = glyphTextMetrics(sizes.disc);
-    writeAttribute(name, "y", lacksSome ? nameAt : 0);
-    setVisible(word, !isDown && lacksSome && hasNumber);
-    writeText(word, hasWord ? `${formatCount(lacks)} stale` : formatCount(lacks));
+    const { hasWord, nameAt } = glyphTextMetrics(sizes.disc);
+    writeAttribute(name, "y", lacksSome && hasWord ? nameAt : 0);
+    setVisible(word, !isDown && lacksSome && hasWord);
+    writeText(word, `${formatCount(lacks)} stale`);
   };
 
   return { resize, draw };

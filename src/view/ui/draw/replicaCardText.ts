@@ -29,7 +29,9 @@ export function simpleCardText(story: ReplicaViewModel, facts: SimpleCardOptions
   const depth = hasQueue && !isTerse ? `queue ${formatCount(queueDepth)}` : "";
   const late = hasQueue && story.late !== "" ? `lag ${story.late}` : "";
   const isGoneTold = gone > 0 && !hasGoneLine;
-  const loss = isGoneTold ? lostWritesSpan(story.name, gone, true) : { text: story.lossWords, look: "lost" };
+  const loss = isGoneTold
+    ? lostWritesSpan(story.name, gone, true)
+    : { text: story.lossWords, look: story.isLossPending ? "warning" : "lost" };
   // If only one word fits, a loss takes priority, unless the replica is a leader that still has a majority.
   const isLossFirst = (isGoneTold || (isTerse && !hasMajority(story))) && loss.text !== "";
   const state = stateOf(story);
@@ -106,34 +108,40 @@ interface DetailedCardOptions extends ReplicaBacklog {
 /** The detailed view shows all of a replica's metrics. */
 export function detailedCardText(story: ReplicaViewModel, facts: DetailedCardOptions): CardText {
   const { lag, queueDepth, isFull, hasNote } = facts;
-  const isLate = !isFull && lag !== "";
-  const waiting = isLate && queueDepth > 0 ? `${story.owedByDead ? "□" : "■"} ${formatCount(queueDepth)}` : "";
   const isNoted = hasNote || story.note.kind !== "plain";
-  const { apart, answering } = story;
+  const { apart } = story;
   if (apart !== undefined && facts.isTerse)
     return { title: [{ text: apart.words, look: "small" }], cells: "log", note: [], row: [] };
-  const squares = answering.length === 0 ? undefined : buildQuorumIcons(answering, facts.isTerse ? 52 : 84, 20);
   return {
-    title: [
-      { text: apart?.isRemoved ? "" : story.name, look: "stage-name" },
-      { text: "", signs: squares },
-      { text: apart?.words ?? (isLate ? "" : titleState(story, facts)), look: "quiet small" },
-      { text: isLate ? lag : "", look: "stage-badge" },
-      { text: waiting, look: "quiet strong small" },
-    ],
+    title: buildDetailedTitle(story, facts),
     cells: "log",
     note: isNoted ? [recordWord(story.note)] : [],
     row: hasNote || !isNoted ? rowOf(story, isFull ? lag : "", queueDepth) : [],
   };
 }
 
-/** The state beside the name. A card without a line for the votes of a candidate counts them here. */
+/** A small card leaves the name to the glyph, and uses the space for the role, lag and queue. */
+function buildDetailedTitle(story: ReplicaViewModel, facts: DetailedCardOptions): readonly TextSpan[] {
+  const { lag, queueDepth, isFull, isTerse } = facts;
+  const { apart, answering, shape } = story;
+  const isLate = !isFull && lag !== "";
+  const isNamed = (isFull || shape === "dead") && !apart?.isRemoved;
+  const queue = `${story.owedByDead ? "□" : "■"} ${formatCount(queueDepth)}`;
+  return [
+    { text: isNamed ? story.name : "", look: "stage-name" },
+    { text: "", signs: answering.length === 0 ? undefined : buildQuorumIcons(answering, isTerse ? 52 : 84, 20) },
+    { text: apart?.words ?? (isLate && shape === "follower" ? "" : titleState(story, facts)), look: "quiet small" },
+    { text: isLate ? lag : "", look: "stage-badge" },
+    { text: isLate && queueDepth > 0 ? queue : "", look: "quiet strong small" },
+  ];
+}
+
+/** A card without a line for the votes of a candidate counts them in its title. */
 function titleState(story: ReplicaViewModel, { isFull, isTerse }: DetailedCardOptions): string {
-  const { votes } = story;
-  if (votes !== undefined && !isFull) return `${votes.held} of ${votes.needed}${isTerse ? "" : " votes"}`;
-  if (!isTerse) return story.roleWords;
-  if (story.shape === "dead") return "down";
-  return story.roleWords === "old leader" ? "old" : "";
+  const { votes, shape, roleWords } = story;
+  if (votes !== undefined && !isFull) return `${votes.held} of ${votes.needed} votes`;
+  if (!isTerse || shape === "leader") return roleWords;
+  return shape === "dead" ? "down" : shape;
 }
 
 function recordWord(note: ReplicaViewModel["note"]): TextSpan {

@@ -3,6 +3,7 @@
  * election has a ring with a countdown. A dead replica has a dashed outline and a cross. Name and term are inside.
  * The outline changes with a CSS transition of 180 ms (none with reduced motion), everything else immediately.
  */
+import { clampBetween } from "../../layout/geometry.ts";
 import type { computeGlyphSizes, StageSizes } from "../../layout/stageSizes.ts";
 import { appendSvg, setVisible, writeAttribute, writeAttributes, writeText } from "./domUpdates.ts";
 import type { ReplicaViewModel } from "./replicaViewModel.ts";
@@ -117,6 +118,9 @@ export function createReplicaGlyph(parent: Element) {
 /** Smallest type size in CSS pixels that can be read on a projector. */
 const MIN_FONT_PX = 13;
 
+/** On a small disc, the name takes a larger share, up to this size. */
+const SMALL_NAME_PX = 16;
+
 /** Minimum disc radii for the line under the name: a word and a number, "term" and one digit, or a number alone. */
 const WORD_RADIUS = 33;
 const SHORT_WORD_RADIUS = 27;
@@ -132,8 +136,8 @@ export function glyphTextMetrics(disc: number) {
     hasNumber,
     hasShortWord,
     hasWord,
-    name: Math.round(disc * 0.68),
-    nameAt: hasNumber ? -disc * (isTight ? 0.2 : 0.1) : 0,
+    name: Math.round(Math.max(disc * 0.68, Math.min(disc * 1.4, clampBetween(MIN_FONT_PX, disc, SMALL_NAME_PX)))),
+    nameAt: hasNumber ? -disc * (hasWord ? 0.1 : 0.2) : 0,
     term: Math.max(MIN_FONT_PX, Math.round(disc * 0.27)),
     termAt: disc * (isTight ? 0.38 : 0.5),
   };

@@ -7,7 +7,7 @@ import { micros, seconds } from "../../../base/units.ts";
 import type { Frame, ReplicaFrame } from "../../../model/protocol/frame.ts";
 import { describeOmittedEntries } from "../../narration/logGapText.ts";
 import { describeDuration, formatCount } from "../../store/format.ts";
-import { countLostWrites } from "../../store/lostWrites.ts";
+import { areLossesPending, countLostWrites } from "../../store/lostWrites.ts";
 import { listMachineFaults, type MachineFault } from "./machineFaults.ts";
 import {
   describeNonVoter,
@@ -41,6 +41,7 @@ export interface ReplicaViewModel {
   readonly doomed: number;
   /** The text about these writes under the log; empty without any. */
   readonly lossWords: string;
+  readonly isLossPending: boolean;
   /** The number of votes that a candidate has, and the number that it needs. */
   readonly votes: { readonly held: number; readonly needed: number } | undefined;
   /** The voters that respond to this leader. Empty until the first membership change. */
@@ -92,9 +93,9 @@ export function findLiveLeader(frame: Frame): ReplicaId | undefined {
  * Describes the acknowledged writes that this replica will roll back. Says "lost" only if their number matches the
  * lost-writes counter, so that the screen never shows two different numbers for the same word.
  */
-function describeLoss({ doomedCount }: ReplicaFrame, { lost, leader }: ClusterContext): string {
+function describeLoss({ doomedCount }: ReplicaFrame, { lost, leader, frame }: ClusterContext): string {
   if (doomedCount === 0) return "";
-  if (doomedCount === lost) return `${formatCount(lost)} lost`;
+  if (doomedCount === lost) return `${formatCount(lost)} ${areLossesPending(frame) ? "at risk" : "lost"}`;
   return leader === undefined ? "" : `${formatCount(doomedCount)} not on ${leader}`;
 }
 
@@ -161,6 +162,7 @@ export function buildReplicaViewModel(
         : electionTimeoutRemaining(replica, virtualNow),
     note: noteOf(replica, cluster),
     doomed: replica.doomedCount,
+    isLossPending: replica.doomedCount > 0 && areLossesPending(cluster.frame),
     lossWords: describeLoss(replica, cluster),
     votes,
     answering: tallyResponsiveVoters(replica, cluster.frame),
@@ -223,7 +225,7 @@ function noteOf(replica: ReplicaFrame, cluster: ClusterContext): ReplicaNote {
   if (status.commitIndex < 0) return { kind: "plain", text: "waiting for a snapshot" };
   return {
     kind: "plain",
-    text: `commit ${formatCount(status.commitIndex)} · ${formatCount(status.vectorCount)} vectors`,
+    text: `commit ${formatCount(status.commitIndex)} · ${plural(status.vectorCount, "vector")}`,
   };
 }
 

@@ -1,12 +1,11 @@
 /** The stage's counters of acknowledged and lost writes. Failed writes and other counters appear when needed. */
 import { Check, X } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
-import { useShallow } from "zustand/react/shallow";
 import { nameOf } from "../../../base/ids.ts";
 import { describeFailedWrites } from "../../narration/counterText.ts";
 import { countFailedSearches, countFailedWrites } from "../../store/failedRequests.ts";
 import { formatCount, formatList } from "../../store/format.ts";
-import { countLostWrites } from "../../store/lostWrites.ts";
+import { areLossesPending, countLostWrites } from "../../store/lostWrites.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
 import { selectVisibleMetrics } from "../../store/toolbarMetrics.ts";
 import type { ViewState } from "../../store/viewStore.ts";
@@ -107,7 +106,8 @@ function CounterItem({ counter }: { readonly counter: Counter }) {
 
 /** Clicking this counter opens the list of guarantees. */
 function LostCounter() {
-  const { total: lost, doomed } = useView(useShallow(countLostWrites));
+  const lost = useView((state) => countLostWrites(state).total);
+  const isPending = useView(areLossesPending);
   // The shard overview does not know which replicas hold the writes.
   const holders = useView((state) =>
     isShardOverview(state)
@@ -122,8 +122,7 @@ function LostCounter() {
     counters?.writesRecovered === undefined ? (requests?.lostAfterTimeout ?? 0) : 0,
   );
   const isWhole = lost === 0;
-  // All these writes are still on some replica, but not on the leader: they may get lost.
-  const isOpen = !isWhole && lost === doomed && holders !== "";
+  const isOpen = isPending && holders !== "";
   const [name, note] = isWhole
     ? ["nothing lost"]
     : isOpen

@@ -18,15 +18,11 @@ function Countdowns({ sharded }: { readonly sharded: ShardedClusterFrame }) {
   const soonest = all.filter((one) => all.find(({ kind }) => kind === one.kind) === one);
   return soonest.slice(0, MAX_COUNTDOWNS).map((countdown) => {
     const machines = new Set(all.filter(({ kind }) => kind === countdown.kind).map(({ machine }) => machine));
-    const { subject, time, share } = describeCountdown(
-      { ...countdown, replicaId: countdown.machine },
-      now,
-      machines.size - 1,
-    );
-    const isLeases = countdown.kind === "lease" && machines.size > 1;
+    const { subject, time, share } = describeCountdown({ ...countdown, replicaId: countdown.machine }, now);
     return (
       <span key={countdown.kind} className="shards-countdown warning strong unbroken relative">
-        {isLeases ? "first lease ends" : withMachineNames(subject)} {time}
+        {withMachineNames(subject)} {time}
+        {machines.size > 1 ? ` (and ${machines.size - 1} more)` : ""}
         <span style={{ width: `${100 * share}%` }} />
       </span>
     );

@@ -28,6 +28,7 @@ import { MovesByPlacementChart } from "./ReplicaMoves.tsx";
 import { RowMessageRenderer } from "./rowMessages.ts";
 import { ComparedSearchHeader, SearchColumnHeader, ShardLatencyBar } from "./SearchLatencyColumn.tsx";
 import { ShardRow } from "./ShardRow.tsx";
+import { areMovesSettled } from "./settledMoves.ts";
 import { selectUserSearch, useDisplayedSearch } from "./useDisplayedSearch.ts";
 import { useFooterHeight } from "./useFooterHeight.ts";
 import { useLessonMarks } from "./useLessonMarks.ts";
@@ -178,6 +179,7 @@ export default function ShardGrid() {
   const shops = useView((state) => state.clients);
   const supposed = useView((state) => state.supposed);
   const { isHidden, dying, lookedAt, hasTwoSearches, hidesMoved } = useLessonMarks();
+  const isSettled = useView(areMovesSettled);
   const isSearching = useView((state) => selectUserSearch(state) !== undefined);
   const answer = useDisplayedSearch();
   const field = useRef<HTMLElement>(null);
@@ -205,7 +207,7 @@ export default function ShardGrid() {
   const isPreviewing = death !== undefined || plan !== undefined;
   const showsWork = standing.some(({ busy }) => busy > 0);
   const troubles = isHidden ? undefined : diagnoseShards(sharded, config.cluster, shops);
-  const moved = isHidden || hidesMoved || isPreviewing ? [] : sinceLastCommand(sharded, sharded.arrived);
+  const moved = isHidden || hidesMoved || isSettled || isPreviewing ? [] : sinceLastCommand(sharded, sharded.arrived);
   const heals = healingTime({ ...config, shards: sharded.config }) !== undefined;
   const repairs = death && predictRepairs(sharded, config, death.machines);
   const kept = repairs?.newCopies ?? plan?.takes ?? (isHidden ? [] : sharded.missing);

@@ -2,6 +2,7 @@
 
 import { Popover } from "@base-ui/react/popover";
 import { type KeyboardEvent, type ReactNode, type Ref, useEffect, useEffectEvent, useRef } from "react";
+import { plural } from "../../../base/formatText.ts";
 import { hasController, hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import type { ClusterSession } from "../../../model/protocol/session.ts";
@@ -38,7 +39,7 @@ const FAILOVERS: readonly SegmentedChoice<Failover>[] = [
 /** Describes the "Sharded cluster" option using the current shard settings, or the defaults. */
 function describeShards(shards: ShardsConfig | undefined): string {
   const { count, machines } = shards ?? DEFAULT_SHARDS;
-  return `The data is split into ${count} shards on ${machines} machines.`;
+  return `The data is split into ${plural(count, "shard")} on ${plural(machines, "machine")}.`;
 }
 
 /** The icon for shards: a small table of rows and columns. */

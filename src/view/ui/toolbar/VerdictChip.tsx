@@ -4,6 +4,7 @@ import { useShallow } from "zustand/react/shallow";
 import { type RunSummary, summarizeRun } from "../../narration/counterText.ts";
 import { countFailedRequests, NO_FAILED_REQUESTS } from "../../store/failedRequests.ts";
 import { hasOpenQuestion } from "../../store/lessonProgress.ts";
+import { areLossesPending } from "../../store/lostWrites.ts";
 import { useView } from "../hooks/appContext.ts";
 
 /**
@@ -27,7 +28,7 @@ export function VerdictChip({ isShort }: { readonly isShort: boolean }) {
   const failed = useView(
     useShallow((view) => (hasOpenQuestion(view) ? NO_FAILED_REQUESTS : countFailedRequests(view))),
   );
-  const { state, note, sentence: what, short } = summarizeRun(facts, failed);
+  const { state, note, sentence: what, short } = summarizeRun(facts, failed, useView(areLossesPending));
   const where =
     shards.length > 2
       ? `${shards.length} shards`

@@ -1,7 +1,7 @@
 /** A what-if question with its draggable values. Once a value changes, the headline shows the answer. */
 import { splitWhatIfQuestion } from "../../../data/scenarios/whatIfRuns.ts";
-import { resetWhatIfValues } from "../../controllers/closePreview.ts";
-import { selectActiveWhatIf } from "../../store/whatIfState.ts";
+import { updateWhatIf } from "../../controllers/closePreview.ts";
+import { answerWhatIf, resetWhatIf, selectActiveWhatIf } from "../../store/whatIfState.ts";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { useServices, useView } from "../hooks/appContext.ts";
 import { useRootAttribute } from "../hooks/useRootAttribute.ts";
@@ -12,11 +12,16 @@ function Hint({ isSeveral }: { readonly isSeveral: boolean }) {
   const services = useServices();
   const isMoved = useView((state) => selectActiveWhatIf(state) !== undefined);
   const presents = useView((state) => state.presents);
+  const isSuggested = useView(({ dragging }) => dragging?.suggested !== undefined);
+  const toggle = (): void => updateWhatIf(services, isMoved ? resetWhatIf : answerWhatIf);
   const keys = `Press < or >.${isSeveral ? " N switches numbers." : ""}`;
   const hint = presents ? keys : `Drag ${isSeveral ? "a" : "the"} number.`;
   return (
     <p className="what-if-below small quiet">
-      {isMoved ? <LinkButton onPress={() => resetWhatIfValues(services)}>Back to the original run</LinkButton> : hint}
+      {isMoved || isSuggested ? (
+        <LinkButton onPress={toggle}>{isMoved ? "Back to the original run" : "Show the answer"}</LinkButton>
+      ) : null}
+      {isMoved ? null : isSuggested ? " or drag the number." : hint}
     </p>
   );
 }

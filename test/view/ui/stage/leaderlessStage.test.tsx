@@ -42,6 +42,14 @@ describe("a leaderless replica", () => {
     expect(hue(/replica r2/)).toBe("settled");
   });
 
+  it("counts stale items on its card when its glyph is too small for the word", async () => {
+    await renderStage({ frame: leaderlessCrowd(9) });
+    for (const stale of screen.getAllByRole("button", { name: /^replica r\d, (?!down).*missing the newest/ })) {
+      expect(isShown(inside(stale, ".stage-term"))).toBe(false);
+      expect(inside(stale, ".stage-title")).toHaveTextContent(/\d stale/);
+    }
+  });
+
   it("shows its stale item count in its glyph, or on its card when down", async () => {
     await renderStage({ frame: leaderlessTrouble });
     expect(inside(figure(/replica r3/), ".stage-term")).toHaveTextContent("1");

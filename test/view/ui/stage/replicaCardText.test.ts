@@ -1,6 +1,7 @@
 // Tests the text about lost and queued writes on a replica's card.
 import { expect, it } from "vitest";
-import { simpleCardText } from "../../../../src/view/ui/draw/replicaCardText.ts";
+import { seconds } from "../../../../src/base/units.ts";
+import { detailedCardText, simpleCardText } from "../../../../src/view/ui/draw/replicaCardText.ts";
 import { buildClusterContext, buildReplicaViewModel } from "../../../../src/view/ui/draw/replicaViewModel.ts";
 import { aFrame, aReplica, aStrip, calmCounters, leading, r1, r2 } from "../../../support/frameBuilders.ts";
 
@@ -28,12 +29,12 @@ function cardTexts(
   return [...title, ...note].flatMap(({ text }) => (text === "" ? [] : [text]));
 }
 
-it("calls writes lost only if their number matches the lost-writes counter", () => {
+it("calls writes at risk only if their number matches the lost-writes counter", () => {
   const doomed = (alive: boolean) => ({ doomedCount: 14, alive, strip: aStrip("11111", 2) });
-  expect(cardTexts(doomed(false))).toEqual(["r1 is down", "14 lost"]);
+  expect(cardTexts(doomed(false))).toEqual(["r1 is down", "14 at risk"]);
   expect(cardTexts(doomed(false), { lostBefore: 3 })).toEqual(["r1 is down", "14 not on r2"]);
   // A phone fits only one of the two.
-  expect(cardTexts(doomed(false), { isTerse: true })).toEqual(["14 lost"]);
+  expect(cardTexts(doomed(false), { isTerse: true })).toEqual(["14 at risk"]);
   expect(cardTexts(doomed(true), { lostBefore: 3 })).toEqual(["14 not on r2"]);
 });
 
@@ -47,4 +48,20 @@ it("reports the lost writes that only this replica had", () => {
 it("counts a queue beside a follower's role", () => {
   expect(cardTexts({ queueDepth: 3 }, { missing: 3 })).toEqual(["follower", "queue 3"]);
   expect(cardTexts({ queueDepth: 24 }, { missing: 3 })).toEqual(["follower", "queue 24"]);
+});
+
+it("keeps the role, lag and queue on the smallest detailed card", () => {
+  const replicas = [
+    aReplica(r2, { status: leading([r1]) }),
+    aReplica(r1, {}),
+    aReplica(r1, { lag: seconds(6), queueDepth: 28 }),
+    aReplica(r1, { alive: false }),
+  ];
+  const frame = aFrame({ replicas });
+  const titles = replicas.map((replica) => {
+    const story = buildReplicaViewModel(replica, buildClusterContext(frame), frame.virtualNow);
+    const { title } = detailedCardText(story, { ...story, isTerse: true, isFull: false, hasNote: false });
+    return title.flatMap(({ text }) => text || []);
+  });
+  expect(titles).toEqual([["leader"], ["follower"], ["6.0 s", "■ 28"], ["r1", "down"]]);
 });

@@ -1,7 +1,7 @@
 // Tests that the term label fits inside a replica's glyph.
 import { expect, it } from "vitest";
 import { computeGlyphSizes } from "../../../../src/view/layout/stageSizes.ts";
-import { createReplicaGlyph } from "../../../../src/view/ui/draw/replicaGlyph.ts";
+import { createReplicaGlyph, glyphTextMetrics } from "../../../../src/view/ui/draw/replicaGlyph.ts";
 
 /** Width and height of a digit or letter in the line, as shares of the type size. Measured in "term 1" in Chromium. */
 const LETTER = { width: 0.533, height: 0.73 };
@@ -44,4 +44,8 @@ it("keeps the term inside a candidate's diamond", () => {
     for (const term of [1, 38])
       expect(lineIn(disc, term, "candidate").spare, `term ${term} in ${disc} px`).toBeGreaterThan(0);
   expect(lineIn(40, 38, "candidate").text).toBe("term 38");
+});
+
+it("writes a name of at least 13 px on the small discs of a large cluster", () => {
+  for (let disc = 9; disc <= 30; disc += 1) expect(glyphTextMetrics(disc).name).toBeGreaterThanOrEqual(13);
 });
