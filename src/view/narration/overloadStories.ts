@@ -10,8 +10,10 @@ const RECENT_SECONDS = 3;
 /** Less than 1, because some answers arrive in the second after their request. */
 const HEALTHY_SHARE = 0.9;
 
+const NO_LIMIT = "A search takes no time in this run, so a healthy replica can answer any number of searches.";
+
 export interface OverloadNarration extends Pick<Story, "sentence" | "reason" | "note"> {
-  readonly phase: "idle" | "calm" | "outage" | "failing" | "recovered";
+  readonly phase: "idle" | "unlimited" | "calm" | "outage" | "failing" | "recovered";
 }
 
 /** Rates per second. */
@@ -51,6 +53,17 @@ function explainLoad({ requests, attempts, capacity, dropped, abandoned }: Recen
 const describeReplicas = (ids: readonly ReplicaId[], state: string) =>
   `${formatNames(ids)} ${ids.length === 1 ? "is" : "are"} ${state}`;
 
+function describeOutage(stopped: readonly ReplicaId[], paused: readonly ReplicaId[]): string {
+  if (paused.length === 0) return describeReplicas(stopped, "down");
+  return describeReplicas(stopped, paused.length === stopped.length ? "paused" : "down or paused");
+}
+
+/** False if searches take no time. The seconds in which no replica could search say nothing about that. */
+function hasCapacityLimit({ samples }: LoadHistory): boolean {
+  const sample = samples.findLast(({ capacity }) => capacity !== 0);
+  return sample === undefined || sample.capacity !== undefined;
+}
+
 function narrateFailure(load: RecentLoad, returned: readonly ReplicaId[] | undefined): OverloadNarration {
   const amount = load.answered < load.requests / 2 ? "most" : "some";
   const isMetastable = load.abandoned > 0 && load.requests <= load.capacity && load.attempts > load.capacity;
@@ -63,15 +76,23 @@ function narrateFailure(load: RecentLoad, returned: readonly ReplicaId[] | undef
 }
 
 /** `stopped` are the replicas that are down or paused now, which the samples show up to a second later. */
-export function narrateOverload(history: LoadHistory, stopped: readonly ReplicaId[]): OverloadNarration {
+export function narrateOverload(
+  history: LoadHistory,
+  stopped: readonly ReplicaId[],
+  paused: readonly ReplicaId[] = [],
+): OverloadNarration {
   const load = measureRecentLoad(history);
   const isShort = history.samples.length >= RECENT_SECONDS && load.answered < Math.floor(load.requests * HEALTHY_SHARE);
   const isFailing = load.abandoned > 0 || isShort;
+  const isLimited = hasCapacityLimit(history);
   if (stopped.length > 0) {
     return {
-      phase: "outage",
-      sentence: `${describeReplicas(stopped, "down")}${isFailing ? ", and searches are failing" : ""}.`,
-      reason: explainLoad(load) ?? "The cluster has less capacity for the same load.",
+      phase: isLimited ? "outage" : "unlimited",
+      sentence: `${describeOutage(stopped, paused)}${isFailing ? ", and searches are failing" : ""}.`,
+      reason:
+        isLimited || load.capacity === 0
+          ? (explainLoad(load) ?? "The cluster has less capacity for the same load.")
+          : NO_LIMIT,
     };
   }
   if (load.requests === 0)
@@ -79,6 +100,12 @@ export function narrateOverload(history: LoadHistory, stopped: readonly ReplicaI
       phase: "idle",
       sentence: "There is no load to show.",
       reason: "No recent reads or searches have been measured.",
+    };
+  if (!isLimited && load.abandoned === 0)
+    return {
+      phase: "unlimited",
+      sentence: isFailing ? "Searches fail, but not because of the load." : "This cluster has no capacity limit.",
+      reason: NO_LIMIT,
     };
   const returned = history.samples.findLast((sample) => sample.stopped.length > 0)?.stopped;
   if (isFailing) return narrateFailure(load, returned);

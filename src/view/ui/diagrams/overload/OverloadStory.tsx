@@ -1,8 +1,10 @@
 /** The story beside the load diagram: kill a replica, restart it, and try the cures. */
 import type { LoadHistory } from "../../../../model/protocol/overload.ts";
+import { restartUnderHeavyLoad } from "../../../controllers/heavyLoad.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
 import { startRushHour } from "../../../controllers/rushHour.ts";
 import { narrateOverload, type OverloadNarration } from "../../../narration/overloadStories.ts";
+import type { ReplicaSummary } from "../../../store/runState.ts";
 import { Button } from "../../controls/Button.tsx";
 import { CureButtons } from "../../cures/CureButtons.tsx";
 import { CURES } from "../../cures/cures.ts";
@@ -13,6 +15,7 @@ import { SandboxStory } from "../parts/SandboxStory.ts";
 
 const QUESTIONS: Readonly<Record<OverloadNarration["phase"], string | undefined>> = {
   idle: undefined,
+  unlimited: "What if searches took time, and many more customers came?",
   calm: "What if one replica fails for a while?",
   outage: "Watch the queues for ten seconds. Will ending the outage be enough?",
   failing: "What restores service?",
@@ -21,38 +24,59 @@ const QUESTIONS: Readonly<Record<OverloadNarration["phase"], string | undefined>
 
 function StartButton() {
   const services = useServices();
-  return <Button onClick={() => void notifyOnError(services, () => startRushHour(services))}>Start a rush hour</Button>;
+  return (
+    <Button onClick={() => void notifyOnError(services, () => startRushHour(services))}>
+      Start the example run “Rush hour”
+    </Button>
+  );
 }
 
 export function UnsupportedStory() {
   return (
-    <DiagramStory sentence="This cluster has no load diagram." reason="Open “Rush hour” to see one.">
+    <DiagramStory sentence="This cluster has no load diagram." reason="The example run has a cluster with one.">
       <StartButton />
     </DiagramStory>
   );
 }
 
+function narrateWithReplicas(load: LoadHistory, voters: readonly ReplicaSummary[]): OverloadNarration {
+  const stopped = voters.filter(isStopped);
+  return narrateOverload(
+    load,
+    stopped.map(({ replicaId }) => replicaId),
+    stopped.flatMap(({ replicaId, alive }) => (alive ? replicaId : [])),
+  );
+}
+
 export function OverloadSandboxStory({ load }: { readonly load: LoadHistory }) {
-  const stopped = useVoters().flatMap((replica) => (isStopped(replica) ? replica.replicaId : []));
-  return <SandboxStory story={narrateOverload(load, stopped)} />;
+  return <SandboxStory story={narrateWithReplicas(load, useVoters())} />;
 }
 
 export function OverloadStory({ load }: { readonly load: LoadHistory | undefined }) {
+  const services = useServices();
   const voters = useVoters();
   const hasCure = useView(({ config }) => config !== undefined && CURES.some(({ isOn }) => isOn(config)));
   if (load === undefined) return <DiagramStory sentence="Queues and load" reason="" />;
-  const stopped = voters.filter(isStopped);
-  const { phase, ...story } = narrateOverload(
-    load,
-    stopped.map(({ replicaId }) => replicaId),
-  );
+  const { phase, ...story } = narrateWithReplicas(load, voters);
+  if (phase === "idle" || phase === "unlimited")
+    return (
+      <DiagramStory
+        {...story}
+        question={QUESTIONS[phase]}
+        note="Both buttons start a new run. Undo brings this run back."
+      >
+        <Button kind="main" onClick={() => void notifyOnError(services, () => restartUnderHeavyLoad(services))}>
+          Restart this cluster under heavy load
+        </Button>
+        <StartButton />
+      </DiagramStory>
+    );
   // Killing a follower keeps an election out of the story.
-  const target = stopped[0] ?? voters.findLast(({ role }) => role !== "leader") ?? voters[0];
+  const target = voters.find(isStopped) ?? voters.findLast(({ role }) => role !== "leader") ?? voters[0];
   return (
     <DiagramStory {...story} question={QUESTIONS[phase]}>
       {hasCure || phase === "failing" || phase === "recovered" ? <CureButtons /> : null}
-      {phase === "idle" ? <StartButton /> : null}
-      {phase === "idle" || phase === "failing" || target === undefined ? null : <FaultButton replica={target} />}
+      {phase === "failing" || target === undefined ? null : <FaultButton replica={target} />}
     </DiagramStory>
   );
 }
