@@ -1,5 +1,4 @@
 import "./share.css";
-import { Download, Image as Picture } from "lucide-react";
 import { useEffect, useState } from "react";
 import { errorMessage } from "../../../base/formatText.ts";
 import { formatClock } from "../../../base/formatTime.ts";
@@ -8,23 +7,18 @@ import type { RunContent } from "../../../data/link/runContent.ts";
 import { roundTripsExactly } from "../../../data/link/runDocument.ts";
 import { contentToShare } from "../../../data/link/sharing.ts";
 import { isImportedDataset } from "../../../model/protocol/dataset.ts";
-import { notifyOnError } from "../../controllers/notifyOnError.ts";
-import { describeQuorumSettings } from "../../narration/quorumSettingsText.ts";
 import { getLecturerToken } from "../../storage/lecturerToken.ts";
 import { toEmbedUrl } from "../browser/embedUrl.ts";
 import { getPageUrl } from "../browser/pageUrl.ts";
-import { Button } from "../controls/Button.tsx";
 import { DialogFrame } from "../controls/DialogFrame.tsx";
-import { download } from "../controls/download.ts";
 import { MAX_QR_URL_LENGTH } from "../controls/encodeQrCode.ts";
-import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
-import { getCurrentStory } from "../hooks/shownStory.ts";
-import { type Caption, exportStagePng, exportStageSvg } from "./exportImage.ts";
+import { useServices, useView } from "../hooks/appContext.ts";
+import { DownloadButtons } from "./DownloadButtons.tsx";
 import { LinkField } from "./LinkField.tsx";
 import { pauseAndCaptureRun } from "./runContent.ts";
 import { ShareQrCode } from "./ShareQrCode.tsx";
-import { buildExportFileName, runToScenarioText } from "./scenarioFiles.ts";
-import { buildBuiltInQuery, chooseShareTarget } from "./shareTarget.ts";
+import { ShellCommand } from "./ShellCommand.tsx";
+import { chooseShareTarget } from "./shareTarget.ts";
 
 const HTML_ENTITIES: Readonly<Record<string, string>> = { "&": "&amp;", '"': "&quot;", "<": "&lt;", ">": "&gt;" };
 
@@ -77,51 +71,9 @@ function ClassSessionNote() {
   return (
     <p className="note">
       To let students answer by phone, start a class session with{" "}
-      <code className="unbroken mono">npx --no-install replicascope --share</code>.
+      <ShellCommand>npx --no-install replicascope --share</ShellCommand>.
     </p>
   );
-}
-
-function DownloadButtons({ content, page }: { readonly content: RunContent; readonly page: string }) {
-  const services = useServices();
-  const title = useView((state) => state.lesson?.title) ?? "";
-  const { at } = content.place;
-  const caption = buildCaption(services, content, page);
-  const offer = (kind: string, make: () => Blob | Promise<Blob>) =>
-    void notifyOnError(services, async () => download(buildExportFileName(content, at, kind), await make()));
-  return (
-    <div className="rows starts">
-      <Button
-        onClick={() => offer("json", () => new Blob([runToScenarioText(content, title)], { type: "application/json" }))}
-      >
-        <Download size={16} aria-hidden="true" />
-        File (JSON)
-      </Button>
-      <Button onClick={() => offer("svg", () => exportStageSvg(caption))}>
-        <Picture size={16} aria-hidden="true" />
-        Image (SVG)
-      </Button>
-      <Button onClick={() => offer("png", () => exportStagePng(caption))}>
-        <Picture size={16} aria-hidden="true" />
-        Image (PNG)
-      </Button>
-    </div>
-  );
-}
-
-/** Builds the caption of an exported image. A `file:` URL is left out, because nobody else could open it. */
-function buildCaption({ store }: AppServices, { inputs, place }: RunContent, page: string): Caption {
-  const { lesson, config } = store.getState();
-  const story = getCurrentStory(store.getState());
-  return {
-    headline: story?.sentence ?? lesson?.title ?? "",
-    words: [story?.reason ?? "", page.startsWith("file:") ? "" : `${page}${buildBuiltInQuery(lesson) ?? ""}`],
-    facts: [
-      `Replicascope, seed ${inputs.config.seed}, ${formatClock(place.at)}, run ${place.hash ?? ""}`,
-      config === undefined ? "" : describeQuorumSettings(config.cluster),
-      lesson === undefined || story === undefined ? "" : `“${lesson.title}”`,
-    ],
-  };
 }
 
 interface Shared {
@@ -215,7 +167,7 @@ export default function ShareDialog() {
           <ClassSessionNote />
           <p className="note">
             The file is a scenario. Drop it on this page, or reproduce the same run hash without a browser using{" "}
-            <code className="breaks mono">npm run -s sim -- file.json</code>.
+            <ShellCommand>npm run -s sim -- file.json</ShellCommand>.
           </p>
           <VectorNote content={content} />
         </div>

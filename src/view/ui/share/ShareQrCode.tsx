@@ -8,6 +8,7 @@ import { InputField } from "../controls/InputField.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { QrCode } from "../controls/QrCode.tsx";
 import { enterFullscreen, leaveFullscreen, onFullscreenExit } from "../presenter/presentationLifecycle.ts";
+import { ShellCommand } from "./ShellCommand.tsx";
 import { parsePublicUrl, type ShareTarget } from "./shareTarget.ts";
 
 const MAX_DISPLAYED_URL_LENGTH = 100;
@@ -82,9 +83,8 @@ function PublicUrlForm({ page, onPage }: Pick<ShareQrCodeProps, "page" | "onPage
     >
       <p>
         Phones cannot reach {new URL(page).host || "a file on this computer"}. Serve the page on your local network with{" "}
-        <code className="unbroken mono">npx --no-install replicascope --share</code> or{" "}
-        <code className="unbroken mono">npm start -- --host</code>, then enter the network address that the command
-        prints.
+        <ShellCommand>npx --no-install replicascope --share</ShellCommand> or{" "}
+        <ShellCommand>npm start -- --host</ShellCommand>, then enter the network address that the command prints.
       </p>
       <InputField
         label="Network address of this page"

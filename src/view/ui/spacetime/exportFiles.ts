@@ -8,7 +8,7 @@ import { formatCount, formatPercent } from "../../store/format.ts";
 import { download } from "../controls/download.ts";
 import { assertCanvasReadable } from "../draw/canvasNoise.ts";
 import type { AppServices } from "../hooks/appContext.ts";
-import { svgToPng } from "../share/svgToPng.ts";
+import { svgToPng } from "../imageExport/svgToPng.ts";
 import { describeDiagramEvent } from "./eventText.ts";
 import type { DiagramPicture } from "./paintDiagram.ts";
 import { formatVisibleRange, heightWithCaption, renderDiagramSvg } from "./svgExport.ts";

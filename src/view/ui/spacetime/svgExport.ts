@@ -1,7 +1,7 @@
 /** Writes the visible part of the space-time diagram as an SVG file, with the same drawing as on the canvas. */
 import { formatClock } from "../../../base/formatTime.ts";
 import { sanitiseXmlText } from "../draw/xmlText.ts";
-import { FONT_FACE_RULE } from "../share/embeddedFont.ts";
+import { FONT_FACE_RULE } from "../imageExport/embeddedFont.ts";
 import type { DiagramShape, StrokeBatch } from "./displayList.ts";
 import type { DiagramLabel } from "./labelOverlap.ts";
 import { type DiagramPicture, layoutRuler, lifelineLabels } from "./paintDiagram.ts";
