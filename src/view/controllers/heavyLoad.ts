@@ -1,4 +1,6 @@
 /** Restarts the user's cluster close to its capacity. The time that a search takes cannot change during a run. */
+
+import { replicaId } from "../../base/ids.ts";
 import { later, millis, seconds, ZERO } from "../../base/units.ts";
 import type { ClusterConfig, RunConfig } from "../../model/protocol/config.ts";
 import { REAL_RATE } from "../layout/playbackSpeeds.ts";
@@ -11,15 +13,15 @@ const SEARCH_TIME_MS = 100;
 /** The spare capacity is less than one replica's, so that one failure overloads a cluster of any size. */
 const SPARE_REPLICAS = 0.6;
 const MIN_UTILISATION = 0.8;
-/** Late enough for the first election to be over, and for the chart to have samples. */
-const OPENS_AT = seconds(8);
+/** A quorum search occupies several replicas in turn, so it times out at a much lower load. */
+const QUORUM_UTILISATION = 0.4;
+/** Late enough for the chart to have samples. */
+const OPENS_AT = seconds(4);
 
-function chooseSearchRate({ readPolicy, replicaCount, readQuorum }: ClusterConfig): number {
+function chooseSearchRate({ readPolicy, replicaCount }: ClusterConfig): number {
   const serving = readPolicy === "leader" || readPolicy === "linearizable" ? 1 : replicaCount;
   const busy =
-    readPolicy === "quorum"
-      ? (serving * MIN_UTILISATION) / readQuorum
-      : Math.max(serving * MIN_UTILISATION, serving - SPARE_REPLICAS);
+    readPolicy === "quorum" ? QUORUM_UTILISATION : Math.max(serving * MIN_UTILISATION, serving - SPARE_REPLICAS);
   return Math.round((busy * 1_000) / SEARCH_TIME_MS);
 }
 
@@ -29,6 +31,8 @@ function withHeavyLoad({ cluster, workload, ...config }: RunConfig): RunConfig {
     ...config,
     cluster: {
       ...cluster,
+      // The backlog from a first election would already start a retry storm.
+      initialLeader: cluster.initialLeader ?? replicaId(1),
       scanTime: millis(SEARCH_TIME_MS),
       // An index search never takes longer than a scan, so this makes both take the same time.
       visitTime: millis(SEARCH_TIME_MS),
