@@ -44,7 +44,7 @@ function ProductHistory({ id, items }: { readonly id: string; readonly items?: r
   const hasDots = !isPlain && operations.some(canTakeEffect);
   const help = (
     <p className="history-help quiet">
-      A bar lasts from request to reply.{hasDots ? " Drag its dot to when it took effect." : ""}
+      A bar spans request to reply.{hasDots ? " Drag its dot to when it took effect." : ""}
     </p>
   );
   return (
