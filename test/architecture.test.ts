@@ -45,6 +45,7 @@ const belowUi = [
 const features: Readonly<Record<string, readonly string[]>> = {
   draw: [],
   gestures: ["draw"],
+  imageExport: ["draw"],
   productImages: [],
   notices: [],
   toolbar: [],
@@ -78,8 +79,8 @@ const features: Readonly<Record<string, readonly string[]>> = {
   "diagrams/overload": ["cures", "diagrams/parts"],
   "diagrams/backups": ["draw", "lessons", "diagrams/parts"],
   diagrams: ["diagrams/backups", "diagrams/overload", "diagrams/history", "diagrams/logs", "diagrams/hashRing"],
-  share: ["draw", "importVectors", "lessons", "presenter"],
-  spacetime: ["draw", "compactCluster", "share"],
+  share: ["imageExport", "importVectors", "lessons", "presenter"],
+  spacetime: ["draw", "compactCluster", "imageExport"],
   drill: ["share", "clusterForm"],
   lessonEditor: ["importVectors", "lessons", "share"],
   puzzle: ["lessons", "presenter", "cures", "share"],

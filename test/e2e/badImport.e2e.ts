@@ -1,7 +1,17 @@
 // A bad delete and a point-in-time restore, by keyboard.
-import { goTo, seekAndWait, waitForAutosave } from "./appDriver.ts";
+import { chooseView, goTo, openPaused, seekAndWait, waitForAutosave } from "./appDriver.ts";
 import { expectAccessible } from "./axe.ts";
 import { expect, test } from "./fixtures.ts";
+
+test("the user's own cluster can be backed up", async ({ page }) => {
+  await openPaused(page, "./");
+  await chooseView(page, "Backups");
+  const story = page.getByRole("region", { name: "What happens" });
+  await expect(story.getByRole("button", { name: /^Start the example run/ })).toBeVisible();
+  await story.getByRole("button", { name: /^Back up now/ }).click();
+  await expect(story).toContainText("A backup is taken every 10 s. The newest 3 are kept.");
+  await expect(story.getByRole("button", { name: "Delete all tents" })).toBeVisible();
+});
 
 test("a restore costs what it said, and survives undo, redo and a reload", async ({ still: page }) => {
   await page.keyboard.press("Control+k");

@@ -62,7 +62,11 @@ function readFont(style: CSSStyleDeclaration): SvgAttributes {
 export function drawText(node: Text, style: CSSStyleDeclaration): readonly SVGElement[] {
   return measureLines(node).flatMap(({ from, to, first: { x, y, height }, right, isTruncated }) => {
     const shared = { y: y + height / 2, ...readFont(style) };
-    const text = svgElement("text", { x, textLength: Math.abs(right - x), ...shared }, [node.data.slice(from, to)]);
+    const text = svgElement(
+      "text",
+      { x, textLength: Math.abs(right - x), lengthAdjust: "spacingAndGlyphs", ...shared },
+      [node.data.slice(from, to)],
+    );
     return isTruncated ? [text, svgElement("text", { x: right, ...shared }, ["…"])] : text;
   });
 }

@@ -55,7 +55,6 @@ export function RestoreControls({ overview, children }: RestoreControlsProps) {
     <>
       {showsResult ? (
         <>
-          <h2 className="bold">Writes and backups</h2>
           <WriteStrip overview={overview} showsContents />
           <RestoreResult overview={overview} />
         </>
