@@ -6,7 +6,7 @@ import {
   DEFAULT_SHARDS,
   type MachineZone,
   machineName,
-  type Placement,
+  PLACEMENTS,
   type Routing,
   type ShardsConfig,
   spreadOverZones,
@@ -19,7 +19,6 @@ import { flag, integerWithin, listSchema, oneOf, orMissing } from "./validators.
 import { durationCodec, machine } from "./valueCodecs.ts";
 
 export const ROUTINGS = ["nearest", "random", "leastBusy", "next"] as const satisfies readonly Routing[];
-const PLACEMENTS = ["emptiest", "ring", "modulo"] as const satisfies readonly Placement[];
 
 const zones = defineCodec(
   z.union([z.record(z.string(), listSchema(machine.check, 1)), integerWithin(1, 50)], {

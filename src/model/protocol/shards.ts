@@ -7,7 +7,8 @@ import type { ItemPayload, Neighbour } from "./item.ts";
 export type MachineId = ReplicaId;
 
 /** The placement strategy: the emptiest machine, consistent hashing, or modulo hashing (for comparison only). */
-export type Placement = "emptiest" | "ring" | "modulo";
+export const PLACEMENTS = ["emptiest", "ring", "modulo"] as const;
+export type Placement = (typeof PLACEMENTS)[number];
 
 /** The way in which items are divided among shards: by the hash of their ids, or so that near items are together. */
 type Sharding = "hash" | "nearness";

@@ -7,7 +7,7 @@ import { plural } from "../../base/formatText.ts";
 import type { Micros } from "../../base/units.ts";
 import type { ReplicationMode } from "../../model/protocol/config.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import type { ShardsConfig } from "../../model/protocol/shards.ts";
+import type { Placement, ShardsConfig } from "../../model/protocol/shards.ts";
 import { selectLessonProgress } from "../store/lessonProgress.ts";
 import { isPuzzleOpen } from "../store/puzzle.ts";
 import {
@@ -16,6 +16,7 @@ import {
   getShardedReplayBlocker,
   getShardingBlocker,
   withOtherShardingStrategy,
+  withPlacement,
   withRepairDelay,
 } from "../store/shardConversion.ts";
 import type { ViewState } from "../store/viewStore.ts";
@@ -80,6 +81,20 @@ export async function disableSharding(services: AppServices, mode: ReplicationMo
 export async function toggleShardingStrategy(services: AppServices): Promise<void> {
   await replayConverted(services, withOtherShardingStrategy, (shards) =>
     shards?.by === "nearness" ? "Sharding by similarity" : "Sharding by hash",
+  );
+}
+
+export const PLACEMENT_NAMES: Readonly<Record<Placement, string>> = {
+  emptiest: "Emptiest machine",
+  ring: "Consistent hashing",
+  modulo: "Modulo hashing",
+};
+
+export async function setPlacement(services: AppServices, placement: Placement): Promise<void> {
+  await replayConverted(
+    services,
+    (inputs, at) => withPlacement(inputs, at, placement),
+    () => PLACEMENT_NAMES[placement],
   );
 }
 

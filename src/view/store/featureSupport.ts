@@ -35,7 +35,7 @@ export function selectSupports(state: OpenCluster, feature: Feature | undefined)
 /** Why the open run cannot be shown in this view. Undefined if it can, or if no run is open. */
 export function whyViewUnavailable(state: OpenCluster, picture: MainViewName): string | undefined {
   if (picture === "ring" && state.config !== undefined && state.sharded?.config.placement !== "ring")
-    return "Only shards placed by consistent hashing have a ring.";
+    return "This needs shards placed by consistent hashing. Choose both in the mode menu.";
   // An opened shard is shown as a cluster of its own.
   if (picture === "logs" && state.sharded !== undefined) {
     const needsShard = state.shard === undefined ? "Each shard has its own log. Open a shard first." : undefined;

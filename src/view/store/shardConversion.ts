@@ -12,7 +12,7 @@ import { findShardingGap } from "../../model/protocol/features.ts";
 import type { Feature } from "../../model/protocol/featureTable.ts";
 import { findOverloadOption } from "../../model/protocol/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
-import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type ShardsConfig } from "../../model/protocol/shards.ts";
+import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type Placement, type ShardsConfig } from "../../model/protocol/shards.ts";
 import { withRemainingMembers } from "./machineCommands.ts";
 import { restrictCommand, restrictNetwork } from "./runInputs.ts";
 
@@ -93,6 +93,10 @@ function withShardSettings(inputs: RunInputs, at: Micros, change: (shards: Shard
   const { config } = inputs;
   const shards = change(config.shards ?? shardsFor(config.cluster.replicaCount));
   return { ...inputs, config: { ...config, shards }, commands: selectReplayableCommands(inputs, at) };
+}
+
+export function withPlacement(inputs: RunInputs, at: Micros, placement: Placement): RunInputs {
+  return withShardSettings(inputs, at, (shards) => ({ ...shards, placement }));
 }
 
 /** Sets how long the cluster waits before it replaces a lost replica. Undefined disables repair. */

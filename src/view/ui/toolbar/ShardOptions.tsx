@@ -1,8 +1,8 @@
-/** The control for a sharded cluster's self-healing. It applies from the start, so a change replays the run. */
+/** The controls for a sharded cluster's placement and self-healing. Both apply from the start, so a change replays the run. */
 
-import { PAGE_HEAL_DELAY, type ShardsConfig } from "../../../model/protocol/shards.ts";
+import { PAGE_HEAL_DELAY, PLACEMENTS, type ShardsConfig } from "../../../model/protocol/shards.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
-import { setRepairDelay } from "../../controllers/shardSettings.ts";
+import { PLACEMENT_NAMES, setPlacement, setRepairDelay } from "../../controllers/shardSettings.ts";
 import { selectSupports } from "../../store/featureSupport.ts";
 import { formatShortDuration } from "../../store/format.ts";
 import { FeatureFields } from "../controls/FeatureFields.tsx";
@@ -15,7 +15,16 @@ export function ShardOptions({ shards }: { readonly shards: ShardsConfig }) {
   const time = healAfter ?? PAGE_HEAL_DELAY;
   const canHeal = useView((state) => selectSupports(state, "healing"));
   return (
-    <div className="pad-y-2 pad-x-4">
+    <div className="rows pad-y-2 pad-x-4">
+      <div className="mode-shards row wrap">
+        <span aria-hidden="true">Placement</span>
+        <SegmentedControl
+          label="Placement"
+          value={shards.placement}
+          choices={PLACEMENTS.map((value) => ({ value, label: PLACEMENT_NAMES[value] }))}
+          onChoose={(value) => void notifyOnError(services, () => setPlacement(services, value))}
+        />
+      </div>
       <FeatureFields feature="healing">
         <div className="mode-shards row wrap">
           <span aria-hidden="true">Rebuild lost replicas</span>
