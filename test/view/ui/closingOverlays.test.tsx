@@ -61,6 +61,18 @@ it("closes overlays before leaving a presentation", async () => {
   expect(store.getState().presents).toBe(false);
 });
 
+it("presents the open view, and ends the presentation with F or Escape", async () => {
+  const { user, store } = await renderApp({ shows: "plain" });
+  act(() => store.getState().showPicture("logs"));
+  for (const key of ["f", "{Escape}"]) {
+    await user.keyboard("f");
+    await waitFor(() => expect(document.documentElement).toHaveAttribute("data-presenter"));
+    expect(store.getState().picture).toBe("logs");
+    await user.keyboard(key);
+    expect(store.getState()).toMatchObject({ presents: false, picture: "logs" });
+  }
+});
+
 it("toggles single-key shortcuts from the help dialog and the menu", async () => {
   const { user, session } = await renderApp();
   await user.keyboard("?");

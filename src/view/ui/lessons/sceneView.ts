@@ -12,6 +12,7 @@ import {
   getCurrentScene,
   getStopTime,
   isExploringLesson,
+  isLessonOpen,
   isPlayingToStop,
   isSceneOnMap,
   selectLessonProgress,
@@ -19,6 +20,7 @@ import {
   selectSceneDiagram,
 } from "../../store/lessonProgress.ts";
 import { withViews } from "../../store/openViews.ts";
+import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { EMPTY_QUERY, type SearchQuery } from "../../store/uiState.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { isPageView, type MainViewName } from "../../store/views.ts";
@@ -76,6 +78,11 @@ function selectKeptDiagram(state: ViewState): DiagramName | undefined {
   return KEPT_DIAGRAMS.find((name) => name === left?.chapter.scenes[left.at]?.picture);
 }
 
+/** False in a presentation of the user's own run, which keeps the views that are open. */
+function hasOwnViews(state: ViewState): boolean {
+  return isLessonOpen(state) || isExploringLesson(state) || isPuzzleOpen(state) || state.opensLesson !== undefined;
+}
+
 function useSceneView(): void {
   const { store } = useServices();
   const isMap = useView(isSceneOnMap);
@@ -83,8 +90,10 @@ function useSceneView(): void {
   const isPlayed = useView((state) => selectLessonProgress(state) !== undefined);
   const keptDiagram = useView(selectKeptDiagram);
   const count = useView(countVisibleSearches);
+  const hasTaught = useRef(false);
   useEffect(() => {
-    // The next lesson may need the stage again. After the last lesson, `useLessonLayout` restores the page.
+    hasTaught.current ||= hasOwnViews(store.getState());
+    if (!hasTaught.current) return;
     // `showPicture` would judge the view by the former run, until the lesson's first frame arrives.
     const show = (picture: MainViewName): void => store.setState((state) => withViews([picture], state));
     if (isMap) show("map");
@@ -110,11 +119,19 @@ export function useLessonLayout(): void {
     if (isEmbedded()) return undefined;
     const { showsAll, sheetOpen, footOpen } = store.getState();
     const views = listUserViews(store.getState()).filter((picture) => !isPageView(picture));
-    store.setState({ showsAll: false, sheetOpen: false, footOpen: false, ...withViews([]), watched: undefined });
+    const keepsViews = !hasOwnViews(store.getState());
+    store.setState({
+      showsAll: false,
+      sheetOpen: false,
+      footOpen: false,
+      ...(keepsViews ? {} : withViews([])),
+      watched: undefined,
+    });
     return () => {
       // Compare, the drill, or a diagram that the user opens while presenting, replaces the panel and must stay open.
       const now = store.getState();
-      const staysOpen = isPageView(now.picture) || (!hadLesson.current && hasDiagramStory(now));
+      const staysOpen =
+        isPageView(now.picture) || (keepsViews && !hasOwnViews(now)) || (!hadLesson.current && hasDiagramStory(now));
       store.setState({ showsAll, sheetOpen, footOpen, ...(staysOpen ? {} : withViews(views)) });
     };
   }, [store]);
