@@ -14,6 +14,16 @@ import {
   replica,
   seekAndWait,
 } from "../e2e/appDriver.ts";
+import {
+  showBackups,
+  showConflicts,
+  showHistory,
+  showLoad,
+  showLogs,
+  showMap,
+  showRing,
+  showSpacetime,
+} from "./viewScenes.ts";
 
 /** Adds the current screen to an animation, to be shown for `delayMs`. */
 export type CaptureFrame = (delayMs: number) => Promise<void>;
@@ -159,6 +169,14 @@ export const DOC_IMAGES: readonly DocImage[] = [
   { file: "tutorial-7-quorum.png", show: showQuorumReplay },
   { file: "tutorial-8-stale-search.png", show: showStaleSearch },
   { file: "interface.png", viewport: LARGE_VIEWPORT, show: showDetails },
+  { file: "view-logs.png", show: showLogs },
+  { file: "view-history.png", show: showHistory },
+  { file: "view-spacetime.png", show: showSpacetime },
+  { file: "view-map.png", show: showMap },
+  { file: "view-load.png", show: showLoad },
+  { file: "view-backups.png", show: showBackups },
+  { file: "view-ring.png", show: showRing },
+  { file: "view-conflicts.png", show: showConflicts },
   { file: "controller.png", show: showController },
   { file: "lessons.png", show: showLessonCatalog },
   { file: "compare.png", viewport: LARGE_VIEWPORT, show: showComparison },

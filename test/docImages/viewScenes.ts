@@ -1,0 +1,114 @@
+// Brings each view into the state in which the interface guide shows it.
+
+import { expect, type Page } from "@playwright/test";
+import {
+  chooseFromMainMenu,
+  chooseView,
+  dismiss,
+  openPaused,
+  partitionNetwork,
+  pause,
+  replica,
+  seekAndWait,
+} from "../e2e/appDriver.ts";
+
+async function seekDiagram(page: Page, instant: number): Promise<void> {
+  await seekAndWait(page, instant);
+  await expect(page.locator(".app-stage [aria-busy=true]")).toHaveCount(0);
+}
+
+async function showPartitionIn(page: Page, title: string): Promise<void> {
+  await openPaused(page, "./");
+  await partitionNetwork(page, "Leader and its clients");
+  await chooseView(page, title);
+  await expect(page.getByRole("group", { name: "Compact cluster" })).toBeVisible();
+  await seekDiagram(page, 7);
+}
+
+async function startExample(page: Page, title: string): Promise<void> {
+  await openPaused(page, "./");
+  await chooseFromMainMenu(page, "Run", `Example run: ${title}`);
+  await dismiss(page, "It is an example run");
+  await pause(page);
+}
+
+async function chooseMode(page: Page, digit: string): Promise<void> {
+  await openPaused(page, "./");
+  await page.keyboard.press("c");
+  await page.keyboard.press(digit);
+  await dismiss(page, "is kept as");
+}
+
+export const showLogs = (page: Page): Promise<void> => showPartitionIn(page, "Logs");
+
+export async function showHistory(page: Page): Promise<void> {
+  await showPartitionIn(page, "History");
+  const diagram = page.getByRole("region", { name: "History of a product" });
+  await diagram.getByLabel("Product").selectOption("p-082");
+  const steps = [
+    ["c2", "Change its price"],
+    ["c3", "Read it"],
+    ["c1", "Read it"],
+  ] as const;
+  for (const [index, [client, name]] of steps.entries()) {
+    await diagram.getByLabel("Client").selectOption(client);
+    await diagram.getByRole("button", { name }).click();
+    await seekDiagram(page, 7.2 + index * 0.2);
+  }
+  await expect(diagram.getByRole("slider", { name: /c1 reads €/ })).toBeVisible();
+}
+
+export async function showSpacetime(page: Page): Promise<void> {
+  await openPaused(page, "./");
+  await page.keyboard.press("k");
+  await expect(replica(page, "r1", "down")).toBeVisible();
+  await chooseView(page, "Space-time");
+  await seekDiagram(page, 5.4);
+  await expect(page.getByRole("button", { name: /is elected leader in term 2/ }).first()).toBeAttached();
+}
+
+export async function showMap(page: Page): Promise<void> {
+  await showPartitionIn(page, "Embedding map");
+  await seekDiagram(page, 15);
+  await expect(page.getByText(/nearest/).first()).toBeVisible();
+}
+
+export async function showLoad(page: Page): Promise<void> {
+  await startExample(page, "Rush hour");
+  await seekDiagram(page, 10);
+  await page.getByRole("button", { name: "Kill r3" }).click();
+  await expect(page.getByRole("button", { name: "Restart r3" })).toBeVisible();
+  await pause(page);
+  await seekDiagram(page, 25);
+  await expect(page.getByRole("heading", { name: /searches are failing/ })).toBeVisible();
+}
+
+export async function showBackups(page: Page): Promise<void> {
+  await startExample(page, "A bad import");
+  await seekDiagram(page, 32);
+  await page.getByRole("button", { name: "Delete all tents" }).click();
+  await expect(page.getByRole("slider", { name: "Restore point" })).toBeVisible();
+  await pause(page);
+  await seekDiagram(page, 45);
+}
+
+export async function showRing(page: Page): Promise<void> {
+  await chooseMode(page, "5");
+  await page.keyboard.press("c");
+  await page.getByRole("button", { name: "Consistent hashing" }).click();
+  await page.keyboard.press("Escape");
+  await dismiss(page, "is kept as");
+  await chooseView(page, "Hash ring");
+  await expect(page.getByRole("table")).toBeVisible();
+}
+
+export async function showConflicts(page: Page): Promise<void> {
+  await chooseMode(page, "4");
+  await chooseView(page, "Conflict resolution");
+  await page.getByRole("button", { name: "Create a write conflict" }).click();
+  await dismiss(page, "The same shoe");
+  await pause(page);
+  await seekAndWait(page, 15);
+  await chooseView(page, "Conflict resolution");
+  await expect(page.getByRole("region", { name: "Conflict resolution" }).getByRole("listitem").first()).toBeVisible();
+}
