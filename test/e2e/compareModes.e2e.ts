@@ -21,12 +21,12 @@ import { expect, test } from "./fixtures.ts";
 
 test.use({ loadsAhead: true });
 
-function dialogOf(page: Page): Locator {
+function compareView(page: Page): Locator {
   return page.getByRole("region", { name: "Compare", exact: true });
 }
 
 function tableOf(page: Page): Locator {
-  return dialogOf(page).getByRole("table");
+  return compareView(page).getByRole("table");
 }
 
 /** The numbers of one row: asynchronous, quorum, synchronous, leaderless. */
@@ -47,7 +47,7 @@ test("in a site outage, asynchronous loses writes, quorum loses none and synchro
   await expectWorkerCount(page, 3);
   const workers = page.workers().length;
   await chooseView(page, "Compare modes");
-  const dialog = dialogOf(page);
+  const dialog = compareView(page);
   await expect(tableOf(page)).toBeVisible();
   // The comparison adds one worker and leaves the open run's workers alone.
   expect(page.workers().length).toBe(workers + 1);
@@ -83,7 +83,7 @@ test("compares a leader crash from the start without changing the open run", { t
   const { hash, instant } = await readSettledState(page);
 
   await page.keyboard.press("m");
-  const dialog = dialogOf(page);
+  const dialog = compareView(page);
   await expect(dialog.getByText("Each cluster repeats your run, with a crash at 6.000 s.")).toBeVisible();
   await dialog.getByRole("button", { name: "Modes from the start" }).click();
   await expect(tableOf(page).getByRole("caption")).toContainText("from 0.000 s");
@@ -116,18 +116,18 @@ test("class mode plays the runs with their counters, then shows a large table", 
   await openPaused(page);
   await causeSiteOutage(page);
   await page.keyboard.press("m");
-  const dialog = dialogOf(page);
+  const dialog = compareView(page);
   await expect(tableOf(page).getByRole("row", { name: /^Acknowledged writes lost [1-9]/ })).toBeVisible();
   await dialog.getByRole("button", { name: "Present" }).click();
   const asynchronous = dialog.getByRole("figure").first();
   await expect(asynchronous.getByRole("definition").last()).toHaveText(/^× [1-9]/);
   await expect(dialog.getByRole("button", { name: "Show the table" })).toBeInViewport({ ratio: 1 });
-  await expectAccessible(page, "the stages for a class", { within: "[role=dialog]" });
+  await expectAccessible(page, "the stages for a class", { within: ".compare-page" });
   await page.keyboard.press("PageDown");
   const lost = tableOf(page).getByRole("row", { name: /^Acknowledged writes lost/ });
   await expect(lost).toBeInViewport({ ratio: 1 });
   expect(await lost.evaluate((row) => Number.parseFloat(getComputedStyle(row).fontSize))).toBeGreaterThanOrEqual(24);
-  await expectAccessible(page, "the table for a class", { within: "[role=dialog]" });
+  await expectAccessible(page, "the table for a class", { within: ".compare-page" });
 });
 
 test("no replica is cut off when a presenter compares the modes", { tag: "@long" }, async ({ page }) => {
@@ -135,8 +135,8 @@ test("no replica is cut off when a presenter compares the modes", { tag: "@long"
   await page.keyboard.press("f");
   await expect(page.locator("html")).toHaveAttribute("data-presenter");
   await page.keyboard.press("m");
-  await dialogOf(page).getByRole("button", { name: "Pause" }).click();
-  await dialogOf(page).getByRole("slider").press("Home");
+  await compareView(page).getByRole("button", { name: "Pause" }).click();
+  await compareView(page).getByRole("slider").press("Home");
   for (const name of ["r1", "r2", "r3"]) {
     await expect(page.locator(".compare-field").first().getByText(name, { exact: true }).first()).toBeInViewport({
       ratio: 0.99,
@@ -149,6 +149,6 @@ test("the comparison dialog passes the accessibility audit", { tag: "@long" }, a
   await causeSiteOutage(page);
   await page.keyboard.press("m");
   await expect(tableOf(page).getByRole("row", { name: /^Acknowledged writes lost [1-9]/ })).toBeVisible();
-  await expect(dialogOf(page).getByRole("img", { name: /^Quorum: r\d/ })).toBeVisible();
-  await expectAccessible(page, "the comparison", { within: "[role=dialog]" });
+  await expect(compareView(page).getByRole("img", { name: /^Quorum: r\d/ })).toBeVisible();
+  await expectAccessible(page, "the comparison", { within: ".compare-page" });
 });

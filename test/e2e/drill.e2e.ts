@@ -83,8 +83,7 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   await expect(runCard(page)).toBeVisible();
   await page.reload();
   await expect(table(page).getByRole("columnheader")).toHaveText("Ours");
-  // The page leaves the run's history entry by itself, and the browser may merge two steps back that overlap.
-  await expect.poll(() => page.evaluate((): unknown => history.state)).toMatchObject({ "replicascope-layer": 1 });
+  await expect(page).toHaveURL(/view=drill/);
   await page.goBack();
   await expect(leader(page)).toBeVisible();
   await expect(table(page)).toBeHidden();

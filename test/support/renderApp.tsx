@@ -17,6 +17,7 @@ import { AppContext, type AppServices } from "../../src/view/ui/hooks/appContext
 // Preload the lazy modules, so that tests do not have to wait for them.
 import "../../src/view/ui/toolbar/ModePopup.tsx";
 import "../../src/view/ui/toolbar/MenuPopup.tsx";
+import "../../src/view/ui/toolbar/ViewMenu.tsx";
 import "../../src/view/ui/compare/CompareView.tsx";
 import "../../src/view/ui/customer/AnswerArrow.tsx";
 import "../../src/view/ui/customer/CustomerWindow.tsx";

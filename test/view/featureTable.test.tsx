@@ -16,6 +16,7 @@ import { getUnavailableReason } from "../../src/view/ui/actions/actionAvailabili
 import { actionById } from "../../src/view/ui/actions/actions.ts";
 import type { ActionId } from "../../src/view/ui/actions/actionTypes.ts";
 import { performAction } from "../../src/view/ui/actions/performAction.ts";
+import CompareView from "../../src/view/ui/compare/CompareView.tsx";
 import Dialogs from "../../src/view/ui/dialogs/Dialogs.tsx";
 import { AppContext, type AppServices } from "../../src/view/ui/hooks/appContext.ts";
 import SettingsPanel from "../../src/view/ui/panels/settings/SettingsPanel.tsx";
@@ -115,15 +116,13 @@ const onPage =
     return state.notice?.text;
   };
 
-const showsDialogWith = (role: string) => async (page: AppServices) => {
-  const { unmount } = render(
-    <AppContext value={page}>
-      <Dialogs />
-    </AppContext>,
-  );
-  await within(await screen.findByRole("dialog")).findAllByRole(role);
-  unmount();
-};
+const showsRole =
+  (role: string, content = <Dialogs />) =>
+  async (page: AppServices) => {
+    const { unmount } = render(<AppContext value={page}>{content}</AppContext>);
+    await screen.findAllByRole(role);
+    unmount();
+  };
 
 /** `healAfter` gets a warning instead of an error. Without shards there is no place to write the option. */
 const healing: Attempt = (cluster) => {
@@ -167,10 +166,10 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
   scriptedRead: [withActions({ do: "read", id: "p-001" })],
   bulkDelete: [withActions({ do: "deleteCategory", category: "Tents" })],
   reembedding: [withActions({ do: "reembed" })],
-  randomFaults: [withActions({ do: "randomFaults", fault: "slow" }), onPage("gameDay", showsDialogWith("button"))],
+  randomFaults: [withActions({ do: "randomFaults", fault: "slow" }), onPage("gameDay", showsRole("button"))],
   regions: [
     withOption({ regions: [{ name: "East", replicas: ["r1", "r2", "r3"] }] }),
-    onPage(({ store }) => store.getState().openDialog({ kind: "regions" }), showsDialogWith("table")),
+    onPage(({ store }) => store.getState().openDialog({ kind: "regions" }), showsRole("table")),
   ],
   distance: [withActions({ do: "distance", replica: "r2", extra: "20ms" })],
   manualMembership: [
@@ -204,10 +203,10 @@ const ATTEMPTS: Record<Feature, readonly Attempt[]> = {
       expect(await session.ask("conflicts", {})).toMatchObject({ items: [] }),
     ),
   ],
-  comparison: [onPage("view-compare", showsDialogWith("table"))],
-  valueTable: [onPage(({ store }) => store.getState().openDialog({ kind: "values" }), showsDialogWith("table"))],
-  newRun: [onPage("seed", showsDialogWith("textbox"))],
-  lessonEditor: [onPage("addScene", showsDialogWith("textbox"))],
+  comparison: [onPage("view-compare", showsRole("table", <CompareView />))],
+  valueTable: [onPage(({ store }) => store.getState().openDialog({ kind: "values" }), showsRole("table"))],
+  newRun: [onPage("seed", showsRole("textbox"))],
+  lessonEditor: [onPage("addScene", showsRole("textbox"))],
   phoneRuns: [exercise],
 };
 

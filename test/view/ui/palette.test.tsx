@@ -4,7 +4,7 @@ import axe from "axe-core";
 import { describe, expect, it } from "vitest";
 import { DEFAULT_CONTROLLER } from "../../../src/model/protocol/controller.ts";
 import { ACTIONS } from "../../../src/view/ui/actions/actions.ts";
-import { buildActionItems } from "../../../src/view/ui/palette/actionItems.ts";
+import { buildActionItems, buildViewItems } from "../../../src/view/ui/palette/actionItems.ts";
 import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/paletteGroups.ts";
 import { rankMatches } from "../../../src/view/ui/palette/rankMatches.ts";
 import { buildSettingItems } from "../../../src/view/ui/palette/settingItems.ts";
@@ -109,7 +109,9 @@ describe("the palette's search", () => {
 
   it("covers every action except those that only make sense as keys", async () => {
     const { store } = await renderApp({ only: <div /> });
-    const titles = buildActionItems(store.getState(), undefined).map(({ title }) => title);
+    const titles = [...buildActionItems(store.getState(), undefined), ...buildViewItems(store.getState())].map(
+      ({ title }) => title,
+    );
     for (const { id, name } of ACTIONS) {
       const isKeyOnly = /^(select-|less$|more$|escape$|palette$)/.test(id);
       expect(

@@ -368,7 +368,7 @@ describe("the map", () => {
     await user.click(list.getByRole("button", { name: /Oak boot/ }));
     expect(store.getState()).toMatchObject({ panel: "search", sheetOpen: true });
     await user.click(screen.getByRole("button", { name: "Back to the cluster" }));
-    expect(screen.getByRole("button", { name: "Embedding map" })).toHaveFocus();
+    await waitFor(() => expect(screen.getByRole("button", { name: "View: Cluster" })).toHaveFocus());
   });
 
   it("toggles with V, and shows an empty state without items", async () => {

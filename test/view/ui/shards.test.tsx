@@ -271,15 +271,16 @@ describe("a sharded cluster", () => {
       "aria-disabled",
       "true",
     );
-    for (const [submenu, name] of [
-      ["Cluster", /^Compare modes/],
-      ["Data", /^Compare replicas’ results/],
-      ["View", /^Space-time diagram/],
-    ] as const) {
-      await chooseMenuItem(user, submenu);
-      expect(await screen.findByRole("menuitem", { name })).toHaveAttribute("aria-disabled", "true");
-    }
-    expect(screen.getByRole("menuitem", { name: /^Embedding map/ })).not.toHaveAttribute("aria-disabled");
+    await chooseMenuItem(user, "Data");
+    expect(await screen.findByRole("menuitem", { name: /^Compare replicas’ results/ })).toHaveAttribute(
+      "aria-disabled",
+      "true",
+    );
+    await user.keyboard("{Escape}{Escape}");
+    await user.click(screen.getByRole("button", { name: "View: Cluster" }));
+    for (const name of [/^Compare modes .*sharded cluster/, /^Space-time diagram .*sharded cluster/])
+      expect(await screen.findByRole("menuitemradio", { name })).toHaveAttribute("aria-disabled", "true");
+    expect(screen.getByRole("menuitemradio", { name: /^Embedding map/ })).not.toHaveAttribute("aria-disabled");
   });
 
   it("injects random faults by zone, and stops them from the overview", async () => {

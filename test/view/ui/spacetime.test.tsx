@@ -54,11 +54,10 @@ describe("the space-time diagram", () => {
 
   it("opens by key, labels its controls and closes by button", async () => {
     const { user } = await opened();
-    const button = screen.getByRole("button", { name: "Space-time diagram" });
-    expect(button).toHaveAttribute("aria-pressed", "false");
+    const button = screen.getByRole("button", { name: "View: Cluster" });
     await user.keyboard("d");
     const diagram = within(await screen.findByRole("region", { name: "Space-time diagram" }));
-    expect(button).toHaveAttribute("aria-pressed", "true");
+    expect(button).toHaveAccessibleName("View: Space-time");
     expect(diagram.getByRole("slider", { name: "Visible part of the space-time diagram" })).toBeVisible();
     await user.click(diagram.getByRole("button", { name: "Close the diagram" }));
     expect(screen.queryByRole("region", { name: "Space-time diagram" })).toBeNull();

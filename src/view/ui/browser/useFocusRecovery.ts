@@ -64,7 +64,8 @@ export function useFocusRecovery(layoutKey: string): void {
   useEffect(keepFocusInNarration, []);
   useEffect(() => {
     const follow = ({ target }: FocusEvent) => {
-      if (target instanceof Element) last.current = target;
+      // A menu is gone by the time its layout returns, so the button that opened it counts instead.
+      if (target instanceof Element && target.closest("[role=menu]") === null) last.current = target;
     };
     document.addEventListener("focusin", follow);
     return () => document.removeEventListener("focusin", follow);

@@ -43,7 +43,7 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
     () => resolveDraft({ initial, purpose, shardingLock }, draft),
     [initial, purpose, shardingLock, draft],
   );
-  // On the stage the form is the view state's dialog, which a phone's Back button already closes.
+  // On the stage the form is the view state's dialog, which Back already closes.
   useOverlay(purpose === "drill" ? onClose : undefined);
   const more = useRef<HTMLDetailsElement>(null);
   const { setup, dropped, warnings, problems } = resolved;

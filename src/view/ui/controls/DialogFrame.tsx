@@ -2,7 +2,6 @@ import { Dialog } from "@base-ui/react/dialog";
 import { X } from "lucide-react";
 import { type ReactNode, type RefObject, useRef } from "react";
 import { useCloseDialog } from "../hooks/appContext.ts";
-import { useOverlay } from "./lazyComponent.tsx";
 import "../styles/dialogs.css";
 
 interface DialogFrameProps {
@@ -24,7 +23,6 @@ export function DialogFrame(props: DialogFrameProps) {
   const closeDialog = useCloseDialog();
   const { title, description, wide = false, focus, returnsFocus, onClose: close = closeDialog, children } = props;
   const popup = useRef<HTMLDivElement>(null);
-  useOverlay(props.onClose);
   return (
     <Dialog.Root open onOpenChange={(open) => open || close()}>
       <Dialog.Portal>

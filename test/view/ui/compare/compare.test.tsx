@@ -54,7 +54,7 @@ function cells(table: HTMLElement, measure: string): readonly (string | null)[] 
 }
 
 describe("comparing the modes", () => {
-  it("opens in one click, shows the results and pauses the open run until it closes", async () => {
+  it("opens from the switcher, shows the results and pauses the open run until it closes", async () => {
     const { user, dialog, session } = await openCompare();
     expect(session.frame.playing).toBe(false);
     const table = await tableIn(dialog);
@@ -107,7 +107,7 @@ describe("comparing the modes", () => {
       expect(table.compareDocumentPosition(figure) & Node.DOCUMENT_POSITION_FOLLOWING).toBeTruthy();
     }
     expect(within(dialog).getByRole("list", { name: "What the metrics mean" }).childElementCount).toBe(7);
-    await user.click(within(dialog).getByRole("button", { name: "Close" }));
+    await user.click(screen.getByRole("button", { name: "Back to the cluster" }));
     await waitFor(() => expect(session.frame.playing).toBe(true));
   });
 
