@@ -114,10 +114,8 @@ function createLayoutChecker(page: Page): (state: string) => Promise<void> {
       expect.soft(place?.height, `${window}, ${state}: the height of the stage`).toBeGreaterThanOrEqual(160);
       // On a scrolling page, the layout depends on the length of the text.
       if (await page.evaluate(() => document.documentElement.scrollHeight > innerHeight)) continue;
-      // The timeline adds a recall lane when recall drops, which shrinks the stage.
-      const key = `${window} ${await page.locator(".time-label").count()}`;
-      if (!places.has(key)) places.set(key, place);
-      expect.soft(place, `${window}, ${state}: the place of the stage`).toEqual(places.get(key));
+      if (!places.has(window)) places.set(window, place);
+      expect.soft(place, `${window}, ${state}: the place of the stage`).toEqual(places.get(window));
     }
   };
 }

@@ -5,13 +5,14 @@
 
 import { withCountdowns } from "./countdownPlacement.ts";
 import { placeRegionDistances, withDistantLinks } from "./distantLinks.ts";
+import { placeFaultBadge } from "./faultBadgePlacement.ts";
 import type { StageFit } from "./fitToViewport.ts";
 import { withInSyncOutline } from "./inSyncOutline.ts";
 import { listNonVoterLinks, withNonVoters } from "./nonVoterPlacement.ts";
 import { computePartitionBoundary } from "./partitionBoundary.ts";
 import { placeClientsForPartition } from "./partitionedClients.ts";
 import { placeRegions } from "./regionOutlines.ts";
-import { placeFaultBadge, withLossNote } from "./replicaAnnotations.ts";
+import { withLossNote } from "./replicaAnnotations.ts";
 import { fillReservedPlaces, vacateUnusedPlaces, withAnnouncedSides } from "./reservedPlaces.ts";
 import { membersKey, nonVotersKey, type StageInput } from "./stageInput.ts";
 import { computeStageLayout, type LazyLayoutSteps, type StageLayout } from "./stageLayout.ts";

@@ -1,25 +1,10 @@
-/** Places fault badges, notes on lost writes and lesson markers in the free space near a replica. They move nothing. */
+/** Places notes on lost writes and lesson markers in the free space near a replica. They move nothing. */
 import type { ReplicaId } from "../../base/ids.ts";
-import type { StageFit } from "./fitToViewport.ts";
-import { findBestFreeBox, isBoxFree, type Obstacles, withBoxes } from "./freeSpace.ts";
-import { type Box, boxCentredAt, centreOf, distance, type Point, pointsAround } from "./geometry.ts";
+import { findBestFreeBox, withBoxes } from "./freeSpace.ts";
+import { type Box, centreOf, distance } from "./geometry.ts";
 import { type AnchoredBox, candidateBoxesAround, type ReplicaPosition } from "./labelPlacement.ts";
 import type { ReplicaLayout, StageLayout } from "./stageLayout.ts";
 import { CARD_LINE_HEIGHT, type StageSize } from "./stageSizes.ts";
-
-const PLATE_HEIGHT = 24;
-const SIGN = { width: 32, height: PLATE_HEIGHT };
-/** Candidate badge widths, down to the icon alone. */
-const BADGE_WIDTHS = [320, 240, 170, SIGN.width];
-
-/** Falls back to the icon alone anywhere near the glyph, and finally to the glyph's edge. */
-export function placeFaultBadge(owner: ReplicaPosition, placed: StageFit, taken: Obstacles): AnchoredBox {
-  const spots = BADGE_WIDTHS.flatMap((width) => candidateBoxesAround(owner, { width, height: PLATE_HEIGHT }, placed));
-  const signAt = (centre: Point): AnchoredBox => ({ ...boxCentredAt(centre, SIGN), side: "beside", align: "middle" });
-  const { reach } = placed.sizes;
-  const near = [20, 28, 36].flatMap((away) => pointsAround(owner, reach + away, 8).map(signAt));
-  return [...spots, ...near].find((spot) => isBoxFree(spot, taken)) ?? signAt({ x: owner.x + reach, y: owner.y });
-}
 
 /** Candidate gaps between a glyph and a box next to it. */
 const GLYPH_GAPS = [4, 20, 40];

@@ -3,6 +3,7 @@
 import { type Address, type ClientId, CONTROLLER, isClient, type ReplicaId } from "../../base/ids.ts";
 import type { CountdownBox, InSyncOutline } from "./controllerOverlays.ts";
 import type { placeRegionDistances, withDistantLinks } from "./distantLinks.ts";
+import type { placeFaultBadge } from "./faultBadgePlacement.ts";
 import { findBestFit, type StageFit } from "./fitToViewport.ts";
 import { type Obstacles, withBoxes } from "./freeSpace.ts";
 import {
@@ -37,7 +38,6 @@ import {
 import type { computePartitionBoundary, PartitionBoundary } from "./partitionBoundary.ts";
 import { partitionGroupIndex } from "./partitionGroups.ts";
 import type { placeRegions, RegionOutline } from "./regionOutlines.ts";
-import type { placeFaultBadge } from "./replicaAnnotations.ts";
 import type { StageInput } from "./stageInput.ts";
 import type { StageSize } from "./stageSizes.ts";
 import type { placeTag } from "./tagPlacement.ts";

@@ -39,9 +39,9 @@ export interface AxisRows extends Partial<Readonly<Record<LaneName, AxisRow>>> {
 }
 
 const MARKERS_HEIGHT = 16;
-const BAND_HEIGHT = 17;
+const BAND_HEIGHT = 15;
 const OUTAGES_HEIGHT = 15;
-const LANE_HEIGHT = 15;
+const LANE_HEIGHT = 13;
 /** Heights of the leader band and of the lane for lag in the small time panel. */
 const BRIEF_BAND = 20;
 const BRIEF_LANE = 15;
@@ -52,7 +52,7 @@ const SCALE_TEXT = 7.5;
 /**
  * Pixels added to a lane per unit of `growth`. Lanes grow faster than text because large screens have space to spare.
  */
-const LANE_GROWTH = 62.5;
+const LANE_GROWTH = 67.5;
 const HIGHEST_LANE = 48;
 
 /** The complete axis: marks, terms, outages, the chosen lanes and the ruler. Text is `growth` times as large as usual. */
@@ -62,12 +62,13 @@ export function fullRows(chosen: readonly LaneName[], growth = 1): AxisRows {
   const usual = Math.min(HIGHEST_LANE, Math.round(LANE_HEIGHT + (growth - 1) * LANE_GROWTH));
   const lanes: Partial<Record<LaneName, AxisRow>> = {};
   const outages = { top: marks + band, height: grown(OUTAGES_HEIGHT) };
-  let top = outages.top + outages.height;
-  for (const lane of shownLanes(chosen)) {
-    lanes[lane] = { top, height: usual };
-    top += usual;
-  }
-  const ruler = { top, height: grown(RULER_HEIGHT) };
+  const top = outages.top + outages.height;
+  // The recall lane appears by itself during a fault. Until then the others share its space, so the stage keeps its size.
+  const total = usual * shownLanes([...chosen, "recall"]).length;
+  const shown = shownLanes(chosen);
+  const height = Math.floor(total / shown.length);
+  for (const [at, lane] of shown.entries()) lanes[lane] = { top: top + at * height, height };
+  const ruler = { top: top + total, height: grown(RULER_HEIGHT) };
   return {
     ...lanes,
     marks: { top: 0, height: marks },

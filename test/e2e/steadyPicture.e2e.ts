@@ -1,0 +1,56 @@
+// The picture keeps its places during faults, and its words agree with what has happened so far.
+import type { Page } from "@playwright/test";
+import { headline, openPaused, partitionNetwork, replica, resize, seekAndWait } from "./appDriver.ts";
+import { expect, test } from "./fixtures.ts";
+
+function measurePlaces(page: Page): Promise<readonly string[]> {
+  const parts = page.locator(".stage, .stage-replica, .stage-card, .stage-log");
+  return parts.evaluateAll((elements) => elements.map((element) => JSON.stringify(element.getBoundingClientRect())));
+}
+
+for (const address of ["./", "./?show=all"]) {
+  test(`replicas, labels and logs keep their places during faults at ${address}`, async ({ page }) => {
+    await openPaused(page, address);
+    await resize(page, 1280, 720);
+    const before = await measurePlaces(page);
+    await page.keyboard.press("k");
+    await expect(replica(page, "r1", "down")).toBeVisible();
+    await seekAndWait(page, 8);
+    await expect(headline(page)).toContainText("is the new leader");
+    await expect.poll(() => measurePlaces(page)).toEqual(before);
+    await page
+      .getByRole("button", { name: /^Restart r1/ })
+      .first()
+      .click();
+    await partitionNetwork(page, "Halves");
+    await seekAndWait(page, 20);
+    await expect.poll(() => measurePlaces(page)).toEqual(before);
+  });
+}
+
+test("writes are at risk until the rollback, and the what-if then asks about a majority", async ({ page }) => {
+  await openPaused(page);
+  await page.getByRole("button", { name: /^Async/ }).click();
+  await page.keyboard.press("i");
+  await partitionNetwork(page, "Leader and its clients");
+  await seekAndWait(page, 9);
+  await expect(page.getByRole("button", { name: /^\d+ at risk only on r1/ })).toBeVisible();
+  await expect(replica(page, "r1")).toContainText(/\d+ at risk/);
+  await page.keyboard.press("h");
+  await seekAndWait(page, 11);
+  await expect(page.getByRole("button", { name: /^\d+ lost acknowledged/ })).toBeVisible();
+  const quorum = page.getByRole("slider", { name: "Write quorum" });
+  await expect(quorum).toHaveAttribute("aria-valuetext", "2");
+  await page.getByRole("button", { name: "Show the answer" }).click();
+  await expect(page.getByRole("heading", { name: /^Writes lost: 0.\(was.\d+\)/ })).toBeVisible();
+  await page.getByRole("button", { name: "Back to the original run" }).click();
+  await expect(headline(page)).toContainText("were lost");
+  await expect(quorum).toHaveAttribute("aria-valuetext", "2");
+});
+
+test("the clock's tooltip stays on the screen when it reappears under the pointer", async ({ page }) => {
+  await openPaused(page, "./");
+  await seekAndWait(page, 6);
+  await page.getByRole("button", { name: "Jump to a time" }).hover();
+  await expect(page.getByRole("tooltip", { name: /^Jump to a time/ })).toBeInViewport({ ratio: 1 });
+});
