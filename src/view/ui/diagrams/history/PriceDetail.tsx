@@ -10,5 +10,5 @@ interface PriceDetailProps {
 }
 
 export function PriceDetail({ copy, history }: PriceDetailProps): ReactNode {
-  return copy === undefined ? null : <b className="bold">{formatCopy(history, copy)}</b>;
+  return copy === undefined ? null : <b className="history-price bold">{formatCopy(history, copy)}</b>;
 }
