@@ -135,7 +135,7 @@ test("the embedding map shows which replicas are behind, by keyboard and as a li
   await openPaused(page);
   await page.keyboard.press("v");
   const map = page.getByRole("region", { name: "Embedding map" });
-  await expect(map.getByRole("button", { name: /^r1 leader, term 1/ })).toBeVisible();
+  await expect(map.getByRole("button", { name: /^r1, leader, term 1/ })).toBeVisible();
   await expect(map.getByRole("img", { name: /^Map of r3: \d+ held/ })).toBeVisible();
 
   await isolateAsyncLeader(page);
