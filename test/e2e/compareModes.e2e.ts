@@ -135,8 +135,9 @@ test("no replica is cut off when a presenter compares the modes", { tag: "@long"
   await page.keyboard.press("f");
   await expect(page.locator("html")).toHaveAttribute("data-presenter");
   await page.keyboard.press("m");
-  await compareView(page).getByRole("button", { name: "Pause" }).click();
-  await compareView(page).getByRole("slider").press("Home");
+  const dialog = page.getByRole("dialog", { name: "Compare" });
+  await dialog.getByRole("button", { name: "Pause" }).click();
+  await dialog.getByRole("slider").press("Home");
   for (const name of ["r1", "r2", "r3"]) {
     await expect(page.locator(".compare-field").first().getByText(name, { exact: true }).first()).toBeInViewport({
       ratio: 0.99,

@@ -81,7 +81,8 @@ const document = strictRecord({
   lesson: z.optional(nonEmptyString),
   panel: z.optional(nonEmptyString),
   picture: z.optional(nonEmptyString),
-  selected: z.optional(savedSelectionSchema),
+  // A selection that cannot be read must not cost the user the run.
+  selected: z.optional(z.catch(savedSelectionSchema, {})),
   neighbours: z.optional(integerWithin(1, 50)),
   branch: z.optional(nonEmptyString),
   branches: z.optional(listSchema(branch)),

@@ -8,9 +8,10 @@ import type { AppServices } from "./services.ts";
 
 /**
  * The open views, the oldest first. A scene's own view does not count, because it closes with the lesson. The drill's
- * table stays open below one of its runs.
+ * table stays open below one of its runs. Views that wait for the first run count too, so that Back can close them.
  */
 export function listUserViews(state: ViewState): readonly MainViewName[] {
+  if (state.requestedViews?.length) return state.requestedViews;
   const progress = selectLessonProgress(state) ?? state.lesson?.within?.left;
   const views = listOpenViews(state).filter((picture) => picture !== progress?.chapter.scenes[progress.at]?.picture);
   return isWatchingDrillRun(state) ? ["drill", ...views] : views;

@@ -23,6 +23,11 @@ export interface OpenViews {
   readonly picture: MainViewName;
   /** The views below it, the oldest first. The stage is below them all, and is not listed. */
   readonly coveredViews: readonly MainViewName[];
+  /**
+   * Set while the page's first run opens, if the address rather than the run decides the views. Empty once the user has
+   * opened or closed a view meanwhile.
+   */
+  readonly requestedViews: readonly MainViewName[] | undefined;
   /** The event that the user last asked "Why?" about. The space-time diagram shows the explanation. */
   readonly why: WhyQuestion | undefined;
   /** True if "Why?" opened the space-time diagram, which then closes with the explanation. */
@@ -45,6 +50,7 @@ export function withViews(pictures: readonly MainViewName[], before?: OpenViews)
   return {
     picture: pictures.at(-1) ?? "stage",
     coveredViews: pictures.slice(0, -1),
+    requestedViews: before?.requestedViews && [],
     why: kept("spacetime")?.why,
     isOpenedByWhy: false,
     spacetimeSelection: kept("spacetime")?.spacetimeSelection,

@@ -95,6 +95,8 @@ it("moves through the views with Back and Forward, and names the view in the add
   await go(-2);
   await expectState({ picture: "stage" });
   expect(location.search).toBe("?scenario=files/mine.json");
+  await go(2);
+  await expectState({ picture: "map", coveredViews: ["both"] });
 });
 
 it("keeps what was stored in a layer's entry when the layer closes", async () => {

@@ -7,9 +7,11 @@ import { inEveryMode } from "../../../src/model/protocol/comparison.ts";
 import { setTextQuery } from "../../../src/view/controllers/searchQueries.ts";
 import { toggleSharding } from "../../../src/view/controllers/shardSettings.ts";
 import { showShard } from "../../../src/view/controllers/showShard.ts";
+import { saveShownDrill } from "../../../src/view/storage/shownDrill.ts";
 import { listOpenViews, withViews } from "../../../src/view/store/openViews.ts";
 import type { ViewState } from "../../../src/view/store/viewStore.ts";
 import { closeTopmostLayer, countBackLayers } from "../../../src/view/ui/actions/dismissibleLayers.ts";
+import { writeViewAddress } from "../../../src/view/ui/browser/viewAddress.ts";
 import type { AppServices } from "../../../src/view/ui/hooks/appContext.ts";
 import { buildPaletteGroups, searchPalette } from "../../../src/view/ui/palette/paletteGroups.ts";
 import { openWithRequestedView } from "../../../src/view/ui/share/requestedView.ts";
@@ -99,7 +101,35 @@ it("keeps the map's query and the open shard in a link", async () => {
   await toggleSharding(page);
   await vi.waitFor(() => expect(page.store.getState().sharded).toBeDefined());
   await showShard(page, 2);
-  expect((await openInOtherPage(page)).shard).toBe(2);
+  page.store.getState().showPicture("logs");
+  expect(await openInOtherPage(page)).toMatchObject({ shard: 2, picture: "logs" });
+});
+
+it("does not open a requested view that was closed while its run opened", async () => {
+  const page = await openPage();
+  const saved = { ...(await captureOpenRun(page)), picture: "logs" };
+  history.replaceState(null, "", "?view=logs");
+  await openWithRequestedView(page, async () => {
+    expect(countBackLayers(page.store)).toBe(1);
+    closeTopmostLayer(page);
+    await openRunContent(page, saved, false);
+  });
+  expect([page.store.getState().picture, location.search]).toEqual(["stage", ""]);
+});
+
+it("keeps a drill's table below another view through a reload", async () => {
+  const page = await openPage();
+  writeViewAddress(["drill", "logs"]);
+  saveShownDrill("drill=1.A");
+  await openWithRequestedView(page, async () => undefined);
+  saveShownDrill(undefined);
+  expect(page.store.getState()).toMatchObject({ picture: "logs", coveredViews: ["drill"], drillLink: "drill=1.A" });
+});
+
+it("opens a run whose selection cannot be read", async () => {
+  const content = { ...(await captureOpenRun(await openPage())), selected: { shard: -1 } };
+  const read = parseRunDocument(serializeRunDocument(content));
+  expect(read.ok && read.content.selected).toEqual({});
 });
 
 it("ignores a selection that the run does not have", async () => {

@@ -13,6 +13,7 @@ import { isViewportCramped } from "../browser/panelPreferences.ts";
 import { always, hasConfig, hasRun, isAnyMachineUp, opensDialog } from "./actionParts.ts";
 import type { Action, ActionRecord, ActionRecords } from "./actionTypes.ts";
 import { closeTopmostLayer } from "./dismissibleLayers.ts";
+import { togglePresentation } from "./fullscreen.ts";
 import { UNAVAILABLE } from "./unavailableReasons.ts";
 
 type ActionBehaviour = Omit<ActionRecord, "name" | "group" | "help">;
@@ -61,10 +62,7 @@ export const VIEW_ACTIONS = {
     help: { description: "Show this run to a class", synonyms: ["lecture", "projector", "class session"] },
     isAllowed: always,
     whenPresenting: "unavailable",
-    perform: async (services) => {
-      if (!services.store.getState().presents) return services.store.setState({ presents: true });
-      (await import("../presenter/presentationLifecycle.ts")).togglePresentation(services);
-    },
+    perform: togglePresentation,
   },
   search: {
     name: "Search products",

@@ -6,13 +6,13 @@
  * could overtake a reload or a link. Back and Forward pass through such spare entries.
  */
 
-import { listUserViews } from "../../controllers/viewNavigation.ts";
 import { getLastWrittenEntry, readEntryField, writeEntry } from "../../storage/historyEntry.ts";
 import { createRandomId } from "../../storage/tabId.ts";
+import type { MainViewName } from "../../store/views.ts";
 import { closeLayerOnBack, countBackLayers } from "../actions/dismissibleLayers.ts";
 import { openView } from "../actions/mainViewActions.ts";
 import type { AppServices } from "../hooks/appContext.ts";
-import { readEntryViews, writeViewAddress } from "./viewAddress.ts";
+import { listAddressedViews, readEntryViews, writeViewAddress } from "./viewAddress.ts";
 
 const DEPTH_KEY = "replicascope-layer";
 /** Identifies the entries that belong together. A link that is pasted into the address bar starts another visit. */
@@ -24,6 +24,14 @@ function readDepth(): number {
 
 function joinVisit(): void {
   writeEntry({ [VISIT_KEY]: readEntryField(VISIT_KEY) ?? createRandomId() });
+}
+
+/** After Forward, opens the views of the entry. An entry with nothing to open is passed through. */
+async function reopenViews(services: AppServices, views: readonly MainViewName[]): Promise<void> {
+  const open = listAddressedViews(services.store.getState());
+  const missing = views.filter((picture) => !open.includes(picture));
+  if (missing.length === 0) history.forward();
+  for (const picture of missing) await openView(services, picture);
 }
 
 /** Returns a function that stops listening. */
@@ -40,7 +48,7 @@ export function listenForBackButton(services: AppServices): () => void {
     const open = countBackLayers(store);
     for (; depth < open && closing === 0 && !isFramed; depth += 1)
       writeEntry({ [DEPTH_KEY]: depth + 1 }, location.href, "pushState");
-    const views = listUserViews(store.getState());
+    const views = listAddressedViews(store.getState());
     if (views.join() === addressedViews) return;
     addressedViews = views.join();
     writeViewAddress(views);
@@ -58,16 +66,14 @@ export function listenForBackButton(services: AppServices): () => void {
     depth += steps;
     if (left === undefined || left.fields[VISIT_KEY] !== readEntryField(VISIT_KEY)) {
       joinVisit();
-      writeViewAddress(listUserViews(store.getState()));
+      writeViewAddress(listAddressedViews(store.getState()));
       return;
     }
-    const entryView = readEntryViews()?.at(-1);
+    const entryViews = readEntryViews() ?? [];
     // The run's autosave, its link and the lecture stay the same throughout a visit.
     writeEntry({ ...left.fields, [DEPTH_KEY]: depth }, left.url);
-    if (steps > 0) {
-      if (entryView === undefined || listUserViews(store.getState()).includes(entryView)) history.forward();
-      else void openView(services, entryView);
-    } else if (steps < 0 && countBackLayers(store) === 0) history.back();
+    if (steps > 0) void reopenViews(services, entryViews);
+    else if (steps < 0 && countBackLayers(store) === 0) history.back();
     else
       for (let step = steps; step < 0; step += 1) {
         closing += 1;

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef } from "react";
 /** The button of the story, which stays when its text changes. */
 const STORY_BUTTON_SELECTOR = ".steps-button";
 /** Elements that get the focus when there is no better one, in order of preference. */
-const FALLBACK_SELECTORS = [STORY_BUTTON_SELECTOR, ".stage-figure [tabindex='0']"];
+const FALLBACK_SELECTORS = [STORY_BUTTON_SELECTOR, ".stage-figure [tabindex='0']", ".diagram"];
 
 /** The element if it is still on the page, otherwise the element that now has its id; null if there is neither. */
 function findCurrentElement(element: Element | undefined): Element | null {
@@ -55,7 +55,7 @@ function keepFocusInNarration(): () => void {
 
 /**
  * Restores a lost focus when `layoutKey` changes. It prefers the element last focused in that layout, then the story
- * button, then the stage.
+ * button, then the stage or a diagram.
  */
 export function useFocusRecovery(layoutKey: string): void {
   const last = useRef<Element>(undefined);

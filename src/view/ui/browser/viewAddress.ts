@@ -1,5 +1,9 @@
 /** The address names the view that is shown. Its history entry also has the views below, for a reload. */
+
+import { isWatchingDrillRun } from "../../controllers/drillNavigation.ts";
+import { listUserViews } from "../../controllers/viewNavigation.ts";
 import { readEntryField, writeEntry } from "../../storage/historyEntry.ts";
+import type { ViewState } from "../../store/viewStore.ts";
 import { getViewName, isMainViewName, type MainViewName } from "../../store/views.ts";
 
 export const VIEW_PARAM = "view";
@@ -18,6 +22,11 @@ export function listParamsExceptView(query: string): string[] {
     .slice(1)
     .split("&")
     .filter((param) => param !== "" && param.split("=")[0] !== VIEW_PARAM);
+}
+
+/** A run from the drill is not saved, so its address leads to the table, whichever view shows the run. */
+export function listAddressedViews(state: ViewState): readonly MainViewName[] {
+  return isWatchingDrillRun(state) ? ["drill"] : listUserViews(state);
 }
 
 export function writeViewAddress(views: readonly MainViewName[]): void {

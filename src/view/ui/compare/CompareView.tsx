@@ -24,7 +24,7 @@ import { Button } from "../controls/Button.tsx";
 import { type SegmentedChoice, SegmentedControl } from "../controls/SegmentedControl.tsx";
 import { SelectField } from "../controls/SelectField.tsx";
 import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
-import { useCloseOnRunChange } from "../hooks/useCloseOnRunChange.ts";
+import { useHiddenRun } from "../hooks/useHiddenRun.ts";
 import { useMediaQuery } from "../hooks/useMediaQuery.ts";
 import { AddColumn, ColumnEditor } from "./ColumnEditor.tsx";
 import { CompareFrame } from "./CompareFrame.tsx";
@@ -63,8 +63,7 @@ function useOpenRun(): DescribedRun | undefined {
   const services = useServices();
   const [open, setOpen] = useState<DescribedRun>();
   useEffect(() => {
-    const { session, store } = services;
-    const wasPlaying = store.getState().playing;
+    const { session } = services;
     let isOver = false;
     void notifyOnError(services, async () => {
       await session.pause();
@@ -73,7 +72,6 @@ function useOpenRun(): DescribedRun | undefined {
     });
     return () => {
       isOver = true;
-      if (wasPlaying) void notifyOnError(services, () => session.play());
     };
   }, [services]);
   return open;
@@ -295,7 +293,7 @@ function Comparison(): ReactNode {
 }
 
 export default function CompareView(): ReactNode {
-  useCloseOnRunChange(useServices());
+  useHiddenRun(useServices());
   // Compare replays the real run, so it waits until any what-if preview has closed.
   const runId = useView((state) => (state.preview === undefined ? state.runId : undefined));
   return runId === undefined ? null : <Comparison key={runId} />;

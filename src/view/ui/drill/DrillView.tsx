@@ -5,12 +5,13 @@ import { readDrillLink } from "../../../data/drill/drillLink.ts";
 import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
 import { notifyOnError } from "../../controllers/notifyOnError.ts";
 import { readOpenSetup } from "../../controllers/openCluster.ts";
+import { stopPresenting } from "../actions/dismissibleLayers.ts";
 import { ClusterFormDialog } from "../clusterForm/ClusterFormDialog.tsx";
 import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
+import { useHiddenRun } from "../hooks/useHiddenRun.ts";
 import { withCluster } from "./clusterList.ts";
 import { DrillResults } from "./DrillResults.tsx";
 import { getDrillSession } from "./drillSession.ts";
-import { useHiddenStage } from "./useHiddenStage.ts";
 import "./drill.css";
 
 function openLink(services: AppServices, fragment: string): void {
@@ -44,7 +45,11 @@ export default function DrillView(): ReactNode {
   const { table, searches, answeredStageSetup } = useStore(drill.store);
   const link = useView((state) => state.drillLink);
   const stageSetup = useStageSetup(services);
-  useHiddenStage(services);
+  useHiddenRun(services);
+  useEffect(() => {
+    // Closing a presented view can lead here, and a presentation has no room for the table.
+    if (services.store.getState().presents) stopPresenting(services);
+  }, [services]);
   useEffect(() => {
     drill.resume();
     return () => drill.suspend();

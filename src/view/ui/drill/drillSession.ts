@@ -28,8 +28,6 @@ export class DrillSession {
   readonly store = createStore<DrillState>(() => ({ table: undefined, searches: new Map() }));
   /** The id of the button whose run the user is watching. It gets the focus when the table returns. */
   watchedId: string | undefined;
-  /** True if the user's own run was playing when the table paused it. */
-  resumesStage = false;
   readonly #jobs: TrialJobs;
   #stopTable: Stop | undefined;
   readonly #stopSearch = new Map<string, Stop>();

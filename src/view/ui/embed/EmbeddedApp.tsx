@@ -7,7 +7,7 @@ import { ExternalLink, Pause, Play } from "lucide-react";
 import { useEffect, useState } from "react";
 import { isDiagramName } from "../../../model/protocol/diagrams.ts";
 import { isComputingRun } from "../../narration/selectStory.ts";
-import { isSceneOnMap, selectLessonProgress } from "../../store/lessonProgress.ts";
+import { selectLessonProgress } from "../../store/lessonProgress.ts";
 import { withViews } from "../../store/openViews.ts";
 import { isPuzzleOpen } from "../../store/puzzle.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
@@ -38,20 +38,19 @@ import ShardGrid from "../shards/ShardGrid.tsx";
 import { BackToShards, ShardHeadline } from "../shards/ShardNarration.tsx";
 import { installEmbeddedInput } from "./embeddedInput.ts";
 
-/** Allows only the stage, the diagrams and a lesson's map. Opening anything else shows a notice that points to the full app. */
+/** Allows only the stage, the diagrams and the map. Opening anything else shows a notice that points to the full app. */
 function useBlockPanels({ store }: AppServices): void {
   useEffect(() => {
-    const block = (state: ViewState, before: ViewState): void => {
+    const block = (state: ViewState): void => {
       const { sheetOpen, picture, notify } = state;
-      const isOfLesson = picture === "map" && (isSceneOnMap(state) || before.picture === "map");
-      if (!sheetOpen && (picture === "stage" || isOfLesson || isDiagramName(picture))) return;
+      if (!sheetOpen && (picture === "stage" || picture === "map" || isDiagramName(picture))) return;
       store.setState({ sheetOpen: false, ...withViews([]) });
       notify(
         `${picture === "drill" ? "The failover drill" : "That"} does not fit in this frame. Choose “Open full page” to see it.`,
       );
     };
     // The address may have opened a view already.
-    block(store.getState(), store.getState());
+    block(store.getState());
     return store.subscribe(block);
   }, [store]);
 }

@@ -118,7 +118,9 @@ export function useLessonLayout(): void {
   useLayoutEffect(() => {
     if (isEmbedded()) return undefined;
     const { showsAll, sheetOpen, footOpen } = store.getState();
-    const views = listUserViews(store.getState()).filter((picture) => !isPageView(picture));
+    const views = listUserViews({ ...store.getState(), requestedViews: undefined }).filter(
+      (picture) => !isPageView(picture),
+    );
     const keepsViews = !hasOwnViews(store.getState());
     store.setState({
       showsAll: false,

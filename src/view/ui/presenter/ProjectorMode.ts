@@ -1,8 +1,9 @@
 /** Adapts the page to a projector for views that replace the presenter panel with their own text. */
 import { useEffect } from "react";
 import { stopPresenting } from "../actions/dismissibleLayers.ts";
+import { enterFullscreen } from "../actions/fullscreen.ts";
 import { useServices } from "../hooks/appContext.ts";
-import { enterFullscreen, leaveFullscreen, onFullscreenExit } from "./presentationLifecycle.ts";
+import { leaveFullscreen, onFullscreenExit } from "./presentationLifecycle.ts";
 import { useProjector } from "./usePresentation.ts";
 import { keepScreenOn } from "./wakeLock.ts";
 

@@ -2,7 +2,7 @@
 import { claimTabId, createRandomId } from "../../storage/tabId.ts";
 import { isLectureId, type Lecture, type LectureId } from "../../store/lectureState.ts";
 import { selectLessonProgress } from "../../store/lessonProgress.ts";
-import { stopPresenting } from "../actions/dismissibleLayers.ts";
+import { enterFullscreen } from "../actions/fullscreen.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { playLesson } from "../lessons/lessonPlayback.ts";
 import {
@@ -73,17 +73,6 @@ export async function startPresenting(services: AppServices): Promise<void> {
 export async function resumePresenting(services: AppServices): Promise<void> {
   services.store.setState({ presents: true });
   await startPresenting(services);
-}
-
-/** Some browsers refuse without a user gesture. Pressing F tries again. */
-export function enterFullscreen(): void {
-  if (document.fullscreenElement === null) document.documentElement.requestFullscreen?.().catch(() => undefined);
-}
-
-/** F started the presentation, so it ends it too, unless full screen has been left and can be restored. */
-export function togglePresentation(services: AppServices): void {
-  if (document.fullscreenEnabled && document.fullscreenElement === null) enterFullscreen();
-  else stopPresenting(services);
 }
 
 export async function leaveFullscreen(): Promise<void> {

@@ -10,6 +10,7 @@ import { isExploringLesson, selectLessonProgress } from "../../store/lessonProgr
 import type { ViewState } from "../../store/viewStore.ts";
 import { ACTIONS } from "../actions/actions.ts";
 import { closeTopmostLayer, stopPresenting } from "../actions/dismissibleLayers.ts";
+import { togglePresentation } from "../actions/fullscreen.ts";
 import { performAction } from "../actions/performAction.ts";
 import { type AppServices, useEqualView, useServices, useView } from "../hooks/appContext.ts";
 import { syncLessonWithRun } from "../lessons/lessonPlayback.ts";
@@ -17,13 +18,7 @@ import { handleSandboxKey, playOnFirstCommand } from "../lessons/sandbox.ts";
 import { useLessonLayout } from "../lessons/sceneView.ts";
 import { hostClassSession } from "./hostClassSession.ts";
 import { buildLectureView } from "./lectureView.ts";
-import {
-  leaveFullscreen,
-  onFullscreenExit,
-  openLecturerWindow,
-  startPresenting,
-  togglePresentation,
-} from "./presentationLifecycle.ts";
+import { leaveFullscreen, onFullscreenExit, openLecturerWindow, startPresenting } from "./presentationLifecycle.ts";
 import { handleLecturerRequest, handlePresenterInput, toggleSecondVote } from "./presenterActions.ts";
 import { installPresenterKeys } from "./presenterKeys.ts";
 import { autosaveLecture } from "./savedLecture.ts";

@@ -1,13 +1,14 @@
 import { Dialog } from "@base-ui/react/dialog";
 import { Maximize, X } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
+import { enterFullscreen } from "../actions/fullscreen.ts";
 import { getPageUrl, isReachableByOthers } from "../browser/pageUrl.ts";
 import { Button } from "../controls/Button.tsx";
 import { encodeQrCode, MAX_QR_URL_LENGTH, type QrCodeShape } from "../controls/encodeQrCode.ts";
 import { InputField } from "../controls/InputField.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 import { QrCode } from "../controls/QrCode.tsx";
-import { enterFullscreen, leaveFullscreen, onFullscreenExit } from "../presenter/presentationLifecycle.ts";
+import { leaveFullscreen, onFullscreenExit } from "../presenter/presentationLifecycle.ts";
 import { ShellCommand } from "./ShellCommand.tsx";
 import { parsePublicUrl, type ShareTarget } from "./shareTarget.ts";
 

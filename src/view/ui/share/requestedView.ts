@@ -1,14 +1,12 @@
-/** Opens the view that the address asks for with `?view=NAME` or a drill's link, or the views from before a reload. */
-import { listUserViews } from "../../controllers/viewNavigation.ts";
 import { dropFragment } from "../../storage/historyEntry.ts";
 import { loadShownDrill, saveShownDrill } from "../../storage/shownDrill.ts";
 import { withViewOnTop, withViews } from "../../store/openViews.ts";
 import type { ViewState } from "../../store/viewStore.ts";
-import { getViewName, isPageView, type MainViewName, VIEW_NAMES, VIEWS } from "../../store/views.ts";
+import { getViewName, type MainViewName, VIEW_NAMES, VIEWS } from "../../store/views.ts";
 import { getUnavailableReason } from "../actions/actionAvailability.ts";
 import { getViewAction } from "../actions/mainViewActions.ts";
 import { isEmbedded } from "../browser/embedUrl.ts";
-import { readEntryViews, VIEW_PARAM, writeViewAddress } from "../browser/viewAddress.ts";
+import { listAddressedViews, readEntryViews, VIEW_PARAM, writeViewAddress } from "../browser/viewAddress.ts";
 import type { AppServices } from "../hooks/appContext.ts";
 import { waitForFreshFrame } from "./runContent.ts";
 
@@ -43,8 +41,6 @@ function whyNotOpened(picture: MainViewName, state: ViewState): string | undefin
 
 function showRequestedViews({ store }: AppServices, views: readonly MainViewName[]): void {
   const state = store.getState();
-  // Lessons and puzzles choose their own views.
-  if (state.lesson?.chapter !== undefined || state.lesson?.puzzle !== undefined) return;
   const problems = views.map((picture) => whyNotOpened(picture, state));
   store.setState(
     withViews(
@@ -56,21 +52,36 @@ function showRequestedViews({ store }: AppServices, views: readonly MainViewName
   if (problem !== undefined) state.notifyToStay(problem);
 }
 
+/** A drill's table with its own clusters need not wait for the run, which opens behind it. */
+function requestViews(services: AppServices, requestedViews: readonly MainViewName[]): void {
+  const { store } = services;
+  const hasDrill = requestedViews.includes("drill") && !isEmbedded();
+  const drillLink = hasDrill ? loadShownDrill() : undefined;
+  store.setState({ requestedViews, drillLink });
+  if (hasDrill && isDrillLink(location.hash)) openDrillLink(services);
+  else if (drillLink !== undefined && requestedViews.at(-1) === "drill")
+    store.setState((state) => withViews(requestedViews, state));
+}
+
 /** Opens the page's first run with `openRun`, and the requested view on it. Call this before the page mounts. */
 export async function openWithRequestedView(services: AppServices, openRun: () => Promise<unknown>): Promise<void> {
   const { store, frames } = services;
   const request = readRequest();
-  const isDrill = typeof request === "object" && request.at(-1) === "drill" && !isEmbedded();
-  const drillLink = isDrill ? loadShownDrill() : undefined;
-  // A table with its own clusters need not wait for the run, which opens behind it.
-  if (isDrill && isDrillLink(location.hash)) openDrillLink(services);
-  else if (isDrill && drillLink !== undefined) store.setState({ ...withViews(request), drillLink });
-  const isShown = isPageView(store.getState().picture);
-  await openRun();
-  if (request === undefined || isShown) return;
-  // Whether a view is available depends on the run, which reaches the store with its first frame.
-  await waitForFreshFrame(frames);
-  if (typeof request === "string") store.getState().notifyToStay(request);
-  else if (store.getState().picture !== "drill") showRequestedViews(services, request);
-  if (!isEmbedded()) writeViewAddress(listUserViews(store.getState()));
+  if (typeof request === "object") requestViews(services, request);
+  try {
+    await openRun();
+    if (request === undefined) return;
+    // Whether a view is available depends on the run, which reaches the store with its first frame.
+    await waitForFreshFrame(frames);
+    const { lesson, requestedViews = [], notifyToStay, picture } = store.getState();
+    if (typeof request === "string") notifyToStay(request);
+    else if (lesson?.chapter !== undefined) {
+      if (request.length > 0 && picture !== request.at(-1))
+        notifyToStay("A lesson opens in its own view. Use View to switch.");
+    } else if (requestedViews.length > 0 && lesson?.puzzle === undefined) showRequestedViews(services, requestedViews);
+  } finally {
+    store.setState({ requestedViews: undefined });
+  }
+  // Remove a view that was refused. A frame keeps it for "Open full page".
+  if (!isEmbedded()) writeViewAddress(listAddressedViews(store.getState()));
 }

@@ -158,11 +158,12 @@ async function restoreView(
   isNew: boolean,
 ): Promise<void> {
   const { store } = services;
-  const isAvailable = isMainViewName(picture) && whyViewUnavailable(store.getState(), picture) === undefined;
-  const view = isAvailable && picture !== "drill" ? picture : "stage";
+  const view = isMainViewName(picture) && picture !== "drill" ? picture : "stage";
   await restoreSelection(services, view, selected);
-  // After a reload or a link to the drill, the tab's run is restored behind the table.
-  if (isNew || !isDrillShown(store.getState())) store.setState((state) => withViews([view], state));
+  const state = store.getState();
+  // The tab's run may be restored behind the drill's table.
+  if (state.requestedViews !== undefined || (!isNew && isDrillShown(state))) return;
+  store.setState(withViews(whyViewUnavailable(state, view) === undefined ? [view] : [], state));
 }
 
 /** Restores the UI state saved with a run: its branches, scenario and panel. */

@@ -54,6 +54,17 @@ function cells(table: HTMLElement, measure: string): readonly (string | null)[] 
 }
 
 describe("comparing the modes", () => {
+  it("resumes the run after a switch to the drill and back", async () => {
+    const { user, store, session } = await openCompare();
+    await chooseView(user, "Test my cluster");
+    await screen.findByRole("dialog", { name: "Test my cluster" });
+    await user.keyboard("{Escape}");
+    await screen.findByRole("region", { name: "Compare" });
+    expect(session.frame.playing).toBe(false);
+    await user.keyboard("{Escape}");
+    expect([store.getState().picture, session.frame.playing]).toEqual(["stage", true]);
+  });
+
   it("opens from the switcher, shows the results and pauses the open run until it closes", async () => {
     const { user, dialog, session } = await openCompare();
     expect(session.frame.playing).toBe(false);
