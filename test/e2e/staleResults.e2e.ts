@@ -139,10 +139,10 @@ test("the embedding map shows which replicas are behind, by keyboard and as a li
   await expect(map.getByRole("img", { name: /^Map of r3: \d+ held/ })).toBeVisible();
 
   await isolateAsyncLeader(page);
-  await expect(map.getByText("partitioned from each other")).toBeVisible();
+  await expect(map.getByRole("img", { name: "Partition" })).toBeVisible();
   await seekAndWait(page, 9);
-  await expect(map.getByRole("button", { name: /^r1 .* \d+ wrong/ })).toBeVisible();
-  await expect(map.getByRole("button", { name: /^r2 .* \d+ lost/ })).toBeVisible();
+  await expect(map.getByRole("button", { name: /^r1’s map:.* \d+ wrong/ })).toBeVisible();
+  await expect(map.getByRole("button", { name: /^r2’s map:.* \d+ lost/ })).toBeVisible();
 
   const large = map.getByRole("application", { name: "Main map" });
   await large.focus();
