@@ -207,7 +207,7 @@ describe("randomFaults", () => {
     expect(() => parse(inScript(verb, { for: "1s" }))).toThrow(`"${verb}" cannot be undone`);
     expect(() => parse(inScript(verb, { leftOut: ["loss"] }))).toThrow("leftOut: must be true or false");
     expect(() => parse(inScript(verb.toLowerCase()))).toThrow('Did you mean "randomFaults"?');
-    expect(() => compile({ shards, ...inScript(verb) })).toThrow(/random faults/i);
+    expect(() => compile({ shards, ...inScript(verb, { byZone: true }) })).toThrow("has no zones");
     expect(compile({ cluster: { queueTimeout: "1s" }, ...inScript(verb, { fault: "slow" }) }).warnings).toEqual([]);
   });
 });
