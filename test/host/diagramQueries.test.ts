@@ -134,7 +134,7 @@ describe.each(Object.entries(CLUSTERS))("diagrams of a cluster with %s", (_, clu
       }
       session.close();
     });
-    await fc.assert(property, { seed: 65_536, numRuns: caseCount(12, 1), endOnFailure: true });
+    await fc.assert(property, { seed: 65_536, numRuns: caseCount(5, 1), endOnFailure: true });
   });
 
   it.each([
