@@ -68,7 +68,7 @@ function contentOf(page: Page, name: ViewName): Locator {
 
 async function openCluster(page: Page, file: object): Promise<void> {
   const scenario = readScenario(
-    JSON.stringify({ format: "replicascope-scenario", version: 1, seed: 1, duration: "10s", ...file }),
+    JSON.stringify({ format: "replicascope-scenario", version: 1, seed: 1, ...file }),
   );
   if (!scenario.ok) throw new Error(scenario.problem);
   const { config, commands } = scenario.value;
