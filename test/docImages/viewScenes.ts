@@ -99,7 +99,7 @@ export async function showRing(page: Page): Promise<void> {
   await page.keyboard.press("Escape");
   await dismiss(page, "is kept as");
   await chooseView(page, "Hash ring");
-  await expect(page.getByRole("table")).toBeVisible();
+  await expect(page.getByRole("table", { name: "Shards on each machine" })).toBeVisible();
 }
 
 export async function showConflicts(page: Page): Promise<void> {
@@ -110,5 +110,10 @@ export async function showConflicts(page: Page): Promise<void> {
   await pause(page);
   await seekAndWait(page, 15);
   await chooseView(page, "Conflict resolution");
-  await expect(page.getByRole("region", { name: "Conflict resolution" }).getByRole("listitem").first()).toBeVisible();
+  await expect(
+    page
+      .getByRole("region", { name: "Conflict resolution" })
+      .getByText(/Last write wins/i)
+      .first(),
+  ).toBeVisible();
 }

@@ -63,13 +63,13 @@ const CLUSTERS = [
 const titleOf = (name: ViewName) => VIEWS[name].title ?? VIEWS[name].label;
 
 function contentOf(page: Page, name: ViewName): Locator {
-  return name === "drill" ? page.getByRole("table") : page.getByRole("region", { name: REGIONS[name] });
+  return name === "drill"
+    ? page.locator(".drill").getByRole("table")
+    : page.getByRole("region", { name: REGIONS[name] });
 }
 
 async function openCluster(page: Page, file: object): Promise<void> {
-  const scenario = readScenario(
-    JSON.stringify({ format: "replicascope-scenario", version: 1, seed: 1, ...file }),
-  );
+  const scenario = readScenario(JSON.stringify({ format: "replicascope-scenario", version: 1, seed: 1, ...file }));
   if (!scenario.ok) throw new Error(scenario.problem);
   const { config, commands } = scenario.value;
   await page.goto(`./#${createPausedLink({ modelVersion: MODEL_VERSION, config, commands }, seconds(6))}`);

@@ -6,7 +6,7 @@ import type { ClusterConfig } from "../../../model/protocol/config.ts";
 import { closeStorefront, isStorefrontOpen, openSearch } from "../../controllers/storefront.ts";
 import { isPageView } from "../../store/views.ts";
 import { formatShortcut } from "../actions/performAction.ts";
-import { LARGE_VIEWPORT, PHONE_VIEWPORT } from "../browser/breakpoints.ts";
+import { LARGE_VIEWPORT } from "../browser/breakpoints.ts";
 import { ActionButton, TooltipButton, useAction } from "../controls/ActionButton.tsx";
 import { Button } from "../controls/Button.tsx";
 import { lazyPopup, PopupButton } from "../controls/PopupButton.tsx";
@@ -112,7 +112,7 @@ function BackToClusterButton() {
   );
 }
 
-/** The stages in which the toolbar collapses when it overflows. Only phones use the last two. */
+/** The stages in which the toolbar collapses when it overflows. */
 const COLLAPSE_LEVEL = {
   shortVerdict: 1,
   noWords: 2,
@@ -130,19 +130,15 @@ export function Toolbar() {
   const picture = useView((state) => state.picture);
   const isPage = isPageView(picture);
   const showsAll = useView((state) => state.showsAll) && !isPage;
-  const isPhone = useMediaQuery(PHONE_VIEWPORT);
   const isLarge = useMediaQuery(LARGE_VIEWPORT);
   const bar = useRef<HTMLElement>(null);
-  const crowding = useCollapseLevel(
-    bar,
-    isPhone ? COLLAPSE_LEVEL.noSwitch : COLLAPSE_LEVEL.fewButtons,
-    `${showsAll} ${picture}`,
-  );
+  const crowding = useCollapseLevel(bar, COLLAPSE_LEVEL.noSwitch, `${showsAll} ${picture}`);
   const isNarrow = crowding >= COLLAPSE_LEVEL.fewButtons;
   const isBare = crowding >= COLLAPSE_LEVEL.bare;
   // Only a large viewport has space below the toolbar for the quorum warnings.
   const isFull = showsAll && isLarge && crowding < COLLAPSE_LEVEL.kindButton;
   const hasWords = crowding < (isFull ? COLLAPSE_LEVEL.noWords : COLLAPSE_LEVEL.iconsOnly);
+  const namesCommands = hasWords && crowding < COLLAPSE_LEVEL.kindButton;
   const isTight = isNarrow || (isFull && crowding === COLLAPSE_LEVEL.tight);
   return (
     <header
@@ -182,9 +178,9 @@ export function Toolbar() {
               <BookOpen size={18} aria-hidden="true" />
               {hasWords ? "Lessons" : null}
             </ActionButton>
-            <ActionButton id="palette" kind={hasWords ? "quiet" : "icon"} name="Commands" aria-haspopup="dialog">
+            <ActionButton id="palette" kind={namesCommands ? "quiet" : "icon"} name="Commands" aria-haspopup="dialog">
               <SquareTerminal size={18} aria-hidden="true" />
-              {hasWords ? (
+              {namesCommands ? (
                 <span className="bar-commands row" data-shortcut={crowding === 0 ? formatShortcut("Mod+k") : undefined}>
                   Commands
                 </span>
