@@ -142,7 +142,9 @@ const DrillRunCard = lazyComponent("The drill’s result", () => import("./drill
 /** Renders the selected view. Every view except the stage is loaded lazily. */
 function MainView() {
   const picture = useView((state) => state.picture);
-  const isNarrow = !useMediaQuery(LARGE_VIEWPORT);
+  const isPresented = useView(({ presents }) => presents);
+  // The enlarged stage of a presentation leaves no room for a diagram beside it.
+  const isNarrow = !useMediaQuery(LARGE_VIEWPORT) || isPresented;
   const isOfShards = useView(isShardOverview);
   const isOfMessages = useView((state) => selectMessageDiagramSpan(state) !== undefined);
   if (picture === "map") return isOfShards ? <StoreMap /> : <MapPicture />;

@@ -150,7 +150,7 @@ export function Toolbar() {
       <Wordmark isNarrow={isNarrow} isBare={isBare} />
       {/* The switch precedes the controls that it expands, so that it stays under the pointer. */}
       {crowding < COLLAPSE_LEVEL.noSwitch && !isPage ? <DetailsSwitch /> : null}
-      <ViewSwitcher isShort={crowding >= COLLAPSE_LEVEL.tight} />
+      <ViewSwitcher isShort={crowding >= COLLAPSE_LEVEL.tight && crowding !== COLLAPSE_LEVEL.iconsOnly} />
       {isPage ? <BackToClusterButton /> : null}
       {cluster === undefined || isPage ? null : isFull ? (
         <ClusterControls cluster={cluster} />
