@@ -14,7 +14,7 @@ import { describeEvent } from "../../../src/view/narration/eventText.ts";
 import { extractFrameState } from "../../../src/view/store/applyFrame.ts";
 import { createEmptyRunState } from "../../../src/view/store/runState.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
-import { ACTIONS } from "../../../src/view/ui/actions/actions.ts";
+import { ACTIONS, actionById } from "../../../src/view/ui/actions/actions.ts";
 import { getActionName } from "../../../src/view/ui/actions/performAction.ts";
 import { describePartitionSide } from "../../../src/view/ui/dialogs/partitionOutlook.ts";
 import { buildPartitionPresets } from "../../../src/view/ui/dialogs/partitionSides.ts";
@@ -111,7 +111,12 @@ describe("a leaderless cluster", () => {
     const everybody: readonly Address[] = [...replicaIds(config.replicaCount), ...clientIds(2)];
     const sides = everybody.map((_, at) => describePartitionSide(everybody.slice(at), config, replicas));
     const presets = buildPartitionPresets({ replicas, clients: state.clients }).map(({ name }) => name);
-    const actions = ACTIONS.map((action) => getActionName(action, { config: leaderlessTrouble.config }));
+    // The list of views keeps this entry, in order to say why it is disabled.
+    const logs = actionById("view-logs");
+    expect(logs.whyUnavailable?.(state)).toBe("A leaderless cluster has no replicated log.");
+    const actions = ACTIONS.filter((action) => action !== logs).map((action) =>
+      getActionName(action, { config: leaderlessTrouble.config }),
+    );
     const shown = [...verbs.flatMap(namesOf), ...sides, ...presets, ...actions];
     expect(shown.filter(speaksOfLeader)).toEqual([]);
   });

@@ -2,7 +2,7 @@
 import { type CSSProperties, Fragment, memo, type ReactNode, useRef } from "react";
 import { type Address, isReplica, type ReplicaId } from "../../../base/ids.ts";
 import { isShardOverview } from "../../store/shardSelection.ts";
-import { useEqualView, useServices } from "../hooks/appContext.ts";
+import { useEqualView, useServices, useView } from "../hooks/appContext.ts";
 import { useHighlightedMember } from "../lessons/LessonMarkers.tsx";
 import { type ClusterMember, listMachineMembers, listReplicaMembers } from "./clusterMembers.ts";
 import { divideIntoSides } from "./clusterSides.ts";
@@ -50,6 +50,7 @@ function countStyle(count: number): CSSProperties & { readonly "--count": number
 
 export const CompactCluster = memo(function CompactCluster({ detail, figure }: ReplicaDetails): ReactNode {
   const sides = useSides();
+  const view = useView(({ picture }) => picture);
   const highlighted = useHighlightedMember();
   const movedFocus = useRef<Address>(undefined);
   const renderMember = (member: ClusterMember): ReactNode => {
@@ -71,6 +72,8 @@ export const CompactCluster = memo(function CompactCluster({ detail, figure }: R
       className="compact-cluster"
       role="group"
       aria-label="Compact cluster"
+      data-details={(detail ?? figure) && view}
+      data-controller={sides.flat().some(({ kind }) => kind === "controller") ? "" : undefined}
       data-crowded={isCrowded ? "" : undefined}
     >
       {sides.map((side, index) => (

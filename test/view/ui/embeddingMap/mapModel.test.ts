@@ -192,7 +192,7 @@ describe("a hovered item", () => {
       "up to date",
       "2 missing",
     ]);
-    expect(describeReplicaGaps(model, { replicaId: r2, alive: false })).toBe("is down");
+    expect(describeReplicaGaps(model, { replicaId: r2, alive: false })).toBe("no map");
   });
 });
 
