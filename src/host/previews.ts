@@ -6,6 +6,7 @@ import { deepEqual } from "../base/equality.ts";
 import type { Micros } from "../base/units.ts";
 import { everyFewEvents, type RunPosition } from "../model/cluster/run.ts";
 import { buildFrame } from "../model/observers/buildFrame.ts";
+import { listItemCopies } from "../model/observers/itemCopies.ts";
 import type { ChronicleSpan } from "../model/protocol/chronicle.ts";
 import type { DatasetContent } from "../model/protocol/dataset.ts";
 import type { Frame } from "../model/protocol/frame.ts";
@@ -40,6 +41,20 @@ interface PreviewRequest {
   readonly runId: number;
 }
 
+/** The thread does other work between the slices. */
+async function replayInSlices(
+  { inputs, dataset, at }: PreviewRequest,
+  clock: RealClock,
+): Promise<ReturnType<typeof planReplay>> {
+  const replay = planReplay(inputs, dataset, at, clock, undefined);
+  let end = 0;
+  do {
+    await yieldToOtherTasks(clock);
+    end = clock.now() + SLICE_MS;
+  } while (!replay.way.advance(everyFewEvents(() => clock.now() >= end)));
+  return replay;
+}
+
 /** Diagrams read the held run, and the events of `span` are computed in advance. Other queries replay the preview. */
 async function createHistoryQueries(
   request: PreviewRequest,
@@ -53,6 +68,7 @@ async function createHistoryQueries(
     chronicle: async (asked) =>
       known && deepEqual(asked, span) ? known : await travel().chronicle(asked, place, runId),
     itemHistory: async (id) => (await travel().diagrams()).itemHistory(id, place),
+    itemCopies: async (id) => listItemCopies((place.held ?? (await replayInSlices(request, clock)).way.run).state, id),
     load: async () => (await travel().diagrams()).load(place),
     backups: async (category) => (await travel().diagrams()).backups(category, place),
     why: (question) => travel().why(question),
@@ -64,19 +80,13 @@ function createSearchQuery(run: HostedRun): Pick<RunQueryHandlers, "search"> {
   return { search: (query, k) => compareSearch(run.state, run, query, k) };
 }
 
-/** Computes a preview, in slices between which the thread does other work. */
 export async function computePreview(
   request: PreviewRequest,
   host: ReplicaHost,
   clock: RealClock,
 ): Promise<PreviewRun> {
-  const { key, inputs, dataset, at, runId } = request;
-  const { way, travel } = planReplay(inputs, dataset, at, clock, undefined);
-  let end = 0;
-  do {
-    await yieldToOtherTasks(clock);
-    end = clock.now() + SLICE_MS;
-  } while (!way.advance(everyFewEvents(() => clock.now() >= end)));
+  const { key, inputs, at, runId } = request;
+  const { way, travel } = await replayInSlices(request, clock);
   travel.reached(at);
   const stands = { playing: false, playbackRate: 1, reachedRate: 0, failure: undefined };
   const own = buildFrame(way.run.state, { ...stands, runId, travelled: travel.travelled(way.run) });

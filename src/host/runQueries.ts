@@ -6,10 +6,10 @@ import { type ReplicaId, slotOf } from "../base/ids.ts";
 import type { SerialQueue } from "../base/serialQueue.ts";
 import type { Micros } from "../base/units.ts";
 import { conflictsIn } from "../model/observers/conflictOutcomes.ts";
+import { listItemCopies } from "../model/observers/itemCopies.ts";
 import { ItemLedger } from "../model/observers/itemStates.ts";
 import { userWriteOutcomes } from "../model/observers/lostWrites.ts";
 import { monitorOf } from "../model/observers/monitor.ts";
-import { tryMirrorOf } from "../model/observers/replicaMirror.ts";
 import type { BackupOverview } from "../model/protocol/backups.ts";
 import type { Chronicle, ChronicleSpan, Explanation, WhyQuestion } from "../model/protocol/chronicle.ts";
 import type { ConflictQuestion, Conflicts } from "../model/protocol/conflict.ts";
@@ -101,12 +101,7 @@ export class RunQueryHandler implements RunQueryHandlers {
   }
 
   itemCopies(id: string): Promise<readonly ItemCopy[]> {
-    return this.#queue.take(async () =>
-      this.#getTarget().run.state.members.flatMap((member) => {
-        const mirror = tryMirrorOf(member);
-        return mirror === undefined ? [] : { replicaId: member.id, payload: mirror.items.get(id)?.payload };
-      }),
-    );
+    return this.#queue.take(async () => listItemCopies(this.#getTarget().run.state, id));
   }
 
   indexReport(): Promise<IndexReport> {

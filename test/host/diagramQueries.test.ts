@@ -127,7 +127,13 @@ describe.each(Object.entries(CLUSTERS))("diagrams of a cluster with %s", (_, clu
           await askAll(session, id);
           await session.runTo(micros(at + millis(400)));
         }
-        if (kind === "seekNext") await session.seek(micros(at + millis(400)));
+        if (kind === "seekNext") {
+          const { virtualNow: landed, counters } = await session.pull();
+          // A leaderless cluster has no commits to land on.
+          const to = landed > at && landed < at + millis(300) ? { event: counters.eventsProcessed } : landed;
+          expect(await askAll(session, id)).toEqual(replayAfresh((await session.inputs()).inputs, to, id));
+          await session.seek(micros(at + millis(400)));
+        }
         const { virtualNow } = await session.pull();
         const { inputs } = await session.inputs();
         expect(await askAll(session, id), kind).toEqual(replayAfresh(inputs, virtualNow, id));
@@ -217,3 +223,16 @@ describe("the work for a diagram", () => {
     expect(await askAll(session, ITEMS[0])).toEqual(replayAfresh(inputs, { event }, ITEMS[0]));
   });
 });
+
+it.each([undefined, { from: seconds(1), to: seconds(2), limit: 100 }])(
+  "shows a preview's own prices, with the span %j",
+  async (span) => {
+    const other = compileInputs({ actions: [{ at: "1s", do: "write", id: ITEMS[1], draft: 1 }] });
+    const expected = await (await open(other, seconds(2))).ask("itemCopies", ITEMS[1]);
+    const session = await open(compileInputs({}), seconds(2));
+    expect(await session.ask("itemCopies", ITEMS[1])).not.toEqual(expected);
+    await session.preparePreview("other", other, seconds(2), span);
+    await session.showPreview("other");
+    expect(await session.ask("itemCopies", ITEMS[1])).toEqual(expected);
+  },
+);

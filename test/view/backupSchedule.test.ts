@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
 import { seconds } from "../../src/base/units.ts";
 import { type BackupOverview, MAX_REPLAY_POINTS } from "../../src/model/protocol/backups.ts";
-import { describeBackupSchedule, narrateBackups } from "../../src/view/narration/backupStories.ts";
+import { canStartBackups, describeBackupSchedule, narrateBackups } from "../../src/view/narration/backupStories.ts";
 import { compileInputs } from "../support/compileInputs.ts";
 import { createHeadlessPage } from "../support/headlessPage.ts";
 
@@ -36,6 +36,21 @@ it("says that backups have ended, or cannot be taken", async () => {
   expect(describeBackupSchedule(ended, false)).toBe("No more backups are scheduled. The last was taken at 4\u00a0s.");
   const changed = await askAt(8, [PERIODIC, { at: "2s", do: "addReplica" }]);
   expect(describeBackupSchedule(changed, false)).toMatch(/^No backup can be taken now.*membership change/);
+});
+
+it("offers no new backups that would push out the last good one", async () => {
+  const actions = [
+    { at: "1s", do: "backup" },
+    { at: "3s", do: "deleteCategory", category: "Tents" },
+  ];
+  expect(canStartBackups(await askAt(2, actions))).toBe(true);
+  expect(canStartBackups(await askAt(5, actions))).toBe(false);
+});
+
+it("neither invites a delete nor asks for a restore point if a restore would be refused", async () => {
+  const actions = [PERIODIC, { at: "2s", do: "addReplica" }, { at: "4s", do: "deleteCategory", category: "Tents" }];
+  expect(narrateBackups(await askAt(3.5, actions)).phase).toBe("unprotected");
+  expect(narrateBackups(await askAt(8, actions)).phase).toBe("unrecoverable");
 });
 
 it("reports up to when writes are omitted", async () => {

@@ -37,6 +37,13 @@ function listIds({ snapshot }: Pick<Backup, "snapshot">, category: string): read
   return snapshot.items.flatMap(({ id, payload }) => (isCounted(payload, category) ? id : []));
 }
 
+function countByCategory({ items }: Snapshot): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const { payload } of items)
+    if (payload.kind === "product") counts.set(payload.category, (counts.get(payload.category) ?? 0) + 1);
+  return counts.set(ALL_ITEMS, items.length);
+}
+
 /** The state after each write between a backup and the time of the next backup. */
 function listReplaySteps(backup: Backup, nextAt: Micros, log: Log, category: string): readonly ReplayStep[] {
   const ids = new Set(listIds(backup, category));
@@ -101,9 +108,10 @@ function listRecentWrites(state: ClusterState, before: RecentWrites): RecentWrit
   return { writeTimes, omittedUntil: isCut ? (writeTimes[0] ?? state.now) : before.omittedUntil };
 }
 
-/** The items are counted later, because the query chooses the category unless a bulk delete has named one. */
+/** The query chooses the category unless a bulk delete has named one. */
 interface RecordedRestore extends Omit<ClusterRestore, "items"> {
-  readonly snapshot: Snapshot;
+  /** The number of restored items by category. Keeping the items themselves would cost a data set per restore. */
+  readonly counts: ReadonlyMap<string, number>;
   readonly deletedCategory: string | undefined;
 }
 
@@ -146,7 +154,10 @@ export class BackupRecorder {
     const deletedCategory = this.#state.bulkDeletes.at(-1)?.category;
     const backupAt = present(findBackup(this.#state, command.to), "the restored backup").at;
     const to = command.replayLog ? earlier(command.to ?? at, at) : backupAt;
-    this.#clusterRestores = [...this.#clusterRestores, { at, to, backupAt, snapshot, deletedCategory }];
+    this.#clusterRestores = [
+      ...this.#clusterRestores,
+      { at, to, backupAt, counts: countByCategory(snapshot), deletedCategory },
+    ];
   }
 
   result(productCategory: string): BackupOverview {
@@ -162,9 +173,9 @@ export class BackupRecorder {
       replicas: state.members.map((member) => ({ replicaId: member.id, items: countCategoryAt(member, category) })),
       deletion: deletion && { at: deletion.at, count: deletion.count },
       restore: this.#restore,
-      clusterRestores: this.#clusterRestores.map(({ snapshot, deletedCategory = defaultCategory, ...times }) => ({
+      clusterRestores: this.#clusterRestores.map(({ counts, deletedCategory = defaultCategory, ...times }) => ({
         ...times,
-        items: listIds({ snapshot }, deletedCategory).length,
+        items: counts.get(deletedCategory) ?? 0,
       })),
       ...listRecentWrites(state, this.#earlierWrites),
       schedule: findBackupSchedule(state),

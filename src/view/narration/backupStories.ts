@@ -45,6 +45,7 @@ function narrateBeforeDelete(overview: BackupOverview, noun: string): BackupNarr
   if (holders === 0) return { phase: "empty", sentence: `No running replica has any ${noun}.`, reason };
   const sentence = `The ${noun} are on ${plural(holders, "replica")}.`;
   if (newest === undefined) return { phase: "unprotected", sentence, reason };
+  if (overview.problem !== undefined) return { phase: "unprotected", sentence, reason: overview.problem };
   // Only products have a category to delete.
   return overview.category === ALL_ITEMS
     ? { phase: "protected", sentence, reason, question: "How many writes would a restore discard?" }
@@ -95,6 +96,8 @@ function narrateAfterDelete(
     };
   }
   const loss = describeLoss(overview, restore, noun);
+  if (overview.backups.length > 0 && overview.problem !== undefined)
+    return { ...loss, phase: "unrecoverable", question: overview.problem };
   return [...overview.backups, ...overview.writes].some(({ items }) => items > 0)
     ? { ...loss, phase: "deleted", question: "Which restore point brings them back at the lowest cost?" }
     : {
@@ -128,4 +131,10 @@ export function describeBackupSchedule(
   const last = backups.at(-1);
   if (isScripted) return `The script takes the ${last === undefined ? "first" : "next"} backup later.`;
   return last && `No more backups are scheduled. The last was taken at ${formatMoment(last.to)}.`;
+}
+
+/** False while the user decides how to undo a delete, because new backups would push out the good ones. */
+export function canStartBackups(overview: BackupOverview): boolean {
+  const isDeciding = ["spreading", "deleted"].includes(narrateBackups(overview).phase) && overview.backups.length > 0;
+  return overview.schedule === undefined && overview.backupProblem === undefined && !isDeciding;
 }

@@ -85,7 +85,8 @@ export function narrateOverload(
   const isShort = history.samples.length >= RECENT_SECONDS && load.answered < Math.floor(load.requests * HEALTHY_SHARE);
   const isFailing = load.abandoned > 0 || isShort;
   const isLimited = hasCapacityLimit(history);
-  if (stopped.length > 0) {
+  // Whether the capacity is limited is known only from the first sample on.
+  if (stopped.length > 0 && history.samples.length > 0) {
     return {
       phase: isLimited ? "outage" : "unlimited",
       sentence: `${describeOutage(stopped, paused)}${isFailing ? ", and searches are failing" : ""}.`,

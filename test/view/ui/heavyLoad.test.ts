@@ -42,3 +42,7 @@ it("does not call a paused replica down, or speak of lost capacity without a lim
     reason: expect.stringContaining("takes no time"),
   });
 });
+
+it("says nothing about capacity before the first sample", () => {
+  expect(narrateOverload({ samples: [], queues: [] }, [replicaId(2)]).phase).toBe("idle");
+});

@@ -19,8 +19,9 @@ export function useConflicts(chosen: string | undefined): Conflicts | undefined 
   const at = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.at));
   const told = useView(({ conflict, cuts }) => (cuts.length > 0 ? undefined : conflict?.id));
   const isCut = useView(({ cuts }) => cuts.length > 0);
-  const place = useView(({ runId, travelled }) => `${runId} ${travelled.branch}`);
-  // biome-ignore lint/correctness/useExhaustiveDependencies(place): another branch may have other texts.
+  const [rewinds, setRewinds] = useState(0);
+  const place = useView(({ runId, travelled }) => `${runId} ${travelled.branch} ${rewinds}`);
+  // biome-ignore lint/correctness/useExhaustiveDependencies(place): another branch or an earlier time may have other texts.
   useEffect(() => {
     let foundAt = Number.POSITIVE_INFINITY;
     const getNow = (): number => services.store.getState().virtualNow;
@@ -37,7 +38,17 @@ export function useConflicts(chosen: string | undefined): Conflicts | undefined 
         services.store.getState().notify(`Could not read the disks: ${errorMessage(error)}`);
       },
     });
-    return stop;
+    // A conflict must not stay on the screen after a seek to before it was found.
+    const unsubscribe = services.store.subscribe(({ virtualNow }) => {
+      if (!isCut || !Number.isFinite(foundAt) || virtualNow >= foundAt) return;
+      foundAt = Number.POSITIVE_INFINITY;
+      setConflicts(undefined);
+      setRewinds((count) => count + 1);
+    });
+    return () => {
+      stop();
+      unsubscribe();
+    };
   }, [services, at, chosen, told, query, place, isCut]);
   return conflicts;
 }

@@ -5,10 +5,12 @@ import { errorMessage } from "../../../base/formatText.ts";
 import { formatClock } from "../../../base/formatTime.ts";
 import type { RunContent } from "../../../data/link/runContent.ts";
 import { describeQuorumSettings } from "../../narration/quorumSettingsText.ts";
+import { ariaButtonProps } from "../controls/ariaButtonProps.ts";
 import { Button } from "../controls/Button.tsx";
 import { download } from "../controls/download.ts";
 import { FieldError } from "../controls/Field.tsx";
 import { type AppServices, useServices, useView } from "../hooks/appContext.ts";
+import { useDiagramLag } from "../hooks/diagramLag.ts";
 import { getCurrentStory } from "../hooks/shownStory.ts";
 import type { Caption } from "../imageExport/caption.ts";
 import { buildExportFileName, runToScenarioText } from "./scenarioFiles.ts";
@@ -48,6 +50,8 @@ export function DownloadButtons({
   const title = useView((state) => state.lesson?.title) ?? "";
   // A notice would appear behind the dialog.
   const [problem, setProblem] = useState<string>();
+  // An outdated diagram would not match the time and the run hash in its caption.
+  const isOutdated = useDiagramLag() !== "none";
   const createFile = async (format: Format): Promise<Blob> => {
     if (format === "json") return new Blob([runToScenarioText(content, title)], { type: "application/json" });
     const { exportImage } = await import("../imageExport/exportImage.ts");
@@ -65,7 +69,7 @@ export function DownloadButtons({
     <div className="rows starts">
       <div className="row wrap">
         {FORMATS.map((format) => (
-          <Button key={format} onClick={() => void save(format)}>
+          <Button key={format} {...ariaButtonProps(format === "json" || !isOutdated, () => void save(format))}>
             {format === "json" ? <Download size={16} aria-hidden="true" /> : <Picture size={16} aria-hidden="true" />}
             {format === "json" ? "File" : "Image"} ({format.toUpperCase()})
           </Button>

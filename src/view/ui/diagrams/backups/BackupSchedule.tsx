@@ -4,7 +4,7 @@ import { type Micros, seconds, toSeconds, ZERO } from "../../../../base/units.ts
 import type { BackupOverview } from "../../../../model/protocol/backups.ts";
 import { dispatchCommand } from "../../../controllers/dispatchCommand.ts";
 import { notifyOnError } from "../../../controllers/notifyOnError.ts";
-import { describeBackupSchedule } from "../../../narration/backupStories.ts";
+import { canStartBackups, describeBackupSchedule } from "../../../narration/backupStories.ts";
 import { Button } from "../../controls/Button.tsx";
 import { useServices, useView } from "../../hooks/appContext.ts";
 
@@ -30,7 +30,7 @@ export function BackupSchedule({ overview }: { readonly overview: BackupOverview
   const services = useServices();
   const lastScriptedAt = useLastScriptedBackup();
   if (lastScriptedAt === undefined) return null;
-  const { at, schedule, backups, backupProblem } = overview;
+  const { at, backups } = overview;
   const isScripted = lastScriptedAt > at;
   const text = describeBackupSchedule(overview, isScripted);
   const start = (): Promise<boolean> =>
@@ -42,7 +42,7 @@ export function BackupSchedule({ overview }: { readonly overview: BackupOverview
   return (
     <>
       {text === undefined ? null : <p className="diagram-story-note quiet">{text}</p>}
-      {isScripted || schedule !== undefined || backupProblem !== undefined ? null : (
+      {isScripted || !canStartBackups(overview) ? null : (
         <Button kind={backups.length === 0 ? "main" : undefined} onClick={() => void start()}>
           Back up now and every {toSeconds(INTERVAL)}&nbsp;s
         </Button>
