@@ -56,9 +56,10 @@ test("the stage, timeline, space-time diagram and maps repaint for a new pixel r
   await expectAllRepaint(page, 5);
 });
 
-test("the comparison dialog repaints for a new pixel ratio and theme", { tag: "@long" }, async ({ page }) => {
+test("the stages of Compare repaint for a new pixel ratio and theme", { tag: "@long" }, async ({ page }) => {
   await openPaused(page);
   await page.keyboard.press("m");
   await expect(page.getByRole("region", { name: "Compare", exact: true }).getByRole("table")).toBeVisible();
-  await expectAllRepaint(page, 6);
+  // One canvas for each replication mode.
+  await expectAllRepaint(page, 4);
 });

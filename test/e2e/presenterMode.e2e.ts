@@ -193,10 +193,10 @@ test("without a lesson each press goes to the next key event, and Escape restore
   await expect(diagram).toBeVisible();
   await page.keyboard.press("f");
   await expect(title(page)).toBeVisible();
-  await expect(diagram).toHaveCount(0);
+  await expect(diagram).toBeInViewport({ ratio: 0.9 });
 
   await page.keyboard.press("k");
-  await expect(replica(page, "r\\d", "down")).toBeVisible();
+  await expect(diagram.getByRole("group", { name: "Compact cluster" })).toContainText(/r\d down/);
   await page.keyboard.press("PageDown");
   await expect(show(page).getByText(/is a candidate|checking whether it could win/)).toBeVisible();
   const election = await clock(page).innerText();
@@ -216,6 +216,7 @@ test("without a lesson each press goes to the next key event, and Escape restore
     page.evaluate(() => !window.dispatchEvent(new KeyboardEvent("keydown", { key: "F5", cancelable: true })));
   expect(await isPrevented()).toBe(true);
   await page.keyboard.press("Escape");
+  await expect(show(page)).toHaveCount(0);
   await expect(diagram).toBeVisible();
   expect(await isPrevented()).toBe(false);
 });
