@@ -99,7 +99,7 @@ export interface LoadSample extends LoadCounts {
   readonly capacity: number | undefined;
   /** The replicas that were down or paused. */
   readonly stopped: readonly ReplicaId[];
-  /** Those of `stopped` that were only paused. */
+  /** The replicas in `stopped` that were only paused. */
   readonly paused: readonly ReplicaId[];
   readonly remedies: readonly Remedy[];
 }

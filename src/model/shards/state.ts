@@ -123,7 +123,7 @@ interface RandomFaultsState {
   nextAt: Micros;
   /** The number of targets that the plan has hit. A zone counts once. */
   struck: number;
-  /** The id of the last random fault. These ids are negative, so they differ from those of a script. */
+  /** The id of the last random fault. These ids are negative, so they differ from a script's fault ids. */
   lastFault: number;
   /** Faults and their ends, earliest first. The ends still happen after the plan has stopped. */
   pending: readonly (InternalCommand & { readonly at: Micros })[];

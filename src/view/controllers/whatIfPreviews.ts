@@ -27,7 +27,7 @@ import type { AppServices } from "./services.ts";
 /** A what-if question about the open run, and how to compute its answers. */
 export interface WhatIfOffer {
   readonly drag: WhatIfQuestion;
-  /** The values that the question names at first. Defaults to those of the open run. */
+  /** The values that the question names at first. Defaults to the open run's values. */
   readonly suggested?: WhatIfChoice;
   /** Results are measured between `from` and `until`. If `until` is an event, the search for it stops at `end`. */
   readonly from: Micros;

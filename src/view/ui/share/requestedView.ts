@@ -14,7 +14,7 @@ export function isDrillLink(hash: string): boolean {
   return hash.startsWith("#drill=");
 }
 
-/** The drill's view reads the link. It leaves the address, because the user may change the table. */
+/** The drill's view reads the link. The link is removed from the address, because the user may change the table. */
 export function openDrillLink({ store }: AppServices): void {
   const drillLink = location.hash.slice(1);
   saveShownDrill(drillLink);
