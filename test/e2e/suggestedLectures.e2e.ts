@@ -53,6 +53,26 @@ test("a student follows a lecture from its link, also after a reload", { tag: "@
   await expect(page.getByRole("heading", { name: /^Four orders arrive every second/ })).toBeVisible();
 });
 
+test("a lecture continues when WebAssembly has no address space left", { tag: "@long" }, async ({ page }) => {
+  await disableFullscreen(page);
+  // The workers share the page's address space, and sharded lessons can use it up.
+  await page.addInitScript(() => {
+    const memories: WebAssembly.Memory[] = [];
+    Object.assign(window, { memories });
+    try {
+      while (memories.length < 100_000) memories.push(new WebAssembly.Memory({ initial: 0 }));
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+    }
+  });
+  await page.goto("./?lecture=introduction&present=1");
+  await expect(page.evaluate(() => new WebAssembly.Memory({ initial: 0 }))).rejects.toThrow("RangeError");
+  const own = await openLecturerWindow(page);
+  await presentLesson(page, own, "one-write");
+  await nextLesson(page).click();
+  await presentLesson(page, own, "six-seconds");
+});
+
 for (const { name, lessons } of suggestedLectures) {
   test(`the lecture “${name}” can be presented to its end`, { tag: "@long" }, async ({ page }) => {
     await disableFullscreen(page);

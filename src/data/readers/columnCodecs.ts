@@ -1,6 +1,8 @@
-/** Zstandard, LZ4 and Brotli, which compress columns in Parquet and Arrow files. Only such a file loads this module. */
+/** Zstandard, LZ4 and Brotli, which compress columns in Parquet and Arrow files. */
 import { decompress } from "fzstd";
-import { decompressBrotli, decompressLz4 } from "hyparquet-compressors";
+// Avoid the package's index. Loading it allocates a WebAssembly memory, which throws in a tab that has too many.
+import { decompressBrotli } from "hyparquet-compressors/src/brotli.js";
+import { decompressLz4 } from "hyparquet-compressors/src/lz4.js";
 import { decompressBlock, decompressFrame } from "lz4js";
 
 export type Decompressor = (packed: Uint8Array, length: number) => Uint8Array;
