@@ -43,10 +43,11 @@ test("the lesson's sandbox keeps and narrates the diagram, which fits a phone an
   await playUntil(page, page.getByRole("heading", { name: /drops the backlog/ }));
   await page.getByRole("button", { name: "What if…" }).click();
   await page.getByRole("button", { name: /Kill r1/ }).click();
-  await expect(page.locator(".lesson-narration")).toContainText("The replicas drop searches");
+  // The run keeps playing, so expect the lasting state after the lesson's last change of remedy.
+  await expect(page.locator(".lesson-narration")).toContainText("The load is above capacity.");
   await expect(page.getByRole("button", { name: "Restart r1" })).toBeVisible();
   const diagram = page.getByRole("region", { name: "Queues and load" });
-  await expect(diagram.locator(".overload-remedy")).toHaveText(["backoff", "queue timeout"]);
+  await expect(diagram.locator(".overload-remedy")).toHaveText(["backoff", "queue timeout", "retry budget"]);
   const measureOverflow = () => diagram.evaluate((box) => box.scrollHeight - box.clientHeight);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect.poll(measureOverflow).toBe(0);
