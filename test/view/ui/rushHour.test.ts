@@ -71,6 +71,14 @@ it("narrates each cure, and the past after seeking", async () => {
   expect((await storyAt(0)).phase).toBe("idle");
 });
 
+it("explains that a queue timeout drops searches during an outage", async () => {
+  const { page, storyAt, apply } = await openWithOutage(6);
+  await apply("Queue timeout");
+  await storyAt(8);
+  await dispatchCommand(page, createKillCommand(r3));
+  expect((await storyAt(16)).reason).toContain("The replicas drop searches");
+});
+
 it("reports no failure after a quick restart", async () => {
   const { storyAt } = await openWithOutage(6.2);
   expect((await storyAt(12)).phase).toBe("recovered");
