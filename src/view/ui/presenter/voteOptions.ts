@@ -70,28 +70,15 @@ function asksForExactCount({ scale, measure, near }: QuestionOf<"number">): bool
   return !FRACTIONAL_MEASURES.has(measure.of) && near < 1 && scale.low === 0 && Number.isInteger(scale.high);
 }
 
-/** True if the top of the scale is the number of writes that the question is about, so that no answer is higher. */
-function isScaleTotal({ scale: { high }, measure, tempting, provided = [] }: QuestionOf<"number">): boolean {
-  // If students expect the top of the scale to be acknowledged or to survive, that is the number of writes sent.
-  if (tempting === high && (measure.of === "kept" || measure.of === "saved")) return true;
-  const countsSameWrites = (other: Measure): boolean =>
-    other.of === "saved" && other.clients === undefined && other.from === measure.from && other.to === measure.to;
-  // No more writes can survive than were acknowledged.
-  return (
-    measure.of === "kept" &&
-    provided.some(({ measure: other, is }) => countsSameWrites(other) && is.low === high && is.high === high)
-  );
-}
-
 /** Both ends of an exact count get their own option, because the argument is usually between none and all. */
-function buildCountOptions(question: QuestionOf<"number">): readonly VoteOption[] {
-  const { unit, tempting } = question;
-  const { high } = question.scale;
-  const top = isScaleTotal(question) ? "all of them" : `${high} or more`;
+function buildCountOptions({ scale: { high }, unit, measure, tempting }: QuestionOf<"number">): readonly VoteOption[] {
+  // If students expect the top of the scale to be acknowledged or to survive, that is the number of writes sent.
+  const isTotal = tempting === high && (measure.of === "kept" || measure.of === "saved");
   const starts = [...new Set([0, 1, Math.ceil(high / 2), high])];
   return starts.map((from, at) => {
     const to = (starts[at + 1] ?? Number.POSITIVE_INFINITY) - 1;
     const contains = (value: number): boolean => value >= from && value < to + 1;
+    const top = isTotal ? "all of them" : `${high} or more`;
     const between = from === to ? String(from) : `${from} to ${to} ${unit}`;
     return {
       digit: at + 1,

@@ -108,13 +108,3 @@ it("offers none and all when a question asks how many writes survive", () => {
   ]);
   expect(buildVoteOptions({ ...question, measure: { of: "elections" } }, []).at(-1)?.say).toBe("40 or more");
 });
-
-it("offers all of them only if the scale ends at the number of acknowledged writes", () => {
-  const question = lessonNamed("again/forty-orders").chapter.scenes[0]?.ask;
-  if (question?.kind !== "number") throw new Error("The follow-up should ask for a number.");
-  const lastOption = (change: Partial<NumberQuestion>) => buildVoteOptions({ ...question, ...change }, []).at(-1)?.say;
-  expect(lastOption({})).toBe("all of them");
-  expect(lastOption({ scale: { low: 0, high: 8 } })).toBe("8 or more");
-  expect(lastOption({ measure: { of: "kept", from: ZERO } })).toBe("10 or more");
-  expect(lastOption({ provided: [] })).toBe("10 or more");
-});
