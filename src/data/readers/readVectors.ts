@@ -113,7 +113,9 @@ export async function readVectors(
   try {
     return { ok: true, ...(await read(name, plain, choices)) };
   } catch (error) {
-    if (error instanceof VectorFileError) return { ok: false, problem: error.problem };
-    throw error;
+    if (!(error instanceof VectorFileError)) throw error;
+    // A message may quote names from the file, which can contain line breaks and other control characters.
+    const message = error.problem.message.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, " ");
+    return { ok: false, problem: { ...error.problem, message } };
   }
 }

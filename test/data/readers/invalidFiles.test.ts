@@ -143,6 +143,14 @@ describe("in every format", () => {
   });
 });
 
+it.each(["\n", "\r", "\u2028"])("keeps an error on one line when a column name contains %j", async (lineBreak) => {
+  const column = `unit${lineBreak}price`;
+  const { name, bytes } = textFile("prices.csv", `id,"${column}"\na,1.5\nb,2.5\n`);
+  expect(await readVectors(name, bytes)).toMatchObject({
+    problem: { message: expect.stringMatching(/^Column unit price .*: unit price\?$/), columns: [column] },
+  });
+});
+
 describe("ids", () => {
   it.each([
     ["jsonl", made.jsonLines],
