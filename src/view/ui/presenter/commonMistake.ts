@@ -24,7 +24,7 @@ export function findCommonMistake(state: ViewState): Mistake | undefined {
   if (question === undefined || truth === undefined) return undefined;
   const { first, second } = tallyVotes(selectVotes(state));
   const count = [second, first].find((vote) => sumVotes(vote) !== undefined);
-  const wrong = buildVoteOptions(question, state.replicas)
+  const wrong = buildVoteOptions(question, state.replicas, truth)
     .map((answer, at) => ({ ...answer, hands: count && (count[at] ?? 0) }))
     .filter(
       ({ isRight, hands, guess }) => !isRight(truth) && (hands === undefined ? guess === question.tempting : hands > 0),

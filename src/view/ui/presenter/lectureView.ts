@@ -45,15 +45,17 @@ function buildOptions(state: ViewState, progress: LessonProgress): LectureOption
   const truth = progress.step === "answered" ? getSceneAnswer(progress) : undefined;
   const votes = selectVotes(state);
   const { first, second } = tallyVotes(votes);
-  return buildVoteOptions(question, state.replicas).map(({ digit, say, curve, isRight }, at) => ({
-    digit,
-    say,
-    curve,
-    first: first[at] ?? null,
-    second: second?.[at] ?? null,
-    typed: (votes.second ?? votes.first)[at] ?? null,
-    isRight: truth !== undefined && isRight(truth),
-  }));
+  return buildVoteOptions(question, state.replicas, getSceneAnswer(progress)).map(
+    ({ digit, say, curve, isRight }, at) => ({
+      digit,
+      say,
+      curve,
+      first: first[at] ?? null,
+      second: second?.[at] ?? null,
+      typed: (votes.second ?? votes.first)[at] ?? null,
+      isRight: truth !== undefined && isRight(truth),
+    }),
+  );
 }
 
 /** A note that only the lecturer sees. The class reads the question instead. */

@@ -42,7 +42,7 @@ export function buildPhoneQuestion(state: ViewState): AskedQuestion | null {
   if (progress === undefined || question === undefined || progress.step === "coming" || progress.step === "said")
     return null;
   if (key === undefined) return null;
-  const answers = buildVoteOptions(question, state.replicas);
+  const answers = buildVoteOptions(question, state.replicas, getSceneAnswer(progress));
   // Include the lecture id, so that a new lecture on the same server starts with no answers.
   const id = createHash();
   feedText(id, `${state.presenting?.lecture} ${key}`);

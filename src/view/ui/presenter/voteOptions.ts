@@ -2,6 +2,7 @@
  * Turns any question into a few options that a class can vote on. Numbers become ranges, and curves become preset
  * shapes.
  */
+import { deepEqual } from "../../../base/equality.ts";
 import { nameOf, type ReplicaId } from "../../../base/ids.ts";
 import { formatGuess, isCorrectGuess, meanCurveDistance } from "../../../data/scenarios/lessonAnswers.ts";
 import type { Guess, Measure, SceneAnswer, SceneQuestion } from "../../../model/protocol/lessonScenes.ts";
@@ -70,10 +71,26 @@ function asksForExactCount({ scale, measure, near }: QuestionOf<"number">): bool
   return !FRACTIONAL_MEASURES.has(measure.of) && near < 1 && scale.low === 0 && Number.isInteger(scale.high);
 }
 
+/** For a question about surviving writes, returns how many the run acknowledged, if the lesson measures that too. */
+function findAcknowledgedCount(
+  { measure, provided = [] }: QuestionOf<"number">,
+  answer: SceneAnswer | undefined,
+): number | undefined {
+  if (measure.of !== "kept") return undefined;
+  const index = provided.findIndex(
+    ({ measure: other }) =>
+      other.of === "saved" &&
+      other.clients === undefined &&
+      deepEqual([other.from, other.to], [measure.from, measure.to]),
+  );
+  return answer?.provided[index];
+}
+
 /** Both ends of an exact count get their own option, because the argument is usually between none and all. */
-function buildCountOptions({ scale: { high }, unit, measure, tempting }: QuestionOf<"number">): readonly VoteOption[] {
-  // If students expect the top of the scale to be acknowledged or to survive, that is the number of writes sent.
-  const isTotal = tempting === high && (measure.of === "kept" || measure.of === "saved");
+function buildCountOptions(question: QuestionOf<"number">, answer: SceneAnswer | undefined): readonly VoteOption[] {
+  const { unit, tempting } = question;
+  const { high } = question.scale;
+  const isTotal = findAcknowledgedCount(question, answer) === high;
   const starts = [...new Set([0, 1, Math.ceil(high / 2), high])];
   return starts.map((from, at) => {
     const to = (starts[at + 1] ?? Number.POSITIVE_INFINITY) - 1;
@@ -122,10 +139,11 @@ function buildCurveOptions(question: QuestionOf<"draw">): readonly VoteOption[] 
   }));
 }
 
-/** Returns the options in display order. */
+/** Returns the options in display order. `answer` supplies only the total that "all of them" stands for. */
 export function buildVoteOptions(
   question: SceneQuestion,
   replicas: readonly { readonly replicaId: ReplicaId }[],
+  answer?: SceneAnswer,
 ): readonly VoteOption[] {
   const named = (digit: number, say: string, guess: number): VoteOption => ({
     digit,
@@ -140,7 +158,7 @@ export function buildVoteOptions(
     case "pick":
       return [...replicas.map(({ replicaId: id }) => named(id, nameOf(id), id)), named(0, "nobody", 0)];
     case "number":
-      return asksForExactCount(question) ? buildCountOptions(question) : buildRangeOptions(question);
+      return asksForExactCount(question) ? buildCountOptions(question, answer) : buildRangeOptions(question);
     case "draw":
       return buildCurveOptions(question);
   }

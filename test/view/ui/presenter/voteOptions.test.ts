@@ -96,8 +96,10 @@ it("offers none and all when a question asks how many writes survive", () => {
     near: 0.5,
     tempting: 40,
     measure: { of: "kept" },
+    provided: [{ name: "saved", measure: { of: "saved" }, is: { low: 40, high: 40 } }],
   };
-  expect(buildVoteOptions(question, []).map(({ say }) => say)).toEqual([
+  const answer = { ...valued(0), provided: [40] };
+  expect(buildVoteOptions(question, [], answer).map(({ say }) => say)).toEqual([
     "none",
     "1 to 19 orders",
     "20 to 39 orders",
@@ -106,5 +108,20 @@ it("offers none and all when a question asks how many writes survive", () => {
   expect([0, 1, 19, 20, 39, 40, 43].flatMap((value) => rightOf(question, valued(value)))).toEqual([
     1, 2, 2, 3, 3, 4, 4,
   ]);
-  expect(buildVoteOptions({ ...question, measure: { of: "elections" } }, []).at(-1)?.say).toBe("40 or more");
+  const lastOption = (change: Partial<NumberQuestion>, provided = [40]) =>
+    buildVoteOptions({ ...question, ...change }, [], { ...answer, provided }).at(-1)?.say;
+  expect(lastOption({ measure: { of: "elections" } })).toBe("40 or more");
+  expect(lastOption({ measure: { of: "kept", to: ZERO } })).toBe("40 or more");
+  expect(lastOption({ provided: [] })).toBe("40 or more");
+  expect(lastOption({}, [38])).toBe("40 or more");
+  expect(lastOption({}, [42])).toBe("40 or more");
+});
+
+it.each(["forty-orders", "again/forty-orders"])('%s offers "all of them"', async (name) => {
+  const { inputs, chapter } = lessonNamed(name);
+  const plan = await planInline(inputs, chapter.scenes, chapter.until);
+  const lastOptions = chapter.scenes.flatMap(({ ask }, at) =>
+    ask?.kind === "number" ? [buildVoteOptions(ask, [], plan[at]?.answer).at(-1)?.say] : [],
+  );
+  expect(lastOptions).toEqual(["all of them"]);
 });
