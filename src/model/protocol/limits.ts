@@ -30,6 +30,7 @@ export const LIMITS = {
   pause: { min: millis(1), max: YEAR },
   /** Time for which each replica is down when all are restarted. */
   downtime: { min: millis(1), max: YEAR },
+  restartTime: { min: millis(1), max: seconds(3_600) },
   /** Factor for a slow replica. An even slower replica behaves as if it was paused. */
   slowFactor: { min: 1, max: 1_000 },
   /** Time by which a clock is ahead or behind. */

@@ -1,8 +1,10 @@
 /** Builds the menu items for membership changes. Each item explains the impact of its change. */
 
 import { type ReplicaId, replicaId } from "../../base/ids.ts";
-import { seconds } from "../../base/units.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
+import type { Command } from "../../model/protocol/commands.ts";
+import type { ClusterConfig } from "../../model/protocol/config.ts";
+import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { meetsQuorum, quorumRulesAmong } from "../../model/protocol/quorumRules.ts";
 import { describeMembershipImpact, describeRestartImpact, type VoterChange } from "../narration/membershipImpact.ts";
 import {
@@ -131,20 +133,18 @@ export function buildReplicaMembershipItems(
   ];
 }
 
-/** A rolling restart with every safeguard enabled. Each replica or machine is down for one second. */
-export const ROLLING_RESTART_COMMAND = {
-  kind: "restartAll",
-  lasts: seconds(1),
-  caughtUp: true,
-  leaderLast: true,
-  handOver: true,
-} as const;
+/** A rolling restart with every safeguard enabled. */
+export function createRollingRestart(
+  cluster: Pick<ClusterConfig, "restartTime">,
+): Extract<Command, { kind: "restartAll" }> {
+  return { kind: "restartAll", lasts: restartTimeOf(cluster), caughtUp: true, leaderLast: true, handOver: true };
+}
 
 /** Cluster-wide items: add a replica, and start a rolling restart. */
 export function buildClusterMembershipItems(facts: MembershipMenuState): readonly MembershipMenuItem[] {
   const { config } = facts;
   if (config === undefined || !selectSupports(facts, "manualMembership")) return [];
-  const restarting = createRealTimeButton("Rolling restart", ROLLING_RESTART_COMMAND);
+  const restarting = createRealTimeButton("Rolling restart", createRollingRestart(config.cluster));
   return [
     createChangeItem(facts, "add", createMembershipButton("Add a replica", { kind: "addReplica" }), {
       joining: 1,

@@ -2,7 +2,7 @@
 import type { Command } from "../../../model/protocol/commands.ts";
 import type { ShardedClusterFrame } from "../../../model/protocol/frame.ts";
 import type { MachineId } from "../../../model/protocol/shards.ts";
-import { ROLLING_RESTART_COMMAND } from "../../controllers/membershipMenu.ts";
+import { createRollingRestart } from "../../controllers/membershipMenu.ts";
 import { performStoryAction } from "../../controllers/storyActions.ts";
 import { getCompareBlockedReason } from "../../store/lessonProgress.ts";
 import { isVotingMember } from "../../store/membershipView.ts";
@@ -49,11 +49,15 @@ export function rollingRestartWarning(
   if (controller?.fault !== undefined)
     return `The controller is ${controller.fault}. The restart may have to wait for it.`;
   if (batches.some((batch) => wouldLoseQuorum(sharded, batch)))
-    return "Some shards will briefly stop accepting writes.";
+    return "Some shards will stop accepting writes during a restart.";
   const cutOff = findPartitionSides(sharded).slice(1).flat();
   const isAway = ({ id, isUp, isPaused }: MachineSummary) => !isUp || isPaused || cutOff.includes(id);
   const isRisky = summarizeMachines(sharded).some((one) => one.shards.length > 0 && isAway(one));
   return isRisky ? "A machine is unavailable. The restart may have to wait for it." : undefined;
+}
+
+function planRestart({ store }: AppServices): ReturnType<typeof createRollingRestart> {
+  return createRollingRestart(store.getState().config?.cluster ?? {});
 }
 
 interface MenuContext {
@@ -104,7 +108,7 @@ export function buildMachineMenu(
         id: "restartAll",
         name: "Rolling restart",
         note: warning,
-        perform: createCommandAction([ROLLING_RESTART_COMMAND]),
+        perform: (services) => createCommandAction([planRestart(services)])(services),
       },
       ...((isUp || shards.length === 0) && canLeave ? [leaving] : []),
     ],
@@ -136,10 +140,13 @@ export function buildZoneMenu(sharded: ShardedClusterFrame, zone: string): reado
       ...entry("heal", "Heal the network", sharded.cuts.length === 0 ? [] : [{ kind: "heal" }]),
     ],
     [
-      ...entry("restartAll", "Rolling restart by zone", [{ ...ROLLING_RESTART_COMMAND, byZone: true }]).map((one) => ({
-        ...one,
+      {
+        id: "restartAll",
+        name: "Rolling restart by zone",
         note: rollingRestartWarning(sharded, zones),
-      })),
+        perform: (services: AppServices) =>
+          performStoryAction(services, { kind: "give", commands: [{ ...planRestart(services), byZone: true }] }),
+      },
     ],
     up.length === 0
       ? []
