@@ -11,16 +11,13 @@ import { buildDrillReport } from "./drill/drillReport.ts";
 import { formatDrillSummary } from "./drill/drillSummary.ts";
 import { type DrillOutcome, executeDrill } from "./drill/executeDrill.ts";
 import type { DrillReport } from "./drill/reportTypes.ts";
-import type { InputCluster } from "./drill/scenarioClusters.ts";
 import { runCommand, warn } from "./exit.ts";
 import { withProcessPool } from "./processPool.ts";
 import { removeControlCharacters } from "./textLayout.ts";
 
 /** Gives each warning once, with the names of its clusters unless it concerns all of them. */
-function listWarnings(inputs: readonly InputCluster[], { columns }: DrillTable): readonly string[] {
-  const all = columns.flatMap(({ name, warnings }, at) =>
-    [...new Set([...(inputs[at]?.warnings ?? []), ...warnings])].map((text) => ({ name, text })),
-  );
+function listWarnings({ columns }: DrillTable): readonly string[] {
+  const all = columns.flatMap(({ name, warnings }) => warnings.map((text) => ({ name, text })));
   return groupBy(all, ({ text }) => text).map((same) =>
     same.length === columns.length
       ? same[0].text
@@ -55,9 +52,9 @@ async function main(args: readonly string[]): Promise<number> {
   const request = readDrillOptions(args);
   const clusters = buildDrillClusters(request);
   const plan = planDrill(clusters, request.seeds);
-  warn(listWarnings(clusters, plan).map(removeControlCharacters));
+  warn(listWarnings(plan).map(removeControlCharacters));
   const outcome = await runOnAllCores(plan, request);
-  const report = buildDrillReport(clusters, outcome);
+  const report = buildDrillReport(outcome);
   process.stdout.write(formatOutput(request, outcome, report));
   const exceeded = listExceededLimits(report, request).map(removeControlCharacters);
   if (exceeded.length === 0) return 0;

@@ -1,4 +1,5 @@
 /** The public JavaScript API for Node and browsers: `import { drill, parseScenario, run } from "replicascope"`. */
+import { formatList } from "../base/formatText.ts";
 import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS, planDrill } from "../data/drill/drillPlan.ts";
 import type { TrialRunner } from "../data/drill/drillTypes.ts";
 import { runTrial } from "../data/drill/runTrial.ts";
@@ -94,6 +95,16 @@ function validateDrillOptions(options: DrillOptions): { seeds: number; findLoss:
   return { seeds, findLoss, diskLoss };
 }
 
+/** An unknown option is no error, because a program may pass one object to several functions. */
+function warnAboutUnknownOptions(options: DrillOptions, known: readonly string[]): readonly string[] {
+  return Object.keys(options)
+    .filter((name) => !known.includes(name))
+    .map(
+      (name) =>
+        `drill() ignores the unknown option ${JSON.stringify(name)}. Its options are ${formatList(known)}. To enforce a limit, check the report's figures.`,
+    );
+}
+
 const IN_THIS_THREAD: TrialRunner = { capacity: 1, run: async (task) => runTrial(task) };
 
 /**
@@ -113,7 +124,9 @@ export async function drill(
     throw new ScenarioError(Array.isArray(scenarios) ? `scenarios[${at}]: ${checked.problem}` : checked.problem);
   });
   const clusters = unwrap(clustersOfScenarios(files));
-  const { seeds, ...search } = validateDrillOptions(options);
+  const choices = validateDrillOptions(options);
+  const ignored = warnAboutUnknownOptions(options, Object.keys(choices));
+  const warned = clusters.map((cluster) => ({ ...cluster, warnings: [...ignored, ...cluster.warnings] }));
   installFastestKernel();
-  return buildDrillReport(clusters, await executeDrill(planDrill(clusters, seeds), search, IN_THIS_THREAD));
+  return buildDrillReport(await executeDrill(planDrill(warned, choices.seeds), choices, IN_THIS_THREAD));
 }

@@ -20,18 +20,31 @@ function describeExcessOutage(failure: DrillFailure, { maxOutage }: DrillLimits)
   return isTooLong ? [`writes stopped for ${writeOutageSeconds.max} s, ${limit}`] : [];
 }
 
+function describeUnfinished(
+  { finished, warning }: DrillFailure,
+  { maxLost, maxOutage }: DrillLimits,
+): readonly string[] {
+  if (finished || (maxLost === undefined && maxOutage === undefined)) return [];
+  return [`did not finish, so it cannot pass a limit. ${warning}`];
+}
+
 /** One line for each exceeded limit, which names the cluster and the failure. */
 export function listExceededLimits({ clusters }: DrillReport, limits: DrillLimits): readonly string[] {
-  return clusters.flatMap(({ name, failures, shortestLoss }) => [
+  return clusters.flatMap(({ name, failures, shortestLoss, lossSearch }) => [
     ...failures
       .filter(({ id }) => !limits.exempt.includes(id))
       .flatMap((failure) =>
-        [...describeExcessLoss(failure.lostWrites.max, limits), ...describeExcessOutage(failure, limits)].map(
-          (problem) => `${name}: ${failure.id}: ${problem}`,
-        ),
+        [
+          ...describeExcessLoss(failure.lostWrites.max, limits),
+          ...describeExcessOutage(failure, limits),
+          ...describeUnfinished(failure, limits),
+        ].map((problem) => `${name}: ${failure.id}: ${problem}`),
       ),
     ...describeExcessLoss(shortestLoss?.lostWrites ?? 0, limits).map(
       (problem) => `${name}: shortest way to lose a write: ${problem}`,
     ),
+    ...(lossSearch?.status === "limited" && limits.maxLost !== undefined
+      ? [`${name}: shortest way to lose a write: the search did not finish, so it cannot pass --max-lost`]
+      : []),
   ]);
 }

@@ -1,18 +1,15 @@
 /** Lays out a finished drill for a terminal. */
 import { present } from "../../base/assert.ts";
-import { presetLabel } from "../../data/databases/presets.ts";
-import { summarizeDrill } from "../../data/drill/drillHeadline.ts";
 import {
-  describeCell,
-  describeLossSearch,
+  DIFFERENCES_TITLE,
+  describeColumn,
   describeMethod,
-  formatCell,
-  listColumnNotes,
-  TABLE_LEGEND,
-} from "../../data/drill/drillText.ts";
+  listColumnSentences,
+} from "../../data/drill/drillAssumptions.ts";
+import { summarizeDrill } from "../../data/drill/drillHeadline.ts";
+import { describeCell, describeLossSearch, formatCell } from "../../data/drill/drillText.ts";
 import type { DrillColumn } from "../../data/drill/drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../data/drill/failures.ts";
-import { describeSetupSize, presetOfSetup } from "../../data/drill/setupText.ts";
 import { removeControlCharacters, TEXT_COLUMNS, wrapAtSpaces } from "../textLayout.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
 
@@ -72,14 +69,17 @@ function layOutColumns(columns: readonly DrillColumn[]): readonly string[] {
 
 function layOutNotes({ table, searches }: DrillOutcome, column: DrillColumn): readonly string[] {
   const search = searches[table.columns.indexOf(column)];
-  const preset = presetOfSetup(column.setup);
+  const text = describeColumn(column, table.columns);
   const notes = [
-    `${describeSetupSize(column.setup)}.${preset === undefined ? "" : ` ${presetLabel(preset)}.`}`,
-    ...listColumnNotes(column),
+    ...listColumnSentences(text),
     ...(search === undefined ? [] : [`Shortest way to lose a write: ${describeLossSearch(search)}.`]),
+    ...(text.differences.length === 0 ? [] : [DIFFERENCES_TITLE]),
   ];
   const indented = notes.flatMap((note) => wrap(note, TEXT_COLUMNS - GAP.length)).map((line) => GAP + line);
-  return [...wrap(column.name, TEXT_COLUMNS), ...indented];
+  const points = text.differences.flatMap((point) =>
+    wrap(point, TEXT_COLUMNS - 2 * GAP.length).map((line, at) => `${GAP}${at === 0 ? "- " : GAP}${line}`),
+  );
+  return [...wrap(column.name, TEXT_COLUMNS), ...indented, ...points];
 }
 
 export function formatDrillSummary(outcome: DrillOutcome): string {
@@ -91,7 +91,7 @@ export function formatDrillSummary(outcome: DrillOutcome): string {
   const blocks = [
     [headline, detail].flatMap((text) => wrap(text, TEXT_COLUMNS)),
     ...groups.map(layOutColumns),
-    wrap(`${TABLE_LEGEND} ${describeMethod(table)}`, TEXT_COLUMNS),
+    wrap(describeMethod(table), TEXT_COLUMNS),
     ...table.columns.map((column) => layOutNotes(outcome, column)),
   ];
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;

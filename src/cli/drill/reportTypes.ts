@@ -13,6 +13,10 @@ export interface DrillRange {
 /** What clients saw. Apart from lost writes, the figures leave out the clients that the fault itself isolates. */
 export interface DrillFigures<Value> {
   readonly lostWrites: Value;
+  /** The lost writes whose clients saw the acknowledgement in time. The table shows this figure. */
+  readonly lostInTime: Value;
+  /** The lost writes that were acknowledged only after their client had timed out. */
+  readonly lostAfterTimeout: Value;
   /** The longest wait of a client for an acknowledgement from one shard. Without an outage, about one write's latency. */
   readonly writeOutageSeconds: Value;
   readonly failedWrites: Value;
@@ -28,6 +32,10 @@ export interface DrillFailure extends DrillFigures<DrillRange> {
   /** When writes resumed with the worst seed: during the fault, only after its repair, or not before the run ended. */
   readonly recovery: "alone" | "afterRepair" | "never";
   readonly recoversAlone: boolean;
+  /** False if a run could not play the failure to its end, so that the figures may be too low. `warning` says why. */
+  readonly finished: boolean;
+  /** The qualifications in the table's cell, such as "None lost here, but not guaranteed". */
+  readonly notes: readonly string[];
   /** The clients that the figures of the worst run leave out, such as `c1`. */
   readonly isolatedClients: readonly string[];
   /** The zone or region that went down in the worst run. Only for `zone-outage`. */
@@ -40,7 +48,7 @@ export interface DrillFailure extends DrillFigures<DrillRange> {
   };
   /** Why a run did not go as planned, such as a rolling restart that gave up. */
   readonly warning?: string;
-  /** The figures of the run with the most lost writes, and then the longest outage. */
+  /** The figures of the run with the most lost writes, then the worst recovery, and then the longest outage. */
   readonly worst: DrillFigures<number>;
   /** Repeats the worst run. */
   readonly scenario: Scenario;
@@ -50,6 +58,7 @@ export interface DrillLoss {
   /** One phrase for each step. */
   readonly faults: readonly string[];
   readonly lostWrites: number;
+  readonly lostAfterTimeout: number;
   readonly scenario: Scenario;
 }
 
@@ -63,6 +72,17 @@ export interface DrillLossSearch {
 
 export interface DrillClusterReport {
   readonly name: string;
+  /** How long each failure of this cluster lasts, unless a slow restart or a slow recovery extends it. */
+  readonly faultLengthSeconds: number;
+  /** The replicas, shards, machines and zones in words. */
+  readonly size: string;
+  /** Whether the preset was measured against the real database. Absent without a preset. */
+  readonly calibration?: string;
+  /** The settings that differ from the preset. */
+  readonly changes: readonly string[];
+  readonly assumptions: readonly string[];
+  /** How the simulation differs from the real database. */
+  readonly differences: readonly string[];
   readonly warnings: readonly string[];
   /** Only the failures that apply to this cluster. */
   readonly failures: readonly DrillFailure[];
@@ -75,7 +95,9 @@ export interface DrillClusterReport {
 export interface DrillReport {
   /** The number of runs of each failure. */
   readonly seeds: number;
-  /** How long each failure lasts, in every cluster. */
+  /** The longest `faultLengthSeconds` of any cluster. */
   readonly faultLengthSeconds: number;
+  /** How to read the table. */
+  readonly method: string;
   readonly clusters: readonly DrillClusterReport[];
 }

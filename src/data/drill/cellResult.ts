@@ -1,15 +1,31 @@
 /** Summarises the runs of one cell. */
 import { present } from "../../base/assert.ts";
+import { toSeconds } from "../../base/units.ts";
 import type { CellResult, FailureTrial, Range, Recovery, TrialFigures } from "./drillTypes.ts";
 
 const WORST_RECOVERY_FIRST: readonly Recovery[] = ["never", "afterRepair"];
-const SEVERITY: readonly (keyof TrialFigures)[] = ["lostWrites", "writeOutageSeconds", "failedSearches"];
 
-function compareSeverity(a: FailureTrial, b: FailureTrial): number {
-  return SEVERITY.map((figure) => b.figures[figure] - a.figures[figure]).find((gap) => gap !== 0) ?? 0;
+/** The precision with which outages are shown. A smaller difference does not make a run worse. */
+export function roundOutage(seconds: number): number {
+  return seconds < 9.95 ? Math.max(0.1, Number(seconds.toFixed(1))) : Math.round(seconds);
 }
 
-/** `bySeed` has the runs of each seed: one run, or one for each zone, of which the worst figure counts. */
+/** The first measure counts most. */
+const SEVERITY: readonly ((trial: FailureTrial) => number)[] = [
+  ({ figures }) => figures.lostWrites,
+  ({ recovery }) => WORST_RECOVERY_FIRST.toReversed().indexOf(recovery),
+  ({ isFinished }) => Number(!isFinished),
+  ({ figures, hasOutage }) => (hasOutage ? roundOutage(figures.writeOutageSeconds) : 0),
+  ({ figures }) => figures.failedSearches,
+  ({ figures }) => figures.partialSearches,
+  ({ figures }) => figures.writeOutageSeconds,
+];
+
+function compareSeverity(a: FailureTrial, b: FailureTrial): number {
+  return SEVERITY.map((measure) => measure(b) - measure(a)).find((gap) => gap !== 0) ?? 0;
+}
+
+/** `bySeed` has the runs of each seed: one run, or one for each zone or absence, of which the worst figure counts. */
 export function summarizeCell(bySeed: readonly (readonly FailureTrial[])[]): CellResult {
   const trials = bySeed.flat();
   const findRange = (read: (trial: FailureTrial) => number): Range => {
@@ -21,12 +37,15 @@ export function summarizeCell(bySeed: readonly (readonly FailureTrial[])[]): Cel
   return {
     seeds: bySeed.length,
     lostWrites: rangeOf("lostWrites"),
+    lostInTime: rangeOf("lostInTime"),
     lostAfterTimeout: rangeOf("lostAfterTimeout"),
     writeOutageSeconds: rangeOf("writeOutageSeconds"),
     failedWrites: rangeOf("failedWrites"),
     failedSearches: rangeOf("failedSearches"),
     partialSearches: rangeOf("partialSearches"),
     staleAnswers: findRange(({ baseline }) => baseline?.staleAnswers ?? 0),
+    faultSeconds: findRange(({ faultLength }) => toSeconds(faultLength)),
+    isFinished: trials.every(({ isFinished }) => isFinished),
     hasOutage: trials.some(({ hasOutage }) => hasOutage),
     recovery: WORST_RECOVERY_FIRST.find((one) => trials.some(({ recovery }) => recovery === one)) ?? "alone",
     worst: present(trials.toSorted(compareSeverity)[0], "a run of the cell"),

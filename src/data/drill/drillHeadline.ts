@@ -22,16 +22,19 @@ function summarizeLosses(column: DrillColumn, isComplete: boolean): string {
   if (listResults(column, true).some(({ recovery }) => recovery !== "alone"))
     return `${column.name}: writes fail even when nothing is broken.`;
   const results = listResults(column);
-  const losing = results.filter(({ lostWrites }) => lostWrites.max > 0).length;
+  const losing = results.filter(({ lostInTime }) => lostInTime.max > 0).length;
+  const late = results.filter(({ lostWrites }) => lostWrites.max > 0).length - losing;
   const failures = `${plural(results.length, "failure")}${isComplete ? "" : " so far"}`;
-  return `${column.name}: ${losing === 0 ? `no writes lost in ${failures}` : `writes lost in ${losing} of ${failures}`}.`;
+  if (losing > 0)
+    return `${column.name}: writes lost in ${losing} of ${failures}${late === 0 ? "" : `, and late writes in ${late} more`}.`;
+  return `${column.name}: ${late === 0 ? "no writes lost in" : `only late writes lost, in ${late} of`} ${failures}.`;
 }
 
-function summarizeOutages(column: DrillColumn): string {
+function summarizeOutages(column: DrillColumn, isComplete: boolean): string {
   if (listResults(column, true).some(({ hasOutage }) => hasOutage))
     return "Its writes stall without any failure, so check the timeouts against the network.";
   const outages = listResults(column).filter(({ hasOutage }) => hasOutage);
-  if (outages.length === 0) return "Its writes never stopped.";
+  if (outages.length === 0) return isComplete ? "Its writes never stopped." : "Its writes have not stopped so far.";
   const ending = (wanted: Recovery): readonly CellResult[] => outages.filter(({ recovery }) => recovery === wanted);
   const longest = Math.max(0, ...ending("alone").map(({ writeOutageSeconds }) => writeOutageSeconds.max));
   const lengths = [
@@ -43,7 +46,7 @@ function summarizeOutages(column: DrillColumn): string {
     const count = ending(recovery).length;
     return count === 0 ? [] : [`${words} in ${plural(count, "failure")}`];
   });
-  return `Its writes stopped ${formatList(parts)}.`;
+  return `${isComplete ? "Its" : "So far, its"} writes stopped ${formatList(parts)}.`;
 }
 
 /** The headline is about the first cluster. */
@@ -54,5 +57,10 @@ export function summarizeDrill({ columns, finishedRuns, totalRuns }: DrillTable)
   const comparisons = others
     .filter((column) => listResults(column).length > 0)
     .map((column) => summarizeLosses(column, isComplete));
-  return { headline: summarizeLosses(first, isComplete), detail: [summarizeOutages(first), ...comparisons].join(" ") };
+  const unfinished = listResults(first).filter(({ isFinished }) => !isFinished).length;
+  const caveat = unfinished === 0 ? [] : [`The drill could not finish ${plural(unfinished, "failure")}.`];
+  return {
+    headline: summarizeLosses(first, isComplete),
+    detail: [summarizeOutages(first, isComplete), ...caveat, ...comparisons].join(" "),
+  };
 }

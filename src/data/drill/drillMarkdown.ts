@@ -1,13 +1,13 @@
 /** The drill as Markdown for a design review or a pull request. Users' names appear as literal text. */
 import { listSettings, type NamedSetting } from "../databases/equivalentSettings.ts";
-import { presetLabel } from "../databases/presets.ts";
 import { escapeMarkdown, formatMarkdownCode } from "../markdown.ts";
 import { configOfSetup } from "./clusterSetup.ts";
+import { DIFFERENCES_TITLE, describeColumn, describeMethod, listColumnSentences } from "./drillAssumptions.ts";
 import { summarizeDrill } from "./drillHeadline.ts";
-import { describeCell, describeLossSearch, describeMethod, listColumnNotes, TABLE_LEGEND } from "./drillText.ts";
+import { describeCell, describeLossSearch } from "./drillText.ts";
 import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "./failures.ts";
-import { describeSetupSize, presetOfSetup } from "./setupText.ts";
+import { presetOfSetup } from "./setupText.ts";
 
 interface MarkdownOptions {
   /** For each column, its search for a lost write, if there was one. */
@@ -56,19 +56,13 @@ function formatListBlock(title: string, items: readonly string[]): readonly stri
 }
 
 /** What a reader needs to know about a column before reading the table. */
-function formatOverview(column: DrillColumn): string {
-  const { name, setup, warnings } = column;
-  const preset = presetOfSetup(setup);
-  const sentences = [
-    `${describeSetupSize(setup)}.`,
-    ...(preset === undefined ? [] : [`${presetLabel(preset)}.`]),
-    ...listColumnNotes(column),
-    ...warnings,
-  ];
-  return `- **${escapeMarkdown(name)}:** ${escapeMarkdown(sentences.join(" "))}`;
+function formatOverview(column: DrillColumn, all: readonly DrillColumn[]): string {
+  const sentences = listColumnSentences(describeColumn(column, all));
+  return `- **${escapeMarkdown(column.name)}:** ${escapeMarkdown(sentences.join(" "))}`;
 }
 
-function formatCluster({ name, setup, tested, cells }: DrillColumn): readonly string[] {
+function formatCluster(column: DrillColumn): readonly string[] {
+  const { name, setup, tested, cells } = column;
   const preset = presetOfSetup(setup);
   const failures = cells.flatMap((cell) =>
     cell.id !== "none" && "result" in cell ? [escapeMarkdown(cell.result.worst.scenario.about ?? "")] : [],
@@ -77,16 +71,11 @@ function formatCluster({ name, setup, tested, cells }: DrillColumn): readonly st
     `### ${escapeMarkdown(name)}: settings and limits`,
     ...(preset === undefined
       ? []
-      : [
-          ...formatListBlock(
-            `Settings of ${preset.database.name}:`,
-            listSettings(preset.database, configOfSetup(tested)).map(formatSetting),
-          ),
-          ...formatListBlock(
-            "How the simulation differs from the real database:",
-            preset.differences.map(escapeMarkdown),
-          ),
-        ]),
+      : formatListBlock(
+          `Settings of ${preset.database.name}:`,
+          listSettings(preset.database, configOfSetup(tested)).map(formatSetting),
+        )),
+    ...formatListBlock(DIFFERENCES_TITLE, describeColumn(column, [column]).differences.map(escapeMarkdown)),
     ...formatListBlock("The failures, as in the worst run of each:", failures),
     `To repeat the drill, put these options in a scenario file: ${formatMarkdownCode(JSON.stringify(tested))}`,
   ];
@@ -98,11 +87,11 @@ export function formatDrillMarkdown(table: DrillTable, { searches = [], link }: 
   const blocks = [
     "## Failover drill",
     `Simulated with Replicascope. ${escapeMarkdown(`${headline} ${detail}`)}`,
-    columns.map(formatOverview).join("\n"),
+    columns.map((column) => formatOverview(column, columns)).join("\n"),
     ...(finishedRuns < totalRuns
       ? [`The table is incomplete: ${finishedRuns} of ${totalRuns} runs have finished.`]
       : []),
-    `${TABLE_LEGEND} ${describeMethod(table)}`,
+    describeMethod(table),
     formatTable(table, searches),
     ...(link === undefined ? [] : [`[Open this table in Replicascope](<${link}>)`]),
     ...columns.flatMap(formatCluster),

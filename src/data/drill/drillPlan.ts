@@ -1,38 +1,19 @@
 /** Decides what the drill runs: the workload, the length of the faults and the failures that apply to each cluster. */
-import { toSeconds } from "../../base/units.ts";
+import { later, ZERO } from "../../base/units.ts";
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../../model/checkers/guarantees.ts";
 import { electsLeader, hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
-import { DEFAULT_WORKLOAD, type RunConfig, type WorkloadConfig } from "../../model/protocol/config.ts";
-import { LIMITS } from "../../model/protocol/limits.ts";
-import { clientCountOf, workloadRates } from "../scenarios/defaults.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
 import { compileScenario } from "../scenarios/scenario.ts";
 import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
-import { chooseFaultLength } from "./drillTiming.ts";
+import { chooseFaultLength, listFollowerAbsences } from "./drillTiming.ts";
 import type { ClusterSetup, DrillCell, DrillCluster, DrillColumn, DrillTable, FailureTask } from "./drillTypes.ts";
+import { planWorkload, warnAboutWorkload } from "./drillWorkload.ts";
 import { FAILURE_IDS, type FailureId } from "./failures.ts";
 
 export const DEFAULT_DRILL_SEEDS = 5;
 export const MAX_DRILL_SEEDS = 100;
 /** The most columns that fit on the page. */
 export const MAX_DRILL_CLUSTERS = 3;
-
-/** One client to isolate, and one that shows what everybody else experiences. */
-const MIN_CLIENTS = 2;
-
-const OWN_VECTORS_WARNING = "The drill uses the built-in product catalogue instead of your vectors.";
-
-function hasOwnVectors({ workload }: ClusterSetup): boolean {
-  return typeof workload?.dataset === "object";
-}
-
-/** A scenario that names a vector file would not open on another computer, so the runs use built-in data. */
-function prepareClients(setup: ClusterSetup): ClusterSetup {
-  const file = scenarioOfSetup(setup);
-  const workload = { ...setup.workload, ...workloadRates(file) };
-  if (hasOwnVectors(setup)) delete workload.dataset;
-  if (clientCountOf(file) < MIN_CLIENTS) workload.clients = MIN_CLIENTS;
-  return { ...setup, workload };
-}
 
 /** In a partition, a region named like a replica or a client would stand in for that member. */
 function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
@@ -55,36 +36,12 @@ function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
   };
 }
 
-/** An outage shows only in the writes that it delays, so every client must write to every shard about once a second. */
-function findLeastWriteRate({ workload, shards }: RunConfig): number {
-  return Math.min(LIMITS.rate.max, workload.clients * (shards?.count ?? 1));
-}
-
-/** The drill's extra writes must not fill a client's open requests while one shard hangs, and so crowd out the others. */
-function makeRoomForWrites(
-  { workload }: ClusterSetup,
-  config: WorkloadConfig,
-  writeRate: number,
-): ClusterSetup["workload"] {
-  const added = Math.floor(((writeRate - config.writesPerSecond) / config.clients) * toSeconds(config.clientTimeout));
-  if (added <= 0 || config.maxOpen !== DEFAULT_WORKLOAD.maxOpen) return workload;
-  const { maxOpen: _oldSpelling, ...others } = workload ?? {};
-  return { ...others, maxInFlight: Math.min(LIMITS.inFlight.max, config.maxOpen + added) };
-}
-
 /** Names a first leader, because the first election would otherwise count as an outage in every row. */
-function prepareRun(setup: ClusterSetup, leastWriteRate: number): ClusterSetup {
-  const { cluster, workload } = configOfSetup(setup);
+function prepareRun(setup: ClusterSetup): ClusterSetup {
+  const workload = planWorkload(setup);
+  const { cluster } = configOfSetup({ ...setup, workload });
   const needsLeader = electsLeader(cluster) && cluster.initialLeader === undefined;
-  return {
-    ...setup,
-    ...(needsLeader && { cluster: { ...setup.cluster, leader: "r1" } }),
-    workload: {
-      ...makeRoomForWrites(setup, workload, leastWriteRate),
-      writesPerSecond: Math.max(workload.writesPerSecond, leastWriteRate),
-      searchesPerSecond: workload.searchesPerSecond || DEFAULT_WORKLOAD.searchesPerSecond,
-    },
-  };
+  return { ...setup, workload, ...(needsLeader && { cluster: { ...setup.cluster, leader: "r1" } }) };
 }
 
 /** The names of the zones that have machines, or of the regions of an unsharded cluster. */
@@ -117,8 +74,8 @@ function guaranteesWrites({ cluster, network }: RunConfig): boolean {
   return whyNotGuaranteed("AcknowledgedWritesKept", cluster, network, withdrawals) === "";
 }
 
-function planColumn({ name, setup }: DrillCluster, leastWriteRate: number): DrillColumn {
-  const tested = prepareRun(prepareClients(renameAmbiguousRegions(setup)), leastWriteRate);
+function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster): DrillColumn {
+  const tested = prepareRun(renameAmbiguousRegions(setup));
   const compiled = compileScenario(scenarioOfSetup(tested));
   if (!compiled.ok) throw new Error(`${name}: ${compiled.problem}`);
   const { config, warnings } = compiled.value;
@@ -131,32 +88,29 @@ function planColumn({ name, setup }: DrillCluster, leastWriteRate: number): Dril
     setup,
     tested,
     cells,
+    faultLength: chooseFaultLength(config),
     guaranteesWrites: guaranteesWrites(config),
-    warnings: hasOwnVectors(setup) ? [OWN_VECTORS_WARNING, ...warnings] : warnings,
+    warnings: [...new Set([...inputWarnings, ...warnAboutWorkload(setup, config.workload), ...warnings])],
   };
 }
 
-/** The runs of one cell for one seed: one run, or one for each zone. */
+/** The runs of one cell for one seed: one run, or one for each zone or for each absence of the follower. */
 export function listCellTasks(
-  { faultLength }: Pick<DrillTable, "faultLength">,
-  { tested }: DrillColumn,
+  { tested, faultLength }: DrillColumn,
   { id, status }: DrillCell,
   seed: number,
 ): readonly FailureTask[] {
   if (status === "notApplicable") return [];
   const task: FailureTask = { kind: "failure", setup: tested, failure: id, seed, faultLength };
+  if (id === "follower-then-leader")
+    return listFollowerAbsences(configOfSetup(tested)).map((absence) => ({ ...task, absence }));
   return id === "zone-outage" ? listZoneNames(configOfSetup(tested)).map((zone) => ({ ...task, zone })) : [task];
 }
 
 /** The table before its first run. The setups must have passed `checkSetup`. */
 export function planDrill(clusters: readonly DrillCluster[], seeds: number = DEFAULT_DRILL_SEEDS): DrillTable {
-  const configs = clusters.map(({ setup }) => configOfSetup(prepareClients(setup)));
-  // Counts of lost writes are comparable only at the same rate, so the columns share the minimum.
-  const leastWriteRate = Math.max(...configs.map(findLeastWriteRate));
-  const columns = clusters.map((cluster) => planColumn(cluster, leastWriteRate));
-  const faultLength = chooseFaultLength(configs);
-  const firstRuns = columns.flatMap((column) =>
-    column.cells.flatMap((cell) => listCellTasks({ faultLength }, column, cell, 1)),
-  );
-  return { columns, seeds, faultLength, finishedRuns: 0, totalRuns: seeds * firstRuns.length };
+  const columns = clusters.map(planColumn);
+  const longestFault = columns.reduce((longest, { faultLength }) => later(longest, faultLength), ZERO);
+  const firstRuns = columns.flatMap((column) => column.cells.flatMap((cell) => listCellTasks(column, cell, 1)));
+  return { columns, seeds, longestFault, finishedRuns: 0, totalRuns: seeds * firstRuns.length };
 }

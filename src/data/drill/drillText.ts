@@ -1,16 +1,23 @@
 /** The drill's results in words, for the page, the terminal and Markdown alike. */
 import { formatCount, formatList, plural } from "../../base/formatText.ts";
-import { toSeconds } from "../../base/units.ts";
-import { hasLeader } from "../../model/protocol/clusterTraits.ts";
-import { replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import { NEVER, toSeconds, ZERO } from "../../base/units.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { replicasToAcknowledge, restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { formatLatencyMs } from "../metricText.ts";
+import { roundOutage } from "./cellResult.ts";
 import { configOfSetup } from "./clusterSetup.ts";
-import { listZoneNames } from "./drillPlan.ts";
-import { BOTH_DOWN_TIME } from "./drillTiming.ts";
-import type { CellResult, DrillCell, DrillColumn, DrillTable, FailureTrial, LossSearch, Range } from "./drillTypes.ts";
+import { chooseAbsenceWithinLag, chooseBothDownTime } from "./drillTiming.ts";
+import type {
+  CellResult,
+  DrillCell,
+  DrillColumn,
+  FailureTrial,
+  LossSearch,
+  Range,
+  TrialFigures,
+} from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { MAX_LOSS_STEPS } from "./lossSearch.ts";
-import { modifiesPreset, presetOfSetup } from "./setupText.ts";
 
 export interface CellText {
   readonly main: string;
@@ -19,8 +26,8 @@ export interface CellText {
   readonly notes: readonly string[];
 }
 
-export const TABLE_LEGEND =
-  "Times are the longest that a client could not write, and “lost” counts acknowledged writes. Losses and failed searches appear only where there were any.";
+/** A client notices a restart only with its next write, so the measured outage can be slightly shorter. */
+const WHOLE_RESTART_SHARE = 0.9;
 
 /** The failures after which another replica may take over without the newest writes. */
 const RISKY_FAILURES: ReadonlySet<FailureId> = new Set([
@@ -38,7 +45,8 @@ const UNTIL_REPAIR: Readonly<Partial<Record<FailureId, string>>> = {
 };
 
 export function formatOutage(value: number): string {
-  return value < 9.95 ? Math.max(0.1, value).toFixed(1) : formatCount(Math.round(value));
+  const rounded = roundOutage(value);
+  return rounded < 10 ? rounded.toFixed(1) : formatCount(rounded);
 }
 
 function formatRange({ min, max }: Range, format: (value: number) => string): string {
@@ -56,18 +64,35 @@ function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main
   if (recovery === "never") return { main: "Writes do not resume", tone: "outage" };
   if (recovery === "afterRepair") return { main: UNTIL_REPAIR[id] ?? "Until it returns", tone: "outage" };
   if (hasOutage) return { main: `${formatRange(writeOutageSeconds, formatOutage)} s`, tone: "outage" };
+  if (!result.isFinished) return { main: "Did not finish", tone: "quiet" };
   const latency = worst.baseline?.writeLatencyMs ?? null;
   return latency === null
     ? { main: "No outage", tone: "ok" }
     : { main: `Writes take ${formatLatencyMs(latency)}`, tone: "quiet" };
 }
 
-/** Part of that outage is the drill's choice, and not the cluster's doing. */
-function describeOverlap(id: FailureId, { recovery, writeOutageSeconds }: CellResult): readonly string[] {
-  const overlap = toSeconds(BOTH_DOWN_TIME);
-  const applies =
-    id === "follower-then-leader" && recovery === "alone" && Math.round(writeOutageSeconds.max) >= overlap;
-  return applies ? [`Both are down for ${overlap} s`] : [];
+/** Names the times that the drill chose, wherever the cell's figures may depend on them. */
+function describeLengths(id: FailureId, result: CellResult, config: RunConfig, hasCounts: boolean): readonly string[] {
+  const outage = result.hasOutage ? result.writeOutageSeconds.max : 0;
+  const length = `${formatRange(result.faultSeconds, String)} s`;
+  const restart = toSeconds(restartTimeOf(config.cluster));
+  switch (id) {
+    case "none":
+      return [];
+    case "rolling-restart":
+      if (outage >= WHOLE_RESTART_SHARE * restart) return [`Writes stop for a whole restart (${restart} s each)`];
+      return hasCounts || outage > 0 || config.cluster.restartTime !== undefined
+        ? [`Each restart takes ${restart} s`]
+        : [];
+    case "follower-then-leader": {
+      const both = toSeconds(chooseBothDownTime(config));
+      if (hasCounts)
+        return [`Down: follower ${toSeconds(result.worst.absence ?? ZERO)} s, both ${both} s, leader ${length}`];
+      return result.recovery === "alone" && Math.round(outage) >= both ? [`Both are down for ${both} s`] : [];
+    }
+    default:
+      return hasCounts || (outage > 0 && result.faultSeconds.max === restart) ? [`Failure lasts ${length}`] : [];
+  }
 }
 
 /** True if the settings allow this failure to lose a write. No setting protects a write that only one disk has. */
@@ -80,15 +105,23 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   if (cell.status === "notApplicable") return { main: `Does not apply: ${cell.reason}`, tone: "quiet", notes: [] };
   if (cell.status === "pending") return { main: "No result yet", tone: "quiet", notes: [] };
   const { id, result } = cell;
-  const [lost] = describeCount(result.lostWrites, "lost", "lost");
-  const notes = [
-    ...describeCount(result.lostAfterTimeout, "was acknowledged late", "were acknowledged late"),
-    ...describeOverlap(id, result),
+  const config = configOfSetup(column.tested);
+  const hasLoss = result.lostWrites.max > 0;
+  const [lost] = describeCount(result.lostInTime, "lost", "lost");
+  const late = `${lost === undefined ? "" : "more "}acknowledged late and lost`;
+  const dependsOnLag = id === "follower-then-leader" && hasLoss && chooseAbsenceWithinLag(config) !== NEVER;
+  const counts = [
+    ...describeCount(result.lostAfterTimeout, late, late),
     ...(result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes")),
     ...describeCount(result.failedSearches, "failed search", "failed searches"),
     ...describeCount(result.partialSearches, "incomplete search", "incomplete searches"),
     ...describeCount(result.staleAnswers, "stale answer", "stale answers"),
-    ...(lost === undefined && mayLoseWrites(id, column) ? ["None lost here, but not guaranteed"] : []),
+  ];
+  const notes = [
+    ...counts,
+    ...describeLengths(id, result, config, hasLoss || counts.length > 0),
+    ...(dependsOnLag ? ["A follower past the lag limit cannot take over"] : []),
+    ...(!hasLoss && mayLoseWrites(id, column) ? ["None lost here, but not guaranteed"] : []),
     ...(result.warning === undefined ? [] : [result.warning]),
   ];
   return { ...describeOutage(id, result), ...(lost !== undefined && { lost }), notes };
@@ -100,28 +133,30 @@ export function formatCell(cell: DrillCell, column: DrillColumn): string {
   return [main, ...(lost === undefined ? [] : [lost]), ...notes].join("; ");
 }
 
-function describeLosses(count: number): string {
-  if (count === 0) return "no acknowledged write is lost";
-  return `${plural(count, "acknowledged write is", "acknowledged writes are")} lost`;
+function describeLosses({ lostInTime, lostAfterTimeout }: TrialFigures): string {
+  const timely = `${plural(lostInTime, "acknowledged write is", "acknowledged writes are")} lost`;
+  if (lostAfterTimeout === 0) return lostInTime === 0 ? "no acknowledged write is lost" : timely;
+  if (lostInTime > 0) return `${timely} (plus ${formatCount(lostAfterTimeout)} acknowledged late)`;
+  return `${plural(lostAfterTimeout, "write is", "writes are")} lost after being acknowledged late`;
 }
 
 /** The figures of a single run. */
 export function describeTrial(trial: FailureTrial): string {
   const { figures, hasOutage, recovery, isolatedClients, baseline } = trial;
-  const { lostWrites, writeOutageSeconds, failedSearches, partialSearches } = figures;
+  const { writeOutageSeconds, failedSearches, partialSearches } = figures;
   const ending = { alone: "", afterRepair: " (until the repair)", never: " (and do not resume)" }[recovery];
   const latency = baseline === undefined ? "continue" : `take ${formatLatencyMs(baseline.writeLatencyMs)}`;
   const parts = [
     hasOutage ? `writes stop for up to ${formatOutage(writeOutageSeconds)} s${ending}` : `writes ${latency}`,
-    describeLosses(lostWrites),
+    describeLosses(figures),
     failedSearches === 0 ? "no search fails" : plural(failedSearches, "search fails", "searches fail"),
     ...(partialSearches === 0 ? [] : [plural(partialSearches, "is incomplete", "are incomplete")]),
   ];
   const without =
     isolatedClients.length === 0
       ? ""
-      : ` The outage and the searches leave out the isolated ${formatList(isolatedClients)}.`;
-  return `In this run, ${formatList(parts)}.${without}`;
+      : ` The outage and the searches leave out the ${trial.zone === undefined ? "isolated" : "failed zone’s"} ${formatList(isolatedClients)}.`;
+  return `In this run, ${formatList(parts)}.${without}${trial.isFinished ? "" : ` ${trial.warning}`}`;
 }
 
 export function describeLossSearch(search: LossSearch): string {
@@ -135,44 +170,11 @@ export function describeLossSearch(search: LossSearch): string {
     case "limited":
       return `Nothing found before the search reached its limit of ${sequences}, ${scope}`;
     case "found": {
-      const { faults } = search.trial;
+      const { faults, lostWrites, lostAfterTimeout } = search.trial;
+      const late = lostAfterTimeout === lostWrites ? " (loses only writes acknowledged late)" : "";
       return faults.length === 0
         ? "Writes are lost without any fault"
-        : `${plural(faults.length, "step")}: ${faults.join(", then ")}`;
+        : `${plural(faults.length, "step")}: ${faults.join(", then ")}${late}`;
     }
   }
-}
-
-export function describeMethod({ columns, seeds, faultLength }: DrillTable): string {
-  const workloads = columns.map(({ tested }) => configOfSetup(tested).workload);
-  const describeRate = (rate: "writesPerSecond" | "searchesPerSecond", one: string, many: string): string => {
-    const rates = workloads.map((workload) => workload[rate]);
-    return describeCount({ min: Math.min(...rates), max: Math.max(...rates) }, one, many).join();
-  };
-  const rates = `${describeRate("writesPerSecond", "write", "writes")} and ${describeRate("searchesPerSecond", "search", "searches")}`;
-  const runs = seeds === 1 ? "Each result comes from one run." : `Ranges cover ${seeds} runs.`;
-  return `Each failure lasts ${toSeconds(faultLength)} s, at ${rates} a second. ${runs}`;
-}
-
-/** What a reader must know in order to interpret a column. */
-export function listColumnNotes({ setup, tested }: DrillColumn): readonly string[] {
-  const config = configOfSetup(tested);
-  const { cluster, shards } = config;
-  const controller = presetOfSetup(setup)?.controllerName;
-  const sparesController =
-    cluster.controller !== undefined && cluster.controller.region === undefined && listZoneNames(config).length > 0;
-  return [
-    ...(modifiesPreset(setup) ? ["Some settings differ from the preset’s."] : []),
-    ...(hasLeader(cluster)
-      ? []
-      : [`There is no leader, so those failures hit any ${shards === undefined ? "replica" : "machine"}.`]),
-    ...(hasLeader(cluster) && shards !== undefined
-      ? ["“The leader” is the machine that leads the most shards. Each outage is measured on the worst shard."]
-      : []),
-    ...(sparesController
-      ? [
-          `The controller${controller === undefined ? "" : ` (${controller})`} is assumed to survive a zone outage${listZoneNames(config).length < 3 ? ", which takes a third location" : ""}.`,
-        ]
-      : []),
-  ];
 }

@@ -11,18 +11,31 @@ import {
   toMillis,
   ZERO,
 } from "../../base/units.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
-import { electionTimeoutOf, healingTime, replicasToAcknowledge } from "../../model/protocol/effectiveConfig.ts";
+import {
+  allowsUncleanElection,
+  electionTimeoutOf,
+  healingTime,
+  replicasToAcknowledge,
+  restartTimeOf,
+} from "../../model/protocol/effectiveConfig.ts";
 
 /** Long enough for every client to have found the leader. */
 const WARM_UP = seconds(5);
-/** How long the follower and the leader are both down, before the follower returns. */
-export const BOTH_DOWN_TIME = seconds(3);
+const MIN_BOTH_DOWN_TIME = seconds(3);
 const FAULT_LENGTH_STEP = seconds(10);
 /** Split votes and clients' retries can outlast a short fault, but are negligible beside a longer one. */
 const MAX_EXTENSION_FOR_RETRIES = seconds(40);
 /** A longer `healAfter` is the usual way to turn healing off. */
 const MAX_AWAITED_HEALING = seconds(300);
+/** How much longer a run waits after the repair before it concludes that writes do not resume. */
+export const MAX_AWAITED_RECOVERY = seconds(300);
+/** A short absence misses this share of `maxFailoverLag`, which leaves room for writes in flight and for bursts. */
+const MISSED_LAG_SHARE = 0.8;
+const MIN_MISSED_WRITES = 2;
+/** The busiest shard is assumed to get at most this multiple of an even share of the writes. */
+const SHARD_SKEW = 2;
 /** Time for clients to notice a change and to send a few more writes. */
 const CLIENT_MARGIN = seconds(2);
 /** Multiples of this number spread evenly between 0 and 1, however many are taken. */
@@ -37,16 +50,26 @@ function findFailoverTime({ cluster, workload }: RunConfig): Micros {
   return cluster.controller?.failoverAfter ?? electionTimeoutOf(cluster)?.max ?? workload.clientTimeout;
 }
 
-/** About twice the slowest failover. All columns share it, so that their figures are comparable. */
-export function chooseFaultLength(configs: readonly RunConfig[]): Micros {
-  return roundUp(2 * Math.max(1, ...configs.map(findFailoverTime)), FAULT_LENGTH_STEP);
+/** About twice the failover, or twice the lease, since a leader carries on by itself until its lease ends. */
+export function chooseFaultLength(config: RunConfig): Micros {
+  return roundUp(2 * Math.max(1, findFailoverTime(config), config.cluster.controller?.lease ?? 0), FAULT_LENGTH_STEP);
+}
+
+/** How long the follower and the leader are both down, before the follower returns. */
+export function chooseBothDownTime({ cluster }: RunConfig): Micros {
+  return later(MIN_BOTH_DOWN_TIME, restartTimeOf(cluster));
 }
 
 /** How long to keep a fault in a second run, in case the cluster was merely slow to recover from it in the first. */
 export function chooseExtendedLength(config: RunConfig, faultLength: Micros): Micros {
   const healAfter = healingTime(config) ?? NEVER;
   const afterHealing = healAfter <= MAX_AWAITED_HEALING ? roundUp(healAfter + faultLength, FAULT_LENGTH_STEP) : ZERO;
-  return later(earlier(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), afterHealing);
+  const { cluster, workload } = config;
+  // Without a leader, a client may wait for each silent replica in turn.
+  const afterTimeouts = hasLeader(cluster)
+    ? ZERO
+    : roundUp(2 * cluster.replicaCount * workload.clientTimeout, FAULT_LENGTH_STEP);
+  return later(earlier(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), later(afterHealing, afterTimeouts));
 }
 
 /** The seeds spread the fault over the ping interval, because its phase decides when the failure is noticed. */
@@ -60,18 +83,34 @@ export function chooseStepInterval(config: RunConfig): Micros {
   return after(roundUp(1.1 * findFailoverTime(config), seconds(1)), CLIENT_MARGIN);
 }
 
-/** How long writes go on between the death of a follower and the death of the leader. */
-export function chooseFollowerAbsence(config: RunConfig, faultLength: Micros): Micros {
-  const { cluster } = config;
-  const usual = roundUp(faultLength / 3, seconds(1));
-  const waitsForTimeout = cluster.controller?.detectsDisconnect === false && replicasToAcknowledge(cluster) > 1;
-  return waitsForTimeout ? later(usual, chooseStepInterval(config)) : usual;
+/** An absence after which a follower can still take over. {@link NEVER} if its lag does not decide that. */
+export function chooseAbsenceWithinLag({ cluster, workload, shards }: RunConfig): Micros {
+  const lag = cluster.controller?.maxFailoverLag;
+  if (lag === undefined || !allowsUncleanElection(cluster)) return NEVER;
+  const rate = workload.writesPerSecond * Math.min(1, SHARD_SKEW / (shards?.count ?? 1));
+  return roundUp(seconds(Math.max(MIN_MISSED_WRITES, MISSED_LAG_SHARE * lag) / rate), millis(1));
 }
 
-/** The least time that a run continues after a repair, so that a former leader learns of its successor and rolls back. */
-export function chooseSettlingTime({ cluster }: RunConfig): Micros {
+/**
+ * How long writes go on between the death of a follower and the death of the leader. A follower within the lag limit
+ * loses writes, and one beyond the limit stops them, so neither absence can stand for the other.
+ */
+export function listFollowerAbsences(config: RunConfig): readonly Micros[] {
+  const { cluster } = config;
+  const third = roundUp(chooseFaultLength(config) / 3, seconds(1));
+  const waitsForTimeout = cluster.controller?.detectsDisconnect === false && replicasToAcknowledge(cluster) > 1;
+  const usual = waitsForTimeout ? later(third, chooseStepInterval(config)) : third;
+  const short = chooseAbsenceWithinLag(config);
+  return short < usual ? [short, usual] : [usual];
+}
+
+/**
+ * The least time that a run continues after a repair, so that a former leader learns of its successor and rolls back,
+ * and every request that was sent during the fault is answered or times out.
+ */
+export function chooseSettlingTime({ cluster, workload }: RunConfig): Micros {
   const { pingInterval = cluster.heartbeatInterval, demoteAfter = ZERO } = cluster.controller ?? {};
-  return after(roundUp(after(pingInterval, demoteAfter), seconds(1)), CLIENT_MARGIN);
+  return later(after(roundUp(after(pingInterval, demoteAfter), seconds(1)), CLIENT_MARGIN), workload.clientTimeout);
 }
 
 /** Opens a run up to one second of real time before `at`, at a speed that shows a fault of this length in about 15 s. */

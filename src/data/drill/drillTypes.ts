@@ -11,6 +11,8 @@ export interface DrillCluster {
   /** May come from a user, so it must stay text wherever it appears. */
   readonly name: string;
   readonly setup: ClusterSetup;
+  /** Warnings about how the input was read. */
+  readonly warnings?: readonly string[];
 }
 
 /** One run of a standard failure. */
@@ -20,13 +22,17 @@ export interface FailureTask {
   readonly failure: FailureId;
   /** The zone or region that goes down, for `zone-outage` only. */
   readonly zone?: string;
+  /** The time between the two crashes, for `follower-then-leader` only. */
+  readonly absence?: Micros;
   readonly seed: number;
   readonly faultLength: Micros;
 }
 
-/** What the clients of one run saw. Apart from lost writes, the figures leave out clients that the fault isolates. */
+/** What the clients of one run saw. Apart from lost writes, the figures leave out clients that the fault cuts off. */
 export interface TrialFigures {
   readonly lostWrites: number;
+  /** The lost writes whose clients saw the acknowledgement. */
+  readonly lostInTime: number;
   /** The lost writes that were acknowledged only after their client had given up. */
   readonly lostAfterTimeout: number;
   /** The longest wait of a client for an acknowledgement from one shard. In a healthy run, about one write's latency. */
@@ -45,6 +51,11 @@ export interface FailureTrial {
   /** A complete scenario file that repeats this run. `view.at` is shortly before the fault, and `about` describes it. */
   readonly scenario: ScenarioFile;
   readonly zone?: string;
+  readonly absence?: Micros;
+  /** The task's fault length, unless a slow restart or a slow recovery has extended it. */
+  readonly faultLength: Micros;
+  /** False if the failure could not be played to its end, so that the figures may be too low. `warning` says why. */
+  readonly isFinished: boolean;
   readonly figures: TrialFigures;
   /** False if every wait was ordinary latency, so that the timeline shows no outage either. */
   readonly hasOutage: boolean;
@@ -85,6 +96,7 @@ export interface SequenceTrial {
   readonly kind: "sequence";
   readonly scenario: ScenarioFile;
   readonly lostWrites: number;
+  readonly lostAfterTimeout: number;
   /** One phrase for each step, such as "isolate the leader r1 with its client c1". */
   readonly faults: readonly string[];
   readonly roles: readonly MemberRole[];
@@ -117,10 +129,12 @@ export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> 
   readonly seeds: number;
   /** Measured only for the failure `none`, and otherwise 0. */
   readonly staleAnswers: Range;
+  readonly faultSeconds: Range;
+  readonly isFinished: boolean;
   readonly hasOutage: boolean;
   /** The worst recovery of any seed. */
   readonly recovery: Recovery;
-  /** The run with the most lost writes, and then the longest outage. */
+  /** The run with the most lost writes, then the worst recovery, the longest outage and the most harm to searches. */
   readonly worst: FailureTrial;
   readonly warning?: string;
 }
@@ -136,16 +150,18 @@ export interface DrillColumn extends DrillCluster {
   readonly cells: readonly DrillCell[];
   /** The setup that the runs use: the cluster's own, with a first leader and the drill's workload. */
   readonly tested: ClusterSetup;
+  readonly faultLength: Micros;
   /** True if the settings guarantee that failures without disk loss never lose an acknowledged write. */
   readonly guaranteesWrites: boolean;
-  /** Problems with the settings that do not prevent a run, such as timeouts that are too short. */
+  /** Problems with the input or the settings that do not prevent a run, such as timeouts that are too short. */
   readonly warnings: readonly string[];
 }
 
 export interface DrillTable {
   readonly columns: readonly DrillColumn[];
   readonly seeds: number;
-  readonly faultLength: Micros;
+  /** The longest `faultLength` of any column. No run depends on it. */
+  readonly longestFault: Micros;
   readonly finishedRuns: number;
   readonly totalRuns: number;
 }

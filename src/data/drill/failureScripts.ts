@@ -7,11 +7,13 @@ import type { Run } from "../../model/cluster/run.ts";
 import { combineObservers } from "../../model/observers/combineObservers.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
+import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
-import { BOTH_DOWN_TIME } from "./drillTiming.ts";
+import { chooseBothDownTime } from "./drillTiming.ts";
 import type { FailureTask } from "./drillTypes.ts";
+import { listClientsInZone } from "./drillWorkload.ts";
 import type { FailureId } from "./failures.ts";
 import {
   aimAt,
@@ -29,15 +31,14 @@ export interface PlayedFailure {
   /** The actions that end the failure. */
   readonly repair: readonly ActionFile[];
   readonly isolatedClients?: readonly string[];
+  /** Why the failure could not be played to its end. */
   readonly warning?: string | undefined;
 }
 
-interface FailureOptions extends Pick<FailureTask, "faultLength" | "zone"> {
-  /** How long writes go on between the death of the follower and the death of the leader. */
-  readonly absence: Micros;
-}
-
-type FailureScript = (script: ScriptedRun, options: FailureOptions) => PlayedFailure;
+type FailureScript = (
+  script: ScriptedRun,
+  options: Pick<FailureTask, "faultLength" | "zone" | "absence">,
+) => PlayedFailure;
 
 /** How long a run without a failure continues after the warm-up. */
 const BASELINE_LENGTH = seconds(10);
@@ -91,17 +92,19 @@ const isolateLeader: FailureScript = (script, { faultLength }) => {
   return { about, repair: [{ do: "heal" }], isolatedClients: [client] };
 };
 
-const crashFollowerThenLeader: FailureScript = (script, { faultLength, absence }) => {
+const crashFollowerThenLeader: FailureScript = (script, { faultLength, ...options }) => {
   const { run, config } = script;
+  const absence = present(options.absence, "the follower's absence");
+  const bothDown = chooseBothDownTime(config);
   const leader = findLeaderTarget(run, config);
   const follower = findFollowerTarget(run, config, leader);
   script.act({ do: "crash", ...aimAt(config, follower.member), silent: false });
   script.wait(absence);
   script.act({ do: "crash", ...aimAt(config, leader.member), silent: false });
-  script.wait(BOTH_DOWN_TIME);
+  script.wait(bothDown);
   script.act({ do: "restart", ...aimAt(config, follower.member) });
   script.wait(faultLength);
-  const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} is killed ${formatSeconds(absence)} later. After another ${formatSeconds(BOTH_DOWN_TIME)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
+  const about = `${describeTarget(config, follower)} is killed, and ${describeTarget(config, leader)} is killed ${formatSeconds(absence)} later. After another ${formatSeconds(bothDown)}, ${follower.member} returns first, and ${leader.member} returns ${formatSeconds(faultLength)} after that.`;
   return { about, repair: [{ do: "restart", ...aimAt(config, leader.member) }] };
 };
 
@@ -130,6 +133,7 @@ const crashZone: FailureScript = (script, options) => {
   return {
     about: `The zone “${zone}”, with ${formatList(victims)}, loses power for ${formatSeconds(options.faultLength)}.`,
     repair: namesController ? [...repair, { do: "restartController" }] : repair,
+    isolatedClients: listClientsInZone(script.config, zone),
   };
 };
 
@@ -150,7 +154,9 @@ const restartAll: FailureScript = (script, { faultLength }) => {
   ]);
   script.act({ do: "restartAll" });
   // Each member may need a failover, and a timeout both before and after its restart.
-  const limit = micros(memberCount(config) * (faultLength + 2 * ROLLING_RESTART_TIMEOUT));
+  const limit = micros(
+    memberCount(config) * (restartTimeOf(config.cluster) + faultLength + 2 * ROLLING_RESTART_TIMEOUT),
+  );
   script.waitWhile(() => isRestarting(run), limit);
   if (isRestarting(run)) warning ??= "The rolling restart had not finished when the run ended.";
   const about = `Each ${config.shards === undefined ? "replica" : "machine"} restarts in turn, once the previous one has caught up.`;

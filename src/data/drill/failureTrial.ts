@@ -1,8 +1,9 @@
 /** Runs one standard failure with one seed, and measures what the clients saw. */
 import { capitalize } from "../../base/formatText.ts";
 import { type ClientId, nameOf } from "../../base/ids.ts";
-import { type Micros, toSeconds, ZERO } from "../../base/units.ts";
+import { later, type Micros, toSeconds, ZERO } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
+import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import type { ClientFigures, Report } from "../../model/protocol/report.ts";
 import { countUnsuccessful } from "../../model/protocol/requests.ts";
 import {
@@ -13,15 +14,18 @@ import {
 } from "../../model/report/clientMeter.ts";
 import { measureRun } from "../../model/report/measureRun.ts";
 import { configOfSetup } from "./clusterSetup.ts";
-import { chooseExtendedLength, chooseFaultTime, chooseFollowerAbsence, chooseView } from "./drillTiming.ts";
+import { chooseExtendedLength, chooseFaultTime, chooseView, MAX_AWAITED_RECOVERY } from "./drillTiming.ts";
 import type { FailureTask, FailureTrial, TrialFigures } from "./drillTypes.ts";
 import { FAILURE_SCRIPTS } from "./failureScripts.ts";
-import { FAILURE_TITLES } from "./failures.ts";
+import { FAILURE_TITLES, type FailureId } from "./failures.ts";
 import { ScriptedRun } from "./scriptedRun.ts";
 
 /** The shares of a fault's length after which a whole shard, or a single client, counts as unable to write. */
 const STOPPED_SHARD_SHARE = 0.4;
 const STOPPED_CLIENT_SHARE = 0.75;
+
+/** These failures end with the restart of a replica, so they last at least as long as a restart. */
+const ENDED_BY_RESTART: readonly FailureId[] = ["leader-crash", "zone-outage", "disk-loss"];
 
 /** A client may wait for seconds while the cluster works, such as when it tries a dead replica again. */
 function haveWritesStopped(run: Run, faultLength: Micros, isCounted: (client: ClientId) => boolean): boolean {
@@ -43,6 +47,7 @@ export function readFigures(
     counted.reduce((total, [name, figures]) => total + count(name, figures), 0);
   return {
     lostWrites: writes.lost,
+    lostInTime: writes.lost - writes.lostAfterTimeout,
     lostAfterTimeout: writes.lostAfterTimeout,
     writeOutageSeconds: Math.max(0, ...counted.map(([, figures]) => figures.longestWriteOutageSeconds)),
     failedWrites: sum((_, figures) => countUnsuccessful(figures.writes)),
@@ -72,38 +77,51 @@ function measure(
 }
 
 function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
-  const { setup, failure, zone, seed } = task;
+  const { setup, failure, zone, absence, seed } = task;
   const script = new ScriptedRun(setup, seed);
   const { run, config } = script;
   const finish = measure(run, failure === "none");
   const faultAt = chooseFaultTime(config);
   script.wait(faultAt);
-  const options = { ...task, faultLength, absence: chooseFollowerAbsence(config, task.faultLength) };
-  const { about, repair, isolatedClients = [], warning } = FAILURE_SCRIPTS[failure](script, options);
+  const { about, repair, isolatedClients = [], warning } = FAILURE_SCRIPTS[failure](script, { ...task, faultLength });
   const isCounted = (client: ClientId): boolean => !isolatedClients.includes(nameOf(client));
-  const needsRepair = repair.length > 0 && haveWritesStopped(run, faultLength, isCounted);
+  const isStopped = (): boolean => haveWritesStopped(run, faultLength, isCounted);
+  const needsRepair = repair.length > 0 && isStopped();
   script.act(...repair);
   script.settle(faultLength);
-  const { report, baseline } = finish();
-  const view = chooseView(faultAt, repair.length > 0 ? faultLength : ZERO);
-  return {
-    kind: "failure",
-    scenario: script.toScenario({ title: FAILURE_TITLES[failure], about: capitalize(about), view }),
-    ...(zone !== undefined && { zone }),
-    figures: readFigures(report, isolatedClients),
-    hasOutage: [...listClientsWithOutage(run)].some(isCounted),
-    recovery: haveWritesStopped(run, faultLength, isCounted) ? "never" : needsRepair ? "afterRepair" : "alone",
-    isolatedClients,
-    ...(baseline && { baseline }),
-    ...(warning !== undefined && { warning }),
+  const shown = failure === "rolling-restart" ? restartTimeOf(config.cluster) : faultLength;
+  const view = chooseView(faultAt, failure === "none" ? ZERO : shown);
+  const conclude = (): FailureTrial => {
+    const { report, baseline } = finish();
+    return {
+      kind: "failure",
+      scenario: script.toScenario({ title: FAILURE_TITLES[failure], about: capitalize(about), view }),
+      ...(zone !== undefined && { zone }),
+      ...(absence !== undefined && { absence }),
+      faultLength,
+      isFinished: warning === undefined,
+      figures: readFigures(report, isolatedClients),
+      hasOutage: [...listClientsWithOutage(run)].some(isCounted),
+      recovery: isStopped() ? "never" : needsRepair ? "afterRepair" : "alone",
+      isolatedClients,
+      ...(baseline && { baseline }),
+      ...(warning !== undefined && { warning }),
+    };
   };
+  const trial = conclude();
+  if (trial.recovery !== "never" || failure === "none") return trial;
+  // A replica may still be copying its data. If waiting does not help, the shorter run shows the same.
+  script.waitWhile(isStopped, MAX_AWAITED_RECOVERY);
+  return isStopped() ? trial : conclude();
 }
 
 /** If writes resume only with the repair, a second run checks whether they would have resumed by themselves later. */
 export function runFailureTrial(task: FailureTask): FailureTrial {
-  const trial = runFailure(task, task.faultLength);
-  const extended = chooseExtendedLength(configOfSetup(task.setup), task.faultLength);
-  if (trial.recovery !== "afterRepair" || extended <= task.faultLength) return trial;
+  const config = configOfSetup(task.setup);
+  const restart = ENDED_BY_RESTART.includes(task.failure) ? restartTimeOf(config.cluster) : ZERO;
+  const trial = runFailure(task, later(task.faultLength, restart));
+  const extended = chooseExtendedLength(config, task.faultLength);
+  if (trial.recovery !== "afterRepair" || extended <= trial.faultLength) return trial;
   const longer = runFailure(task, extended);
   const warning = `Recovery was slow, so the fault was extended to ${toSeconds(extended)} s`;
   return longer.recovery === "alone" ? { ...longer, warning } : trial;

@@ -6,6 +6,7 @@ import type { Run } from "../../model/cluster/run.ts";
 import { liveLeader } from "../../model/cluster/world.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
+import { usesRegionalQuorums } from "../../model/protocol/effectiveConfig.ts";
 import { machineName } from "../../model/protocol/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
@@ -69,6 +70,10 @@ export function findFollowerTarget(run: Run, config: RunConfig, leader: Target):
   const roles = leader.leads > 0 ? (["leader"] as const) : (["inSync", "follower"] as const);
   const led = shards.filter((voters) => countShards([voters], leader.member, ...roles) > 0);
   const others = listMembers(config).filter((member) => member !== leader.member);
+  // A regional quorum suffers only from a second failure in the same region.
+  const regions = usesRegionalQuorums(config.cluster) ? config.cluster.regions : [];
+  const neighbours =
+    regions.map(({ replicas }) => replicas.map(nameOf)).find((names) => names.includes(leader.member)) ?? [];
   return pickTarget(shards, others, (member) => {
     const follows = countShards(led, member, "inSync", "follower");
     return [
@@ -76,6 +81,7 @@ export function findFollowerTarget(run: Run, config: RunConfig, leader: Target):
       Math.sign(countShards(led, member, "inSync")),
       -countShards(shards, member, "leader"),
       follows,
+      Number(neighbours.includes(member)),
     ];
   });
 }

@@ -22,14 +22,14 @@ function planCells(table: DrillTable): readonly PlannedCell[] {
     table.columns.map((cluster, column) => {
       const cell = present(cluster.cells[row], "a cell for each failure");
       const bySeed = Array.from({ length: table.seeds }, (_seed, at) =>
-        listCellTasks(table, cluster, cell, at + 1).map((task) => ({ task })),
+        listCellTasks(cluster, cell, at + 1).map((task) => ({ task })),
       );
       return { column, row, bySeed };
     }),
   );
 }
 
-/** A seed counts only once all its zones have run. */
+/** A seed counts only once all its runs have finished. */
 function updateCell(cell: DrillCell, { bySeed }: PlannedCell): DrillCell {
   const finished = bySeed
     .filter((runs) => runs.every(({ trial }) => trial !== undefined))

@@ -1,11 +1,12 @@
 /** Runs one sequence of faults, repairs everything, and counts the lost writes. */
 import { present } from "../../base/assert.ts";
 import { capitalize, formatList } from "../../base/formatText.ts";
-import { millis, toSeconds } from "../../base/units.ts";
+import { after, between, earlier, type Micros, millis, toSeconds, ZERO } from "../../base/units.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { measureClients } from "../../model/report/clientMeter.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
-import { chooseStepInterval, chooseView } from "./drillTiming.ts";
+import { chooseAbsenceWithinLag, chooseStepInterval, chooseView } from "./drillTiming.ts";
 import type { LossStep, MemberRole, SequenceTask, SequenceTrial } from "./drillTypes.ts";
 import { aimAt, createIsolation, findClientBeside, listRoles } from "./faultTargets.ts";
 import { findOpenFaults } from "./lossSteps.ts";
@@ -56,29 +57,42 @@ export function runSequenceTrial({ setup, steps }: SequenceTask): SequenceTrial 
   const readRoles = (): readonly MemberRole[] => present(listRoles(run)[0], "the first shard");
   const interval = chooseStepInterval(config);
   script.wait(FIRST_STEP_AT);
+  const readyAt = new Map<string, Micros>();
+  const awaitRestart = (member: string): void => {
+    const at = readyAt.get(member) ?? ZERO;
+    if (at > script.now) script.wait(between(script.now, at));
+  };
   const faults = steps.map((step) => {
-    const { action, phrase } = planStep(config, step, readRoles());
+    if (step.kind === "restart" || step.kind === "wipe") awaitRestart(step.member);
+    if (step.kind === "crash") readyAt.set(step.member, after(script.now, restartTimeOf(config.cluster)));
+    const before = readRoles();
+    const { action, phrase } = planStep(config, step, before);
+    const leavesLeader =
+      step.kind === "crash" && before.some(({ member, role }) => role === "leader" && member !== step.member);
     script.act(action);
-    script.wait(interval);
+    script.wait(leavesLeader ? earlier(interval, chooseAbsenceWithinLag(config)) : interval);
     return phrase;
   });
+  const isEven = script.now === FIRST_STEP_AT + steps.length * interval && restartTimeOf(config.cluster) <= interval;
   const roles = readRoles();
   const { crashed, isolated } = findOpenFaults(steps);
   if (isolated.length > 0) script.act({ do: "heal" });
   // The member that has missed the most returns first, and has time to be elected before the others return.
   for (const [at, member] of crashed.entries()) {
     if (at > 0) script.wait(interval);
+    awaitRestart(member);
     script.act({ do: "restart", ...aimAt(config, member) });
   }
   script.settle(interval);
   const about =
     faults.length === 0
       ? "Nothing fails."
-      : `${capitalize(faults.join(", then "))}. Each step lasts ${toSeconds(interval)} s, and then everything is repaired.`;
+      : `${capitalize(faults.join(", then "))}. ${isEven ? `Each step lasts ${toSeconds(interval)} s, and then` : "Finally,"} everything is repaired.`;
   const scenario = script.toScenario({
     title: "Shortest way to lose a write",
     about,
     view: chooseView(FIRST_STEP_AT, interval),
   });
-  return { kind: "sequence", scenario, lostWrites: reportNow().writes.lost, faults, roles };
+  const { lost, lostAfterTimeout } = reportNow().writes;
+  return { kind: "sequence", scenario, lostWrites: lost, lostAfterTimeout, faults, roles };
 }

@@ -1,10 +1,9 @@
-/** The top of the table: each cluster's name, size and warnings, and how its preset differs from the real database. */
+/** The top of the table: each cluster's name, size, assumptions and warnings, and how its preset differs from the real database. */
 import { ChevronDown } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { presetLabel } from "../../../data/databases/presets.ts";
-import { describeMethod, listColumnNotes } from "../../../data/drill/drillText.ts";
+import { type ColumnText, describeColumn, describeMethod } from "../../../data/drill/drillAssumptions.ts";
 import type { DrillColumn, DrillTable } from "../../../data/drill/drillTypes.ts";
-import { describeSetupSize, presetOfSetup } from "../../../data/drill/setupText.ts";
+import { presetOfSetup } from "../../../data/drill/setupText.ts";
 import { PresetDifferences } from "../clusterForm/PresetDifferences.tsx";
 import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
@@ -18,6 +17,7 @@ export interface ColumnActions {
 
 interface ClusterFactsProps {
   readonly column: DrillColumn;
+  readonly text: ColumnText;
   readonly isWatchable: boolean;
   readonly isExplained: boolean;
   readonly onExplain: () => void;
@@ -26,13 +26,20 @@ interface ClusterFactsProps {
   readonly onRemove: (() => void) | undefined;
 }
 
-function ClusterFacts({ column, isWatchable, isExplained, onExplain, onEdit, onRemove }: ClusterFactsProps): ReactNode {
-  const preset = presetOfSetup(column.setup);
+function ClusterFacts({
+  column,
+  text,
+  isWatchable,
+  isExplained,
+  onExplain,
+  onEdit,
+  onRemove,
+}: ClusterFactsProps): ReactNode {
   const name = <span className="only-read"> {column.name}</span>;
   return (
     <td className="drill-facts small quiet">
       <p>
-        {describeSetupSize(column.setup)} · <LinkButton onPress={onEdit}>Edit{name}</LinkButton>
+        {text.size} · <LinkButton onPress={onEdit}>Edit{name}</LinkButton>
         {onRemove === undefined ? null : (
           <>
             {" · "}
@@ -40,9 +47,14 @@ function ClusterFacts({ column, isWatchable, isExplained, onExplain, onEdit, onR
           </>
         )}
       </p>
-      {preset === undefined ? null : (
+      {text.changes.map((change) => (
+        <p key={change} className="ink">
+          {change}
+        </p>
+      ))}
+      {text.calibration === undefined ? null : (
         <p>
-          {presetLabel(preset)} ·{" "}
+          {text.calibration} ·{" "}
           <button
             type="button"
             className="link-button"
@@ -54,11 +66,11 @@ function ClusterFacts({ column, isWatchable, isExplained, onExplain, onEdit, onR
           </button>
         </p>
       )}
-      {listColumnNotes(column).map((note) => (
+      {text.assumptions.map((note) => (
         <p key={note}>{note}</p>
       ))}
       {isWatchable ? null : <p>Too large for the stage. A result downloads its scenario file instead.</p>}
-      {column.warnings.map((warning) => (
+      {text.warnings.map((warning) => (
         <p key={warning} className="warning">
           Warning: {warning}
         </p>
@@ -92,13 +104,12 @@ export function ClusterHeads({ table, watchable, onEdit, onRemove }: ClusterHead
         ))}
       </tr>
       <tr>
-        <td className="drill-method small quiet">
-          Write outage, and any lost writes or failed searches. {describeMethod(table)}
-        </td>
+        <td className="drill-method small quiet">{describeMethod(table)}</td>
         {columns.map((column, index) => (
           <ClusterFacts
             key={index}
             column={column}
+            text={describeColumn(column, columns)}
             isWatchable={watchable[index] === true}
             isExplained={column === explained}
             onExplain={() => setExplainedName(column === explained ? undefined : column.name)}

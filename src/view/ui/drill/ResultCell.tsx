@@ -12,14 +12,20 @@ interface ResultCellProps {
   readonly id: string;
   readonly cell: DrillCell;
   readonly column: DrillColumn;
-  readonly faultLength: Micros;
+  readonly longestFault: Micros;
   readonly isRunning: boolean;
   readonly isWatchable: boolean;
 }
 
-/** A full bar is an outage that lasts as long as the fault. */
-function OutageBar({ result, faultLength }: { readonly result: CellResult; readonly faultLength: Micros }): ReactNode {
-  const share = result.recovery === "alone" ? Math.min(1, result.writeOutageSeconds.max / toSeconds(faultLength)) : 1;
+/** All columns share one scale. A full bar is an outage that lasts until the repair, or as long as the longest fault. */
+function OutageBar({
+  result,
+  longestFault,
+}: {
+  readonly result: CellResult;
+  readonly longestFault: Micros;
+}): ReactNode {
+  const share = result.recovery === "alone" ? Math.min(1, result.writeOutageSeconds.max / toSeconds(longestFault)) : 1;
   return <span className="drill-bar" style={{ width: `calc(${share.toFixed(3)} * var(--full-bar))` }} />;
 }
 
@@ -33,7 +39,7 @@ export function WatchLabel({ isWatchable }: { readonly isWatchable: boolean }): 
   );
 }
 
-export function ResultCell({ id, cell, column, faultLength, isRunning, isWatchable }: ResultCellProps): ReactNode {
+export function ResultCell({ id, cell, column, longestFault, isRunning, isWatchable }: ResultCellProps): ReactNode {
   const services = useServices();
   if (cell.status === "pending") return <td className="drill-plain faint">{isRunning ? "Waiting…" : "Not run"}</td>;
   const { main, tone, lost, notes } = describeCell(cell, column);
@@ -49,7 +55,7 @@ export function ResultCell({ id, cell, column, faultLength, isRunning, isWatchab
           {FAILURE_TITLES[cell.id]}, {column.name}:
         </span>{" "}
         <span className="drill-figures">
-          {tone === "outage" ? <OutageBar result={result} faultLength={faultLength} /> : null}
+          {tone === "outage" ? <OutageBar result={result} longestFault={longestFault} /> : null}
           <span className={tone === "outage" ? "strong warning" : "quiet"}>
             {tone === "ok" ? <Check className="drill-sign" size={15} aria-hidden="true" /> : null}
             {tone === "outage" ? <span className="only-read">Write outage: </span> : null}

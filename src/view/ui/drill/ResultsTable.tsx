@@ -36,7 +36,7 @@ export function ResultsTable({ table, searches, isRunning, ...actions }: Results
                     id={`${prefix}-${failure}`}
                     cell={cell}
                     column={column}
-                    faultLength={table.faultLength}
+                    longestFault={table.longestFault}
                     isRunning={isRunning}
                     isWatchable={isWatchable}
                   />

@@ -1,0 +1,91 @@
+/** What a reader must know in order to interpret the drill. The page, the terminal, Markdown and JSON all show this. */
+import { plural } from "../../base/formatText.ts";
+import { toSeconds } from "../../base/units.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
+import { presetLabel } from "../databases/presets.ts";
+import { configOfSetup } from "./clusterSetup.ts";
+import { listZoneNames } from "./drillPlan.ts";
+import type { DrillColumn, DrillTable } from "./drillTypes.ts";
+import { listClientsInZone } from "./drillWorkload.ts";
+import { describeSetup, describeSetupSize, listSetupAssumptions, presetOfSetup } from "./setupText.ts";
+
+export interface ColumnText {
+  readonly size: string;
+  readonly calibration?: string;
+  /** The settings that differ from the preset or from the other columns. */
+  readonly changes: readonly string[];
+  readonly assumptions: readonly string[];
+  /** How the simulation differs from the real database. */
+  readonly differences: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+export const DIFFERENCES_TITLE = "How the simulation differs from the real database:";
+
+export function describeMethod({ seeds }: DrillTable): string {
+  const runs = seeds === 1 ? "Each result comes from one seed." : `Ranges cover ${seeds} seeds.`;
+  return `Times are the longest that a client could not write. “Lost” counts writes acknowledged in time. ${runs}`;
+}
+
+function describeConditions({ faultLength }: DrillColumn, { cluster, workload }: RunConfig): string {
+  const rates = `${plural(workload.writesPerSecond, "write")} and ${plural(workload.searchesPerSecond, "search", "searches")}`;
+  const restart = restartTimeOf(cluster);
+  const restarts =
+    restart > faultLength ? `, or ${toSeconds(restart)} s with a restart` : ` and restarts ${toSeconds(restart)} s`;
+  return `Failures last ${toSeconds(faultLength)} s${restarts}. Clients send ${rates} a second, and wait up to ${toSeconds(workload.clientTimeout)} s.`;
+}
+
+function describeTargets({ cluster, shards }: RunConfig): readonly string[] {
+  if (!hasLeader(cluster))
+    return [`There is no leader, so those failures hit any ${shards === undefined ? "replica" : "machine"}.`];
+  if (shards === undefined) return [];
+  return ["“The leader” is the machine that leads the most shards. Each outage is measured on the worst shard."];
+}
+
+function describeZones(config: RunConfig, controllerName: string | undefined): readonly string[] {
+  const { controller } = config.cluster;
+  const zones = listZoneNames(config);
+  const spared = `The controller${controllerName === undefined ? "" : ` (${controllerName})`} is assumed to survive a zone outage${zones.length < 3 ? ", which takes a third location" : ""}.`;
+  const hitsClients = zones.some((zone) => listClientsInZone(config, zone).length > 0);
+  return [
+    ...(controller !== undefined && controller.region === undefined && zones.length > 0 ? [spared] : []),
+    ...(hitsClients ? ["Every zone has clients. Those in a failed zone are left out."] : []),
+  ];
+}
+
+/** `all` are the columns that the reader sees together. Only `changes` depends on them. */
+export function describeColumn(column: DrillColumn, all: readonly DrillColumn[]): ColumnText {
+  const { setup, tested, warnings } = column;
+  const config = configOfSetup(tested);
+  const preset = presetOfSetup(setup);
+  return {
+    size: describeSetupSize(setup),
+    ...(preset && { calibration: presetLabel(preset) }),
+    changes: describeSetup(
+      setup,
+      all.map((other) => other.setup),
+    ),
+    assumptions: [
+      describeConditions(column, config),
+      ...describeTargets(config),
+      ...describeZones(config, preset?.controllerName),
+      ...listSetupAssumptions(setup),
+    ],
+    differences: preset?.differences ?? [],
+    warnings,
+  };
+}
+
+/** Everything but the differences, which need a list of their own. */
+export function listColumnSentences({
+  size,
+  calibration,
+  changes,
+  assumptions,
+  warnings,
+}: ColumnText): readonly string[] {
+  const origin = calibration === undefined ? `${size}.` : `${size}. ${calibration}.`;
+  return [origin, ...changes, ...assumptions, ...warnings.map((warning) => `Warning: ${warning}`)];
+}
