@@ -3,7 +3,6 @@
  * so a saved run that lacks one predates it and gets the legacy behaviour.
  */
 import { seconds } from "../../base/units.ts";
-import { MODEL_VERSION } from "../../model/protocol/config.ts";
 import type { ActionFile } from "./actionSchema.ts";
 import { currentSpelling, isRandomFaults, otherSpellingAt } from "./aliases.ts";
 import { workloadRates } from "./defaults.ts";
@@ -51,7 +50,8 @@ export const ALWAYS_WRITTEN_OPTIONS = Object.keys(LEGACY_WORKLOAD) as readonly H
 /** A link that a script has built may omit any option, and relies on the defaults of the model that it names. */
 export function eraOfModel(model: number): DefaultsEra {
   if (model === 7) return "model7";
-  return model < MODEL_VERSION ? "before" : "now";
+  // Models 8 and 9 have the same defaults.
+  return model < 7 ? "before" : "now";
 }
 
 /** Only the app writes `inclusive`. A file without it is handwritten and gets the current defaults. */

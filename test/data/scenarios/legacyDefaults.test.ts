@@ -96,6 +96,7 @@ describe("an omitted option that affects the run", () => {
     [1, before],
     [6, before],
     [7, { ...now, onLateReply: undefined }],
+    [8, now],
     [MODEL_VERSION, now],
   ])("takes the default of model %i in its documents, including branches", (model, way) => {
     const { inputs, branches } = read(without(way, serializeRunDocument(contentOf(model))));
@@ -108,8 +109,8 @@ describe("an app-written file", () => {
   it.each([
     ["each", MODEL_VERSION],
     ["together", MODEL_VERSION],
-    ["each", MODEL_VERSION - 1],
-    ["together", MODEL_VERSION - 1],
+    ["each", 7],
+    ["together", 7],
   ] as const)("records dealing “%s” and keeps model version %i", (dealing, model) => {
     const content = contentOf(model, { dealing });
     const file = runToScenario(content.inputs, { at: seconds(5), speed: 1 });
