@@ -2,9 +2,10 @@
 
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/assert.ts";
 import { replicaIds } from "../../src/base/ids.ts";
 import { DATABASES } from "../../src/data/databases/databases.ts";
-import { listSettings, translateSettings } from "../../src/data/databases/equivalentSettings.ts";
+import { listSettings } from "../../src/data/databases/equivalentSettings.ts";
 import { type PresetName, presetNamed } from "../../src/data/databases/presets.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER } from "../../src/model/protocol/config.ts";
 import { DEFAULT_CONTROLLER } from "../../src/model/protocol/controller.ts";
@@ -28,7 +29,19 @@ const clusters: fc.Arbitrary<ClusterConfig> = fc.integer({ min: 1, max: 9 }).cha
 function linesOf(name: string, change: Partial<ClusterConfig>) {
   const database = DATABASES.find((one) => one.name.includes(name));
   if (database === undefined) throw new Error(`No database ${name}`);
-  return translateSettings(database, { ...DEFAULT_CLUSTER, replicaCount: 5, ...change });
+  const rows = Object.fromEntries(
+    listSettings(database, { cluster: { ...DEFAULT_CLUSTER, replicaCount: 5, ...change } }),
+  );
+  const { Replicas: replicas, Regions: regions, Elections: elections, Failover: failover, "On disk": disk } = rows;
+  return {
+    write: present(rows.Write, "writes"),
+    read: present(rows.Read, "reads"),
+    replicas,
+    regions,
+    elections,
+    failover,
+    disk,
+  };
 }
 
 describe("equivalent database settings", () => {
@@ -110,7 +123,7 @@ describe("equivalent database settings", () => {
 
   it("escape region names for Cassandra", () => {
     const regions = [{ name: "Land's End", replicas: replicaIds(5) }];
-    expect(linesOf("Cassandra", { regions }).regions?.text).toBe(
+    expect(linesOf("Cassandra", { regions }).replicas?.text).toBe(
       "{'class': 'NetworkTopologyStrategy', 'Land''s End': 5}",
     );
     expect(linesOf("Cassandra", { regions: [] }).regions).toBeUndefined();
@@ -181,9 +194,10 @@ describe("the equivalents of a preset", () => {
     expect(settingsOf("opensearch")).toMatchObject({
       Replicas: "index.number_of_replicas: 1",
       Write: "wait_for_active_shards=1",
-      Failover: "cluster.fault_detection.follower_check: { interval: 1000ms, timeout: 10000ms, retry_count: 3 }",
-      Refresh: "index.refresh_interval: 1000ms",
-      Healing: "index.unassigned.node_left.delayed_timeout: 60000ms",
+      Failover:
+        "{ cluster.fault_detection.follower_check.interval: 1s, cluster.fault_detection.follower_check.timeout: 10s, cluster.fault_detection.follower_check.retry_count: 3 }",
+      Refresh: "index.refresh_interval: 1s",
+      Healing: "index.unassigned.node_left.delayed_timeout: 60s",
     });
     expect(settingsOf("patroni")).toMatchObject({
       Write: "synchronous_mode: false",
@@ -192,7 +206,9 @@ describe("the equivalents of a preset", () => {
     expect(settingsOf("redis-sentinel").Failover).toBe("sentinel down-after-milliseconds mymaster 30000");
     expect(settingsOf("qdrant").Write).toBe("write_consistency_factor: 1");
     expect(settingsOf("etcd").Elections).toBe("--heartbeat-interval 100 --election-timeout 1000");
-    expect(settingsOf("mongodb").Elections).toBe("settings.electionTimeoutMillis: 10000");
+    expect(settingsOf("mongodb").Elections).toBe(
+      "{ settings.electionTimeoutMillis: 10000, settings.heartbeatIntervalMillis: 2000 }",
+    );
   });
 
   it("follow the smallest in-sync set", () => {
@@ -204,7 +220,9 @@ describe("the equivalents of a preset", () => {
   });
 
   it("say what the database cannot do", () => {
-    expect(settingsOf("patroni", { controller: { lease: "25s" } }).Failover).toMatch(/^Patroni needs/);
+    expect(settingsOf("patroni", { controller: { lease: "25s" } }).Failover).toMatch(
+      /retry_timeout=15.*It would use loop_wait=1, retry_timeout=14/,
+    );
     expect(settingsOf("opensearch", { mode: "async" }).Write).toContain("always waits");
     expect(settingsOf("redis-sentinel", { mode: "sync" }).Write).toContain("no in-sync set");
     expect(linesOf("etcd", { controller: DEFAULT_CONTROLLER })).toMatchObject({

@@ -139,7 +139,7 @@ async function showController(page: Page): Promise<void> {
   await openFirstScreen(page);
   await page.keyboard.press("c");
   await page.getByRole("button", { name: "Describe your cluster…" }).click();
-  await page.getByRole("combobox", { name: "Database or mode" }).selectOption("OpenSearch");
+  await page.getByRole("combobox", { name: "Database or mode" }).selectOption("opensearch");
   await page.getByRole("dialog").getByRole("button", { name: "Start", exact: true }).click();
   await expect(replica(page, "r3")).toHaveCount(0);
   await seekAndWait(page, 11);

@@ -1,16 +1,11 @@
 // Renders the reference sections on equivalent settings in real databases.
+import { present } from "../../src/base/assert.ts";
 import { replicaIds } from "../../src/base/ids.ts";
 import { type Database, SOURCES_CHECKED_ON } from "../../src/data/databases/databaseEntry.ts";
 import { DATABASES } from "../../src/data/databases/databases.ts";
-import {
-  type EquivalentSetting,
-  listSettings,
-  translateSettings,
-} from "../../src/data/databases/equivalentSettings.ts";
-import { PRESETS, type Preset } from "../../src/data/databases/presets.ts";
+import { type EquivalentSetting, listSettings } from "../../src/data/databases/equivalentSettings.ts";
 import { type ClusterConfig, DEFAULT_CLUSTER, type ReadPolicy } from "../../src/model/protocol/config.ts";
 import { DEFAULT_LEADERLESS } from "../../src/model/protocol/leaderless.ts";
-import { compileRun } from "../support/compileInputs.ts";
 import { formatTable } from "./markdownTable.ts";
 
 const ids = replicaIds(5);
@@ -39,11 +34,12 @@ function formatSetting({ kind, text, note }: EquivalentSetting): string {
 
 /** The rows of a database's table. Settings with the same equivalent share a row. */
 function buildRows(database: Database): readonly (readonly string[])[] {
+  const translate = (change: Partial<ClusterConfig>) =>
+    Object.fromEntries(listSettings(database, { cluster: { ...FIVE_REPLICAS, ...change } }));
   const writes = (change: Partial<ClusterConfig>) =>
-    formatSetting(translateSettings(database, { ...FIVE_REPLICAS, ...change }).write);
-  const reads = (change: Partial<ClusterConfig>) =>
-    formatSetting(translateSettings(database, { ...FIVE_REPLICAS, ...change }).read);
-  const { disk, regions, elections } = translateSettings(database, FIVE_REPLICAS);
+    formatSetting(present(translate(change).Write, "a row for writes"));
+  const reads = (change: Partial<ClusterConfig>) => formatSetting(present(translate(change).Read, "a row for reads"));
+  const { "On disk": disk, Regions: regions } = translate({});
   const all: readonly (readonly [string, string])[] = [
     ["asynchronous", writes({ mode: "asynchronous" })],
     ["quorum, W = 2", writes({ mode: "quorum", writeQuorum: 2 })],
@@ -56,7 +52,6 @@ function buildRows(database: Database): readonly (readonly string[])[] {
     ["local region, W = 2", writes({ ...OWN_REGION, writeQuorum: 2 })],
     ["local region, R = 2", reads({ ...OWN_REGION, readQuorum: 2 })],
     ...(regions === undefined ? [] : [["regions of 3 and 2", formatSetting(regions)] as const]),
-    ...(elections === undefined ? [] : [["elections", formatSetting(elections)] as const]),
   ];
   const answers = [...new Set(all.map(([, words]) => words))];
   return answers.map((answer) => {
@@ -65,23 +60,13 @@ function buildRows(database: Database): readonly (readonly string[])[] {
   });
 }
 
-function renderPresetSettings({ name, database }: Preset): string {
-  const { config } = compileRun({ cluster: { preset: name }, shards: {}, workload: { dataset: "colours" } });
-  const rows = listSettings(database, config).map(([row, setting]) => [row, formatSetting(setting)]);
-  return formatTable([`Preset \`${name}\``, `In ${database.name}`], rows);
-}
-
 function renderDatabase(database: Database): string {
   const { name, version, traps, sources } = database;
-  const tables = [
-    formatTable(["In Replicascope", `In ${name}`], buildRows(database)),
-    ...PRESETS.filter((preset) => preset.database === database).map(renderPresetSettings),
-  ];
   return `## ${name}
 
 Version ${version}.
 
-${tables.join("\n\n")}
+${formatTable(["In Replicascope", `In ${name}`], buildRows(database))}
 
 Pitfalls:
 
@@ -92,6 +77,6 @@ Sources: ${sources.map(({ title, url }) => `[${title}](${url})`).join(", ")}.
 }
 
 export function renderDatabases(): string {
-  const introduction = `The sources were read on ${SOURCES_CHECKED_ON}. Regions are omitted where the sources do not cover them.`;
+  const introduction = `The sources were read on ${SOURCES_CHECKED_ON}.`;
   return `${introduction}\n\n${DATABASES.map(renderDatabase).join("\n").trimEnd()}`;
 }

@@ -11,7 +11,12 @@ import { describeConfig } from "../../src/view/controllers/openCluster.ts";
 import { MODE_DISPLAY_ORDER } from "../../src/view/narration/replicationModeText.ts";
 import { createRunInputs } from "../../src/view/store/runInputs.ts";
 import { type Purpose, sizeOf } from "../../src/view/ui/clusterForm/changeSize.ts";
-import { type ClusterDraft, draftOfSetup, type FieldTexts } from "../../src/view/ui/clusterForm/clusterDraft.ts";
+import {
+  type ClusterDraft,
+  draftOfSetup,
+  type FieldTexts,
+  withText,
+} from "../../src/view/ui/clusterForm/clusterDraft.ts";
 import { type ResolvedDraft, resolveDraft } from "../../src/view/ui/clusterForm/resolveDraft.ts";
 import { createHeadlessPage } from "../support/headlessPage.ts";
 
@@ -74,6 +79,11 @@ const INITIALS: readonly ClusterSetup[] = [
       ],
     },
   },
+  { cluster: { preset: "pgvector", settings: { ttl: 20, synchronous_mode: "on", synchronous_mode_strict: true } } },
+  { cluster: { preset: "patroni", controller: { lease: "0s" } } },
+  { cluster: { preset: "patroni", controller: { failoverAfter: "5s", pingInterval: "1s", lease: "3.5s" } } },
+  { cluster: { preset: "mongodb", settings: { w: 3, serverSelectionTimeoutMS: 30_000 } } },
+  { cluster: { preset: "cassandra", settings: { replication: { a: 3, b: 3 }, consistency: "LOCAL_QUORUM" } } },
   ...PRESETS.map(({ name }) => ({ cluster: { preset: name } })),
 ];
 
@@ -104,9 +114,9 @@ describe("a draft", () => {
   });
 
   it("writes only the timeouts that were changed, and keeps the default rates", () => {
-    const typed = { failoverAfter: "45 s", lease: "", latency: "0,5-2 ms", clientTimeout: "1,500 ms" };
+    const typed = { "settings.ttl": "45", restartTime: "2 min", latency: "0,5-2 ms", clientTimeout: "1,500 ms" };
     expect(edit({ cluster: { preset: "patroni" } }, typed).setup).toEqual({
-      cluster: { preset: "patroni", replicas: 2, controller: { failoverAfter: "45s", lease: "0s" } },
+      cluster: { preset: "patroni", replicas: 2, restartTime: "120s", settings: { ttl: 45 } },
       network: { latency: { uniform: ["500us", "2ms"] } },
       workload: { writesPerSecond: 5, readsPerSecond: 0, searchesPerSecond: 2, clientTimeout: "1.5s" },
     });
@@ -175,7 +185,15 @@ describe("a draft", () => {
     [{ shards: "2", machines: "10" }, {}, "machines", "The stage can show up to 9 machines."],
     [{ replicas: "10" }, {}, "replicas", "The stage can show up to 9 replicas."],
     [{ replicas: "2.5", writeQuorum: "5" }, {}, "replicas", "Enter a whole number from 1 to 9."],
-    [{ pingInterval: "25 s" }, { system: "patroni" }, "lease", "Enter more than 25 s, or shorten the ping interval."],
+    [
+      { pingInterval: "5 s", lease: "3 s" },
+      { system: "qdrant" },
+      "lease",
+      "Enter more than 5 s, or shorten the ping interval.",
+    ],
+    [{ "settings.ttl": "soon" }, { system: "patroni" }, "settings.ttl", "This must be a whole number of seconds"],
+    [{ "settings.w": "4" }, { system: "mongodb" }, "settings.w", "the cluster has only 3 replicas"],
+    [{ "settings.heartbeat-interval": "500" }, { system: "etcd" }, "settings.heartbeat-interval", "at least 5 times"],
     [{ failoverAfter: "50 ms" }, { failover: "controller" }, "failoverAfter", "Enter more than 100 ms"],
     [{ heartbeatInterval: "1 s" }, {}, "heartbeatInterval", "Enter less than 150 ms"],
     [{ clientTimeout: "5" }, {}, "clientTimeout", "Enter a time with its unit"],
@@ -195,6 +213,54 @@ describe("a draft", () => {
     expect(resolveDraft({ initial: {}, purpose: "stage", shardingLock: "Locked." }, draft).problems).toEqual({
       shards: "Locked.",
     });
+  });
+});
+
+describe("a database's own settings", () => {
+  const edited: ClusterSetup = { cluster: { preset: "patroni", replicas: 3, settings: { ttl: 25, loop_wait: 5 } } };
+
+  it("replace the general fields for their options", () => {
+    const { setup, texts } = edit(
+      {},
+      { replicas: "3", "settings.ttl": "25", "settings.loop_wait": "5" },
+      { system: "patroni" },
+    );
+    expect(setup).toEqual(edited);
+    for (const field of ["lease", "failoverAfter", "settings.synchronous_node_count"])
+      expect(Object.keys(texts)).not.toContain(field);
+  });
+
+  it("survive a switch between presets of one database, also from the stage", () => {
+    for (const initial of [edited, describeConfig(configOfSetup(edited))]) {
+      const { system } = withText(draftOfSetup(initial), "settings.synchronous_mode", "true");
+      const { setup = {}, dropped } = edit(initial, {}, { system });
+      expect([setup, dropped]).toEqual([{ cluster: { ...edited.cluster, preset: "patroni-sync" } }, []]);
+      expect(edit(setup, {}, { system: "patroni" }).setup).toEqual(edited);
+    }
+  });
+
+  it("leave options alone that the database would not accept, and say so", () => {
+    const cluster = { preset: "patroni", replicas: 3, controller: { failoverAfter: "22s" } } as const;
+    const { setup, warnings } = edit({ cluster }, {}, { system: "patroni-sync" });
+    expect(setup).toEqual({ cluster: { ...cluster, preset: "patroni-sync" } });
+    expect(warnings).toEqual([expect.stringContaining("It would use loop_wait=2")]);
+  });
+
+  it("keep a named level when the cluster grows", () => {
+    const { setup = {} } = edit({}, { replicas: "2", "settings.consistency_level": "ALL" }, { system: "weaviate" });
+    expect(configOfSetup(edit(setup, { replicas: "5" }).setup ?? {}).cluster.writeQuorum).toBe(5);
+  });
+
+  it("apply to a cluster that never rebuilds, which its preset cannot describe", () => {
+    const typed = { shards: "2", healAfter: "never", "settings.refresh_interval": "5s" };
+    const { cluster, shards } = configOfSetup(edit({}, typed, { system: "opensearch" }).setup ?? {});
+    expect([cluster.refreshInterval, shards?.healAfter]).toEqual([seconds(5), undefined]);
+  });
+
+  it("include whether a search needs every shard", () => {
+    const { setup = {} } = edit({}, { shards: "3" }, { system: "qdrant" });
+    expect(configOfSetup(setup).shards?.partialAnswers).toBe(false);
+    expect(configOfSetup(edit(setup, {}, { system: "opensearch" }).setup ?? {}).shards?.partialAnswers).toBe(true);
   });
 });
 
@@ -249,6 +315,10 @@ const drafts = fc.record({
       "clientTimeout",
       "latency",
       "healAfter",
+      "restartTime",
+      ...["ttl", "loop_wait", "w", "refresh_interval", "election-timeout", "down-after-milliseconds"].map(
+        (name) => `settings.${name}`,
+      ),
     ),
     time,
     { maxKeys: 1 },

@@ -2,7 +2,7 @@
 import { present } from "../../base/assert.ts";
 import { checkSetup, scenarioOfSetup } from "../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
-import { nameSetup } from "../../data/drill/setupText.ts";
+import { nameSetup, nameSystem } from "../../data/drill/setupText.ts";
 import { workloadRates } from "../../data/scenarios/defaults.ts";
 import { InputError } from "../exit.ts";
 import { applySweptSettings, formatSweptValue, type SweptSetting } from "../experiments/parameterSweep.ts";
@@ -40,13 +40,14 @@ function applySettings(
 
 /** Names the setup of each combination. A varying option is added unless the usual names already tell its values apart. */
 function nameCombinations(setups: readonly ClusterSetup[], combinations: Combinations): readonly string[] {
-  const names = setups.map(nameSetup);
+  const names = setups.map(nameSystem);
   const options = shortenOptions(combinations).filter(({ key }) => {
     const withoutOption = combinations.map((settings, at) =>
       JSON.stringify([names[at], settings.filter((setting) => setting.key !== key)]),
     );
     return new Set(withoutOption).size < combinations.length;
   });
+  if (options.length === 0) return setups.map(nameSetup);
   return combinations.map((settings, at) => {
     const labels = options.map(({ key, name, values, notes }) => {
       // A short value with a note is only a number, which would need a legend.

@@ -1,11 +1,15 @@
 /** Reads the command line of `npm run drill`. */
+import { groupBy } from "../../base/groupBy.ts";
 import type { Micros } from "../../base/units.ts";
-import { PRESETS, type Preset } from "../../data/databases/presets.ts";
+import { PRESETS, type Preset, presetNamed } from "../../data/databases/presets.ts";
 import { DEFAULT_DRILL_SEEDS, MAX_DRILL_SEEDS } from "../../data/drill/drillPlan.ts";
 import { FAILURE_IDS, type FailureId } from "../../data/drill/failures.ts";
-import { suggestWord } from "../../data/scenarios/didYouMean.ts";
+import { formatSuggestion, suggestWord } from "../../data/scenarios/didYouMean.ts";
+import { ACCEPTED_PRESETS, adviseOnPreset } from "../../data/scenarios/presetName.ts";
+import { listSettingNames } from "../../data/scenarios/settingNames.ts";
 import { InputError } from "../exit.ts";
 import { expandCombinations, type SweptSetting } from "../experiments/parameterSweep.ts";
+import { splitKey } from "../experiments/settingOverrides.ts";
 import { parseDigitsFlag, parseDurationFlag } from "../flags.ts";
 import { type CliOptions, formatHelpPage, formatInvocation, readArguments } from "../help.ts";
 import { layOutLabelled } from "../textLayout.ts";
@@ -33,7 +37,8 @@ export const DRILL_OPTIONS = {
   preset: { value: "A,B", about: "the databases to test, such as opensearch,patroni", repeats: true },
   set: {
     value: "OPTION=A,B",
-    about: "a scenario option and the values to try, such as cluster.replicas=3,5; can be repeated",
+    about:
+      "a database setting or scenario option, and the values to try, such as ttl=30,40 or cluster.replicas=3; can be repeated",
     repeats: true,
   },
   seeds: {
@@ -57,7 +62,6 @@ export const DRILL_OPTIONS = {
   },
 } satisfies CliOptions;
 
-const PRESET_NAMES = PRESETS.map(({ name }) => name);
 const CALL = formatInvocation("drill");
 
 export const DRILL_HELP = formatHelpPage({
@@ -69,41 +73,52 @@ export const DRILL_HELP = formatHelpPage({
   groups: [{ heading: "Options", options: DRILL_OPTIONS }],
   example: [
     `${CALL} --preset opensearch,patroni --find-loss`,
+    `${CALL} --preset patroni --set cluster.replicas=3 --set ttl=40 --set synchronous_mode=off,on`,
+    `${CALL} --preset qdrant --set write_consistency_factor=1,2 --set cluster.restartTime=2min`,
     `${CALL} --set shards.count=3 --set shards.machines=4 --set shards.zones=2`,
     `${CALL} cluster.json --max-lost 0 --max-outage 5s`,
   ].join("\n"),
   more: [
     ...layOutLabelled([
-      ["Presets", [PRESET_NAMES.join(", ")]],
+      ["Presets", [ACCEPTED_PRESETS.join(", ")]],
       ["Failures", [FAILURE_IDS.join(", ")]],
     ]),
+    "",
+    "Database settings for --set",
+    ...layOutLabelled(
+      groupBy(PRESETS, ({ database }) => database.name).map(([first]) => [
+        `  ${first.name}`,
+        [listSettingNames(first).join(", ")],
+      ]),
+    ),
     "",
     "Exit codes",
     "  0  no limit was exceeded",
     "  2  invalid input",
     "  3  --max-lost or --max-outage was exceeded",
     "",
-    "See docs/reference/cli.md and docs/reference/report.md.",
+    "See docs/reference/cli.md, docs/reference/presets.md and docs/reference/report.md.",
   ].join("\n"),
 });
 
 function parsePresets(text: string | undefined): readonly Preset[] {
-  return (text?.split(/[,\n]/) ?? []).map((word, at, words) => {
-    const preset = PRESETS.find(({ name }) => name === word.trim());
-    if (preset === undefined) {
-      const advice = `choose from ${PRESET_NAMES.join(", ")}${suggestWord(word, PRESET_NAMES)}`;
-      throw new InputError(`--preset: unknown preset ${JSON.stringify(word)}; ${advice}`);
-    }
-    if (words.indexOf(word) < at) throw new InputError(`--preset: ${preset.name} is given twice. List it once.`);
-    return preset;
+  const presets = (text?.split(/[,\n]/) ?? []).map((word) => {
+    const name = ACCEPTED_PRESETS.find((known) => known === word.trim().toLowerCase());
+    if (name !== undefined) return presetNamed(name);
+    const advice = `choose from ${ACCEPTED_PRESETS.join(", ")}${adviseOnPreset(word.trim())}`;
+    throw new InputError(`--preset: unknown preset ${JSON.stringify(word)}; ${advice}`);
   });
+  const repeated = presets.find((preset, at) => presets.indexOf(preset) < at);
+  if (repeated !== undefined) throw new InputError(`--preset: ${repeated.name} is given twice. List it once.`);
+  return presets;
 }
 
 function parseExempt(text: string | undefined): readonly FailureId[] {
   return (text?.split(/[,\n]/) ?? []).map((word) => {
     const id = FAILURE_IDS.find((known) => known === word.trim());
     if (id !== undefined) return id;
-    const advice = `choose from ${FAILURE_IDS.join(", ")}${suggestWord(word, FAILURE_IDS)}`;
+    const containing = FAILURE_IDS.find((known) => known.split("-").includes(word.trim()));
+    const advice = `choose from ${FAILURE_IDS.join(", ")}${formatSuggestion(containing) || suggestWord(word, FAILURE_IDS)}`;
     throw new InputError(`--exempt: unknown failure ${JSON.stringify(word)}; ${advice}`);
   });
 }
@@ -112,7 +127,7 @@ function parseCombinations(text: string | undefined, presets: readonly Preset[])
   const sets = text?.split("\n") ?? [];
   const combinations = expandCombinations(sets, MAX_CLUSTERS);
   for (const { key } of combinations[0] ?? []) {
-    if (!/^(cluster|shards|network|workload)(\.|$)/.test(key))
+    if (!/^(cluster|shards|network|workload)(\.|$)/.test(splitKey(key).join(".")))
       throw new InputError(
         `--set ${key}: has no effect on a drill. Set an option of cluster, shards, network or workload.`,
       );

@@ -1,8 +1,12 @@
 /** Applies `--preset` to a scenario, whose own options would otherwise override the preset's. */
+
 import { formatList } from "../../base/formatText.ts";
 import type { Preset } from "../../data/databases/presets.ts";
-import { configOfSetup } from "../../data/drill/clusterSetup.ts";
+import { findRow } from "../../data/databases/settings/settingTable.ts";
+import { configOfSetup, scenarioOfSetup } from "../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
+import { expandSettings } from "../../data/scenarios/databaseSettings.ts";
+import { findAppliedPreset } from "../../data/scenarios/presetOptions.ts";
 
 /** The options of `cluster` that describe the deployment and its hardware rather than the database. */
 const DEPLOYMENT_OPTIONS: ReadonlySet<string> = new Set<keyof NonNullable<ClusterSetup["cluster"]>>([
@@ -13,6 +17,7 @@ const DEPLOYMENT_OPTIONS: ReadonlySet<string> = new Set<keyof NonNullable<Cluste
   "scanTime",
   "visitTime",
   "fsyncTime",
+  "restartTime",
   "searchIndex",
 ]);
 
@@ -20,17 +25,23 @@ function pickOptions(section: object | undefined, isKept: (option: string) => bo
   return Object.fromEntries(Object.entries(section ?? {}).filter(([option]) => isKept(option)));
 }
 
-/** Keeps the deployment, and takes everything else from the preset. The result may be invalid. */
+/** Keeps the deployment and any settings of the same database, and takes the rest from the preset. The result may be invalid. */
 export function replacePreset(
   setup: ClusterSetup,
   preset: Preset,
 ): { readonly setup: ClusterSetup; readonly warnings: readonly string[] } {
-  const { cluster, shards } = setup;
+  const isSameDatabase = findAppliedPreset(setup)?.database === preset.database;
+  // The settings of another database still give the size of the cluster.
+  const { cluster, shards } = isSameDatabase ? setup : expandSettings(scenarioOfSetup(setup)).file;
+  const keepsSetting = (name: string): boolean =>
+    isSameDatabase && !Object.hasOwn(preset.selectedBy ?? {}, findRow(preset.database.settings, name)?.name ?? "");
   const region = preset.cluster.controller && cluster?.controller?.region;
   const keepsClusterOption = (option: string): boolean => DEPLOYMENT_OPTIONS.has(option);
   const keepsShardOption = (option: string): boolean => !Object.hasOwn(preset.shards ?? {}, option);
+  const { settings = {}, ...options } = setup.cluster ?? {};
   const replaced = [
-    ...Object.keys(cluster ?? {}).flatMap((option) => (keepsClusterOption(option) ? [] : `cluster.${option}`)),
+    ...Object.keys(options).flatMap((option) => (keepsClusterOption(option) ? [] : `cluster.${option}`)),
+    ...Object.keys(settings).flatMap((name) => (keepsSetting(name) ? [] : `cluster.settings.${name}`)),
     ...Object.keys(shards ?? {}).flatMap((option) => (keepsShardOption(option) ? [] : `shards.${option}`)),
   ];
   return {
@@ -41,6 +52,7 @@ export function replacePreset(
         // Regions name the replicas, so their number must not change.
         ...(cluster?.regions && { replicas: configOfSetup(setup).cluster.replicaCount }),
         ...pickOptions(cluster, keepsClusterOption),
+        ...(cluster?.settings && { settings: { ...pickOptions(settings, keepsSetting) } }),
         ...(region !== undefined && { controller: { region } }),
       },
       ...(shards && { shards: pickOptions(shards, keepsShardOption) }),

@@ -171,7 +171,8 @@ export const compareExperiment: Experiment = {
   flags: {
     set: {
       value: "OPTION=A,B",
-      about: "a scenario option and the values to try, such as cluster.writeQuorum=1,2,3; can be repeated",
+      about:
+        "a scenario option or database setting, and the values to try, such as cluster.writeQuorum=1,2,3; can be repeated",
       repeats: true,
     },
   },

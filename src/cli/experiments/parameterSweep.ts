@@ -1,13 +1,19 @@
 /** Expands flags such as `--set cluster.writeQuorum=1,2,3` into combinations, and applies them to a scenario. */
+
 import { replicaIds } from "../../base/ids.ts";
+import { PRESETS } from "../../data/databases/presets.ts";
 import { currentSpelling, otherSpellingAt } from "../../data/scenarios/aliases.ts";
-import { suggestWord } from "../../data/scenarios/didYouMean.ts";
+import { expandSettings } from "../../data/scenarios/databaseSettings.ts";
+import { formatSuggestion, suggestWord } from "../../data/scenarios/didYouMean.ts";
 import { expandPreset } from "../../data/scenarios/presetOptions.ts";
 import { checkScenario, type ScenarioResult } from "../../data/scenarios/scenario.ts";
 import { formatJsonSchema, type ScenarioFile } from "../../data/scenarios/schema.ts";
+import { listSettingNames } from "../../data/scenarios/settingNames.ts";
+import { findSynonym } from "../../data/scenarios/synonyms.ts";
 import { DEFAULT_SHARDS, machineName, spreadOverZones } from "../../model/protocol/shards.ts";
 import { InputError } from "../exit.ts";
 import { invalidFlagError } from "../flags.ts";
+import { findSettingName, splitKey, yieldToFlags } from "./settingOverrides.ts";
 
 /** A scenario option and one value to try. */
 export interface SweptSetting {
@@ -32,14 +38,31 @@ function jsonOr<Value>(text: string, otherwise: () => Value): Value {
   }
 }
 
-/** The values in a flag: `1,2,3`, `any,quorum`, or JSON: `["150ms","300ms"],["1s","2s"]`. */
+/** The values in a flag: `1,2,3`, `any,quorum`, or JSON: `["150ms","300ms"],["1s","2s"]`. A map in braces is one value. */
 function parseValues(text: string): readonly unknown[] {
-  return jsonOr(`[${text}]`, () => text.split(",").map((one) => jsonOr<unknown>(one, () => one)));
+  return jsonOr(`[${text}]`, () => text.split(/,(?![^{]*})/).map((one) => jsonOr<unknown>(one, () => one)));
 }
 
 function getSchemaProperties(schema: unknown): ReadonlyMap<string, unknown> | undefined {
   if (typeof schema !== "object" || schema === null || !("properties" in schema)) return undefined;
   return new Map(Object.entries(schema.properties ?? {}));
+}
+
+/** Advice on a name without a section, which may be an option that needs one, or a misspelled database setting. */
+function adviseOnBareName(name: string, sections: ReadonlyMap<string, unknown>): string {
+  if (findSynonym(name, ["replicas"]))
+    return '. Set "cluster.replicas" to the number of machines with a copy of the data. Only a sharded cluster also has "shards.machines".';
+  const listPaths = (path: string, schema: unknown): readonly string[] =>
+    [...(getSchemaProperties(schema) ?? [])].flatMap(([key, inner]) => [
+      `${path}.${key}`,
+      ...listPaths(`${path}.${key}`, inner),
+    ]);
+  const path = [...sections].flatMap(([key, inner]) => listPaths(key, inner)).find((one) => one.endsWith(`.${name}`));
+  return (
+    formatSuggestion(path) ||
+    suggestWord(name, [...PRESETS.flatMap(listSettingNames), ...sections.keys()]) ||
+    '. "drill --help" lists the settings of each database.'
+  );
 }
 
 /** Throws for an unknown option, listing the valid ones. */
@@ -51,6 +74,8 @@ function checkKey(key: string): void {
     // If a value can have several shapes, the later check of the whole file gives a better message.
     if (known === undefined) return;
     if (!known.has(name)) {
+      if (name === key)
+        throw new InputError(`--set ${key}: unknown option or database setting${adviseOnBareName(key, known)}`);
       const where = passed.length === 0 ? "a scenario" : passed.join(".");
       const near = suggestWord(name, [...known.keys()]);
       const listed = [...known.keys()].filter((option) => currentSpelling(option) === option);
@@ -67,10 +92,10 @@ function readSetting(text: string): readonly SweptSetting[] {
   const key = path.replace(/\[(\d+)\]/g, ".$1");
   const why = FORBIDDEN_OPTIONS.get(key);
   if (why !== undefined) throw new InputError(`--set ${key}: cannot be set here: ${why}`);
-  if (!/^\w+(\.\w+)*$/.test(key) || values === "") {
+  if (!/^[\w-]+(\.[\w-]+)*$/.test(key) || values === "") {
     throw invalidFlagError("set", "must be a scenario option and its values, as in cluster.writeQuorum=1,2,3", text);
   }
-  checkKey(key);
+  if (findSettingName(key) === undefined) checkKey(key);
   return parseValues(values).map((value) => ({ key, value }));
 }
 
@@ -79,7 +104,9 @@ function checkRepeatedKeys(keys: readonly string[]): void {
   const seen = new Map<string, string>();
   for (const key of keys) {
     const option =
-      otherSpellingAt(key.split(".")) === undefined ? key : key.replace(/\w+$/, (last) => currentSpelling(last));
+      otherSpellingAt(key.split(".")) === undefined
+        ? (findSettingName(key) ?? key)
+        : key.replace(/\w+$/, (last) => currentSpelling(last));
     const earlier = seen.get(option);
     if (earlier !== undefined) {
       const problem = earlier === key ? "is given twice" : `is the same option as ${earlier}`;
@@ -188,9 +215,7 @@ function coversMachines(zones: Readonly<Record<string, readonly string[]>>, coun
 }
 
 function applyAndCheck(file: ScenarioFile, settings: readonly SweptSetting[]): ScenarioResult<ScenarioFile> {
-  return checkScenario(
-    settings.reduce<unknown>((made, { key, value }) => setAtPath(made, key.split("."), value), file),
-  );
+  return checkScenario(settings.reduce<unknown>((made, { key, value }) => setAtPath(made, splitKey(key), value), file));
 }
 
 /** Applies the settings and validates the resulting scenario. Throws for a list position that the file lacks. */
@@ -200,11 +225,12 @@ export function applySweptSettings(
 ): ScenarioResult<ScenarioFile> {
   // `nprobe` applies only when items are sharded by similarity.
   const probes = isByHash(settings) ? [{ key: "shards.nprobe", value: undefined }] : [];
-  const result = applyAndCheck(file, [...probes, ...settings, ...respreadZones(file, settings)]);
-  const removals = settings.filter(({ value }) => value === null);
+  const base = yieldToFlags(file, new Map(settings.map(({ key, value }) => [key, value])));
+  const result = applyAndCheck(base, [...probes, ...settings, ...respreadZones(file, settings)]);
+  const removals = settings.filter(({ key, value }) => value === null && splitKey(key)[1] !== "settings");
   if (!result.ok || removals.length === 0 || result.value.cluster?.preset === undefined) return result;
   // The preset would supply the removed options again.
-  return applyAndCheck(expandPreset(result.value), removals);
+  return applyAndCheck(expandPreset(expandSettings(result.value).file), removals);
 }
 
 /** A setting's value as text: `1`, `any`, `["1s","2s"]`; `all` for undefined, since a search then asks all shards. */

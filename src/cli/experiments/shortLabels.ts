@@ -15,7 +15,7 @@ export interface ShortOption {
 
 /** A list position stays with the name of its list, as in `electionTimeout.1`. */
 function lastSegment(key: string): string {
-  return /\w+(\.\d+)*$/.exec(key)?.[0] ?? key;
+  return /[\w-]+(\.\d+)*$/.exec(key)?.[0] ?? key;
 }
 
 function shortenValue({ key, value }: SweptSetting): string {

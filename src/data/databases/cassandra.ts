@@ -1,4 +1,5 @@
 import { type Database, NO_DOCUMENTED_EQUIVALENT, type TemplatesByQuorum, toSourceList } from "./databaseEntry.ts";
+import { CASSANDRA_SETTINGS } from "./settings/cassandra.ts";
 
 const CASSANDRA_LEVELS: TemplatesByQuorum = {
   one: "CONSISTENCY ONE",
@@ -19,7 +20,7 @@ export const CASSANDRA: Database = {
   name: "Cassandra",
   version: "5.0 and later",
   whoWrites: "anybody",
-  write: CASSANDRA_LEVELS,
+  settings: CASSANDRA_SETTINGS,
   disk: {
     set: "commitlog_sync: batch",
     note: "In cassandra.yaml. The default, periodic, acknowledges a write up to ten seconds before it is on disk.",
@@ -35,8 +36,11 @@ export const CASSANDRA: Database = {
     linearizable: { none: "Vector search rejects the level SERIAL." },
     quorum: CASSANDRA_LEVELS,
   },
-  ownRegion: { write: CASSANDRA_REGION_LEVELS, read: CASSANDRA_REGION_LEVELS },
-  regions: "{'class': 'NetworkTopologyStrategy', {regions}}",
+  ownRegion: { read: CASSANDRA_REGION_LEVELS },
+  regions: { how: "Give each node its region as dc in cassandra-rackdc.properties." },
+  zones: {
+    how: "Give each node its zone as rack in cassandra-rackdc.properties. NetworkTopologyStrategy then spreads the replicas over the racks.",
+  },
   traps: [
     "A vector search at a level above one replica is downgraded to ONE or LOCAL_ONE with a warning, so W + R > N does not apply to it.",
     "CONSISTENCY is a cqlsh command. In a driver, set the level on the statement.",
@@ -53,13 +57,15 @@ export const CASSANDRA: Database = {
         readQuorum: 1,
         leaderless: { hintedHandoff: true, antiEntropy: false, readRepair: "blocking", tombstoneGrace: "240h" },
       },
+      shards: { partialAnswers: false },
       derivation: [
-        "Writes use the level QUORUM, which is a common choice but not the default. R is 1 because vector searches run at ONE.",
+        "Writes use the level QUORUM, which is a common choice but not the default. R is 1 because vector searches run at ONE. A search fails if any shard does not answer.",
         "Hints, blocking read repair and a gc_grace_seconds of ten days are the defaults.",
       ],
       differences: [
         "An operator schedules real anti-entropy repairs. The preset runs none.",
-        "Real reads by id can use a stronger level than searches. Here, one R applies to both.",
+        "Real vector searches are downgraded to ONE or LOCAL_ONE. Here, one R applies to searches and to reads by id, so a larger R fails searches that Cassandra would answer.",
+        "Cassandra stores hints only during max_hint_window, three hours by default. That limit is not simulated.",
         "Real writes are acknowledged up to 10 s before they are on disk.",
       ],
     },

@@ -1,8 +1,10 @@
 /** The format of an entry that describes a real database. An entry states only what its sources confirm. */
+
 import type { Micros } from "../../base/units.ts";
 import type { ClusterConfig, ReadPolicy, Rules } from "../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../model/protocol/controller.ts";
 import type { LeaderlessConfig } from "../../model/protocol/leaderless.ts";
+import type { SettingTable, SettingValues } from "./settings/settingTable.ts";
 
 /**
  * One of: the setting to type, the setting with a note (`set`), instructions that need no setting (`how`), or why there
@@ -42,6 +44,11 @@ export const PRESET_NAMES = [
 
 export type PresetName = (typeof PRESET_NAMES)[number];
 
+/** Other values of `cluster.preset`. Each is the `alias` of a preset, in lower case. */
+export const PRESET_ALIASES = ["pgvector", "elasticsearch"] as const;
+
+export type PresetAlias = (typeof PRESET_ALIASES)[number];
+
 /** Some of the model's settings as a scenario file has them, with durations as text. */
 type AsOptions<Config> = {
   readonly [Key in keyof Config]?: NonNullable<Config[Key]> extends Micros ? string : Config[Key];
@@ -71,24 +78,21 @@ export interface PresetEntry {
   /** For the toolbar. Defaults to the title. */
   readonly shortTitle?: string;
   readonly summary: string;
+  /** Another product for which the preset stands. */
+  readonly alias?: string;
   /** Other names under which users look for the preset. */
   readonly keywords: readonly string[];
   /** The real system that was measured. Absent if the values come only from documentation and source code. */
   readonly calibratedOn?: string;
   readonly cluster: PresetCluster;
   /** Applies only if the scenario has shards. */
-  readonly shards?: { readonly healAfter: string };
+  readonly shards?: { readonly healAfter?: string; readonly partialAnswers?: boolean };
+  /** The settings that tell this preset from the other presets of its database. */
+  readonly selectedBy?: SettingValues;
   /** Where the values come from. */
   readonly derivation: readonly string[];
   /** How the simulation differs from the real database, most important first. */
   readonly differences: readonly string[];
-}
-
-/** The settings of a cluster with a controller, with `minInSync` and `uncleanElection` as they apply in its mode. */
-export interface ControllerSettings extends ControllerConfig {
-  /** The size of the in-sync set while all replicas are healthy. */
-  readonly copies: number;
-  readonly waitsForAll: boolean;
 }
 
 /** A database, with its presets and its equivalents for the settings of a cluster. */
@@ -97,31 +101,27 @@ export interface Database {
   /** The version that the sources describe. */
   readonly version: string;
   readonly whoWrites: WriteTopology;
-  readonly write: TemplatesByQuorum;
+  /** The settings that a scenario can have. The templates below apply only where this table does not. */
+  readonly settings: SettingTable;
+  readonly write?: TemplatesByQuorum;
   /** How to acknowledge writes only once they are on disk, as Replicascope does. Absent if that is the default. */
   readonly disk?: SettingTemplate;
-  readonly read: Readonly<Record<Exclude<ReadPolicy, "quorum">, SettingTemplate>> & {
+  readonly read: Readonly<Partial<Record<Exclude<ReadPolicy, "quorum">, SettingTemplate>>> & {
     readonly quorum: TemplatesByQuorum;
   };
   /** How to count only replicas in the request's region. Absent if the other templates already cover it. */
   readonly ownRegion?: { readonly write?: TemplatesByQuorum; readonly read?: TemplatesByQuorum };
-  /** How to spread replicas over regions. `{regions}` expands to their names and sizes. Absent if unverified. */
+  /** How to spread replicas over regions, and each shard over zones. Absent if the operator must place them. */
   readonly regions?: SettingTemplate;
-  /** The settings of elections. Absent when unchecked. */
-  readonly elections?: (timings: Pick<ClusterConfig, "electionTimeout" | "heartbeatInterval">) => SettingTemplate;
-  /** How to set the replica count, which is `{copies}` here. Absent if no single setting does that. */
-  readonly replicas?: SettingTemplate;
+  readonly zones?: SettingTemplate;
   /** The equivalents for a cluster with a controller. Absent if the database has none. */
   readonly controller?: {
     /** The database's name for its controller. */
     readonly name: string;
     /** Completes the sentence "Failover is decided by …". */
     readonly decider: string;
-    readonly write: (settings: ControllerSettings) => SettingTemplate;
-    readonly failover: (settings: ControllerSettings) => SettingTemplate;
+    readonly write?: TemplatesByQuorum;
   };
-  readonly refresh?: (interval: Micros) => SettingTemplate;
-  readonly healing?: (delay: Micros) => SettingTemplate;
   /** The presets, or why there is none. */
   readonly presets: readonly PresetEntry[] | { readonly none: string };
   /** Settings that guarantee less than their names suggest, worst first. */
@@ -141,4 +141,4 @@ export const COUNTS_ALL_REGIONS: TemplatesByQuorum = {
   other: { none: "No way to count only replicas in the local region was found in its documentation." },
 };
 
-export const SOURCES_CHECKED_ON = "22, 23, 28 and 29 December 2026";
+export const SOURCES_CHECKED_ON = "22, 23, 28, 29 and 30 December 2026";

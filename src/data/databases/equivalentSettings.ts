@@ -1,16 +1,22 @@
 /** Translates a simulated cluster's settings into the equivalent settings of real databases. */
 import { electsLeader, hasController } from "../../model/protocol/clusterTraits.ts";
-import type { ClusterConfig, Region, RunConfig } from "../../model/protocol/config.ts";
+import type { ClusterConfig } from "../../model/protocol/config.ts";
 import {
-  allowsUncleanElection,
   effectiveReadPolicy,
-  healingTime,
-  minimumInSync,
   replicasToAcknowledge,
   usesRegionalQuorums,
 } from "../../model/protocol/effectiveConfig.ts";
 import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
-import type { ControllerSettings, Database, SettingTemplate, TemplatesByQuorum } from "./databaseEntry.ts";
+import type { Database, SettingTemplate, TemplatesByQuorum } from "./databaseEntry.ts";
+import {
+  explainRefusal,
+  listRows,
+  type MappedConfig,
+  readGroup,
+  type SettingGroup,
+  type SettingValues,
+  spellValues,
+} from "./settings/settingTable.ts";
 
 /** The equivalent of a setting: text to type, a way to reach the same without one, or the reason why there is none. */
 export interface EquivalentSetting {
@@ -20,122 +26,109 @@ export interface EquivalentSetting {
   readonly note: string;
 }
 
-/** The cluster's settings in the terms of one database. */
-interface DatabaseSettings {
-  readonly replicas: EquivalentSetting | undefined;
-  readonly write: EquivalentSetting;
-  /** How to wait for the disk, for databases that by default acknowledge writes from memory. */
-  readonly disk: EquivalentSetting | undefined;
-  readonly read: EquivalentSetting;
-  /** How to spread replicas over regions. Undefined if the cluster has no regions or no source documents it. */
-  readonly regions: EquivalentSetting | undefined;
-  /** Election settings. Undefined if the cluster holds no elections or no source documents them. */
-  readonly elections: EquivalentSetting | undefined;
-  /** The controller's settings. Undefined if the cluster has no controller. */
-  readonly failover: EquivalentSetting | undefined;
-  /** Undefined if the cluster has no refresh interval or the database has no setting for it. */
-  readonly refresh: EquivalentSetting | undefined;
-}
+export type NamedSetting = readonly [name: string, setting: EquivalentSetting];
 
 /** Selects the template for a quorum of `copies`. `groups` holds the size of the cluster, or of each region. */
 function selectTemplate(words: TemplatesByQuorum, copies: number, groups: readonly number[]): SettingTemplate {
   const named = [
     copies === 1 ? words.one : undefined,
-    groups.every((size) => copies === size) ? words.all : undefined,
     groups.every((size) => copies === defaultQuorumSize(size)) ? words.majority : undefined,
+    groups.every((size) => copies === size) ? words.all : undefined,
     copies === 2 ? words.two : undefined,
     copies === 3 ? words.three : undefined,
   ];
   return named.find((wording) => wording !== undefined) ?? words.other;
 }
 
-/** The regions in Cassandra's notation: 'east': 3, 'west': 3. */
-function formatRegions(regions: readonly Region[]): string {
-  return regions.map(({ name, replicas }) => `'${name.replaceAll("'", "''")}': ${replicas.length}`).join(", ");
-}
-
-function fillTemplate(wording: SettingTemplate, copies: number, { regions }: ClusterConfig): EquivalentSetting {
+function fillTemplate(wording: SettingTemplate, copies: number): EquivalentSetting {
   if (typeof wording !== "string" && !("set" in wording)) {
     return "how" in wording
       ? { kind: "how", text: wording.how, note: "" }
       : { kind: "none", text: wording.none, note: "" };
   }
   const { set, note } = typeof wording === "string" ? { set: wording, note: "" } : wording;
-  const values: Readonly<Record<string, string>> = {
-    copies: String(copies),
-    others: String(copies - 1),
-    regions: formatRegions(regions),
-  };
-  return { kind: "setting", text: set.replace(/\{(\w+)\}/g, (whole, name: string) => values[name] ?? whole), note };
+  return { kind: "setting", text: set.replace("{copies}", `${copies}`).replace("{others}", `${copies - 1}`), note };
 }
 
 const NO_IN_SYNC_SET: SettingTemplate = { none: "This database has no in-sync set that shrinks when a replica fails." };
+const PLACE_BY_HAND: SettingTemplate = { how: "Place the replicas in the different zones or regions yourself." };
 
-function controllerSettingsOf(cluster: ClusterConfig): ControllerSettings | undefined {
-  if (cluster.controller === undefined || !hasController(cluster)) return undefined;
-  const copies = replicasToAcknowledge(cluster);
-  return {
-    ...cluster.controller,
-    minInSync: minimumInSync(cluster),
-    uncleanElection: allowsUncleanElection(cluster),
-    copies,
-    waitsForAll: copies === cluster.replicaCount,
-  };
+function selectFailover({ controller }: Database, cluster: ClusterConfig): Record<string, SettingTemplate> {
+  if (controller === undefined) return hasController(cluster) ? { Failover: NO_IN_SYNC_SET } : {};
+  const none = `Failover is decided by ${controller.decider}. To simulate that, start from this database’s preset.`;
+  return electsLeader(cluster) ? { Elections: { none } } : {};
 }
 
-function selectElections({ controller, elections }: Database, cluster: ClusterConfig): SettingTemplate | undefined {
-  if (controller === undefined) return elections?.(cluster);
-  return { none: `Failover is decided by ${controller.decider}. To simulate that, start from this database’s preset.` };
-}
-
-/** The settings of `cluster` in the terms of `database`. */
-export function translateSettings(database: Database, cluster: ClusterConfig): DatabaseSettings {
-  const { replicaCount, readQuorum, regions, refreshInterval } = cluster;
+/** The rows that the table of settings does not cover, such as the options of a request. */
+function listAdvice(database: Database, { cluster, shards }: MappedConfig): readonly NamedSetting[] {
+  const { replicaCount, readQuorum, regions } = cluster;
   const copies = replicasToAcknowledge(cluster);
   const policy = effectiveReadPolicy(cluster);
   const isRegional = usesRegionalQuorums(cluster);
   const groups = isRegional ? regions.map(({ replicas }) => replicas.length) : [replicaCount];
   const own = isRegional ? database.ownRegion : undefined;
-  const read =
-    policy === "quorum" ? selectTemplate(own?.read ?? database.read.quorum, readQuorum, groups) : database.read[policy];
-  const ifAny = (wording: SettingTemplate | undefined) =>
-    wording === undefined ? undefined : fillTemplate(wording, copies, cluster);
-  const controlled = controllerSettingsOf(cluster);
-  const write =
-    (controlled && database.controller?.write(controlled)) ??
-    selectTemplate(own?.write ?? database.write, copies, groups);
-  return {
-    replicas: database.replicas === undefined ? undefined : fillTemplate(database.replicas, replicaCount, cluster),
-    write: fillTemplate(write, copies, cluster),
-    disk: ifAny(database.disk),
-    read: fillTemplate(read, readQuorum, cluster),
-    regions: regions.length === 0 ? undefined : ifAny(database.regions),
-    elections: electsLeader(cluster) ? ifAny(selectElections(database, cluster)) : undefined,
-    failover: controlled && ifAny(database.controller?.failover(controlled) ?? NO_IN_SYNC_SET),
-    refresh: refreshInterval ? ifAny(database.refresh?.(refreshInterval)) : undefined,
-  };
+  const writes = (hasController(cluster) ? database.controller?.write : own?.write) ?? database.write;
+  return Object.entries({
+    Write: writes && selectTemplate(writes, copies, groups),
+    "On disk": database.disk,
+    Read:
+      policy === "quorum"
+        ? selectTemplate(own?.read ?? database.read.quorum, readQuorum, groups)
+        : database.read[policy],
+    Regions: regions.length === 0 ? undefined : (database.regions ?? PLACE_BY_HAND),
+    Zones: shards?.zones && (database.zones ?? PLACE_BY_HAND),
+    ...selectFailover(database, cluster),
+  }).flatMap(([name, wording]): NamedSetting[] =>
+    wording === undefined ? [] : [[name, fillTemplate(wording, name === "Read" ? readQuorum : copies)]],
+  );
 }
 
-export type NamedSetting = readonly [name: string, setting: EquivalentSetting];
+function printValues(group: SettingGroup, values: SettingValues): string {
+  const spelled = spellValues(group, values);
+  const pairs = listRows(group).flatMap(({ name, prefix = "" }) =>
+    name in spelled ? `${prefix}${name}: ${spelled[name]}` : [],
+  );
+  return group.print?.(values) ?? (pairs.length === 1 ? pairs.join() : `{ ${pairs.join(", ")} }`);
+}
 
-/** The rows that apply to a run, for display. */
+function translateGroup(
+  group: SettingGroup,
+  config: MappedConfig,
+  entered: SettingValues,
+): EquivalentSetting | undefined {
+  const reading = readGroup(group, config, entered);
+  if (reading === undefined) return undefined;
+  if ("none" in reading) return { kind: "none", text: reading.none, note: "" };
+  const { values, caveat } = reading;
+  const refusal = explainRefusal(group, values, config);
+  if (refusal !== undefined) return { kind: "none", text: refusal, note: "" };
+  const notes = [group.note ?? [], caveat === undefined ? [] : `This is only the closest equivalent. ${caveat}`];
+  return { kind: "setting", text: printValues(group, values), note: notes.flat().join(" ") };
+}
+
+/** The rows that apply to a run, for display. `entered` has the settings from which the run's options were derived. */
 export function listSettings(
   database: Database,
-  config: Pick<RunConfig, "cluster" | "shards">,
+  config: MappedConfig,
+  entered: SettingValues = {},
 ): readonly NamedSetting[] {
-  const { cluster } = config;
-  const { replicas, write, disk, read, regions, elections, failover, refresh } = translateSettings(database, cluster);
-  const healAfter = healingTime(config);
-  const healing = healAfter === undefined ? undefined : database.healing?.(healAfter);
-  return Object.entries({
-    Replicas: replicas,
-    Write: write,
-    "On disk": disk,
-    Read: read,
-    Regions: regions,
-    Elections: elections,
-    Failover: failover,
-    Refresh: refresh,
-    Healing: healing === undefined ? undefined : fillTemplate(healing, cluster.replicaCount, cluster),
-  }).flatMap(([name, setting]): NamedSetting[] => (setting === undefined ? [] : [[name, setting]]));
+  const own = database.settings.groups.flatMap((group): NamedSetting[] => {
+    const setting = translateGroup(group, config, entered);
+    return setting === undefined ? [] : [[group.label, setting]];
+  });
+  return [...own, ...listAdvice(database, config).filter(([name]) => own.every(([label]) => label !== name))];
+}
+
+/** The reasons why no configuration of `database` gives the cluster's options. */
+export function listMismatches(database: Database, config: MappedConfig): readonly string[] {
+  // How a database uses its disk does not depend on the options, so its presets list that among their differences.
+  const missing = listSettings(database, config).filter(([name, { kind }]) => kind === "none" && name !== "On disk");
+  const caveats = database.settings.groups.flatMap((group) => {
+    const reading = group.read(config);
+    return reading && "values" in reading && reading.caveat ? [[group.label, { text: reading.caveat }] as const] : [];
+  });
+  return [...missing, ...caveats].map(
+    ([name, { text }]) =>
+      `The real database would not accept these ${name.toLowerCase().replace(/s$/, "")} options. ${text}`,
+  );
 }

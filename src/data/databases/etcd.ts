@@ -1,5 +1,5 @@
-import { toMillis } from "../../base/units.ts";
 import { type Database, type SettingTemplate, toSourceList } from "./databaseEntry.ts";
+import { ETCD_SETTINGS } from "./settings/etcd.ts";
 
 const ETCD_DEFAULT_IS_STRONGER: SettingTemplate = {
   how: "Nothing to set: the default is linearizable, which is stronger.",
@@ -9,6 +9,7 @@ export const ETCD: Database = {
   name: "etcd",
   version: "3.5 and later",
   whoWrites: "leader",
+  settings: ETCD_SETTINGS,
   write: {
     majority: { how: "Nothing to set: a write waits until a majority has it on disk." },
     other: { none: "A write always waits until a majority has it on disk." },
@@ -23,14 +24,6 @@ export const ETCD: Database = {
     quorum: { other: { none: "One member answers each read." } },
   },
   ownRegion: { write: { other: { none: "A write always waits until a majority of all members has it on disk." } } },
-  elections: ({ heartbeatInterval, electionTimeout }) => {
-    const heartbeat = Math.ceil(toMillis(heartbeatInterval));
-    const timeout = Math.max(5 * heartbeat, Math.round(toMillis(electionTimeout.min)) + heartbeat);
-    return {
-      set: `--heartbeat-interval ${heartbeat} --election-timeout ${timeout}`,
-      note: 'These are the closest values of H and T, where T must be at least 5H. In a scenario: "heartbeatInterval": H, "electionTimeout": [T - H, 2T - H], with the rules preVote and checkQuorum on.',
-    };
-  },
   traps: [
     "etcd is a key-value store and has no vector search. It is listed because its elections and writes work like the simulator’s.",
     "A write that returns “request timed out” may still take effect.",
@@ -68,5 +61,6 @@ export const ETCD: Database = {
     "Configuration options": "https://etcd.io/docs/v3.5/op-guide/configuration/",
     "API guarantees": "https://etcd.io/docs/v3.5/learning/api_guarantees/",
     "Runtime reconfiguration": "https://etcd.io/docs/latest/op-guide/runtime-configuration/",
+    "config.go": "https://github.com/etcd-io/etcd/blob/main/server/embed/config.go",
   }),
 };

@@ -4,6 +4,7 @@ export const MILVUS: Database = {
   name: "Milvus",
   version: "3.0",
   whoWrites: "log",
+  settings: { groups: [], notSimulated: {} },
   write: { other: { none: "Writes go to a shared log. Replicas hold the data in memory for searching." } },
   read: {
     any: 'consistency_level="Eventually"',

@@ -1,5 +1,5 @@
-import { toMillis } from "../../base/units.ts";
 import { type Database, type SettingTemplate, toSourceList } from "./databaseEntry.ts";
+import { MONGODB_SETTINGS } from "./settings/mongodb.ts";
 
 const CAUSAL_SESSION: SettingTemplate = {
   none: 'Vector search accepts only the read concern "local". For ordinary reads, use a causally consistent session with readConcern: { level: "majority" } and writeConcern: { w: "majority" }.',
@@ -9,17 +9,11 @@ export const MONGODB: Database = {
   name: "MongoDB",
   version: "8.0 and later",
   whoWrites: "leader",
-  write: {
-    one: "{ w: 1, j: true }",
-    majority: '{ w: "majority", j: true }',
-    other: "{ w: {copies}, j: true }",
-  },
+  settings: MONGODB_SETTINGS,
   read: {
-    any: 'readPreference: "nearest"',
     session: CAUSAL_SESSION,
     monotonic: CAUSAL_SESSION,
     bounded: { how: "Read from secondaries with maxStalenessSeconds, which must be at least 90." },
-    leader: 'readPreference: "primary"',
     linearizable: {
       none: 'Vector search accepts only the read concern "local". To read a single document by its _id, use readConcern: { level: "linearizable" }.',
     },
@@ -37,10 +31,6 @@ export const MONGODB: Database = {
   regions: {
     how: "Tag each member with its region. A read preference can select by that tag; a write concern on it counts regions, not members.",
   },
-  elections: ({ electionTimeout }) => ({
-    set: `settings.electionTimeoutMillis: ${Math.round(toMillis(electionTimeout.min))}`,
-    note: "In the replica set’s configuration.",
-  }),
   traps: [
     "A separate process updates the vector index, so no write concern waits until a write is searchable.",
     "Without j: true, a numeric w counts members that have the write only in memory.",
@@ -61,14 +51,16 @@ export const MONGODB: Database = {
         readPolicy: "leader",
         refreshInterval: "1s",
       },
+      shards: { partialAnswers: false },
       derivation: [
-        'Writes use w: "majority", and reads use the read preference "primary".',
+        'Writes use w: "majority", and reads use the read preference "primary". A query fails if any shard does not answer.',
         "The timings are the defaults of heartbeatIntervalMillis and electionTimeoutMillis, with a random offset of up to 15%.",
         "refreshInterval is an assumption. No figure was found in the documentation.",
       ],
       differences: [
         "The real vector index can lag without limit, and no read concern waits for it.",
-        "The simulation uses Raft. MongoDB’s member priorities and arbiters are not simulated.",
+        "The simulation uses Raft, without member priorities or arbiters. With two data members and an arbiter, the real default is w: 1, which can lose writes.",
+        "Real drivers wait up to 30 s for a primary, so fewer requests fail. To simulate that, set serverSelectionTimeoutMS to 30000.",
         "An isolated leader steps down after 10 to 20 s, whereas MongoDB’s takes about 10 s.",
       ],
     },
@@ -86,5 +78,7 @@ export const MONGODB: Database = {
     "How search indexes are maintained":
       "https://mongodb-developer.github.io/search-play-workshop/docs/Intro_to_Atlas_Search/system",
     "Replica set elections": "https://www.mongodb.com/docs/manual/core/replica-set-elections/",
+    allowPartialResults: "https://mongodb.com/docs/manual/reference/method/cursor.allowPartialResults/",
+    "Default write concern": "https://mongodb.com/docs/manual/reference/mongodb-defaults/",
   }),
 };

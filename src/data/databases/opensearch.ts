@@ -1,46 +1,11 @@
-import { toMillis } from "../../base/units.ts";
-import {
-  COUNTS_ALL_REGIONS,
-  type ControllerSettings,
-  type Database,
-  NO_DOCUMENTED_EQUIVALENT,
-  type SettingTemplate,
-  toSourceList,
-} from "./databaseEntry.ts";
-
-const WAITS_FOR_ALL: SettingTemplate = { none: "A write always waits for every in-sync replica." };
-
-const DEFAULT_RETRY_COUNT = 3;
-
-/** A node is removed after `retry_count` checks, each of which takes an interval and a timeout. */
-function translateFailover({
-  pingInterval,
-  failoverAfter,
-  lease,
-  uncleanElection,
-}: ControllerSettings): SettingTemplate {
-  const interval = Math.round(toMillis(pingInterval));
-  const retries = failoverAfter > DEFAULT_RETRY_COUNT * pingInterval ? DEFAULT_RETRY_COUNT : 1;
-  const timeout = Math.max(1, Math.round(toMillis(failoverAfter) / retries) - interval);
-  return {
-    set: `cluster.fault_detection.follower_check: { interval: ${interval}ms, timeout: ${timeout}ms, retry_count: ${retries} }`,
-    note: [
-      "A closed connection is noticed at once. The documentation warns against changing the defaults of 1 s, 10 s and 3.",
-      ...(lease === undefined ? [] : ["There is no lease."]),
-      ...(uncleanElection ? ["An unclean election needs an operator’s allocate_stale_primary command."] : []),
-    ].join(" "),
-  };
-}
+import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
+import { OPENSEARCH_SETTINGS } from "./settings/opensearch.ts";
 
 export const OPENSEARCH: Database = {
   name: "OpenSearch and Elasticsearch",
   version: "3 of OpenSearch and 9 of Elasticsearch",
   whoWrites: "leader",
-  write: {
-    one: WAITS_FOR_ALL,
-    all: "wait_for_active_shards=all",
-    other: "wait_for_active_shards={copies}",
-  },
+  settings: OPENSEARCH_SETTINGS,
   read: {
     any: { how: "Nothing to set: one replica of each shard answers." },
     session: { set: "refresh=wait_for", note: "Set this on the write, which then returns once it is searchable." },
@@ -58,15 +23,11 @@ export const OPENSEARCH: Database = {
     set: "cluster.routing.allocation.awareness.attributes: region",
     note: "Use this only for nearby regions: even a few milliseconds between machines slow a cluster down.",
   },
-  replicas: "index.number_of_replicas: {others}",
-  controller: {
-    name: "cluster manager",
-    decider: "the cluster manager",
-    write: ({ waitsForAll, minInSync }) => (waitsForAll ? `wait_for_active_shards=${minInSync}` : WAITS_FOR_ALL),
-    failover: translateFailover,
+  zones: {
+    set: "cluster.routing.allocation.awareness.attributes: zone",
+    note: "Also set node.attr.zone on each node. Otherwise all replicas of a shard can be in one zone.",
   },
-  refresh: (interval) => `index.refresh_interval: ${Math.ceil(toMillis(interval))}ms`,
-  healing: (delay) => `index.unassigned.node_left.delayed_timeout: ${Math.ceil(toMillis(delay))}ms`,
+  controller: { name: "cluster manager", decider: "the cluster manager" },
   traps: [
     "A write is not searchable until the next refresh, whatever W is. By default an index is refreshed every second, but only if it was searched in the last 30 seconds.",
     "wait_for_active_shards does not speed up writes, which always wait for every in-sync replica. It only sets how many replicas must be active beforehand. Replicas can still fail afterwards, so check _shards in the response.",
@@ -78,6 +39,7 @@ export const OPENSEARCH: Database = {
       title: "OpenSearch",
       summary:
         "Two replicas and a cluster manager. Writes wait for every in-sync replica, and are searchable within a second.",
+      alias: "Elasticsearch",
       keywords: ["Elasticsearch", "Elastic"],
       calibratedOn: "OpenSearch 3.5.0",
       cluster: {

@@ -1,37 +1,5 @@
-import { toSeconds } from "../../base/units.ts";
-import {
-  type ControllerSettings,
-  type Database,
-  NO_DOCUMENTED_EQUIVALENT,
-  type SettingTemplate,
-  toSourceList,
-} from "./databaseEntry.ts";
-
-function translateWrites({ copies, minInSync }: ControllerSettings): SettingTemplate {
-  const where = "In Patroni’s dynamic configuration. Patroni manages synchronous_standby_names itself.";
-  if (copies === 1) return { set: "synchronous_mode: false", note: where };
-  return {
-    set: `{ synchronous_mode: true, synchronous_node_count: {others}, synchronous_mode_strict: ${minInSync > 1} }`,
-    note: minInSync > 2 ? `${where} Strict mode requires only two replicas in sync, not ${minInSync}.` : where,
-  };
-}
-
-function translateFailover({ failoverAfter, pingInterval, lease }: ControllerSettings): SettingTemplate {
-  if (lease === undefined) return { none: "Patroni’s leader always holds a lease, and this cluster has none." };
-  const ttl = Math.round(toSeconds(failoverAfter));
-  const loop = Math.round(toSeconds(pingInterval));
-  const retry = Math.round(toSeconds(lease)) - loop;
-  const meaning = "The lease corresponds to loop_wait plus retry_timeout.";
-  if (ttl < 20 || loop < 1 || retry < 3 || loop + 2 * retry > ttl) {
-    return {
-      none: `Patroni needs ttl ≥ 20 s, loop_wait ≥ 1 s, retry_timeout ≥ 3 s and loop_wait + 2 × retry_timeout ≤ ttl. ${meaning}`,
-    };
-  }
-  return {
-    set: `{ ttl: ${ttl}, loop_wait: ${loop}, retry_timeout: ${retry} }`,
-    note: `In Patroni’s dynamic configuration. ${meaning}`,
-  };
-}
+import { type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
+import { DEFAULT_LAG_ROWS, PATRONI_SETTINGS } from "./settings/patroni.ts";
 
 const PATRONI = {
   shortTitle: "Patroni",
@@ -44,12 +12,12 @@ const PATRONI = {
       failoverAfter: "30s",
       detectsDisconnect: true,
       maxLag: "65s",
-      maxFailoverLag: 150,
+      maxFailoverLag: DEFAULT_LAG_ROWS,
       lease: "20s",
     },
   },
   derivation: [
-    "pingInterval is loop_wait, failoverAfter is ttl, and the lease is loop_wait plus retry_timeout, all at their defaults.",
+    "The timings are the defaults of ttl, loop_wait and retry_timeout.",
     "maxLag is fitted to measurements: wal_sender_timeout (60 s) plus half a loop.",
     "maxFailoverLag is an estimate of how many rows with 1,536 dimensions fit into a maximum_lag_on_failover of 1 MiB.",
   ],
@@ -64,6 +32,7 @@ export const POSTGRESQL: Database = {
   name: "PostgreSQL with pgvector",
   version: "18 and 19",
   whoWrites: "leader",
+  settings: PATRONI_SETTINGS,
   write: { one: "synchronous_standby_names = ''", other: "synchronous_standby_names = 'ANY {others} (*)'" },
   read: {
     any: { how: "Connect to the primary or to any standby." },
@@ -85,7 +54,7 @@ export const POSTGRESQL: Database = {
       },
     },
   },
-  controller: { name: "etcd", decider: "a tool such as Patroni", write: translateWrites, failover: translateFailover },
+  controller: { name: "etcd", decider: "a tool such as Patroni" },
   traps: [
     "A commit waits indefinitely while fewer standbys respond than synchronous_standby_names requires. A cancelled commit succeeds with a warning, although only the primary has it.",
     "A commit keeps waiting after its client disconnects. Its rows stay invisible until enough standbys respond, or until the primary restarts, which makes them visible on the primary alone.",
@@ -95,8 +64,10 @@ export const POSTGRESQL: Database = {
     {
       ...PATRONI,
       name: "patroni",
+      alias: "pgvector",
       title: "PostgreSQL with Patroni",
       summary: "Two replicas with asynchronous replication. The leader holds a lease in etcd.",
+      selectedBy: { synchronous_mode: false },
       cluster: { mode: "async", ...PATRONI.cluster },
       differences: [
         ...PATRONI.differences,
@@ -108,11 +79,9 @@ export const POSTGRESQL: Database = {
       name: "patroni-sync",
       title: "PostgreSQL with Patroni, synchronous",
       summary: "Two replicas. Writes wait for one follower while it is healthy, and the leader holds a lease in etcd.",
+      selectedBy: { synchronous_mode: true },
       cluster: { mode: "quorum", writeQuorum: 2, ...PATRONI.cluster },
-      derivation: [
-        "W = 2 is synchronous_mode with one synchronous standby. For synchronous_mode_strict, set minInSync to 2.",
-        ...PATRONI.derivation,
-      ],
+      derivation: ["W = 2 is synchronous_mode with one synchronous standby.", ...PATRONI.derivation],
       differences: [
         "Killing the follower stops real writes for 4 to 9 s, until Patroni’s next loop. Simulated writes continue at once.",
         ...PATRONI.differences,
@@ -126,5 +95,6 @@ export const POSTGRESQL: Database = {
     "syncrep.c": "https://github.com/postgres/postgres/blob/master/src/backend/replication/syncrep.c",
     "pgvector, questions on replication": "https://github.com/pgvector/pgvector#frequently-asked-questions",
     "Patroni, dynamic configuration": "https://github.com/patroni/patroni/blob/master/docs/dynamic_configuration.rst",
+    "Patroni, config.py": "https://github.com/patroni/patroni/blob/master/patroni/config.py",
   }),
 };

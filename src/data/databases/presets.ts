@@ -1,7 +1,9 @@
 /** The presets of all databases, for menus and for `cluster.preset`. */
+
 import { present } from "../../base/assert.ts";
-import { type Database, PRESET_NAMES, type PresetEntry, type PresetName } from "./databaseEntry.ts";
+import { type Database, PRESET_NAMES, type PresetAlias, type PresetEntry, type PresetName } from "./databaseEntry.ts";
 import { DATABASES } from "./databases.ts";
+import type { SettingValues } from "./settings/settingTable.ts";
 
 export type { PresetName };
 
@@ -26,11 +28,17 @@ export const PRESETS: readonly Preset[] = DATABASES.flatMap((database) =>
 export const DATABASES_WITHOUT_PRESET: readonly { readonly title: string; readonly reason: string }[] =
   DATABASES.flatMap(({ name, presets }) => ("none" in presets ? [{ title: name, reason: presets.none }] : []));
 
-export function presetNamed(name: PresetName): Preset {
-  return present(
-    PRESETS.find((preset) => preset.name === name),
-    `preset ${name}`,
-  );
+export function presetNamed(name: PresetName | PresetAlias): Preset {
+  const isNamed = (preset: Preset): boolean => preset.name === name || preset.alias?.toLowerCase() === name;
+  return present(PRESETS.find(isNamed), `preset ${name}`);
+}
+
+/** The preset of the same database that these settings select, such as synchronous Patroni. */
+export function selectVariant(preset: Preset, values: SettingValues): Preset {
+  const isSelected = ({ database, selectedBy = {} }: Preset): boolean =>
+    database === preset.database &&
+    Object.entries(selectedBy).every(([name, value]) => `${values[name]}` === `${value}`);
+  return PRESETS.find(isSelected) ?? preset;
 }
 
 /** Says how far a preset can be trusted. */

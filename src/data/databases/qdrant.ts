@@ -1,24 +1,11 @@
-import {
-  COUNTS_ALL_REGIONS,
-  type Database,
-  NO_DOCUMENTED_EQUIVALENT,
-  type SettingTemplate,
-  toSourceList,
-} from "./databaseEntry.ts";
-
-const WAITS_FOR_ALL: SettingTemplate = { none: "A write always waits for every active replica." };
+import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
+import { QDRANT_SETTINGS } from "./settings/qdrant.ts";
 
 export const QDRANT: Database = {
   name: "Qdrant",
   version: "1.0 and later",
   whoWrites: "anybody",
-  write: {
-    one: WAITS_FOR_ALL,
-    other: {
-      set: "write_consistency_factor: {copies}",
-      note: "The write fails if it reaches fewer replicas.",
-    },
-  },
+  settings: QDRANT_SETTINGS,
   disk: {
     none: "By default a write is acknowledged up to 5 s before it is on disk, however many replicas it waits for.",
   },
@@ -38,22 +25,7 @@ export const QDRANT: Database = {
     quorum: { other: "consistency={copies}" },
   },
   ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
-  replicas: "replication_factor: {copies}",
-  controller: {
-    name: "consensus",
-    decider: "the cluster’s consensus on which replicas are active",
-    write: ({ waitsForAll, minInSync }) =>
-      waitsForAll
-        ? {
-            set: `write_consistency_factor: ${minInSync}`,
-            note: "Send each write with wait=true. The write fails if it reaches fewer replicas.",
-          }
-        : WAITS_FOR_ALL,
-    failover: () => ({
-      set: "ordering=medium",
-      note: "Set this on each write, which then goes through one active replica. A replica is deactivated when a write to it fails, so the controller’s timings have no equivalent.",
-    }),
-  },
+  controller: { name: "consensus", decider: "the cluster’s consensus on which replicas are active" },
   traps: [
     "write_consistency_factor does not speed up writes, which always wait for every active replica. It only sets how many must succeed.",
     "Concurrent writes to the same point can leave replicas inconsistent. With ordering=strong, writes go through one leader; the default is weak.",
@@ -72,13 +44,16 @@ export const QDRANT: Database = {
         mode: "sync",
         controller: { pingInterval: "1s", failoverAfter: "9s", detectsDisconnect: true },
       },
+      shards: { partialAnswers: false },
       derivation: [
         "failoverAfter is an estimate from the source code: three attempts, each of which waits 1 s and then 2 s for a health check.",
-        "minInSync corresponds to write_consistency_factor, and both default to 1. Lost replicas are not rebuilt.",
+        "Lost replicas are not rebuilt, and a search fails if any shard does not answer.",
       ],
       differences: [
         "Only ordering=medium with wait=true is approximated. The default, weak, has no leader and lets replicas diverge, and strong never fails over.",
         "Qdrant’s consensus runs on the data machines. The preset assumes at least three, so that it survives the loss of one.",
+        "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",
+        "Real writes can continue without consensus, because a node disables a failed peer locally. Simulated writes wait for the controller.",
         "Qdrant notices a failure only when a write fails, and a recovered leader takes the leadership back.",
         "Real writes are acknowledged up to 5 s before they are on disk.",
       ],

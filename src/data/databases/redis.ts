@@ -1,20 +1,18 @@
-import { toMillis } from "../../base/units.ts";
 import { COUNTS_ALL_REGIONS, type Database, NO_DOCUMENTED_EQUIVALENT, toSourceList } from "./databaseEntry.ts";
+import { REDIS_SETTINGS } from "./settings/redis.ts";
 
 export const REDIS: Database = {
   name: "Redis",
   version: "7.2 and later",
   whoWrites: "leader",
+  settings: REDIS_SETTINGS,
   write: { other: "WAITAOF 1 {others} 5000" },
   disk: {
     set: "CONFIG SET appendonly yes",
     note: "Run this on the master and each replica, and add it to redis.conf. The files are synced once a second, so WAITAOF takes about a second. With appendfsync always, it takes one disk sync.",
   },
   read: {
-    any: {
-      set: "READONLY",
-      note: "In Redis Cluster, send this on the connection to a replica. Outside a cluster the command is an error, and replicas serve reads without it.",
-    },
+    any: { how: "Connect to the master or to any replica. Under Sentinel, replicas serve reads without any setting." },
     session: NO_DOCUMENTED_EQUIVALENT,
     monotonic: {
       how: "Keep each client on one server. Its reads can go back after a failover, or when it has to switch to another.",
@@ -30,16 +28,12 @@ export const REDIS: Database = {
   controller: {
     name: "Sentinel",
     decider: "Sentinel",
-    write: ({ copies }) =>
-      copies === 1
-        ? "WAITAOF 1 0 5000"
-        : {
-            none: "Redis has no in-sync set. WAITAOF waits for replicas, but Sentinel can promote one that lacks the write.",
-          },
-    failover: ({ failoverAfter, lease }) => ({
-      set: `sentinel down-after-milliseconds mymaster ${Math.ceil(toMillis(failoverAfter))}`,
-      note: `In sentinel.conf. Every failover is an unclean election.${lease === undefined ? "" : " There is no lease, but min-replicas-to-write has a similar effect."}`,
-    }),
+    write: {
+      one: "WAITAOF 1 0 5000",
+      other: {
+        none: "Redis has no in-sync set. WAITAOF waits for replicas, but Sentinel can promote one that lacks the write.",
+      },
+    },
   },
   traps: [
     "WAITAOF also returns when its timeout (in ms) expires, so check the two counts that it returns. A failover can lose the write even if enough replicas have it.",
@@ -66,8 +60,9 @@ export const REDIS: Database = {
       ],
       differences: [
         "One controller stands for all Sentinels, so they cannot disagree.",
-        "Simulated replicas store every write on disk. A real leader that restarts empty can erase its followers.",
-        "A lease only approximates min-replicas-to-write, and quorum mode is safer than WAIT.",
+        "A simulated failover can come up to a second before down-after-milliseconds has passed. A real one always comes later.",
+        "A real leader that restarts empty before a failover keeps leading and erases its followers. A simulated leader with an empty disk is replaced at once.",
+        "A lease stops writes while the Sentinels are down, which min-replicas-to-write does not. Quorum mode is safer than WAIT.",
       ],
     },
   ],
@@ -75,7 +70,6 @@ export const REDIS: Database = {
     WAITAOF: "https://redis.io/docs/latest/commands/waitaof/",
     WAIT: "https://redis.io/docs/latest/commands/wait/",
     Persistence: "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/",
-    READONLY: "https://redis.io/docs/latest/commands/readonly/",
     Replication: "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/",
     "sentinel.c": "https://github.com/redis/redis/blob/unstable/src/sentinel.c",
   }),

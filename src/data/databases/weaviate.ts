@@ -5,13 +5,7 @@ import {
   type TemplatesByQuorum,
   toSourceList,
 } from "./databaseEntry.ts";
-
-const WEAVIATE_WRITES: TemplatesByQuorum = {
-  one: "consistency_level=ONE",
-  majority: "consistency_level=QUORUM",
-  all: "consistency_level=ALL",
-  other: { none: "The levels are one replica, a majority and all." },
-};
+import { WEAVIATE_SETTINGS } from "./settings/weaviate.ts";
 
 /** Consistency levels for searches, as arguments of a GraphQL query. */
 const WEAVIATE_READS: TemplatesByQuorum = {
@@ -25,7 +19,7 @@ export const WEAVIATE: Database = {
   name: "Weaviate",
   version: "1.28 and later",
   whoWrites: "anybody",
-  write: WEAVIATE_WRITES,
+  settings: WEAVIATE_SETTINGS,
   disk: {
     none: "By default a write is acknowledged up to a minute before it is on disk, at every level.",
   },
@@ -39,7 +33,6 @@ export const WEAVIATE: Database = {
     quorum: WEAVIATE_READS,
   },
   ownRegion: { write: COUNTS_ALL_REGIONS, read: COUNTS_ALL_REGIONS },
-  replicas: "replicationConfig: { factor: {copies} }",
   traps: [
     "The read level does not apply to the vector index: one replica picks the hits, even at ALL. The level only decides which version of each hit is fetched.",
     "With the deletionStrategy NoAutomatedResolution a deleted object may come back. TimeBasedResolution keeps it deleted unless an update is newer; DeleteOnConflict always does.",
@@ -56,13 +49,16 @@ export const WEAVIATE: Database = {
         readQuorum: 1,
         leaderless: { hintedHandoff: false, antiEntropyInterval: "30s" },
       },
+      shards: { partialAnswers: false },
       derivation: [
-        "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search.",
+        "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search. A search fails if any shard does not answer.",
         "Anti-entropy is Weaviate’s async replication, which runs every 30 s and is on by default from version 1.38.",
       ],
       differences: [
         "Real reads by id can use a stronger level than searches. Here, one R applies to both.",
-        "Weaviate also compares replicas when a node returns, so it can repair them sooner.",
+        "Real writes have two phases, and abort if too few replicas prepare. A simulated write that fails stays on the replicas that it reached.",
+        "Weaviate keeps its metadata in Raft, which needs a majority of its voters. That is not simulated.",
+        "Before version 1.38, Weaviate also compares replicas when a node returns, so it can repair them sooner.",
         "Real writes are acknowledged up to a minute before they are on disk.",
       ],
     },

@@ -1,43 +1,39 @@
 /** Names and describes the clusters of a drill. */
+
 import { capitalize, plural } from "../../base/formatText.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
-import type { RunConfig } from "../../model/protocol/config.ts";
 import { waitsForW } from "../../model/protocol/effectiveConfig.ts";
-import { type Preset, presetNamed } from "../databases/presets.ts";
-import { findMatchingPreset } from "../scenarios/presetConfig.ts";
-import { warnAboutPreset } from "../scenarios/presetOptions.ts";
-import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
+import { listSettings } from "../databases/equivalentSettings.ts";
 import { listZoneNames } from "./drillPlan.ts";
 import type { ClusterSetup, DrillCluster } from "./drillTypes.ts";
+import { configWithoutVectors, findChanges, formatChanges, presetOfSetup } from "./setupChanges.ts";
 
-function configWithoutWorkload({ cluster, shards }: ClusterSetup): RunConfig {
-  return configOfSetup({ cluster, shards });
-}
+// TEMP
+export { describeSetup, presetOfSetup } from "./setupChanges.ts";
 
-/** The preset that the setup names, even if it overrides some options, or else the preset that has its settings. */
-export function presetOfSetup(setup: ClusterSetup): Preset | undefined {
-  const name = setup.cluster?.preset;
-  // A setup that overrides its preset's protocol takes only the replica count from the preset.
-  const applies = name !== undefined && warnAboutPreset(scenarioOfSetup(setup)).length === 0;
-  return applies ? presetNamed(name) : findMatchingPreset(configWithoutWorkload(setup));
-}
+/** A column's notes list all changes, so its name has them only if they are short. */
+const MAX_CHANGES_IN_NAME_LENGTH = 36;
 
-/** True if the setup starts from a preset, but changes its replication settings or timeouts. */
-export function modifiesPreset(setup: ClusterSetup): boolean {
-  return presetOfSetup(setup) !== findMatchingPreset(configWithoutWorkload(setup));
-}
-
-export function nameSetup(setup: ClusterSetup): string {
+/** The name of the setup's database or mode. */
+export function nameSystem(setup: ClusterSetup): string {
   const preset = presetOfSetup(setup);
-  if (preset !== undefined) return modifiesPreset(setup) ? `${preset.title}, modified` : preset.title;
-  const { cluster } = configWithoutWorkload(setup);
+  if (preset !== undefined) return preset.title;
+  const { cluster } = configWithoutVectors(setup);
   const mode = `${capitalize(cluster.mode)}${hasController(cluster) ? " with a controller" : ""}`;
   return waitsForW(cluster) ? `${mode}, W = ${cluster.writeQuorum}` : mode;
 }
 
+/** Such as "PostgreSQL with Patroni, ttl=40". The network, the workload and the controller's zone are not in the name. */
+export function nameSetup(setup: ClusterSetup): string {
+  const own = Object.entries(findChanges(setup)).filter(([name]) => !/^(network|workload)\.|\.region$/.test(name));
+  if (own.length === 0 || presetOfSetup(setup) === undefined) return nameSystem(setup);
+  const changes = formatChanges(Object.fromEntries(own));
+  return `${nameSystem(setup)}, ${changes.length > MAX_CHANGES_IN_NAME_LENGTH ? "modified" : changes}`;
+}
+
 /** Such as "3 shards with 2 replicas each, on 4 machines in 2 zones". */
 export function describeSetupSize(setup: ClusterSetup): string {
-  const config = configWithoutWorkload(setup);
+  const config = configWithoutVectors(setup);
   const { cluster, shards } = config;
   const zoneCount = listZoneNames(config).length;
   const isPartly =
@@ -64,4 +60,14 @@ export function nameClusters(setups: readonly ClusterSetup[]): readonly DrillClu
       ? cluster
       : { ...cluster, name: `${cluster.name} (${namesakes.indexOf(cluster) + 1})` };
   });
+}
+
+/** What the simulation takes for granted, although the real database does not do it by itself. */
+export function listSetupAssumptions(setup: ClusterSetup): readonly string[] {
+  const config = configWithoutVectors(setup);
+  if (config.shards === undefined || config.cluster.replicaCount === 1 || listZoneNames(config).length < 2) return [];
+  const preset = presetOfSetup(setup);
+  const [, placement] = (preset ? listSettings(preset.database, config) : []).find(([name]) => name === "Zones") ?? [];
+  const advice = placement?.kind === "setting" ? `That needs ${placement.text}.` : placement?.text;
+  return [["Each shard’s replicas are assumed to be spread over the zones.", advice ?? []].flat().join(" ")];
 }

@@ -1,9 +1,9 @@
 /** Builds a run's configuration from a scenario's cluster, network and workload sections. */
+
 import { type Address, CONTROLLER, clientIds, homeReplicaOf, isReplica, replicaIds } from "../../base/ids.ts";
 import { micros, ZERO } from "../../base/units.ts";
 import {
   type ClusterConfig,
-  DEFAULT_CLUSTER,
   DEFAULT_EMBEDDING,
   DEFAULT_NETWORK,
   DEFAULT_WORKLOAD,
@@ -14,41 +14,15 @@ import {
   type WorkloadConfig,
 } from "../../model/protocol/config.ts";
 import type { LatencyModel } from "../../model/protocol/latency.ts";
-import { defaultVisitTime } from "../../model/protocol/searchTime.ts";
-import { clientCountOf, defaultQuorum, workloadRates } from "./defaults.ts";
+import { buildCluster } from "./buildCluster.ts";
+import { expandSettings } from "./databaseSettings.ts";
+import { clientCountOf, workloadRates } from "./defaults.ts";
 import { defaultHedgeDelay, type HedgeDelayInputs } from "./hedgeDelay.ts";
 import { type NetworkOptions, network, overrideLinkQuality } from "./networkSchema.ts";
 import { expandPreset } from "./presetOptions.ts";
 import { scenarioDataset } from "./requiredDataFile.ts";
-import { clusterCodec, type ScenarioFile, workloadCodec } from "./schema.ts";
+import { type ScenarioFile, workloadCodec } from "./schema.ts";
 import { buildShardsConfig, zonesAsRegions } from "./shardsSchema.ts";
-
-function buildCluster(file: ScenarioFile): ClusterConfig {
-  const quorum = defaultQuorum(file);
-  const {
-    quorumCheck = "interval",
-    copying = "pipelined",
-    recovery = "replay",
-    rollingRestart = "safe",
-    restartQuorum = "complete",
-    wipedLeader = "rejoins",
-    ...given
-  } = clusterCodec.read(file.cluster ?? {});
-  const { visitTime = defaultVisitTime(given.scanTime) } = given;
-  return {
-    ...DEFAULT_CLUSTER,
-    writeQuorum: quorum,
-    readQuorum: quorum,
-    ...given,
-    quorumCheck: quorumCheck === "silence" ? undefined : quorumCheck,
-    copying: copying === "repeated" ? undefined : copying,
-    recovery: recovery === "waitForLeader" ? undefined : recovery,
-    rollingRestart: rollingRestart === "unchecked" ? undefined : rollingRestart,
-    restartQuorum: restartQuorum === "countOnly" ? undefined : restartQuorum,
-    wipedLeader: wipedLeader === "stalls" ? undefined : wipedLeader,
-    visitTime: visitTime === ZERO ? undefined : visitTime,
-  };
-}
 
 function linkOverrides(base: LinkQuality, links: NonNullable<NetworkOptions["links"]>): LinkOverride[] {
   return links.flatMap(({ from, to, both, ...given }) => {
@@ -158,7 +132,7 @@ function buildWorkload(file: ScenarioFile, beside: Omit<HedgeDelayInputs, "clien
 
 /** The configuration of a scenario's run, with another `seed` if given. A vector file must already be loaded. */
 export function buildRunConfig(written: ScenarioFile, seed: number = written.seed ?? 1): RunConfig {
-  const file = expandPreset(written);
+  const file = expandPreset(expandSettings(written).file);
   const clocks = file.clocks === "sinceZero" ? { clocks: file.clocks } : {};
   const faults = file.faults === "together" ? { faults: file.faults } : {};
   const reach = file.reach === "narrow" ? { reach: file.reach } : {};

@@ -14,10 +14,12 @@ import {
 } from "../../model/protocol/effectiveConfig.ts";
 import { supports } from "../../model/protocol/features.ts";
 import { withoutOverloadOptions } from "../../model/protocol/overload.ts";
-import { type ShardsConfig, spreadOverZones } from "../../model/protocol/shards.ts";
-import { PRESETS, type Preset } from "../databases/presets.ts";
+import { DEFAULT_SHARDS, type ShardsConfig, spreadOverZones } from "../../model/protocol/shards.ts";
+import { PRESETS, type Preset, selectVariant } from "../databases/presets.ts";
+import { listMappedOptions, readSettings } from "../databases/settings/settingTable.ts";
 import { buildRunConfig } from "./buildConfig.ts";
 import { parseDuration } from "./duration.ts";
+import { withoutOptions } from "./optionPaths.ts";
 import { clusterCodec, SCENARIO_FORMAT, SCENARIO_VERSION } from "./schema.ts";
 
 function buildPresetCluster({ name }: Preset, replicas?: number): ClusterConfig {
@@ -25,7 +27,7 @@ function buildPresetCluster({ name }: Preset, replicas?: number): ClusterConfig 
     .cluster;
 }
 
-/** Makes room for the preset's replicas, and replaces the healing delay. */
+/** Makes room for the preset's replicas, and replaces the options that a preset can have. */
 function adaptShards({ healAfter, ...shards }: ShardsConfig, preset: Preset): ShardsConfig {
   const { replicas } = preset.cluster;
   const { count, room, zones } = shards;
@@ -35,7 +37,8 @@ function adaptShards({ healAfter, ...shards }: ShardsConfig, preset: Preset): Sh
     machines,
     ...(zones && machines > shards.machines && { zones: spreadOverZones(replicaIds(machines), zones.length) }),
     ...(room && { room: Math.max(room, Math.ceil((count * replicas) / machines)) }),
-    ...(preset.shards && { healAfter: parseDuration(preset.shards.healAfter) }),
+    partialAnswers: preset.shards?.partialAnswers ?? DEFAULT_SHARDS.partialAnswers,
+    ...(preset.shards?.healAfter && { healAfter: parseDuration(preset.shards.healAfter) }),
   };
 }
 
@@ -45,7 +48,7 @@ function adaptShards({ healAfter, ...shards }: ShardsConfig, preset: Preset): Sh
  */
 export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
   const fresh = buildPresetCluster(preset);
-  const { processingCost, scanTime, visitTime, diskSync, queueTimeout, queueOrder, searchIndex, regions } =
+  const { processingCost, scanTime, visitTime, diskSync, restartTime, queueTimeout, queueOrder, searchIndex, regions } =
     config.cluster;
   const keepsReplicas = fresh.replicaCount === config.cluster.replicaCount;
   const cluster: ClusterConfig = {
@@ -55,6 +58,7 @@ export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
     visitTime,
     diskSync,
     ...(queueTimeout !== undefined && { queueTimeout }),
+    ...(restartTime !== undefined && { restartTime }),
     ...(queueOrder && { queueOrder }),
     ...(searchIndex && { searchIndex: keepsReplicas ? searchIndex : { ...searchIndex, replicas: "all" } }),
     regions: keepsReplicas ? regions : [],
@@ -68,27 +72,46 @@ export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
   return supports("overload", applied) ? applied : withoutOverloadOptions(applied);
 }
 
-/** The replication settings that are in effect, as comparable text. */
-function fingerprint(cluster: ClusterConfig): string {
-  const { mode, rules, controller, heartbeatInterval, readQuorum, refreshInterval = ZERO } = cluster;
-  return JSON.stringify(
-    clusterCodec.write({
-      mode,
-      rules,
-      refreshInterval,
-      writeQuorum: replicasToAcknowledge(cluster),
-      readQuorum: waitsForR(cluster) ? readQuorum : undefined,
-      readPolicy: effectiveReadPolicy(cluster),
-      electionTimeout: electionTimeoutOf(cluster),
-      heartbeatInterval: electsLeader(cluster) ? heartbeatInterval : undefined,
-      controller: controller && { ...controller, region: undefined, uncleanElection: allowsUncleanElection(cluster) },
-      leaderless: hasLeader(cluster) ? undefined : leaderlessConfigOf(cluster),
-    }),
+/** The replication settings that are in effect, as comparable text, without the options in `ignored`. */
+function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string {
+  const { mode, rules, controller, heartbeatInterval, readQuorum, changeCounts, refreshInterval = ZERO } = cluster;
+  const options = clusterCodec.write({
+    mode,
+    rules,
+    refreshInterval,
+    changeCounts: electsLeader(cluster) && changeCounts === "committed" ? changeCounts : undefined,
+    writeQuorum: replicasToAcknowledge(cluster),
+    readQuorum: waitsForR(cluster) ? readQuorum : undefined,
+    readPolicy: effectiveReadPolicy(cluster),
+    electionTimeout: electionTimeoutOf(cluster),
+    heartbeatInterval: electsLeader(cluster) ? heartbeatInterval : undefined,
+    controller: controller && { ...controller, region: undefined, uncleanElection: allowsUncleanElection(cluster) },
+    leaderless: hasLeader(cluster) ? undefined : leaderlessConfigOf(cluster),
+  });
+  return JSON.stringify(withoutOptions({ cluster: options }, ignored));
+}
+
+/** True if the cluster differs from the preset only in its size, its failover timeout or the database's own settings. */
+function isBasedOn(preset: Preset, cluster: ClusterConfig): boolean {
+  const { groups } = preset.database.settings;
+  const config = { cluster };
+  const adjustable = groups.flatMap((group) => listMappedOptions(group, config));
+  const usual = buildPresetCluster(preset, cluster.replicaCount);
+  const lagFollowsTimeout = [cluster, usual].every(
+    ({ controller }) => controller?.maxLag === controller?.failoverAfter,
+  );
+  const ignored = [
+    ...adjustable,
+    "cluster.controller.failoverAfter",
+    ...(lagFollowsTimeout ? ["cluster.controller.maxLag"] : []),
+  ];
+  return (
+    selectVariant(preset, readSettings(groups, config)) === preset &&
+    fingerprint(cluster, ignored) === fingerprint(usual, ignored)
   );
 }
 
-/** The preset whose replication settings the cluster has, at any replica count. */
+/** The preset on which the cluster is based. */
 export function findMatchingPreset({ cluster }: Pick<RunConfig, "cluster">): Preset | undefined {
-  const own = fingerprint(cluster);
-  return PRESETS.find((preset) => fingerprint(buildPresetCluster(preset, cluster.replicaCount)) === own);
+  return PRESETS.find((preset) => isBasedOn(preset, cluster));
 }

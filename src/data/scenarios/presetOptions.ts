@@ -2,10 +2,12 @@
  * Expands `cluster.preset` into ordinary options. A checked file stays as its author wrote it, so that `--set` can
  * replace the preset, and so that warnings name only the author's own options.
  */
+
 import { protocolOf } from "../../model/protocol/clusterTraits.ts";
 import { type Preset, presetNamed } from "../databases/presets.ts";
 import { parseDuration } from "./duration.ts";
-import { formatScenarioProblem, type JsonPath, problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
+import { withoutOptions } from "./optionPaths.ts";
+import { formatScenarioProblem, problemAt, type ScenarioProblem, valueAt } from "./scenarioProblem.ts";
 import type { ScenarioFile } from "./schema.ts";
 import { shapeOfScenario } from "./unsupportedFeatures.ts";
 
@@ -50,9 +52,16 @@ export function expandPreset(file: ScenarioFile): ScenarioFile {
     return { ...file, cluster: override<ClusterFile>({ replicas: preset.cluster.replicas }, given) };
   }
   const cluster = mergeCluster(preset, given);
+  if (file.shards === undefined) return { ...file, cluster };
   // A shard that loses its only replica has nothing to rebuild it from.
-  if (file.shards === undefined || cluster.replicas === 1) return { ...file, cluster };
-  return { ...file, cluster, shards: override<typeof file.shards>(preset.shards ?? {}, file.shards) };
+  const shards = withoutOptions(preset.shards ?? {}, cluster.replicas === 1 ? ["healAfter"] : []);
+  return { ...file, cluster, shards: override<typeof file.shards>(shards, file.shards) };
+}
+
+/** The preset that the scenario names, unless the scenario selects another protocol. */
+export function findAppliedPreset({ cluster }: Pick<ScenarioFile, "cluster">): Preset | undefined {
+  const preset = cluster?.preset && presetNamed(cluster.preset);
+  return preset && !changesProtocol(preset, cluster) ? preset : undefined;
 }
 
 export function warnAboutPreset({ cluster }: ScenarioFile): readonly string[] {
@@ -64,15 +73,9 @@ export function warnAboutPreset({ cluster }: ScenarioFile): readonly string[] {
   return [formatScenarioProblem(problemAt(["cluster", "preset"], message))];
 }
 
-function hasOption(file: ScenarioFile, path: JsonPath): boolean {
-  const step = (value: unknown, key: PropertyKey): unknown =>
-    typeof value === "object" && value !== null ? Reflect.get(value, key) : undefined;
-  return path.reduce(step, file) !== undefined;
-}
-
 /** Formats a problem of the expanded file. If the author did not write the option, says where it comes from. */
 export function formatExpandedProblem(file: ScenarioFile, problem: ScenarioProblem): string {
   const text = formatScenarioProblem(problem);
-  if (hasOption(file, problem.path) || !hasOption(expandPreset(file), problem.path)) return text;
+  if (valueAt(file, problem.path) !== undefined || valueAt(expandPreset(file), problem.path) === undefined) return text;
   return `${text.replace(/\.$/, "")}. The preset "${file.cluster?.preset}" sets this option, and you can override it.`;
 }

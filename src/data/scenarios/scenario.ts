@@ -1,6 +1,7 @@
 /**
  * Entry point: validates a scenario file and compiles it into the inputs of a run. Errors are returned, never thrown.
  */
+
 import { type Micros, micros, millis, seconds, ZERO } from "../../base/units.ts";
 import { withAdjustedScript } from "../../model/history/script.ts";
 import type { TimedCommand } from "../../model/protocol/commands.ts";
@@ -13,6 +14,7 @@ import type { VerdictName } from "../../model/protocol/verdict.ts";
 import { actionsToCommands } from "./actionsToCommands.ts";
 import { buildRunConfig } from "./buildConfig.ts";
 import { crossValidateScenario } from "./crossValidation.ts";
+import { expandSettings } from "./databaseSettings.ts";
 import { scenarioEndTime } from "./defaults.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
 import { applyEraDefaults, type DefaultsEra, eraOfFile } from "./legacyDefaults.ts";
@@ -21,7 +23,7 @@ import { expandPreset, formatExpandedProblem, warnAboutPreset } from "./presetOp
 import { puzzleFromFile } from "./puzzleFile.ts";
 import { describeMissingDataFile, findMissingDataFile } from "./requiredDataFile.ts";
 import { decodeRequirements } from "./requirements.ts";
-import { formatScenarioProblem, problemFromZodIssues } from "./scenarioProblem.ts";
+import { formatScenarioProblem, problemFromZodIssues, valueAt } from "./scenarioProblem.ts";
 import { lessonCodec as lessonForm, sceneCodec } from "./sceneSchema.ts";
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type ScenarioFile, scenarioFileSchema as schema } from "./schema.ts";
 import { scenarioWarnings } from "./warnings.ts";
@@ -92,9 +94,18 @@ export function checkScenario(file: unknown, era?: DefaultsEra): ScenarioResult<
 
 /** Checks a scenario file whose options and types are already known to be correct. */
 export function checkScenarioSemantics(file: ScenarioFile, era?: DefaultsEra): ScenarioResult<ScenarioFile> {
-  const problem = crossValidateScenario(expandPreset(file));
-  if (problem !== undefined) return failed(formatExpandedProblem(file, problem));
-  return { ok: true, value: applyEraDefaults(file, era ?? eraOfFile(file)) };
+  const { file: plain, problem: wrongSetting } = expandSettings(file);
+  if (wrongSetting !== undefined) return failed(formatScenarioProblem(wrongSetting));
+  const problem = crossValidateScenario(expandPreset(plain));
+  if (problem !== undefined) {
+    const isDerived = valueAt(file, problem.path) === undefined && valueAt(plain, problem.path) !== undefined;
+    return failed(
+      `${formatExpandedProblem(plain, problem)}${isDerived ? ' This option follows from "cluster.settings".' : ""}`,
+    );
+  }
+  // A setting can add shards, and readers of the checked file recognise a sharded cluster by this section.
+  const whole = plain.shards === undefined ? file : { ...file, shards: file.shards ?? {} };
+  return { ok: true, value: applyEraDefaults(whole, era ?? eraOfFile(file)) };
 }
 
 /** By default the app opens shortly before the first action, at normal speed. */

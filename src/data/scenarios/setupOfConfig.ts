@@ -1,4 +1,5 @@
 /** Describes a run's configuration with as few scenario options as possible. */
+
 import { deepEqual } from "../../base/equality.ts";
 import { replicaIds } from "../../base/ids.ts";
 import type { Micros } from "../../base/units.ts";
@@ -10,9 +11,8 @@ import type { PresetName } from "../databases/presets.ts";
 import { configOfSetup, setupOfScenario } from "../drill/clusterSetup.ts";
 import type { ClusterSetup } from "../drill/drillTypes.ts";
 import { encodeRunConfig } from "./exportScenario.ts";
+import { withOption } from "./optionPaths.ts";
 import { clusterCodec } from "./schema.ts";
-
-type Path = readonly string[];
 
 /** Options that stay even if they have their default value, because a reader wants to see them. */
 const ALWAYS_WRITTEN = ["cluster.preset", "cluster.replicas", "shards.count", "shards.machines"];
@@ -29,34 +29,28 @@ export function hasSameSettings(one: RunConfig, other: RunConfig): boolean {
   return deepEqual(encode(one), encode(other));
 }
 
-function omitPath<Value extends object>(value: Value, [key, ...rest]: Path): Value {
-  if (key === undefined || !(key in value)) return value;
-  if (rest.length > 0) return { ...value, [key]: omitPath(Object(Reflect.get(value, key)), rest) };
-  const copy = { ...value };
-  Reflect.deleteProperty(copy, key);
-  return copy;
-}
-
-function listOptions(setup: ClusterSetup, section: keyof ClusterSetup): readonly Path[] {
+export function listOptions(setup: ClusterSetup, section: keyof ClusterSetup): readonly string[] {
   return Object.entries(setup[section] ?? {})
     .flatMap(([key, value]) => {
-      const inner = NESTED_OPTIONS.includes(key) ? Object.keys(value).map((name) => [section, key, name]) : [];
-      return [...inner, [section, key]];
+      const inner = NESTED_OPTIONS.includes(key)
+        ? Object.keys(value ?? {}).map((name) => `${section}.${key}.${name}`)
+        : [];
+      return [...inner, `${section}.${key}`];
     })
-    .filter((path) => !ALWAYS_WRITTEN.includes(path.join(".")));
+    .filter((path) => !ALWAYS_WRITTEN.includes(path));
 }
 
 /** Defaults depend on the preset and on other options, so each option is tried instead of looked up. */
-function omitRedundant(setup: ClusterSetup, paths: readonly Path[]): ClusterSetup {
+function omitRedundant(setup: ClusterSetup, paths: readonly string[]): ClusterSetup {
   const config = configOfSetup(setup);
   return paths.reduce((kept, path) => {
-    const shorter = omitPath(kept, path);
+    const shorter = withOption(kept, path, undefined);
     return hasSameSettings(configOfSetup(shorter), config) ? shorter : kept;
   }, setup);
 }
 
 /** Writes default values too, so that they override a preset. */
-function encodeEveryOption(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
+export function encodeEveryOption(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
   const { cluster, shards } = encodeRunConfig(config);
   const all = { ...clusterCodec.write(config.cluster), ...cluster };
   const { zones = [], machines = 0 } = config.shards ?? {};
@@ -85,7 +79,7 @@ export function encodeTopology(config: RunConfig, preset: PresetName | undefined
 
 export function setupOfConfig(config: RunConfig, preset: PresetName | undefined): ClusterSetup {
   const whole = { ...encodeTopology(config, preset), workload: copyPlain(encodeRunConfig(config).workload ?? {}) };
-  return omitRedundant(whole, [...listOptions(whole, "workload"), ["workload"]]);
+  return omitRedundant(whole, [...listOptions(whole, "workload"), "workload"]);
 }
 
 /** The configuration after the commands up to `at`. Commands for a single shard do not count. */

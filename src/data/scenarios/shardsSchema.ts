@@ -4,6 +4,7 @@ import * as z from "zod/mini";
 import { replicaIds } from "../../base/ids.ts";
 import {
   DEFAULT_SHARDS,
+  MAX_SHARDS,
   type MachineZone,
   machineName,
   PLACEMENTS,
@@ -36,7 +37,7 @@ const zones = defineCodec(
 
 export const shardsCodec = objectCodec({
   /** Number of shards, which never changes during a run. */
-  count: z.optional(integerWithin(1, 50)),
+  count: z.optional(integerWithin(1, MAX_SHARDS)),
   /** Number of machines. Each shard has `cluster.replicas` replicas on them. */
   machines: z.optional(integerWithin(1, 50)),
   /** Distribution of items over the shards: by a hash of their id, or so that similar items are in the same shard. */

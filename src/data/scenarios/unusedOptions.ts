@@ -108,6 +108,13 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
     "leaderless",
     { isUsed: (config) => supports("leaderlessSettings", config), why: 'It applies only in mode "leaderless"' },
   ],
+  [
+    "quorumOf",
+    {
+      isUsed: ({ cluster }) => cluster.regions.length > 0,
+      why: 'It needs "cluster.regions", which a sharded cluster cannot have. Quorums count the replicas in all zones',
+    },
+  ],
   ["findLeaderAfter", leaders],
   [
     "visitTime",
@@ -147,6 +154,7 @@ const OFF_VALUES: Readonly<Record<string, unknown>> = {
   retryBackoff: "0s",
   queueTimeout: "0s",
   queueOrder: "fifo",
+  quorumOf: "all",
 };
 
 /** A configuration, and the time at which the next one replaces it. */
@@ -203,6 +211,7 @@ export function warnAboutUnusedOptions(
     ...check(["cluster"], file.cluster ?? {}),
     ...check(["cluster", "rules"], file.cluster?.rules ?? {}),
     ...check(["cluster", "controller"], file.cluster?.controller ?? {}),
+    ...check(["cluster", "leaderless"], file.cluster?.leaderless ?? {}),
     ...check(["workload"], file.workload ?? {}),
     ...(file.actions ?? []).flatMap((action, position) =>
       action.do.startsWith("set")

@@ -52,6 +52,8 @@ export interface ShardsConfig {
   readonly zones?: readonly MachineZone[] | undefined;
 }
 
+export const MAX_SHARDS = 50;
+
 /** The defaults for options that a scenario file omits. */
 export const DEFAULT_SHARDS: ShardsConfig = {
   count: 6,

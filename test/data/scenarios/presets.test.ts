@@ -48,11 +48,22 @@ describe.each(PRESET_NAMES)("the preset %s", (preset) => {
     }
   });
 
-  it("accepts any mode, and warns about none of its own options", () => {
+  it("accepts any mode, and warns only if the database lacks that mode", () => {
     for (const mode of ["async", "quorum", "sync", "leaderless"]) {
       const { warnings } = compile({ cluster: { preset, mode }, shards: {} });
       const changesProtocol = (mode === "leaderless") !== (presetNamed(preset).cluster.mode === "leaderless");
-      expect(warnings).toEqual(changesProtocol ? [expect.stringMatching(/^cluster\.preset: .*Remove "mode"/)] : []);
+      const lacking = {
+        opensearch: ["async"],
+        qdrant: ["async"],
+        "redis-sentinel": ["quorum", "sync"],
+        etcd: ["async", "sync"],
+      };
+      const isLacking = new Map(Object.entries(lacking)).get(preset)?.includes(mode);
+      if (changesProtocol) expect(warnings).toEqual([expect.stringMatching(/^cluster\.preset: .*Remove "mode"/)]);
+      else
+        expect([...new Set(warnings.map((text) => text.split(" these ")[0]))]).toEqual(
+          isLacking ? ["The real database would not accept"] : [],
+        );
     }
   });
 
@@ -64,7 +75,7 @@ describe.each(PRESET_NAMES)("the preset %s", (preset) => {
 
   it("is not plain Raft, for which the page does not load the presets", () => {
     const { cluster } = configOf({ preset });
-    expect(!electsLeader(cluster) || cluster.rules.preVote).toBe(true);
+    expect(!electsLeader(cluster) || cluster.rules.checkQuorum).toBe(true);
   });
 });
 
@@ -128,8 +139,8 @@ describe("cluster.preset", () => {
 
   it.each([
     ["Milvus", "read a shared log"],
-    ["pgvector", '"patroni" (PostgreSQL with Patroni) or "patroni-sync"'],
-    ["elasticsearch", 'The closest preset is "opensearch"'],
+    ["postgres", '"patroni" (PostgreSQL with Patroni) or "patroni-sync"'],
+    ["elastic", 'The closest preset is "opensearch"'],
     ["OpenSearch", 'Did you mean "opensearch"?'],
     ["casandra", 'Did you mean "cassandra"?'],
     [7, "must be one of opensearch, patroni"],
@@ -176,7 +187,7 @@ describe("presets on the page", () => {
     );
   });
 
-  it("are not recognised once a replication setting differs", () => {
+  it("are not recognised after a change that the database's settings cannot make", () => {
     expect(findMatchingPreset(configOf({}))).toBeUndefined();
     for (const change of [
       { mode: "async" },

@@ -40,11 +40,28 @@ it("reveals a wrong timeout that is hidden behind More", async () => {
 
 it("says how far a preset can be trusted, and shows only the fields that apply", async () => {
   const { user, form } = await openForm();
-  await user.selectOptions(form.getByRole("combobox", { name: "Database or mode" }), "OpenSearch");
+  await user.selectOptions(form.getByRole("combobox", { name: "Database or mode" }), "OpenSearch (Elasticsearch)");
   expect(form.getByText(/^Calibrated on OpenSearch/)).toBeVisible();
   expect(form.getByRole("textbox", { name: "Replicas" })).toHaveAccessibleDescription(/number_of_replicas \+ 1/);
   for (const name of ["Machines", "Write quorum W"]) expect(form.queryByRole("textbox", { name })).toBeNull();
   expect(form.queryByRole("combobox", { name: "Failover" })).toBeNull();
+});
+
+it("takes a database's own settings, and keeps them when synchronous_mode selects the other preset", async () => {
+  const { user, session, form } = await openForm();
+  const system = form.getByRole("combobox", { name: "Database or mode" });
+  await user.selectOptions(system, "PostgreSQL with Patroni (pgvector)");
+  await fillClusterForm(user, { Replicas: "3", ttl: "25" });
+  expect(form.getByText(/the simulation uses loop_wait=5/)).toBeVisible();
+  await user.selectOptions(form.getByRole("combobox", { name: "synchronous_mode" }), "true");
+  expect(system).toHaveValue("patroni-sync");
+  await user.click(form.getByRole("button", { name: "Start" }));
+  await waitFor(() => expect(session.opened).toHaveLength(1));
+  expect(session.opened[0]?.inputs.config.cluster).toMatchObject({
+    replicaCount: 3,
+    mode: "quorum",
+    controller: { failoverAfter: 25_000_000, lease: 15_000_000 },
+  });
 });
 
 it("opens with the size that the sharding benchmark shows", async () => {

@@ -7,15 +7,21 @@ import { DialogFrame } from "../controls/DialogFrame.tsx";
 import { InputField } from "../controls/InputField.tsx";
 import { useOverlay } from "../controls/lazyComponent.tsx";
 import type { Purpose } from "./changeSize.ts";
-import { type DraftField, draftOfSetup, type FieldTexts, SIZE_FIELDS, TIMING_FIELDS } from "./clusterDraft.ts";
-import { DraftFields } from "./DraftFields.tsx";
+import {
+  type DraftField,
+  draftOfSetup,
+  type FieldTexts,
+  presetOfSystem,
+  SIZE_FIELDS,
+  TIMING_FIELDS,
+  withText,
+} from "./clusterDraft.ts";
+import { DraftFields, describeGeneralFields, describeSettingFields } from "./DraftFields.tsx";
 import { resolveDraft } from "./resolveDraft.ts";
 import { SystemFields } from "./SystemFields.tsx";
 import "./clusterForm.css";
 
 const MAX_NAME_LENGTH = 40;
-
-const OPENSEARCH_HINTS = { replicas: "Includes the primary, so enter number_of_replicas + 1." };
 
 interface ClusterFormDialogProps {
   readonly title: string;
@@ -47,9 +53,10 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
   useOverlay(purpose === "drill" ? onClose : undefined);
   const more = useRef<HTMLDetailsElement>(null);
   const { setup, dropped, warnings, problems } = resolved;
-  const onText = (field: DraftField, text: string): void =>
-    setDraft((before) => ({ ...before, typed: { ...before.typed, [field]: text } }));
-  const hasTimingProblem = TIMING_FIELDS.some((field) => problems[field] !== undefined);
+  const onText = (field: DraftField, text: string): void => setDraft((before) => withText(before, field, text));
+  const preset = presetOfSystem(draft.system);
+  const moreFields = [...describeSettingFields("more", preset), ...describeGeneralFields(TIMING_FIELDS, preset)];
+  const hasTimingProblem = moreFields.some(({ field }) => problems[field] !== undefined);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     if (hasTimingProblem && more.current !== null) more.current.open = true;
@@ -62,19 +69,27 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
         <SystemFields draft={draft} problem={problems.system} onChange={setDraft} />
         <div className="rows one-column gap-1">
           <DraftFields
-            fields={SIZE_FIELDS}
+            fields={describeGeneralFields(SIZE_FIELDS, preset)}
             resolved={resolved}
-            hints={draft.system === "opensearch" ? OPENSEARCH_HINTS : {}}
             inputMode="numeric"
+            onText={onText}
+          />
+          <DraftFields
+            fields={describeSettingFields("main", preset)}
+            resolved={resolved}
+            inputMode="text"
             onText={onText}
           />
         </div>
         <details ref={more}>
           <summary className="pad-y-1">
-            More <span className="quiet">({hasTimingProblem ? "a value needs a change" : "timeouts and latency"})</span>
+            More{" "}
+            <span className="quiet">
+              ({hasTimingProblem ? "a value needs a change" : "timeouts, latency and restart time"})
+            </span>
           </summary>
           <div className="rows one-column gap-1 pad-y-1">
-            <DraftFields fields={TIMING_FIELDS} resolved={resolved} inputMode="text" onText={onText} />
+            <DraftFields fields={moreFields} resolved={resolved} inputMode="text" onText={onText} />
           </div>
         </details>
         {purpose === "drill" ? (

@@ -58,9 +58,10 @@ export function SystemFields({ draft, problem, onChange }: SystemFieldsProps): R
           {(control) => (
             <select {...control} className="field-input" value={system} onChange={({ target }) => choose(target.value)}>
               <optgroup label="Databases">
-                {PRESETS.map(({ name, title }) => (
+                {PRESETS.map(({ name, title, alias }) => (
                   <option key={name} value={name}>
                     {title}
+                    {alias === undefined ? null : ` (${alias})`}
                   </option>
                 ))}
               </optgroup>

@@ -5,7 +5,7 @@ import { hasController, hasLeader } from "../../../model/protocol/clusterTraits.
 import type { ClusterConfig, RunConfig } from "../../../model/protocol/config.ts";
 import { convertConfig, removeController } from "../../../model/protocol/convertClusterType.ts";
 import { addController } from "../../store/failoverConversion.ts";
-import { type ClusterDraft, isPlainMode } from "./clusterDraft.ts";
+import { type ClusterDraft, isPlainMode, isSameDatabase } from "./clusterDraft.ts";
 
 export type SystemChoice = Pick<ClusterDraft, "system" | "failover">;
 
@@ -24,6 +24,7 @@ function replaceReplication(config: RunConfig, choice: SystemChoice): RunConfig 
     scanTime,
     visitTime,
     diskSync,
+    restartTime,
     queueTimeout,
     queueOrder,
     searchIndex,
@@ -32,16 +33,20 @@ function replaceReplication(config: RunConfig, choice: SystemChoice): RunConfig 
   const { controller, ...fresh } = buildSystemDefaults(choice, replicaCount).cluster;
   const cluster: ClusterConfig = {
     ...fresh,
-    ...{ processingCost, scanTime, visitTime, diskSync, queueTimeout, queueOrder, searchIndex, regions },
+    ...{ processingCost, scanTime, visitTime, diskSync, restartTime, queueTimeout, queueOrder, searchIndex, regions },
     ...(controller && { controller: { ...controller, region: config.cluster.controller?.region } }),
   };
   return { ...(controller === undefined ? removeController(config) : config), cluster };
 }
 
-/** Between two plain modes, the settings that both support stay. A preset has its own replication settings. */
+/** Between two plain modes, or two presets of one database, the settings that both support stay. */
 export function changeSystem(config: RunConfig, from: SystemChoice, to: SystemChoice): RunConfig {
   if (!isPlainMode(from.system) || !isPlainMode(to.system)) {
     if (from.system === to.system) return config;
+    if (isSameDatabase(from.system, to.system)) {
+      const { mode, writeQuorum } = buildSystemDefaults(to, config.cluster.replicaCount).cluster;
+      return { ...config, cluster: { ...config.cluster, mode, writeQuorum } };
+    }
     const replaced = replaceReplication(config, to);
     return convertConfig(replaced.cluster.mode, replaced, []);
   }

@@ -1,8 +1,10 @@
 /** Reads the fields behind "More", mostly timeouts and the latency, into a configuration. */
+
 import type { Micros } from "../../../base/units.ts";
 import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig, NetworkConfig, RunConfig } from "../../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../../model/protocol/controller.ts";
+import { restartTimeOf } from "../../../model/protocol/effectiveConfig.ts";
 import { supports } from "../../../model/protocol/features.ts";
 import type { LatencyModel } from "../../../model/protocol/latency.ts";
 import { LIMITS, type Limit } from "../../../model/protocol/limits.ts";
@@ -73,10 +75,11 @@ export function readTimings(reader: FieldReader, config: RunConfig): RunConfig {
   const healAfter = supports("healing", config)
     ? reader.read("healAfter", config.shards?.healAfter, optionalFormat(LONG_TIMEOUT, "never"))
     : undefined;
+  const restartTime = reader.read("restartTime", restartTimeOf(cluster), timeFormat(LIMITS.restartTime));
   const shards = config.shards && { ...config.shards, healAfter };
   return readControllerZone(reader, {
     ...config,
-    cluster,
+    cluster: reader.isChanged("restartTime") ? { ...cluster, restartTime } : cluster,
     network,
     shards,
     workload: { ...config.workload, clientTimeout },

@@ -2,7 +2,7 @@
 import { type Micros, toMillis, toSeconds } from "../../../base/units.ts";
 import { durationTextProblem, parseDuration } from "../../../data/scenarios/duration.ts";
 import type { Limit } from "../../../model/protocol/limits.ts";
-import type { DraftField, FieldTexts } from "./clusterDraft.ts";
+import { type DraftField, type FieldTexts, OPTION_OF_FIELD } from "./clusterDraft.ts";
 
 export type Parsed<Value> = { readonly value: Value } | { readonly problem: string };
 
@@ -18,13 +18,20 @@ export class FieldReader {
   readonly problems: Partial<Record<DraftField, string>> = {};
   readonly #typed: FieldTexts;
   readonly #changed = new Set<DraftField>();
+  readonly #hiddenOptions = new Set<string>();
 
   constructor(typed: FieldTexts) {
     this.#typed = typed;
   }
 
+  /** Removes the general fields of these options, because the database's own settings replace them. */
+  hideOptions(paths: readonly string[]): void {
+    for (const path of paths) this.#hiddenOptions.add(path);
+  }
+
   /** The typed value. Returns `usual` if the field is unchanged or wrong, so that later fields can still be read. */
   read<Value>(field: DraftField, usual: Value, { format, parse }: FieldFormat<Value>): Value {
+    if (this.#hiddenOptions.has(OPTION_OF_FIELD[field] ?? "")) return usual;
     const text = this.#typed[field] ?? format(usual);
     this.texts[field] = text;
     if (text.trim() === format(usual)) return usual;
@@ -39,9 +46,9 @@ export class FieldReader {
     return this.#changed.has(field);
   }
 
-  /** Reports that `field` contradicts `other`, unless one of them is already wrong by itself. */
+  /** Reports that `field` contradicts `other`, unless it is hidden or one of them is already wrong by itself. */
   refuse(field: DraftField, other: DraftField, problem: string): void {
-    if (this.problems[other] === undefined) this.problems[field] ??= problem;
+    if (field in this.texts && this.problems[other] === undefined) this.problems[field] ??= problem;
   }
 }
 

@@ -1,24 +1,35 @@
 /** Applies a draft to the cluster with which the form opened. The result is a valid setup, or problems on fields. */
+
 import { deepEqual } from "../../../base/equality.ts";
 import { MAX_REPLICAS } from "../../../base/ids.ts";
 import { checkSetup, configOfSetup, scenarioOfSetup } from "../../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
 import { describeMemoryUse } from "../../../data/memoryEstimate.ts";
+import { expandSettings } from "../../../data/scenarios/databaseSettings.ts";
 import { workloadRates } from "../../../data/scenarios/defaults.ts";
 import { serializeDuration } from "../../../data/scenarios/duration.ts";
-import { encodeTopology, hasSameSettings } from "../../../data/scenarios/setupOfConfig.ts";
+import { encodeEveryOption, encodeTopology, hasSameSettings } from "../../../data/scenarios/setupOfConfig.ts";
+import { warnAboutDatabase } from "../../../data/scenarios/warnings.ts";
 import type { RunConfig } from "../../../model/protocol/config.ts";
 import { convertConfig } from "../../../model/protocol/convertClusterType.ts";
 import { isImportedDataset } from "../../../model/protocol/dataset.ts";
 import { waitsForW } from "../../../model/protocol/effectiveConfig.ts";
 import { supports } from "../../../model/protocol/features.ts";
 import { withoutOverloadOptions } from "../../../model/protocol/overload.ts";
-import { PAGE_HEAL_DELAY } from "../../../model/protocol/shards.ts";
+import { DEFAULT_SHARDS, PAGE_HEAL_DELAY } from "../../../model/protocol/shards.ts";
 import { checkHeartbeatInterval } from "../../../model/protocol/timeouts.ts";
+import { type GroupDraft, readSettingFields, writeSettings } from "./changeSettings.ts";
 import { changeSize, type Purpose, readSize, sizeOf } from "./changeSize.ts";
 import { buildSystemDefaults, changeSystem } from "./changeSystem.ts";
 import { readTimings } from "./changeTimings.ts";
-import { type ClusterDraft, draftOfSetup, type FieldTexts, isPlainMode, presetOfSystem } from "./clusterDraft.ts";
+import {
+  type ClusterDraft,
+  draftOfSetup,
+  type FieldTexts,
+  isPlainMode,
+  isSameDatabase,
+  presetOfSystem,
+} from "./clusterDraft.ts";
 import { listDroppedSettings } from "./droppedSettings.ts";
 import { countFormat, FieldReader } from "./fieldReader.ts";
 import { renameReservedZone } from "./reservedZoneName.ts";
@@ -71,6 +82,12 @@ function followHealDelay(config: RunConfig, draft: ClusterDraft, purpose: Purpos
   return { ...config, shards: shards && { ...shards, healAfter } };
 }
 
+/** Whether a search may leave out a shard depends on the database. */
+function followPartialAnswers(config: RunConfig, draft: ClusterDraft): RunConfig {
+  const { partialAnswers } = buildSystemDefaults(draft).shards ?? DEFAULT_SHARDS;
+  return { ...config, shards: config.shards && { ...config.shards, partialAnswers } };
+}
+
 /** The workload stays as it was written, so that its hedge delay still follows the latency. */
 function encodeWorkload(initial: ClusterSetup, before: RunConfig, config: RunConfig): ClusterSetup["workload"] {
   const { clientTimeout } = config.workload;
@@ -87,7 +104,6 @@ function encodeWorkload(initial: ClusterSetup, before: RunConfig, config: RunCon
 }
 
 function encodeSetup(initial: ClusterSetup, draft: ClusterDraft, before: RunConfig, config: RunConfig): ClusterSetup {
-  if (hasSameSettings(before, config)) return initial;
   const workload = encodeWorkload(initial, before, config);
   const setup = { ...encodeTopology(config, presetOfSystem(draft.system)?.name), workload };
   // Round trips between regions are much shorter than the links that they stand for.
@@ -96,6 +112,21 @@ function encodeSetup(initial: ClusterSetup, draft: ClusterDraft, before: RunConf
   return keepsNetwork && checkSetup(shorter).ok && hasSameSettings(configOfSetup(shorter), configOfSetup(setup))
     ? shorter
     : setup;
+}
+
+/** A cluster that no overrides of its preset can describe, such as one that never rebuilds, gets ordinary options. */
+function addSettings(
+  reader: FieldReader,
+  setup: ClusterSetup,
+  draft: ClusterDraft,
+  config: RunConfig,
+  groups: readonly GroupDraft[],
+): ClusterSetup {
+  const preset = presetOfSystem(draft.system)?.name;
+  if (preset === undefined) return setup;
+  if (setup.cluster?.preset !== undefined) return writeSettings(reader, setup, groups);
+  const { cluster } = configOfSetup(writeSettings(reader, encodeEveryOption(config, preset), groups));
+  return { ...setup, cluster: encodeTopology({ ...config, cluster }, undefined).cluster };
 }
 
 function listWarnings({ cluster, workload: { dataset } }: RunConfig, purpose: Purpose): readonly string[] {
@@ -117,25 +148,40 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const before = configOfSetup(initial);
   const first = draftOfSetup(initial);
   const old = sizeOf(before);
-  const newPreset = draft.system === first.system ? undefined : presetOfSystem(draft.system);
-  const size = readSize(reader, old, newPreset?.cluster.replicas ?? old.replicas, purpose);
+  const preset = presetOfSystem(draft.system);
+  const keepsSettings =
+    isSameDatabase(first.system, draft.system) || (isPlainMode(first.system) && preset === undefined);
+  const size = readSize(
+    reader,
+    old,
+    keepsSettings ? old.replicas : (preset?.cluster.replicas ?? old.replicas),
+    purpose,
+  );
   const lockable = old.machines === undefined ? (["shards"] as const) : (["shards", "zones", "machines"] as const);
   const locked = lockable.find((field) => size[field] !== old[field]);
   if (shardingLock !== undefined && locked !== undefined) reader.refuse(locked, locked, shardingLock);
 
   const converted = changeSystem(before, first, draft);
+  const { file: plain, given } = expandSettings(scenarioOfSetup(initial));
+  const groups = readSettingFields(reader, preset, converted, { ...(keepsSettings && given), ...preset?.selectedBy });
   const resized = readQuorums(reader, draft, converted, changeSize(converted, size));
-  const keepsDelay =
-    supports("healing", before) &&
-    (draft.system === first.system || (isPlainMode(draft.system) && isPlainMode(first.system)));
-  const timed = readTimings(reader, keepsDelay ? resized : followHealDelay(resized, draft, purpose));
+  const searched = keepsSettings && before.shards ? resized : followPartialAnswers(resized, draft);
+  const keepsDelay = keepsSettings && supports("healing", before);
+  const timed = readTimings(reader, keepsDelay ? searched : followHealDelay(searched, draft, purpose));
   const { config, warning } = renameReservedZone(timed);
 
   const { texts, problems } = reader;
-  if (Object.keys(problems).length > 0) return { texts, problems, dropped: [], warnings: [] };
-  const checked = checkSetup(encodeSetup(initial, draft, before, config));
-  if (!checked.ok) return { texts, problems: { system: checked.problem }, dropped: [], warnings: [] };
+  const refused = { texts, problems, dropped: [], warnings: [] };
+  if (Object.keys(problems).length > 0) return refused;
+  const isUnchanged = hasSameSettings(before, config) && !groups.some(({ isEdited }) => isEdited);
+  const setup = isUnchanged
+    ? initial
+    : addSettings(reader, encodeSetup(plain, draft, before, config), draft, config, groups);
+  if (Object.keys(problems).length > 0) return refused;
+  const checked = checkSetup(setup);
+  if (!checked.ok) return { ...refused, problems: { system: checked.problem } };
   const dropped = listDroppedSettings(before, buildSystemDefaults(first, old.replicas), config);
-  const warnings = listWarnings(config, purpose).concat(warning ?? []);
-  return { texts, problems, setup: checked.value, dropped, warnings };
+  const result = configOfSetup(checked.value);
+  const warnings = [...warnAboutDatabase(scenarioOfSetup(checked.value), result), ...listWarnings(result, purpose)];
+  return { texts, problems, setup: checked.value, dropped, warnings: warnings.concat(warning ?? []) };
 }

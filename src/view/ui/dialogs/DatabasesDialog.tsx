@@ -49,7 +49,7 @@ interface DatabaseSettings {
 }
 
 function describePreset(preset: Preset): string {
-  return `These are the settings of the preset “${preset.title}”. ${presetLabel(preset)}. The simulation differs from the real database:`;
+  return `This cluster is based on the preset “${preset.title}”. ${presetLabel(preset)}. The simulation differs from the real database:`;
 }
 
 function formatSetting({ kind, text }: EquivalentSetting): string {

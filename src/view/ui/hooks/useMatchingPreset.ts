@@ -1,4 +1,4 @@
-/** Finds the database preset whose settings the run has now. */
+/** Finds the database preset on which the run's current settings are based. */
 import { useEffect, useMemo, useState } from "react";
 import { lazyModule } from "../../../base/lazyModules.ts";
 import type { Preset } from "../../../data/databases/presets.ts";
@@ -13,7 +13,8 @@ export function useMatchingPreset(): Preset | undefined {
   const cluster = useView((state) => state.config?.cluster);
   const [loaded, setLoaded] = useState(presetConfig.loaded);
   // Every preset meets this condition, and the first screen does not, so it needs no download.
-  const mayMatch = cluster !== undefined && (hasController(cluster) || !hasLeader(cluster) || cluster.rules.preVote);
+  const mayMatch =
+    cluster !== undefined && (hasController(cluster) || !hasLeader(cluster) || cluster.rules.checkQuorum);
   useEffect(() => {
     if (!mayMatch) return undefined;
     let isWanted = true;

@@ -1,0 +1,53 @@
+/** Lets `--set` take a database's own settings, and override a scenario in whichever spelling the scenario uses. */
+
+import { presetNamed } from "../../data/databases/presets.ts";
+import { findRow, type SettingRow } from "../../data/databases/settings/settingTable.ts";
+import { expandSettings } from "../../data/scenarios/databaseSettings.ts";
+import { workloadRates } from "../../data/scenarios/defaults.ts";
+import { readOption, withOption, withoutOptions } from "../../data/scenarios/optionPaths.ts";
+import { presetName } from "../../data/scenarios/presetName.ts";
+import type { ScenarioFile } from "../../data/scenarios/schema.ts";
+import { findPresetsWithSetting } from "../../data/scenarios/settingNames.ts";
+
+const SETTINGS_PATH = "cluster.settings";
+
+/** The database setting that a `--set` key names, as in `ttl` or `cluster.settings.ttl`. */
+export function findSettingName(key: string): string | undefined {
+  if (key.startsWith(`${SETTINGS_PATH}.`)) return key.slice(SETTINGS_PATH.length + 1);
+  return findPresetsWithSetting(key).length > 0 ? key : undefined;
+}
+
+/** The name of a database setting stays whole, because it can contain dots. */
+export function splitKey(key: string): readonly string[] {
+  const name = findSettingName(key);
+  return name === undefined ? key.split(".") : [...SETTINGS_PATH.split("."), name];
+}
+
+function overlaps(one: string, other: string): boolean {
+  return `${one}.`.startsWith(`${other}.`) || `${other}.`.startsWith(`${one}.`);
+}
+
+/** Rewrites what the flags set under another name, so that only flags can still conflict with each other. */
+export function yieldToFlags(file: ScenarioFile, flags: ReadonlyMap<string, unknown>): ScenarioFile {
+  const preset = presetName.safeParse(flags.get("cluster.preset") ?? file.cluster?.preset).data;
+  if (preset === undefined) return file;
+  const rowOf = (name: string): SettingRow | undefined => findRow(presetNamed(preset).database.settings, name);
+  const keys = [...flags.keys()];
+  const names = [...keys.flatMap((key) => findSettingName(key) ?? []), ...Object.keys(flags.get(SETTINGS_PATH) ?? {})];
+  const flagged = names.flatMap((name) => rowOf(name) ?? []);
+  const own = Object.entries(file.cluster?.settings ?? {});
+  const displaced = own
+    .flatMap(([name]) => rowOf(name) ?? [])
+    .filter(({ options }) => options.some((path) => keys.some((key) => overlaps(key, path))));
+  const kept = own.filter(([name]) => [...flagged, ...displaced].every((row) => row.name !== rowOf(name)?.name));
+  // A flag may change only a part of what a setting stands for, so the setting leaves its options behind.
+  const expanded = expandSettings(file).file;
+  const withRates = expanded.workload && !file.workload ? { ...file, workload: workloadRates(file) } : file;
+  const rewritten = displaced
+    .flatMap(({ options }) => options)
+    .reduce((made, path) => withOption(made, path, readOption(expanded, path)), withRates);
+  return withoutOptions(
+    withOption(rewritten, SETTINGS_PATH, kept.length === 0 ? undefined : Object.fromEntries(kept)),
+    flagged.flatMap(({ options }) => options),
+  );
+}

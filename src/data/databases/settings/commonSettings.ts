@@ -1,0 +1,70 @@
+/** The settings that several databases have under different names. */
+import { plural } from "../../../base/formatText.ts";
+import { MAX_REPLICAS } from "../../../base/ids.ts";
+import { hasController } from "../../../model/protocol/clusterTraits.ts";
+import type { ClusterConfig } from "../../../model/protocol/config.ts";
+import { minimumInSync, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
+import { defaultQuorumSize } from "../../../model/protocol/quorumRules.ts";
+import { MAX_SHARDS } from "../../../model/protocol/shards.ts";
+import type { MappedConfig, Setting, SettingGroup } from "./settingTable.ts";
+import { wholeNumber } from "./settingValues.ts";
+
+type Details = Pick<Setting<number>, "prefix" | "default">;
+
+/** `uncounted` is 1 if the database leaves the leader out of the number. */
+export function defineReplicaCount(name: string, details: Details, uncounted = 0): SettingGroup {
+  return {
+    label: "Replicas",
+    settings: {
+      [name]: {
+        ...details,
+        about: uncounted === 0 ? "Copies of each item." : "Copies besides the primary.",
+        format: wholeNumber("count", { min: 1 - uncounted, simulatedMax: MAX_REPLICAS - uncounted }),
+        options: ["cluster.replicas"],
+        ...(uncounted > 0 && { formula: `${name} + ${uncounted}` }),
+      },
+    },
+    read: ({ cluster }) => ({ values: { [name]: cluster.replicaCount - uncounted } }),
+    write: (values) => ({ "cluster.replicas": Number(values[name]) + uncounted }),
+  };
+}
+
+export function defineShardCount(name: string, details: Details, limit: { readonly max?: number } = {}): SettingGroup {
+  const format = wholeNumber("count", { min: 1, ...limit, simulatedMax: MAX_SHARDS });
+  return {
+    label: "Shards",
+    settings: { [name]: { ...details, about: "Number of shards.", format, options: ["shards.count"] } },
+    read: ({ shards }) => ({ values: { [name]: shards?.count ?? 1 } }),
+    write: (values, { shards }) => (shards === undefined && values[name] === 1 ? {} : { "shards.count": values[name] }),
+  };
+}
+
+/** For a database whose writes wait for every healthy replica: how many there must be. Undefined if writes do not. */
+export function countRequiredReplicas(cluster: ClusterConfig): number | undefined {
+  const copies = replicasToAcknowledge(cluster);
+  if (hasController(cluster)) return copies === cluster.replicaCount ? minimumInSync(cluster) : undefined;
+  return copies > 1 ? copies : undefined;
+}
+
+export function checkEnoughReplicas(needed: number, { cluster }: MappedConfig): string | undefined {
+  if (needed <= cluster.replicaCount) return undefined;
+  return `Every write would need ${needed} replicas, but the cluster has only ${plural(cluster.replicaCount, "replica")}. Change this setting, or add replicas.`;
+}
+
+export type Level = "ONE" | "TWO" | "THREE" | "QUORUM" | "ALL";
+
+export function countLevel(level: Level, replicas: number): number {
+  return { ONE: 1, TWO: 2, THREE: 3, QUORUM: defaultQuorumSize(replicas), ALL: replicas }[level];
+}
+
+/** The level of the cluster's writes. Of several that fit, the level that still fits after adding a replica. */
+export function findWriteLevel<Known extends Level>(
+  levels: readonly Known[],
+  cluster: ClusterConfig,
+  groupSizes: readonly number[] = [cluster.replicaCount],
+): Known | undefined {
+  const copies = replicasToAcknowledge(cluster);
+  const fitting = levels.filter((level) => groupSizes.every((size) => countLevel(level, size) === copies));
+  const preferred = { asynchronous: "ONE", synchronous: "ALL", quorum: "QUORUM", leaderless: "QUORUM" }[cluster.mode];
+  return fitting.find((level) => level === preferred) ?? fitting.at(-1);
+}

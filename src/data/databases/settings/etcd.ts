@@ -1,0 +1,75 @@
+import { toMillis } from "../../../base/units.ts";
+import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
+import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
+import { ON_OR_OFF, wholeNumber } from "./settingValues.ts";
+
+const HEARTBEAT = "heartbeat-interval";
+const TIMEOUT = "election-timeout";
+const MIN_HEARTBEATS = 5;
+const RULE = `The ${TIMEOUT} must be at least ${MIN_HEARTBEATS} times the ${HEARTBEAT}.`;
+
+const ELECTIONS: SettingGroup<Record<typeof HEARTBEAT | typeof TIMEOUT, number>> = {
+  label: "Elections",
+  form: "main",
+  settings: {
+    [HEARTBEAT]: {
+      otherNames: ["ETCD_HEARTBEAT_INTERVAL"],
+      about: "Milliseconds between the leader’s messages.",
+      format: wholeNumber("milliseconds", { min: 1, max: 10_000 }),
+      default: 100,
+      options: ["cluster.heartbeatInterval"],
+    },
+    [TIMEOUT]: {
+      otherNames: ["ETCD_ELECTION_TIMEOUT"],
+      about: "Milliseconds of silence before an election.",
+      format: wholeNumber("milliseconds", { min: MIN_HEARTBEATS, max: 50_000 }),
+      default: 1_000,
+      options: ["cluster.electionTimeout"],
+      formula: "1 to 2 times election-timeout, minus heartbeat-interval",
+    },
+  },
+  note: RULE,
+  read: ({ cluster }) => {
+    if (!electsLeader(cluster)) return undefined;
+    const [heartbeat, { min, max }] = [toMillis(cluster.heartbeatInterval), cluster.electionTimeout];
+    const timeout = toMillis(min) + heartbeat;
+    if (toMillis(max) === 2 * timeout - heartbeat) return { values: { [HEARTBEAT]: heartbeat, [TIMEOUT]: timeout } };
+    return {
+      values: { [HEARTBEAT]: heartbeat, [TIMEOUT]: Math.max(timeout, MIN_HEARTBEATS * heartbeat) },
+      caveat: `With a ${HEARTBEAT} H and an ${TIMEOUT} T of at least ${MIN_HEARTBEATS}H, etcd always has "electionTimeout": [T - H, 2T - H].`,
+    };
+  },
+  check: (values) =>
+    values[TIMEOUT] < MIN_HEARTBEATS * values[HEARTBEAT]
+      ? `${RULE} Raise it to ${MIN_HEARTBEATS * values[HEARTBEAT]}, or lower the ${HEARTBEAT}.`
+      : undefined,
+  write: (values) => ({
+    "cluster.heartbeatInterval": durationOfMillis(values[HEARTBEAT]),
+    "cluster.electionTimeout": [1, 2].map((times) => durationOfMillis(times * values[TIMEOUT] - values[HEARTBEAT])),
+  }),
+  print: (values) => `--${HEARTBEAT} ${values[HEARTBEAT]} --${TIMEOUT} ${values[TIMEOUT]}`,
+};
+
+const PRE_VOTE: SettingGroup<{ "pre-vote": boolean }> = {
+  label: "Pre-vote",
+  form: "more",
+  settings: {
+    "pre-vote": {
+      about: "Whether a member asks before it starts an election.",
+      format: ON_OR_OFF,
+      default: true,
+      options: ["cluster.rules.preVote"],
+    },
+  },
+  read: ({ cluster }) => (electsLeader(cluster) ? { values: { "pre-vote": cluster.rules.preVote } } : undefined),
+  write: (values) => ({ "cluster.rules.preVote": values["pre-vote"] }),
+  print: (values) => `--pre-vote=${values["pre-vote"]}`,
+};
+
+export const ETCD_SETTINGS: SettingTable = {
+  groups: [ELECTIONS, PRE_VOTE],
+  notSimulated: {
+    "snapshot-count": "It would change how often a member compacts its log.",
+    "quota-backend-bytes": "It would stop writes once the database has reached that size.",
+  },
+};

@@ -1,0 +1,134 @@
+import { millis, toMillis } from "../../../base/units.ts";
+import { electsLeader } from "../../../model/protocol/clusterTraits.ts";
+import {
+  effectiveReadPolicy,
+  replicasToAcknowledge,
+  usesRegionalQuorums,
+} from "../../../model/protocol/effectiveConfig.ts";
+import { LIMITS } from "../../../model/protocol/limits.ts";
+import { checkEnoughReplicas, countLevel, findWriteLevel } from "./commonSettings.ts";
+import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
+import { countOr, oneOfWords, wholeNumber } from "./settingValues.ts";
+
+const MILLISECONDS = wholeNumber("milliseconds", { min: 1, simulatedMax: toMillis(LIMITS.timing.max) });
+
+const WRITES: SettingGroup<{ w: number | "majority" }> = {
+  label: "Write",
+  form: "main",
+  settings: {
+    w: {
+      prefix: "writeConcern.",
+      otherNames: ["writeConcern"],
+      about: "Members that a write waits for, or “majority”.",
+      format: countOr("majority", 1),
+      default: "majority",
+      options: ["cluster.writeQuorum", "cluster.mode"],
+      notSimulated: { 0: "Clients would get no acknowledgement, and would not notice a failed write. Use 1 instead." },
+    },
+  },
+  read: ({ cluster }) => {
+    if (usesRegionalQuorums(cluster)) return undefined;
+    const isMajority = findWriteLevel(["ONE", "QUORUM", "ALL"], cluster) === "QUORUM";
+    return { values: { w: isMajority ? "majority" : replicasToAcknowledge(cluster) } };
+  },
+  check: ({ w }, config) => checkEnoughReplicas(w === "majority" ? 1 : w, config),
+  write: ({ w }, { cluster }) => ({
+    "cluster.writeQuorum": w === "majority" ? countLevel("QUORUM", cluster.replicaCount) : w,
+  }),
+  print: ({ w }) => `{ w: ${JSON.stringify(w)}, j: true }`,
+};
+
+const READ_PREFERENCES = ["primary", "primaryPreferred", "secondary", "secondaryPreferred", "nearest"] as const;
+
+const READS: SettingGroup<{ readPreference: (typeof READ_PREFERENCES)[number] }> = {
+  label: "Read",
+  form: "main",
+  settings: {
+    readPreference: {
+      about: "The members that answer searches.",
+      format: oneOfWords(READ_PREFERENCES),
+      default: "primary",
+      options: ["cluster.readPolicy"],
+      formula: "leader for primary, otherwise any",
+    },
+  },
+  approximate: ({ readPreference }) =>
+    readPreference === "primary" || readPreference === "nearest"
+      ? undefined
+      : `The read preference ${readPreference} is simulated as nearest, so any member can answer.`,
+  read: ({ cluster }) => {
+    const policy = effectiveReadPolicy(cluster);
+    if (policy !== "leader" && policy !== "any") return undefined;
+    return { values: { readPreference: policy === "leader" ? "primary" : "nearest" } };
+  },
+  write: ({ readPreference }) => ({ "cluster.readPolicy": readPreference === "primary" ? "leader" : "any" }),
+  print: ({ readPreference }) => `readPreference: "${readPreference}"`,
+};
+
+/** Each member adds a random offset of up to 15% to the election timeout. */
+const LONGEST_TIMEOUT_FACTOR = 1.15;
+
+const ELECTIONS: SettingGroup<{ electionTimeoutMillis: number; heartbeatIntervalMillis: number }> = {
+  label: "Elections",
+  form: "main",
+  settings: {
+    electionTimeoutMillis: {
+      prefix: "settings.",
+      about: "Silence before an election.",
+      format: MILLISECONDS,
+      default: 10_000,
+      options: ["cluster.electionTimeout"],
+      formula: `1 to ${LONGEST_TIMEOUT_FACTOR} times electionTimeoutMillis`,
+    },
+    heartbeatIntervalMillis: {
+      prefix: "settings.",
+      about: "Time between heartbeats.",
+      format: MILLISECONDS,
+      default: 2_000,
+      options: ["cluster.heartbeatInterval"],
+    },
+  },
+  note: "In the replica set’s configuration. MongoDB reserves heartbeatIntervalMillis for internal use.",
+  read: ({ cluster }) => {
+    if (!electsLeader(cluster)) return undefined;
+    const timeout = toMillis(cluster.electionTimeout.min);
+    const isExact = cluster.electionTimeout.max === millis(LONGEST_TIMEOUT_FACTOR * timeout);
+    return {
+      values: { electionTimeoutMillis: timeout, heartbeatIntervalMillis: toMillis(cluster.heartbeatInterval) },
+      caveat: isExact ? undefined : "The longest election timeout is always 15% above electionTimeoutMillis.",
+    };
+  },
+  write: ({ electionTimeoutMillis: timeout, heartbeatIntervalMillis }) => ({
+    "cluster.electionTimeout": [timeout, LONGEST_TIMEOUT_FACTOR * timeout].map(durationOfMillis),
+    "cluster.heartbeatInterval": durationOfMillis(heartbeatIntervalMillis),
+  }),
+};
+
+const CLIENT: SettingGroup<{ serverSelectionTimeoutMS: number }> = {
+  label: "Client",
+  settings: {
+    serverSelectionTimeoutMS: {
+      about: "Time that a driver waits for a primary.",
+      format: MILLISECONDS,
+      default: 30_000,
+      options: ["workload.clientTimeout"],
+    },
+  },
+  note: "The simulated timeout covers the whole request, and not only the wait for a primary.",
+  read: ({ workload }) => workload && { values: { serverSelectionTimeoutMS: toMillis(workload.clientTimeout) } },
+  write: (values) => ({ "workload.clientTimeout": durationOfMillis(values.serverSelectionTimeoutMS) }),
+};
+
+export const MONGODB_SETTINGS: SettingTable = {
+  groups: [WRITES, READS, ELECTIONS, CLIENT],
+  notSimulated: {
+    arbiterOnly:
+      "An arbiter would vote without storing data. With two data members, the default becomes w: 1, which can lose writes, and majority writes stop when either member fails.",
+    priority: "It would decide which member is elected, and cause a second election when that member returns.",
+    votes: "With 0, a member would not count towards a majority.",
+    j: "With false, members would acknowledge writes from memory, so a power failure could lose them.",
+    wtimeout: "It would end the wait for other members with an error, without undoing the write.",
+    retryWrites: "It would decide whether the driver repeats a write once after a failover.",
+    catchUpTimeoutMillis: "It would limit how long a new primary fetches newer writes before it accepts any.",
+  },
+};

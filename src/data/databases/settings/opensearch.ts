@@ -1,0 +1,158 @@
+import { toMillis } from "../../../base/units.ts";
+import { allowsUncleanElection, healingTime, usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
+import { LIMITS } from "../../../model/protocol/limits.ts";
+import { checkEnoughReplicas, countRequiredReplicas, defineReplicaCount, defineShardCount } from "./commonSettings.ts";
+import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
+import { countOr, timeWithUnit, wholeNumber } from "./settingValues.ts";
+
+const WRITES: SettingGroup<{ wait_for_active_shards: number | "all" }> = {
+  label: "Write",
+  form: "main",
+  settings: {
+    wait_for_active_shards: {
+      prefix: "index.write.",
+      about: "Active copies that a write needs, or “all”.",
+      format: countOr("all", 0),
+      default: 1,
+      options: ["cluster.controller.minInSync"],
+    },
+  },
+  read: ({ cluster }) => {
+    if (usesRegionalQuorums(cluster)) return undefined;
+    const count = countRequiredReplicas(cluster);
+    if (count === undefined) return { none: "A write always waits for every in-sync replica." };
+    return { values: { wait_for_active_shards: count } };
+  },
+  check: ({ wait_for_active_shards: count }, config) => checkEnoughReplicas(count === "all" ? 1 : count, config),
+  write: ({ wait_for_active_shards: count }, { cluster }) => ({
+    "cluster.controller.minInSync": count === "all" ? cluster.replicaCount : Math.max(1, count),
+  }),
+  print: ({ wait_for_active_shards: count }) => `wait_for_active_shards=${count}`,
+};
+
+const INTERVAL = "follower_check.interval";
+const TIMEOUT = "follower_check.timeout";
+const RETRY_COUNT = "follower_check.retry_count";
+const DEFAULT_RETRY_COUNT = 3;
+const MAX_TIMEOUT_MS = 150_000;
+const MAX_RETRY_COUNT = 100;
+const DETECTION_TIME = {
+  prefix: "cluster.fault_detection.",
+  options: ["cluster.controller.failoverAfter"],
+  formula: "retry_count × (interval + timeout)",
+} as const;
+
+/** Several counts give the same total. This is the default count, or else the smallest that has a valid timeout. */
+function chooseRetryCount(total: number, interval: number): number {
+  const counts = [DEFAULT_RETRY_COUNT, ...Array.from({ length: MAX_RETRY_COUNT }, (_, at) => at + 1)];
+  const fits = (each: number): boolean =>
+    Number.isInteger(each) && each > interval && each <= interval + MAX_TIMEOUT_MS;
+  return counts.find((count) => fits(total / count)) ?? 1;
+}
+
+const FAULT_DETECTION: SettingGroup<Record<typeof INTERVAL | typeof TIMEOUT | typeof RETRY_COUNT, number>> = {
+  label: "Failover",
+  form: "more",
+  settings: {
+    [INTERVAL]: {
+      prefix: DETECTION_TIME.prefix,
+      about: "Time between two checks of a node.",
+      format: timeWithUnit({ min: 100, simulatedMax: toMillis(LIMITS.timing.max) }),
+      default: 1_000,
+      options: ["cluster.controller.pingInterval"],
+    },
+    [TIMEOUT]: {
+      ...DETECTION_TIME,
+      about: "Time until a check fails.",
+      format: timeWithUnit({ min: 1, max: MAX_TIMEOUT_MS }),
+      default: 10_000,
+    },
+    [RETRY_COUNT]: {
+      ...DETECTION_TIME,
+      about: "Failed checks until a node counts as down.",
+      format: wholeNumber("count", { min: 1, simulatedMax: MAX_RETRY_COUNT }),
+      default: DEFAULT_RETRY_COUNT,
+    },
+  },
+  note: "A closed connection is noticed at once. The documentation warns against changing the defaults of follower_check.",
+  read: ({ cluster }) => {
+    if (cluster.controller === undefined) return undefined;
+    const { pingInterval, failoverAfter, lease } = cluster.controller;
+    const [interval, total] = [toMillis(pingInterval), toMillis(failoverAfter)];
+    const count = chooseRetryCount(total, interval);
+    const caveats = [
+      ...(lease === undefined ? [] : ["There is no lease."]),
+      ...(allowsUncleanElection(cluster)
+        ? ["An unclean election needs an operator’s allocate_stale_primary command."]
+        : []),
+    ];
+    return {
+      values: { [INTERVAL]: interval, [TIMEOUT]: total / count - interval, [RETRY_COUNT]: count },
+      caveat: caveats.join(" ") || undefined,
+    };
+  },
+  write: (values) => ({
+    "cluster.controller.pingInterval": durationOfMillis(values[INTERVAL]),
+    "cluster.controller.failoverAfter": durationOfMillis(values[RETRY_COUNT] * (values[INTERVAL] + values[TIMEOUT])),
+  }),
+};
+
+const REFRESH: SettingGroup<{ refresh_interval: number }> = {
+  label: "Refresh",
+  form: "main",
+  settings: {
+    refresh_interval: {
+      prefix: "index.",
+      about: "Time until a write is searchable.",
+      format: timeWithUnit({ min: 1, simulatedMax: toMillis(LIMITS.refreshInterval.max) }),
+      default: 1_000,
+      options: ["cluster.refreshInterval"],
+      notSimulated: {
+        "-1": "Searches would see no new write until you ask for a refresh. Use a long interval instead.",
+      },
+    },
+  },
+  read: ({ cluster: { refreshInterval } }) =>
+    refreshInterval
+      ? { values: { refresh_interval: toMillis(refreshInterval) } }
+      : { none: "A write is searchable at once only if its request has refresh=true." },
+  write: (values) => ({ "cluster.refreshInterval": durationOfMillis(values.refresh_interval) }),
+};
+
+const HEALING: SettingGroup<{ delayed_timeout: number }> = {
+  label: "Healing",
+  settings: {
+    delayed_timeout: {
+      prefix: "index.unassigned.node_left.",
+      about: "Time until a lost replica of a shard is rebuilt.",
+      format: timeWithUnit({ min: 0, simulatedMax: toMillis(LIMITS.downtime.max) }),
+      default: 60_000,
+      options: ["shards.healAfter"],
+    },
+  },
+  read: (config) => {
+    const delay = healingTime(config);
+    return delay === undefined ? undefined : { values: { delayed_timeout: toMillis(delay) } };
+  },
+  approximate: (_, { shards }) => (shards ? undefined : "Without shards, setting delayed_timeout has no effect."),
+  write: (values, { shards }) => (shards ? { "shards.healAfter": durationOfMillis(values.delayed_timeout) } : {}),
+};
+
+export const OPENSEARCH_SETTINGS: SettingTable = {
+  groups: [
+    defineReplicaCount("number_of_replicas", { prefix: "index.", default: 1 }, 1),
+    defineShardCount("number_of_shards", { prefix: "index.", default: 1 }, { max: 1_024 }),
+    WRITES,
+    FAULT_DETECTION,
+    REFRESH,
+    HEALING,
+  ],
+  notSimulated: {
+    "translog.durability": "With async, a power failure could lose the writes of the last few seconds.",
+    "replication.type": "With SEGMENT, replicas would copy finished segments, so their searches would lag further.",
+    auto_expand_replicas: "It would change number_of_replicas as nodes join and leave.",
+    "awareness.attributes": "It would spread replicas over zones, which the simulation always does with shards.zones.",
+    no_cluster_manager_block: "It would decide whether writes stop while the cluster manager is down.",
+    "leader_check.timeout": "It would change how soon a silent cluster manager is replaced.",
+  },
+};

@@ -1,0 +1,166 @@
+import { micros, toSeconds } from "../../../base/units.ts";
+import { hasController } from "../../../model/protocol/clusterTraits.ts";
+import { minimumInSync, replicasToAcknowledge } from "../../../model/protocol/effectiveConfig.ts";
+import { LIMITS } from "../../../model/protocol/limits.ts";
+import { checkEnoughReplicas } from "./commonSettings.ts";
+import type { SettingGroup, SettingTable } from "./settingTable.ts";
+import { ON_OR_OFF, type ValueFormat, wholeNumber } from "./settingValues.ts";
+
+const MINIMUM = { ttl: 20, loop_wait: 1, retry_timeout: 3 };
+const TIMING_RULE =
+  "Patroni 3.2 and later enforce ttl ≥ 20, loop_wait ≥ 1, retry_timeout ≥ 3 and loop_wait + 2 × retry_timeout ≤ ttl.";
+
+/** Patroni raises a smaller value instead of refusing it. */
+function secondsFrom(minimum: number, simulatedMax = LIMITS.controllerTimeout.max): ValueFormat<number> {
+  const format = wholeNumber("seconds", { min: 0, simulatedMax: toSeconds(simulatedMax) });
+  const { accepts, parse } = wholeNumber("seconds", { min: minimum, simulatedMax: toSeconds(simulatedMax) });
+  return { accepts, parse: (text) => ("value" in format.parse(text) ? format.parse(text) : parse(text)) };
+}
+
+const TIMINGS: SettingGroup<typeof MINIMUM> = {
+  label: "Failover",
+  form: "main",
+  settings: {
+    ttl: {
+      about: "Seconds until a silent leader is replaced.",
+      format: secondsFrom(MINIMUM.ttl),
+      default: 30,
+      options: ["cluster.controller.failoverAfter"],
+    },
+    loop_wait: {
+      about: "Seconds between Patroni’s checks.",
+      format: secondsFrom(MINIMUM.loop_wait, LIMITS.timing.max),
+      default: 10,
+      options: ["cluster.controller.pingInterval"],
+    },
+    retry_timeout: {
+      about: "Seconds that the leader retries etcd.",
+      format: secondsFrom(MINIMUM.retry_timeout),
+      default: 10,
+      options: ["cluster.controller.lease"],
+      formula: "loop_wait + retry_timeout",
+    },
+  },
+  note: TIMING_RULE,
+  read: ({ cluster: { controller } }) => {
+    if (controller === undefined) return undefined;
+    const { failoverAfter, pingInterval, lease } = controller;
+    if (lease === undefined) return { none: "Patroni’s leader always holds a lease, and this cluster has none." };
+    const retry_timeout = toSeconds(micros(lease - pingInterval));
+    return { values: { ttl: toSeconds(failoverAfter), loop_wait: toSeconds(pingInterval), retry_timeout } };
+  },
+  correct: (given) => {
+    const ttl = Math.max(MINIMUM.ttl, given.ttl);
+    const wantedRetry = Math.max(MINIMUM.retry_timeout, given.retry_timeout);
+    const loop_wait = Math.max(MINIMUM.loop_wait, Math.min(given.loop_wait, ttl - 2 * wantedRetry));
+    const retry_timeout = Math.min(wantedRetry, Math.floor((ttl - loop_wait) / 2));
+    return { values: { ttl, loop_wait, retry_timeout }, rule: TIMING_RULE };
+  },
+  write: ({ ttl, loop_wait, retry_timeout }) => ({
+    "cluster.controller.failoverAfter": `${ttl}s`,
+    "cluster.controller.pingInterval": `${loop_wait}s`,
+    "cluster.controller.lease": `${loop_wait + retry_timeout}s`,
+  }),
+};
+
+const WRITES: SettingGroup<{
+  synchronous_mode: boolean;
+  synchronous_node_count: number;
+  synchronous_mode_strict: boolean;
+}> = {
+  label: "Write",
+  form: "main",
+  settings: {
+    synchronous_mode: {
+      about: "Whether writes wait for a standby.",
+      format: ON_OR_OFF,
+      default: false,
+      options: ["cluster.mode"],
+      formula: "quorum if true, otherwise async",
+      notSimulated: {
+        quorum: "Any standby could then confirm a write, so one silent standby need not stop writes. Use true instead.",
+      },
+    },
+    synchronous_node_count: {
+      about: "Standbys that a write waits for.",
+      format: wholeNumber("count", { min: 1 }),
+      default: 1,
+      options: ["cluster.writeQuorum"],
+      formula: "synchronous_node_count + 1",
+    },
+    synchronous_mode_strict: {
+      about: "Whether writes stop without any standby.",
+      format: ON_OR_OFF,
+      default: false,
+      options: ["cluster.controller.minInSync"],
+      formula: "2 if true, otherwise 1",
+    },
+  },
+  note: "In Patroni’s dynamic configuration. Patroni manages synchronous_standby_names itself.",
+  read: ({ cluster }) => {
+    if (!hasController(cluster)) return undefined;
+    const [copies, least] = [replicasToAcknowledge(cluster), minimumInSync(cluster)];
+    return {
+      values: {
+        synchronous_mode: copies > 1 || (cluster.replicaCount === 1 && cluster.mode !== "asynchronous"),
+        synchronous_node_count: Math.max(1, copies - 1),
+        synchronous_mode_strict: least > 1,
+      },
+      caveat: least > 2 ? `Strict mode requires only two replicas in sync, not ${least}.` : undefined,
+    };
+  },
+  listActive: (values) => (values.synchronous_mode ? Object.keys(values) : ["synchronous_mode"]),
+  correct: (values, { cluster }) => ({
+    values: {
+      ...values,
+      synchronous_node_count: Math.min(values.synchronous_node_count, Math.max(1, cluster.replicaCount - 1)),
+    },
+    rule: "Patroni waits for no more standbys than there are.",
+  }),
+  check: (values, config) =>
+    values.synchronous_mode && values.synchronous_mode_strict ? checkEnoughReplicas(2, config) : undefined,
+  write: ({ synchronous_mode, synchronous_node_count, synchronous_mode_strict }, { cluster }) =>
+    synchronous_mode
+      ? {
+          "cluster.mode": "quorum",
+          "cluster.writeQuorum": Math.min(synchronous_node_count + 1, cluster.replicaCount),
+          "cluster.controller.minInSync": synchronous_mode_strict ? 2 : 1,
+        }
+      : { "cluster.mode": "async" },
+};
+
+const DEFAULT_LAG_BYTES = 1_048_576;
+/** An estimate of how many rows with 1,536 dimensions fit into the default limit. */
+export const DEFAULT_LAG_ROWS = 150;
+const ROW_BYTES = DEFAULT_LAG_BYTES / DEFAULT_LAG_ROWS;
+
+const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
+  label: "Lag limit",
+  form: "more",
+  settings: {
+    maximum_lag_on_failover: {
+      about: "Bytes of log that a new leader may lack.",
+      format: wholeNumber("bytes", { min: 0, simulatedMax: Math.round(LIMITS.maxFailoverLag.max * ROW_BYTES) }),
+      default: DEFAULT_LAG_BYTES,
+      options: ["cluster.controller.maxFailoverLag"],
+      formula: "maximum_lag_on_failover ÷ the size of a write",
+    },
+  },
+  note: "The simulation assumes about 7,000 bytes for each write.",
+  read: ({ cluster }) => {
+    const rows = cluster.controller?.maxFailoverLag;
+    return rows === undefined ? undefined : { values: { maximum_lag_on_failover: Math.round(rows * ROW_BYTES) } };
+  },
+  write: (values) => ({ "cluster.controller.maxFailoverLag": Math.round(values.maximum_lag_on_failover / ROW_BYTES) }),
+};
+
+export const PATRONI_SETTINGS: SettingTable = {
+  groups: [TIMINGS, WRITES, LAG_LIMIT],
+  notSimulated: {
+    failsafe_mode: "It would let a leader that reaches all members accept writes while etcd is down.",
+    synchronous_commit: "With off or local, writes would not wait for a standby even in synchronous mode.",
+    synchronous_standby_names: "It would choose the standbys that writes wait for, as synchronous_mode does.",
+    primary_start_timeout: "It would limit how long Patroni restarts a crashed PostgreSQL before it fails over.",
+    nofailover: "It would keep a standby from becoming the leader.",
+  },
+};

@@ -1,0 +1,64 @@
+import { hasController } from "../../../model/protocol/clusterTraits.ts";
+import { usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
+import { countRequiredReplicas, defineReplicaCount, defineShardCount } from "./commonSettings.ts";
+import type { SettingGroup, SettingTable } from "./settingTable.ts";
+import { oneOfWords, wholeNumber } from "./settingValues.ts";
+
+const WRITES: SettingGroup<{ write_consistency_factor: number }> = {
+  label: "Write",
+  form: "main",
+  settings: {
+    write_consistency_factor: {
+      about: "Replicas on which a write must succeed.",
+      format: wholeNumber("count", { min: 1 }),
+      default: 1,
+      options: ["cluster.controller.minInSync"],
+    },
+  },
+  note: "Send each write with wait=true. The write fails if it reaches fewer replicas.",
+  read: ({ cluster }) => {
+    if (usesRegionalQuorums(cluster)) return undefined;
+    const count = countRequiredReplicas(cluster);
+    if (count === undefined) return { none: "A write always waits for every active replica." };
+    return { values: { write_consistency_factor: count } };
+  },
+  correct: (values, { cluster }) => ({
+    values: { write_consistency_factor: Math.min(values.write_consistency_factor, cluster.replicaCount) },
+    rule: "Qdrant requires no more replicas than a shard has.",
+  }),
+  write: (values) => ({ "cluster.controller.minInSync": values.write_consistency_factor }),
+};
+
+const ORDERING: SettingGroup<{ ordering: string }> = {
+  label: "Failover",
+  settings: {
+    ordering: {
+      about: "Whether writes go through one replica.",
+      format: oneOfWords(["medium"]),
+      default: "weak",
+      options: [],
+      notSimulated: {
+        weak: "Any replica would accept writes, and concurrent writes could leave replicas different.",
+        strong: "Writes would stop for as long as the leader is down.",
+      },
+    },
+  },
+  note: "Set ordering on each write. A replica is deactivated when a write fails there but succeeds on write_consistency_factor others, so the controller’s timings have no equivalent.",
+  read: ({ cluster }) => (hasController(cluster) ? { values: { ordering: "medium" } } : undefined),
+  write: () => ({}),
+  print: ({ ordering }) => `ordering=${ordering}`,
+};
+
+export const QDRANT_SETTINGS: SettingTable = {
+  groups: [
+    defineReplicaCount("replication_factor", { default: 1 }),
+    defineShardCount("shard_number", {}),
+    WRITES,
+    ORDERING,
+  ],
+  notSimulated: {
+    wait: "With false, a write would be acknowledged before it is applied.",
+    consistency: "Above 1, a search would ask several replicas and keep only the results that they share.",
+    flush_interval_sec: "It would set how many acknowledged writes a power failure can lose.",
+  },
+};

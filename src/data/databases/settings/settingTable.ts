@@ -1,0 +1,178 @@
+/** The format of a database's table of settings, which maps them onto scenario options and back. */
+import { millis } from "../../../base/units.ts";
+import type { RunConfig, WorkloadConfig } from "../../../model/protocol/config.ts";
+import { serializeDuration } from "../../scenarios/duration.ts";
+import type { ParsedValue, SettingValue, ValueFormat } from "./settingValues.ts";
+
+export type SettingValues = Readonly<Record<string, SettingValue>>;
+
+/** Such as "cluster.controller.lease". */
+export type OptionPath = `${"cluster" | "shards" | "workload"}.${string}`;
+
+export interface MappedConfig extends Pick<RunConfig, "cluster" | "shards"> {
+  readonly workload?: Pick<WorkloadConfig, "clientTimeout">;
+}
+
+export interface Setting<Value extends SettingValue = SettingValue> {
+  /** The part of the full name that users may leave out, such as "index.". */
+  readonly prefix?: string;
+  readonly otherNames?: readonly string[];
+  /** Short enough for a hint in the form. It names the unit of a bare number. */
+  readonly about: string;
+  readonly format: ValueFormat<Value>;
+  /** The database's default, from which a preset may differ. Absent if it has no fixed default. */
+  readonly default?: Value;
+  /** The ordinary spelling of this setting. A scenario must not have both. */
+  readonly options: readonly OptionPath[];
+  /** The value of the first option, if that is not simply the setting's value. */
+  readonly formula?: string;
+  /** Values that the database accepts but that are not simulated, each with what it would change. */
+  readonly notSimulated?: Readonly<Record<string, string>>;
+}
+
+/** The values that describe a cluster, or why there are none. A `caveat` says what the values cannot express. */
+export type SettingReading<Values = SettingValues> =
+  | { readonly values: Values; readonly caveat?: string | undefined }
+  | { readonly none: string };
+
+/** Settings that are translated together, because their options or their limits depend on each other. */
+export interface SettingGroup<Values extends SettingValues = SettingValues> {
+  /** The name of its row in an export. */
+  readonly label: string;
+  /** Where the form shows the settings. Absent if the form's general fields cover them. */
+  readonly form?: "main" | "more";
+  readonly settings: { readonly [Name in keyof Values]: Setting<Values[Name]> };
+  /** Where the settings belong in the real database, and any limit that concerns several of them. */
+  readonly note?: string;
+  /** Undefined if the settings do not apply to the cluster. */
+  read(config: MappedConfig): SettingReading<Values> | undefined;
+  /** The options as a scenario file has them. `config` includes the effects of the table's earlier groups. */
+  write(values: Values, config: MappedConfig): Readonly<Record<OptionPath, unknown>>;
+  /** The settings that matter with these values. By default, all of them do. */
+  listActive?(values: Values): readonly string[];
+  /** Why the database would refuse this combination, as a sentence. */
+  check?(values: Values, config: MappedConfig): string | undefined;
+  /** The values that the database would use instead of refusing these, and the rule that it follows. */
+  correct?(values: Values, config: MappedConfig): { readonly values: Values; readonly rule: string };
+  /** A warning for valid values that the simulation only approximates. */
+  approximate?(values: Values, config: MappedConfig): string | undefined;
+  /** The settings in the database's own syntax, if that is not `name: value`. */
+  print?(values: Values): string;
+}
+
+export interface SettingTable {
+  /** The groups that set the cluster's size come first. */
+  readonly groups: readonly SettingGroup[];
+  /** Well-known settings that are refused, each with what it would change. */
+  readonly notSimulated: Readonly<Record<string, string>>;
+}
+
+export interface SettingRow extends Setting {
+  readonly name: string;
+}
+
+export function listRows(...groups: readonly SettingGroup[]): readonly SettingRow[] {
+  return groups.flatMap(({ settings }) => Object.entries(settings).map(([name, setting]) => ({ name, ...setting })));
+}
+
+/** Accepts a name with all, some or none of its prefix, and a flag with its hyphens. */
+export function findRow({ groups }: SettingTable, given: string): SettingRow | undefined {
+  const dotted = `.${given.replace(/^--/, "")}`;
+  return listRows(...groups).find(
+    ({ name, prefix = "", otherNames }) =>
+      (dotted.endsWith(`.${name}`) && `.${prefix}${name}`.endsWith(dotted)) || otherNames?.includes(given),
+  );
+}
+
+/** What a setting that is not simulated would change. Undefined for any other name. */
+export function findNotSimulated({ notSimulated }: SettingTable, given: string): string | undefined {
+  return Object.entries(notSimulated).find(([name]) => `.${given.replace(/^--/, "")}`.endsWith(`.${name}`))?.[1];
+}
+
+export function parseSetting({ format, notSimulated = {} }: Setting, given: unknown): ParsedValue<SettingValue> {
+  const text = typeof given === "string" ? given.trim() : JSON.stringify(given);
+  const refused = Object.entries(notSimulated).find(([word]) => word.toLowerCase() === text.toLowerCase());
+  return refused ? { problem: `cannot be simulated with the value ${refused[0]}. ${refused[1]}` } : format.parse(text);
+}
+
+/** Different values can give the same options, such as QUORUM and ALL with two replicas, so `entered` comes first. */
+export function readGroup(
+  group: SettingGroup,
+  config: MappedConfig,
+  entered: SettingValues,
+): SettingReading | undefined {
+  const reading = group.read(config);
+  if (reading === undefined || "none" in reading) return reading;
+  const values = Object.entries(reading.values).map(([name, value]) => [name, entered[name] ?? value]);
+  return { ...reading, values: Object.fromEntries(values) };
+}
+
+/** The group's settings that matter, with their values as a user would enter them. */
+export function spellValues(group: SettingGroup, values: SettingValues): SettingValues {
+  const active = group.listActive?.(values);
+  return Object.fromEntries(
+    listRows(group).flatMap(({ name, format }) => {
+      const value = values[name];
+      return value === undefined || active?.includes(name) === false ? [] : [[name, format.spell?.(value) ?? value]];
+    }),
+  );
+}
+
+/** The settings of these groups that describe the cluster, as a user would enter them. */
+export function readSettings(
+  groups: readonly SettingGroup[],
+  config: MappedConfig,
+  entered: SettingValues = {},
+): SettingValues {
+  return Object.fromEntries(
+    groups.flatMap((group) => {
+      const reading = readGroup(group, config, entered);
+      return reading && "values" in reading ? Object.entries(spellValues(group, reading.values)) : [];
+    }),
+  );
+}
+
+/** Such as "ttl=20, loop_wait=1". */
+export function formatAssignments(values: SettingValues): string {
+  return Object.entries(values)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(", ");
+}
+
+export function pickChanged(values: SettingValues, before: SettingValues): SettingValues {
+  return Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== before[name]));
+}
+
+/** Why the database would not run with exactly these values. */
+export function explainRefusal(group: SettingGroup, values: SettingValues, config: MappedConfig): string | undefined {
+  const spelled = spellValues(group, values);
+  const [outOfRange] = listRows(group).flatMap((row) => {
+    const parsed = row.name in spelled && parseSetting(row, spelled[row.name]);
+    return parsed && "problem" in parsed ? `The setting ${row.name} ${parsed.problem.replace(/\.$/, "")}.` : [];
+  });
+  const corrected = group.correct?.(values, config);
+  const changes = formatAssignments(pickChanged(corrected?.values ?? {}, values));
+  const correction = corrected && changes !== "" ? `${corrected.rule} It would use ${changes}.` : undefined;
+  const reason = outOfRange ?? correction ?? group.check?.(values, config);
+  return reason && `The options correspond to ${formatAssignments(spelled)}. ${reason}`;
+}
+
+/** True if the database accepts values of this group that give exactly the cluster's options. */
+export function describesExactly(group: SettingGroup, config: MappedConfig): boolean {
+  const reading = group.read(config);
+  if (reading === undefined || "none" in reading) return false;
+  return (reading.caveat ?? explainRefusal(group, reading.values, config)) === undefined;
+}
+
+/** The options of the cluster that this group determines. Empty if the group has no values for the cluster. */
+export function listMappedOptions(group: SettingGroup, config: MappedConfig): readonly string[] {
+  const reading = group.read(config);
+  if (reading === undefined || "none" in reading) return [];
+  const derived = reading.caveat === undefined ? Object.keys(group.write(reading.values, config)) : [];
+  return [...listRows(group).flatMap(({ options }) => options), ...derived];
+}
+
+/** A duration for a scenario file. */
+export function durationOfMillis(milliseconds: number): string {
+  return serializeDuration(millis(milliseconds));
+}

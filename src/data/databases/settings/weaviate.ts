@@ -1,0 +1,62 @@
+import { hasLeader } from "../../../model/protocol/clusterTraits.ts";
+import { leaderlessConfigOf, usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
+import { countLevel, defineReplicaCount, defineShardCount, findWriteLevel } from "./commonSettings.ts";
+import type { SettingGroup, SettingTable } from "./settingTable.ts";
+import { ON_OR_OFF, oneOfWords } from "./settingValues.ts";
+
+const LEVELS = ["ONE", "QUORUM", "ALL"] as const;
+
+const WRITES: SettingGroup<{ consistency_level: (typeof LEVELS)[number] }> = {
+  label: "Write",
+  form: "main",
+  settings: {
+    consistency_level: {
+      otherNames: ["consistencyLevel", "consistency"],
+      about: "Replicas that a write waits for.",
+      format: oneOfWords(LEVELS),
+      default: "QUORUM",
+      options: ["cluster.writeQuorum"],
+    },
+  },
+  read: ({ cluster }) => {
+    if (usesRegionalQuorums(cluster)) return undefined;
+    const level = findWriteLevel(LEVELS, cluster);
+    return level
+      ? { values: { consistency_level: level } }
+      : { none: "The levels are one replica, a majority and all." };
+  },
+  write: (values, { cluster }) => ({
+    "cluster.writeQuorum": countLevel(values.consistency_level, cluster.replicaCount),
+  }),
+  print: (values) => `consistency_level=${values.consistency_level}`,
+};
+
+const REPAIR: SettingGroup<{ asyncEnabled: boolean }> = {
+  label: "Repair",
+  form: "main",
+  settings: {
+    asyncEnabled: {
+      prefix: "replicationConfig.",
+      about: "Whether replicas repair each other.",
+      format: ON_OR_OFF,
+      options: ["cluster.leaderless.antiEntropy"],
+    },
+  },
+  note: "Before version 1.38, asyncEnabled is false by default. From 1.38, the repair runs unless ASYNC_REPLICATION_DISABLED is true.",
+  read: ({ cluster }) =>
+    hasLeader(cluster) ? undefined : { values: { asyncEnabled: leaderlessConfigOf(cluster).antiEntropy } },
+  write: ({ asyncEnabled }) => ({ "cluster.leaderless.antiEntropy": asyncEnabled }),
+};
+
+export const WEAVIATE_SETTINGS: SettingTable = {
+  groups: [
+    defineReplicaCount("factor", { prefix: "replicationConfig.", default: 1 }),
+    defineShardCount("desiredCount", { prefix: "shardingConfig." }),
+    WRITES,
+    REPAIR,
+  ],
+  notSimulated: {
+    deletionStrategy: "It would decide whether a repair can bring a deleted object back.",
+    RAFT_BOOTSTRAP_EXPECT: "It would set how many nodes vote on metadata, such as the schema.",
+  },
+};

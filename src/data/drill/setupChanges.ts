@@ -1,0 +1,117 @@
+/** Finds how a drill's cluster differs from its preset and from the other clusters, in the database's own terms. */
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { type Preset, selectVariant } from "../databases/presets.ts";
+import {
+  describesExactly,
+  formatAssignments,
+  listMappedOptions,
+  listRows,
+  pickChanged,
+  readSettings,
+  type SettingValues,
+} from "../databases/settings/settingTable.ts";
+import { currentSpelling } from "../scenarios/aliases.ts";
+import { expandSettings } from "../scenarios/databaseSettings.ts";
+import { readOption, withOption } from "../scenarios/optionPaths.ts";
+import { findMatchingPreset } from "../scenarios/presetConfig.ts";
+import { findAppliedPreset } from "../scenarios/presetOptions.ts";
+import { workloadCodec } from "../scenarios/schema.ts";
+import { encodeEveryOption, listOptions } from "../scenarios/setupOfConfig.ts";
+import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
+import type { ClusterSetup } from "./drillTypes.ts";
+
+const SECTIONS = ["cluster", "shards", "network", "workload"] as const;
+/** The size of a cluster is stated separately, nested options count one by one, and the drill brings its own data. */
+const UNLISTED =
+  /^(cluster\.(replicas|regions|leader|settings|controller|leaderless|rules)|shards\.(count|zones)|workload\.dataset)$/;
+const MAX_VALUE_LENGTH = 30;
+
+/** The configuration of a setup whose vector file need not be loaded. */
+export function configWithoutVectors(setup: ClusterSetup): RunConfig {
+  return configOfSetup(withOption(setup, "workload.dataset", undefined));
+}
+
+/** The preset that the setup names, even if it overrides some options, or else the preset on which it is based. */
+export function presetOfSetup(setup: ClusterSetup): Preset | undefined {
+  const config = configWithoutVectors(setup);
+  const named = findAppliedPreset(setup);
+  return named
+    ? selectVariant(named, readSettings(named.database.settings.groups, config))
+    : findMatchingPreset(config);
+}
+
+/** The values of `cluster.settings` that are in effect. */
+export function readEnteredSettings(setup: ClusterSetup): SettingValues {
+  return expandSettings(scenarioOfSetup(setup)).entered;
+}
+
+function formatOptionValue(value: unknown): string {
+  if (typeof value !== "object" || value === null) return `${value ?? "default"}`;
+  if (Array.isArray(value) && value.every((one) => typeof one === "string")) return value.join("–");
+  return Object.entries(value)
+    .map(([key, inner]) => `${key} ${formatOptionValue(inner)}`)
+    .join(" ");
+}
+
+/** The values of setups that share a database, under the same names. An option that no setting expresses keeps its path. */
+function readComparable(setups: readonly ClusterSetup[], preset: Preset | undefined): readonly SettingValues[] {
+  const clusters = setups.map((setup) => ({
+    setup,
+    config: configWithoutVectors(setup),
+    ...expandSettings(scenarioOfSetup(setup)),
+  }));
+  const groups = (preset?.database.settings.groups ?? []).filter(
+    (group) =>
+      clusters.every(({ config }) => describesExactly(group, config)) &&
+      !listRows(group).some(({ options }) => options.some((path) => UNLISTED.test(path))),
+  );
+  const covered: readonly string[] = clusters.flatMap(({ config }) =>
+    groups.flatMap((group) => listMappedOptions(group, config)),
+  );
+  const paths = clusters
+    .flatMap(({ file }) => SECTIONS.flatMap((section) => listOptions(file, section)))
+    .filter((path) => !UNLISTED.test(path) && !covered.includes(path));
+  return clusters.map(({ setup, config, entered }) => {
+    const all = { ...setup, ...encodeEveryOption(config, undefined), workload: workloadCodec.write(config.workload) };
+    const options = paths.map((path) => [path, formatOptionValue(readOption(all, path) ?? readOption(setup, path))]);
+    return { ...readSettings(groups, config, entered), ...Object.fromEntries(options) };
+  });
+}
+
+/** The settings and options that differ from those of the setup's preset, or of its plain mode, at the same size. */
+export function findChanges(setup: ClusterSetup): SettingValues {
+  const preset = presetOfSetup(setup);
+  const { cluster, shards } = configWithoutVectors(setup);
+  const system = preset ? { preset: preset.name } : { mode: setup.cluster?.mode, controller: cluster.controller && {} };
+  const usual = { cluster: { ...system, replicas: cluster.replicaCount }, shards: shards && {} };
+  const [own = {}, before = {}] = readComparable([setup, usual], preset);
+  return pickChanged(own, before);
+}
+
+/** Such as "ttl=25, clientTimeout=10s". */
+export function formatChanges(values: SettingValues): string {
+  const short = Object.entries(values).map(([name, value]) => [
+    currentSpelling(
+      name.replace(/^(cluster|shards|network|workload)\.(controller\.(?!region)|leaderless\.|rules\.)?/, ""),
+    ),
+    `${value}`.length > MAX_VALUE_LENGTH ? "custom" : value,
+  ]);
+  return formatAssignments(Object.fromEntries(short));
+}
+
+/** Sentences on how `setup` differs from the clusters in `all` that have its database, and from its defaults. */
+export function describeSetup(setup: ClusterSetup, all: readonly ClusterSetup[]): readonly string[] {
+  const preset = presetOfSetup(setup);
+  const peers = all.filter((other) => presetOfSetup(other)?.database === preset?.database);
+  const [own = {}, ...others] = readComparable([setup, ...peers], preset);
+  // A setting that has no effect in another cluster, such as strict mode without synchronous mode, is not compared.
+  const differs = (name: string): boolean => others.some((other) => name in other && other[name] !== own[name]);
+  const distinct = formatChanges(Object.fromEntries(Object.entries(own).filter(([name]) => differs(name))));
+  const changed = formatChanges(
+    Object.fromEntries(Object.entries(findChanges(setup)).filter(([name]) => !differs(name))),
+  );
+  return [
+    distinct === "" ? [] : `Differs between columns: ${distinct}.`,
+    changed === "" ? [] : `Changed from the ${preset ? "preset" : "defaults"}: ${changed}.`,
+  ].flat();
+}

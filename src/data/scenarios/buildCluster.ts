@@ -1,0 +1,33 @@
+/** Builds a cluster's configuration from a scenario whose preset and settings are already expanded. */
+import { ZERO } from "../../base/units.ts";
+import { type ClusterConfig, DEFAULT_CLUSTER } from "../../model/protocol/config.ts";
+import { defaultVisitTime } from "../../model/protocol/searchTime.ts";
+import { defaultQuorum } from "./defaults.ts";
+import { clusterCodec, type ScenarioFile } from "./schema.ts";
+
+export function buildCluster(file: ScenarioFile): ClusterConfig {
+  const quorum = defaultQuorum(file);
+  const {
+    quorumCheck = "interval",
+    copying = "pipelined",
+    recovery = "replay",
+    rollingRestart = "safe",
+    restartQuorum = "complete",
+    wipedLeader = "rejoins",
+    ...given
+  } = clusterCodec.read(file.cluster ?? {});
+  const { visitTime = defaultVisitTime(given.scanTime) } = given;
+  return {
+    ...DEFAULT_CLUSTER,
+    writeQuorum: quorum,
+    readQuorum: quorum,
+    ...given,
+    quorumCheck: quorumCheck === "silence" ? undefined : quorumCheck,
+    copying: copying === "repeated" ? undefined : copying,
+    recovery: recovery === "waitForLeader" ? undefined : recovery,
+    rollingRestart: rollingRestart === "unchecked" ? undefined : rollingRestart,
+    restartQuorum: restartQuorum === "countOnly" ? undefined : restartQuorum,
+    wipedLeader: wipedLeader === "stalls" ? undefined : wipedLeader,
+    visitTime: visitTime === ZERO ? undefined : visitTime,
+  };
+}
