@@ -6,10 +6,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { present } from "../../src/base/assert.ts";
+import { buildDrillReport } from "../../src/cli/drill/drillReport.ts";
+import { formatDrillSummary } from "../../src/cli/drill/drillSummary.ts";
 import { type DrillReport, drill, type Report, type Scenario, ScenarioError } from "../../src/cli/library.ts";
+import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
+import { planDrill } from "../../src/data/drill/drillPlan.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "../../src/data/drill/failures.ts";
+import { runDrill } from "../../src/data/drill/runDrill.ts";
 import { listCodeBlocks, readRepositoryFile } from "../docs/markdown.ts";
 import { type CliResult, runCommand } from "../support/commandLine.ts";
+import { inlineRunner } from "../support/drills.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "replicascope-drill-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -45,7 +51,17 @@ describe("replicascope drill", () => {
     expect(report.clusters.map(({ name }) => name)).toEqual(["Asynchronous", "Synchronous"]);
     const range = { min: expect.any(Number), max: expect.any(Number) };
     for (const cluster of report.clusters) {
-      expect(Object.keys(cluster)).toEqual(["name", "warnings", "failures", "notApplicable"]);
+      expect(Object.keys(cluster)).toEqual([
+        "name",
+        "faultLengthSeconds",
+        "size",
+        "changes",
+        "assumptions",
+        "differences",
+        "warnings",
+        "failures",
+        "notApplicable",
+      ]);
       expect(cluster.notApplicable.map(({ id }) => id)).toEqual(["controller-down", "zone-outage"]);
       expect(cluster.failures).toHaveLength(FAILURE_IDS.length - 2);
       expect(cluster.failures[0]).toMatchObject({ id: "none", hasOutage: false, baseline: expect.any(Object) });
@@ -125,6 +141,32 @@ describe("replicascope drill", () => {
   });
 });
 
+it("gives the same qualifications in JSON, in the terminal and in Markdown", async () => {
+  const setup = { cluster: { preset: "redis-sentinel", controller: { failoverAfter: "5s" } } } as const;
+  const table = await runDrill(planDrill([{ name: "A", setup, warnings: ["About the input."] }], 1), inlineRunner);
+  const outcome = { table, searches: [] };
+  const { method, clusters } = buildDrillReport(outcome);
+  const { size, calibration, changes, assumptions, differences, warnings, failures } = present(
+    clusters[0],
+    "a cluster",
+  );
+  const frozen = present(
+    failures.find(({ id }) => id === "leader-pause"),
+    "a freeze",
+  );
+  expect(frozen.lostWrites.min).toBeGreaterThan(0);
+  expect(frozen).toMatchObject({ lostInTime: { max: 0 }, lostAfterTimeout: frozen.lostWrites });
+  const notes = failures.flatMap((failure) => failure.notes);
+  expect(notes).toContain("None lost here, but not guaranteed");
+  const lists = [changes, assumptions, differences, warnings, notes];
+  expect(lists).not.toContainEqual([]);
+  for (const output of [formatDrillSummary(outcome), formatDrillMarkdown(table)]) {
+    const plain = output.replaceAll("\\", "").replace(/\s+/g, " ");
+    expect(plain).toContain("A: writes lost in 1 of 8 failures, and late writes in 1 more.");
+    for (const text of [method, size, calibration, ...lists.flat()]) expect(plain).toContain(text);
+  }
+});
+
 describe("the process pool", () => {
   it("reports a job's error from the source tree, and leaves no child process", async () => {
     const batch = { order: { experiment: "no-such-experiment", flags: {} } };
@@ -144,6 +186,12 @@ describe("the process pool", () => {
 });
 
 describe("the library's drill", () => {
+  it("warns about an unknown option", async () => {
+    const options = { seeds: 1, maxLost: 0 };
+    const { clusters } = await drill(BASE, options);
+    expect(clusters[0]?.warnings).toEqual([expect.stringContaining('ignores the unknown option "maxLost"')]);
+  });
+
   it.each([
     [() => drill([]), "scenarios: must be a list of 1 to 12 scenarios, not 0"],
     [() => drill(Array.from({ length: 13 }, () => BASE)), "not 13"],

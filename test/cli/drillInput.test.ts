@@ -107,7 +107,7 @@ describe("the clusters of a drill", () => {
 it("reports a search that found nothing as null", () => {
   const clusters = clustersOf("");
   const search = { status: "exhausted", sequences: 258, includesDiskLoss: false } as const;
-  expect(buildDrillReport(clusters, { table: planDrill(clusters), searches: [search] }).clusters).toMatchObject([
+  expect(buildDrillReport({ table: planDrill(clusters), searches: [search] }).clusters).toMatchObject([
     { shortestLoss: null, lossSearch: search },
   ]);
 });
@@ -119,13 +119,23 @@ describe("the limits of a drill", () => {
     lostWrites: { min: 0, max: 2 },
     writeOutageSeconds: { min: 1, max: 3 },
     ...{ failedWrites: zero, failedSearches: zero, partialSearches: zero },
+    ...{ lostInTime: zero, lostAfterTimeout: { min: 0, max: 2 }, finished: true, notes: [] },
     ...{ hasOutage: true, recovery: "alone", recoversAlone: true, isolatedClients: [], scenario: BASE },
-    worst: { lostWrites: 2, writeOutageSeconds: 1, failedWrites: 0, failedSearches: 0, partialSearches: 0 },
+    worst: {
+      lostWrites: 2,
+      lostInTime: 0,
+      lostAfterTimeout: 2,
+      writeOutageSeconds: 1,
+      failedWrites: 0,
+      failedSearches: 0,
+      partialSearches: 0,
+    },
   };
 
   function check(line: string, failure: Partial<DrillFailure>, parts: Partial<DrillClusterReport> = {}) {
     const cluster = { name: "A", warnings: [], notApplicable: [], failures: [{ ...crash, ...failure }], ...parts };
-    const report = { seeds: 2, faultLengthSeconds: 10, clusters: [cluster] };
+    const text = { faultLengthSeconds: 10, size: "", changes: [], assumptions: [], differences: [] };
+    const report = { seeds: 2, faultLengthSeconds: 10, method: "", clusters: [{ ...text, ...cluster }] };
     return listExceededLimits(report, readDrillOptions(line.split(" ")));
   }
 
@@ -136,6 +146,11 @@ describe("the limits of a drill", () => {
     ["--max-lost 1 --exempt disk-loss", {}, "lost 2 acknowledged writes, but --max-lost is 1"],
     ["--max-lost 1", {}, "lost 2 acknowledged writes, but --max-lost is 1"],
     ["--max-outage 2999ms", {}, "writes stopped for 3 s, but --max-outage is 2.999 s"],
+    ["--max-lost 2", { finished: false, warning: "Why." }, "did not finish, so it cannot pass a limit. Why."],
+    ["--max-outage 3s", { finished: false, warning: "Why." }, "did not finish, so it cannot pass a limit. Why."],
+    ["--max-outage 3s", { warning: "The fault was extended." }, undefined],
+    ["--max-lost 2 --exempt leader-crash", { finished: false }, undefined],
+    ["--json", { finished: false }, undefined],
     ["--max-outage 0s", { hasOutage: false }, undefined],
     [
       "--max-outage 1min",
@@ -147,9 +162,14 @@ describe("the limits of a drill", () => {
     expect(check(line, failure)).toEqual(problem === undefined ? [] : [`A: leader-crash: ${problem}`]);
   });
 
+  it("do not accept a search that stopped at its limit", () => {
+    const lossSearch = { status: "limited", sequences: 2_000, includesDiskLoss: false } as const;
+    expect(check("--max-lost 2", {}, { lossSearch })).toEqual([expect.stringContaining("the search did not finish")]);
+  });
+
   it("count the loss that the search found", () => {
-    expect(check("--max-lost 2", {}, { shortestLoss: { faults: [], lostWrites: 3, scenario: BASE } })).toEqual([
-      "A: shortest way to lose a write: lost 3 acknowledged writes, but --max-lost is 2",
-    ]);
+    expect(
+      check("--max-lost 2", {}, { shortestLoss: { faults: [], lostWrites: 3, lostAfterTimeout: 0, scenario: BASE } }),
+    ).toEqual(["A: shortest way to lose a write: lost 3 acknowledged writes, but --max-lost is 2"]);
   });
 });

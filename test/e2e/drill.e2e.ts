@@ -1,6 +1,7 @@
 // The failover drill in a real browser: workers, history, links, the keyboard and small screens.
 import type { Locator, Page } from "@playwright/test";
 import { runScenario } from "../../src/cli/headless.ts";
+import { describeColumn } from "../../src/data/drill/drillAssumptions.ts";
 import { drillLinkFragment } from "../../src/data/drill/drillLink.ts";
 import { planDrill } from "../../src/data/drill/drillPlan.ts";
 import { describeCell } from "../../src/data/drill/drillText.ts";
@@ -30,7 +31,7 @@ test("a newcomer tests a sharded cluster, watches a zone outage and copies the t
   await expect(entry).toHaveText("Test my cluster");
   await entry.press("Enter");
   await page.getByRole("combobox", { name: "Database or mode" }).pressSequentially("OpenS");
-  await page.getByRole("textbox", { name: "Shards" }).fill("3");
+  await page.getByRole("textbox", { name: "Shards", exact: true }).fill("3");
   await page.getByRole("textbox", { name: "Zones" }).fill("2");
   await page.keyboard.press("Enter");
   await expect(table(page)).toContainText("3 shards with 2 replicas each");
@@ -56,6 +57,7 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   const { columns } = await runDrill(planDrill([ASYNC]), { capacity: 1, run: async (task) => runTrial(task) });
   await expect(page.getByText("The drill is complete")).toBeAttached();
   for (const column of columns) {
+    for (const text of describeColumn(column, columns).assumptions) await expect(table(page)).toContainText(text);
     for (const cell of column.cells) {
       const { main, lost = "", notes } = describeCell(cell, column);
       const row = table(page).getByRole("row", { name: FAILURE_TITLES[cell.id] });

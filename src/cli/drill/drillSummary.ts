@@ -54,13 +54,16 @@ function listRows(columns: readonly DrillColumn[], isStacked: boolean): readonly
   ]);
 }
 
-/** Gives each failure one line if that fits, and otherwise wraps the cells and separates the rows with rules. */
+/** Gives each failure one line if that fits. If several clusters have to be wrapped, rules separate the rows. */
 function layOutColumns(columns: readonly DrillColumn[]): readonly string[] {
   const head: Row = [["Failure"], ...columns.map(({ name }) => [name])];
   const lines = listRows(columns, false);
   const natural = head.map((_, at) => Math.max(...[head, ...lines].map((row) => row[at]?.[0]?.length ?? 0)));
-  if (drawRule(natural).length <= TEXT_COLUMNS)
-    return [...layOutRow(head, natural), drawRule(natural), ...lines.flatMap((row) => layOutRow(row, natural))];
+  const [titleWidth = 0] = natural;
+  const compact =
+    columns.length > 1 ? natural : natural.map((width) => Math.min(width, TEXT_COLUMNS - titleWidth - GAP.length));
+  if (drawRule(compact).length <= TEXT_COLUMNS)
+    return [...layOutRow(head, compact), drawRule(compact), ...lines.flatMap((row) => layOutRow(row, compact))];
   const width = Math.floor((TEXT_COLUMNS - NARROW_TITLE_WIDTH) / columns.length) - GAP.length;
   const widths = [NARROW_TITLE_WIDTH, ...columns.map(() => width)];
   const rows = listRows(columns, true).flatMap((row) => [drawRule(widths), ...layOutRow(row, widths)]);

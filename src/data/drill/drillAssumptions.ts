@@ -29,12 +29,15 @@ export function describeMethod({ seeds }: DrillTable): string {
   return `Times are the longest that a client could not write. “Lost” counts writes acknowledged in time. ${runs}`;
 }
 
-function describeConditions({ faultLength }: DrillColumn, { cluster, workload }: RunConfig): string {
+function describeConditions({ faultLength }: DrillColumn, { cluster, workload }: RunConfig): readonly string[] {
   const rates = `${plural(workload.writesPerSecond, "write")} and ${plural(workload.searchesPerSecond, "search", "searches")}`;
   const restart = restartTimeOf(cluster);
   const restarts =
     restart > faultLength ? `, or ${toSeconds(restart)} s with a restart` : ` and restarts ${toSeconds(restart)} s`;
-  return `Failures last ${toSeconds(faultLength)} s${restarts}. Clients send ${rates} a second, and wait up to ${toSeconds(workload.clientTimeout)} s.`;
+  return [
+    `Failures last ${toSeconds(faultLength)} s${restarts}.`,
+    `Clients send ${rates} a second, and wait up to ${toSeconds(workload.clientTimeout)} s.`,
+  ];
 }
 
 function describeTargets({ cluster, shards }: RunConfig): readonly string[] {
@@ -68,7 +71,7 @@ export function describeColumn(column: DrillColumn, all: readonly DrillColumn[])
       all.map((other) => other.setup),
     ),
     assumptions: [
-      describeConditions(column, config),
+      ...describeConditions(column, config),
       ...describeTargets(config),
       ...describeZones(config, preset?.controllerName),
       ...listSetupAssumptions(setup),

@@ -29,7 +29,7 @@ const FAULT_LENGTH_STEP = seconds(10);
 const MAX_EXTENSION_FOR_RETRIES = seconds(40);
 /** A longer `healAfter` is the usual way to turn healing off. */
 const MAX_AWAITED_HEALING = seconds(300);
-/** How much longer a run waits after the repair before it concludes that writes do not resume. */
+/** The longest extra wait for a slow recovery, before the drill concludes that there is none. */
 export const MAX_AWAITED_RECOVERY = seconds(300);
 /** A short absence misses this share of `maxFailoverLag`, which leaves room for writes in flight and for bursts. */
 const MISSED_LAG_SHARE = 0.8;
@@ -68,7 +68,7 @@ export function chooseExtendedLength(config: RunConfig, faultLength: Micros): Mi
   // Without a leader, a client may wait for each silent replica in turn.
   const afterTimeouts = hasLeader(cluster)
     ? ZERO
-    : roundUp(2 * cluster.replicaCount * workload.clientTimeout, FAULT_LENGTH_STEP);
+    : earlier(roundUp(2 * cluster.replicaCount * workload.clientTimeout, FAULT_LENGTH_STEP), MAX_AWAITED_RECOVERY);
   return later(earlier(micros(3 * faultLength), MAX_EXTENSION_FOR_RETRIES), later(afterHealing, afterTimeouts));
 }
 

@@ -83,6 +83,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
   const finish = measure(run, failure === "none");
   const faultAt = chooseFaultTime(config);
   script.wait(faultAt);
+  const wasHealthy = listWriteStalls(run).length === 0;
   const { about, repair, isolatedClients = [], warning } = FAILURE_SCRIPTS[failure](script, { ...task, faultLength });
   const isCounted = (client: ClientId): boolean => !isolatedClients.includes(nameOf(client));
   const isStopped = (): boolean => haveWritesStopped(run, faultLength, isCounted);
@@ -109,7 +110,7 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
     };
   };
   const trial = conclude();
-  if (trial.recovery !== "never" || failure === "none") return trial;
+  if (trial.recovery !== "never" || failure === "none" || !wasHealthy) return trial;
   // A replica may still be copying its data. If waiting does not help, the shorter run shows the same.
   script.waitWhile(isStopped, MAX_AWAITED_RECOVERY);
   return isStopped() ? trial : conclude();

@@ -1,10 +1,13 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { seconds } from "../../../src/base/units.ts";
+import { buildDrillReport } from "../../../src/cli/drill/drillReport.ts";
 import { runScenario } from "../../../src/cli/headless.ts";
+import { PRESETS } from "../../../src/data/databases/presets.ts";
 import { summarizeDrill } from "../../../src/data/drill/drillHeadline.ts";
+import { planDrill } from "../../../src/data/drill/drillPlan.ts";
 import { describeCell, formatCell } from "../../../src/data/drill/drillText.ts";
-import type { ClusterSetup, DrillTable, TrialRunner } from "../../../src/data/drill/drillTypes.ts";
+import type { ClusterSetup, DrillTable, TrialRunner, TrialTask } from "../../../src/data/drill/drillTypes.ts";
 import { readFigures, runFailureTrial } from "../../../src/data/drill/failureTrial.ts";
 import { runDrill } from "../../../src/data/drill/runDrill.ts";
 import { runTrial } from "../../../src/data/drill/runTrial.ts";
@@ -107,6 +110,44 @@ describe("a cell's scenario", () => {
   );
 });
 
+describe("a column", () => {
+  const loaded = fc.tuple(setups, fc.constantFrom(1, 5, 20), fc.constantFrom("2s", "8s")).map(
+    ([setup, writesPerSecond, clientTimeout]): ClusterSetup => ({
+      ...setup,
+      workload: { ...setup.workload, writesPerSecond, clientTimeout },
+    }),
+  );
+  const clusters = fc.oneof(
+    loaded,
+    fc.constantFrom(...PRESETS.map(({ name }): ClusterSetup => ({ cluster: { preset: name } }))),
+  );
+
+  it("gets the same runs and the same report alone and beside others", async () => {
+    const sample = resultOf(await drillSetup({}), "leader-crash").worst;
+    // A trial depends only on its task, so equal tasks stand for equal results.
+    const drill = async (all: readonly ClusterSetup[], at: number) => {
+      const plan = planDrill(
+        all.map((setup) => ({ name: "A", setup })),
+        1,
+      );
+      const tasks: TrialTask[] = [];
+      const run = async (task: TrialTask) => {
+        if (task.setup === plan.columns[at]?.tested) tasks.push(task);
+        return sample;
+      };
+      const table = await runDrill(plan, { capacity: 1, run });
+      expect(tasks.length).toBeGreaterThan(5);
+      return { tasks, report: buildDrillReport({ table, searches: [] }).clusters[at] };
+    };
+    await fc.assert(
+      fc.asyncProperty(clusters, clusters, clusters, async (left, own, right) => {
+        expect(await drill([left, own, right], 1)).toEqual(await drill([own], 0));
+      }),
+      { seed: 12, numRuns: caseCount(300, 30) },
+    );
+  });
+});
+
 describe("the drill", () => {
   it("shows what Patroni's clients experience", async () => {
     const table = await drillSetup({ cluster: { preset: "patroni" } }, 2);
@@ -124,7 +165,9 @@ describe("the drill", () => {
       none: expect.stringMatching(/^Writes take 2\d\.\d ms$/),
       "leader-crash": expect.stringMatching(/^2\d–2\d s; None lost here, but not guaranteed$/),
       "follower-pause": "No outage",
-      "follower-then-leader": expect.stringMatching(/s; 100 lost; Both are down for 3 s; \d failed searches$/),
+      "follower-then-leader": expect.stringMatching(
+        /s; 100 lost; \d failed searches; Down: follower 20 s, both 3 s, leader 60 s; A follower past the lag limit cannot take over$/,
+      ),
       "controller-down": "Until it returns",
       "zone-outage": "Does not apply: no zones",
       "rolling-restart": "No outage",
@@ -152,11 +195,13 @@ describe("the drill", () => {
     const table = await drillSetup({ cluster: { mode: "async", controller: { demoteAfter: "1s" } } });
     const [column] = table.columns;
     const cell = column?.cells.find(({ id }) => id === "leader-pause");
-    expect(column && cell && formatCell(cell, column)).toMatch(/\d+ lost; \d+ were acknowledged late/);
+    expect(column && cell && formatCell(cell, column)).toMatch(
+      / s; \d+ acknowledged late and lost; Failure lasts 10 s$/,
+    );
   });
 
   it("extends a fault from which the cluster recovers slowly, instead of saying that it needs the repair", () => {
-    const { faultLength, columns } = planSetups([
+    const { longestFault: faultLength, columns } = planSetups([
       { cluster: { mode: "sync" }, shards: { count: 2, machines: 4, healAfter: "15s" } },
     ]);
     const setup = columns[0]?.tested ?? {};
@@ -193,16 +238,17 @@ describe("the drill", () => {
     });
   });
 
-  it("gives all columns the same fault length, and enough writes for every shard", () => {
-    const { faultLength, columns } = planSetups([
+  it("gives each column its own fault length, and enough writes for every shard", () => {
+    const { longestFault, columns } = planSetups([
       {},
       { cluster: { preset: "patroni" }, shards: { count: 4 } },
       { workload: { writesPerSecond: 50, clients: 1 } },
     ]);
-    expect(faultLength).toBe(seconds(60));
+    expect(longestFault).toBe(seconds(60));
+    expect(columns.map(({ faultLength }) => faultLength)).toEqual([10, 60, 10].map(seconds));
     expect(columns.map(({ tested }) => tested.workload)).toMatchObject([
-      { writesPerSecond: 12, searchesPerSecond: 2, maxInFlight: 20 },
-      { writesPerSecond: 12, searchesPerSecond: 2, maxInFlight: 20 },
+      { writesPerSecond: 5, searchesPerSecond: 2 },
+      { writesPerSecond: 12, searchesPerSecond: 2, maxInFlight: 30 },
       { writesPerSecond: 50, searchesPerSecond: 2, clients: 2 },
     ]);
   });

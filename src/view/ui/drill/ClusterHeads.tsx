@@ -1,10 +1,13 @@
 /** The top of the table: each cluster's name, size, assumptions and warnings, and how its preset differs from the real database. */
 import { ChevronDown } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { type ColumnText, describeColumn, describeMethod } from "../../../data/drill/drillAssumptions.ts";
+import {
+  type ColumnText,
+  DIFFERENCES_TITLE,
+  describeColumn,
+  describeMethod,
+} from "../../../data/drill/drillAssumptions.ts";
 import type { DrillColumn, DrillTable } from "../../../data/drill/drillTypes.ts";
-import { presetOfSetup } from "../../../data/drill/setupText.ts";
-import { PresetDifferences } from "../clusterForm/PresetDifferences.tsx";
 import { Button } from "../controls/Button.tsx";
 import { LinkButton } from "../controls/LinkButton.tsx";
 
@@ -66,9 +69,7 @@ function ClusterFacts({
           </button>
         </p>
       )}
-      {text.assumptions.map((note) => (
-        <p key={note}>{note}</p>
-      ))}
+      <p>{text.assumptions.join(" ")}</p>
       {isWatchable ? null : <p>Too large for the stage. A result downloads its scenario file instead.</p>}
       {text.warnings.map((warning) => (
         <p key={warning} className="warning">
@@ -89,7 +90,11 @@ export function ClusterHeads({ table, watchable, onEdit, onRemove }: ClusterHead
   const { columns } = table;
   const [explainedName, setExplainedName] = useState<string>();
   const explained = columns.find(({ name }) => name === explainedName);
-  const preset = explained && presetOfSetup(explained.setup);
+  const differences = explained === undefined ? [] : describeColumn(explained, columns).differences;
+  const heads = columns.map((column) => ({ column, text: describeColumn(column, columns) }));
+  const isShared = (note: string): boolean =>
+    heads.length > 1 && heads.every(({ text }) => text.assumptions.includes(note));
+  const shared = heads[0]?.text.assumptions.filter(isShared) ?? [];
   return (
     <thead>
       <tr className="drill-names">
@@ -105,11 +110,11 @@ export function ClusterHeads({ table, watchable, onEdit, onRemove }: ClusterHead
       </tr>
       <tr>
         <td className="drill-method small quiet">{describeMethod(table)}</td>
-        {columns.map((column, index) => (
+        {heads.map(({ column, text }, index) => (
           <ClusterFacts
             key={index}
             column={column}
-            text={describeColumn(column, columns)}
+            text={{ ...text, assumptions: text.assumptions.filter((note) => !isShared(note)) }}
             isWatchable={watchable[index] === true}
             isExplained={column === explained}
             onExplain={() => setExplainedName(column === explained ? undefined : column.name)}
@@ -118,11 +123,24 @@ export function ClusterHeads({ table, watchable, onEdit, onRemove }: ClusterHead
           />
         ))}
       </tr>
-      {preset === undefined ? null : (
+      {shared.length === 0 ? null : (
+        <tr>
+          <td colSpan={columns.length + 1} className="drill-facts whole-row small quiet">
+            In every column: {shared.join(" ")}
+          </td>
+        </tr>
+      )}
+      {differences.length === 0 ? null : (
         <tr>
           <td id={DIFFERENCES_ID} colSpan={columns.length + 1} className="drill-differences whole-row">
-            <p className="strong">How the simulation differs from {preset.title}</p>
-            <PresetDifferences preset={preset} />
+            <p className="strong">
+              {explainedName} · {DIFFERENCES_TITLE}
+            </p>
+            <ul className="points">
+              {differences.map((difference) => (
+                <li key={difference}>{difference}</li>
+              ))}
+            </ul>
           </td>
         </tr>
       )}
