@@ -7,6 +7,7 @@ import { summarizeDrill } from "./drillHeadline.ts";
 import { describeCell, describeLossSearch } from "./drillText.ts";
 import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "./failures.ts";
+import { readEnteredSettings } from "./setupChanges.ts";
 import { presetOfSetup } from "./setupText.ts";
 
 interface MarkdownOptions {
@@ -73,7 +74,7 @@ function formatCluster(column: DrillColumn): readonly string[] {
       ? []
       : formatListBlock(
           `Settings of ${preset.database.name}:`,
-          listSettings(preset.database, configOfSetup(tested)).map(formatSetting),
+          listSettings(preset.database, configOfSetup(tested), readEnteredSettings(setup)).map(formatSetting),
         )),
     ...formatListBlock(DIFFERENCES_TITLE, describeColumn(column, [column]).differences.map(escapeMarkdown)),
     ...formatListBlock("The failures, as in the worst run of each:", failures),
