@@ -9,7 +9,8 @@ import { configOfSetup } from "./clusterSetup.ts";
 import { listZoneNames } from "./drillPlan.ts";
 import type { DrillColumn, DrillTable } from "./drillTypes.ts";
 import { listClientsInZone } from "./drillWorkload.ts";
-import { describeSetup, describeSetupSize, listSetupAssumptions, presetOfSetup } from "./setupText.ts";
+import { describeSetup, presetOfSetup } from "./setupChanges.ts";
+import { describeSetupSize, listSetupAssumptions } from "./setupText.ts";
 
 export interface ColumnText {
   readonly size: string;

@@ -7,8 +7,7 @@ import { summarizeDrill } from "./drillHeadline.ts";
 import { describeCell, describeLossSearch } from "./drillText.ts";
 import type { DrillCell, DrillColumn, DrillTable, LossSearch } from "./drillTypes.ts";
 import { FAILURE_IDS, FAILURE_TITLES } from "./failures.ts";
-import { readEnteredSettings } from "./setupChanges.ts";
-import { presetOfSetup } from "./setupText.ts";
+import { presetOfSetup, readEnteredSettings } from "./setupChanges.ts";
 
 interface MarkdownOptions {
   /** For each column, its search for a lost write, if there was one. */
@@ -76,6 +75,7 @@ function formatCluster(column: DrillColumn): readonly string[] {
           `Settings of ${preset.database.name}:`,
           listSettings(preset.database, configOfSetup(tested), readEnteredSettings(setup)).map(formatSetting),
         )),
+    ...formatListBlock("Pitfalls of the database:", (preset?.database.traps ?? []).map(escapeMarkdown)),
     ...formatListBlock(DIFFERENCES_TITLE, describeColumn(column, [column]).differences.map(escapeMarkdown)),
     ...formatListBlock("The failures, as in the worst run of each:", failures),
     `To repeat the drill, put these options in a scenario file: ${formatMarkdownCode(JSON.stringify(tested))}`,

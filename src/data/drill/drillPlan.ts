@@ -1,10 +1,12 @@
 /** Decides what the drill runs: the workload, the length of the faults and the failures that apply to each cluster. */
+
 import { later, ZERO } from "../../base/units.ts";
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../../model/checkers/guarantees.ts";
 import { electsLeader, hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { expandSettings } from "../scenarios/databaseSettings.ts";
 import { compileScenario } from "../scenarios/scenario.ts";
-import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
+import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
 import { chooseFaultLength, listFollowerAbsences } from "./drillTiming.ts";
 import type { ClusterSetup, DrillCell, DrillCluster, DrillColumn, DrillTable, FailureTask } from "./drillTypes.ts";
 import { planWorkload, warnAboutWorkload } from "./drillWorkload.ts";
@@ -17,7 +19,8 @@ export const MAX_DRILL_CLUSTERS = 3;
 
 /** In a partition, a region named like a replica or a client would stand in for that member. */
 function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
-  const { cluster, network } = setup;
+  const expanded = setupOfScenario(expandSettings(scenarioOfSetup(setup)).file);
+  const { cluster, network } = expanded;
   const rename = (name: string): string => (/^[rc]\d+$/.test(name) ? `region ${name}` : name);
   if (cluster?.regions === undefined || cluster.regions.every(({ name }) => rename(name) === name)) return setup;
   const { regions, controller } = cluster;
@@ -26,7 +29,7 @@ function renameAmbiguousRegions(setup: ClusterSetup): ClusterSetup {
     between: [rename(one), rename(other)] satisfies [string, string],
   }));
   return {
-    ...setup,
+    ...expanded,
     cluster: {
       ...cluster,
       regions: regions.map((region) => ({ ...region, name: rename(region.name) })),

@@ -8,9 +8,6 @@ import { listZoneNames } from "./drillPlan.ts";
 import type { ClusterSetup, DrillCluster } from "./drillTypes.ts";
 import { configWithoutVectors, findChanges, formatChanges, presetOfSetup } from "./setupChanges.ts";
 
-// TEMP
-export { describeSetup, presetOfSetup } from "./setupChanges.ts";
-
 /** A column's notes list all changes, so its name has them only if they are short. */
 const MAX_CHANGES_IN_NAME_LENGTH = 36;
 

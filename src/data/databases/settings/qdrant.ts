@@ -1,4 +1,3 @@
-import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import { usesRegionalQuorums } from "../../../model/protocol/effectiveConfig.ts";
 import { countRequiredReplicas, defineReplicaCount, defineShardCount } from "./commonSettings.ts";
 import type { SettingGroup, SettingTable } from "./settingTable.ts";
@@ -44,7 +43,8 @@ const ORDERING: SettingGroup<{ ordering: string }> = {
     },
   },
   note: "Set ordering on each write. A replica is deactivated when a write fails there but succeeds on write_consistency_factor others, so the controller’s timings have no equivalent.",
-  read: ({ cluster }) => (hasController(cluster) ? { values: { ordering: "medium" } } : undefined),
+  read: ({ cluster: { controller } }) =>
+    controller && { values: { ordering: "medium" }, caveat: controller.lease ? "There is no lease." : undefined },
   write: () => ({}),
   print: ({ ordering }) => `ordering=${ordering}`,
 };

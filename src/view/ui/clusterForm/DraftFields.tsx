@@ -72,6 +72,7 @@ export function DraftFields({ fields, resolved, inputMode, onText }: DraftFields
     if (text === undefined) return null;
     const control = {
       id,
+      name: field,
       className: "field-input",
       "aria-invalid": problem !== undefined,
       "aria-describedby": `${id}-note`,

@@ -4,7 +4,7 @@ import { PRESETS, type Preset, type PresetName, selectVariant } from "../../../d
 import type { OptionPath } from "../../../data/databases/settings/settingTable.ts";
 import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../../data/drill/drillTypes.ts";
-import { presetOfSetup } from "../../../data/drill/setupText.ts";
+import { presetOfSetup } from "../../../data/drill/setupChanges.ts";
 import { hasController } from "../../../model/protocol/clusterTraits.ts";
 import type { ReplicationMode } from "../../../model/protocol/config.ts";
 import type { Failover } from "../../controllers/failoverSettings.ts";

@@ -1,0 +1,142 @@
+// Tests a database's own settings on the drill's command line, and how columns name them.
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { seconds } from "../../src/base/units.ts";
+import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
+import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
+import { configOfSetup } from "../../src/data/drill/clusterSetup.ts";
+import { drillLinkFragment, readDrillLink } from "../../src/data/drill/drillLink.ts";
+import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
+import { planDrill } from "../../src/data/drill/drillPlan.ts";
+import { runFailureTrial } from "../../src/data/drill/failureTrial.ts";
+import { describeSetup } from "../../src/data/drill/setupChanges.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "replicascope-drill-settings-"));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+function clustersOf(line: string, cluster?: object) {
+  const path = join(folder, "cluster.json");
+  writeFileSync(path, JSON.stringify({ format: "replicascope-scenario", version: 1, cluster }));
+  return buildDrillClusters(readDrillOptions([path, ...line.split(" ")]));
+}
+
+const configsOf = (line: string, cluster?: object) =>
+  clustersOf(line, cluster).map(({ setup }) => configOfSetup(setup));
+
+it.each([
+  ["--preset pgvector --set ttl=40", ["PostgreSQL with Patroni, ttl=40"]],
+  ["--preset patroni --set cluster.controller.failoverAfter=40s", ["PostgreSQL with Patroni, ttl=40"]],
+  ["--preset patroni --set ttl=30,40", ["PostgreSQL with Patroni, ttl=30", "PostgreSQL with Patroni, ttl=40"]],
+  [
+    "--preset patroni --set synchronous_mode=off,on",
+    ["PostgreSQL with Patroni", "PostgreSQL with Patroni, synchronous"],
+  ],
+  ["--preset etcd --set election-timeout=1000,2000", ["etcd, election-timeout=1000", "etcd, election-timeout=2000"]],
+  [
+    "--preset elasticsearch --set cluster.fault_detection.follower_check.timeout=2s",
+    ["OpenSearch, follower_check.timeout=2s"],
+  ],
+  [
+    "--preset cassandra --set replication={'a':3,'b':3} --set consistency=local_quorum",
+    ["Cassandra, consistency=LOCAL_QUORUM"],
+  ],
+  [
+    "--preset qdrant --set cluster.controller.failoverAfter=9s,4s",
+    ["Qdrant (ordering=medium), failoverAfter=9s", "Qdrant (ordering=medium), failoverAfter=4s"],
+  ],
+])("names the columns of %s", (line, names) => {
+  expect(clustersOf(line).map(({ name }) => name)).toEqual(names);
+});
+
+it.each<[object, string, string]>([
+  [
+    { preset: "patroni", settings: { ttl: 40, loop_wait: 5 } },
+    "--set cluster.controller.failoverAfter=50s",
+    "patroni --set ttl=50 --set loop_wait=5",
+  ],
+  [{ preset: "patroni", controller: { failoverAfter: "40s" } }, "--set ttl=50", "patroni --set ttl=50"],
+  [{ preset: "patroni", settings: { ttl: 40 } }, "--set cluster.settings.ttl=50", "patroni --set ttl=50"],
+  [{ preset: "patroni", settings: { ttl: 40 } }, "--set ttl=null", "patroni"],
+  [
+    { preset: "patroni", settings: { ttl: 40, synchronous_mode: false } },
+    "--preset patroni-sync",
+    "patroni-sync --set ttl=40",
+  ],
+  [
+    { preset: "opensearch", settings: { "index.number_of_replicas": 3 } },
+    "--set number_of_replicas=2",
+    "opensearch --set cluster.replicas=3",
+  ],
+  [
+    { preset: "opensearch", settings: { number_of_replicas: 3, number_of_shards: 2 } },
+    "--preset qdrant",
+    "qdrant --set replication_factor=4 --set shard_number=2",
+  ],
+  [{ preset: "mongodb", settings: { w: 3 } }, "--set cluster.mode=quorum", "mongodb --set w=3"],
+  [
+    { preset: "mongodb", settings: { serverSelectionTimeoutMS: 9 } },
+    "--set workload.clientTimeout=5s",
+    "mongodb --set serverSelectionTimeoutMS=5000",
+  ],
+])("overrides %j with %s", (cluster, line, same) => {
+  expect(configsOf(line, cluster)).toEqual(configsOf(`--preset ${same}`));
+});
+
+it.each([
+  ["--preset patroni --set ttl=40 --set cluster.controller.failoverAfter=40s", "Keep only one of them"],
+  ["--preset patroni --set ttl=40 --set cluster.settings.ttl=50", "is the same option as ttl"],
+  ["--set w=1", 'needs the preset "mongodb"'],
+  ["--preset mongodb --set arbiterOnly=true", "An arbiter would vote"],
+  ["--preset patroni --set loopwait=5", 'Did you mean "loop_wait"?'],
+  ["--preset patroni --set machines=3", 'Set "cluster.replicas"'],
+  ["--set restartTime=1min", 'Did you mean "cluster.restartTime"?'],
+  ["--set lease=1s", 'Did you mean "cluster.controller.lease"?'],
+  ["--preset milvus", "read a shared log"],
+  ["--preset pgvector,patroni", "patroni is given twice"],
+  ["--exempt zone", 'Did you mean "zone-outage"?'],
+])("explains %s", (line, problem) => {
+  expect(() => clustersOf(line)).toThrow(problem);
+});
+
+it("lists how the columns differ, and keeps their settings in a link", () => {
+  const clusters = clustersOf(
+    "--preset pgvector --set ttl=25 --set loop_wait=5 --set synchronous_mode=off,on --set workload.clientTimeout=9s",
+  );
+  const setups = clusters.map(({ setup }) => setup);
+  expect(setups.map((setup) => describeSetup(setup, setups))).toEqual(
+    [false, true].map((mode) => [
+      `Differs between columns: synchronous_mode=${mode}.`,
+      "Changed from the preset: ttl=25, loop_wait=5, clientTimeout=9s.",
+    ]),
+  );
+  expect(readDrillLink(drillLinkFragment(clusters))).toMatchObject({ value: setups.map((setup) => ({ setup })) });
+});
+
+it("exports the settings as they were entered, with the placement and the pitfalls", () => {
+  const exportOf = (line: string) => formatDrillMarkdown(planDrill(clustersOf(line)));
+  const search = exportOf("--preset opensearch --set follower_check.retry_count=6 --set shards.zones=2");
+  expect(search).toMatch(/timeout: 10s, \S+retry_count: 6/);
+  expect(search).toContain("`cluster.routing.allocation.awareness.attributes: zone`");
+  expect(search).toContain("assumed to be spread over the zones");
+  expect(exportOf("--preset cassandra --set replication_factor=2 --set consistency=ALL")).toMatch(
+    /CONSISTENCY ALL.*cqlsh/s,
+  );
+});
+
+it.each(["qdrant", "weaviate", "cassandra", "mongodb"] as const)(
+  "fails the searches of %s without a shard",
+  (preset) => {
+    const setup = { cluster: { preset, replicas: 1 }, shards: { count: 3, machines: 3 } };
+    const { figures } = runFailureTrial({
+      kind: "failure",
+      setup,
+      failure: "leader-crash",
+      seed: 1,
+      faultLength: seconds(10),
+    });
+    expect(figures.failedSearches).toBeGreaterThan(0);
+    expect(figures.partialSearches).toBe(0);
+  },
+);
