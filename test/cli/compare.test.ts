@@ -54,7 +54,7 @@ describe("--set", () => {
   });
 
   it.each([
-    ["cluster.writeQuorums=1", "unknown option; cluster has preset, replicas, mode, writeQuorum"],
+    ["cluster.writeQuorums=1", "unknown option; cluster has preset, settings, replicas, mode, writeQuorum"],
     ["clutser.mode=sync", "unknown option; a scenario has "],
     ["cluster.writeQuorum", "must be a scenario option and its values"],
     ["__proto__.mode=sync", "unknown option"],

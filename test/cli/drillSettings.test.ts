@@ -1,4 +1,5 @@
 // Tests a database's own settings on the drill's command line, and how columns name them.
+
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,6 +7,7 @@ import { afterAll, expect, it } from "vitest";
 import { seconds } from "../../src/base/units.ts";
 import { buildDrillClusters } from "../../src/cli/drill/drillColumns.ts";
 import { readDrillOptions } from "../../src/cli/drill/drillOptions.ts";
+import { presetNamed } from "../../src/data/databases/presets.ts";
 import { configOfSetup } from "../../src/data/drill/clusterSetup.ts";
 import { drillLinkFragment, readDrillLink } from "../../src/data/drill/drillLink.ts";
 import { formatDrillMarkdown } from "../../src/data/drill/drillMarkdown.ts";
@@ -140,3 +142,26 @@ it.each(["qdrant", "weaviate", "cassandra", "mongodb"] as const)(
     expect(figures.partialSearches).toBe(0);
   },
 );
+
+it("does not let a flag shrink a majority or remove data centres", () => {
+  const majority = { preset: "mongodb", settings: { w: "majority", j: true } };
+  expect(configsOf("--set cluster.mode=quorum --set cluster.replicas=5", majority)[0]?.cluster.writeQuorum).toBe(3);
+  const regional = { preset: "cassandra", settings: { replication: { a: 2, b: 2 } } };
+  expect(() => clustersOf("--set replication_factor=3", regional)).toThrow("would remove the scenario's regions");
+});
+
+it.each([
+  ["--preset patroni --set synchronous_mode=on --set cluster.writeQuorum=1", "runs with synchronous_mode=false"],
+  ["--preset cassandra --set replication={a:1,b:1,c:1} --set consistency=LOCAL_QUORUM", "only one replica"],
+])("warns about %s", (line, warning) => {
+  expect(planDrill(clustersOf(line)).columns[0]?.warnings.join()).toContain(warning);
+});
+
+it("judges a cluster that has a preset's options without its name", () => {
+  const { cluster } = presetNamed("patroni");
+  const setup = { cluster: { ...cluster, controller: { ...cluster.controller, failoverAfter: "22s" } } };
+  expect(planDrill([{ name: "A", setup }]).columns[0]?.warnings).toEqual([expect.stringContaining("loop_wait=2")]);
+  expect(describeSetup({ cluster: presetNamed("qdrant").cluster, shards: {} }, [])).toEqual([
+    "Changed from the preset: partialAnswers=true.",
+  ]);
+});

@@ -21,10 +21,13 @@ function formatList(sentences: readonly string[]): string {
 function renderSettings({ name, database }: Preset): readonly string[] {
   const first = PRESETS.find((preset) => preset.database === database)?.name;
   if (first !== name) return [`The settings are those of [\`${first}\`](#${first}).`];
-  const { groups, notSimulated } = database.settings;
+  const { groups, notSimulated, fixed = {} } = database.settings;
   const rows = listRows(...groups);
   const refused = [
-    ...Object.entries(notSimulated),
+    ...Object.entries(notSimulated).map(([key, why]) => [
+      key,
+      key in fixed ? `${why} Only \`${fixed[key]}\` is accepted.` : why,
+    ]),
     ...rows.flatMap((row) =>
       Object.entries(row.notSimulated ?? {}).map(([value, why]) => [`${row.name}=${value}`, why]),
     ),

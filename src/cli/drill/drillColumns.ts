@@ -3,7 +3,7 @@ import { present } from "../../base/assert.ts";
 import { checkSetup, scenarioOfSetup } from "../../data/drill/clusterSetup.ts";
 import type { ClusterSetup } from "../../data/drill/drillTypes.ts";
 import { nameSetup, nameSystem } from "../../data/drill/setupText.ts";
-import { workloadRates } from "../../data/scenarios/defaults.ts";
+import { withWorkloadSection } from "../../data/scenarios/defaults.ts";
 import { InputError } from "../exit.ts";
 import { applySweptSettings, formatSweptValue, type SweptSetting } from "../experiments/parameterSweep.ts";
 import { shortenOptions } from "../experiments/shortLabels.ts";
@@ -29,9 +29,8 @@ function applySettings(
   origin: readonly string[],
 ): ClusterSetup {
   const file = scenarioOfSetup(setup);
-  // Creating the `workload` section would otherwise turn the default rates into zeros.
-  const addsWorkload = file.workload === undefined && settings.some(({ key }) => key.startsWith("workload."));
-  const changed = applySweptSettings(addsWorkload ? { ...file, workload: workloadRates(file) } : file, settings);
+  const addsWorkload = settings.some(({ key }) => key.startsWith("workload."));
+  const changed = applySweptSettings(addsWorkload ? withWorkloadSection(file) : file, settings);
   const checked = changed.ok ? checkSetup(changed.value) : changed;
   if (checked.ok) return checked.value;
   const flags = settings.map(({ key, value }) => `--set ${key}=${formatSweptValue(value)}`);

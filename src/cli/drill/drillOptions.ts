@@ -84,10 +84,10 @@ export const DRILL_HELP = formatHelpPage({
       ["Failures", [FAILURE_IDS.join(", ")]],
     ]),
     "",
-    "Database settings for --set",
+    "Database settings for --set (cluster.replicas is the number of copies, including the leader)",
     ...layOutLabelled(
       groupBy(PRESETS, ({ database }) => database.name).map(([first]) => [
-        `  ${first.name}`,
+        `  ${[first.name, first.alias?.toLowerCase() ?? []].flat().join(", ")}`,
         [listSettingNames(first).join(", ")],
       ]),
     ),

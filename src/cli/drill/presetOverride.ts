@@ -30,7 +30,10 @@ export function replacePreset(
   setup: ClusterSetup,
   preset: Preset,
 ): { readonly setup: ClusterSetup; readonly warnings: readonly string[] } {
-  const isSameDatabase = findAppliedPreset(setup)?.database === preset.database;
+  const former = findAppliedPreset(setup)?.database;
+  const isSameDatabase = former === preset.database;
+  const setsSize = (name: string): boolean =>
+    ["cluster.replicas", "shards.count"].includes((former && findRow(former.settings, name))?.options[0] ?? "");
   // The settings of another database still give the size of the cluster.
   const { cluster, shards } = isSameDatabase ? setup : expandSettings(scenarioOfSetup(setup)).file;
   const keepsSetting = (name: string): boolean =>
@@ -41,7 +44,9 @@ export function replacePreset(
   const { settings = {}, ...options } = setup.cluster ?? {};
   const replaced = [
     ...Object.keys(options).flatMap((option) => (keepsClusterOption(option) ? [] : `cluster.${option}`)),
-    ...Object.keys(settings).flatMap((name) => (keepsSetting(name) ? [] : `cluster.settings.${name}`)),
+    ...Object.keys(settings).flatMap((name) =>
+      keepsSetting(name) || setsSize(name) ? [] : `cluster.settings.${name}`,
+    ),
     ...Object.keys(shards ?? {}).flatMap((option) => (keepsShardOption(option) ? [] : `shards.${option}`)),
   ];
   return {

@@ -1,13 +1,16 @@
 /** Lets `--set` take a database's own settings, and override a scenario in whichever spelling the scenario uses. */
 
+import { MAX_REPLICAS } from "../../base/ids.ts";
 import { presetNamed } from "../../data/databases/presets.ts";
 import { findRow, type SettingRow } from "../../data/databases/settings/settingTable.ts";
 import { expandSettings } from "../../data/scenarios/databaseSettings.ts";
-import { workloadRates } from "../../data/scenarios/defaults.ts";
+import { withWorkloadSection } from "../../data/scenarios/defaults.ts";
 import { readOption, withOption, withoutOptions } from "../../data/scenarios/optionPaths.ts";
 import { presetName } from "../../data/scenarios/presetName.ts";
 import type { ScenarioFile } from "../../data/scenarios/schema.ts";
 import { findPresetsWithSetting } from "../../data/scenarios/settingNames.ts";
+import { integerWithin } from "../../data/scenarios/validators.ts";
+import { InputError } from "../exit.ts";
 
 const SETTINGS_PATH = "cluster.settings";
 
@@ -41,8 +44,19 @@ export function yieldToFlags(file: ScenarioFile, flags: ReadonlyMap<string, unkn
     .filter(({ options }) => options.some((path) => keys.some((key) => overlaps(key, path))));
   const kept = own.filter(([name]) => [...flagged, ...displaced].every((row) => row.name !== rowOf(name)?.name));
   // A flag may change only a part of what a setting stands for, so the setting leaves its options behind.
-  const expanded = expandSettings(file).file;
-  const withRates = expanded.workload && !file.workload ? { ...file, workload: workloadRates(file) } : file;
+  const replicas = integerWithin(1, MAX_REPLICAS).safeParse(flags.get("cluster.replicas")).data;
+  // A level such as "majority" must be expanded at the new size.
+  const resized = expandSettings(replicas ? withOption(file, "cluster.replicas", replicas) : file);
+  const expanded = (resized.problem === undefined ? resized : expandSettings(file)).file;
+  const plainCount = keys.find(
+    (key) =>
+      rowOf(findSettingName(key) ?? "")?.options.includes("cluster.regions") && typeof flags.get(key) === "number",
+  );
+  if (plainCount !== undefined && expanded.cluster?.regions?.length)
+    throw new InputError(
+      `--set ${plainCount}: one number would remove the scenario's regions. Give one for each, as in {'east': 3, 'west': 3}.`,
+    );
+  const withRates = expanded.workload ? withWorkloadSection(file) : file;
   const rewritten = displaced
     .flatMap(({ options }) => options)
     .reduce((made, path) => withOption(made, path, readOption(expanded, path)), withRates);

@@ -61,7 +61,7 @@ export const MONGODB: Database = {
         "The real vector index can lag without limit, and no read concern waits for it.",
         "The simulation uses Raft, without member priorities or arbiters. With two data members and an arbiter, the real default is w: 1, which can lose writes.",
         "Real drivers wait up to 30 s for a primary, so fewer requests fail. To simulate that, set serverSelectionTimeoutMS to 30000.",
-        "An isolated leader steps down after 10 to 20 s, whereas MongoDB’s takes about 10 s.",
+        "An isolated leader steps down after one to two election timeouts, whereas MongoDB’s takes about one.",
       ],
     },
   ],

@@ -83,7 +83,7 @@ export const POSTGRESQL: Database = {
       cluster: { mode: "quorum", writeQuorum: 2, ...PATRONI.cluster },
       derivation: ["W = 2 is synchronous_mode with one synchronous standby.", ...PATRONI.derivation],
       differences: [
-        "Killing the follower stops real writes for 4 to 9 s, until Patroni’s next loop. Simulated writes continue at once.",
+        "Killing the follower stops real writes until Patroni’s next loop (4 to 9 s with the default loop_wait). Simulated writes continue at once.",
         ...PATRONI.differences,
       ],
     },

@@ -4,6 +4,7 @@ import { later, ZERO } from "../../base/units.ts";
 import { noWithdrawals, recordRules, whyNotGuaranteed } from "../../model/checkers/guarantees.ts";
 import { electsLeader, hasController, hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { listMismatches } from "../databases/equivalentSettings.ts";
 import { expandSettings } from "../scenarios/databaseSettings.ts";
 import { compileScenario } from "../scenarios/scenario.ts";
 import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
@@ -11,6 +12,7 @@ import { chooseFaultLength, listFollowerAbsences } from "./drillTiming.ts";
 import type { ClusterSetup, DrillCell, DrillCluster, DrillColumn, DrillTable, FailureTask } from "./drillTypes.ts";
 import { planWorkload, warnAboutWorkload } from "./drillWorkload.ts";
 import { FAILURE_IDS, type FailureId } from "./failures.ts";
+import { presetOfSetup } from "./setupChanges.ts";
 
 export const DEFAULT_DRILL_SEEDS = 5;
 export const MAX_DRILL_SEEDS = 100;
@@ -82,6 +84,9 @@ function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster)
   const compiled = compileScenario(scenarioOfSetup(tested));
   if (!compiled.ok) throw new Error(`${name}: ${compiled.problem}`);
   const { config, warnings } = compiled.value;
+  // An exported run does not name its preset, but its column still carries the database's name.
+  const preset = presetOfSetup(setup);
+  const mismatches = preset === undefined ? [] : listMismatches(preset.database, config);
   const cells = FAILURE_IDS.map((id): DrillCell => {
     const reason = explainInapplicable(id, config);
     return reason === undefined ? { id, status: "pending" } : { id, status: "notApplicable", reason };
@@ -93,7 +98,9 @@ function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster)
     cells,
     faultLength: chooseFaultLength(config),
     guaranteesWrites: guaranteesWrites(config),
-    warnings: [...new Set([...inputWarnings, ...warnAboutWorkload(setup, config.workload), ...warnings])],
+    warnings: [
+      ...new Set([...inputWarnings, ...warnAboutWorkload(setup, config.workload), ...warnings, ...mismatches]),
+    ],
   };
 }
 

@@ -110,6 +110,10 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   const [lost] = describeCount(result.lostInTime, "lost", "lost");
   const late = `${lost === undefined ? "" : "more "}acknowledged late and lost`;
   const dependsOnLag = id === "follower-then-leader" && hasLoss && chooseAbsenceWithinLag(config) !== NEVER;
+  const lagNote =
+    result.recovery === result.worst.recovery
+      ? "A follower past the lag limit cannot take over"
+      : "The outage is from another run, with the follower past the lag limit";
   const counts = [
     ...describeCount(result.lostAfterTimeout, late, late),
     ...(result.hasOutage ? [] : describeCount(result.failedWrites, "failed write", "failed writes")),
@@ -120,7 +124,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
   const notes = [
     ...counts,
     ...describeLengths(id, result, config, hasLoss || counts.length > 0),
-    ...(dependsOnLag ? ["A follower past the lag limit cannot take over"] : []),
+    ...(dependsOnLag ? [lagNote] : []),
     ...(!hasLoss && mayLoseWrites(id, column) ? ["None lost here, but not guaranteed"] : []),
     ...(result.warning === undefined ? [] : [result.warning]),
   ];

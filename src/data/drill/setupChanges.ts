@@ -14,7 +14,7 @@ import { currentSpelling } from "../scenarios/aliases.ts";
 import { expandSettings } from "../scenarios/databaseSettings.ts";
 import { readOption, withOption } from "../scenarios/optionPaths.ts";
 import { findMatchingPreset } from "../scenarios/presetConfig.ts";
-import { findAppliedPreset } from "../scenarios/presetOptions.ts";
+import { expandPreset, findAppliedPreset } from "../scenarios/presetOptions.ts";
 import { workloadCodec } from "../scenarios/schema.ts";
 import { encodeEveryOption, listOptions } from "../scenarios/setupOfConfig.ts";
 import { configOfSetup, scenarioOfSetup } from "./clusterSetup.ts";
@@ -69,7 +69,9 @@ function readComparable(setups: readonly ClusterSetup[], preset: Preset | undefi
     groups.flatMap((group) => listMappedOptions(group, config)),
   );
   const paths = clusters
-    .flatMap(({ file }) => SECTIONS.flatMap((section) => listOptions(file, section)))
+    .flatMap(({ file }) =>
+      SECTIONS.flatMap((section) => listOptions(section === "shards" ? expandPreset(file) : file, section)),
+    )
     .filter((path) => !UNLISTED.test(path) && !covered.includes(path));
   return clusters.map(({ setup, config, entered }) => {
     const all = { ...setup, ...encodeEveryOption(config, undefined), workload: workloadCodec.write(config.workload) };

@@ -1,5 +1,7 @@
 /** Expands `cluster.settings`, which has a database's settings under their own names, into ordinary options. */
+
 import { present } from "../../base/assert.ts";
+import { deepEqual } from "../../base/equality.ts";
 import { formatList } from "../../base/formatText.ts";
 import { DEFAULT_SHARDS } from "../../model/protocol/shards.ts";
 import type { Preset } from "../databases/presets.ts";
@@ -10,13 +12,14 @@ import {
   type MappedConfig,
   parseSetting,
   pickChanged,
+  readSettings,
   type SettingGroup,
   type SettingValues,
   spellValues,
 } from "../databases/settings/settingTable.ts";
-import type { SettingValue } from "../databases/settings/settingValues.ts";
+import { ON_OR_OFF, type SettingValue } from "../databases/settings/settingValues.ts";
 import { buildCluster } from "./buildCluster.ts";
-import { workloadRates } from "./defaults.ts";
+import { withWorkloadSection } from "./defaults.ts";
 import { readOption, withOption } from "./optionPaths.ts";
 import { expandPreset, findAppliedPreset } from "./presetOptions.ts";
 import { problemAt, type ScenarioProblem } from "./scenarioProblem.ts";
@@ -46,9 +49,13 @@ function parseSettings(
 ): Pick<ExpandedSettings, "given"> | { readonly problem: ScenarioProblem } {
   const given: Record<string, SettingValue> = {};
   for (const [name, value] of Object.entries(file.cluster?.settings ?? {})) {
-    if (value === undefined) continue;
     if (preset === undefined && file.cluster?.preset !== undefined)
       return settingProblem(name, 'needs the protocol of the preset. Remove "mode" and "controller", or this setting.');
+    if (
+      typeof value !== "object" &&
+      deepEqual(ON_OR_OFF.parse(`${value}`), { value: preset?.database.settings.fixed?.[name] })
+    )
+      continue;
     const row = preset && findRow(preset.database.settings, name);
     if (row === undefined) return settingProblem(name, explainUnknownSetting(name, preset));
     if (row.name in given) return settingProblem(name, `sets "${row.name}" for the second time. Keep only one name.`);
@@ -79,9 +86,7 @@ function completeValues(group: SettingGroup, config: MappedConfig, given: Settin
 /** The scenario's own options take precedence over those that are derived from another setting. */
 function addOption(file: ScenarioFile, [path, value]: readonly [string, unknown]): ScenarioFile {
   if (readOption(file, path) !== undefined) return file;
-  // Creating the `workload` section would otherwise turn the default rates into zeros.
-  const needsRates = path.startsWith("workload.") && file.workload === undefined;
-  return withOption(needsRates ? { ...file, workload: workloadRates(file) } : file, path, value);
+  return withOption(path.startsWith("workload.") ? withWorkloadSection(file) : file, path, value);
 }
 
 function expandGroup(before: ExpandedSettings, group: SettingGroup): ExpandedSettings {
@@ -98,11 +103,16 @@ function expandGroup(before: ExpandedSettings, group: SettingGroup): ExpandedSet
   const refusal = group.check?.(values, config);
   if (refusal !== undefined) return { ...before, ...settingProblem(last, refusal) };
 
-  const options = Object.entries(group.write(values, config));
+  const file = Object.entries(group.write(values, config)).reduce(addOption, before.file);
   const active = spellValues(group, values);
   const changes = formatAssignments(pickChanged(active, spellValues(group, wanted)));
   const idle = names.filter((name) => !(name in active) && values[name] !== group.settings[name]?.default);
+  const actual = isMixed ? readSettings([group], buildMappedConfig(file)) : active;
+  const overridden = names.filter((name) => name in active && name in actual && actual[name] !== active[name]);
   const warnings = [
+    overridden.length === 0
+      ? []
+      : `An ordinary option interferes with ${formatList(overridden)}, so the cluster runs with ${formatAssignments(actual)}. Use only the database’s settings.`,
     changes === "" ? [] : `${rule} Like the database, the simulation uses ${changes}.`,
     idle.length === 0 ? [] : `With ${formatAssignments(active)}, setting ${formatList(idle, "or")} has no effect.`,
     group.approximate?.(values, config) ?? [],
@@ -110,7 +120,7 @@ function expandGroup(before: ExpandedSettings, group: SettingGroup): ExpandedSet
   return {
     ...before,
     given: isMixed ? before.given : { ...before.given, ...wanted },
-    file: options.reduce(addOption, before.file),
+    file,
     entered: isMixed ? before.entered : { ...before.entered, ...values },
     warnings: [...before.warnings, ...warnings],
   };

@@ -29,3 +29,8 @@ export function workloadRates({ workload }: ScenarioFile) {
   const { writesPerSecond = 0, readsPerSecond = 0, searchesPerSecond = 0 } = workload ?? DEFAULT_WORKLOAD;
   return { writesPerSecond, readsPerSecond, searchesPerSecond };
 }
+
+/** Call this before adding a workload option, because a new `workload` section would turn the default rates into zeros. */
+export function withWorkloadSection(file: ScenarioFile): ScenarioFile {
+  return { ...file, workload: file.workload ?? workloadRates(file) };
+}

@@ -115,10 +115,13 @@ const WRITES: SettingGroup<{ consistency: (typeof LEVELS)[number] }> = {
     if (new Set(quorums).size === 1) return checkEnoughReplicas(Math.max(...quorums), config);
     return "LOCAL_QUORUM is simulated only if a majority has the same size in every data centre. Give them equally many replicas.";
   },
-  approximate: ({ consistency }, { shards }) =>
-    consistency.startsWith("LOCAL") && shards?.zones !== undefined
-      ? `With shards, the zones are racks of one data centre, so ${consistency} counts the replicas in all of them. To test several data centres, leave out the shards.`
-      : undefined,
+  approximate: ({ consistency }, { cluster, shards }) => {
+    if (consistency.startsWith("LOCAL") && shards?.zones !== undefined)
+      return `With shards, the zones are racks of one data centre, so ${consistency} counts the replicas in all of them. To test several data centres, leave out the shards.`;
+    return consistency === "LOCAL_QUORUM" && cluster.regions.length > 1 && listRegionSizes(cluster).includes(1)
+      ? "Each zone counts as a data centre, so LOCAL_QUORUM waits for only one replica. If your zones are racks of one data centre, choose QUORUM."
+      : undefined;
+  },
   write: ({ consistency }, { cluster }) => ({
     "cluster.writeQuorum": Math.max(...listQuorums(consistency, cluster)),
     "cluster.leaderless.quorumOf": consistency.startsWith("LOCAL") && cluster.regions.length > 0 ? "region" : "all",

@@ -18,7 +18,6 @@ const WRITES: SettingGroup<{ w: number | "majority" }> = {
   settings: {
     w: {
       prefix: "writeConcern.",
-      otherNames: ["writeConcern"],
       about: "Members that a write waits for, or “majority”.",
       format: countOr("majority", 1),
       default: "majority",
@@ -121,6 +120,7 @@ const CLIENT: SettingGroup<{ serverSelectionTimeoutMS: number }> = {
 
 export const MONGODB_SETTINGS: SettingTable = {
   groups: [WRITES, READS, ELECTIONS, CLIENT],
+  fixed: { j: true },
   notSimulated: {
     arbiterOnly:
       "An arbiter would vote without storing data. With two data members, the default becomes w: 1, which can lose writes, and majority writes stop when either member fails.",

@@ -156,6 +156,7 @@ const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
 
 export const PATRONI_SETTINGS: SettingTable = {
   groups: [TIMINGS, WRITES, LAG_LIMIT],
+  fixed: { failsafe_mode: false, synchronous_commit: true },
   notSimulated: {
     failsafe_mode: "It would let a leader that reaches all members accept writes while etcd is down.",
     synchronous_commit: "With off or local, writes would not wait for a standby even in synchronous mode.",

@@ -56,6 +56,7 @@ export const QDRANT_SETTINGS: SettingTable = {
     WRITES,
     ORDERING,
   ],
+  fixed: { wait: true },
   notSimulated: {
     wait: "With false, a write would be acknowledged before it is applied.",
     consistency: "Above 1, a search would ask several replicas and keep only the results that they share.",

@@ -40,6 +40,7 @@ const FAILOVER: SettingGroup<{ [DOWN_AFTER]: number }> = {
 
 export const REDIS_SETTINGS: SettingTable = {
   groups: [FAILOVER],
+  fixed: { appendonly: true },
   notSimulated: {
     quorum: "It would set how many Sentinels must agree that the master is down.",
     "min-replicas-to-write": "It would make an isolated master refuse writes, so that fewer are lost.",

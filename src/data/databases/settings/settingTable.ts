@@ -65,6 +65,8 @@ export interface SettingTable {
   readonly groups: readonly SettingGroup[];
   /** Well-known settings that are refused, each with what it would change. */
   readonly notSimulated: Readonly<Record<string, string>>;
+  /** For some of those settings, the one value that the simulation has, and therefore accepts. */
+  readonly fixed?: Readonly<Record<string, boolean>>;
 }
 
 export interface SettingRow extends Setting {
