@@ -192,6 +192,6 @@ export const DOC_IMAGES: readonly DocImage[] = [
   { file: "sharding.png", show: showShardGrid },
   { file: "lessons.png", show: showLessonCatalog },
   { file: "compare.png", viewport: LARGE_VIEWPORT, show: showComparison },
-  { file: "drill.png", viewport: { width: 1366, height: 768 }, show: showDrill },
+  { file: "drill.png", viewport: LARGE_VIEWPORT, show: showDrill },
   { file: "failover.gif", show: recordFailover },
 ];
