@@ -42,24 +42,29 @@ function adaptShards({ healAfter, ...shards }: ShardsConfig, preset: Preset): Sh
   };
 }
 
+/** The options that describe the machines and their index, which stay when another database runs on them. */
+export function pickHardware(cluster: ClusterConfig): Partial<ClusterConfig> {
+  const { processingCost, scanTime, visitTime, diskSync, restartTime, queueTimeout, queueOrder, searchIndex } = cluster;
+  return {
+    ...{ processingCost, scanTime, visitTime, diskSync },
+    ...(queueTimeout !== undefined && { queueTimeout }),
+    ...(restartTime !== undefined && { restartTime }),
+    ...(queueOrder && { queueOrder }),
+    ...(searchIndex && { searchIndex }),
+  };
+}
+
 /**
  * The configuration for a new run with the preset's replica count and replication settings. The data, workload,
  * hardware and network stay, except for settings that name a replica or a controller which may no longer exist.
  */
 export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
   const fresh = buildPresetCluster(preset);
-  const { processingCost, scanTime, visitTime, diskSync, restartTime, queueTimeout, queueOrder, searchIndex, regions } =
-    config.cluster;
+  const { searchIndex, regions } = config.cluster;
   const keepsReplicas = fresh.replicaCount === config.cluster.replicaCount;
   const cluster: ClusterConfig = {
     ...fresh,
-    processingCost,
-    scanTime,
-    visitTime,
-    diskSync,
-    ...(queueTimeout !== undefined && { queueTimeout }),
-    ...(restartTime !== undefined && { restartTime }),
-    ...(queueOrder && { queueOrder }),
+    ...pickHardware(config.cluster),
     ...(searchIndex && { searchIndex: keepsReplicas ? searchIndex : { ...searchIndex, replicas: "all" } }),
     regions: keepsReplicas ? regions : [],
   };

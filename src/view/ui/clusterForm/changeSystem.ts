@@ -1,5 +1,7 @@
 /** Gives a configuration the replication settings of the database or mode that the form has selected. */
+
 import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
+import { pickHardware } from "../../../data/scenarios/presetConfig.ts";
 import { mode as modeCodec } from "../../../data/scenarios/valueCodecs.ts";
 import { hasController, hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig, RunConfig } from "../../../model/protocol/config.ts";
@@ -18,22 +20,12 @@ export function buildSystemDefaults({ system, failover }: SystemChoice, replicas
 
 /** Replaces all replication settings. The hardware, the index and the regions stay. */
 function replaceReplication(config: RunConfig, choice: SystemChoice): RunConfig {
-  const {
-    replicaCount,
-    processingCost,
-    scanTime,
-    visitTime,
-    diskSync,
-    restartTime,
-    queueTimeout,
-    queueOrder,
-    searchIndex,
-    regions,
-  } = config.cluster;
+  const { replicaCount, regions } = config.cluster;
   const { controller, ...fresh } = buildSystemDefaults(choice, replicaCount).cluster;
   const cluster: ClusterConfig = {
     ...fresh,
-    ...{ processingCost, scanTime, visitTime, diskSync, restartTime, queueTimeout, queueOrder, searchIndex, regions },
+    ...pickHardware(config.cluster),
+    regions,
     ...(controller && { controller: { ...controller, region: config.cluster.controller?.region } }),
   };
   return { ...(controller === undefined ? removeController(config) : config), cluster };
