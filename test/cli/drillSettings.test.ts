@@ -82,6 +82,28 @@ it.each<[object, string, string]>([
     "--set workload.clientTimeout=5s",
     "mongodb --set serverSelectionTimeoutMS=5000",
   ],
+  [
+    { preset: "patroni", settings: { loop_wait: 5 } },
+    "--set cluster.controller.pingInterval=4s",
+    "patroni --set loop_wait=4",
+  ],
+  [{ preset: "patroni", settings: { ttl: 20 } }, "--set cluster.controller.failoverAfter=40s", "patroni --set ttl=40"],
+  [{ preset: "patroni", settings: { synchronous_mode: true } }, "--set cluster.mode=async", "patroni"],
+  [
+    { preset: "patroni", settings: { synchronous_mode: false } },
+    "--set cluster.preset=patroni,patroni-sync",
+    "patroni,patroni-sync",
+  ],
+  [
+    { preset: "opensearch", settings: { "follower_check.interval": "2s" } },
+    "--set cluster.controller.pingInterval=3s",
+    "opensearch --set follower_check.interval=3s",
+  ],
+  [
+    { preset: "etcd", settings: { "heartbeat-interval": 50 } },
+    "--set cluster.heartbeatInterval=300ms",
+    "etcd --set cluster.heartbeatInterval=300ms",
+  ],
 ])("overrides %j with %s", (cluster, line, same) => {
   expect(configsOf(line, cluster)).toEqual(configsOf(`--preset ${same}`));
 });

@@ -2,7 +2,7 @@
 
 import { MAX_REPLICAS } from "../../base/ids.ts";
 import { presetNamed } from "../../data/databases/presets.ts";
-import { findRow, type SettingRow } from "../../data/databases/settings/settingTable.ts";
+import { findRow, type SettingRow, spellValues } from "../../data/databases/settings/settingTable.ts";
 import { expandSettings } from "../../data/scenarios/databaseSettings.ts";
 import { withWorkloadSection } from "../../data/scenarios/defaults.ts";
 import { readOption, withOption, withoutOptions } from "../../data/scenarios/optionPaths.ts";
@@ -34,15 +34,30 @@ function overlaps(one: string, other: string): boolean {
 export function yieldToFlags(file: ScenarioFile, flags: ReadonlyMap<string, unknown>): ScenarioFile {
   const preset = presetName.safeParse(flags.get("cluster.preset") ?? file.cluster?.preset).data;
   if (preset === undefined) return file;
-  const rowOf = (name: string): SettingRow | undefined => findRow(presetNamed(preset).database.settings, name);
+  const { database, selectedBy = {} } = presetNamed(preset);
+  const rowOf = (name: string): SettingRow | undefined => findRow(database.settings, name);
   const keys = [...flags.keys()];
   const names = [...keys.flatMap((key) => findSettingName(key) ?? []), ...Object.keys(flags.get(SETTINGS_PATH) ?? {})];
   const flagged = names.flatMap((name) => rowOf(name) ?? []);
   const own = Object.entries(file.cluster?.settings ?? {});
-  const displaced = own
-    .flatMap(([name]) => rowOf(name) ?? [])
-    .filter(({ options }) => options.some((path) => keys.some((key) => overlaps(key, path))));
-  const kept = own.filter(([name]) => [...flagged, ...displaced].every((row) => row.name !== rowOf(name)?.name));
+  const isDisplaced = ({ options }: SettingRow): boolean =>
+    options.some((path) => keys.some((key) => overlaps(key, path)));
+  const ownRows = own.flatMap(([name]) => rowOf(name) ?? []);
+  const displaced = ownRows.filter(isDisplaced);
+  const replaced = [
+    ...flagged.map(({ name }) => name),
+    ...(flags.has("cluster.preset") ? Object.keys(selectedBy) : []),
+  ];
+  // A setting that depends on a displaced one keeps its value, even if the scenario only implies that value.
+  const { given } = expandSettings(file);
+  const implied = database.settings.groups
+    .flatMap((group) => Object.entries(spellValues(group, given)))
+    .filter(([name]) => displaced.some((row) => row.name === rowOf(name)?.dependsOn))
+    .filter(([name]) => ownRows.every((row) => row.name !== name));
+  const kept = [...implied, ...own].filter(([name]) => {
+    const row = rowOf(name);
+    return row === undefined || !(isDisplaced(row) || replaced.includes(row.name));
+  });
   // A flag may change only a part of what a setting stands for, so the setting leaves its options behind.
   const replicas = integerWithin(1, MAX_REPLICAS).safeParse(flags.get("cluster.replicas")).data;
   // A level such as "majority" must be expanded at the new size.

@@ -40,6 +40,7 @@ const DETECTION_TIME = {
   prefix: "cluster.fault_detection.",
   options: ["cluster.controller.failoverAfter"],
   formula: "retry_count × (interval + timeout)",
+  dependsOn: INTERVAL,
 } as const;
 
 /** Several counts give the same total. This is the default count, or else the smallest that has a valid timeout. */

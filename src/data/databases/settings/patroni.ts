@@ -39,6 +39,7 @@ const TIMINGS: SettingGroup<typeof MINIMUM> = {
       default: 10,
       options: ["cluster.controller.lease"],
       formula: "loop_wait + retry_timeout",
+      dependsOn: "loop_wait",
     },
   },
   note: TIMING_RULE,

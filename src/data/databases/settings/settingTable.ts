@@ -26,6 +26,8 @@ export interface Setting<Value extends SettingValue = SettingValue> {
   readonly options: readonly OptionPath[];
   /** The value of the first option, if that is not simply the setting's value. */
   readonly formula?: string;
+  /** A setting with an option of its own that the formula also uses. */
+  readonly dependsOn?: string;
   /** Values that the database accepts but that are not simulated, each with what it would change. */
   readonly notSimulated?: Readonly<Record<string, string>>;
 }
