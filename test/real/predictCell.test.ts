@@ -1,0 +1,36 @@
+import { describe, expect, it } from "vitest";
+import { present } from "../../src/base/assert.ts";
+import { seconds } from "../../src/base/units.ts";
+import { planDrill } from "../../src/data/drill/drillPlan.ts";
+import { listTasks, matchesController } from "./predictCell.ts";
+import type { RecordedCell, RecordedRun } from "./recording.ts";
+
+const column = present(planDrill([{ name: "etcd", setup: { cluster: { preset: "etcd" } } }]).columns[0], "a column");
+const RUN: RecordedRun = { recovery: "alone", outageSeconds: 2, lostInTime: 0, faultSeconds: 77 };
+const CELL: RecordedCell = { failure: "leader-crash", ledController: "either", runs: [RUN] };
+
+describe("the trials of a recorded cell", () => {
+  it("keep the drill's fault length if the real cluster recovered alone", () => {
+    expect(listTasks(column, CELL, RUN, 1)).toMatchObject([{ faultLength: column.faultLength }]);
+  });
+
+  it("take the recorded fault length if it did not", () => {
+    expect(listTasks(column, CELL, { ...RUN, recovery: "afterRepair" }, 1)).toMatchObject([
+      { faultLength: seconds(77) },
+    ]);
+  });
+
+  it("take the recorded absence of the follower", () => {
+    const cell: RecordedCell = { ...CELL, failure: "follower-then-leader", absenceSeconds: 9 };
+    expect(listTasks(column, cell, RUN, 1)).toMatchObject([{ absence: seconds(9) }]);
+  });
+
+  it.each([
+    ["yes", [true, undefined]],
+    ["no", [false, undefined]],
+    ["either", [true, false, undefined]],
+  ] as const)("are chosen by ledController %s", (led, expected) => {
+    const matches = (leadsController?: boolean) => matchesController(led, { kind: "failure", leadsController });
+    expect([true, false, undefined].filter(matches)).toEqual(expected);
+  });
+});

@@ -1,0 +1,60 @@
+// Runs the drill's trials that stand for a recorded cell.
+import { assert, present } from "../../src/base/assert.ts";
+import { seconds } from "../../src/base/units.ts";
+import { listCellTasks } from "../../src/data/drill/drillPlan.ts";
+import type { DrillColumn, FailureTask, FailureTrial } from "../../src/data/drill/drillTypes.ts";
+import { runFailureTrial } from "../../src/data/drill/failureTrial.ts";
+import { type CellFigures, type RunFigures, summarizePrediction } from "./cellFigures.ts";
+import type { RecordedCell, RecordedRun } from "./recording.ts";
+
+/** The runs of a cell, and the cells of one failure, mostly need the same trials. */
+const trialsByTask = new Map<string, FailureTrial>();
+
+function runOnce(task: FailureTask): FailureTrial {
+  const key = JSON.stringify(task);
+  const trial = trialsByTask.get(key) ?? runFailureTrial(task);
+  trialsByTask.set(key, trial);
+  return trial;
+}
+
+/** The drill's own tasks, with the recorded times wherever those decide the result. */
+export function listTasks(
+  column: DrillColumn,
+  { failure, absenceSeconds }: RecordedCell,
+  { recovery, faultSeconds }: RecordedRun,
+  seed: number,
+): readonly FailureTask[] {
+  const cell = present(
+    column.cells.find(({ id }) => id === failure),
+    `the drill's cell for ${failure}`,
+  );
+  return listCellTasks(column, cell, seed).map((task) => ({
+    ...task,
+    ...(recovery !== "alone" && faultSeconds !== undefined && { faultLength: seconds(faultSeconds) }),
+    ...(absenceSeconds !== undefined && { absence: seconds(absenceSeconds) }),
+  }));
+}
+
+/** A trial without `leadsController` stands for both cases. */
+export function matchesController(
+  ledController: RecordedCell["ledController"],
+  trial: Pick<FailureTrial, "kind"> & { readonly leadsController?: boolean | undefined },
+): boolean {
+  const { leadsController } = trial;
+  return ledController === "either" || leadsController === undefined || leadsController === (ledController === "yes");
+}
+
+function readTrial({ recovery, figures }: FailureTrial): RunFigures {
+  const { writeOutageSeconds, lostInTime, lostAfterTimeout } = figures;
+  return { recovery, outageSeconds: writeOutageSeconds, lostInTime, lostLate: lostAfterTimeout };
+}
+
+export function predictCell(column: DrillColumn, cell: RecordedCell, seeds: number): CellFigures {
+  const trialsByRun = cell.runs.map((run) => {
+    const tasks = Array.from({ length: seeds }, (_, at) => listTasks(column, cell, run, at + 1)).flat();
+    const trials = tasks.map(runOnce).filter((trial) => matchesController(cell.ledController, trial));
+    assert(trials.length > 0, `${column.name}: no trial of ${cell.failure} has ledController "${cell.ledController}"`);
+    return trials.map(readTrial);
+  });
+  return summarizePrediction(trialsByRun);
+}

@@ -1,0 +1,72 @@
+// Reads and validates the recordings of real clusters. README.md explains the fields.
+import { readdirSync, readFileSync } from "node:fs";
+import { z } from "zod";
+import { checkSetup } from "../../src/data/drill/clusterSetup.ts";
+import { FAILURE_IDS } from "../../src/data/drill/failures.ts";
+
+const FOLDER = new URL("recordings/", import.meta.url);
+
+const countSchema = z.int().nonnegative();
+
+const runSchema = z.strictObject({
+  recovery: z.enum(["alone", "afterRepair", "never"]),
+  outageSeconds: z.number().nonnegative(),
+  lostInTime: countSchema,
+  /** Absent if the client could not hear a late acknowledgement. */
+  lostLate: countSchema.optional(),
+  faultSeconds: z.number().positive().optional(),
+  /** Whether the failed machine led the controller, in a cell that mixes both cases. */
+  led: z.boolean().optional(),
+  note: z.string().optional(),
+});
+
+const cellSchema = z.strictObject({
+  failure: z.enum(FAILURE_IDS),
+  ledController: z.enum(["yes", "no", "either"]),
+  /** The time between the two crashes of `follower-then-leader`. */
+  absenceSeconds: z.number().positive().optional(),
+  runs: z.array(runSchema).min(1),
+  /** Repeats with a longer fault, which confirm that only the repair helps. They are not scored. */
+  extendedRuns: z.array(runSchema).optional(),
+});
+
+const setupSchema = z
+  .partialRecord(z.enum(["cluster", "shards", "network", "workload"]), z.unknown())
+  .transform((setup, context) => {
+    const checked = checkSetup(setup);
+    if (checked.ok) return checked.value;
+    context.addIssue(checked.problem);
+    return z.NEVER;
+  });
+
+const recordingSchema = z.strictObject({
+  about: z.string(),
+  scored: z.boolean(),
+  servers: z.record(z.string(), z.string()),
+  client: z.string(),
+  busyMachine: z.boolean(),
+  loadAverage: z.strictObject({ min: z.number(), max: z.number() }),
+  setup: setupSchema,
+  cells: z.array(cellSchema).min(1),
+});
+
+export type RecordedRun = z.infer<typeof runSchema>;
+export type RecordedCell = z.infer<typeof cellSchema>;
+export type Recording = z.infer<typeof recordingSchema> & { readonly name: string };
+
+export function listRecordingNames(): readonly string[] {
+  return readdirSync(FOLDER)
+    .filter((file) => file.endsWith(".json"))
+    .map((file) => file.slice(0, -".json".length))
+    .toSorted();
+}
+
+export function parseRecording(name: string, json: unknown): Recording {
+  const parsed = recordingSchema.safeParse(json);
+  if (!parsed.success) throw new Error(`The recording ${name} is invalid.\n${z.prettifyError(parsed.error)}`);
+  return { name, ...parsed.data };
+}
+
+export function readRecording(name: string): Recording {
+  return parseRecording(name, JSON.parse(readFileSync(new URL(`${name}.json`, FOLDER), "utf8")));
+}

@@ -1,0 +1,34 @@
+// Applies the scoring rule to every cell of a recording.
+import { present } from "../../src/base/assert.ts";
+import { DEFAULT_DRILL_SEEDS, planDrill } from "../../src/data/drill/drillPlan.ts";
+import { type CellFigures, summarizeReal } from "./cellFigures.ts";
+import { predictCell } from "./predictCell.ts";
+import type { RecordedCell, Recording } from "./recording.ts";
+import { type FalsePromise, listFalsePromises, listMisses, type Miss } from "./scoringRule.ts";
+
+export interface CellScore {
+  readonly cell: RecordedCell;
+  readonly predicted: CellFigures;
+  readonly real: CellFigures;
+  readonly misses: readonly Miss[];
+  readonly falsePromises: readonly FalsePromise[];
+}
+
+export function scoreRecording({ name, setup, cells }: Recording, seeds = DEFAULT_DRILL_SEEDS): readonly CellScore[] {
+  const column = present(planDrill([{ name, setup }], seeds).columns[0], "the recording's column");
+  return cells.map((cell) => {
+    const predicted = predictCell(column, cell, seeds);
+    const real = summarizeReal(cell.runs);
+    return {
+      cell,
+      predicted,
+      real,
+      misses: listMisses(predicted, real),
+      falsePromises: listFalsePromises(predicted, real),
+    };
+  });
+}
+
+export function countAgreements(scores: readonly CellScore[]): number {
+  return scores.filter(({ misses }) => misses.length === 0).length;
+}
