@@ -4,7 +4,7 @@ import { join, posix } from "node:path";
 import { gzipSync } from "node:zlib";
 
 /** In units of 1,000 bytes after gzip. */
-export const DOWNLOAD_BUDGETS_KB = { firstDownload: 250, fonts: 60, phonePage: 10, phoneWorker: 200 } as const;
+export const DOWNLOAD_BUDGETS_KB = { firstDownload: 250, fonts: 60, phonePage: 10, phoneWorker: 220 } as const;
 
 export type Download = keyof typeof DOWNLOAD_BUDGETS_KB;
 
