@@ -297,7 +297,7 @@ const createAppConfig = (mode: string, matches: RequiredMatches): ViteUserConfig
           defineChunks(
             matches,
             "index",
-            ["page", "src/view/ui/mountPage.tsx"],
+            ["page", "src/view/ui/mountPage.tsx", "src/host/workerServices.ts"],
             ["opening", "src/view/ui/share/initialRun.ts"],
           ),
       },

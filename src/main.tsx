@@ -5,18 +5,8 @@
 import { present } from "./base/assert.ts";
 import { preloadLazyModules } from "./base/lazyModules.ts";
 import { ZERO } from "./base/units.ts";
-import { openComparison } from "./host/compareClient.ts";
-import { openTrialPool } from "./host/drillClient.ts";
-import { readFileInWorker } from "./host/fileReaderClient.ts";
 import { defaultInputs, FIRST_RUN_START_TIME } from "./host/firstRun.ts";
 import { openSession, type PageSession } from "./host/openSession.ts";
-import {
-  judgePuzzleInWorker,
-  measureExercisesInWorker,
-  measureShardingInWorker,
-  planInWorker,
-  planManyInWorker,
-} from "./host/planClient.ts";
 import { startSpareWorker } from "./host/workerLauncher.ts";
 import { notifyOnError } from "./view/controllers/notifyOnError.ts";
 import { SLOW_RATE } from "./view/layout/playbackSpeeds.ts";
@@ -32,17 +22,6 @@ import { showStartupScreen } from "./view/ui/firstPicture.ts";
 import type { AppServices } from "./view/ui/hooks/appContext.ts";
 import { startFrameLoop } from "./view/ui/startup/frameLoop.ts";
 
-const workerServices = {
-  openComparison,
-  openTrialPool,
-  planScenes: planInWorker,
-  planMany: planManyInWorker,
-  measureStores: measureShardingInWorker,
-  measureExercises: measureExercisesInWorker,
-  judgePuzzle: judgePuzzleInWorker,
-  readFileInWorker,
-};
-
 /** How long each startup step waits for the run requested in the URL. */
 const INITIAL_RUN_WAIT_MS = 600;
 
@@ -53,7 +32,14 @@ const BACKGROUND_WORK_DELAY_MS = 1_000;
 const MAX_LOAD_ATTEMPTS = 5;
 
 /** The full UI, including React. The default run is drawn before it arrives. */
-const importPage = () => import("./view/ui/mountPage.tsx");
+async function importPage() {
+  // The build puts both modules into one file.
+  const [page, { workerServices }] = await Promise.all([
+    import("./view/ui/mountPage.tsx"),
+    import("./host/workerServices.ts"),
+  ]);
+  return { ...page, workerServices };
+}
 
 /** The script of the lecturer's window, which shows no run and needs nothing else of the page. */
 const importLecturerWindow = () => import("./view/ui/presenter/LecturerWindow.tsx");
@@ -72,17 +58,21 @@ function hasRequestedRun(): boolean {
   return location.hash.length > 1 || query.size > 0 || getPreviousAutosaveId() !== undefined;
 }
 
+/** The services that exist before the full UI has been loaded. */
+type EarlyServices = Pick<AppServices, "session" | "frames" | "store">;
+
+/** Finishes opening the requested run once the app's services exist. */
+type FinishOpening = (services: AppServices) => Promise<void>;
+
 interface Startup {
-  /** True for the default run. */
-  readonly isUsual: boolean;
   readonly session: PageSession;
-  /** Finishes opening the requested run once the app's services exist. */
-  readonly goOn: (services: AppServices) => Promise<void>;
+  /** Absent if no run was requested. */
+  readonly goOn?: FinishOpening;
 }
 
 /** Opens the requested run, falling back to the default run if it is too slow to load or fails. */
 async function openFirstSession(): Promise<Startup> {
-  if (!hasRequestedRun()) return { isUsual: true, session: await openSession(), goOn: async () => undefined };
+  if (!hasRequestedRun()) return { session: await openSession() };
   const opening = await retryWithBackoff(importRunOpener, { tries: MAX_LOAD_ATTEMPTS });
   const first = await Promise.race([opening.resolveInitialRun(location), sleep(INITIAL_RUN_WAIT_MS)]);
   // An error of this first try is not shown: `openRequestedContent` tries again, and reports its errors on the page.
@@ -90,7 +80,6 @@ async function openFirstSession(): Promise<Startup> {
   const session = openOptions && (await openSession(openOptions).catch(() => undefined));
   if (first === undefined || session === undefined) {
     return {
-      isUsual: false,
       session: await openSession(),
       goOn: (services) => opening.openRequestedContent(services, location),
     };
@@ -98,7 +87,7 @@ async function openFirstSession(): Promise<Startup> {
   const openUsual = async () => {
     if (await session.open(defaultInputs(), FIRST_RUN_START_TIME)) await session.play();
   };
-  return { isUsual: false, session, goOn: (services) => opening.openInitialRun(services, first, openUsual) };
+  return { session, goOn: (services) => opening.openInitialRun(services, first, openUsual) };
 }
 
 async function scheduleAutosave(services: AppServices): Promise<void> {
@@ -151,29 +140,41 @@ function waitForPaint(): Promise<void> {
   });
 }
 
-/** Draws just the replicas and links, then loads the full UI to replace them. */
-async function showPictureFirst(root: HTMLElement, services: AppServices): Promise<void> {
-  const picture = showStartupScreen(root, services.frames);
-  await waitForPaint();
-  const { mountPage } = await retryWithBackoff(importPage, { onMissing: picture.sayMissing });
+/** Draws just the replicas and links of the default run, then loads the full UI to replace them. */
+async function showDefaultRun(root: HTMLElement, early: EarlyServices): Promise<void> {
+  await waitForFirstState(early.store);
+  // Without a frame, the run has failed, and only the full UI can say so.
+  const picture = early.frames.latest === undefined ? undefined : showStartupScreen(root, early.frames);
+  if (picture !== undefined) await waitForPaint();
+  const retries = picture === undefined ? { tries: MAX_LOAD_ATTEMPTS } : { onMissing: picture.sayMissing };
+  const { mountPage, workerServices } = await retryWithBackoff(importPage, retries);
+  const services = { ...early, ...workerServices };
   mountPage(root, services);
-  picture.end();
+  picture?.end();
+  void scheduleAutosave(services);
 }
 
-/** Starts the frame loop and mounts the UI once it has something to show. */
-async function show(root: HTMLElement, { isUsual, session, goOn }: Startup): Promise<void> {
-  const services = { session, frames: new FrameSource(), store: createViewStore(), ...workerServices };
-  await session.setPlaybackRate(SLOW_RATE);
-  startFrameLoop(services);
+/** Finishes opening the requested run, and mounts the full UI. */
+async function showRequestedRun(root: HTMLElement, early: EarlyServices, goOn: FinishOpening): Promise<void> {
+  const { mountPage, workerServices } = await retryWithBackoff(importPage, { tries: MAX_LOAD_ATTEMPTS });
+  const services = { ...early, ...workerServices };
   const opening = notifyOnError(services, () => goOn(services));
   // Wait briefly for the requested run. If it takes longer, the UI shows its progress.
   await Promise.race([opening, sleep(INITIAL_RUN_WAIT_MS)]);
   await waitForFirstState(services.store);
-  if (isUsual && services.frames.latest !== undefined) await showPictureFirst(root, services);
-  else (await retryWithBackoff(importPage, { tries: MAX_LOAD_ATTEMPTS })).mountPage(root, services);
+  mountPage(root, services);
   void opening.then(() => scheduleAutosave(services));
+}
+
+/** Starts the frame loop and mounts the UI once it has something to show. */
+async function show(root: HTMLElement, { session, goOn }: Startup): Promise<void> {
+  const early = { session, frames: new FrameSource(), store: createViewStore() };
+  await session.setPlaybackRate(SLOW_RATE);
+  startFrameLoop(early);
+  if (goOn === undefined) await showDefaultRun(root, early);
+  else await showRequestedRun(root, early, goOn);
   void preloadScripts();
-  void sleep(BACKGROUND_WORK_DELAY_MS).then(() => enableOfflineSupport(services.store));
+  void sleep(BACKGROUND_WORK_DELAY_MS).then(() => enableOfflineSupport(early.store));
 }
 
 async function start(): Promise<void> {

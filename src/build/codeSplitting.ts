@@ -21,21 +21,22 @@ function isReachableFrom(
 }
 
 /**
- * The chunk `first` holds only what the first paint needs. Each of `parts` holds an entry module and any of its
+ * The chunk `first` holds only what the first paint needs. Each of `parts` holds its entry modules and any of their
  * imports that no earlier chunk contains.
  */
 export function defineChunks(
   matches: RequiredMatches,
   first: string,
-  ...parts: readonly (readonly [name: string, entry: string])[]
+  ...parts: readonly (readonly [name: string, ...entries: string[]])[]
 ): Rolldown.CodeSplittingOptions {
   const tableTests = TABLES.map((path) => matches.expectModule(path));
   return {
     groups: [
       { name: first, tags: ["$initial"], priority: 3 },
       { name: "tables", test: (id) => tableTests.some((isTable) => isTable(id)), priority: 2 },
-      ...parts.map(([name, entry], at): Rolldown.CodeSplittingGroup => {
-        const isEntry = matches.expectModule(entry);
+      ...parts.map(([name, ...entries], at): Rolldown.CodeSplittingGroup => {
+        const entryTests = entries.map((entry) => matches.expectModule(entry));
+        const isEntry = (id: string) => entryTests.some((test) => test(id));
         return {
           name: (id, build) => (isReachableFrom(isEntry, id, build) ? name : null),
           debugName: name,

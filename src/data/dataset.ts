@@ -8,9 +8,12 @@ import {
 } from "../model/protocol/dataset.ts";
 import { coloursDataset } from "./colours.ts";
 import { getLoadedDataset } from "./loadedDatasets.ts";
-import { productsDataset } from "./products.ts";
+import { getSharedProductsDataset } from "./products.ts";
 
-const builders: Record<BuiltInDataset, () => DatasetContent> = { products: productsDataset, colours: coloursDataset };
+const builders: Record<BuiltInDataset, () => DatasetContent> = {
+  products: getSharedProductsDataset,
+  colours: coloursDataset,
+};
 const built = new Map<BuiltInDataset, DatasetContent>();
 
 /**

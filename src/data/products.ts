@@ -39,6 +39,14 @@ export function productsDataset(): DatasetContent {
   };
 }
 
+let shared: DatasetContent | undefined;
+
+/** Builds the dataset on first use. All callers share one object and must not change it. */
+export function getSharedProductsDataset(): DatasetContent {
+  shared ??= productsDataset();
+  return shared;
+}
+
 type Embedder = (payload: ProductPayload, position: number) => Float32Array | undefined;
 
 function createLexicalEmbedder(): Embedder {

@@ -30,27 +30,37 @@ import { HostedRun, type SchedulingOptions } from "./hostedRun.ts";
 import type { AnyHostedRun } from "./hostedShardedRun.ts";
 import { type BuildSlice, IndexPrebuilder } from "./indexPrebuilder.ts";
 import { PreviewCache } from "./previewCache.ts";
+import { QueryError } from "./queryError.ts";
 import { type RealClock, systemClock } from "./realClock.ts";
 import { type ReplayJob, ReplayRunner } from "./replayRunner.ts";
 import type { ReplicaHost } from "./replicaHost.ts";
 import { loadCheckpointCode, planReplay, type RunNavigator } from "./runNavigator.ts";
 import { RunPlayer } from "./runPlayer.ts";
-import { RunQueryHandler } from "./runQueries.ts";
 import { type ControllableSession, type RecordedOutcome, rejectCommand, toCommandOutcome } from "./sessionTypes.ts";
 import { type ShardHostFactory, ShardHosts } from "./shardHosts.ts";
 
 /** Most runs are not sharded, so this code is loaded on demand or when idle. */
 const shardedModule = lazyModule(() => import("./hostedShardedRun.ts"));
 const previews = lazyModule(() => import("./previews.ts"));
+/** The first picture needs only frames. */
+const queriesModule = lazyModule(() => import("./runQueries.ts"));
 
 /** A first run that opens at or before this time is cheap enough to replay without checkpoints. */
 const MAX_TIME_WITHOUT_CHECKPOINTS = seconds(10);
+
+async function loadQueryCode(): Promise<void> {
+  await queriesModule.load().catch((cause: unknown) => {
+    throw new QueryError("The script for queries could not be loaded. Check your connection and try again.", { cause });
+  });
+}
 
 interface SessionOptions {
   readonly host: ReplicaHost;
   /** Required for sharded clusters. */
   readonly hostShard?: ShardHostFactory | undefined;
   readonly datasetByName: (name: DatasetName, embedding?: ShopEmbedding) => DatasetContent;
+  /** Awaited before `datasetByName` is called, for a data set whose code is loaded on demand. */
+  readonly loadDataset?: (name: DatasetName) => Promise<void>;
   readonly clock?: RealClock;
   /** Tests set this to false to process one event at a time. The history is the same. */
   readonly lookahead?: boolean;
@@ -61,6 +71,7 @@ interface SessionOptions {
 export class HostedSession implements ControllableSession {
   readonly #host: ReplicaHost;
   readonly #datasetByName: SessionOptions["datasetByName"];
+  readonly #loadDataset: SessionOptions["loadDataset"];
   readonly #clock: RealClock;
   readonly #scheduling: SchedulingOptions;
   readonly #queue = new SerialQueue();
@@ -73,12 +84,15 @@ export class HostedSession implements ControllableSession {
   readonly #shardHosts: ShardHosts;
   /** The shard that frames and queries describe. */
   #selectedShard = 0;
-  readonly #queries: RunQueryHandlers;
+  #queries: RunQueryHandlers | undefined;
   readonly inputs: ClusterSession["inputs"] = () =>
     this.#queue.take(async () => this.#player.requireRun().run.inputs());
   readonly #previews = new PreviewCache();
   readonly ask: QueryRun = (question, ...about) =>
-    this.#previews.answers[question]?.(...about) ?? this.#queries[question](...about);
+    this.#previews.answers[question]?.(...about) ??
+    // Once the code is there, a query must join the queue at once, ahead of any later command.
+    this.#getQueries()?.[question](...about) ??
+    loadQueryCode().then(() => this.ask(question, ...about));
 
   constructor(parts: SessionOptions) {
     const { host, hostShard, datasetByName, clock = systemClock, lookahead = true, runsBefore = 0 } = parts;
@@ -86,18 +100,13 @@ export class HostedSession implements ControllableSession {
     this.#shardHosts = new ShardHosts(hostShard);
     this.#host = host;
     this.#datasetByName = datasetByName;
+    this.#loadDataset = parts.loadDataset;
     this.#clock = clock;
     this.#player = new RunPlayer(this.#queue, clock, {
       isSuspended: () => this.#replayRunner.progress !== undefined || this.#prebuilder.isOn || this.#previews.isShown,
       onFailure: (run, replicaId) => this.#discardReplicas(run, replicaId),
     });
     this.#replayRunner = new ReplayRunner(this.#queue, clock, () => this.#player.beginPacing());
-    const asked = () => ({
-      ...this.#player.requireRun(),
-      runId: this.#runId,
-      hasFailed: this.#player.failure !== undefined,
-    });
-    this.#queries = new RunQueryHandler(this.#queue, clock, asked);
     const build: BuildSlice = async (index, budget) => {
       if (this.#replayRunner.progress !== undefined) return undefined;
       const { run } = this.#player.requireRun();
@@ -107,11 +116,23 @@ export class HostedSession implements ControllableSession {
     this.#scheduling = { lookahead, dropsObserver: true };
   }
 
+  /** Undefined until the code for queries has been loaded. */
+  #getQueries(): RunQueryHandlers | undefined {
+    if (queriesModule.loaded === undefined) return undefined;
+    this.#queries ??= new queriesModule.loaded.RunQueryHandler(this.#queue, this.#clock, () => ({
+      ...this.#player.requireRun(),
+      runId: this.#runId,
+      hasFailed: this.#player.failure !== undefined,
+    }));
+    return this.#queries;
+  }
+
   /** Replays the new run before replacing the open one, so that an error leaves the open run intact. */
   open(inputs: RunInputs, to: SeekDestination): Promise<boolean> {
     return this.#startReplay(async () => {
       const { workload, shards } = inputs.config;
       if (shards !== undefined) await shardedModule.load();
+      await this.#loadDataset?.(workload.dataset);
       const dataset = this.#datasetByName(workload.dataset, workload.embedding);
       const from = this.#player.failure === undefined ? this.#player.opened?.travel : undefined;
       if (this.#player.opened !== undefined || typeof to !== "number" || to > MAX_TIME_WITHOUT_CHECKPOINTS)
@@ -166,6 +187,7 @@ export class HostedSession implements ControllableSession {
   async preparePreview(key: string, inputs: RunInputs, at: Micros, span?: ChronicleSpan): Promise<void> {
     const { workload } = inputs.config;
     const order = { key, inputs, at, span, runId: this.#runId };
+    await this.#loadDataset?.(workload.dataset);
     const dataset = this.#datasetByName(workload.dataset, workload.embedding);
     const preview = await (await previews.load()).computePreview({ ...order, dataset }, this.#host, this.#clock);
     if (order.runId === this.#runId) this.#previews.keep(key, preview);

@@ -10,7 +10,7 @@ import { NO_TIMEOUT, RpcConnection } from "./rpcConnection.ts";
 import { HostedSession } from "./session.ts";
 import type { ControllableSession } from "./sessionTypes.ts";
 import type { ShardHostFactory } from "./shardHosts.ts";
-import { WorkerDatasets } from "./workerDatasets.ts";
+import { loadDatasetCode, WorkerDatasets } from "./workerDatasets.ts";
 
 /** The message that starts the simulation worker. Its ports are transferred. */
 export interface SimulationStart {
@@ -78,7 +78,14 @@ export function serveSimulation({ supply, service, ready, lookahead, runsBefore 
     hosts.add(made);
     return made;
   };
-  const session = new HostedSession({ host, hostShard, datasetByName: data.content, lookahead, runsBefore });
+  const session = new HostedSession({
+    host,
+    hostShard,
+    datasetByName: data.content,
+    loadDataset: loadDatasetCode,
+    lookahead,
+    runsBefore,
+  });
   const frames = new FrameDeltaEncoder();
   const api: SimulationApi = {
     session,

@@ -1,11 +1,30 @@
 /** Manages the lifetime of datasets in the simulation worker. */
-import { datasetByName } from "../data/dataset.ts";
-import { type LoadedTable, registerLoadedTable, unloadAllBut } from "../data/loadedDatasets.ts";
+import { present } from "../base/assert.ts";
+import { lazyModule } from "../base/lazyModules.ts";
+import { getLoadedDataset, type LoadedTable, registerLoadedTable, unloadAllBut } from "../data/loadedDatasets.ts";
+import { getSharedProductsDataset } from "../data/products.ts";
 import type { ShopEmbedding, WorkloadConfig } from "../model/protocol/config.ts";
-import type { DatasetContent, DatasetName } from "../model/protocol/dataset.ts";
+import { type DatasetContent, type DatasetName, isImportedDataset } from "../model/protocol/dataset.ts";
 import type { PortHost } from "./portHost.ts";
 
 type NamedData = Pick<WorkloadConfig, "dataset" | "embedding">;
+
+/** The first picture shows products, so the other built-in datasets are loaded on demand or when idle. */
+const allDatasets = lazyModule(() => import("../data/dataset.ts"));
+
+/** Loads the code that builds a dataset. After a failure, the next call tries again. */
+export async function loadDatasetCode(name: DatasetName): Promise<void> {
+  if (name === "products" || isImportedDataset(name)) return;
+  await allDatasets.load().catch((cause: unknown) => {
+    throw new Error(`The dataset "${name}" could not be loaded. Check your connection and try again.`, { cause });
+  });
+}
+
+function getDataset(name: DatasetName): DatasetContent {
+  if (name === "products") return getSharedProductsDataset();
+  if (isImportedDataset(name)) return getLoadedDataset(name);
+  return present(allDatasets.loaded, `the code for the dataset "${name}"`).datasetByName(name);
+}
 
 /** Keeps imported vectors in memory for as long as an open or opening run needs them. */
 export class WorkerDatasets {
@@ -18,9 +37,9 @@ export class WorkerDatasets {
     this.#host = host;
   }
 
-  /** Returns a dataset and makes the host deduplicate received vectors against it. */
+  /** Returns a dataset and makes the host deduplicate received vectors against it. Await {@link loadDatasetCode} first. */
   readonly content = (name: DatasetName, embedding?: ShopEmbedding): DatasetContent => {
-    const dataset = datasetByName(name);
+    const dataset = getDataset(name);
     const own = embedding === "meaning" ? (dataset.byMeaning ?? dataset) : dataset;
     if (this.#adopted !== own) {
       this.#adopted = own;

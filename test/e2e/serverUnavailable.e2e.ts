@@ -2,6 +2,7 @@
 
 import type { Page } from "@playwright/test";
 import {
+  answers,
   chooseView,
   clock,
   expectWorkerCount,
@@ -10,7 +11,9 @@ import {
   openPanel,
   openPaused,
   replica,
+  search,
   seekAndWait,
+  startOtherRun,
   waitForPrefetch,
 } from "./appDriver.ts";
 import { expect, test } from "./fixtures.ts";
@@ -27,6 +30,15 @@ async function blockLazyChunks(page: Page): Promise<() => Promise<void>> {
   // Let workers load their chunks, which have the worker's script as their referer.
   await page.route(parts, (route) =>
     route.request().headers().referer?.endsWith(".js") === true ? route.continue() : route.abort(),
+  );
+  return () => page.unroute(parts);
+}
+
+/** Blocks the workers' lazy chunk until the returned function is called. */
+async function blockWorkerChunk(page: Page): Promise<() => Promise<void>> {
+  const parts = /assets\/rest-.*\.js$/;
+  await page.route(parts, (route) =>
+    route.request().headers().referer?.includes("/runWorker-") === true ? route.abort() : route.continue(),
   );
   return () => page.unroute(parts);
 }
@@ -103,5 +115,37 @@ test("a menu whose script fails to load shows a dialog that does not reload whil
   await expect(page.getByRole("menu")).toBeVisible();
   await expect(dialog).toHaveCount(0);
   await expectWorkerCount(page, 3);
+  mishaps.length = 0;
+});
+
+test("a search whose script fails to load shows an error, then its results once the script is available", {
+  tag: "@long",
+}, async ({ page, mishaps }) => {
+  const letThrough = await blockWorkerChunk(page);
+  await openApp(page);
+  const panel = await openPanel(page, "Search");
+  await panel.getByRole("button", { name: "warm jacket for rain" }).click();
+  const problem = panel.getByText("The script for queries could not be loaded.");
+  await expect(problem).toBeVisible();
+  await expectRunning(page);
+  await letThrough();
+  await expect(answers(page)).toBeVisible();
+  await expect(problem).toHaveCount(0);
+  mishaps.length = 0;
+});
+
+test("a dataset whose script fails to load leaves the run open, and can be chosen again", { tag: "@long" }, async ({
+  page,
+  mishaps,
+}) => {
+  const letThrough = await blockWorkerChunk(page);
+  await openApp(page);
+  await startOtherRun(page, "Dataset", "Colours");
+  await expect(page.getByText('The dataset "colours" could not be loaded.').first()).toBeVisible();
+  await expectRunning(page);
+  await letThrough();
+  await startOtherRun(page, "Dataset", "Colours");
+  await expect((await openPanel(page, "Search")).getByRole("textbox", { name: "Search for a colour" })).toBeVisible();
+  await expect(await search(page, "tomato")).toContainText("tomato");
   mishaps.length = 0;
 });

@@ -1,7 +1,8 @@
 // Checks that the simulation worker keeps imported vectors only while an open or opening run needs them.
 import { afterEach, describe, expect, it } from "vitest";
+import { datasetByName } from "../../src/data/dataset.ts";
 import { getLoadedDataset, isDatasetInMemory, type LoadedTable, unloadAllBut } from "../../src/data/loadedDatasets.ts";
-import { WorkerDatasets } from "../../src/host/workerDatasets.ts";
+import { loadDatasetCode, WorkerDatasets } from "../../src/host/workerDatasets.ts";
 import { readVectorTable, sampleJsonLines, sampleNumpyFile } from "../support/sampleVectorFiles.ts";
 
 afterEach(() => {
@@ -24,6 +25,13 @@ function aThread() {
     });
   return { thread, kept, open, openProducts };
 }
+
+describe("built-in datasets in the simulation worker", () => {
+  it.each(["products", "colours"] as const)("share %s with the rest of the thread", async (name) => {
+    await loadDatasetCode(name);
+    expect(aThread().thread.content(name)).toBe(datasetByName(name));
+  });
+});
 
 describe("imported vectors in the simulation worker", () => {
   it("are adopted while their run is open and unloaded afterwards", async () => {

@@ -28,8 +28,8 @@ import {
   type ReplicaSummary,
   type RunState,
 } from "./runState.ts";
-import { aggregateShards } from "./shardedSelectors.ts";
 import { isShardOverview, type ShardSelection } from "./shardSelection.ts";
+import { aggregateShards } from "./shardTotals.ts";
 import { appendLanes, EMPTY_LANES, truncateLanes } from "./timeSeries.ts";
 import { EMPTY_QUERY, type UiState } from "./uiState.ts";
 import type { ViewState, ViewStore } from "./viewStore.ts";

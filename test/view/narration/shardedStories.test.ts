@@ -9,7 +9,7 @@ import { shardNamed } from "../../../src/model/protocol/shards.ts";
 import type { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { narrateShardOverview } from "../../../src/view/narration/shardedStories.ts";
 import type { Story } from "../../../src/view/narration/storyTypes.ts";
-import { aggregateShards } from "../../../src/view/store/shardedSelectors.ts";
+import { aggregateShards } from "../../../src/view/store/shardTotals.ts";
 import { createViewStore } from "../../../src/view/store/viewStore.ts";
 import { ClusterOracle, parseNumberWord } from "../../support/clusterOracle.ts";
 import { findStyleProblems } from "../../support/narrationChecker.ts";

@@ -7,11 +7,11 @@ import type { Frame } from "../../../src/model/protocol/frame.ts";
 import { machineAt } from "../../../src/model/protocol/shards.ts";
 import { planRebalance } from "../../../src/view/narration/rebalancePlan.ts";
 import {
-  aggregateShards,
   findPartitionSides,
   summarizeMachines,
   withAttachedClients,
 } from "../../../src/view/store/shardedSelectors.ts";
+import { aggregateShards } from "../../../src/view/store/shardTotals.ts";
 import { captureShardedFrame, createMonitoredShardedRun, shardedTestConfig } from "../../support/shardedClusters.ts";
 import { tinyDataset } from "../../support/tinyDataset.ts";
 

@@ -10,6 +10,8 @@ import { pollOnRunChange } from "../../hooks/pollOnRunChange.ts";
 
 const POLL_INTERVAL_MS = 500;
 
+const PROBLEM_PREFIX = "Could not query the replicas: ";
+
 function pollSearch(services: AppServices, vector: Float32Array): () => void {
   const { session, store } = services;
   return pollOnRunChange(services, {
@@ -18,9 +20,14 @@ function pollSearch(services: AppServices, vector: Float32Array): () => void {
       const { config, searchK } = store.getState();
       return config === undefined ? undefined : session.ask("search", vector, searchK ?? config.workload.k);
     },
-    onAnswer: (comparison) => store.setState({ comparison }),
+    onAnswer: (comparison) => {
+      // A query can fail temporarily, for example while the worker cannot download its script.
+      const { question } = store.getState();
+      const hasRecovered = question.problem?.startsWith(PROBLEM_PREFIX) === true;
+      store.setState({ comparison, ...(hasRecovered && { question: { ...question, problem: undefined } }) });
+    },
     onProblem: (error) => {
-      const problem = `Could not query the replicas: ${errorMessage(error)}`;
+      const problem = `${PROBLEM_PREFIX}${errorMessage(error)}`;
       store.setState(({ question }) => ({ question: { ...question, problem } }));
     },
   });

@@ -1,0 +1,22 @@
+/** The clients of the workers that compare runs, plan lessons, run drills and read files. They load with the full UI. */
+import { openComparison } from "./compareClient.ts";
+import { openTrialPool } from "./drillClient.ts";
+import { readFileInWorker } from "./fileReaderClient.ts";
+import {
+  judgePuzzleInWorker,
+  measureExercisesInWorker,
+  measureShardingInWorker,
+  planInWorker,
+  planManyInWorker,
+} from "./planClient.ts";
+
+export const workerServices = {
+  openComparison,
+  openTrialPool,
+  planScenes: planInWorker,
+  planMany: planManyInWorker,
+  measureStores: measureShardingInWorker,
+  measureExercises: measureExercisesInWorker,
+  judgePuzzle: judgePuzzleInWorker,
+  readFileInWorker,
+};
