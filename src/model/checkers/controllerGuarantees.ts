@@ -27,5 +27,6 @@ export function mayOutlastFailover({ lease, failoverAfter }: ControllerConfig, c
 
 export function explainUnsafeLease(config: ControllerConfig): string {
   if (config.lease === undefined) return "the leader has no lease";
+  if (config.failsafe === true) return "followers can extend the lease without the controller";
   return mayOutlastFailover(config) ? "the lease is not shorter than the failover timeout" : "";
 }

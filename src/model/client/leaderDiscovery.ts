@@ -3,11 +3,13 @@
  * answers once it knows a leader other than the one that the client tried, and a leader answers at once. Refused
  * requests wait for that answer. A write that was already sent is not sent again.
  */
+
 import type { ReplicaId, Term } from "../../base/ids.ts";
 import { after, between, micros, NEVER, ZERO } from "../../base/units.ts";
 import { knownVoters } from "./replicaBackoff.ts";
 import type { ClientOperation, ClientRequest, ClientState } from "./state.ts";
 import { type ClientStepContext, getWriteRouting, sendTo } from "./stepContext.ts";
+import { findReconnectTime, isSticky, skipFailedAttempts } from "./stickyConnection.ts";
 
 /** A client repeats its probe after this multiple of `findLeaderAfter`, because the probe may have been lost. */
 const PROBE_INTERVAL_FACTOR = 8;
@@ -31,17 +33,32 @@ export function needsLeaderDiscovery(context: ClientStepContext, ask: ClientRequ
 }
 
 /**
- * Sends a request to the leader. While no leader is known, the request goes to the replica that last refused: that
+ * The leader. While no leader is known, a request goes to the replica that last refused: that
  * replica responds, whereas a write to a silent replica would end with an unknown outcome.
  */
-export function sendToBelievedLeader(context: ClientStepContext, operation: ClientOperation, first?: ReplicaId): void {
-  const { search, believedLeader } = context.state;
-  sendToLeader(context, operation, first ?? (search?.refused === true ? search.tried : believedLeader));
+function chooseTarget({ search, believedLeader }: ClientState): ReplicaId {
+  return search?.refused === true ? search.tried : believedLeader;
+}
+
+function sendNow(context: ClientStepContext, operation: ClientOperation, target: ReplicaId): void {
+  sendTo(context, operation, target);
+  operation.againAt = isSticky(context) ? NEVER : after(context.at, context.config.workload.findLeaderAfter ?? NEVER);
+}
+
+/** Every request starts with a message. Between two attempts to reconnect, it fails on the closed connection. */
+export function sendFirstAttempt(context: ClientStepContext, operation: ClientOperation, chosen?: ReplicaId): void {
+  const closed = findReconnectTime(context) === undefined ? undefined : context.state.reconnect?.lost;
+  sendNow(context, operation, chosen ?? closed ?? chooseTarget(context.state));
+}
+
+export function sendToBelievedLeader(context: ClientStepContext, operation: ClientOperation): void {
+  sendToLeader(context, operation, chooseTarget(context.state));
 }
 
 function sendToLeader(context: ClientStepContext, operation: ClientOperation, leader: ReplicaId): void {
-  sendTo(context, operation, leader);
-  operation.againAt = after(context.at, context.config.workload.findLeaderAfter ?? NEVER);
+  const reconnectAt = findReconnectTime(context);
+  if (reconnectAt === undefined) sendNow(context, operation, leader);
+  else Object.assign(operation, { awaiting: false, retryAt: reconnectAt, againAt: NEVER });
 }
 
 function waitForLeader({ state, at }: ClientStepContext, operation: ClientOperation): void {
@@ -122,6 +139,7 @@ export function followRedirect(
 ): void {
   const { state } = context;
   const leader = named ?? getKnownLeader(state);
+  skipFailedAttempts(context);
   const isTried = state.search?.refused === true && state.search.tried === leader;
   if (leader !== undefined && leader !== by && !isTried && operation.redirects % REDIRECT_LIMIT !== 0) {
     state.believedLeader = leader;
@@ -131,6 +149,18 @@ export function followRedirect(
   const tried = state.search?.refused === true ? state.search.tried : by;
   search(context, named ?? tried, true);
   waitForLeader(context, operation);
+}
+
+/** Handles the answer to a probe. A sticky client ignores it unless its leader has refused it. */
+export function handleLeaderName(context: ClientStepContext, leader: ReplicaId, term: Term): void {
+  if (isSticky(context) && context.state.search?.refused !== true) return;
+  skipFailedAttempts(context);
+  handleLeaderFound(context, leader, term);
+}
+
+/** A leader that hears too few followers may have been replaced. */
+export function suspectLeader(context: ClientStepContext, leader: ReplicaId): void {
+  if (usesLeaderProbes(context) && !isSticky(context)) search(context, leader, false);
 }
 
 /** Records the leader of `term`, and sends it the waiting requests and the reads that went to other replicas. */

@@ -3,7 +3,7 @@
  * hit. While faults of one kind overlap on a target, the newest applies.
  */
 
-import { type Address, CONTROLLER } from "../../base/ids.ts";
+import { type Address, CONTROLLER, controllerMemberId } from "../../base/ids.ts";
 import { hasDisconnection, type Network } from "../network/network.ts";
 import { featureOfCommand } from "../protocol/commandFeatures.ts";
 import type { Command, ReplicaCommand, ReplicaSelectorCommand, SelectorCommand } from "../protocol/commands.ts";
@@ -23,7 +23,8 @@ function hasTarget(command: Command | SelectorCommand): command is Fault {
 }
 
 function targetOf(fault: Fault): Address {
-  return "replicaId" in fault ? fault.replicaId : CONTROLLER;
+  if ("replicaId" in fault) return fault.replicaId;
+  return fault.member === undefined ? CONTROLLER : controllerMemberId(fault.member);
 }
 
 /** For each kind of lasting fault, the commands that end it regardless of its id. */

@@ -24,6 +24,7 @@ export function isReallyInSync({ assignment, contacts }: ControllerState, member
 export function readControllerFacts(cluster: ClusterView): ControllerFacts | undefined {
   const { controller, network, config } = cluster;
   if (controller === undefined) return undefined;
+  const { placement } = controller;
   const members = remainingReplicas(cluster);
   const isConnected = ({ id }: Member): boolean =>
     controller.status === "up" && !isDisconnected(network, id, CONTROLLER) && !isDisconnected(network, CONTROLLER, id);
@@ -34,6 +35,7 @@ export function readControllerFacts(cluster: ClusterView): ControllerFacts | und
     assignment: controller.assignment,
     connected: members.filter(isConnected).map(({ id }) => id),
     eligible: members.filter(isEligible).map(({ id }) => id),
+    ...(placement && { majority: placement.majority, connectedAfterElection: placement.connectedAfterElection }),
   };
 }
 

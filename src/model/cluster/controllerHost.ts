@@ -1,7 +1,7 @@
 /** Runs the controller in the simulation's own thread, like a client, and applies its faults. */
 import { present } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
-import { CONTROLLER, isReplica } from "../../base/ids.ts";
+import { CONTROLLER, isReplica, nameOf } from "../../base/ids.ts";
 import type { ControllerCommand, ControllerStatus } from "../protocol/controller.ts";
 import { dropOnArrival, HashTag, recordTraceLine, sendMessage } from "./applyEffects.ts";
 import { stepController } from "./controller.ts";
@@ -35,7 +35,8 @@ function processMessage(
 export function deliverToController(state: ClusterState, flight: InFlightMessage): void {
   const controller = present(state.controller, "a controller");
   state.now = flight.deliverAt;
-  if (controller.status === "down") {
+  const isVacant = controller.placement !== undefined && controller.placement.group.leader === undefined;
+  if (controller.status === "down" || isVacant) {
     dropOnArrival(state, flight);
     return;
   }
@@ -56,14 +57,27 @@ const TRANSITIONS: Readonly<
   resumeController: { from: ["paused"], to: "up" },
 };
 
-export function validateControllerCommand({ controller }: World, { kind }: ControllerCommand): Problem {
-  const { status } = present(controller, "a controller");
+function validateTransition(name: string, status: ControllerStatus, kind: ControllerCommand["kind"]): Problem {
   const { from, to } = TRANSITIONS[kind];
   if (from.includes(status)) return undefined;
-  return problem("do", `The controller is ${status === to ? "already " : ""}${status === "up" ? "running" : status}.`);
+  return problem("do", `${name} is ${status === to ? "already " : ""}${status === "up" ? "running" : status}.`);
 }
 
-export function applyControllerCommand(state: ClusterState, { kind }: ControllerCommand): void {
+export function validateControllerCommand({ controller }: World, { kind, member }: ControllerCommand): Problem {
+  const { status, placement } = present(controller, "a controller");
+  const members = placement?.group.members ?? [];
+  if (member === undefined) {
+    const isRebuilt = kind === "restartController" && status === "up" && members.some((one) => one.status === "wiped");
+    return isRebuilt ? undefined : validateTransition("The controller", status, kind);
+  }
+  const own = members.find(({ address }) => nameOf(address) === `controller${member}`)?.ownStatus;
+  if (own === undefined)
+    return problem("member", `The controller has no member number ${member} on a machine of its own.`);
+  return validateTransition(`The controller’s member ${member}`, own, kind);
+}
+
+export function applyControllerCommand(state: ClusterState, { kind, member }: ControllerCommand): void {
+  if (member !== undefined) return;
   const controller = present(state.controller, "a controller");
   const { inbox } = controller;
   controller.status = TRANSITIONS[kind].to;

@@ -22,9 +22,10 @@ export function setRandomFaults(
   if (plan !== undefined) gameDay.struck = 0;
 }
 
-/** When the next random fault, recovery or operator poll is due; {@link NEVER} if there is none. */
-export function nextScheduledFaultAt({ gameDay, group }: World): Micros {
-  return earlier(earlier(gameDay.nextAt, gameDay.repairs[0]?.at ?? NEVER), group?.nextAt ?? NEVER);
+/** When the next random fault, recovery, operator poll or controller election is due; {@link NEVER} if there is none. */
+export function nextScheduledFaultAt({ gameDay, group, controllerGroup }: World): Micros {
+  const fault = earlier(gameDay.nextAt, gameDay.repairs[0]?.at ?? NEVER);
+  return earlier(fault, earlier(group?.nextAt ?? NEVER, controllerGroup?.nextAt ?? NEVER));
 }
 
 /** Takes the fault or repair that is due now; undefined if it would change nothing. Schedules the next fault. */

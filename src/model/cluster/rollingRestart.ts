@@ -4,6 +4,7 @@ import { formatList } from "../../base/formatText.ts";
 import type { ReplicaId } from "../../base/ids.ts";
 import { toSeconds } from "../../base/units.ts";
 import type { CommandProblem } from "../protocol/commands.ts";
+import { wouldLoseMajority } from "../protocol/controllerMembers.ts";
 import { minimumInSync } from "../protocol/effectiveConfig.ts";
 import { restartRulesAmong } from "../protocol/quorumRules.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../protocol/shards.ts";
@@ -23,10 +24,12 @@ export function wouldLoseQuorum(cluster: ClusterView, stopped: readonly ReplicaI
   const { voters } = committedMembers(cluster);
   const controller = readControllerFacts(cluster);
   const unable = config.rollingRestart === "safe" ? cluster.members.filter((member) => !canStoreWrites(member)) : [];
-  const rules = restartRulesAmong(config, voters, { controller });
+  const rules = restartRulesAmong(config, voters, { controller: controller && { ...controller, majority: undefined } });
   const remaining = listVoterReach(cluster, [...stopped, ...unable.map(({ id }) => id)]);
   const others = voters.length - stopped.length;
   if (stopped.length === 0 || others <= 0) return false;
+  // A sharded cluster asks this question itself, about its machines.
+  if (config.shard === undefined && wouldLoseMajority(cluster.controller?.placement?.group, stopped)) return true;
   if (controller !== undefined) {
     const { leader } = controller.assignment;
     // A restarted replica needs the controller to rejoin, and an in-sync replica must be there to take over.

@@ -2,7 +2,7 @@
  * Validates a command against the run's current state. Each problem names a field, so that a form can show it there.
  */
 
-import { type Address, isClient, nameOf } from "../../base/ids.ts";
+import { type Address, isClient, isControllerMember, nameOf } from "../../base/ids.ts";
 import { validateUserVector } from "../client/userVectors.ts";
 import { linkKey } from "../network/network.ts";
 import type { Command, WriteDraft } from "../protocol/commands.ts";
@@ -37,7 +37,8 @@ function validatePartition(state: World, groups: readonly (readonly Address[])[]
   for (const member of groups.flat()) {
     if (seen.has(member)) return problem("groups", `${nameOf(member)} is in two groups.`);
     seen.add(member);
-    const unknown = checkAddress(state, "groups", member);
+    const isMember = isControllerMember(member) && state.controller !== undefined;
+    const unknown = isMember ? undefined : checkAddress(state, "groups", member);
     if (unknown !== undefined) return unknown;
   }
   return groups.length === 0 ? problem("groups", "A partition needs at least one group.") : undefined;

@@ -16,7 +16,7 @@ import { listRunningReplicas } from "../cluster/quorumHealth.ts";
 import type { Member } from "../cluster/world.ts";
 import { isDisconnected } from "../network/network.ts";
 import type { ControllerConfig } from "../protocol/controller.ts";
-import { minimumInSync } from "../protocol/effectiveConfig.ts";
+import { minimumInSync, silenceLimitOf } from "../protocol/effectiveConfig.ts";
 import type { ClusterEvent } from "../protocol/events.ts";
 import type { ObservedState } from "../protocol/replicaWork.ts";
 import type { Effect } from "../protocol/step.ts";
@@ -122,7 +122,7 @@ export class ControllerChecks {
    */
   private checkProgress(cluster: ClusterView): ControllerViolation | undefined {
     const { now, network, config } = cluster;
-    const { failoverAfter, maxLag, demoteAfter, pingInterval } = this.config;
+    const { maxLag, demoteAfter, pingInterval, inSyncChanges, failsafe } = this.config;
     this.nextCheckAt = after(now, pingInterval);
     if (now - this.stalledSince < pingInterval) return undefined;
     const { leader, members } = present(cluster.controller, "a controller").assignment;
@@ -133,7 +133,10 @@ export class ControllerChecks {
       this.listCompany(cluster, id),
     );
     const [company] = companies;
+    // Followers keep a failsafe leader in office, although it cannot change its in-sync set.
+    const isFailsafe = failsafe === true && !heard.includes(leader) && listRunningReplicas(cluster).includes(leader);
     if (
+      isFailsafe ||
       company === undefined ||
       companies.some(({ length }) => length < minimumInSync(config.cluster, members.voters.length))
     ) {
@@ -141,7 +144,9 @@ export class ControllerChecks {
       return undefined;
     }
     const awaitsLag = heard.some((id) => !company.includes(id));
-    const timeouts = failoverAfter + pingRoundOf(this.config) + demoteAfter + (awaitsLag ? maxLag : 0);
+    const loops = inSyncChanges === undefined ? 0 : 2 * pingInterval;
+    const detection = silenceLimitOf(this.config) + pingRoundOf(this.config);
+    const timeouts = detection + demoteAfter + loops + (awaitsLag ? maxLag : 0);
     const since = later(this.stalledSince, this.calmSince);
     if (now - since < timeouts + TIMEOUTS_IN_SPAN * this.health.longestTimeout) return undefined;
     this.stalledSince = now;

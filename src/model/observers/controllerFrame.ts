@@ -29,7 +29,7 @@ function listSilences(
     const contact = controller.contacts.get(replicaId);
     if (contact === undefined || contact.isDown || pinging.includes(replicaId)) return [];
     if (!holdsLease(controller, config, replicaId) && isDisconnectInFlight(cluster, replicaId)) return [];
-    const endsAt = findSilenceDeadline(controller, config, contact.heardAt, cluster.now);
+    const endsAt = findSilenceDeadline(controller, config, replicaId, contact.heardAt, cluster.now);
     return [{ kind: "silence", replicaId, since: contact.heardAt, endsAt }];
   });
 }
@@ -74,6 +74,7 @@ export function buildControllerPart(cluster: ClusterView): { readonly controller
     .filter((countdown) => !isPreempted(countdown, silences))
     .concat(silences)
     .sort((a, b) => a.endsAt - b.endsAt);
-  const { status, assignment } = controller;
-  return { controller: { ...facts, status, assignment, down: listDown(controller), countdowns } };
+  const { status, assignment, placement } = controller;
+  const placed = placement && { group: placement.group };
+  return { controller: { ...facts, ...placed, status, assignment, down: listDown(controller), countdowns } };
 }

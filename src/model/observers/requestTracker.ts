@@ -89,7 +89,10 @@ function end(tracking: TrackingStep, step: RequestStep, requestId: RequestId): v
 }
 
 function trackReply(open: OpenRequests, { requestId, answer: { kind } }: ClientReply): void {
-  const request = kind === "notLeader" || kind === "refused" || kind === "logFull" ? open.get(requestId) : undefined;
+  const request =
+    kind === "notLeader" || kind === "refused" || kind === "logFull" || kind === "tooFewFollowers"
+      ? open.get(requestId)
+      : undefined;
   if (request !== undefined) request.isRefused = true;
 }
 

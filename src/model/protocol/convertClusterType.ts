@@ -3,7 +3,7 @@
  * type.
  */
 
-import { CONTROLLER, type ReplicaId, replicaId } from "../../base/ids.ts";
+import { type Address, CONTROLLER, isControllerMember, type ReplicaId, replicaId } from "../../base/ids.ts";
 import { millis, toMillis } from "../../base/units.ts";
 import { hasLeader } from "./clusterTraits.ts";
 import { featureOfCommand } from "./commandFeatures.ts";
@@ -29,10 +29,14 @@ export function removeController(config: RunConfig): RunConfig {
   return { ...config, cluster, network: { ...config.network, overrides } };
 }
 
+function isControllerPart(address: Address): boolean {
+  return address === CONTROLLER || isControllerMember(address);
+}
+
 /** True for a command that means nothing in a cluster without a controller. */
 export function concernsOnlyController({ command }: TimedCommand): boolean {
   const step = command.kind === "leftOut" ? command.step : command;
-  if (step.kind === "partition") return step.groups.flat().length === 1 && step.groups.flat().includes(CONTROLLER);
+  if (step.kind === "partition") return step.groups.flat().length > 0 && step.groups.flat().every(isControllerPart);
   return "from" in step ? step.from === CONTROLLER || step.to === CONTROLLER : featureOfCommand(step) === "controller";
 }
 
@@ -42,8 +46,8 @@ export function removeControllerFromCommands(commands: readonly TimedCommand[]):
   return commands.map((timed) => {
     const { command, ends } = timed;
     if (concernsOnlyController(timed) || droppedFaults.some((id) => id === ends)) return undefined;
-    if (command.kind !== "partition" || !command.groups.flat().includes(CONTROLLER)) return timed;
-    const groups = command.groups.map((group) => group.filter((member) => member !== CONTROLLER));
+    if (command.kind !== "partition" || !command.groups.flat().some(isControllerPart)) return timed;
+    const groups = command.groups.map((group) => group.filter((member) => !isControllerPart(member)));
     return { ...timed, command: { ...command, groups: groups.filter(({ length }) => length > 0) } };
   });
 }

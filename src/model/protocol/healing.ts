@@ -58,12 +58,12 @@ export interface QuorumHealth {
 
 /** With a controller, healing needs only one replica that can lead. A learner can fill a gap in the in-sync set. */
 export function findControllerObstacle(
-  { eligible, connected }: ControllerFacts,
+  { eligible, connected, connectedAfterElection = connected }: ControllerFacts,
   running: readonly ReplicaId[],
 ): "leader" | "controller" | undefined {
   const able = running.filter((id) => eligible.includes(id));
   if (able.length === 0) return "leader";
-  return able.some((id) => connected.includes(id)) ? undefined : "controller";
+  return able.some((id) => connectedAfterElection.includes(id)) ? undefined : "controller";
 }
 
 /** The replica that leaves its shard when a replacement ends. */

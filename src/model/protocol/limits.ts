@@ -50,7 +50,8 @@ export const LIMITS = {
   refreshInterval: { min: ZERO, max: MAX_DURATION },
   /** A controller's `failoverAfter`, `maxLag` and `lease`. Noticing a broken TCP connection can take 15 minutes. */
   controllerTimeout: { min: millis(1), max: seconds(3_600) },
-  demoteAfter: { min: ZERO, max: seconds(3_600) },
+  /** A controller's other delays, and the waits for a silent predecessor. */
+  delay: { min: ZERO, max: seconds(3_600) },
   maxFailoverLag: { min: 0, max: 1_000_000 },
   antiEntropyInterval: { min: millis(10), max: YEAR },
   tombstoneGrace: { min: millis(100), max: YEAR },

@@ -14,6 +14,7 @@ import {
   allowsUncleanElection,
   asksBeforeWriting,
   leaderlessConfigOf,
+  minFollowersOf,
   minimumInSync,
   replicasToAcknowledge,
   scaleQuorum,
@@ -160,35 +161,51 @@ function controllerRules(config: ClusterConfig, members: Members, { awaited, con
   const minimum = minimumInSync(config, voters.length);
   const anyMinimum: Quorum = [{ among: allMembersOf(members), needed: minimum }];
   const allOf = (among: Replicas): Quorum => [{ among, needed: Math.max(among.length, minimum) }];
-  const isConnected = (id: ReplicaId): boolean => controller?.connected.includes(id) ?? true;
+  // An election among the controller's members only delays what these rules predict.
+  const connected = controller?.connectedAfterElection ?? controller?.connected;
+  const isConnected = (id: ReplicaId): boolean => connected?.includes(id) ?? true;
+  const hasMajority = (running: Replicas): boolean =>
+    controller?.majority === undefined || meetsQuorum([controller.majority], running);
+  const minFollowers = minFollowersOf(config);
+  const enoughFollowers: Quorum =
+    minFollowers === 0 ? [] : [{ among: allMembersOf(members), needed: minFollowers + 1 }];
   const hasStandby = allowsUncleanElection(config) || replicasToAcknowledge(config, voters.length) > 1;
   const isEligible = (id: ReplicaId): boolean => controller?.eligible.includes(id) ?? hasStandby;
   // The leader gives up on a follower that the controller declares down, unless the set would become too small.
   const filterJoinable = (storing: Replicas): Replicas =>
     storing.filter((id) => isConnected(id) || controller?.assignment.inSync.includes(id));
-  const writeQuorum = (leader: ReplicaId): Quorum => {
+  const inSyncQuorum = (leader: ReplicaId, storing: Replicas): Quorum => {
     if (awaited !== undefined) return allOf(awaited);
-    if (controller === undefined || isConnected(leader))
+    if (controller === undefined || (isConnected(leader) && hasMajority(storing)))
       return [{ among: filterJoinable(allMembersOf(members)), needed: minimum }];
     return allOf(replicasToAcknowledge(config, voters.length) === 1 ? [leader] : controller.assignment.inSync);
   };
+  const writeQuorum = (leader: ReplicaId, storing: Replicas): Quorum => [
+    ...inSyncQuorum(leader, storing),
+    ...enoughFollowers,
+  ];
   const withoutController = raftRules(config, members, {});
   const confirmsReads =
     config.readPolicy === "bounded" || (config.readPolicy === "linearizable" && config.rules.readConfirmation);
   const readQuorum = (coordinator: ReplicaId): Quorum =>
-    confirmsReads ? writeQuorum(coordinator) : withoutController.readQuorum(coordinator);
+    confirmsReads ? inSyncQuorum(coordinator, allMembersOf(members)) : withoutController.readQuorum(coordinator);
   return {
     writeQuorum,
     readQuorum,
     electionQuorum: () => [],
     membershipQuorum: () => anyMinimum,
-    canAcknowledge: (leader, reachable, storing = reachable) => meetsQuorum(writeQuorum(leader), storing),
+    canAcknowledge: (leader, reachable, storing = reachable) => meetsQuorum(writeQuorum(leader, storing), storing),
     canKeepLeading: (storing, leader = controller?.assignment.leader) =>
       leader === undefined ||
-      isConnected(leader) ||
+      (isConnected(leader) && (hasMajority(storing) || config.controller?.lease === undefined)) ||
+      (config.controller?.failsafe === true && allMembersOf(members).every((id) => storing.includes(id))) ||
       (config.controller?.lease === undefined && !storing.some((id) => isConnected(id) && isEligible(id))),
     canFailOver: (successor, reachable, storing = reachable) =>
-      isConnected(successor) && isEligible(successor) && meetsQuorum(anyMinimum, filterJoinable(storing)),
+      isConnected(successor) &&
+      hasMajority(reachable) &&
+      isEligible(successor) &&
+      meetsQuorum(anyMinimum, filterJoinable(storing)) &&
+      meetsQuorum(enoughFollowers, reachable),
     canRead: (replica, reachable, leader) => {
       // A follower that cannot hear the controller does not know that it has left the set.
       const isOutOfSync = isConnected(replica) && controller?.assignment.inSync.includes(replica) === false;
@@ -306,6 +323,7 @@ export function keepsWritesOnFailover(config: ClusterConfig): boolean {
 export function countRequiredReplicas(config: ClusterConfig, voters = config.replicaCount): number {
   const copies = countGuaranteedCopies(config, voters);
   if (electsLeader(config)) return Math.max(copies, majorityOf(voters));
+  if (hasController(config)) return Math.max(copies, minFollowersOf(config) + 1);
   return !hasLeader(config) && asksBeforeWriting(config)
     ? Math.max(copies, scaleQuorum(config, config.readQuorum, voters))
     : copies;

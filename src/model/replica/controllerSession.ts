@@ -25,6 +25,18 @@ export interface ControllerSession {
   awaited: readonly ReplicaId[];
   /** When this leader first heard of a later term; `NEVER` until then. */
   deposedAt: Micros;
+  /** When this replica last heard a failsafe round of its leader. */
+  vouchedAt: Micros | undefined;
+  /** With `inSyncChanges`: a time at which this leader's loop runs, from which the later loops follow. */
+  loopAt: Micros;
+  /** The loop at which the leader will ask for a change that it has found necessary; `NEVER` if there is none. */
+  changeAt: Micros;
+}
+
+/** True if a leader's heartbeats of this round stand in for its lease, whose renewal is well overdue. */
+export function isFailsafeRound({ config, answeredPingAt }: ControllerSession, round: Micros): boolean {
+  const { failsafe, lease, pingInterval } = config;
+  return failsafe === true && lease !== undefined && round > answeredPingAt + (pingInterval + lease) / 2;
 }
 
 export function createControllerSession(config: ControllerConfig, { restoredAt }: Disk, at: Micros): ControllerSession {
@@ -42,5 +54,8 @@ export function createControllerSession(config: ControllerConfig, { restoredAt }
     joining: [],
     awaited: [],
     deposedAt: NEVER,
+    vouchedAt: undefined,
+    loopAt: at,
+    changeAt: NEVER,
   };
 }

@@ -9,9 +9,9 @@ export function holdLeaderProbe({ state }: StepContext, client: Address, { tried
   state.leaderQuestions.set(client, tried);
 }
 
-/** The leader that this replica knows, except for a leader that is handing over. */
-function knownLeader({ role, handover, leaderId }: ReplicaState): ReplicaId | undefined {
-  return role === "leader" && handover !== undefined ? undefined : leaderId;
+/** The leader that this replica knows, except for a leader that is handing over or taking over. */
+function knownLeader({ role, handover, takeover, leaderId }: ReplicaState): ReplicaId | undefined {
+  return role === "leader" && (handover ?? takeover) !== undefined ? undefined : leaderId;
 }
 
 /** Called after every step: names the leader to the clients that have tried another one, or that ask the leader. */

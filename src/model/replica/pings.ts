@@ -30,6 +30,7 @@ export function sendPing(context: StepContext, session: ControllerSession): void
     logEnd: logEnd(state.log),
     knownVersion: session.assignment?.version ?? 0,
     request: session.request,
+    ...(session.vouchedAt !== undefined && { vouchedAt: session.vouchedAt }),
   });
 }
 

@@ -3,13 +3,16 @@
  * leader's log remembers requests, not the state machine. Of the requests in the snapshot only the newest are
  * remembered: an older request that is repeated is written again.
  */
+
 import { type Address, logIndex } from "../../base/ids.ts";
+import { type Micros, ZERO } from "../../base/units.ts";
 import type { Version } from "../protocol/item.ts";
 import { LOG_CAPACITY, type RequestId } from "../protocol/log.ts";
 import type { WriteRequest } from "../protocol/messages.ts";
 import { advanceCommitIndex } from "./commit.ts";
 import { replicate } from "./leader.ts";
 import { lastLogIndex } from "./log.ts";
+import type { ReplicaState } from "./state.ts";
 import { appendEntries, report, type StepContext, send } from "./stepContext.ts";
 
 /** Makes a repeated request wait until its entry has enough copies. Even entries in the snapshot may have too few. */
@@ -24,14 +27,21 @@ function rejoin(context: StepContext, client: Address, requestId: RequestId, ver
   advanceCommitIndex(context);
 }
 
+/** True if `minFollowers` forbids writes. A follower counts once it has answered this leader. */
+function lacksFollowers({ config, peers }: ReplicaState, at: Micros): boolean {
+  const { minFollowers = 0, failoverAfter = ZERO, followerTimeout = failoverAfter } = config.controller ?? {};
+  if (minFollowers === 0) return false;
+  return peers.filter(({ confirmedRound }) => at - confirmedRound <= followerTimeout).length < minFollowers;
+}
+
 /**
  * Handles a client's write. A replica that does not lead names the leader (Raft section 8). A leader that is handing
- * over names itself, since nobody knows yet who will lead.
+ * over or taking over names itself, so that the client asks again.
  */
 export function handleWrite(context: StepContext, client: Address, request: WriteRequest): void {
   const { state, at } = context;
   const { requestId, operation } = request;
-  if (state.role !== "leader" || state.handover !== undefined) {
+  if (state.role !== "leader" || (state.handover ?? state.takeover) !== undefined) {
     const leader = state.role === "leader" ? state.id : state.leaderId;
     report(context, { kind: "writeRefused", requestId, leader });
     send(context, client, { kind: "clientReply", requestId, answer: { kind: "notLeader", leader } });
@@ -40,6 +50,10 @@ export function handleWrite(context: StepContext, client: Address, request: Writ
   const known = state.requests.get(requestId);
   if (known !== undefined) {
     rejoin(context, client, requestId, known);
+    return;
+  }
+  if (lacksFollowers(state, at)) {
+    send(context, client, { kind: "clientReply", requestId, answer: { kind: "tooFewFollowers" } });
     return;
   }
   if (state.log.entries.length >= LOG_CAPACITY) {

@@ -1,5 +1,5 @@
 /** The machines of a sharded cluster. Their faults and partitions also apply to replicas that arrive later. */
-import { type Address, CONTROLLER, MAX_REPLICAS, type ReplicaId, replicaId } from "../../base/ids.ts";
+import { type Address, MAX_REPLICAS, type ReplicaId, replicaId } from "../../base/ids.ts";
 import { after, type Micros, NEVER, ZERO } from "../../base/units.ts";
 import { recordFault } from "../cluster/activeFaults.ts";
 import { conditionsAfter, lyingDiskDelay } from "../cluster/faults.ts";
@@ -7,7 +7,6 @@ import { applyPartitionCommand } from "../cluster/partitionCommands.ts";
 import { problem } from "../cluster/valueChecks.ts";
 import type { ActiveFault } from "../cluster/world.ts";
 import { isDisconnected, type Network, replaceDisconnections } from "../network/network.ts";
-import { hasController } from "../protocol/clusterTraits.ts";
 import type { Command, CommandProblem, FaultIds } from "../protocol/commands.ts";
 import type { PlacementTable } from "../protocol/placement.ts";
 import { type MachineId, machineName, sideToJoin, withMachine } from "../protocol/shards.ts";
@@ -71,13 +70,6 @@ export function admitMachine(state: MachinesState): void {
 export function reaches(state: Pick<MachinesState, "machines" | "network">, from: MachineId, to: MachineId): boolean {
   const isUp = [from, to].every((id) => machineOf(state, id)?.isUp === true);
   return isUp && !isDisconnected(state.network, from, to) && !isDisconnected(state.network, to, from);
-}
-
-export function isCutOffFromController({ config, network }: MachinesState, id: MachineId): boolean {
-  return (
-    hasController(config.cluster) &&
-    (isDisconnected(network, id, CONTROLLER) || isDisconnected(network, CONTROLLER, id))
-  );
 }
 
 export function machineOf({ machines }: Pick<MachinesState, "machines">, id: MachineId): ShardedMachine | undefined {

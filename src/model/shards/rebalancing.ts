@@ -1,14 +1,17 @@
 /** Rebalances replicas when machines join, leave or fail. Each shard moves one replica at a time. */
+
 import { present } from "../../base/assert.ts";
 import { deepEqual } from "../../base/equality.ts";
 import { replicaId, slotOf } from "../../base/ids.ts";
 import { earlier, later, type Micros, NEVER } from "../../base/units.ts";
 import { nextOperationAt } from "../client/workload.ts";
+import { recordMemberFault } from "../cluster/controllerGroup.ts";
 import { nextEventAt } from "../cluster/lookaheadWindow.ts";
 import { nextScheduledFaultAt } from "../cluster/randomFaults.ts";
 import type { Command, FaultIds } from "../protocol/commands.ts";
 import { computeTargetPlacement } from "../protocol/placement.ts";
 import type { MachineId, ReplicaMove } from "../protocol/shards.ts";
+import { reviewSharedGroup } from "./controllerMachines.ts";
 import { placementRulesOf, placementStateOf } from "./failureDetection.ts";
 import { admitMachine, hasCapacity, hostsReplicas, machineOf, reaches, recordOnMachines } from "./machines.ts";
 import { beginMove, continueMove, reportMove, startMovedReplica } from "./replicaMove.ts";
@@ -33,6 +36,9 @@ export function applyToMachines(sharded: ShardedWorld, command: Command, numbers
     return planRebalancing(sharded);
   }
   recordOnMachines(state, command, numbers);
+  const { controllerGroup, config, now } = state;
+  if (controllerGroup && config.cluster.controller)
+    recordMemberFault(controllerGroup, config.cluster.controller, command, now);
   if (!REACHABILITY_COMMANDS.has(command.kind)) return [];
   // Poll now, so that a removed replica shuts down before it can send anything over a healed link.
   if (state.healing.nextAt < NEVER) state.healing.nextAt = state.now;
@@ -87,6 +93,7 @@ export function settleMachines(sharded: ShardedWorld): void {
     const isUsed = (id: MachineId) => hostsReplicas(state.table, id) || state.moves.some(({ to }) => to === id);
     state.machines = state.machines.filter(({ id, isLeaving }) => !isLeaving || isUsed(id));
   }
+  reviewSharedGroup(sharded);
   if (state.wanted === state.table) return;
   for (const way of listUnstartedMoves(state)) {
     const { shard, from, to } = way;

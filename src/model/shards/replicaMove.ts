@@ -3,6 +3,7 @@
  * leadership. The replica then stops, the remaining changes are sent, and it starts on the new machine. To the other
  * replicas this looks like a restart. A replica never runs in two places.
  */
+
 import { present } from "../../base/assert.ts";
 import { feedInteger, feedUint32 } from "../../base/hash.ts";
 import { type ReplicaId, slotOf } from "../../base/ids.ts";
@@ -25,7 +26,8 @@ import { type ClusterKind, kindOfCluster } from "../protocol/config.ts";
 import type { MachineId, MoveEvent, ReplicaMove } from "../protocol/shards.ts";
 import { CHUNKS_AT_ONCE, ITEMS_PER_CHUNK, SMALL_CHUNK } from "../replica/snapshotTransfer.ts";
 import { disconnectionsForShard, networkForShard } from "./commandTranslation.ts";
-import { isCutOffFromController, isPaused, machineOf, reaches } from "./machines.ts";
+import { isCutOffFromController } from "./controllerMachines.ts";
+import { isPaused, machineOf, reaches } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
 import type { Move, ShardedState, ShardedWorld } from "./state.ts";
 

@@ -19,6 +19,7 @@ import type { ClusterState } from "../cluster/state.ts";
 import { problem } from "../cluster/valueChecks.ts";
 import { hasController } from "../protocol/clusterTraits.ts";
 import { type Command, type CommandProblem, createKillCommand } from "../protocol/commands.ts";
+import { wouldLoseMajority } from "../protocol/controllerMembers.ts";
 import { type MachineId, machineName, ROLLING_RESTART_TIMEOUT, zoneOf } from "../protocol/shards.ts";
 import { machineOf, reaches } from "./machines.ts";
 import { leaderMachinesOf } from "./machineTargets.ts";
@@ -97,6 +98,7 @@ function votersOn(state: ShardedState, cluster: ClusterState, shard: number, tur
 
 /** True if every shard can spare these machines, now or, with `mayTransfer`, after a leadership transfer. */
 function canSpare({ state, clusters }: ShardedWorld, turn: readonly MachineId[], mayTransfer: boolean): boolean {
+  if (wouldLoseMajority(state.controllerView, turn)) return false;
   return clusters.every((cluster, shard) => {
     const stopped = votersOn(state, cluster, shard, turn);
     return !wouldLoseQuorum(cluster, stopped) || (mayTransfer && mustTransferFirst(cluster, stopped));

@@ -22,6 +22,7 @@ import type { DisconnectedLink, Frame, MessageFrame, ShardedClusterFrame, ShardF
 import type { MissingReplica } from "../protocol/healing.ts";
 import type { Verdict } from "../protocol/verdict.ts";
 import { worstVerdict } from "./combinedVerdicts.ts";
+import { listMachineGroups, withControllerLinks } from "./controllerMachines.ts";
 import { findMissingReplicas } from "./failureDetection.ts";
 import { getRecentUtilization, loadTotalsAt, queueLengthAt } from "./machineLoad.ts";
 import { isPaused } from "./machines.ts";
@@ -101,16 +102,16 @@ function verdictsOfAll(ofShards: readonly (readonly Verdict[])[]): readonly Verd
 }
 
 /** The disconnected links of all machines, whether or not a shard uses them. */
-function listDisconnectedLinks({
-  clusters,
-  state: { network: cuts, machines, config },
-}: ShardedCluster): readonly DisconnectedLink[] {
-  if (cuts.groups.length === 0 && cuts.linkCuts.length === 0) return [];
+function listDisconnectedLinks({ clusters, state }: ShardedCluster): readonly DisconnectedLink[] {
+  const { network, machines, config, controllerView } = state;
+  const cuts = withControllerLinks(state);
+  if (network.groups.length === 0 && network.linkCuts.length === 0) return [];
   const clients = (clusters[0]?.clients ?? []).map(({ id }) => id);
   const all: readonly Address[] = [
     ...machines.map(({ id }) => id),
     ...clients,
-    ...(hasController(config.cluster) ? [CONTROLLER] : []),
+    // While no member runs the controller, its links carry nothing, but no fault has cut them.
+    ...(hasController(config.cluster) && (!controllerView || controllerView.leader) ? [CONTROLLER] : []),
   ];
   return all.flatMap((from) =>
     all
@@ -144,7 +145,7 @@ export function buildShardedFrame(
   playbackRate: number,
   inputs: readonly TimedCommand[] = [],
 ): Pick<Frame, "virtualNow" | "runHash" | "config" | "gameDay" | "shardFlights" | "sharded"> {
-  const { config, now, machines, lastMachine, arrived, answers, served, table, network, restarts } = sharded.state;
+  const { config, now, machines, lastMachine, arrived, answers, served, table, restarts } = sharded.state;
   const shards = table.map((_, shard) => shardFrame(sharded, shard));
   return {
     virtualNow: now,
@@ -178,7 +179,7 @@ export function buildShardedFrame(
       shards: shards.map(({ frame }) => frame),
       verdicts: verdictsOfAll(shards.map(({ verdicts }) => verdicts)),
       cuts: listDisconnectedLinks(sharded),
-      groups: network.groups,
+      groups: listMachineGroups(sharded.state),
       commands: listMarkedCommands(sharded, inputs),
       answers: answers.slice(-MAX_ANSWERS_PER_FRAME),
       lastLacking: sharded.state.lastLacking,

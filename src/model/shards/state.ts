@@ -5,6 +5,7 @@ import { type LogIndex, type ReplicaId, replicaId, replicaIds, type Term } from 
 import { nextUint32, type RngState, rngStream, Stream } from "../../base/rng.ts";
 import { type Micros, micros, NEVER, ZERO } from "../../base/units.ts";
 import { createWorkload, type Workload } from "../client/workload.ts";
+import { type ControllerGroup, createControllerGroup } from "../cluster/controllerGroup.ts";
 import { type ClusterState, catalogueOf } from "../cluster/state.ts";
 import type { LifecycleRequest } from "../cluster/world.ts";
 import type { Link } from "../network/link.ts";
@@ -12,6 +13,7 @@ import { networkWithoutLinks } from "../network/network.ts";
 import { createRequestAccount, type RequestAccount } from "../observers/requestAccount.ts";
 import type { Command, CommandProblem, RandomFaultPlan, TimedCommand } from "../protocol/commands.ts";
 import type { RunConfig } from "../protocol/config.ts";
+import type { ControllerGroupView } from "../protocol/controller.ts";
 import type { DatasetContent } from "../protocol/dataset.ts";
 import { healingTime } from "../protocol/effectiveConfig.ts";
 import type { Rebuild, RebuildEvent } from "../protocol/healing.ts";
@@ -146,6 +148,9 @@ export interface ShardedState extends MachinesState {
   readonly arrived: MoveEvent[];
   readonly healing: HealingState;
   readonly randomFaults: RandomFaultsState;
+  /** The controller's members, and how they were at the last review; undefined if the controller is separate. */
+  readonly controllerGroup: ControllerGroup | undefined;
+  controllerView: ControllerGroupView | undefined;
   restarts: RollingRestartState | undefined;
   lastRestart: (RestartSpan & Pick<RollingRestartState, "harmBefore">) | undefined;
   /** The shard of each item that is new in the run, by its id, if items are divided by nearness. */
@@ -219,6 +224,8 @@ export function createShardedState(config: ShardedConfig, dataset: DatasetConten
       joinedAt: new Map(),
     },
     randomFaults: { plan: undefined, nextAt: NEVER, struck: 0, lastFault: 0, pending: [], recent: [] },
+    controllerGroup: createControllerGroup(config),
+    controllerView: undefined,
     restarts: undefined,
     lastRestart: undefined,
     settled: new Map(),

@@ -1,0 +1,225 @@
+/**
+ * Decides which member runs the controller. The members exchange no messages and have no state of their own: there is
+ * one state machine, and this module computes where it is and whether it works. All shards share one group.
+ */
+import { type Address, CONTROLLER, controllerMemberId, isReplica, majorityOf, type ReplicaId } from "../../base/ids.ts";
+import { after, earlier, later, type Micros, NEVER } from "../../base/units.ts";
+import { type Disconnections, groupOf, linkKey } from "../network/network.ts";
+import type { Command } from "../protocol/commands.ts";
+import type { RunConfig } from "../protocol/config.ts";
+import type {
+  ControllerConfig,
+  ControllerEvent,
+  ControllerGroupView,
+  ControllerMember,
+  ControllerStatus,
+  MemberView,
+} from "../protocol/controller.ts";
+import { electionTimeOf, leaderTimeoutOf, listControllerMembers, listPlaces } from "../protocol/controllerMembers.ts";
+
+interface Vacancy {
+  readonly since: Micros;
+  /** When the other members notice that the leading member is gone. */
+  noticedAt: Micros;
+  /** False once the leading member's process has ended. Otherwise it continues if it returns before `noticedAt`. */
+  canResume: boolean;
+  /** `NEVER` while no member reaches a majority. */
+  endsAt: Micros;
+}
+
+export interface ControllerGroup {
+  members: readonly ControllerMember[];
+  /** The member that leads or, during a vacancy, that led last. */
+  leader: Address;
+  vacancy: Vacancy | undefined;
+  /** The faults of members on their own machines. The entry for `CONTROLLER` applies to all members. */
+  readonly faults: Map<Address, ControllerStatus>;
+  wiped: readonly Address[];
+  /** When the group must be reviewed, even if no command comes. */
+  nextAt: Micros;
+}
+
+/** The data machines, as the members experience them. */
+export interface Machines {
+  readonly config: RunConfig;
+  readonly now: Micros;
+  readonly network: Disconnections;
+  readonly ids: readonly ReplicaId[];
+  statusOf(id: ReplicaId): ControllerStatus;
+  /** The next time at which a machine's status changes without a command. */
+  readonly changesAt: Micros;
+}
+
+export interface GroupReview {
+  readonly view: ControllerGroupView;
+  readonly event: ControllerEvent | undefined;
+}
+
+/** Undefined if the controller is separate. */
+export function createControllerGroup(config: RunConfig): ControllerGroup | undefined {
+  const members = listControllerMembers(config);
+  const [first] = members;
+  return first && { members, leader: first.address, vacancy: undefined, faults: new Map(), wiped: [], nextAt: NEVER };
+}
+
+/** The machines whose links stand for those of `address`. A member in a zone has the links of that zone's machines. */
+export function listNeighbours({ config }: Machines, address: Address): readonly Address[] {
+  const { zone } = listControllerMembers(config).find((member) => member.address === address) ?? {};
+  const { machines = [] } = listPlaces(config).find(({ name }) => name === zone) ?? {};
+  return machines.length > 0 ? machines : [address];
+}
+
+/**
+ * True if messages get from one machine to another. A partition that names the controller places the members that it
+ * does not name and that run on no data machine.
+ */
+export function reachesMember(machines: Machines, from: Address, to: Address): boolean {
+  const { divisions, linkCuts } = machines.network;
+  const isSplit = divisions.some(({ groups }) => {
+    const sideOf = (one: Address): number =>
+      groupOf(groups, isReplica(one) || groupOf(groups, one) >= 0 ? one : CONTROLLER);
+    return sideOf(from) !== sideOf(to);
+  });
+  if (isSplit || linkCuts.length === 0) return !isSplit;
+  const links = listNeighbours(machines, from).flatMap((one) =>
+    listNeighbours(machines, to).map((other) => linkKey(one, other)),
+  );
+  return links.some((link) => !linkCuts.some(({ key }) => key === link));
+}
+
+function readOwnStatus({ faults }: ControllerGroup, machines: Machines, address: Address): ControllerStatus {
+  return isReplica(address) ? machines.statusOf(address) : (faults.get(address) ?? "up");
+}
+
+function readStatus(group: ControllerGroup, machines: Machines, address: Address): MemberView["status"] {
+  const own = [group.faults.get(CONTROLLER), readOwnStatus(group, machines, address)];
+  if (own.includes("down")) return "down";
+  if (own.includes("paused")) return "paused";
+  return group.wiped.includes(address) ? "wiped" : "up";
+}
+
+function areConnected(machines: Machines, one: Address, other: Address): boolean {
+  return reachesMember(machines, one, other) && reachesMember(machines, other, one);
+}
+
+/** The members that run and have two-way links to a majority, counting themselves. */
+function listCandidates(group: ControllerGroup, machines: Machines): readonly Address[] {
+  const voting = group.members.map(({ address }) => address).filter((one) => readStatus(group, machines, one) === "up");
+  const needed = majorityOf(group.members.length);
+  return voting.filter((one) => voting.filter((other) => areConnected(machines, one, other)).length >= needed);
+}
+
+function openVacancy(group: ControllerGroup, config: ControllerConfig, now: Micros): Vacancy {
+  group.vacancy ??= { since: now, noticedAt: after(now, leaderTimeoutOf(config)), canResume: true, endsAt: NEVER };
+  return group.vacancy;
+}
+
+function endProcess(group: ControllerGroup, config: ControllerConfig, now: Micros, isKilled: boolean): void {
+  const vacancy = openVacancy(group, config, now);
+  vacancy.canResume = false;
+  if (isKilled && config.detectsDisconnect) vacancy.noticedAt = earlier(vacancy.noticedAt, now);
+}
+
+/** Records what a valid command does to the members, beyond the status of their machines. A review must follow. */
+export function recordMemberFault(
+  group: ControllerGroup,
+  config: ControllerConfig,
+  command: Command,
+  now: Micros,
+): void {
+  const target = "member" in command && command.member !== undefined ? controllerMemberId(command.member) : CONTROLLER;
+  switch (command.kind) {
+    case "crash":
+      if (command.replicaId === group.leader) endProcess(group, config, now, command.silent === false);
+      break;
+    case "wipe":
+      if (command.replicaId === group.leader) endProcess(group, config, now, false);
+      if (group.members.some(({ address }) => address === command.replicaId))
+        group.wiped = [...group.wiped, command.replicaId];
+      break;
+    case "crashController":
+      if (target === CONTROLLER || target === group.leader) endProcess(group, config, now, target === CONTROLLER);
+      group.faults.set(target, "down");
+      break;
+    case "pauseController":
+      group.faults.set(target, "paused");
+      break;
+    case "restartController":
+      // Restarting the whole controller stands for the operator who rebuilds a group that has lost its majority's disks.
+      if (target === CONTROLLER) group.wiped = [];
+      group.faults.delete(target);
+      break;
+    case "resumeController":
+      group.faults.delete(target);
+      break;
+    default:
+  }
+}
+
+/** Members join, leave and return from a wipe only while the controller works. */
+function admitMembers(group: ControllerGroup, machines: Machines): void {
+  const isBack = (address: Address): boolean =>
+    readStatus(group, machines, address) === "wiped" && areConnected(machines, group.leader, address);
+  group.wiped = group.wiped.filter((address) => !isBack(address));
+  const members = listControllerMembers(machines.config, machines.ids);
+  // An odd number of members must not be restored at the expense of the leading one.
+  const keepsLeader = members.some(({ address }) => address === group.leader);
+  const hasLeft = isReplica(group.leader) && !machines.ids.includes(group.leader);
+  if (keepsLeader || hasLeft) group.members = members;
+}
+
+function advanceVacancy(
+  group: ControllerGroup,
+  config: ControllerConfig,
+  now: Micros,
+  candidates: readonly Address[],
+): ControllerEvent | undefined {
+  const vacancy = openVacancy(group, config, now);
+  const [successor] = candidates;
+  const resumes = vacancy.canResume && now < vacancy.noticedAt && candidates.includes(group.leader);
+  if (successor !== undefined && vacancy.endsAt === NEVER)
+    vacancy.endsAt = after(later(now, vacancy.noticedAt), electionTimeOf(config));
+  if (successor === undefined) vacancy.endsAt = NEVER;
+  if (successor === undefined || !(resumes || vacancy.endsAt <= now)) return undefined;
+  if (!resumes) group.leader = successor;
+  group.vacancy = undefined;
+  return { kind: "controllerResumed", member: group.leader, isElected: !resumes };
+}
+
+/** Brings the group up to date with its machines. `before` is the view from the last review. */
+export function reviewGroup(
+  group: ControllerGroup,
+  config: ControllerConfig,
+  machines: Machines,
+  before: ControllerGroupView | undefined,
+): GroupReview {
+  const works = (): boolean => group.vacancy === undefined && listCandidates(group, machines).includes(group.leader);
+  const resumed = works() ? undefined : advanceVacancy(group, config, machines.now, listCandidates(group, machines));
+  if (group.vacancy === undefined) {
+    admitMembers(group, machines);
+    // The leading member's machine may just have been removed.
+    if (!works()) {
+      endProcess(group, config, machines.now, true);
+      advanceVacancy(group, config, machines.now, listCandidates(group, machines));
+    }
+  }
+  const { vacancy, leader, members } = group;
+  const [successor] = listCandidates(group, machines);
+  group.nextAt = earlier(vacancy?.endsAt ?? NEVER, machines.changesAt);
+  const view: ControllerGroupView = {
+    members: members.map((member) => ({
+      ...member,
+      status: readStatus(group, machines, member.address),
+      ownStatus: readOwnStatus(group, machines, member.address),
+      reaches: machines.ids.filter((id) => areConnected(machines, member.address, id)),
+    })),
+    needed: majorityOf(members.length),
+    leader: vacancy === undefined ? leader : undefined,
+    ...(vacancy &&
+      successor !== undefined && { election: { successor, since: vacancy.since, endsAt: vacancy.endsAt } }),
+  };
+  if (vacancy === undefined) return { view, event: resumed };
+  const canElect = successor !== undefined;
+  const isNews = before?.leader !== undefined || canElect !== (before?.election !== undefined);
+  return { view, event: isNews ? { kind: "controllerStopped", member: leader, canElect } : undefined };
+}

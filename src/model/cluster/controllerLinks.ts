@@ -1,0 +1,128 @@
+/** Gives a cluster or shard the links of the member that runs its controller. */
+import { present } from "../../base/assert.ts";
+import { deepEqual } from "../../base/equality.ts";
+import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../base/ids.ts";
+import { NEVER } from "../../base/units.ts";
+import {
+  type BorrowedLink,
+  type Disconnections,
+  linkKey,
+  qualityOf,
+  replaceDisconnections,
+} from "../network/network.ts";
+import { linkQualityOverride } from "../protocol/config.ts";
+import type { ControllerStatus } from "../protocol/controller.ts";
+import { dropPartitionedMessages, sendMessage } from "./applyEffects.ts";
+import { type GroupReview, listNeighbours, type Machines, reachesMember, reviewGroup } from "./controllerGroup.ts";
+import { committedMembers } from "./membership.ts";
+import { reportWorldEvent } from "./reportEvents.ts";
+import type { ClusterState } from "./state.ts";
+import type { LifecycleRequest } from "./world.ts";
+
+/** The data machine of a replica; undefined for a replica that has left its shard. */
+type MachineOf = (id: ReplicaId) => ReplicaId | undefined;
+
+/** True if a fault that names the controller itself cuts this link, wherever the members are. */
+function isCutByName({ divisions, linkCuts }: Disconnections, from: Address, to: Address): boolean {
+  const isIsolated = divisions.some(({ groups }) =>
+    groups.some((group) => group.includes(CONTROLLER) && !group.some(isReplica)),
+  );
+  return isIsolated || linkCuts.some(({ key }) => key === linkKey(from, to));
+}
+
+/** The links from `machine` to the controller and back, if `member` runs the controller. */
+function borrowLinks(
+  machines: Machines,
+  member: Address | undefined,
+  machine: ReplicaId | undefined,
+): readonly [BorrowedLink, BorrowedLink] {
+  const { config, network } = machines;
+  const dead = { isCut: true, quality: config.network.quality };
+  if (member === undefined || machine === undefined) return [dead, dead];
+  const [neighbour = member] = listNeighbours(machines, member);
+  const borrow = (ends: (controller: Address) => readonly [Address, Address]): BorrowedLink => ({
+    isCut: isCutByName(network, ...ends(CONTROLLER)) || !reachesMember(machines, ...ends(member)),
+    quality: linkQualityOverride(config.network, ...ends(CONTROLLER)) ?? qualityOf(config.network, ...ends(neighbour)),
+  });
+  return [borrow((controller) => [machine, controller]), borrow((controller) => [controller, machine])];
+}
+
+/** The links between the controller and `ids`, by their keys, if `member` runs the controller. */
+export function borrowAllLinks(
+  machines: Machines,
+  member: Address | undefined,
+  ids: readonly ReplicaId[],
+  machineOf: MachineOf,
+): ReadonlyMap<number, BorrowedLink> {
+  const links = new Map<number, BorrowedLink>();
+  for (const id of ids) {
+    const [there, back] = borrowLinks(machines, member, machineOf(id));
+    links.set(linkKey(id, CONTROLLER), there).set(linkKey(CONTROLLER, id), back);
+  }
+  return links;
+}
+
+/** True if `machine` and the controller exchange messages while `member` runs it. */
+export function reachesController(
+  machines: Machines,
+  member: Address | undefined,
+  machine: ReplicaId | undefined,
+): boolean {
+  return borrowLinks(machines, member, machine).every(({ isCut }) => !isCut);
+}
+
+/** A new leading member restarts every silence timer, and finds the connections of killed replicas closed. */
+function startTerm(state: ClusterState): void {
+  const { now, members, config } = state;
+  present(state.controller, "a controller").timersSince = now;
+  if (config.cluster.controller?.detectsDisconnect !== true) return;
+  for (const { id, alive, refuses } of members)
+    if (!alive && refuses) sendMessage(state, id, CONTROLLER, { kind: "connectionClosed", closedAt: now }, now);
+}
+
+/** Applies the group's latest review to one cluster or shard. */
+export function followGroup(
+  state: ClusterState,
+  machines: Machines,
+  { view, event }: GroupReview,
+  machineOf: MachineOf,
+): void {
+  const controller = present(state.controller, "a controller");
+  const { network } = state;
+  const ids = state.members.map(({ id }) => id);
+  const voting = view.members.filter(({ status }) => status !== "wiped");
+  const among = ids.filter((id) => voting.some(({ address }) => address === machineOf(id)));
+  const elsewhere = voting.filter(
+    ({ address, status }) => status === "up" && !among.some((id) => machineOf(id) === address),
+  );
+  const { successor } = view.election ?? {};
+  // Like a command, the event is reported before it takes effect, so that observers can settle the time up to now.
+  if (event !== undefined) reportWorldEvent(state, state.now, event);
+  controller.placement = {
+    group: view,
+    majority: { among, needed: Math.max(0, view.needed - elsewhere.length) },
+    connectedAfterElection: successor && ids.filter((id) => reachesController(machines, successor, machineOf(id))),
+  };
+  const links = borrowAllLinks(machines, view.leader, ids, machineOf);
+  if (!deepEqual([...links], [...(network.controllerLinks ?? [])])) {
+    network.controllerLinks = links;
+    replaceDisconnections(network, network);
+    dropPartitionedMessages(state);
+    state.monitor?.relinked(state);
+  }
+  if (event?.kind === "controllerResumed" && event.isElected) startTerm(state);
+}
+
+/** Reviews the members of an unsharded cluster's controller. The replicas in `orders` count as started or stopped. */
+export function reviewOwnGroup(state: ClusterState, orders: readonly LifecycleRequest[] = []): void {
+  const { controllerGroup: group, config, now, network, members } = state;
+  if (group === undefined) return;
+  const statusOf = (id: ReplicaId): ControllerStatus => {
+    const member = members.find((one) => one.id === id);
+    const runs = member?.alive === true || orders.some((order) => order.id === id && order.kind === "start");
+    return runs ? (member?.conditions.paused ? "paused" : "up") : "down";
+  };
+  const machines = { config, now, network, ids: committedMembers(state).voters, statusOf, changesAt: NEVER };
+  const options = present(config.cluster.controller, "the controller's options");
+  followGroup(state, machines, reviewGroup(group, options, machines, state.controller?.placement?.group), (id) => id);
+}

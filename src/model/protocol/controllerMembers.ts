@@ -1,0 +1,113 @@
+/** Where the members of a controller run, and which faults take their majority. */
+import {
+  type Address,
+  CONTROLLER,
+  controllerMemberId,
+  isControllerMember,
+  isReplica,
+  majorityOf,
+  type ReplicaId,
+  replicaIds,
+} from "../../base/ids.ts";
+import { after, type Micros, ZERO } from "../../base/units.ts";
+import { memberCount, type RunConfig } from "./config.ts";
+import type { ControllerConfig, ControllerGroupView, ControllerMember, MemberSite } from "./controller.ts";
+
+type Layout = Pick<RunConfig, "cluster" | "shards">;
+
+function startWith(members: readonly ControllerMember[], first: Address | undefined): readonly ControllerMember[] {
+  const start = Math.max(
+    0,
+    members.findIndex(({ address }) => address === first),
+  );
+  return [...members.slice(start), ...members.slice(0, start)];
+}
+
+/**
+ * The members in the sequence in which they are elected; empty if the controller is separate. `machines` are the data
+ * machines that the cluster has now. A listed member outlives its removed machine on a machine of its own.
+ */
+export function listControllerMembers(
+  config: Layout,
+  machines: readonly ReplicaId[] = replicaIds(memberCount(config)),
+): readonly ControllerMember[] {
+  const { members, firstMember, oddMembers, minMembers = 0 } = config.cluster.controller ?? {};
+  if (members === undefined) return [];
+  const toMember = (site: MemberSite, at: number): ControllerMember => {
+    if ("zone" in site) return { address: controllerMemberId(at + 1), zone: site.zone };
+    return { address: machines.includes(site.machine) ? site.machine : controllerMemberId(at + 1) };
+  };
+  if (members !== "shared") return startWith(members.map(toMember), firstMember);
+  const count = Math.max(machines.length, config.shards === undefined ? minMembers : 0);
+  const shared = Array.from({ length: count }, (_, at) => ({ address: machines[at] ?? controllerMemberId(at + 1) }));
+  return startWith(shared, firstMember).slice(0, oddMembers === true && count % 2 === 0 ? -1 : count);
+}
+
+/** The data machines that run a member. */
+export function listMemberMachines(config: Layout): readonly ReplicaId[] {
+  return listControllerMembers(config)
+    .map(({ address }) => address)
+    .filter(isReplica);
+}
+
+export interface Place {
+  readonly name: string;
+  readonly machines: readonly ReplicaId[];
+}
+
+/** The zones of a sharded cluster, or the regions of an unsharded one. */
+export function listPlaces({ cluster, shards }: Layout): readonly Place[] {
+  if (shards !== undefined) return shards.zones ?? [];
+  return cluster.regions.map(({ name, replicas }) => ({ name, machines: replicas }));
+}
+
+/** The machines and zones whose loss alone leaves the controller without a majority. */
+export function listSinglePointsOfFailure(config: Layout): {
+  readonly machines: readonly ReplicaId[];
+  readonly zones: readonly string[];
+} {
+  const members = listControllerMembers(config);
+  const spare = members.length - majorityOf(members.length);
+  const countIn = ({ name, machines }: Place): number =>
+    members.filter(({ address, zone }) => zone === name || machines.some((id) => id === address)).length;
+  const zones = listPlaces(config).filter((place) => members.length > 0 && countIn(place) > spare);
+  return { machines: spare > 0 ? [] : listMemberMachines(config), zones: zones.map(({ name }) => name) };
+}
+
+/** True if stopping these machines would cost the majority only because other members are unavailable. */
+export function wouldLoseMajority(group: ControllerGroupView | undefined, stopped: readonly Address[]): boolean {
+  if (group === undefined) return false;
+  const others = group.members.filter(({ address }) => !stopped.includes(address));
+  const running = others.filter(({ status }) => status === "up");
+  return running.length < Math.min(group.needed, others.length);
+}
+
+export function leaderTimeoutOf({ leaderTimeout, failoverAfter }: ControllerConfig): Micros {
+  return leaderTimeout ?? failoverAfter;
+}
+
+export function electionTimeOf({ electionTime, pingInterval }: ControllerConfig): Micros {
+  return electionTime ?? pingInterval;
+}
+
+/** The time for which the controller stops when its leading member falls silent. */
+export function findReelectionTime(config: ControllerConfig): Micros {
+  return config.members === undefined ? ZERO : after(leaderTimeoutOf(config), electionTimeOf(config));
+}
+
+/**
+ * A partition's groups for the page: without the members, and with the controller on the side of the machine `beside`
+ * if it reaches one.
+ */
+export function placeControllerBeside(
+  groups: readonly (readonly Address[])[],
+  beside: ReplicaId | undefined,
+): readonly (readonly Address[])[] {
+  const isMoved = (one: Address): boolean => isControllerMember(one) || (one === CONTROLLER && beside !== undefined);
+  return groups
+    .map((group) => [
+      ...group.filter((one) => !isMoved(one)),
+      ...(beside && group.includes(beside) ? [CONTROLLER] : []),
+    ])
+    .filter(({ length }) => length > 0);
+}
