@@ -6,7 +6,7 @@ import { formatTotal } from "./scoreText.ts";
 
 const SCORED_CELLS = 78;
 /** Raise this whenever the score rises. */
-const MIN_AGREEING_CELLS = 36;
+const MIN_AGREEING_CELLS = 64;
 
 /** A frozen primary of Patroni 3.0.2 can wake up and overwrite the leader key. The model leaves this defect out. */
 const EXCUSED_PROMISES = ["patroni leader-pause noLoss", "patroni-sync leader-pause noLoss"];

@@ -28,11 +28,16 @@ function describeUnfinished(
   return [`did not finish, so it cannot pass a limit. ${warning}`];
 }
 
+/** A quick restart is a kind of crash, so a build that exempts crashes need not know of it. */
+function isExempt(id: DrillFailure["id"], { exempt }: DrillLimits): boolean {
+  return exempt.includes(id) || (id === "leader-restart" && exempt.includes("leader-crash"));
+}
+
 /** One line for each exceeded limit, which names the cluster and the failure. */
 export function listExceededLimits({ clusters }: DrillReport, limits: DrillLimits): readonly string[] {
   return clusters.flatMap(({ name, failures, shortestLoss, lossSearch }) => [
     ...failures
-      .filter(({ id }) => !limits.exempt.includes(id))
+      .filter(({ id }) => !isExempt(id, limits))
       .flatMap((failure) =>
         [
           ...describeExcessLoss(failure.lostWrites.max, limits),

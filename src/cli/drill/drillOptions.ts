@@ -57,7 +57,8 @@ export const DRILL_OPTIONS = {
   },
   exempt: {
     value: "A,B",
-    about: "failures that may exceed the limits, such as controller-down; they still appear in the table",
+    about:
+      "failures that may exceed the limits, such as controller-down; they still appear in the table, and leader-crash includes leader-restart",
     repeats: true,
   },
 } satisfies CliOptions;

@@ -6,7 +6,7 @@ import { describeCell } from "../../data/drill/drillText.ts";
 import type { CellResult, LossSearch } from "../../data/drill/drillTypes.ts";
 import type { FailureId } from "../../data/drill/failures.ts";
 import type { DrillOutcome } from "./executeDrill.ts";
-import type { DrillClusterReport, DrillFailure, DrillFigures, DrillReport } from "./reportTypes.ts";
+import type { DrillCase, DrillClusterReport, DrillFailure, DrillFigures, DrillReport } from "./reportTypes.ts";
 
 function pickFigures<Value>(figures: DrillFigures<Value>): DrillFigures<Value> {
   const {
@@ -29,8 +29,12 @@ function pickFigures<Value>(figures: DrillFigures<Value>): DrillFigures<Value> {
   };
 }
 
+function reportCase(result: CellResult): DrillCase {
+  return { ...pickFigures(result), hasOutage: result.hasOutage, recovery: result.recovery };
+}
+
 function reportFailure(id: FailureId, result: CellResult, notes: readonly string[]): DrillFailure {
-  const { hasOutage, recovery, warning } = result;
+  const { hasOutage, recovery, warning, byController } = result;
   const { isolatedClients, zone, baseline, figures, scenario } = result.worst;
   return {
     id,
@@ -44,6 +48,9 @@ function reportFailure(id: FailureId, result: CellResult, notes: readonly string
     ...(zone !== undefined && { zone }),
     ...(baseline !== undefined && { baseline }),
     ...(warning !== undefined && { warning }),
+    ...(byController && {
+      byController: { leading: reportCase(byController.leading), other: reportCase(byController.other) },
+    }),
     worst: pickFigures(figures),
     scenario,
   };

@@ -25,6 +25,12 @@ export interface DrillFigures<Value> {
   readonly partialSearches: Value;
 }
 
+/** Some of the runs of one failure. */
+export interface DrillCase extends DrillFigures<DrillRange> {
+  readonly hasOutage: boolean;
+  readonly recovery: "alone" | "afterRepair" | "never";
+}
+
 export interface DrillFailure extends DrillFigures<DrillRange> {
   readonly id: DrillFailureId;
   /** False if every wait in every run was ordinary latency. */
@@ -48,6 +54,8 @@ export interface DrillFailure extends DrillFigures<DrillRange> {
   };
   /** Why a run did not go as planned, such as a rolling restart that gave up. */
   readonly warning?: string;
+  /** If the controller shares the data machines: the runs in which the failed machine led it, and the other runs. */
+  readonly byController?: { readonly leading: DrillCase; readonly other: DrillCase };
   /** The figures of the run with the most lost writes, then the worst recovery, and then the longest outage. */
   readonly worst: DrillFigures<number>;
   /** Repeats the worst run. */

@@ -59,7 +59,14 @@ interface PresetCluster
   extends AsOptions<
     Pick<
       ClusterConfig,
-      "writeQuorum" | "readQuorum" | "readPolicy" | "heartbeatInterval" | "refreshInterval" | "changeCounts"
+      | "writeQuorum"
+      | "readQuorum"
+      | "readPolicy"
+      | "heartbeatInterval"
+      | "refreshInterval"
+      | "changeCounts"
+      | "predecessorTimeout"
+      | "fetchGrace"
     >
   > {
   readonly replicas: number;
@@ -67,7 +74,7 @@ interface PresetCluster
   readonly leader?: string;
   readonly electionTimeout?: [string, string];
   readonly rules?: Partial<Rules>;
-  readonly controller?: AsOptions<ControllerConfig>;
+  readonly controller?: AsOptions<Omit<ControllerConfig, "members" | "firstMember">> & { readonly members?: "shared" };
   readonly leaderless?: AsOptions<LeaderlessConfig>;
 }
 
@@ -89,6 +96,8 @@ export interface PresetEntry {
   readonly shards?: { readonly healAfter?: string; readonly partialAnswers?: boolean };
   /** The settings that tell this preset from the other presets of its database. */
   readonly selectedBy?: SettingValues;
+  /** The usual client, as a sentence: for each value of `controller.client` that the database's clients can have. */
+  readonly clients: { readonly following: string; readonly sticky?: string };
   /** Where the values come from. */
   readonly derivation: readonly string[];
   /** How the simulation differs from the real database, most important first. */

@@ -46,12 +46,16 @@ export const ETCD: Database = {
         readPolicy: "linearizable",
         changeCounts: "committed",
       },
+      clients: {
+        following: "Clients send their writes to the leader, and look for a new one when it does not answer.",
+      },
       derivation: [
         "The defaults are a heartbeat every 100 ms, an election timeout of 1,000 ms, pre-vote and linearizable reads.",
         "etcd counts a random timeout of one to two times that value in whole heartbeats, which gives 900 to 1,900 ms.",
       ],
       differences: [
         "The real etcd has no vector search.",
+        "Real clients such as etcd3 also write through followers, so a frozen follower delays some writes until their timeout.",
         "Real elections split the vote more often, so the slowest real failovers take longer.",
       ],
     },

@@ -11,22 +11,31 @@ const PATRONI = {
       pingInterval: "10s",
       failoverAfter: "30s",
       detectsDisconnect: true,
-      maxLag: "65s",
+      maxLag: "60s",
       maxFailoverLag: DEFAULT_LAG_ROWS,
       lease: "20s",
+      leaderTimeout: "1s",
+      electionTime: "2s",
+      promotionTime: "2s",
+      inSyncChanges: "nextLoop",
     },
+  },
+  clients: {
+    following: "Clients try every server when writes stall, like a multi-host libpq connection with a timeout.",
   },
   derivation: [
     "The timings are the defaults of ttl, loop_wait and retry_timeout.",
-    "maxLag is fitted to measurements: wal_sender_timeout (60 s) plus half a loop.",
+    "maxLag is the default of wal_sender_timeout. Patroni changes its synchronous standby only once in each loop.",
+    "leaderTimeout is etcd’s default election timeout. electionTime and promotionTime are fitted to measurements.",
     "maxFailoverLag is an estimate of how many rows with 1,536 dimensions fit into a maximum_lag_on_failover of 1 MiB.",
   ],
   differences: [
+    "In Patroni 3.0.2, which Debian 12 ships, a frozen primary can wake up, overwrite the leader key and discard its successor’s writes, even in synchronous mode. This defect is not simulated, and no later version was tested.",
     "The simulated lease always stops the old leader in time. Real Patroni needs a watchdog for that.",
     "A crash kills Patroni too. If only PostgreSQL dies, Patroni restarts it in place, without a failover.",
-    "Patroni’s failsafe_mode, which keeps accepting writes while etcd is down, is not simulated.",
+    "A simulated etcd member that has lost its disk rejoins as soon as the others have a majority. A real one needs an operator.",
   ],
-};
+} as const;
 
 export const POSTGRESQL: Database = {
   name: "PostgreSQL with pgvector",
@@ -82,10 +91,6 @@ export const POSTGRESQL: Database = {
       selectedBy: { synchronous_mode: true },
       cluster: { mode: "quorum", writeQuorum: 2, ...PATRONI.cluster },
       derivation: ["W = 2 is synchronous_mode with one synchronous standby.", ...PATRONI.derivation],
-      differences: [
-        "Killing the follower stops real writes until Patroni’s next loop (4 to 9 s with the default loop_wait). Simulated writes continue at once.",
-        ...PATRONI.differences,
-      ],
     },
   ],
   sources: toSourceList({
@@ -95,6 +100,7 @@ export const POSTGRESQL: Database = {
     "syncrep.c": "https://github.com/postgres/postgres/blob/master/src/backend/replication/syncrep.c",
     "pgvector, questions on replication": "https://github.com/pgvector/pgvector#frequently-asked-questions",
     "Patroni, dynamic configuration": "https://github.com/patroni/patroni/blob/master/docs/dynamic_configuration.rst",
+    "Patroni, failsafe mode": "https://github.com/patroni/patroni/blob/master/docs/dcs_failsafe_mode.rst",
     "Patroni, config.py": "https://github.com/patroni/patroni/blob/master/patroni/config.py",
   }),
 };

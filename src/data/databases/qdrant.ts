@@ -35,25 +35,35 @@ export const QDRANT: Database = {
   presets: [
     {
       name: "qdrant",
-      title: "Qdrant (ordering=medium)",
+      title: "Qdrant",
       summary:
-        "Two replicas. Writes go through a leader and wait for every in-sync replica, which is not Qdrant’s default ordering.",
+        "Two replicas on at least three nodes, which also run the consensus. Writes wait for every in-sync replica.",
       keywords: [],
       cluster: {
         replicas: 2,
         mode: "sync",
-        controller: { pingInterval: "1s", failoverAfter: "9s", detectsDisconnect: true },
+        controller: {
+          pingInterval: "1s",
+          failoverAfter: "9s",
+          detectsDisconnect: true,
+          members: "shared",
+          minMembers: 3,
+          leaderTimeout: "2s",
+          electionTime: "1s",
+        },
       },
+      clients: { following: "Clients write with wait=true, and try another node when one does not answer." },
       shards: { partialAnswers: false },
       derivation: [
         "failoverAfter is an estimate from the source code: three attempts, each of which waits 1 s and then 2 s for a health check.",
+        "Every node is a member of the consensus, whose election timeout is at least 2 s. electionTime is an assumption.",
         "Lost replicas are not rebuilt, and a search fails if any shard does not answer.",
       ],
       differences: [
-        "Only ordering=medium with wait=true is approximated. The default, weak, has no leader and lets replicas diverge, and strong never fails over.",
-        "Qdrant’s consensus runs on the data machines. The preset assumes at least three, so that it survives the loss of one.",
+        "The default ordering, weak, has no leader, so “the leader” stands for any replica. Conflicting writes are not simulated, and neither is ordering=strong, which never fails over.",
+        "An isolated node may acknowledge writes that its recovery then discards. This is inferred from the source code, and is not simulated.",
         "A real collection has one replica unless you set replication_factor, and Qdrant places replicas without regard to zones.",
-        "Real writes can continue without consensus, because a node disables a failed peer locally. Simulated writes wait for the controller.",
+        "With wait=false, real writes continue without consensus, because a node disables a failed peer locally. Simulated writes wait for the consensus.",
         "Qdrant notices a failure only when a write fails, and a recovered leader takes the leadership back.",
         "Real writes are acknowledged up to 5 s before they are on disk.",
       ],

@@ -50,6 +50,7 @@ export const WEAVIATE: Database = {
         leaderless: { hintedHandoff: false, antiEntropyInterval: "30s" },
       },
       shards: { partialAnswers: false },
+      clients: { following: "Clients use the nearest node, and try another when it does not answer." },
       derivation: [
         "Writes use the level QUORUM. R is 1 because one replica picks the hits of a search. A search fails if any shard does not answer.",
         "Anti-entropy is Weaviate’s async replication, which runs every 30 s and is on by default from version 1.38.",

@@ -25,17 +25,19 @@ function compareSeverity(a: FailureTrial, b: FailureTrial): number {
   return SEVERITY.map((measure) => measure(b) - measure(a)).find((gap) => gap !== 0) ?? 0;
 }
 
-/** `bySeed` has the runs of each seed: one run, or one for each zone or absence, of which the worst figure counts. */
-export function summarizeCell(bySeed: readonly (readonly FailureTrial[])[]): CellResult {
-  const trials = bySeed.flat();
+type RunsBySeed = readonly (readonly FailureTrial[])[];
+
+/** Of the runs in each of `samples`, the worst figure counts. */
+function summarizeSamples(samples: RunsBySeed, seeds: number): CellResult {
+  const trials = samples.flat();
   const findRange = (read: (trial: FailureTrial) => number): Range => {
-    const values = bySeed.map((runs) => Math.max(...runs.map(read)));
+    const values = samples.map((runs) => Math.max(...runs.map(read)));
     return { min: Math.min(...values), max: Math.max(...values) };
   };
   const rangeOf = (figure: keyof TrialFigures): Range => findRange(({ figures }) => figures[figure]);
   const warning = trials.find((trial) => trial.warning !== undefined)?.warning;
   return {
-    seeds: bySeed.length,
+    seeds,
     lostWrites: rangeOf("lostWrites"),
     lostInTime: rangeOf("lostInTime"),
     lostAfterTimeout: rangeOf("lostAfterTimeout"),
@@ -50,5 +52,22 @@ export function summarizeCell(bySeed: readonly (readonly FailureTrial[])[]): Cel
     recovery: WORST_RECOVERY_FIRST.find((one) => trials.some(({ recovery }) => recovery === one)) ?? "alone",
     worst: present(trials.toSorted(compareSeverity)[0], "a run of the cell"),
     ...(warning !== undefined && { warning }),
+  };
+}
+
+/**
+ * `bySeed` has the runs of each seed: one run, or one for each zone or absence. Which machine leads the controller is a
+ * matter of chance, like the seed, so the ranges cover both cases.
+ */
+export function summarizeCell(bySeed: RunsBySeed): CellResult {
+  const [leading, other] = [true, false].map((leads) =>
+    bySeed
+      .map((runs) => runs.filter(({ leadsController }) => leadsController === leads))
+      .filter(({ length }) => length > 0),
+  );
+  if (!leading?.length || !other?.length) return summarizeSamples(bySeed, bySeed.length);
+  return {
+    ...summarizeSamples([...leading, ...other], bySeed.length),
+    byController: { leading: summarizeSamples(leading, bySeed.length), other: summarizeSamples(other, bySeed.length) },
   };
 }

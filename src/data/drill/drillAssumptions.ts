@@ -1,11 +1,13 @@
 /** What a reader must know in order to interpret the drill. The page, the terminal, Markdown and JSON all show this. */
+
 import { plural } from "../../base/formatText.ts";
 import { toSeconds } from "../../base/units.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
-import { presetLabel } from "../databases/presets.ts";
+import { type Preset, presetLabel } from "../databases/presets.ts";
 import { configOfSetup } from "./clusterSetup.ts";
+import { describeControllerPlacement } from "./controllerText.ts";
 import { listZoneNames } from "./drillPlan.ts";
 import type { DrillColumn, DrillTable } from "./drillTypes.ts";
 import { listClientsInZone } from "./drillWorkload.ts";
@@ -41,20 +43,22 @@ function describeConditions({ faultLength }: DrillColumn, { cluster, workload }:
   ];
 }
 
-function describeTargets({ cluster, shards }: RunConfig): readonly string[] {
+function describeTargets({ cluster, shards }: RunConfig, preset: Preset | undefined): readonly string[] {
   if (!hasLeader(cluster))
     return [`There is no leader, so those failures hit any ${shards === undefined ? "replica" : "machine"}.`];
-  if (shards === undefined) return [];
+  if (shards === undefined)
+    return preset?.database.whoWrites === "anybody"
+      ? ["Any replica takes real writes, so “the leader” stands for any replica."]
+      : [];
   return ["“The leader” is the machine that leads the most shards. Each outage is measured on the worst shard."];
 }
 
-function describeZones(config: RunConfig, controllerName: string | undefined): readonly string[] {
-  const { controller } = config.cluster;
-  const zones = listZoneNames(config);
-  const spared = `The controller${controllerName === undefined ? "" : ` (${controllerName})`} is assumed to survive a zone outage${zones.length < 3 ? ", which takes a third location" : ""}.`;
-  const hitsClients = zones.some((zone) => listClientsInZone(config, zone).length > 0);
+function describeClients(config: RunConfig, preset: Preset | undefined): readonly string[] {
+  const { sticky = "Clients stay with a silent leader until it returns.", following } = preset?.clients ?? {};
+  const behaviour = config.cluster.controller?.client === "sticky" ? sticky : following;
+  const hitsClients = listZoneNames(config).some((zone) => listClientsInZone(config, zone).length > 0);
   return [
-    ...(controller !== undefined && controller.region === undefined && zones.length > 0 ? [spared] : []),
+    ...(behaviour === undefined ? [] : [behaviour]),
     ...(hitsClients ? ["Every zone has clients. Those in a failed zone are left out."] : []),
   ];
 }
@@ -73,8 +77,9 @@ export function describeColumn(column: DrillColumn, all: readonly DrillColumn[])
     ),
     assumptions: [
       ...describeConditions(column, config),
-      ...describeTargets(config),
-      ...describeZones(config, preset?.controllerName),
+      ...describeTargets(config, preset),
+      ...describeControllerPlacement(config, preset?.controllerName),
+      ...describeClients(config, preset),
       ...listSetupAssumptions(setup),
     ],
     differences: preset?.differences ?? [],

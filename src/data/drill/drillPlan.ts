@@ -8,6 +8,8 @@ import { listMismatches } from "../databases/equivalentSettings.ts";
 import { expandSettings } from "../scenarios/databaseSettings.ts";
 import { compileScenario } from "../scenarios/scenario.ts";
 import { configOfSetup, scenarioOfSetup, setupOfScenario } from "./clusterSetup.ts";
+import { warnAboutMajority } from "./controllerText.ts";
+import { listControllerVariants } from "./controllerVariants.ts";
 import { chooseFaultLength, listFollowerAbsences } from "./drillTiming.ts";
 import type { ClusterSetup, DrillCell, DrillCluster, DrillColumn, DrillTable, FailureTask } from "./drillTypes.ts";
 import { planWorkload, warnAboutWorkload } from "./drillWorkload.ts";
@@ -99,12 +101,18 @@ function planColumn({ name, setup, warnings: inputWarnings = [] }: DrillCluster)
     faultLength: chooseFaultLength(config),
     guaranteesWrites: guaranteesWrites(config),
     warnings: [
-      ...new Set([...inputWarnings, ...warnAboutWorkload(setup, config.workload), ...warnings, ...mismatches]),
+      ...new Set([
+        ...inputWarnings,
+        ...warnAboutWorkload(setup, config.workload),
+        ...warnings,
+        ...mismatches,
+        ...warnAboutMajority(config),
+      ]),
     ],
   };
 }
 
-/** The runs of one cell for one seed: one run, or one for each zone or for each absence of the follower. */
+/** The runs of one cell for one seed: for each zone or each absence of the follower, and each place of the controller's leader. */
 export function listCellTasks(
   { tested, faultLength }: DrillColumn,
   { id, status }: DrillCell,
@@ -113,14 +121,21 @@ export function listCellTasks(
   if (status === "notApplicable") return [];
   const task: FailureTask = { kind: "failure", setup: tested, failure: id, seed, faultLength };
   if (id === "follower-then-leader")
-    return listFollowerAbsences(configOfSetup(tested)).map((absence) => ({ ...task, absence }));
-  return id === "zone-outage" ? listZoneNames(configOfSetup(tested)).map((zone) => ({ ...task, zone })) : [task];
+    return listFollowerAbsences(configOfSetup(tested)).flatMap((absence) =>
+      listControllerVariants({ ...task, absence }),
+    );
+  return id === "zone-outage"
+    ? listZoneNames(configOfSetup(tested)).map((zone) => ({ ...task, zone }))
+    : listControllerVariants(task);
 }
 
 /** The table before its first run. The setups must have passed `checkSetup`. */
 export function planDrill(clusters: readonly DrillCluster[], seeds: number = DEFAULT_DRILL_SEEDS): DrillTable {
   const columns = clusters.map(planColumn);
   const longestFault = columns.reduce((longest, { faultLength }) => later(longest, faultLength), ZERO);
-  const firstRuns = columns.flatMap((column) => column.cells.flatMap((cell) => listCellTasks(column, cell, 1)));
-  return { columns, seeds, longestFault, finishedRuns: 0, totalRuns: seeds * firstRuns.length };
+  // The seed decides the placement of shards, and so whether a machine can both fail and lead the controller.
+  const runs = Array.from({ length: seeds }).flatMap((_, at) =>
+    columns.flatMap((column) => column.cells.flatMap((cell) => listCellTasks(column, cell, at + 1))),
+  );
+  return { columns, seeds, longestFault, finishedRuns: 0, totalRuns: runs.length };
 }

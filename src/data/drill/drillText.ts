@@ -1,12 +1,14 @@
 /** The drill's results in words, for the page, the terminal and Markdown alike. */
+
 import { formatCount, formatList, plural } from "../../base/formatText.ts";
 import { NEVER, toSeconds, ZERO } from "../../base/units.ts";
+import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
-import { replicasToAcknowledge, restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
+import { forcesHandover, replicasToAcknowledge, restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { formatLatencyMs } from "../metricText.ts";
 import { roundOutage } from "./cellResult.ts";
 import { configOfSetup } from "./clusterSetup.ts";
-import { chooseAbsenceWithinLag, chooseBothDownTime } from "./drillTiming.ts";
+import { chooseAbsenceWithinLag, chooseBothDownTime, chooseQuickRestartTime } from "./drillTiming.ts";
 import type {
   CellResult,
   DrillCell,
@@ -18,6 +20,7 @@ import type {
 } from "./drillTypes.ts";
 import type { FailureId } from "./failures.ts";
 import { MAX_LOSS_STEPS } from "./lossSearch.ts";
+import { presetOfSetup } from "./setupChanges.ts";
 
 export interface CellText {
   readonly main: string;
@@ -84,6 +87,8 @@ function describeLengths(id: FailureId, result: CellResult, config: RunConfig, h
       return hasCounts || outage > 0 || config.cluster.restartTime !== undefined
         ? [`Each restart takes ${restart} s`]
         : [];
+    case "leader-restart":
+      return hasCounts || outage > 0 ? [`Down for ${toSeconds(chooseQuickRestartTime(config))} s`] : [];
     case "follower-then-leader": {
       const both = toSeconds(chooseBothDownTime(config));
       if (hasCounts)
@@ -96,9 +101,36 @@ function describeLengths(id: FailureId, result: CellResult, config: RunConfig, h
 }
 
 /** True if the settings allow this failure to lose a write. No setting protects a write that only one disk has. */
-function mayLoseWrites(id: FailureId, { guaranteesWrites, tested }: DrillColumn): boolean {
+function mayLoseWrites(id: FailureId, { guaranteesWrites, tested, setup }: DrillColumn): boolean {
+  const { cluster } = configOfSetup(tested);
+  if (id === "rolling-restart") return forcesHandover(cluster);
+  if (id === "leader-restart") return !cluster.rules.persistLog;
   if (!guaranteesWrites) return RISKY_FAILURES.has(id);
-  return id === "disk-loss" && replicasToAcknowledge(configOfSetup(tested).cluster) === 1;
+  // The simulated leader is fenced, but a database in which any replica takes writes has no such protection.
+  if (id === "leader-isolated") return hasLeader(cluster) && presetOfSetup(setup)?.database.whoWrites === "anybody";
+  return id === "disk-loss" && replicasToAcknowledge(cluster) === 1;
+}
+
+/** Outages that differ by less than this are not worth telling apart. */
+const NOTABLE_DIFFERENCE_SECONDS = 0.5;
+
+/** Both outcomes, if it matters whether the failed machine also leads the controller. */
+function describeControllerCases(id: FailureId, { byController }: CellResult): readonly string[] {
+  if (byController === undefined) return [];
+  const { leading, other } = byController;
+  const describe = (part: CellResult): string =>
+    [describeOutage(id, part).main, ...describeCount(part.lostInTime, "lost", "lost")].join(" and ");
+  const isAlike =
+    leading.recovery === other.recovery &&
+    leading.hasOutage === other.hasOutage &&
+    leading.lostInTime.max > 0 === other.lostInTime.max > 0 &&
+    (leading.recovery !== "alone" ||
+      Math.abs(leading.writeOutageSeconds.max - other.writeOutageSeconds.max) < NOTABLE_DIFFERENCE_SECONDS);
+  if (isAlike || describe(leading) === describe(other)) return [];
+  const machine = id === "follower-then-leader" ? "the leader’s machine" : "its machine";
+  return [
+    `${describe(other)}, or ${describe(leading).replace(/^./, (first) => first.toLowerCase())} if ${machine} leads the controller`,
+  ];
 }
 
 export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
@@ -122,6 +154,7 @@ export function describeCell(cell: DrillCell, column: DrillColumn): CellText {
     ...describeCount(result.staleAnswers, "stale answer", "stale answers"),
   ];
   const notes = [
+    ...describeControllerCases(id, result),
     ...counts,
     ...describeLengths(id, result, config, hasLoss || counts.length > 0),
     ...(dependsOnLag ? [lagNote] : []),

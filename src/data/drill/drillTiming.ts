@@ -1,4 +1,5 @@
 /** Derives the times of the drill's faults from a cluster's timeouts. */
+
 import {
   after,
   earlier,
@@ -13,17 +14,22 @@ import {
 } from "../../base/units.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { findReelectionTime } from "../../model/protocol/controllerMembers.ts";
 import {
   allowsUncleanElection,
   electionTimeoutOf,
+  fetchTimeoutOf,
   healingTime,
   replicasToAcknowledge,
   restartTimeOf,
+  silenceLimitOf,
+  waitsForPredecessor,
 } from "../../model/protocol/effectiveConfig.ts";
 
 /** Long enough for every client to have found the leader. */
 const WARM_UP = seconds(5);
 const MIN_BOTH_DOWN_TIME = seconds(3);
+const QUICK_RESTART_TIME = seconds(1);
 const FAULT_LENGTH_STEP = seconds(10);
 /** Split votes and clients' retries can outlast a short fault, but are negligible beside a longer one. */
 const MAX_EXTENSION_FOR_RETRIES = seconds(40);
@@ -50,9 +56,31 @@ function findFailoverTime({ cluster, workload }: RunConfig): Micros {
   return cluster.controller?.failoverAfter ?? electionTimeoutOf(cluster)?.max ?? workload.clientTimeout;
 }
 
+/** The longest time from a leader's silence until another leader takes writes, with every wait that can come on top. */
+function findSlowestFailover(config: RunConfig): Micros {
+  const { controller, predecessorTimeout = ZERO } = config.cluster;
+  if (controller !== undefined)
+    return micros(findReelectionTime(controller) + silenceLimitOf(controller) + (controller.promotionTime ?? 0));
+  if (!waitsForPredecessor(config.cluster)) return findFailoverTime(config);
+  return later(after(findFailoverTime(config), predecessorTimeout), fetchTimeoutOf(config.cluster));
+}
+
 /** About twice the failover, or twice the lease, since a leader carries on by itself until its lease ends. */
 export function chooseFaultLength(config: RunConfig): Micros {
-  return roundUp(2 * Math.max(1, findFailoverTime(config), config.cluster.controller?.lease ?? 0), FAULT_LENGTH_STEP);
+  const twice = 2 * Math.max(1, findFailoverTime(config), config.cluster.controller?.lease ?? 0);
+  return roundUp(Math.max(twice, findSlowestFailover(config) + CLIENT_MARGIN), FAULT_LENGTH_STEP);
+}
+
+/** How long a leader is down if it returns before any timeout. Its last message may be a whole interval old. */
+export function chooseQuickRestartTime({ cluster, workload }: RunConfig): Micros {
+  const { controller, heartbeatInterval } = cluster;
+  const election = electionTimeoutOf(cluster);
+  const margin = controller
+    ? silenceLimitOf(controller) - controller.pingInterval
+    : election
+      ? election.min - heartbeatInterval
+      : workload.clientTimeout;
+  return earlier(QUICK_RESTART_TIME, roundUp(Math.max(1, margin / 2), millis(1)));
 }
 
 /** How long the follower and the leader are both down, before the follower returns. */
@@ -80,7 +108,7 @@ export function chooseFaultTime({ cluster, seed }: RunConfig): Micros {
 
 /** More than one failover, so that the cluster has reacted to a fault before the next one. */
 export function chooseStepInterval(config: RunConfig): Micros {
-  return after(roundUp(1.1 * findFailoverTime(config), seconds(1)), CLIENT_MARGIN);
+  return after(roundUp(1.1 * findSlowestFailover(config), seconds(1)), CLIENT_MARGIN);
 }
 
 /** An absence after which a follower can still take over. {@link NEVER} if its lag does not decide that. */

@@ -24,6 +24,8 @@ export interface FailureTask {
   readonly zone?: string;
   /** The time between the two crashes, for `follower-then-leader` only. */
   readonly absence?: Micros;
+  /** Whether the machine that fails also leads the controller. Absent if the controller is on no data machine. */
+  readonly leadsController?: boolean;
   readonly seed: number;
   readonly faultLength: Micros;
 }
@@ -52,6 +54,7 @@ export interface FailureTrial {
   readonly scenario: ScenarioFile;
   readonly zone?: string;
   readonly absence?: Micros;
+  readonly leadsController?: boolean;
   /** The task's fault length, unless a slow restart or a slow recovery has extended it. */
   readonly faultLength: Micros;
   /** False if the failure could not be played to its end, so that the figures may be too low. `warning` says why. */
@@ -136,6 +139,8 @@ export interface CellResult extends Readonly<Record<keyof TrialFigures, Range>> 
   readonly recovery: Recovery;
   /** The run with the most lost writes, then the worst recovery, the longest outage and the most harm to searches. */
   readonly worst: FailureTrial;
+  /** The parts of this result in which the failed machine led the controller, and in which it did not. */
+  readonly byController?: { readonly leading: CellResult; readonly other: CellResult };
   readonly warning?: string;
 }
 

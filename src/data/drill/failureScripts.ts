@@ -1,6 +1,7 @@
 /** What each standard failure does to a run, from the fault up to its repair. */
+
 import { present } from "../../base/assert.ts";
-import { formatList } from "../../base/formatText.ts";
+import { formatList, plural } from "../../base/formatText.ts";
 import { nameOf } from "../../base/ids.ts";
 import { type Micros, micros, seconds, toSeconds } from "../../base/units.ts";
 import type { Run } from "../../model/cluster/run.ts";
@@ -11,7 +12,8 @@ import { restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { ROLLING_RESTART_TIMEOUT } from "../../model/protocol/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
-import { chooseBothDownTime } from "./drillTiming.ts";
+import { listPreferredVictims } from "./controllerVariants.ts";
+import { chooseBothDownTime, chooseQuickRestartTime } from "./drillTiming.ts";
 import type { FailureTask } from "./drillTypes.ts";
 import { listClientsInZone } from "./drillWorkload.ts";
 import type { FailureId } from "./failures.ts";
@@ -21,6 +23,7 @@ import {
   findClientBeside,
   findFollowerTarget,
   findLeaderTarget,
+  listRoles,
   type Target,
 } from "./faultTargets.ts";
 import type { ScriptedRun } from "./scriptedRun.ts";
@@ -37,7 +40,7 @@ export interface PlayedFailure {
 
 type FailureScript = (
   script: ScriptedRun,
-  options: Pick<FailureTask, "faultLength" | "zone" | "absence">,
+  options: Pick<FailureTask, "faultLength" | "zone" | "absence" | "leadsController">,
 ) => PlayedFailure;
 
 /** How long a run without a failure continues after the warm-up. */
@@ -54,6 +57,10 @@ function describeTarget({ cluster, shards }: RunConfig, { member, leads }: Targe
   return `the machine ${member}, which leads ${leads === 0 ? "no shard" : leads === 1 ? "one shard" : `${leads} shards`},`;
 }
 
+function findLeader({ run, config }: ScriptedRun, options: Pick<FailureTask, "leadsController">): Target {
+  return findLeaderTarget(listRoles(run), config, listPreferredVictims(config, options));
+}
+
 function freeze(script: ScriptedRun, target: Target, length: Micros): PlayedFailure {
   const aim = aimAt(script.config, target.member);
   script.act({ do: "pause", ...aim });
@@ -62,9 +69,9 @@ function freeze(script: ScriptedRun, target: Target, length: Micros): PlayedFail
   return { about, repair: [{ do: "resume", ...aim }] };
 }
 
-const crashLeader: FailureScript = (script, { faultLength }) => {
-  const { run, config } = script;
-  const leader = findLeaderTarget(run, config);
+const crashLeader: FailureScript = (script, { faultLength, ...options }) => {
+  const { config } = script;
+  const leader = findLeader(script, options);
   const aim = aimAt(config, leader.member);
   script.act({ do: "crash", ...aim, silent: false });
   script.wait(faultLength);
@@ -72,9 +79,20 @@ const crashLeader: FailureScript = (script, { faultLength }) => {
   return { about, repair: [{ do: "restart", ...aim }] };
 };
 
-const loseDisk: FailureScript = (script, { faultLength }) => {
-  const { run, config } = script;
-  const leader = findLeaderTarget(run, config);
+const restartLeader: FailureScript = (script, options) => {
+  const { config } = script;
+  const leader = findLeader(script, options);
+  const [aim, downtime] = [aimAt(config, leader.member), chooseQuickRestartTime(config)];
+  script.act({ do: "crash", ...aim, silent: false });
+  script.wait(downtime);
+  script.act({ do: "restart", ...aim });
+  const about = `The process of ${describeTarget(config, leader)} is killed. It restarts ${formatSeconds(downtime)} later, before any timeout.`;
+  return { about, repair: [] };
+};
+
+const loseDisk: FailureScript = (script, { faultLength, ...options }) => {
+  const { config } = script;
+  const leader = findLeader(script, options);
   const aim = aimAt(config, leader.member);
   script.act({ do: "crash", ...aim, silent: true });
   script.wait(faultLength);
@@ -82,9 +100,9 @@ const loseDisk: FailureScript = (script, { faultLength }) => {
   return { about, repair: [{ do: "wipe", ...aim }] };
 };
 
-const isolateLeader: FailureScript = (script, { faultLength }) => {
-  const { run, config } = script;
-  const leader = findLeaderTarget(run, config);
+const isolateLeader: FailureScript = (script, { faultLength, ...options }) => {
+  const { config } = script;
+  const leader = findLeader(script, options);
   const client = findClientBeside(config, leader.member);
   script.act(createIsolation(config, [leader.member], client));
   script.wait(faultLength);
@@ -96,8 +114,8 @@ const crashFollowerThenLeader: FailureScript = (script, { faultLength, ...option
   const { run, config } = script;
   const absence = present(options.absence, "the follower's absence");
   const bothDown = chooseBothDownTime(config);
-  const leader = findLeaderTarget(run, config);
-  const follower = findFollowerTarget(run, config, leader);
+  const leader = findLeader(script, options);
+  const follower = findFollowerTarget(listRoles(run), config, leader);
   script.act({ do: "crash", ...aimAt(config, follower.member), silent: false });
   script.wait(absence);
   script.act({ do: "crash", ...aimAt(config, leader.member), silent: false });
@@ -121,18 +139,21 @@ const crashZone: FailureScript = (script, options) => {
   const replicas = (cluster.regions.find(({ name }) => name === zone)?.replicas ?? []).map(nameOf);
   const aims = shards === undefined ? replicas.map((replica) => ({ replica })) : [{ zone }];
   // An action on a zone includes its controller, but a region is not a target.
-  const namesController = hitsController && shards === undefined;
+  const sites = typeof cluster.controller?.members === "object" ? cluster.controller.members : [];
+  const members = sites.flatMap((site, at) => ("zone" in site && site.zone === zone ? [{ member: at + 1 }] : []));
+  const controllerAims = shards === undefined ? [...(hitsController ? [{}] : []), ...members] : [];
   script.act(...aims.map((aim): ActionFile => ({ do: "crash", ...aim, silent: true })));
-  if (namesController) script.act({ do: "crashController" });
+  script.act(...controllerAims.map((aim): ActionFile => ({ do: "crashController", ...aim })));
   script.wait(options.faultLength);
   const repair = aims.map((aim): ActionFile => ({ do: "restart", ...aim }));
   const victims = [
     ...(shards === undefined ? replicas : ["its machines"]),
     ...(hitsController ? ["the controller"] : []),
+    ...(members.length > 0 ? [`${plural(members.length, "member")} of the controller`] : []),
   ];
   return {
     about: `The zone “${zone}”, with ${formatList(victims)}, loses power for ${formatSeconds(options.faultLength)}.`,
-    repair: namesController ? [...repair, { do: "restartController" }] : repair,
+    repair: [...repair, ...controllerAims.map((aim): ActionFile => ({ do: "restartController", ...aim }))],
     isolatedClients: listClientsInZone(script.config, zone),
   };
 };
@@ -169,10 +190,16 @@ export const FAILURE_SCRIPTS: Readonly<Record<FailureId, FailureScript>> = {
     return { about: "Clients write and search, and nothing fails.", repair: [] };
   },
   "leader-crash": crashLeader,
-  "leader-pause": (script, { faultLength }) => freeze(script, findLeaderTarget(script.run, script.config), faultLength),
-  "follower-pause": (script, { faultLength }) => {
+  "leader-pause": (script, options) => freeze(script, findLeader(script, options), options.faultLength),
+  "follower-pause": (script, options) => {
     const { run, config } = script;
-    return freeze(script, findFollowerTarget(run, config, findLeaderTarget(run, config)), faultLength);
+    const follower = findFollowerTarget(
+      listRoles(run),
+      config,
+      findLeader(script, {}),
+      listPreferredVictims(config, options),
+    );
+    return freeze(script, follower, options.faultLength);
   },
   "leader-isolated": isolateLeader,
   "follower-then-leader": crashFollowerThenLeader,
@@ -180,4 +207,5 @@ export const FAILURE_SCRIPTS: Readonly<Record<FailureId, FailureScript>> = {
   "zone-outage": crashZone,
   "disk-loss": loseDisk,
   "rolling-restart": restartAll,
+  "leader-restart": restartLeader,
 };

@@ -77,7 +77,7 @@ function measure(
 }
 
 function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
-  const { setup, failure, zone, absence, seed } = task;
+  const { setup, failure, zone, absence, leadsController, seed } = task;
   const script = new ScriptedRun(setup, seed);
   const { run, config } = script;
   const finish = measure(run, failure === "none");
@@ -90,15 +90,20 @@ function runFailure(task: FailureTask, faultLength: Micros): FailureTrial {
   const needsRepair = repair.length > 0 && isStopped();
   script.act(...repair);
   script.settle(faultLength);
-  const shown = failure === "rolling-restart" ? restartTimeOf(config.cluster) : faultLength;
+  const isRestart = failure === "rolling-restart" || failure === "leader-restart";
+  const shown = isRestart ? restartTimeOf(config.cluster) : faultLength;
   const view = chooseView(faultAt, failure === "none" ? ZERO : shown);
+  const note = leadsController
+    ? ` The ${failure === "follower-then-leader" ? "leader’s" : "same"} machine also leads the controller.`
+    : "";
   const conclude = (): FailureTrial => {
     const { report, baseline } = finish();
     return {
       kind: "failure",
-      scenario: script.toScenario({ title: FAILURE_TITLES[failure], about: capitalize(about), view }),
+      scenario: script.toScenario({ title: FAILURE_TITLES[failure], about: `${capitalize(about)}${note}`, view }),
       ...(zone !== undefined && { zone }),
       ...(absence !== undefined && { absence }),
+      ...(leadsController !== undefined && { leadsController }),
       faultLength,
       isFinished: warning === undefined,
       figures: readFigures(report, isolatedClients),

@@ -11,6 +11,7 @@ export const FAILURE_IDS = [
   "zone-outage",
   "disk-loss",
   "rolling-restart",
+  "leader-restart",
 ] as const;
 
 export type FailureId = (typeof FAILURE_IDS)[number];
@@ -26,4 +27,5 @@ export const FAILURE_TITLES: Readonly<Record<FailureId, string>> = {
   "zone-outage": "A zone goes down",
   "disk-loss": "The leader’s machine and disk die",
   "rolling-restart": "Rolling restart",
+  "leader-restart": "The leader restarts at once",
 };

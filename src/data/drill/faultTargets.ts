@@ -1,4 +1,5 @@
 /** Chooses the victims of the drill's faults in a running cluster. A member is a replica, or a machine with shards. */
+
 import { present } from "../../base/assert.ts";
 import { clientIds, homeReplicaOf, nameOf, type ReplicaId, replicaIds, slotOf } from "../../base/ids.ts";
 import { committedMembers } from "../../model/cluster/membership.ts";
@@ -6,13 +7,15 @@ import type { Run } from "../../model/cluster/run.ts";
 import { liveLeader } from "../../model/cluster/world.ts";
 import { hasController } from "../../model/protocol/clusterTraits.ts";
 import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
-import { usesRegionalQuorums } from "../../model/protocol/effectiveConfig.ts";
+import { listMemberMachines } from "../../model/protocol/controllerMembers.ts";
+import { firstAssignmentOf, usesRegionalQuorums } from "../../model/protocol/effectiveConfig.ts";
+import { computePlacement } from "../../model/protocol/placement.ts";
 import { machineName } from "../../model/protocol/shards.ts";
 import { ShardedRun } from "../../model/shards/shardedRun.ts";
 import type { ActionFile } from "../scenarios/actionSchema.ts";
 import type { MemberRole } from "./drillTypes.ts";
 
-function nameMember({ shards }: RunConfig, id: ReplicaId): string {
+export function nameMember({ shards }: RunConfig, id: ReplicaId): string {
   return shards === undefined ? nameOf(id) : machineName(id);
 }
 
@@ -35,13 +38,25 @@ export function listRoles(run: Run): readonly (readonly MemberRole[])[] {
   });
 }
 
+/** The roles at time 0 in a cluster with a controller, which keeps them until the first fault. */
+export function listInitialRoles({ cluster, shards, seed }: RunConfig): Shards {
+  const { leader, inSync, members } = firstAssignmentOf(cluster);
+  const table = shards ? computePlacement({ ...shards, seed, copies: cluster.replicaCount }) : [undefined];
+  return table.map((machines) =>
+    members.voters.map((id) => ({
+      member: machines === undefined ? nameOf(id) : machineName(present(machines[slotOf(id)], "a replica's machine")),
+      role: id === leader ? "leader" : inSync.includes(id) ? "inSync" : "follower",
+    })),
+  );
+}
+
 export interface Target {
   readonly member: string;
   /** The number of shards that the member leads; 0 or 1 in an unsharded cluster. */
   readonly leads: number;
 }
 
-type Shards = ReturnType<typeof listRoles>;
+export type Shards = ReturnType<typeof listRoles>;
 
 function countShards(shards: Shards, name: string, ...roles: readonly MemberRole["role"][]): number {
   return shards.filter((voters) => voters.some(({ member, role }) => member === name && roles.includes(role))).length;
@@ -55,18 +70,25 @@ function pickTarget(shards: Shards, members: readonly string[], score: (member: 
   return { member, leads: countShards(shards, member, "leader") };
 }
 
-/** The member that leads the most shards. Without leaders, the member that holds the most. */
-export function findLeaderTarget(run: Run, config: RunConfig): Target {
-  const shards = listRoles(run);
+/** The member that leads the most shards. Without leaders, the member that holds the most. `preferred` leaders come first. */
+export function findLeaderTarget(shards: Shards, config: RunConfig, preferred: readonly string[] = []): Target {
   return pickTarget(shards, listMembers(config), (member) => {
     const leads = countShards(shards, member, "leader");
-    return [leads, leads > 0 ? 0 : countShards(shards, member, "inSync", "follower")];
+    return [
+      Number(leads > 0 && preferred.includes(member)),
+      leads,
+      leads > 0 ? 0 : countShards(shards, member, "inSync", "follower"),
+    ];
   });
 }
 
 /** A member that follows `leader` and leads as little as possible itself, preferably one that writes wait for. */
-export function findFollowerTarget(run: Run, config: RunConfig, leader: Target): Target {
-  const shards = listRoles(run);
+export function findFollowerTarget(
+  shards: Shards,
+  config: RunConfig,
+  leader: Target,
+  preferred: readonly string[] = [],
+): Target {
   const roles = leader.leads > 0 ? (["leader"] as const) : (["inSync", "follower"] as const);
   const led = shards.filter((voters) => countShards([voters], leader.member, ...roles) > 0);
   const others = listMembers(config).filter((member) => member !== leader.member);
@@ -77,6 +99,7 @@ export function findFollowerTarget(run: Run, config: RunConfig, leader: Target):
   return pickTarget(shards, others, (member) => {
     const follows = countShards(led, member, "inSync", "follower");
     return [
+      Number(preferred.includes(member)),
       Math.sign(follows),
       Math.sign(countShards(led, member, "inSync")),
       -countShards(shards, member, "leader"),
@@ -104,6 +127,7 @@ export function findClientBeside(config: RunConfig, member: string): string {
 /** Separates `members` and `client` from all other members and clients, and from the controller. */
 export function createIsolation(config: RunConfig, members: readonly string[], client: string): ActionFile {
   const isolated = [...members, client];
-  const leavesOnlyController = hasController(config.cluster) && members.length === memberCount(config);
+  const isSeparate = hasController(config.cluster) && listMemberMachines(config).length === 0;
+  const leavesOnlyController = isSeparate && members.length === memberCount(config);
   return { do: "partition", groups: leavesOnlyController ? [isolated, ["controller"]] : [isolated], alone: true };
 }

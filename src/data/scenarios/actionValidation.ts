@@ -36,7 +36,8 @@ function groupsProblem(topology: Topology, path: JsonPath, groups: FileActionOf<
   if (flat !== undefined) return flat;
   const seen = new Set<string>();
   const take = (where: JsonPath, name: string): Problem => {
-    if (name !== "controller" && !/^[rmc][1-9]\d*$/.test(name)) {
+    const isMember = topology.controllerMembers.includes(name);
+    if (name !== "controller" && !isMember && !/^[rmc][1-9]\d*$/.test(name)) {
       const regions = [...topology.regions.map((region) => region.name), ...listControllerNames(topology)];
       const near = suggestMemberName(name, topology.machines === undefined ? /^[rc]/ : /^[mc]/, regions);
       return problemAt(
@@ -45,7 +46,7 @@ function groupsProblem(topology: Topology, path: JsonPath, groups: FileActionOf<
         name,
       );
     }
-    const unknown = memberProblem(topology, where, name);
+    const unknown = isMember ? undefined : memberProblem(topology, where, name);
     if (unknown !== undefined) return unknown;
     if (seen.has(name)) return problemAt(where, `${name} is listed twice. Put it in only one group.`, name);
     seen.add(name);

@@ -14,6 +14,8 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     rollingRestart = "safe",
     restartQuorum = "complete",
     wipedLeader = "rejoins",
+    predecessorTimeout,
+    fetchGrace,
     ...given
   } = clusterCodec.read(file.cluster ?? {});
   const { visitTime = defaultVisitTime(given.scanTime) } = given;
@@ -22,6 +24,8 @@ export function buildCluster(file: ScenarioFile): ClusterConfig {
     writeQuorum: quorum,
     readQuorum: quorum,
     ...given,
+    ...(Boolean(predecessorTimeout) && { predecessorTimeout }),
+    ...(Boolean(fetchGrace) && { fetchGrace }),
     quorumCheck: quorumCheck === "silence" ? undefined : quorumCheck,
     copying: copying === "repeated" ? undefined : copying,
     recovery: recovery === "waitForLeader" ? undefined : recovery,

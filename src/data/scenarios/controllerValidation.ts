@@ -1,7 +1,8 @@
 /** Checks that the options in `cluster.controller` are in range, and fit each other and the cluster. */
+import { controllerMemberId, MAX_LISTED_MEMBERS, nameOf } from "../../base/ids.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import { LIMITS } from "../../model/protocol/limits.ts";
-import { controller as controllerCodec } from "./clusterOptions.ts";
+import { controller as controllerCodec, MACHINE_NAME } from "./controllerOptions.ts";
 import { replicaCountOf } from "./defaults.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
 import { findFirstProblem, problemAt } from "./scenarioProblem.ts";
@@ -19,7 +20,11 @@ const DURATION_LIMITS = [
   ["failoverAfter", LIMITS.controllerTimeout],
   ["maxLag", LIMITS.controllerTimeout],
   ["lease", LIMITS.controllerTimeout],
-  ["demoteAfter", LIMITS.demoteAfter],
+  ["followerTimeout", LIMITS.controllerTimeout],
+  ["demoteAfter", LIMITS.delay],
+  ["leaderTimeout", LIMITS.delay],
+  ["electionTime", LIMITS.delay],
+  ["promotionTime", LIMITS.delay],
 ] as const;
 
 const RENEWED_BY_PINGS = [
@@ -53,15 +58,53 @@ function checkTimeouts(given: ControllerFile): Problem {
   });
 }
 
-function checkMinInSync(file: ScenarioFile, { minInSync = 1 }: ControllerFile): Problem {
+function checkCounts(file: ScenarioFile, { minInSync = 1, minFollowers = 0 }: ControllerFile): Problem {
   const replicas = replicaCountOf(file);
+  if (minFollowers >= replicas)
+    return problemAt(
+      [...PATH, "minFollowers"],
+      `must be from 0 to ${replicas - 1} (the number of followers)`,
+      minFollowers,
+    );
   if (minInSync <= replicas) return undefined;
   return problemAt([...PATH, "minInSync"], `must be from 1 to ${replicas} (the number of replicas)`, minInSync);
 }
 
-function checkRegion({ cluster, shards }: ScenarioFile, { region }: ControllerFile): Problem {
+function listPlaceNames({ cluster, shards }: ScenarioFile): readonly string[] {
   const places = shards === undefined ? cluster?.regions : buildShardsConfig(shards).zones;
-  const names = (places ?? []).map(({ name }) => name);
+  return (places ?? []).map(({ name }) => name);
+}
+
+function checkMembers(file: ScenarioFile, { members = "separate", firstMember, region }: ControllerFile): Problem {
+  if (members === "separate") return undefined;
+  if (region !== undefined)
+    return problemAt([...PATH, "region"], `places a separate controller. Remove it, or list "${region}" in "members".`);
+  const { shards } = file;
+  const count = shards === undefined ? replicaCountOf(file) : buildShardsConfig(shards).machines;
+  const [prefix, noun, place] = shards === undefined ? ["r", "replicas", "regions"] : ["m", "machines", "zones"];
+  const isMachine = (name: string): boolean =>
+    MACHINE_NAME.test(name) && name.startsWith(prefix) && Number(name.slice(1)) <= count;
+  const machines = `one of the ${noun} ${prefix}1 to ${prefix}${count}`;
+  if (firstMember !== undefined && !isMachine(firstMember))
+    return problemAt([...PATH, "firstMember"], `must be ${machines}`, firstMember);
+  if (members === "shared") return undefined;
+  if (firstMember !== undefined && !members.includes(firstMember))
+    return problemAt([...PATH, "firstMember"], 'must be listed in "members"', firstMember);
+  const zones = listPlaceNames(file).filter((name) => !MACHINE_NAME.test(name));
+  const expected = `${machines}${zones.length === 0 ? "" : `, one of the ${place} ${zones.join(", ")},`} or "separate"`;
+  return findFirstProblem(members, (name, at) => {
+    const path = [...PATH, "members", at];
+    if (!isMachine(name))
+      return name === "separate" || zones.includes(name) ? undefined : problemAt(path, `must be ${expected}`, name);
+    return members.indexOf(name) < at
+      ? problemAt(path, `${name} is listed twice. A machine runs at most one member.`)
+      : undefined;
+  });
+}
+
+function checkRegion(file: ScenarioFile, { region }: ControllerFile): Problem {
+  const { shards } = file;
+  const names = listPlaceNames(file);
   const [noun, list] = shards === undefined ? ["region", ["cluster", "regions"]] : ["zone", ["shards", "zones"]];
   if (names.includes("controller"))
     return problemAt(list, `the name "controller" refers to the cluster's controller. Rename that ${noun}.`);
@@ -81,5 +124,22 @@ export function validateController(file: ScenarioFile): Problem {
     );
   // A saved run must open even if the user has since changed the timeouts, replicas or regions. The model tolerates that.
   if (file.inclusive) return checkRanges(given);
-  return checkRanges(given) ?? checkTimeouts(given) ?? checkMinInSync(file, given) ?? checkRegion(file, given);
+  return (
+    checkRanges(given) ??
+    checkTimeouts(given) ??
+    checkCounts(file, given) ??
+    checkRegion(file, given) ??
+    checkMembers(file, given)
+  );
+}
+
+/** The names by which a partition can place members. A saved run may name any, because its members may have changed. */
+export function listOwnMachineMembers(file: ScenarioFile): readonly string[] {
+  const { members, minMembers = 0 } = file.cluster?.controller ?? {};
+  const hasOwnMachine = (at: number): boolean => {
+    if (members === "shared") return file.shards === undefined && at >= replicaCountOf(file) && at < minMembers;
+    return Array.isArray(members) && at < members.length && !MACHINE_NAME.test(members[at] ?? "");
+  };
+  const positions = Array.from({ length: MAX_LISTED_MEMBERS }, (_, at) => at);
+  return positions.filter((at) => file.inclusive || hasOwnMachine(at)).map((at) => nameOf(controllerMemberId(at + 1)));
 }

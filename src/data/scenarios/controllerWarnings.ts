@@ -1,6 +1,8 @@
 /** Warnings about a controller that does not behave as the scenario's author probably expects. */
+
 import { CONTROLLER, isReplica } from "../../base/ids.ts";
 import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
+import { listControllerMembers } from "../../model/protocol/controllerMembers.ts";
 import type { ActionFile } from "./actionSchema.ts";
 import { highestReplica } from "./addedReplicas.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
@@ -24,12 +26,14 @@ function createMemberCounter(actions: readonly ActionFile[], config: RunConfig):
 /** An unlisted controller joins the unlisted replicas, so it is alone if the groups list every replica. */
 export function warnAboutUnlistedController(actions: readonly ActionFile[], config: RunConfig): readonly string[] {
   if (config.cluster.controller === undefined) return [];
+  const members = listControllerMembers(config).map(({ address }) => address);
   const countMembersAt = createMemberCounter(actions, config);
   return actions.flatMap((action, position) => {
     if (action.do !== "partition") return [];
     const listed = resolveListedGroups(action.groups, config).flat();
     if (listed.includes(CONTROLLER) || listed.filter(isReplica).length < countMembersAt(action)) return [];
-    const message = `lists every ${config.shards === undefined ? "replica" : "machine"} but not the controller, so no side can reach the controller. Add "controller" to a group, or give it a group of its own.`;
+    if (members.length > 0 && members.every((member) => listed.includes(member))) return [];
+    const message = `lists every ${config.shards === undefined ? "replica" : "machine"} but not the controller, so no side can reach ${members.length === 0 ? "the controller" : "its members on other machines"}. Add "controller" to a group, or give it a group of its own.`;
     return [formatScenarioProblem(problemAt(["actions", position, "groups"], message))];
   });
 }

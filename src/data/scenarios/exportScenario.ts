@@ -1,4 +1,5 @@
 /** Exports any run as a scenario file that reproduces it exactly. */
+
 import { createHash, feedInteger, type HashText, hashText } from "../../base/hash.ts";
 import { later, type Micros, ZERO } from "../../base/units.ts";
 import { feedCanonical, feedTimed } from "../../model/cluster/hashInput.ts";
@@ -16,6 +17,7 @@ import { defaultQuorumSize } from "../../model/protocol/quorumRules.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { omitDefaults } from "./codecs.ts";
 import { commandsToActions } from "./commandsToActions.ts";
+import { MACHINE_NAME } from "./controllerOptions.ts";
 import { scenarioEndTime } from "./defaults.ts";
 import { parseDuration, serializeDuration } from "./duration.ts";
 import { ALWAYS_WRITTEN_OPTIONS } from "./legacyDefaults.ts";
@@ -57,6 +59,19 @@ function clusterFile(config: ClusterConfig): NonNullable<ScenarioFile["cluster"]
     restartQuorum,
     wipedLeader,
   };
+}
+
+/** With shards, the controller's members run on machines, which the codec names like replicas. */
+function withMachineNames(cluster: ReturnType<typeof clusterFile>): ReturnType<typeof clusterFile> {
+  const { members, firstMember } = cluster.controller ?? {};
+  if (members === undefined && firstMember === undefined) return cluster;
+  const rename = (name: string): string => (MACHINE_NAME.test(name) ? toMachineName(name) : name);
+  const controller = {
+    ...cluster.controller,
+    ...(Array.isArray(members) && { members: members.map(rename) }),
+    ...(firstMember && { firstMember: rename(firstMember) }),
+  };
+  return { ...cluster, controller };
 }
 
 function wholeNetwork({ quality, overrides, minimumLatency }: NetworkConfig) {
@@ -104,7 +119,7 @@ export function encodeRunConfig(
     reach: config.reach ?? "wide",
     clocks: config.clocks ?? "sinceSet",
     faults: config.faults ?? "apart",
-    cluster: clusterFile(config.cluster),
+    cluster: config.shards === undefined ? clusterFile(config.cluster) : withMachineNames(clusterFile(config.cluster)),
     ...(config.shards === undefined
       ? {}
       : { shards: shardsForm.write({ ...config.shards, onJoin: config.shards.onJoin ?? "wait" }) }),

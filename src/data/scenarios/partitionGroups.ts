@@ -1,11 +1,13 @@
 /** Resolves the names in the groups of a `partition` action. */
-import { type Address, CONTROLLER } from "../../base/ids.ts";
+
+import { type Address, CONTROLLER, nameOf } from "../../base/ids.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { listControllerMembers } from "../../model/protocol/controllerMembers.ts";
 import type { FileActionOf } from "./actionSchema.ts";
 import { parseMemberName } from "./modelNames.ts";
 import { zonesAsRegions } from "./shardsSchema.ts";
 
-/** The members that each group lists. A region or zone includes its controller, unless a group names the controller. */
+/** The members that each group lists. A region or zone includes its controller or its members, unless a group names them. */
 export function resolveListedGroups(
   groups: FileActionOf<"partition">["groups"],
   { cluster, shards }: RunConfig,
@@ -16,7 +18,10 @@ export function resolveListedGroups(
     if (name === "controller" && cluster.controller !== undefined) return [CONTROLLER];
     const replicas = regions.find((region) => region.name === name)?.replicas;
     if (replicas === undefined) return [parseMemberName(name)];
-    return name === controllerRegion ? [...replicas, CONTROLLER] : replicas;
+    const own = listControllerMembers({ cluster, shards })
+      .filter(({ address, zone }) => zone === name && !groups.flat().includes(nameOf(address)))
+      .map(({ address }) => address);
+    return [...replicas, ...own, ...(name === controllerRegion ? [CONTROLLER] : [])];
   };
   return groups.map((group) => [group].flat().flatMap(resolve));
 }

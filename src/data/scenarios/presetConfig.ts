@@ -77,6 +77,9 @@ export function applyPreset(config: RunConfig, preset: Preset): RunConfig {
   return supports("overload", applied) ? applied : withoutOverloadOptions(applied);
 }
 
+/** Where the controller runs is a choice of each deployment, like its size. */
+const UNPLACED = { region: undefined, members: undefined, firstMember: undefined };
+
 /** The replication settings that are in effect, as comparable text, without the options in `ignored`. */
 function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string {
   const { mode, rules, controller, heartbeatInterval, readQuorum, changeCounts, refreshInterval = ZERO } = cluster;
@@ -90,7 +93,9 @@ function fingerprint(cluster: ClusterConfig, ignored: readonly string[]): string
     readPolicy: effectiveReadPolicy(cluster),
     electionTimeout: electionTimeoutOf(cluster),
     heartbeatInterval: electsLeader(cluster) ? heartbeatInterval : undefined,
-    controller: controller && { ...controller, region: undefined, uncleanElection: allowsUncleanElection(cluster) },
+    predecessorTimeout: cluster.predecessorTimeout,
+    fetchGrace: cluster.fetchGrace,
+    controller: controller && { ...controller, ...UNPLACED, uncleanElection: allowsUncleanElection(cluster) },
     leaderless: hasLeader(cluster) ? undefined : leaderlessConfigOf(cluster),
   });
   return JSON.stringify(withoutOptions({ cluster: options }, ignored));

@@ -25,9 +25,9 @@ function changesProtocol(preset: Preset, given: ClusterFile): boolean {
   return protocol(override<ClusterFile>(preset.cluster, given)) !== protocol(preset.cluster);
 }
 
-/** The author cannot omit a preset's lease, so a lease of zero removes it. */
+/** The author cannot omit a preset's lease, so a lease of zero removes it. A region makes the controller separate. */
 function mergeController(base: ControllerFile, given: ControllerFile | undefined): ControllerFile {
-  const { lease, ...others } = override(base, given);
+  const { lease, ...others } = override(given?.region === undefined ? base : withoutOptions(base, ["members"]), given);
   return lease === undefined || parseDuration(lease) === 0 ? others : { ...others, lease };
 }
 

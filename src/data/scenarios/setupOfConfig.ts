@@ -10,6 +10,7 @@ import { spreadOverZones } from "../../model/protocol/shards.ts";
 import type { PresetName } from "../databases/presets.ts";
 import { configOfSetup, setupOfScenario } from "../drill/clusterSetup.ts";
 import type { ClusterSetup } from "../drill/drillTypes.ts";
+import { NEUTRAL_CONTROLLER_OPTIONS } from "./controllerOptions.ts";
 import { encodeRunConfig } from "./exportScenario.ts";
 import { withOption } from "./optionPaths.ts";
 import { clusterCodec } from "./schema.ts";
@@ -55,9 +56,13 @@ export function encodeEveryOption(config: RunConfig, preset: PresetName | undefi
   const all = { ...clusterCodec.write(config.cluster), ...cluster };
   const { zones = [], machines = 0 } = config.shards ?? {};
   const hasEvenZones = zones.length > 0 && deepEqual(zones, spreadOverZones(replicaIds(machines), zones.length));
-  const controller = all.controller && preset ? { lease: "0s", ...copyPlain(all.controller) } : all.controller;
+  const controller =
+    all.controller && preset
+      ? { lease: "0s", ...NEUTRAL_CONTROLLER_OPTIONS, ...copyPlain(all.controller) }
+      : all.controller;
+  const waits = preset && { predecessorTimeout: "0s", fetchGrace: "0s" };
   return copyPlain({
-    cluster: { preset, ...all, rules: config.cluster.rules, controller },
+    cluster: { preset, ...waits, ...copyPlain(all), rules: config.cluster.rules, controller },
     shards: hasEvenZones ? { ...shards, zones: zones.length } : shards,
   });
 }

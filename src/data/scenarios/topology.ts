@@ -19,6 +19,8 @@ export interface Topology {
   readonly clients: number;
   /** "ignored": a saved run may still name a controller that the user has removed. */
   readonly controller: "present" | "absent" | "ignored";
+  /** The names of the controller's members that run on no data machine, such as "controller3". */
+  readonly controllerMembers: readonly string[];
   /** Highest number of a machine; undefined where the file has to name replicas instead. */
   readonly machines?: number | undefined;
   readonly regions: readonly { readonly name: string; readonly replicas: readonly string[] }[];

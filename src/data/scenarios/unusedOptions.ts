@@ -10,6 +10,7 @@ import {
   allowsUncleanElection,
   anyMayAnswer,
   effectiveReadPolicy,
+  minFollowersOf,
   replicasToAcknowledge,
   waitsForR,
   waitsForW,
@@ -17,6 +18,7 @@ import {
 import { supports } from "../../model/protocol/features.ts";
 import { isSetting } from "../../model/protocol/settingParts.ts";
 import { currentSpelling, isRandomFaults } from "./aliases.ts";
+import { NEUTRAL_CONTROLLER_OPTIONS } from "./controllerOptions.ts";
 import { parseDuration } from "./duration.ts";
 import { RULE_NAMES } from "./modelNames.ts";
 import { formatScenarioProblem, type JsonPath, problemAt } from "./scenarioProblem.ts";
@@ -41,6 +43,14 @@ const leaders: OptionCondition = {
 const noController: OptionCondition = {
   isUsed: ({ cluster }) => !hasController(cluster),
   why: "A cluster with a controller does not use it",
+};
+const controllerMembers: OptionCondition = {
+  isUsed: ({ cluster }) => cluster.controller?.members !== undefined,
+  why: 'It applies only to a controller with "members"',
+};
+const sharedMembers: OptionCondition = {
+  isUsed: ({ cluster }) => cluster.controller?.members === "shared",
+  why: 'It applies only with "members": "shared"',
 };
 const followersInSync: OptionCondition = {
   isUsed: ({ cluster }) => cluster.mode === "synchronous" || replicasToAcknowledge(cluster) > 1,
@@ -101,6 +111,29 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
       why: 'It limits only unclean elections, which are off. Set "uncleanElection" to true',
     },
   ],
+  ...["firstMember", "leaderTimeout", "electionTime"].map((option) => [option, controllerMembers] as const),
+  ["oddMembers", sharedMembers],
+  ["minMembers", sharedMembers],
+  ["minMembers", { isUsed: ({ shards }) => shards === undefined, why: "It applies only without shards" }],
+  [
+    "handover",
+    {
+      isUsed: ({ cluster }) => allowsUncleanElection(cluster),
+      why: "It applies only where unclean elections are allowed",
+    },
+  ],
+  [
+    "failsafe",
+    { isUsed: ({ cluster }) => cluster.controller?.lease !== undefined, why: 'It applies only with a "lease"' },
+  ],
+  [
+    "followerTimeout",
+    { isUsed: ({ cluster }) => minFollowersOf(cluster) > 0, why: 'It applies only with "minFollowers"' },
+  ],
+  ...["predecessorTimeout", "fetchGrace"].flatMap((option) => [
+    [option, leaders] as const,
+    [option, noController] as const,
+  ]),
   ["heartbeatInterval", leaders],
   ["entriesPerMessage", leaders],
   ["leader", leaders],
@@ -151,6 +184,9 @@ const OFF_VALUES: Readonly<Record<string, unknown>> = {
   hedgeAfter: "0s",
   retries: 0,
   minInSync: 1,
+  ...NEUTRAL_CONTROLLER_OPTIONS,
+  predecessorTimeout: "0s",
+  fetchGrace: "0s",
   retryBackoff: "0s",
   queueTimeout: "0s",
   queueOrder: "fifo",

@@ -16,6 +16,8 @@ interface Possibility {
 
 interface Candidate extends Possibility {
   readonly name: string;
+  /** The position of a member of the controller, whose name is "controller". */
+  readonly member?: number;
 }
 
 /** The machines, and the controller, that can be in each zone at some time during the run, by the name of the zone. */
@@ -51,24 +53,36 @@ export function listZoneCandidates(
   if (controller === undefined) return zones;
   // With a controller, this name never means a zone.
   zones.delete("controller");
+  const sites = typeof controller.members === "object" ? controller.members : [];
   for (const [zone, machines] of zones) {
-    if (zone === controller.region) zones.set(zone, [...machines, { name: "controller", ...CERTAIN }]);
+    const whole = zone === controller.region ? [{ name: "controller", ...CERTAIN }] : [];
+    const members = sites.flatMap((site, at) =>
+      "zone" in site && site.zone === zone ? [{ name: "controller", member: at + 1, ...CERTAIN }] : [],
+    );
+    zones.set(zone, [...machines, ...whole, ...members]);
   }
   return zones;
 }
 
 /** What an action on a zone does to a controller in that zone. Faults of disks, clocks and processors spare it. */
-function expandForController(file: ActionFile): readonly ExpandedAction[] {
+function expandForController(file: ActionFile, member: number | undefined): readonly ExpandedAction[] {
   if (file.do !== "crash" && file.do !== "restart" && file.do !== "pause" && file.do !== "resume") return [];
   const timing = actionTimingCodec.read(file);
   const lasts = file.do === "pause" && file.lasts !== undefined ? parseDuration(file.lasts) : undefined;
   const limited = lasts === undefined ? timing : { ...timing, for: earlier(lasts, timing.for ?? lasts) };
-  return [{ file: { ...actionTimingCodec.write(limited), do: `${file.do}Controller` }, ...CERTAIN }];
+  return [
+    {
+      file: { ...actionTimingCodec.write(limited), do: `${file.do}Controller`, ...(member && { member }) },
+      ...CERTAIN,
+    },
+  ];
 }
 
 /** One action for each machine or link that `file` can affect. The machines of an isolated zone stay connected. */
 export function expandZones(file: ActionFile, zones: ZoneCandidates): readonly ExpandedAction[] {
-  const lookUp = (name: string): readonly Candidate[] => zones.get(name) ?? [{ name, ...CERTAIN }];
+  const lookUp = (name: string): readonly Candidate[] =>
+    // A member has the links of its zone's machines, so an action on links need not name it.
+    zones.get(name)?.filter(({ member }) => member === undefined) ?? [{ name, ...CERTAIN }];
   if (file.do === "partition") {
     const candidates = file.groups.flat().flatMap(lookUp);
     return [{ file, since: ZERO, conditions: candidates.flatMap(({ conditions }) => conditions) }];
@@ -94,7 +108,9 @@ export function expandZones(file: ActionFile, zones: ZoneCandidates): readonly E
       zones,
     );
   }
-  return candidates.flatMap(({ name, ...possibility }) =>
-    name === "controller" ? expandForController(file) : [{ file: { ...action, machine: name }, ...possibility }],
+  return candidates.flatMap(({ name, member, ...possibility }) =>
+    name === "controller"
+      ? expandForController(file, member)
+      : [{ file: { ...action, machine: name }, ...possibility }],
   );
 }

@@ -129,6 +129,7 @@ export const MONGODB_SETTINGS: SettingTable = {
     j: "With false, members would acknowledge writes from memory, so a power failure could lose them.",
     wtimeout: "It would end the wait for other members with an error, without undoing the write.",
     retryWrites: "It would decide whether the driver repeats a write once after a failover.",
-    catchUpTimeoutMillis: "It would limit how long a new primary fetches newer writes before it accepts any.",
+    catchUpTimeoutMillis:
+      "It would limit how long a new primary fetches newer writes before it accepts any. Set cluster.predecessorTimeout instead.",
   },
 };

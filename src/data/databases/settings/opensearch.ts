@@ -154,6 +154,7 @@ export const OPENSEARCH_SETTINGS: SettingTable = {
     auto_expand_replicas: "It would change number_of_replicas as nodes join and leave.",
     "awareness.attributes": "It would spread replicas over zones, which the simulation always does with shards.zones.",
     no_cluster_manager_block: "It would decide whether writes stop while the cluster manager is down.",
-    "leader_check.timeout": "It would change how soon a silent cluster manager is replaced.",
+    "leader_check.timeout":
+      "It would change how soon a silent cluster manager is replaced. Set cluster.controller.leaderTimeout to the total time of all checks instead.",
   },
 };

@@ -155,11 +155,25 @@ const LAG_LIMIT: SettingGroup<{ maximum_lag_on_failover: number }> = {
   write: (values) => ({ "cluster.controller.maxFailoverLag": Math.round(values.maximum_lag_on_failover / ROW_BYTES) }),
 };
 
+const FAILSAFE: SettingGroup<{ failsafe_mode: boolean }> = {
+  label: "Failsafe",
+  form: "more",
+  settings: {
+    failsafe_mode: {
+      about: "Whether a leader that reaches all members carries on without etcd.",
+      format: ON_OR_OFF,
+      default: false,
+      options: ["cluster.controller.failsafe"],
+    },
+  },
+  read: ({ cluster: { controller } }) => controller && { values: { failsafe_mode: controller.failsafe === true } },
+  write: (values) => ({ "cluster.controller.failsafe": values.failsafe_mode }),
+};
+
 export const PATRONI_SETTINGS: SettingTable = {
-  groups: [TIMINGS, WRITES, LAG_LIMIT],
-  fixed: { failsafe_mode: false, synchronous_commit: true },
+  groups: [TIMINGS, WRITES, LAG_LIMIT, FAILSAFE],
+  fixed: { synchronous_commit: true },
   notSimulated: {
-    failsafe_mode: "It would let a leader that reaches all members accept writes while etcd is down.",
     synchronous_commit: "With off or local, writes would not wait for a standby even in synchronous mode.",
     synchronous_standby_names: "It would choose the standbys that writes wait for, as synchronous_mode does.",
     primary_start_timeout: "It would limit how long Patroni restarts a crashed PostgreSQL before it fails over.",

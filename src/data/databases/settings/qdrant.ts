@@ -33,18 +33,17 @@ const ORDERING: SettingGroup<{ ordering: string }> = {
   settings: {
     ordering: {
       about: "Whether writes go through one replica.",
-      format: oneOfWords(["medium"]),
+      format: oneOfWords(["weak", "medium"]),
       default: "weak",
       options: [],
       notSimulated: {
-        weak: "Any replica would accept writes, and concurrent writes could leave replicas different.",
         strong: "Writes would stop for as long as the leader is down.",
       },
     },
   },
-  note: "Set ordering on each write. A replica is deactivated when a write fails there but succeeds on write_consistency_factor others, so the controller’s timings have no equivalent.",
+  note: "Set ordering on each write. The simulation treats weak and medium alike. A replica is deactivated when a write fails there but succeeds on write_consistency_factor others, so the controller’s timings have no equivalent.",
   read: ({ cluster: { controller } }) =>
-    controller && { values: { ordering: "medium" }, caveat: controller.lease ? "There is no lease." : undefined },
+    controller && { values: { ordering: "weak" }, caveat: controller.lease ? "There is no lease." : undefined },
   write: () => ({}),
   print: ({ ordering }) => `ordering=${ordering}`,
 };

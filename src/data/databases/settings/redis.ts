@@ -1,7 +1,8 @@
-import { toMillis } from "../../../base/units.ts";
+import { toMillis, toSeconds } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/limits.ts";
+import { checkEnoughReplicas } from "./commonSettings.ts";
 import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
-import { wholeNumber } from "./settingValues.ts";
+import { ON_OR_OFF, oneOfWords, wholeNumber } from "./settingValues.ts";
 
 const DOWN_AFTER = "down-after-milliseconds";
 
@@ -38,14 +39,81 @@ const FAILOVER: SettingGroup<{ [DOWN_AFTER]: number }> = {
   print: (values) => `sentinel ${DOWN_AFTER} mymaster ${values[DOWN_AFTER]}`,
 };
 
+const MIN_REPLICAS = "min-replicas-to-write";
+const MAX_LAG = "min-replicas-max-lag";
+const DEFAULT_MAX_LAG_SECONDS = 10;
+
+const ISOLATION: SettingGroup<Record<typeof MIN_REPLICAS | typeof MAX_LAG, number>> = {
+  label: "Isolation",
+  form: "more",
+  settings: {
+    [MIN_REPLICAS]: {
+      about: "Replicas without which the master refuses writes.",
+      format: wholeNumber("count", { min: 0 }),
+      default: 0,
+      options: ["cluster.controller.minFollowers"],
+    },
+    [MAX_LAG]: {
+      about: "Seconds until a silent replica no longer counts.",
+      format: wholeNumber("seconds", { min: 1, simulatedMax: toSeconds(LIMITS.controllerTimeout.max) }),
+      default: DEFAULT_MAX_LAG_SECONDS,
+      options: ["cluster.controller.followerTimeout"],
+    },
+  },
+  note: "In redis.conf, on every server.",
+  read: ({ cluster: { controller } }) => {
+    if (controller === undefined) return undefined;
+    const { minFollowers = 0, followerTimeout = controller.failoverAfter } = controller;
+    const maxLag = minFollowers > 0 ? toSeconds(followerTimeout) : DEFAULT_MAX_LAG_SECONDS;
+    return { values: { [MIN_REPLICAS]: minFollowers, [MAX_LAG]: maxLag } };
+  },
+  listActive: (values) => (values[MIN_REPLICAS] > 0 ? Object.keys(values) : [MIN_REPLICAS]),
+  check: (values, config) => checkEnoughReplicas(values[MIN_REPLICAS] + 1, config),
+  write: (values) => ({
+    "cluster.controller.minFollowers": values[MIN_REPLICAS],
+    ...(values[MIN_REPLICAS] > 0 && { "cluster.controller.followerTimeout": `${values[MAX_LAG]}s` }),
+  }),
+  print: (values) =>
+    `${MIN_REPLICAS} ${values[MIN_REPLICAS]}${values[MIN_REPLICAS] > 0 ? `, ${MAX_LAG} ${values[MAX_LAG]}` : ""}`,
+};
+
+const PERSISTENCE: SettingGroup<{ appendonly: boolean }> = {
+  label: "Persistence",
+  form: "more",
+  settings: {
+    appendonly: {
+      about: "Whether a restarted server still has its writes.",
+      format: ON_OR_OFF,
+      default: false,
+      options: ["cluster.rules.persistLog"],
+    },
+  },
+  read: ({ cluster }) => ({ values: { appendonly: cluster.rules.persistLog } }),
+  write: ({ appendonly }) => ({ "cluster.rules.persistLog": appendonly }),
+  print: ({ appendonly }) => `appendonly ${appendonly ? "yes" : "no"}`,
+};
+
+const CLIENT: SettingGroup<{ client: "sticky" | "following" }> = {
+  label: "Client",
+  form: "main",
+  settings: {
+    client: {
+      about: "Whether clients stay with a silent master.",
+      format: oneOfWords(["sticky", "following"]),
+      default: "sticky",
+      options: ["cluster.controller.client"],
+    },
+  },
+  note: "An option of the ioredis client. Other clients have their own ways to follow a failover.",
+  read: ({ cluster: { controller } }) => controller && { values: { client: controller.client ?? "following" } },
+  write: ({ client }) => ({ "cluster.controller.client": client }),
+  print: ({ client }) => `{ failoverDetector: ${client === "following"} }`,
+};
+
 export const REDIS_SETTINGS: SettingTable = {
-  groups: [FAILOVER],
-  fixed: { appendonly: true },
+  groups: [FAILOVER, ISOLATION, PERSISTENCE, CLIENT],
   notSimulated: {
     quorum: "It would set how many Sentinels must agree that the master is down.",
-    "min-replicas-to-write": "It would make an isolated master refuse writes, so that fewer are lost.",
-    "min-replicas-max-lag": "It would set how soon min-replicas-to-write stops an isolated master.",
-    appendonly: "With no, a master could restart without its data and erase its replicas.",
     appendfsync: "It would set how many acknowledged writes a power failure can lose.",
     "failover-timeout": "It would set how soon Sentinel repeats a failover that did not finish.",
     "replica-priority": "It would decide which replica Sentinel promotes.",

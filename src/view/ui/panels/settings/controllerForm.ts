@@ -54,7 +54,7 @@ export const CONTROLLER_FIELDS: Readonly<Record<NumericOption, ControllerField>>
   demoteAfter: {
     label: "Demotion delay",
     note: "How long a deposed leader ignores its successor.",
-    ...inSeconds(LIMITS.demoteAfter),
+    ...inSeconds(LIMITS.delay),
   },
   minInSync: {
     label: "Minimum in sync",

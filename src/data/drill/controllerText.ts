@@ -1,0 +1,59 @@
+/** Says where a drill's controller runs, and warns of layouts in which one fault takes its majority. */
+import { formatList, plural } from "../../base/formatText.ts";
+import { isReplica } from "../../base/ids.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import type { ControllerMember } from "../../model/protocol/controller.ts";
+import {
+  listControllerMembers,
+  listPlaces,
+  listSinglePointsOfFailure,
+} from "../../model/protocol/controllerMembers.ts";
+import { nameMember } from "./faultTargets.ts";
+
+function describeSite(config: RunConfig, { address, zone }: ControllerMember): string {
+  if (isReplica(address)) return `on ${nameMember(config, address)}`;
+  return zone === undefined ? "on a separate machine" : `in zone “${zone}”`;
+}
+
+function describeSeparate(config: RunConfig, region: string | undefined): string {
+  if (region !== undefined) return `runs on separate machines in zone “${region}”`;
+  const zones = listPlaces(config).length;
+  const outage =
+    zones === 0 ? "" : `, and to survive a zone outage${zones < 3 ? ", which takes a third location" : ""}`;
+  return `is assumed to run on separate machines${outage}. If it shares the data machines, set cluster.controller.members to shared`;
+}
+
+function describeMembers(config: RunConfig, members: readonly ControllerMember[]): string {
+  const count = plural(members.length, "member");
+  if (config.cluster.controller?.members !== "shared")
+    return `has ${count}: ${formatList(members.map((member) => describeSite(config, member)))}`;
+  const extra = members.filter(({ address }) => !isReplica(address)).length;
+  if (extra > 0)
+    return `has ${count}: one beside each replica, and ${extra} on ${extra === 1 ? "a node" : "nodes"} assumed to have no replica`;
+  const isReduced = members.length < (config.shards?.machines ?? config.cluster.replicaCount);
+  return `runs on the data machines, with ${count}${isReduced ? ", because one of an even number does not vote" : ""}`;
+}
+
+/** `name` is the database's name for its controller. */
+export function describeControllerPlacement(config: RunConfig, name: string | undefined): readonly string[] {
+  const { controller } = config.cluster;
+  if (controller === undefined) return [];
+  const members = listControllerMembers(config);
+  const place = members.length === 0 ? describeSeparate(config, controller.region) : describeMembers(config, members);
+  return [`The controller${name === undefined ? "" : ` (${name})`} ${place}.`];
+}
+
+export function warnAboutMajority(config: RunConfig): readonly string[] {
+  const { machines, zones } = listSinglePointsOfFailure(config);
+  const isShared = config.cluster.controller?.members === "shared";
+  const named =
+    isShared && machines.length === 1 ? ["the one machine that votes"] : machines.map((id) => nameMember(config, id));
+  const loses = (what: readonly string[]): string =>
+    `Losing ${formatList(what, "or")} leaves the controller without a majority, so nothing can fail over.`;
+  return [
+    ...(machines.length === 0 ? [] : [`${loses(named)} Run three members on three machines.`]),
+    ...(zones.length === 0
+      ? []
+      : [`${loses(zones.map((zone) => `zone “${zone}”`))} Spread the members over three zones.`]),
+  ];
+}

@@ -1,0 +1,82 @@
+/** If the controller runs on data machines, a machine's fault is tried with and without the controller's leader on it. */
+import { present } from "../../base/assert.ts";
+import type { RunConfig } from "../../model/protocol/config.ts";
+import { listControllerMembers, listMemberMachines } from "../../model/protocol/controllerMembers.ts";
+import { withOption } from "../scenarios/optionPaths.ts";
+import { configOfSetup } from "./clusterSetup.ts";
+import type { ClusterSetup, FailureTask } from "./drillTypes.ts";
+import type { FailureId } from "./failures.ts";
+import { findFollowerTarget, findLeaderTarget, listInitialRoles, nameMember } from "./faultTargets.ts";
+
+/** The failures of one machine. If a follower fails first, the machine in question is the leader's. */
+const MACHINE_FAULTS: readonly FailureId[] = [
+  "leader-crash",
+  "leader-pause",
+  "follower-pause",
+  "leader-isolated",
+  "follower-then-leader",
+  "disk-loss",
+  "leader-restart",
+];
+
+/** The data machines that can lead the controller. Of an even number, any may be the one that has no member. */
+function listPossibleLeaders(config: RunConfig): readonly string[] {
+  const { controller } = config.cluster;
+  const cluster = { ...config.cluster, controller: controller && { ...controller, oddMembers: false } };
+  return listMemberMachines({ ...config, cluster }).map((id) => nameMember(config, id));
+}
+
+/** The machines at which a task aims if it can. */
+export function listPreferredVictims(
+  config: RunConfig,
+  { leadsController }: Pick<FailureTask, "leadsController">,
+): readonly string[] {
+  return leadsController === true ? listPossibleLeaders(config) : [];
+}
+
+function findVictim(config: RunConfig, task: Pick<FailureTask, "failure" | "leadsController">): string {
+  const [shards, preferred] = [listInitialRoles(config), listPreferredVictims(config, task)];
+  if (task.failure !== "follower-pause") return findLeaderTarget(shards, config, preferred).member;
+  return findFollowerTarget(shards, config, findLeaderTarget(shards, config), preferred).member;
+}
+
+/** Setups that differ only in which replica leads at first. Failovers could lead to any of them. */
+function listLeaderChoices(setup: ClusterSetup, { cluster, shards }: RunConfig): readonly ClusterSetup[] {
+  const count = shards === undefined ? cluster.replicaCount : 0;
+  return [setup, ...Array.from({ length: count }, (_, at) => withOption(setup, "cluster.leader", `r${at + 1}`))];
+}
+
+/** The controller's leader at the start, if it is on a data machine. */
+function nameFirstMember(config: RunConfig): string | undefined {
+  const { address } = present(listControllerMembers(config)[0], "a member");
+  const machine = listMemberMachines(config).find((id) => id === address);
+  return machine && nameMember(config, machine);
+}
+
+/** The task's setup with the controller's leader where the task wants it; undefined if the layout does not allow that. */
+function placeFirstMember(task: FailureTask): ClusterSetup | undefined {
+  const { setup, seed, leadsController } = task;
+  for (const choice of listLeaderChoices(setup, configOfSetup(setup, seed))) {
+    const config = configOfSetup(choice, seed);
+    const [victim, possible] = [findVictim(config, task), listPossibleLeaders(config)];
+    // The machine before the victim goes first, so that the victim keeps its member if one machine must go without.
+    const others = [
+      ...possible.slice(possible.indexOf(victim) + 1),
+      ...possible.slice(0, Math.max(0, possible.indexOf(victim))),
+    ];
+    const first = leadsController ? possible.find((name) => name === victim) : others.at(-1);
+    if (first !== undefined) return withOption(choice, "cluster.controller.firstMember", first);
+    if (!leadsController && nameFirstMember(config) !== victim) return choice;
+  }
+  return undefined;
+}
+
+/** The task itself, or its variants with and without the controller's leader on the machine that fails. */
+export function listControllerVariants(task: FailureTask): readonly FailureTask[] {
+  if (!MACHINE_FAULTS.includes(task.failure) || listMemberMachines(configOfSetup(task.setup)).length === 0)
+    return [task];
+  return [false, true].flatMap((leadsController) => {
+    const setup = placeFirstMember({ ...task, leadsController });
+    return setup === undefined ? [] : [{ ...task, setup, leadsController }];
+  });
+}
