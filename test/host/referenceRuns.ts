@@ -190,6 +190,15 @@ const controllerFaults: readonly TimedCommand[] = [
   at(7.2, { kind: "promote", replicaId: replicaId(5) }),
 ];
 
+function withSharedMembers(): RunConfig {
+  const { cluster, ...config } = withController();
+  const options = { members: "shared", promotionTime: millis(150), inSyncChanges: "nextLoop", failsafe: true } as const;
+  return {
+    ...config,
+    cluster: { ...cluster, controller: { ...DEFAULT_CONTROLLER, ...cluster.controller, ...options } },
+  };
+}
+
 export const referenceRuns: readonly ReferenceRun[] = [
   {
     name: "three replicas, every kind of command",
@@ -215,6 +224,11 @@ export const referenceRuns: readonly ReferenceRun[] = [
     name: "five replicas with a controller",
     inputs: inputs(withController(), controllerFaults),
     comparedAt: [2.5, 5.65, 7.000001, 9].map(seconds),
+  },
+  {
+    name: "five replicas that run the controller's members",
+    inputs: inputs(withSharedMembers(), controllerFaults),
+    comparedAt: [1.25, 2.5, 5.65, 7.000001, 9].map(seconds),
   },
 ];
 

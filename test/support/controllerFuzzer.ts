@@ -91,3 +91,86 @@ export function randomControllerScenario(seed: number, isSharded = seed % 4 === 
   const stop = { at: "10s", do: "randomFaults", fault: "none" };
   return { ...file, actions: actions.some((action) => action.do === stop.do) ? [...actions, stop] : actions };
 }
+
+const ZONES = ["a", "b", "c"];
+
+/** The same cluster with a zone for every machine, and with the options of real databases' failovers. */
+function withMembers(seed: number) {
+  const pick = createPicker(seed, 901);
+  const file = randomControllerScenario(seed);
+  const isSharded = "shards" in file;
+  const count = isSharded ? 4 : file.cluster.replicas;
+  const names = Array.from({ length: count }, (_, slot) => `${isSharded ? "m" : "r"}${slot + 1}`);
+  const zones = ZONES.slice(0, Math.min(3, count)).map((name, at) => ({
+    name,
+    machines: names.filter((_, slot) => slot % 3 === at),
+  }));
+  const members = pick<"shared" | string[]>(
+    "shared",
+    "shared",
+    ["a", "a", "b"],
+    ["a", "b", zones[2]?.name ?? "separate"],
+    [...names.slice(0, 2), "separate"],
+    names.slice(-1),
+  );
+  const controller = {
+    ...file.cluster.controller,
+    members,
+    leaderTimeout: pick("0s", "200ms", "600ms"),
+    electionTime: pick("0s", "100ms", "300ms"),
+    promotionTime: pick("0s", "150ms"),
+    silenceFrom: pick("lastPing", "missedPing"),
+    inSyncChanges: pick("atOnce", "nextLoop"),
+    handover: pick("coordinated", "forced"),
+    failsafe: pick(false, true),
+    client: pick("following", "following", "sticky"),
+  };
+  const regions = zones.map(({ name, machines }) => ({ name, replicas: machines }));
+  const placed = isSharded
+    ? {
+        cluster: { ...file.cluster, controller },
+        shards: { ...file.shards, zones: Object.fromEntries(zones.map((zone) => [zone.name, zone.machines])) },
+      }
+    : { cluster: { ...file.cluster, controller, regions } };
+  return { file: { ...file, ...placed }, pick, names, zones, members, isSharded };
+}
+
+/** Like `randomControllerScenario`, but the controller's members share the machines or the zones, and their faults. */
+export function randomMemberScenario(seed: number) {
+  const { file, pick, isSharded } = withMembers(seed);
+  const extra = [900, 2_300, 4_100].map((at) => ({
+    at: `${at}ms`,
+    for: pick("60ms", "450ms", "900ms", "2s"),
+    ...pick<object>(
+      { do: "partition", groups: [pick("a", "b")] },
+      { do: pick("crashController", "pauseController"), member: pick(1, 2, 3) },
+      isSharded ? { do: pick("crash", "pause"), zone: pick("a", "b") } : { do: "isolate", replica: "r1" },
+    ),
+  }));
+  const actions: object[] = [];
+  for (const action of [...file.actions, ...extra])
+    if (isValid({ ...file, actions: [...actions, action] })) actions.push(action);
+  return { ...file, actions, until: "24s" };
+}
+
+/** Some machines fail for good. `hasMajority` is counted from the scenario alone, without asking the model. */
+export function randomLastingOutage(seed: number) {
+  const { file, pick, names, members, isSharded } = withMembers(seed);
+  const failed = names.filter(() => pick(true, false, false));
+  const actions = failed.map((name) => ({
+    at: `${pick(1_000, 1_000, 1_250, 2_600)}ms`,
+    ...pick<object>({ do: "crash", silent: false }, { do: "crash", silent: true }, { do: "pause" }, { do: "isolate" }),
+    [isSharded ? "machine" : "replica"]: name,
+  }));
+  const sites = members === "shared" ? names : members;
+  const isolated = actions.flatMap((action, at) => (Reflect.get(action, "do") === "isolate" ? [failed[at]] : []));
+  const controller = { ...file.cluster.controller, client: "following", failsafe: false, minInSync: 1 };
+  const shards = "shards" in file && { shards: { ...file.shards, healAfter: undefined } };
+  return {
+    file: { ...file, ...shards, cluster: { ...file.cluster, controller }, network: {}, actions, until: "12s" },
+    failed,
+    hasMajority: 2 * sites.filter((site) => !failed.includes(site)).length > sites.length,
+    // The only member is a majority by itself, even on an isolated machine.
+    isAlone: sites.length === 1 && isolated.includes(sites[0]),
+  };
+}

@@ -1,9 +1,10 @@
 /** The drill's results in words, for the page, the terminal and Markdown alike. */
 
 import { formatCount, formatList, plural } from "../../base/formatText.ts";
-import { NEVER, toSeconds, ZERO } from "../../base/units.ts";
+import { after, NEVER, toSeconds, ZERO } from "../../base/units.ts";
 import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
+import { electionTimeOf } from "../../model/protocol/controllerMembers.ts";
 import { forcesHandover, replicasToAcknowledge, restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
 import { formatLatencyMs } from "../metricText.ts";
 import { roundOutage } from "./cellResult.ts";
@@ -74,6 +75,12 @@ function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main
     : { main: `Writes take ${formatLatencyMs(latency)}`, tone: "quiet" };
 }
 
+/** The pause of a planned change of leaders, in which the controller may have to change its own leader first. */
+function findPromotionSeconds({ cluster: { controller } }: RunConfig): number {
+  if (controller === undefined) return 0;
+  return toSeconds(after(controller.promotionTime ?? ZERO, controller.members ? electionTimeOf(controller) : ZERO));
+}
+
 /** Names the times that the drill chose, wherever the cell's figures may depend on them. */
 function describeLengths(id: FailureId, result: CellResult, config: RunConfig, hasCounts: boolean): readonly string[] {
   const outage = result.hasOutage ? result.writeOutageSeconds.max : 0;
@@ -83,7 +90,9 @@ function describeLengths(id: FailureId, result: CellResult, config: RunConfig, h
     case "none":
       return [];
     case "rolling-restart":
-      if (outage >= WHOLE_RESTART_SHARE * restart) return [`Writes stop for a whole restart (${restart} s each)`];
+      // A promotion can take as long as a restart, without having anything to do with it.
+      if (outage - findPromotionSeconds(config) >= WHOLE_RESTART_SHARE * restart)
+        return [`Writes stop for a whole restart (${restart} s each)`];
       return hasCounts || outage > 0 || config.cluster.restartTime !== undefined
         ? [`Each restart takes ${restart} s`]
         : [];

@@ -2,7 +2,8 @@
  * Decides which member runs the controller. The members exchange no messages and have no state of their own: there is
  * one state machine, and this module computes where it is and whether it works. All shards share one group.
  */
-import { type Address, CONTROLLER, controllerMemberId, isReplica, majorityOf, type ReplicaId } from "../../base/ids.ts";
+
+import { type Address, CONTROLLER, controllerMemberId, isReplica, type ReplicaId } from "../../base/ids.ts";
 import { after, earlier, later, type Micros, NEVER } from "../../base/units.ts";
 import { type Disconnections, groupOf, linkKey } from "../network/network.ts";
 import type { Command } from "../protocol/commands.ts";
@@ -16,6 +17,7 @@ import type {
   MemberView,
 } from "../protocol/controller.ts";
 import { electionTimeOf, leaderTimeoutOf, listControllerMembers, listPlaces } from "../protocol/controllerMembers.ts";
+import { countVotesToElect } from "../protocol/quorumRules.ts";
 
 interface Vacancy {
   readonly since: Micros;
@@ -105,7 +107,7 @@ function areConnected(machines: Machines, one: Address, other: Address): boolean
 /** The members that run and have two-way links to a majority, counting themselves. */
 function listCandidates(group: ControllerGroup, machines: Machines): readonly Address[] {
   const voting = group.members.map(({ address }) => address).filter((one) => readStatus(group, machines, one) === "up");
-  const needed = majorityOf(group.members.length);
+  const needed = countVotesToElect(group.members.length);
   return voting.filter((one) => voting.filter((other) => areConnected(machines, one, other)).length >= needed);
 }
 
@@ -156,16 +158,21 @@ export function recordMemberFault(
   }
 }
 
-/** Members join, leave and return from a wipe only while the controller works. */
+/** A member leaves with its machine. The others elect a successor at once if it led. */
+function dismissMembers(group: ControllerGroup, config: ControllerConfig, machines: Machines): void {
+  if (group.members.every(({ address }) => !isReplica(address) || machines.ids.includes(address))) return;
+  group.members = listControllerMembers(machines.config, machines.ids);
+  if (!group.members.some(({ address }) => address === group.leader)) endProcess(group, config, machines.now, true);
+}
+
+/** Members join, and return from a wipe, only while the controller works. */
 function admitMembers(group: ControllerGroup, machines: Machines): void {
   const isBack = (address: Address): boolean =>
     readStatus(group, machines, address) === "wiped" && areConnected(machines, group.leader, address);
   group.wiped = group.wiped.filter((address) => !isBack(address));
-  const members = listControllerMembers(machines.config, machines.ids);
-  // An odd number of members must not be restored at the expense of the leading one.
-  const keepsLeader = members.some(({ address }) => address === group.leader);
-  const hasLeft = isReplica(group.leader) && !machines.ids.includes(group.leader);
-  if (keepsLeader || hasLeft) group.members = members;
+  const joined = { ...group, members: listControllerMembers(machines.config, machines.ids) };
+  // A newcomer that is down or cut off must not cost the leading member its majority.
+  if (listCandidates(joined, machines).includes(group.leader)) group.members = joined.members;
 }
 
 function advanceVacancy(
@@ -193,18 +200,13 @@ export function reviewGroup(
   machines: Machines,
   before: ControllerGroupView | undefined,
 ): GroupReview {
-  const works = (): boolean => group.vacancy === undefined && listCandidates(group, machines).includes(group.leader);
-  const resumed = works() ? undefined : advanceVacancy(group, config, machines.now, listCandidates(group, machines));
-  if (group.vacancy === undefined) {
-    admitMembers(group, machines);
-    // The leading member's machine may just have been removed.
-    if (!works()) {
-      endProcess(group, config, machines.now, true);
-      advanceVacancy(group, config, machines.now, listCandidates(group, machines));
-    }
-  }
+  dismissMembers(group, config, machines);
+  const candidates = listCandidates(group, machines);
+  const works = group.vacancy === undefined && candidates.includes(group.leader);
+  const resumed = works ? undefined : advanceVacancy(group, config, machines.now, candidates);
+  if (group.vacancy === undefined) admitMembers(group, machines);
   const { vacancy, leader, members } = group;
-  const [successor] = listCandidates(group, machines);
+  const [successor] = candidates;
   group.nextAt = earlier(vacancy?.endsAt ?? NEVER, machines.changesAt);
   const view: ControllerGroupView = {
     members: members.map((member) => ({
@@ -213,7 +215,7 @@ export function reviewGroup(
       ownStatus: readOwnStatus(group, machines, member.address),
       reaches: machines.ids.filter((id) => areConnected(machines, member.address, id)),
     })),
-    needed: majorityOf(members.length),
+    needed: countVotesToElect(members.length),
     leader: vacancy === undefined ? leader : undefined,
     ...(vacancy &&
       successor !== undefined && { election: { successor, since: vacancy.since, endsAt: vacancy.endsAt } }),

@@ -132,7 +132,8 @@ describe("a column", () => {
       );
       const tasks: TrialTask[] = [];
       const run = async (task: TrialTask) => {
-        if (task.setup === plan.columns[at]?.tested) tasks.push(task);
+        // A task may place the controller's leader, but it keeps its column's other sections.
+        if (task.setup.workload === plan.columns[at]?.tested.workload) tasks.push(task);
         return sample;
       };
       const table = await runDrill(plan, { capacity: 1, run });
@@ -154,8 +155,8 @@ describe("the drill", () => {
     const isolated = resultOf(table, "leader-isolated");
     // The isolated client waits for the whole minute, and the cluster lacks a write quorum for only 10 s.
     expect(isolated.worst.isolatedClients).toEqual(["c1"]);
-    expect(isolated.writeOutageSeconds.min).toBeGreaterThan(20);
-    expect(isolated.writeOutageSeconds.max).toBeLessThan(31);
+    expect(isolated.writeOutageSeconds.min).toBeGreaterThan(22);
+    expect(isolated.writeOutageSeconds.max).toBeLessThan(33);
     expect(isolated.writeOutageSeconds.max - isolated.writeOutageSeconds.min).toBeGreaterThan(2);
     expect(isolated.lostWrites.min).toBeGreaterThan(0);
     expect(isolated.worst.figures.lostWrites).toBe(isolated.lostWrites.max);
@@ -163,14 +164,14 @@ describe("the drill", () => {
     const texts = Object.fromEntries(column?.cells.map((cell) => [cell.id, formatCell(cell, column)]) ?? []);
     expect(texts).toMatchObject({
       none: expect.stringMatching(/^Writes take 2\d\.\d ms$/),
-      "leader-crash": expect.stringMatching(/^2\d–2\d s; None lost here, but not guaranteed$/),
+      "leader-crash": expect.stringMatching(/^2\d–3[0-2] s; None lost here, but not guaranteed$/),
       "follower-pause": "No outage",
       "follower-then-leader": expect.stringMatching(
         /s; 100 lost; \d failed searches; Down: follower 20 s, both 3 s, leader 60 s; A follower past the lag limit cannot take over$/,
       ),
       "controller-down": "Until it returns",
       "zone-outage": "Does not apply: no zones",
-      "rolling-restart": "No outage",
+      "rolling-restart": expect.stringMatching(/^2\.\d(–2\.\d)? s; Each restart takes 1 s$/),
     });
   });
 

@@ -49,7 +49,7 @@ describe("the drill's sentences", () => {
       "What happens when something fails?",
       "Asynchronous: no writes lost in 1 failure so far.",
     ]);
-    expect(headlines.at(-1)).toMatch(/^Asynchronous: writes lost in [1-6] of 7 failures\.$/);
+    expect(headlines.at(-1)).toMatch(/^Asynchronous: writes lost in [1-6] of 8 failures\.$/);
     expect(describeTrial(resultOf(table, "leader-isolated").worst)).toMatch(
       /^In this run, writes stop for up to 0\.\d s, \d+ acknowledged writes are lost and no search fails\. .* isolated c1\.$/,
     );
@@ -63,12 +63,12 @@ describe("the drill's Markdown", () => {
     const text = formatDrillMarkdown(table, { searches, link: "http://localhost/#drill=1.abc" });
     expect(text).toContain("- Replicas: `index.number_of_replicas: 1`");
     expect(text).toContain("Calibrated on OpenSearch 3.5.0.");
-    expect(text).toContain("- A killed replica stops real writes for up to 3 s");
+    expect(text).toContain("- A killed replica stopped real writes for up to 3 s");
     expect(text).toContain(
-      "The controller (cluster manager) is assumed to survive a zone outage, which takes a third location.",
+      "The controller (cluster manager) is assumed to run on separate machines, and to survive a zone outage, which takes a third location.",
     );
     expect(text).toContain("| Shortest way to lose a write | Nothing found in 99 sequences");
-    expect(text).toContain("The table is incomplete: 0 of 11 runs have finished.");
+    expect(text).toContain("The table is incomplete: 0 of 12 runs have finished.");
     expect(text).toContain("(<http://localhost/#drill=1.abc>)");
     expect(text).not.toMatch(/\bsafe\b/i);
   });

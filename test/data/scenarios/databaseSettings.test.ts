@@ -215,7 +215,8 @@ describe.each(PRESETS)("the settings of $name", (preset) => {
     );
     const expected: Record<string, string[]> = {
       "patroni-sync": ["synchronous_mode"],
-      qdrant: ["replication_factor", "ordering"],
+      "redis-sentinel": ["appendonly"],
+      qdrant: ["replication_factor"],
       weaviate: ["factor"],
       cassandra: ["consistency"],
       mongodb: ["serverSelectionTimeoutMS"],

@@ -152,7 +152,7 @@ describe("cluster.preset", () => {
     expect(PRESETS.map(({ name }) => name)).toEqual(PRESET_NAMES);
     expect(presetLabel(presetNamed("opensearch"))).toBe("Calibrated on OpenSearch 3.5.0");
     expect(presetLabel(presetNamed("qdrant"))).toBe("Taken from documentation");
-    expect(presetNamed("qdrant").title).toContain("ordering=medium");
+    expect(presetNamed("qdrant").differences[0]).toContain("“the leader” stands for any replica");
   });
 });
 

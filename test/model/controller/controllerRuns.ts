@@ -10,6 +10,7 @@ export interface Setup {
   readonly cluster?: object;
   readonly controller?: object;
   readonly network?: object;
+  readonly shards?: object;
   readonly until?: string;
 }
 

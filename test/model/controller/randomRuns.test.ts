@@ -1,4 +1,5 @@
 // Random faults and operator actions violate no guarantee, and the cluster recovers once the faults have ended.
+
 import { expect, it } from "vitest";
 import { present } from "../../../src/base/assert.ts";
 import { micros, seconds } from "../../../src/base/units.ts";
@@ -10,9 +11,15 @@ import { createRun, replay } from "../../../src/model/history/replay.ts";
 import { MODEL_VERSION } from "../../../src/model/protocol/config.ts";
 import { replicasToAcknowledge } from "../../../src/model/protocol/effectiveConfig.ts";
 import { measureRun, REPORT_MONITORING } from "../../../src/model/report/measureRun.ts";
+import { ShardedRun } from "../../../src/model/shards/shardedRun.ts";
 import { compileTestScenario } from "../../cli/scenarioHelpers.ts";
 import { caseCount } from "../../support/cases.ts";
-import { CONTROLLER_ACTION_NAMES, randomControllerScenario } from "../../support/controllerFuzzer.ts";
+import {
+  CONTROLLER_ACTION_NAMES,
+  randomControllerScenario,
+  randomLastingOutage,
+  randomMemberScenario,
+} from "../../support/controllerFuzzer.ts";
 
 const seedsUpTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 
@@ -26,8 +33,9 @@ it("uses every action that a cluster with a controller supports", () => {
   ]);
 });
 
-it.each(seedsUpTo(caseCount(1_000, 12)))("keeps its guarantees and recovers, seed %i", (seed) => {
-  const { config, commands, until } = compileTestScenario(randomControllerScenario(seed));
+/** Runs a scenario, checks its guarantees, and says which shards acknowledged writes in its last four seconds. */
+function runChecked(file: object) {
+  const { config, commands, until } = compileTestScenario(file);
   const inputs = { modelVersion: MODEL_VERSION, config, commands: [] };
   const dataset = datasetByName(config.workload.dataset);
   const run = replay(inputs, dataset, micros(-1), createRun(inputs, dataset, REPORT_MONITORING));
@@ -44,19 +52,64 @@ it.each(seedsUpTo(caseCount(1_000, 12)))("keeps its guarantees and recovers, see
   expect(
     verdicts.filter(([, { brokenPromise }]) => brokenPromise).map(([name, { message }]) => `${name}: ${message}`),
   ).toEqual([]);
+  const isWriting = run.clusters.map(
+    ({ state }, shard) => state.counters.writesAcknowledged > (acknowledged[shard] ?? 0),
+  );
+  return { run, isWriting };
+}
+
+function expectRecovery(file: object): void {
+  const { run, isWriting } = runChecked(file);
   for (const [shard, { state }] of run.clusters.entries()) {
+    const group = state.controller?.placement?.group;
+    if (group !== undefined && group.leader === undefined) {
+      const voting = group.members.filter(({ status }) => status !== "wiped");
+      expect(voting.length, "only the loss of a majority's disks stops a controller for good").toBeLessThan(
+        group.needed,
+      );
+      continue;
+    }
     const { inSync, members } = present(state.controller, "a controller").assignment;
     if (readControllerFacts(state)?.eligible.length === 0) {
       expect(inSync, "only the loss of every in-sync disk stops a cluster for good").toEqual([]);
       continue;
     }
-    expect(state.counters.writesAcknowledged, "recent writes").toBeGreaterThan(acknowledged[shard] ?? 0);
+    expect(isWriting[shard], "recent writes").toBe(true);
     expect(state.group?.orders ?? [], "unfinished requests").toEqual([]);
     expect(committedMembers(state)).toEqual(members);
     if (state.config.network.quality.loss === 0)
       expect(inSync).toHaveLength(replicasToAcknowledge(state.config.cluster, members.voters.length));
   }
+}
+
+it.each(seedsUpTo(caseCount(1_000, 12)))("keeps its guarantees and recovers, seed %i", (seed) => {
+  expectRecovery(randomControllerScenario(seed));
 });
+
+it.each(seedsUpTo(caseCount(500, 12)))("keeps its guarantees and recovers with members, seed %i", (seed) => {
+  expectRecovery(randomMemberScenario(seed));
+});
+
+it.each(seedsUpTo(caseCount(300, 12)))("fails over if a majority and an eligible replica are left, seed %i", (seed) => {
+  const { file, failed, hasMajority, isAlone } = randomLastingOutage(seed);
+  const { run, isWriting } = runChecked(file);
+  for (const [shard, { state }] of run.clusters.entries()) {
+    expect(state.controller?.placement?.group.leader !== undefined).toBe(hasMajority || isAlone);
+    const machineOf = (id: number) =>
+      run instanceof ShardedRun ? `m${run.sharded.state.table[shard]?.[id - 1]}` : `r${id}`;
+    const isLeft = readControllerFacts(state)?.eligible.some((id) => !failed.includes(machineOf(id)));
+    if (hasMajority && isLeft) expect(isWriting[shard], "recent writes").toBe(true);
+    if (!hasMajority && !isAlone && state.config.cluster.controller?.lease) expect(isWriting[shard]).toBe(false);
+  }
+});
+
+it.each(seedsUpTo(caseCount(40, 4)))(
+  "has the same hash inline and over channels with members, seed %i",
+  async (seed) => {
+    const scenario = compileTestScenario(randomMemberScenario(seed), seconds(7));
+    expect((await runScenarioOverChannels(scenario)).report.runHash).toBe(runScenario(scenario).report.runHash);
+  },
+);
 
 it.each(seedsUpTo(caseCount(40, 4)))("has the same hash inline and over channels, seed %i", async (seed) => {
   const scenario = compileTestScenario(randomControllerScenario(seed), seconds(7));

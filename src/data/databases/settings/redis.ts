@@ -2,7 +2,7 @@ import { toMillis, toSeconds } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/limits.ts";
 import { checkEnoughReplicas } from "./commonSettings.ts";
 import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
-import { ON_OR_OFF, oneOfWords, wholeNumber } from "./settingValues.ts";
+import { ON_OR_OFF, oneOfWords, type ParsedValue, wholeNumber } from "./settingValues.ts";
 
 const DOWN_AFTER = "down-after-milliseconds";
 
@@ -93,13 +93,22 @@ const PERSISTENCE: SettingGroup<{ appendonly: boolean }> = {
   print: ({ appendonly }) => `appendonly ${appendonly ? "yes" : "no"}`,
 };
 
+const CLIENT_WORDS = oneOfWords(["sticky", "following"]);
+
+/** Also takes the values of ioredis's own option, `failoverDetector`. */
+function parseClient(text: string): ParsedValue<"sticky" | "following"> {
+  const flag = ON_OR_OFF.parse(text);
+  return "value" in flag ? { value: flag.value ? "following" : "sticky" } : CLIENT_WORDS.parse(text);
+}
+
 const CLIENT: SettingGroup<{ client: "sticky" | "following" }> = {
   label: "Client",
   form: "main",
   settings: {
     client: {
       about: "Whether clients stay with a silent master.",
-      format: oneOfWords(["sticky", "following"]),
+      otherNames: ["failoverDetector"],
+      format: { ...CLIENT_WORDS, parse: parseClient },
       default: "sticky",
       options: ["cluster.controller.client"],
     },
