@@ -142,7 +142,9 @@ describe("replicascope drill", () => {
 });
 
 it("gives the same qualifications in JSON, in the terminal and in Markdown", async () => {
-  const setup = { cluster: { preset: "redis-sentinel", controller: { failoverAfter: "5s" } } } as const;
+  const setup = {
+    cluster: { preset: "redis-sentinel", controller: { failoverAfter: "5s", client: "following" } },
+  } as const;
   const table = await runDrill(planDrill([{ name: "A", setup, warnings: ["About the input."] }], 1), inlineRunner);
   const outcome = { table, searches: [] };
   const { method, clusters } = buildDrillReport(outcome);
@@ -162,7 +164,7 @@ it("gives the same qualifications in JSON, in the terminal and in Markdown", asy
   expect(lists).not.toContainEqual([]);
   for (const output of [formatDrillSummary(outcome), formatDrillMarkdown(table)]) {
     const plain = output.replaceAll("\\", "").replace(/\s+/g, " ");
-    expect(plain).toContain("A: writes lost in 1 of 8 failures, and late writes in 1 more.");
+    expect(plain).toContain("A: writes lost in 2 of 9 failures, and late writes in 1 more.");
     for (const text of [method, size, calibration, ...lists.flat()]) expect(plain).toContain(text);
   }
 });

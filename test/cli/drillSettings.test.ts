@@ -46,7 +46,7 @@ it.each([
   ],
   [
     "--preset qdrant --set cluster.controller.failoverAfter=9s,4s",
-    ["Qdrant (ordering=medium), failoverAfter=9s", "Qdrant (ordering=medium), failoverAfter=4s"],
+    ["Qdrant, failoverAfter=9s", "Qdrant, failoverAfter=4s"],
   ],
 ])("names the columns of %s", (line, names) => {
   expect(clustersOf(line).map(({ name }) => name)).toEqual(names);

@@ -6,6 +6,7 @@ import { hasLeader } from "../../model/protocol/clusterTraits.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import { electionTimeOf } from "../../model/protocol/controllerMembers.ts";
 import { forcesHandover, replicasToAcknowledge, restartTimeOf } from "../../model/protocol/effectiveConfig.ts";
+import { countRequiredReplicas } from "../../model/protocol/quorumRules.ts";
 import { formatLatencyMs } from "../metricText.ts";
 import { roundOutage } from "./cellResult.ts";
 import { configOfSetup } from "./clusterSetup.ts";
@@ -75,10 +76,13 @@ function describeOutage(id: FailureId, result: CellResult): Pick<CellText, "main
     : { main: `Writes take ${formatLatencyMs(latency)}`, tone: "quiet" };
 }
 
-/** The pause of a planned change of leaders, in which the controller may have to change its own leader first. */
-function findPromotionSeconds({ cluster: { controller } }: RunConfig): number {
-  if (controller === undefined) return 0;
-  return toSeconds(after(controller.promotionTime ?? ZERO, controller.members ? electionTimeOf(controller) : ZERO));
+/** A promotion, or an election among the controller's members, can take as long as a restart without waiting for it. */
+function lastsWholeRestart(outage: number, { cluster }: RunConfig): boolean {
+  const { controller, replicaCount } = cluster;
+  const election = controller?.members === undefined ? ZERO : electionTimeOf(controller);
+  const unrelated =
+    countRequiredReplicas(cluster) < replicaCount ? after(controller?.promotionTime ?? ZERO, election) : ZERO;
+  return outage - toSeconds(unrelated) >= WHOLE_RESTART_SHARE * toSeconds(restartTimeOf(cluster));
 }
 
 /** Names the times that the drill chose, wherever the cell's figures may depend on them. */
@@ -90,9 +94,7 @@ function describeLengths(id: FailureId, result: CellResult, config: RunConfig, h
     case "none":
       return [];
     case "rolling-restart":
-      // A promotion can take as long as a restart, without having anything to do with it.
-      if (outage - findPromotionSeconds(config) >= WHOLE_RESTART_SHARE * restart)
-        return [`Writes stop for a whole restart (${restart} s each)`];
+      if (lastsWholeRestart(outage, config)) return [`Writes stop for a whole restart (${restart} s each)`];
       return hasCounts || outage > 0 || config.cluster.restartTime !== undefined
         ? [`Each restart takes ${restart} s`]
         : [];

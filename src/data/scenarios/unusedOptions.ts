@@ -48,10 +48,6 @@ const controllerMembers: OptionCondition = {
   isUsed: ({ cluster }) => cluster.controller?.members !== undefined,
   why: 'It applies only to a controller with "members"',
 };
-const sharedMembers: OptionCondition = {
-  isUsed: ({ cluster }) => cluster.controller?.members === "shared",
-  why: 'It applies only with "members": "shared"',
-};
 const followersInSync: OptionCondition = {
   isUsed: ({ cluster }) => cluster.mode === "synchronous" || replicasToAcknowledge(cluster) > 1,
   why: 'Writes wait only for the leader. Use mode "sync", or mode "quorum" with a "writeQuorum" of 2 or more',
@@ -111,10 +107,8 @@ const CONDITIONS: readonly (readonly [option: string, condition: OptionCondition
       why: 'It limits only unclean elections, which are off. Set "uncleanElection" to true',
     },
   ],
-  ...["firstMember", "leaderTimeout", "electionTime"].map((option) => [option, controllerMembers] as const),
-  ["oddMembers", sharedMembers],
-  ["minMembers", sharedMembers],
-  ["minMembers", { isUsed: ({ shards }) => shards === undefined, why: "It applies only without shards" }],
+  // The other options for members describe a database, so an exported preset has them wherever its controller runs.
+  ["firstMember", controllerMembers],
   [
     "handover",
     {

@@ -70,7 +70,7 @@ describe("a machine's fault", () => {
     const controller = { members: "shared", leaderTimeout: "3s", detectsDisconnect: true } as const;
     const three = await drillSetup({ cluster: { mode: "sync", replicas: 3, controller } });
     expect(textOf(three, "leader-pause")).toMatch(
-      /^0\.\d–3\.\d s; 0\.\d s, or 3\.\d s if its machine leads the controller/,
+      /^0\.\d–4\.\d s; 0\.\d s, or 4\.\d s if its machine leads the controller/,
     );
     expect(textOf(three, "controller-down")).not.toContain("leads the controller");
     const report = buildDrillReport({ table: three, searches: [] });
@@ -133,7 +133,7 @@ it("takes the members in a zone down with it", () => {
 });
 
 describe("a quick restart", () => {
-  it.each<ClusterSetup["cluster"]>([{ restartTime: "5m" }, { mode: "async", controller: {} }, { preset: "etcd" }])(
+  it.each<ClusterSetup["cluster"]>([{ restartTime: "5min" }, { mode: "async", controller: {} }, { preset: "etcd" }])(
     "comes before any timeout with %j",
     (cluster) => {
       const [crash, restart] = trialsOf({ cluster }, "leader-restart")[0]?.scenario.actions ?? [];
@@ -151,7 +151,10 @@ describe("a quick restart", () => {
   });
 
   it("is exempt together with a crash", async () => {
-    const report = buildDrillReport({ table: await drillSetup({ cluster: { replicas: 1 } }), searches: [] });
+    const report = buildDrillReport({
+      table: await drillSetup({ cluster: { preset: "etcd", replicas: 1 } }),
+      searches: [],
+    });
     const exceeded = (exempt: FailureId[]) => listExceededLimits(report, { maxOutage: 1_000, exempt }).join();
     expect(exceeded([])).toContain("leader-restart");
     expect(exceeded(["leader-crash"])).not.toContain("leader-restart");

@@ -158,8 +158,10 @@ describe("cluster.settings", () => {
 /** Reads an exported row as a user would: each value follows its setting's name. */
 function readExportedText({ database }: Preset, text: string): [string, string][] {
   if (text.startsWith("{'class'")) return [["replication", text]];
-  return listRows(...database.settings.groups).flatMap(({ name }): [string, string][] => {
-    const value = new RegExp(`(?<!\\w)${name}(?:: |=| mymaster | )"?(\\w+)`, "i").exec(text)?.[1];
+  return listRows(...database.settings.groups).flatMap(({ name, otherNames = [] }): [string, string][] => {
+    const value = new RegExp(`(?<!\\w)(?:${[name, ...otherNames].join("|")})(?:: |=| mymaster | )"?(\\w+)`, "i").exec(
+      text,
+    )?.[1];
     return value === undefined ? [] : [[name, value]];
   });
 }
