@@ -2,7 +2,7 @@ import { toMillis, toSeconds } from "../../../base/units.ts";
 import { LIMITS } from "../../../model/protocol/limits.ts";
 import { checkEnoughReplicas } from "./commonSettings.ts";
 import { durationOfMillis, type SettingGroup, type SettingTable } from "./settingTable.ts";
-import { ON_OR_OFF, oneOfWords, type ParsedValue, wholeNumber } from "./settingValues.ts";
+import { ON_OR_OFF, oneOfWords, type ParsedValue, wholeNumber, YES_OR_NO } from "./settingValues.ts";
 
 const DOWN_AFTER = "down-after-milliseconds";
 
@@ -83,7 +83,7 @@ const PERSISTENCE: SettingGroup<{ appendonly: boolean }> = {
   settings: {
     appendonly: {
       about: "Whether a restarted server still has its writes.",
-      format: ON_OR_OFF,
+      format: YES_OR_NO,
       default: false,
       options: ["cluster.rules.persistLog"],
     },
@@ -106,7 +106,7 @@ const CLIENT: SettingGroup<{ client: "sticky" | "following" }> = {
   form: "main",
   settings: {
     client: {
-      about: "Whether clients stay with a silent master.",
+      about: "Sticky clients stay with a silent master. Following clients move to the new one.",
       otherNames: ["failoverDetector"],
       format: { ...CLIENT_WORDS, parse: parseClient },
       default: "sticky",

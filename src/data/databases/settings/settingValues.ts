@@ -77,6 +77,16 @@ export const ON_OR_OFF: ValueFormat<boolean> = {
   },
 };
 
+export const YES_OR_NO: ValueFormat<boolean> = {
+  accepts: "yes or no",
+  choices: ["no", "yes"],
+  parse: (text) => {
+    const parsed = ON_OR_OFF.parse(text);
+    return "value" in parsed ? parsed : { problem: `must be ${YES_OR_NO.accepts}` };
+  },
+  spell: (value) => (value ? "yes" : "no"),
+};
+
 export function oneOfWords<const Word extends string>(words: readonly Word[]): ValueFormat<Word> {
   const accepts = formatList(words, "or");
   return {
