@@ -8,6 +8,7 @@ import { configAt, setupOfConfig } from "../../data/scenarios/setupOfConfig.ts";
 import { memberCount, type RunConfig } from "../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../model/protocol/controller.ts";
 import { convertConfig } from "../../model/protocol/convertClusterType.ts";
+import { fitController } from "../store/fitController.ts";
 import { configForNewRun } from "../store/membershipView.ts";
 import { createPatchedRun, restrictNetwork } from "../store/runInputs.ts";
 import { afterPreview } from "./closePreview.ts";
@@ -30,28 +31,22 @@ export function readOpenConfig(services: AppServices): Promise<RunConfig> {
   });
 }
 
-function repairController({ region, ...controller }: ControllerConfig, config: RunConfig): ControllerConfig {
-  const { pingInterval, failoverAfter, lease = NEVER, minInSync } = controller;
+function repairController(controller: ControllerConfig): ControllerConfig {
+  const { pingInterval, failoverAfter, lease = NEVER } = controller;
   const shortest = earlier(failoverAfter, lease);
-  const hasRegion = (config.shards?.zones ?? config.cluster.regions).some(({ name }) => name === region);
-  return {
-    ...controller,
-    ...(hasRegion && { region }),
-    pingInterval: pingInterval < shortest ? pingInterval : micros(shortest / 2),
-    minInSync: Math.min(minInSync, config.cluster.replicaCount),
-  };
+  return { ...controller, pingInterval: pingInterval < shortest ? pingInterval : micros(shortest / 2) };
 }
 
 /** A saved run may have leftover or contradictory settings, which the model tolerates but a scenario must not have. */
 function repairConfig(saved: RunConfig): RunConfig {
-  const config = convertConfig(saved.cluster.mode, saved, []);
+  const config = fitController(convertConfig(saved.cluster.mode, saved, []));
   const { controller } = config.cluster;
   const { overrides, ...network } = restrictNetwork(config.network, memberCount(config));
   const canReach = (one: Address, other: Address): boolean =>
     one !== CONTROLLER || (controller !== undefined && !isClient(other));
   return {
     ...config,
-    cluster: { ...config.cluster, ...(controller && { controller: repairController(controller, config) }) },
+    cluster: { ...config.cluster, ...(controller && { controller: repairController(controller) }) },
     network: { ...network, overrides: overrides.filter(({ from, to }) => canReach(from, to) && canReach(to, from)) },
   };
 }

@@ -13,6 +13,7 @@ import type { Feature } from "../../model/protocol/featureTable.ts";
 import { findOverloadOption } from "../../model/protocol/overload.ts";
 import type { RunInputs } from "../../model/protocol/session.ts";
 import { DEFAULT_SHARDS, PAGE_HEAL_DELAY, type Placement, type ShardsConfig } from "../../model/protocol/shards.ts";
+import { fitController } from "./fitController.ts";
 import { withRemainingMembers } from "./machineCommands.ts";
 import { restrictCommand, restrictNetwork } from "./runInputs.ts";
 
@@ -136,5 +137,5 @@ export function convertToUnsharded(inputs: RunInputs, at: Micros): RunInputs {
     const { shard: _one, original: _was, ifInZone: _zones, ...kept } = timed;
     return command === undefined ? [] : [{ ...kept, command }];
   });
-  return { ...inputs, config: { ...config, network }, commands };
+  return { ...inputs, config: fitController({ ...config, network }), commands };
 }

@@ -16,6 +16,7 @@ import {
 import { meanLatency } from "../../../model/protocol/latency.ts";
 import { regionRoundTrips } from "../../../model/protocol/roundTrips.ts";
 import { suggestTimings } from "../../../model/protocol/timeouts.ts";
+import { fitController } from "../../store/fitController.ts";
 import { createPatchedRun } from "../../store/runInputs.ts";
 import { INTRA_REGION_ROUND_TRIP_MS, pingBetween } from "./awsRoundTrips.ts";
 
@@ -140,7 +141,7 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
   const askAgainAfter = defaultHedgeDelay({ cluster, network: file.network, clientTimeout, k });
   const timings = suggestTimings(file.network, replicaCount);
   const home = placed[rows.findIndex(({ name }) => name === draft.leader)];
-  return {
+  return fitController({
     seed,
     cluster: {
       ...cluster,
@@ -155,5 +156,5 @@ export function applyRegionDraft(config: RunConfig, draft: RegionDraft): RunConf
     network: file.network,
     // Preserve 0, which disables hedged reads.
     workload: workload.askAgainAfter === 0 ? workload : { ...workload, askAgainAfter },
-  };
+  });
 }
