@@ -63,6 +63,11 @@ const INITIALS: readonly ClusterSetup[] = [
   REGIONS,
   TUNED,
   SHARDED,
+  { cluster: { preset: "patroni", replicas: 4, controller: { members: ["r4", "r1", "separate"], firstMember: "r4" } } },
+  {
+    cluster: { controller: { members: ["m6", "a", "c"], firstMember: "m6" } },
+    shards: { count: 2, machines: 6, zones: 3 },
+  },
   { shards: { count: 1, machines: 4 } },
   { cluster: { preset: "patroni", mode: "leaderless" } },
   { cluster: { preset: "etcd", rules: { preVote: false } } },
@@ -323,6 +328,7 @@ const drafts = fc.record({
     time,
     { maxKeys: 1 },
   ),
+  placement: fc.constantFrom("", "separate", "shared", "spread", "zone:b", "listed"),
   keepsSystem: fc.boolean(),
   initial: fc.constantFrom(...INITIALS),
   purpose: fc.constantFrom("stage", "drill"),
@@ -330,8 +336,17 @@ const drafts = fc.record({
 
 type Sample = typeof drafts extends fc.Arbitrary<infer Value> ? Value : never;
 
-function resolveSample({ initial, sizes, times, keepsSystem, system, failover, purpose }: Sample): ResolvedDraft {
-  return edit(initial, { ...sizes, ...times }, keepsSystem ? {} : { system, failover }, purpose);
+function resolveSample({
+  initial,
+  sizes,
+  times,
+  placement,
+  keepsSystem,
+  system,
+  failover,
+  purpose,
+}: Sample): ResolvedDraft {
+  return edit(initial, { ...sizes, ...times, placement }, keepsSystem ? {} : { system, failover }, purpose);
 }
 
 describe("any draft", () => {

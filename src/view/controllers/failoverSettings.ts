@@ -4,6 +4,7 @@ import { comparedSettingsOf } from "../../model/protocol/comparison.ts";
 import type { RunConfig } from "../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../model/protocol/controller.ts";
 import { removeController } from "../../model/protocol/convertClusterType.ts";
+import { replaceController } from "../store/controllerPlacements.ts";
 import { addController } from "../store/failoverConversion.ts";
 import { configForNewRun } from "../store/membershipView.ts";
 import { createPatchedRun, createRunInputs, INITIAL_PLAYHEAD_TIME } from "../store/runInputs.ts";
@@ -47,7 +48,7 @@ export async function setControllerOptions(services: AppServices, controller: Co
       return {
         inputs: {
           ...inputs,
-          config: { ...config, cluster: { ...config.cluster, controller } },
+          config: replaceController(config, controller),
           commands: selectReplayableCommands(inputs, now),
         },
         name: "Other controller options, from the beginning",

@@ -64,6 +64,21 @@ it("takes a database's own settings, and keeps them when synchronous_mode select
   });
 });
 
+it("asks where the controller runs in the database's own word, and warns if one machine takes its majority", async () => {
+  const { user, session, form } = await openForm();
+  expect(form.queryByRole("combobox", { name: /^Location of/ })).toBeNull();
+  await user.selectOptions(form.getByRole("combobox", { name: "Database or mode" }), "patroni");
+  const location = form.getByRole("combobox", { name: "Location of etcd" });
+  expect(location).toBeVisible();
+  expect(location).toHaveDisplayValue("on separate machines");
+  await user.selectOptions(location, "on the data machines");
+  expect(location).toHaveAccessibleDescription(/with 2 members/);
+  expect(form.getByRole("status")).toHaveTextContent("Losing r1 or r2 leaves the controller without a majority");
+  await user.click(form.getByRole("button", { name: "Start" }));
+  await waitFor(() => expect(session.opened).toHaveLength(1));
+  expect(session.opened[0]?.inputs.config.cluster.controller?.members).toBe("shared");
+});
+
 it("opens with the size that the sharding benchmark shows", async () => {
   const { user, store } = await renderApp();
   act(() => store.getState().openDialog({ kind: "cluster", size: { shards: 12, machines: 7 } }));

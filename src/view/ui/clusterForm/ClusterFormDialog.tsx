@@ -16,7 +16,7 @@ import {
   TIMING_FIELDS,
   withText,
 } from "./clusterDraft.ts";
-import { DraftFields, describeGeneralFields, describeSettingFields } from "./DraftFields.tsx";
+import { DraftFields, describeGeneralFields, describePlacementField, describeSettingFields } from "./DraftFields.tsx";
 import { resolveDraft } from "./resolveDraft.ts";
 import { SystemFields } from "./SystemFields.tsx";
 import "./clusterForm.css";
@@ -75,7 +75,7 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
             onText={onText}
           />
           <DraftFields
-            fields={describeSettingFields("main", preset)}
+            fields={[describePlacementField(preset, resolved), ...describeSettingFields("main", preset)]}
             resolved={resolved}
             inputMode="text"
             onText={onText}
@@ -85,7 +85,7 @@ export function ClusterFormDialog(props: ClusterFormDialogProps): ReactNode {
           <summary className="pad-y-1">
             More{" "}
             <span className="quiet">
-              ({hasTimingProblem ? "a value needs a change" : "timeouts, latency and restart time"})
+              ({hasTimingProblem ? "a value needs a change" : "timeouts, latency and other settings"})
             </span>
           </summary>
           <div className="rows one-column gap-1 pad-y-1">

@@ -2,8 +2,11 @@
 import { type ChangeEvent, type ReactNode, useId } from "react";
 import type { Preset } from "../../../data/databases/presets.ts";
 import { listRows, type SettingGroup } from "../../../data/databases/settings/settingTable.ts";
+import { configOfSetup } from "../../../data/drill/clusterSetup.ts";
+import { describeControllerPlacement } from "../../../data/drill/controllerText.ts";
 import { FieldError } from "../controls/Field.tsx";
 import { type DraftField, fieldOfSetting, type GeneralField, OPTION_OF_FIELD } from "./clusterDraft.ts";
+import type { Choice } from "./fieldReader.ts";
 import type { ResolvedDraft } from "./resolveDraft.ts";
 
 const FIELD_TEXT: Readonly<Record<GeneralField, readonly [label: string, hint: string]>> = {
@@ -21,14 +24,13 @@ const FIELD_TEXT: Readonly<Record<GeneralField, readonly [label: string, hint: s
   latency: ["Network latency", "One way: a time or a range."],
   healAfter: ["Rebuild delay", "Until a lost replica is rebuilt, or “never”."],
   restartTime: ["Restart time", "Until a restarted replica has loaded its index."],
-  controllerZone: ["Controller’s zone", "Such as “a”. With “none”, it outlives any zone."],
 };
 
 export interface FieldDescription {
   readonly field: DraftField;
   readonly label: string;
   readonly hint: string;
-  readonly choices?: readonly string[] | undefined;
+  readonly choices?: readonly Choice[] | undefined;
 }
 
 /** If the database has a name for a general field, the hint gives that name. */
@@ -53,8 +55,24 @@ export function describeSettingFields(
     field: fieldOfSetting(name),
     label: name,
     hint: about,
-    choices: format.choices,
+    choices: format.choices?.map((value) => ({ value, label: value })),
   }));
+}
+
+/** The question names the controller as the database does, and the hint spells out the answer. */
+export function describePlacementField(
+  preset: Preset | undefined,
+  { setup, choices }: ResolvedDraft,
+): FieldDescription {
+  const config = setup && configOfSetup(setup);
+  const [members] = config?.cluster.controller?.members ? describeControllerPlacement(config, undefined) : [];
+  const name = preset?.controllerName ?? "controller";
+  return {
+    field: "placement",
+    label: `Location of ${name}`,
+    hint: members ?? "The controller decides on failovers.",
+    choices: choices.placement,
+  };
 }
 
 interface DraftFieldsProps {
@@ -96,7 +114,9 @@ export function DraftFields({ fields, resolved, inputMode, onText }: DraftFields
         ) : (
           <select {...control}>
             {choices.map((choice) => (
-              <option key={choice}>{choice}</option>
+              <option key={choice.value} value={choice.value}>
+                {choice.label}
+              </option>
             ))}
           </select>
         )}

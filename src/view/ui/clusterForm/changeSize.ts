@@ -10,6 +10,7 @@ import {
   type ShardsConfig,
   spreadOverZones,
 } from "../../../model/protocol/shards.ts";
+import { fitController } from "../../store/fitController.ts";
 import { createPatchedRun, restrictNetwork } from "../../store/runInputs.ts";
 import { MAX_DISPLAYED_MACHINES, MAX_DISPLAYED_SHARDS } from "../../store/shardConversion.ts";
 import { countFormat, type FieldFormat, type FieldReader } from "./fieldReader.ts";
@@ -116,10 +117,9 @@ function replaceZones(config: RunConfig, former: readonly MachineZone[], count: 
   const keepsNames = former.length === count && (shards === undefined || shards.zones !== undefined);
   const zones = spread.map((zone, at) => ({ ...zone, name: (keepsNames ? former[at]?.name : undefined) ?? zone.name }));
   const regions = shards === undefined ? zones.map(({ name, machines }) => ({ name, replicas: machines })) : [];
-  const region = zones.find(({ name }) => name === cluster.controller?.region)?.name;
   return {
     ...config,
-    cluster: { ...cluster, regions, controller: cluster.controller && { ...cluster.controller, region } },
+    cluster: { ...cluster, regions },
     shards: shards && { ...shards, zones: zones.length === 0 ? undefined : zones },
     network: former.length === 0 ? network : { ...network, overrides: [] },
   };
@@ -144,5 +144,8 @@ export function changeSize(before: RunConfig, size: ClusterSize): RunConfig {
   const keepsZones =
     size.zones === old.zones && sizeOf(resized).zones === old.zones && (hasSameMembers || keepsLatencies);
   const hasAllZones = listZones(resized).length === listZones(before).length;
-  return keepsZones && hasAllZones ? resized : replaceZones(resized, listZones(before), size.zones);
+  const zoned = keepsZones && hasAllZones ? resized : replaceZones(resized, listZones(before), size.zones);
+  // `createPatchedRun` has fitted the controller to a cluster without shards, and to the former zones.
+  const { controller } = before.cluster;
+  return fitController({ ...zoned, cluster: { ...zoned.cluster, ...(controller && { controller }) } });
 }

@@ -6,6 +6,7 @@ import { mode as modeCodec } from "../../../data/scenarios/valueCodecs.ts";
 import { hasController, hasLeader } from "../../../model/protocol/clusterTraits.ts";
 import type { ClusterConfig, RunConfig } from "../../../model/protocol/config.ts";
 import { convertConfig, removeController } from "../../../model/protocol/convertClusterType.ts";
+import { moveController } from "../../store/controllerPlacements.ts";
 import { addController } from "../../store/failoverConversion.ts";
 import { type ClusterDraft, isPlainMode, isSameDatabase } from "./clusterDraft.ts";
 
@@ -18,15 +19,17 @@ export function buildSystemDefaults({ system, failover }: SystemChoice, replicas
   return configOfSetup({ cluster: { mode: modeCodec.write(system), replicas, controller }, shards: {} });
 }
 
-/** Replaces all replication settings. The hardware, the index and the regions stay. */
-function replaceReplication(config: RunConfig, choice: SystemChoice): RunConfig {
+/** Replaces all replication settings. The hardware, the index, the regions and a chosen place of the controller stay. */
+function replaceReplication(config: RunConfig, from: SystemChoice, to: SystemChoice): RunConfig {
   const { replicaCount, regions } = config.cluster;
-  const { controller, ...fresh } = buildSystemDefaults(choice, replicaCount).cluster;
+  const { controller, ...fresh } = buildSystemDefaults(to, replicaCount).cluster;
+  const { region, members } = config.cluster.controller ?? {};
+  const isPlaced = region !== undefined || members !== buildSystemDefaults(from).cluster.controller?.members;
   const cluster: ClusterConfig = {
     ...fresh,
     ...pickHardware(config.cluster),
     regions,
-    ...(controller && { controller: { ...controller, region: config.cluster.controller?.region } }),
+    ...(controller && { controller: isPlaced ? moveController(controller, { region, members }) : controller }),
   };
   return { ...(controller === undefined ? removeController(config) : config), cluster };
 }
@@ -39,7 +42,7 @@ export function changeSystem(config: RunConfig, from: SystemChoice, to: SystemCh
       const { mode, writeQuorum } = buildSystemDefaults(to, config.cluster.replicaCount).cluster;
       return { ...config, cluster: { ...config.cluster, mode, writeQuorum } };
     }
-    const replaced = replaceReplication(config, to);
+    const replaced = replaceReplication(config, from, to);
     return convertConfig(replaced.cluster.mode, replaced, []);
   }
   const converted = convertConfig(to.system, config, []);

@@ -8,7 +8,6 @@ import { restartTimeOf } from "../../../model/protocol/effectiveConfig.ts";
 import { supports } from "../../../model/protocol/features.ts";
 import type { LatencyModel } from "../../../model/protocol/latency.ts";
 import { LIMITS, type Limit } from "../../../model/protocol/limits.ts";
-import { readControllerZone } from "./controllerZone.ts";
 import { type FieldReader, formatExactDuration, optionalFormat, rangeFormat, timeFormat } from "./fieldReader.ts";
 
 const TIMING = timeFormat(LIMITS.timing);
@@ -77,11 +76,11 @@ export function readTimings(reader: FieldReader, config: RunConfig): RunConfig {
     : undefined;
   const restartTime = reader.read("restartTime", restartTimeOf(cluster), timeFormat(LIMITS.restartTime));
   const shards = config.shards && { ...config.shards, healAfter };
-  return readControllerZone(reader, {
+  return {
     ...config,
     cluster: reader.isChanged("restartTime") ? { ...cluster, restartTime } : cluster,
     network,
     shards,
     workload: { ...config.workload, clientTimeout },
-  });
+  };
 }

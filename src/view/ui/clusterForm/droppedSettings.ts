@@ -15,11 +15,13 @@ const HIDDEN_SETTINGS: readonly HiddenSetting[] = [
   ["the first leader", ({ cluster }) => cluster.initialLeader],
   ["the minimum in-sync set", ({ cluster }) => cluster.controller?.minInSync],
   ["the controller’s zone", ({ cluster }) => cluster.controller?.region],
+  ["the controller’s first leader", ({ cluster }) => cluster.controller?.firstMember],
   [
     "the controller’s other options",
     ({ cluster: { controller: own } }) =>
       own && [
         ...[own.detectsDisconnect, own.uncleanElection, own.maxFailoverLag, own.demoteAfter],
+        ...[own.leaderTimeout, own.electionTime, own.promotionTime, own.silenceFrom, own.inSyncChanges, own.handover],
         own.maxLag === own.failoverAfter ? undefined : own.maxLag,
       ],
   ],
@@ -34,6 +36,8 @@ export function listDroppedSettings(before: RunConfig, usual: RunConfig, after: 
   const names = HIDDEN_SETTINGS.filter(
     ([, read]) => !deepEqual(read(before), read(usual)) && !deepEqual(read(before), read(after)),
   ).map(([name]) => name);
+  const [listed, members] = [before, after].map(({ cluster }) => cluster.controller?.members);
+  if (typeof listed === "object" && !deepEqual(listed, members)) names.push("the list of the controller’s members");
   const hadZones = (before.shards?.zones ?? before.cluster.regions).length > 0;
   const [links, kept] = [before.network.overrides.length, after.network.overrides.length];
   if (kept < links)

@@ -12,10 +12,17 @@ export interface FieldFormat<Value> {
   readonly parse: (text: string) => Parsed<Value>;
 }
 
+export interface Choice {
+  readonly value: string;
+  readonly label: string;
+}
+
 /** Only the fields that apply to the cluster are read, so `texts` also says which fields the form shows. */
 export class FieldReader {
   readonly texts: Partial<Record<DraftField, string>> = {};
   readonly problems: Partial<Record<DraftField, string>> = {};
+  /** For the fields whose choices depend on the cluster. */
+  readonly choices: Partial<Record<DraftField, readonly Choice[]>> = {};
   readonly #typed: FieldTexts;
   readonly #changed = new Set<DraftField>();
   readonly #hiddenOptions = new Set<string>();
@@ -40,6 +47,14 @@ export class FieldReader {
     if ("value" in parsed) return parsed.value;
     this.problems[field] = parsed.problem;
     return usual;
+  }
+
+  /** The selected choice. Returns `usual` if the user has selected none, or one that is no longer offered. */
+  choose<Option extends Choice>(field: DraftField, usual: Option, choices: readonly Option[]): Option {
+    const chosen = choices.find(({ value }) => value === this.#typed[field]) ?? usual;
+    this.texts[field] = chosen.value;
+    this.choices[field] = choices;
+    return chosen;
   }
 
   isChanged(field: DraftField): boolean {

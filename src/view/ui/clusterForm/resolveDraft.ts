@@ -18,6 +18,7 @@ import { supports } from "../../../model/protocol/features.ts";
 import { withoutOverloadOptions } from "../../../model/protocol/overload.ts";
 import { DEFAULT_SHARDS, PAGE_HEAL_DELAY } from "../../../model/protocol/shards.ts";
 import { checkHeartbeatInterval } from "../../../model/protocol/timeouts.ts";
+import { readPlacement, warnAboutPlacement } from "./changePlacement.ts";
 import { type GroupDraft, readSettingFields, writeSettings } from "./changeSettings.ts";
 import { changeSize, type Purpose, readSize, sizeOf } from "./changeSize.ts";
 import { buildSystemDefaults, changeSystem } from "./changeSystem.ts";
@@ -45,6 +46,7 @@ export interface FormContext {
 export interface ResolvedDraft {
   /** The text of each field that applies to this cluster. */
   readonly texts: FieldTexts;
+  readonly choices: FieldReader["choices"];
   /** "system" has a problem that belongs to no single field. */
   readonly problems: FieldTexts & { readonly system?: string };
   /** Undefined if there is a problem. */
@@ -168,10 +170,11 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   const searched = keepsSettings && before.shards ? resized : followPartialAnswers(resized, draft);
   const keepsDelay = keepsSettings && supports("healing", before);
   const timed = readTimings(reader, keepsDelay ? searched : followHealDelay(searched, draft, purpose));
-  const { config, warning } = renameReservedZone(timed);
+  const { config: renamed, warning } = renameReservedZone(timed);
+  const config = readPlacement(reader, converted, renamed);
 
-  const { texts, problems } = reader;
-  const refused = { texts, problems, dropped: [], warnings: [] };
+  const { texts, choices, problems } = reader;
+  const refused = { texts, choices, problems, dropped: [], warnings: [] };
   if (Object.keys(problems).length > 0) return refused;
   const isUnchanged = hasSameSettings(before, config) && !groups.some(({ isEdited }) => isEdited);
   const setup = isUnchanged
@@ -182,6 +185,10 @@ export function resolveDraft({ initial, purpose, shardingLock }: FormContext, dr
   if (!checked.ok) return { ...refused, problems: { system: checked.problem } };
   const dropped = listDroppedSettings(before, buildSystemDefaults(first, old.replicas), config);
   const result = configOfSetup(checked.value);
-  const warnings = [...warnAboutDatabase(scenarioOfSetup(checked.value), result), ...listWarnings(result, purpose)];
-  return { texts, problems, setup: checked.value, dropped, warnings: warnings.concat(warning ?? []) };
+  const warnings = [
+    ...warnAboutDatabase(scenarioOfSetup(checked.value), result),
+    ...warnAboutPlacement(result),
+    ...listWarnings(result, purpose),
+  ];
+  return { texts, choices, problems, setup: checked.value, dropped, warnings: warnings.concat(warning ?? []) };
 }

@@ -11,7 +11,12 @@ import { isShardOverview } from "../../store/shardSelection.ts";
 import type { ViewState } from "../../store/viewStore.ts";
 import { hasPresenterControls } from "../actions/actionAvailability.ts";
 import { UNAVAILABLE } from "../actions/unavailableReasons.ts";
-import { CONTROLLER_FIELDS, DISCONNECT_FIELD, UNCLEAN_FIELD } from "../panels/settings/controllerForm.ts";
+import {
+  CONTROLLER_FIELDS,
+  DISCONNECT_FIELD,
+  PLACEMENT_FIELD,
+  UNCLEAN_FIELD,
+} from "../panels/settings/controllerForm.ts";
 import { describeRule, RULE_NOTES } from "../panels/settings/SafetyRulesSection.tsx";
 import type { PaletteItem } from "./paletteItem.ts";
 
@@ -37,6 +42,13 @@ const SETTINGS: readonly Setting[] = [
   ["Network latency", "How long messages take", ["delay", "jitter", "bandwidth"]],
   ["Elections", "Election timeouts and the heartbeat interval", ["failover"], "elections", "votingRules"],
   ["Heartbeat", "How often the leader contacts its followers", ["interval"], "elections"],
+  [
+    PLACEMENT_FIELD.label,
+    "On separate machines, or on the data machines",
+    ["members", "shared", "colocated"],
+    "noPuzzle",
+    "controller",
+  ],
   ...[...Object.values(CONTROLLER_FIELDS), DISCONNECT_FIELD, UNCLEAN_FIELD].map(
     ({ label, note }): Setting => [label, note, ["controller"], "noPuzzle", "controller"],
   ),

@@ -4,6 +4,7 @@ import { deepEqual } from "../../../../base/equality.ts";
 import type { ClusterConfig, RunConfig } from "../../../../model/protocol/config.ts";
 import type { ControllerConfig } from "../../../../model/protocol/controller.ts";
 import { setControllerOptions } from "../../../controllers/failoverSettings.ts";
+import { findPlacement, listPlacements, moveController } from "../../../store/controllerPlacements.ts";
 import { Button } from "../../controls/Button.tsx";
 import { Field } from "../../controls/Field.tsx";
 import { Section } from "../../controls/Section.tsx";
@@ -18,6 +19,7 @@ import {
   type FormProblem,
   formatOption,
   type NumericOption,
+  PLACEMENT_FIELD,
   parseControllerForm,
   UNCLEAN_FIELD,
 } from "./controllerForm.ts";
@@ -60,6 +62,32 @@ function OptionField({ option, text, problem, onText }: OptionFieldProps) {
   );
 }
 
+interface PlacementFieldProps {
+  /** The run's options. Their zone or list of members stays on offer, but only the cluster form can choose another. */
+  readonly original: ControllerConfig;
+  readonly options: ControllerConfig;
+  readonly onChange: (options: ControllerConfig) => void;
+}
+
+function PlacementField({ original, options, onChange }: PlacementFieldProps) {
+  const choices = listPlacements(original, []);
+  const choose = (chosen: string) => {
+    const placement = choices.find(({ value }) => value === chosen);
+    if (placement !== undefined) onChange(moveController(options, placement.options));
+  };
+  return (
+    <>
+      <SelectField
+        label={PLACEMENT_FIELD.label}
+        value={findPlacement(options, []).value}
+        choices={choices}
+        onChoose={choose}
+      />
+      <p className="note">{PLACEMENT_FIELD.note}</p>
+    </>
+  );
+}
+
 interface Draft {
   /** The run's options when the user began to edit them. */
   readonly original: ControllerConfig;
@@ -95,6 +123,7 @@ function ControllerForm({
   return (
     <form ref={form} className="rows one-column" onSubmit={submit} noValidate>
       <p className="note">These options take effect when you apply them, which replays the run from the start.</p>
+      <PlacementField original={controller} options={options} onChange={(moved) => edit({ options: moved })} />
       {CONTROLLER_OPTIONS.map((option) => (
         <OptionField
           key={option}

@@ -72,6 +72,11 @@ export const CONTROLLER_FIELDS: Readonly<Record<NumericOption, ControllerField>>
   },
 };
 
+export const PLACEMENT_FIELD = {
+  label: "Location of controller",
+  note: "On the data machines, the controller works only while a majority of its members is up and connected.",
+};
+
 export const DISCONNECT_FIELD = {
   label: "Detect closed connections",
   note: "The controller notices a killed replica at once, unless that replica holds a lease.",
