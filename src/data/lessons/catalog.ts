@@ -196,6 +196,7 @@ const SYLLABUS: readonly { readonly title: string; readonly entries: readonly Un
         "Patroni",
         "PostgreSQL",
       ]),
+      lesson("etcd-on-both", "Where the controller runs", ["etcd", "Patroni", "two machines", "colocated", "witness"]),
     ],
   },
 ];

@@ -9,6 +9,7 @@ import darkZoneAgain from "./again/dark-zone.json" with { type: "json" };
 import deletedShoeAgain from "./again/deleted-shoe.json" with { type: "json" };
 import deposedLeaderAgain from "./again/deposed-leader.json" with { type: "json" };
 import earlierTermAgain from "./again/earlier-term.json" with { type: "json" };
+import etcdOnBothAgain from "./again/etcd-on-both.json" with { type: "json" };
 import farCopyAgain from "./again/far-copy.json" with { type: "json" };
 import fastClockAgain from "./again/fast-clock.json" with { type: "json" };
 import fortyOrdersAgain from "./again/forty-orders.json" with { type: "json" };
@@ -54,6 +55,7 @@ import darkZone from "./dark-zone.json" with { type: "json" };
 import deletedShoe from "./deleted-shoe.json" with { type: "json" };
 import deposedLeader from "./deposed-leader.json" with { type: "json" };
 import earlierTerm from "./earlier-term.json" with { type: "json" };
+import etcdOnBoth from "./etcd-on-both.json" with { type: "json" };
 import farCopy from "./far-copy.json" with { type: "json" };
 import fastClock from "./fast-clock.json" with { type: "json" };
 import fortyOrders from "./forty-orders.json" with { type: "json" };
@@ -146,6 +148,7 @@ const files: LessonFiles = {
   "two-replicas": [twoReplicas, twoReplicasAgain],
   "unclean-election": [uncleanElection, uncleanElectionAgain],
   "leases-and-fencing": [leasesAndFencing, leasesAndFencingAgain],
+  "etcd-on-both": [etcdOnBoth, etcdOnBothAgain],
 };
 
 const lessons = new Map(Object.entries(files));

@@ -93,7 +93,7 @@ export const suggestedLectures: readonly SuggestedLecture[] = [
     name: "real-databases",
     title: "Real databases",
     prerequisites: "quorums and failover",
-    lessons: ["not-yet-searchable", "two-replicas", "unclean-election", "leases-and-fencing"],
+    lessons: ["not-yet-searchable", "two-replicas", "unclean-election", "leases-and-fencing", "etcd-on-both"],
   },
 ];
 
