@@ -91,6 +91,23 @@ test("a link gives the figures and runs that Node computes, and survives Back an
   await expect(table(page)).toBeHidden();
 });
 
+test("a phone shows where the controller runs, which client is assumed, and a quick restart", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const clusters: readonly DrillCluster[] = [
+    { name: "Shared", setup: { cluster: { replicas: 3, controller: { members: "shared" } } } },
+    { name: "Separate", setup: { cluster: { controller: { client: "sticky" } } } },
+    ASYNC,
+  ];
+  await page.goto(`./#${drillLinkFragment(clusters)}`);
+  for (const text of ["runs on the data machines", "assumed to run on separate machines", "stay with a silent leader"])
+    await expect(table(page).getByText(text)).toBeVisible();
+  await expect(result(page, "The leader freezes")).toContainText("if its machine leads the controller");
+  const spills = (cells: readonly Element[]) => cells.some((cell) => cell.scrollWidth > cell.clientWidth);
+  expect(await table(page).locator("td").evaluateAll(spills)).toBe(false);
+  await result(page, "The leader restarts at once").click();
+  await expect(runCard(page)).toContainText("The leader restarts at once");
+});
+
 test("a phone opens the drill from the menu, and shows three pasted clusters without scrolling sideways", async ({
   page,
 }) => {
