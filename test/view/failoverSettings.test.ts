@@ -1,6 +1,6 @@
 // Starts runs from databases, converts them to other protocols and compares them. Every result must survive a link.
 import { expect, it } from "vitest";
-import { CONTROLLER, clientId } from "../../src/base/ids.ts";
+import { CONTROLLER, clientId, controllerMemberId } from "../../src/base/ids.ts";
 import { millis, seconds } from "../../src/base/units.ts";
 import { PRESETS, presetNamed } from "../../src/data/databases/presets.ts";
 import { applyPreset, findMatchingPreset } from "../../src/data/scenarios/presetConfig.ts";
@@ -14,7 +14,7 @@ import type { RunInputs } from "../../src/model/protocol/session.ts";
 import { timingWarnings } from "../../src/model/protocol/timeouts.ts";
 import { setControllerOptions, setFailover } from "../../src/view/controllers/failoverSettings.ts";
 import { setReplicationMode } from "../../src/view/controllers/replicationMode.ts";
-import { undoRun } from "../../src/view/controllers/runLifecycle.ts";
+import { startRun, undoRun } from "../../src/view/controllers/runLifecycle.ts";
 import { toggleSharding } from "../../src/view/controllers/shardSettings.ts";
 import { startPreset } from "../../src/view/controllers/startPreset.ts";
 import { addController } from "../../src/view/store/failoverConversion.ts";
@@ -120,9 +120,9 @@ it("compares long enough for a slow controller to fail over, which two Raft repl
   const { runs } = compareFaults({
     ...createRunInputs(applyPreset(defaultRun(1), presetNamed("patroni"))),
     commands: [
-      { at: seconds(3), command: { kind: "partition", groups } },
-      { at: seconds(5), command: { kind: "crash", replicaId: r1 } },
-      { at: seconds(5), command: { kind: "heal" } },
+      { at: seconds(13), command: { kind: "partition", groups } },
+      { at: seconds(15), command: { kind: "crash", replicaId: r1 } },
+      { at: seconds(15), command: { kind: "heal" } },
     ],
   });
   expect(runs.map(({ title }) => title)).toEqual(["Asynchronous", "Quorum", "Synchronous", "Quorum by election"]);
@@ -174,4 +174,23 @@ it("finds databases and the controller's actions in the palette", async () => {
     "restartController",
     "partition",
   ]);
+});
+
+it("replays the faults of a controller's members after the members have gone", async () => {
+  const page = await createHeadlessPage();
+  const commands: readonly Command[] = [
+    { kind: "crashController", member: 3 },
+    { kind: "partition", groups: [[r1], [r2, controllerMemberId(3)]] },
+  ];
+  const inputs = {
+    ...createRunInputs(applyPreset(defaultRun(1), presetNamed("qdrant"))),
+    commands: commands.map((command) => ({ at: millis(100), command })),
+  };
+  await startRun(page, inputs, seconds(1), "");
+  await readSharedConfig(page);
+  await toggleSharding(page);
+  expect(await readSharedConfig(page)).toMatchObject({ shards: {}, cluster: { controller: { members: "shared" } } });
+  expect(page.frames.latest?.config.cluster.controller?.members).toBe("shared");
+  await setControllerOptions(page, DEFAULT_CONTROLLER);
+  expect((await readSharedConfig(page)).cluster.controller).toEqual(DEFAULT_CONTROLLER);
 });

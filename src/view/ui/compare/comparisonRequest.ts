@@ -3,6 +3,7 @@
 import { after, between, earlier, later, type Micros, micros, seconds, toSeconds, ZERO } from "../../../base/units.ts";
 import type { ComparedSettings, ComparisonBasis, ComparisonRequest } from "../../../model/protocol/comparison.ts";
 import type { ClusterConfig } from "../../../model/protocol/config.ts";
+import { findReelectionTime } from "../../../model/protocol/controllerMembers.ts";
 import type { RunInputs } from "../../../model/protocol/session.ts";
 import type { Branch, BranchName } from "../../store/viewStore.ts";
 import { findFaultPeriod } from "./ownFaults.ts";
@@ -30,7 +31,9 @@ const MIN_FULL_SPAN_SECONDS = 60;
 /** Adds the whole seconds that a controller may take to replace a leader, so that the comparison shows the failover. */
 function extendByFailover(duration: Micros, { controller }: ClusterConfig): Micros {
   if (controller === undefined) return duration;
-  return after(duration, seconds(Math.floor(toSeconds(after(controller.failoverAfter, controller.demoteAfter)))));
+  const { failoverAfter, demoteAfter, promotionTime = ZERO } = controller;
+  const failover = micros(findReelectionTime(controller) + failoverAfter + promotionTime + demoteAfter);
+  return after(duration, seconds(Math.floor(toSeconds(failover))));
 }
 
 /** The open run as it was when the comparison began. */
@@ -48,10 +51,15 @@ const AFTERMATH = seconds(10);
 /** Limits the work that merely opening Compare starts. The user can choose a longer duration. */
 const MAX_DEFAULT_FAULT_SPAN = seconds(300);
 
-function findStart({ inputs, at }: OpenRun, basis: Exclude<ComparisonBasis, "branches">): Micros {
+function findStart(
+  { inputs, at, cluster: { controller } }: OpenRun,
+  basis: Exclude<ComparisonBasis, "branches">,
+): Micros {
   if (basis === "here") return at;
   const faults = basis === "faults" ? findFaultPeriod(inputs) : undefined;
-  return faults === undefined ? ZERO : later(ZERO, micros(faults.from - LEAD_IN));
+  // A leader that changes its in-sync set once in each loop needs that long to adopt a column's mode.
+  const loop = controller?.inSyncChanges === "nextLoop" ? controller.pingInterval : ZERO;
+  return faults === undefined ? ZERO : later(ZERO, micros(faults.from - LEAD_IN - loop));
 }
 
 function findSpanCovering(length: Micros): SpanChoice {
