@@ -89,7 +89,7 @@ describe("a sharded cluster", () => {
     const { user, session } = await renderApp({ frame: captureShardedFrame(shardedRunWith()), shows: "plain" });
     await grid();
     await user.keyboard("k");
-    await waitFor(() => expect(session.commands).toEqual([{ kind: "crash", replicaId: replicaId(1) }]));
+    await waitFor(() => expect(session.commands).toEqual([{ kind: "crash", replicaId: replicaId(1), silent: false }]));
     await user.keyboard("3");
     expect(screen.getByRole("button", { name: /^m3/ })).toHaveFocus();
     await user.keyboard("{ArrowRight}");
@@ -211,7 +211,7 @@ describe("a sharded cluster", () => {
     expect(await screen.findByRole("heading", { name: "Shard D: r1 is the leader." })).toBeVisible();
     expect(screen.getByRole("region", { name: "Stage" })).toBeVisible();
     await user.keyboard("k");
-    await waitFor(() => expect(session.commands).toEqual([{ kind: "crash", replicaId: replicaId(4) }]));
+    await waitFor(() => expect(session.commands).toEqual([{ kind: "crash", replicaId: replicaId(4), silent: false }]));
     await user.keyboard("{Escape}");
     expect(await grid()).toBeVisible();
   });

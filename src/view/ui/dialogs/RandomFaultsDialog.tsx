@@ -25,7 +25,7 @@ const TARGETS = [
 ];
 
 function createFault(kind: FaultKind, isSharded: boolean): RandomFault {
-  // A killed process refuses connections, but a killed machine is silent.
+  // With shards, random crashes hit machines or whole zones, so they are power cuts.
   if (kind === "crash" && !isSharded) return { kind, silent: false };
   return kind === "slow" ? { kind, factor: SLOW_FACTOR } : { kind };
 }
