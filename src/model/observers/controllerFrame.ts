@@ -8,7 +8,13 @@ import type { ClusterView } from "../cluster/observer.ts";
 import { filterReachable, listRunningReplicas } from "../cluster/quorumHealth.ts";
 import type { HostedController, Member } from "../cluster/world.ts";
 import { isDisconnected } from "../network/network.ts";
-import type { ControllerConfig, ControllerFacts, ControllerFrame, Countdown } from "../protocol/controller.ts";
+import type {
+  ControllerConfig,
+  ControllerFacts,
+  ControllerFrame,
+  Countdown,
+  HeldClient,
+} from "../protocol/controller.ts";
 import { allMembersOf } from "../protocol/membership.ts";
 
 function isDisconnectInFlight({ queue }: ClusterView, id: ReplicaId): boolean {
@@ -61,6 +67,33 @@ function isPreempted({ kind, replicaId, endsAt }: Countdown, silences: readonly 
   return kind === "lag" && silences.some((silence) => silence.replicaId === replicaId && silence.endsAt <= endsAt);
 }
 
+/** With `failsafe`, a leader that every replica answers neither loses its lease nor is declared down. */
+function isAverted(cluster: ClusterView, { assignment }: HostedController, { kind, replicaId }: Countdown): boolean {
+  const { failsafe, lease } = cluster.config.cluster.controller ?? {};
+  if (failsafe !== true || lease === undefined || replicaId !== assignment.leader || kind === "demotion") return false;
+  const reachable = filterReachable(cluster, replicaId, listRunningReplicas(cluster));
+  const leads = cluster.members.some(({ id, status }) => id === replicaId && status.role === "leader");
+  return leads && allMembersOf(assignment.members).every((id) => reachable.includes(id));
+}
+
+function listHeldClients(cluster: ClusterView, leader: ReplicaId): readonly HeldClient[] {
+  const { clients, members, network, now } = cluster;
+  const running = listRunningReplicas(cluster);
+  return clients.flatMap(({ id: clientId, believedLeader, reconnect }): readonly HeldClient[] => {
+    if (reconnect !== undefined && now < reconnect.at)
+      return [{ clientId, replicaId: reconnect.lost, isReconnecting: true }];
+    const member = members.find(({ id }) => id === believedLeader);
+    const isCut =
+      isDisconnected(network, clientId, believedLeader) || isDisconnected(network, believedLeader, clientId);
+    const refuses = running.includes(believedLeader)
+      ? member?.status.role !== "leader"
+      : !member?.alive && member?.refuses;
+    return believedLeader === leader || (refuses && !isCut)
+      ? []
+      : [{ clientId, replicaId: believedLeader, isReconnecting: false }];
+  });
+}
+
 /** Empty in a cluster without a controller. */
 export function buildControllerPart(cluster: ClusterView): { readonly controller?: ControllerFrame } {
   const { controller, members } = cluster;
@@ -73,8 +106,10 @@ export function buildControllerPart(cluster: ClusterView): { readonly controller
     )
     .filter((countdown) => !isPreempted(countdown, silences))
     .concat(silences)
+    .filter((countdown) => !isAverted(cluster, controller, countdown))
     .sort((a, b) => a.endsAt - b.endsAt);
   const { status, assignment, placement } = controller;
   const placed = placement && { group: placement.group };
-  return { controller: { ...facts, ...placed, status, assignment, down: listDown(controller), countdowns } };
+  const held = config.client === "sticky" && { heldClients: listHeldClients(cluster, assignment.leader) };
+  return { controller: { ...facts, ...placed, ...held, status, assignment, down: listDown(controller), countdowns } };
 }

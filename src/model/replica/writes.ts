@@ -28,7 +28,7 @@ function rejoin(context: StepContext, client: Address, requestId: RequestId, ver
 }
 
 /** True if `minFollowers` forbids writes. A follower counts once it has answered this leader. */
-function lacksFollowers({ config, peers }: ReplicaState, at: Micros): boolean {
+export function lacksFollowers({ config, peers }: ReplicaState, at: Micros): boolean {
   const { minFollowers = 0, failoverAfter = ZERO, followerTimeout = failoverAfter } = config.controller ?? {};
   if (minFollowers === 0) return false;
   return peers.filter(({ confirmedRound }) => at - confirmedRound <= followerTimeout).length < minFollowers;
