@@ -81,7 +81,7 @@ function isCommandEvent(fact: WorldEvent): fact is CommandFact {
 function subjectOf(command: Command | { readonly kind: SelectorCommand["kind"] }): Address | undefined {
   if ("replicaId" in command) return command.replicaId;
   if (command.kind === "restoreBackup") return command.only;
-  if (command.kind.endsWith("Controller")) return CONTROLLER;
+  if (command.kind.endsWith("Controller")) return "member" in command ? undefined : CONTROLLER;
   return "client" in command ? command.client : undefined;
 }
 
@@ -147,7 +147,9 @@ export class ChronicleRecorder implements RunObserver {
     this.#messages = new Map(this.#inFlight);
     const { state } = this.run;
     const config = state.config.cluster.controller;
-    this.#controller = state.controller && config && { status: state.controller.status, config };
+    const { status, placement } = state.controller ?? {};
+    const isVacant = status === "up" && placement !== undefined && placement.group.leader === undefined;
+    this.#controller = status && config && { status: isVacant ? "down" : status, config };
     this.#beginning = state.members.map(({ id, alive, conditions }) => {
       const replica = this.run.replicas.get(id);
       const standing = alive && replica !== undefined ? captureReplicaState(replica) : undefined;
@@ -236,6 +238,13 @@ export class ChronicleRecorder implements RunObserver {
       this.#command(event, event.fact);
     } else {
       this.#current?.facts.push(event);
+      if (event.fact.kind === "controllerResumed") this.#downSince.delete(CONTROLLER);
+      if (
+        event.fact.kind === "controllerStopped" &&
+        this.#current?.trigger.kind === "command" &&
+        !this.#downSince.has(CONTROLLER)
+      )
+        this.#downSince.set(CONTROLLER, this.#current.id);
     }
   }
 
@@ -306,6 +315,8 @@ export class ChronicleRecorder implements RunObserver {
     const isDown = isReplica(to)
       ? members[slotOf(to)]?.alive === false
       : to === CONTROLLER && controller?.status === "down";
+    const isVacant = controller?.placement !== undefined && controller.placement.group.leader === undefined;
+    if (isVacant && [from, to].includes(CONTROLLER)) return { reason: "down", by: this.#downSince.get(CONTROLLER) };
     if (isDown && wasUnderWay && lostAt === deliverAt) {
       return { reason: "down", by: this.#downSince.get(to) };
     }

@@ -265,6 +265,10 @@ function replicaReasons(
     case "steppedDown":
       if (fact.reason === "leaseExpired") return leaseReasons(past, event, who);
       return fact.reason === "removed" ? undefined : appointmentSteps(past, event, fact.newTerm);
+    case "takeoverStarted":
+      return [factStep(past, event, "becameLeader")];
+    case "takeoverEnded":
+      return [lastFactStep(past, who, event, "takeoverStarted")];
     case "waitsFor":
       return awaitedReasons(past, event, who, fact);
     case "writeRefused":

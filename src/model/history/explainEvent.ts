@@ -165,7 +165,11 @@ function replicaReasons(
       return explainReconnection(past, fact.to, event);
     case "writeRefused": {
       const { leader } = fact;
-      const kind = leader === undefined ? "electionStarted" : leader === who ? "transferStarted" : "leaderHeard";
+      const begun = past.last(who, event, (other) =>
+        Boolean(factOf(other, "takeoverStarted") ?? factOf(other, "transferStarted")),
+      );
+      const own = factOf(begun, "takeoverStarted") === undefined ? "transferStarted" : "takeoverStarted";
+      const kind = leader === undefined ? "electionStarted" : leader === who ? own : "leaderHeard";
       const told = past.last(who, event, (other) => {
         const known = factOf(other, kind);
         return known !== undefined && (known.kind !== "leaderHeard" || known.leader === leader);

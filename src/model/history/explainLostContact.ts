@@ -1,7 +1,10 @@
 /** Steps that explain why a replica and the controller, or a leader and a follower, lost contact for a while. */
+
 import { type Address, CONTROLLER, isReplica, type ReplicaId } from "../../base/ids.ts";
 import { type Micros, micros } from "../../base/units.ts";
 import type { ChronicleEvent } from "../protocol/chronicle.ts";
+import type { ControllerCommand } from "../protocol/controller.ts";
+import type { ClusterEvent } from "../protocol/events.ts";
 import { type ChronicleIndex, factOf } from "./directCauses.ts";
 import { CAUSE_BEFORE_CHRONICLE, type ExplanationStep, factStep, lostStep } from "./explainSilence.ts";
 
@@ -28,15 +31,42 @@ function faultSteps(past: ChronicleIndex, start: ChronicleEvent | undefined, end
   return start !== undefined && end !== undefined && past.isBefore(start, end) ? [] : commandSteps(past, start);
 }
 
+/** The last time during the span at which no member led the controller, and the election that ended that time. */
+function explainVacancy(past: ChronicleIndex, { since, until }: Span): readonly ExplanationStep[] {
+  const findLast = (kind: "controllerStopped" | "controllerResumed") => {
+    const matches = ({ at, fact }: ClusterEvent): boolean => fact.kind === kind && at <= until;
+    const event = past.chronicle.events.findLast(({ facts }) => facts.some(matches));
+    const fact = event?.facts.findLast(matches);
+    return event && fact && { event, fact };
+  };
+  const [stop, resumed] = [findLast("controllerStopped"), findLast("controllerResumed")];
+  if (stop === undefined) return [];
+  // A fault of a machine without a replica of this shard is not in the chronicle.
+  const command = stop.event.trigger.kind === "command" && stop.event.at === stop.fact.at ? stop.event : undefined;
+  const canElect = stop.fact.fact.kind === "controllerStopped" && stop.fact.fact.canElect;
+  const stopped: ExplanationStep = {
+    claim: { kind: "controller", statement: { kind: "vacant", canElect } },
+    event: command,
+    because: commandSteps(past, command),
+  };
+  if (resumed === undefined || resumed.fact.sequence < stop.fact.sequence) return [stopped];
+  const { at, fact } = resumed.fact;
+  if (at < since) return [];
+  const isElected = fact.kind === "controllerResumed" && fact.isElected;
+  return [
+    isElected
+      ? { claim: { kind: "controller", statement: { kind: "timeoutsRestarted" } }, because: [stopped] }
+      : stopped,
+  ];
+}
+
 /** The command that kept a replica or the controller from running during some of the span. */
 export function explainStop(past: ChronicleIndex, who: Address, { since, until }: Span): readonly ExplanationStep[] {
   if (!isReplica(who)) {
-    const stop = past.lastCommand(["crashController", "pauseController"], until, () => true);
-    return faultSteps(
-      past,
-      stop,
-      past.lastCommand(["restartController", "resumeController"], since, () => true),
-    );
+    const isWhole = ({ member }: ControllerCommand): boolean => member === undefined;
+    const stop = past.lastCommand(["crashController", "pauseController"], until, isWhole);
+    const steps = faultSteps(past, stop, past.lastCommand(["restartController", "resumeController"], since, isWhole));
+    return firstFound(steps, explainVacancy(past, { since, until }));
   }
   const stop = past.lastFault(["crash", "pause"], who, until);
   return faultSteps(past, stop, past.lastFault(["restart", "resume", "wipe"], who, since));

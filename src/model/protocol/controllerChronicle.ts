@@ -23,6 +23,8 @@ export type ControllerStatement =
   | { readonly kind: "pings"; readonly who: ReplicaId }
   | { readonly kind: "bestInSync"; readonly who: ReplicaId }
   | { readonly kind: "noneInSync" }
+  | { readonly kind: "vacant"; readonly canElect: boolean }
+  | { readonly kind: "timeoutsRestarted" }
   | { readonly kind: "newDisk"; readonly who: ReplicaId }
   | { readonly kind: "askedToRemove"; readonly who: ReplicaId; readonly follower: ReplicaId }
   | { readonly kind: "lagged"; readonly who: ReplicaId; readonly maxLag: Micros }

@@ -148,7 +148,14 @@ const STATUS_AFTER_COMMAND: Readonly<Record<string, ControllerStatus>> = {
   resumeController: "up",
 } satisfies Record<ControllerCommand["kind"], ControllerStatus>;
 
-export function controllerStatusAfter(before: ControllerStatus, { who, trigger }: ChronicleEvent): ControllerStatus {
+export function controllerStatusAfter(
+  before: ControllerStatus,
+  { who, trigger, facts }: ChronicleEvent,
+): ControllerStatus {
+  // The line shows a controller without a leading member as down.
+  if (facts.some(({ fact }) => fact.kind === "controllerResumed")) return "up";
+  if (who !== CONTROLLER && before === "up" && facts.some(({ fact }) => fact.kind === "controllerStopped"))
+    return "down";
   return who === CONTROLLER && trigger.kind === "command"
     ? (STATUS_AFTER_COMMAND[trigger.command.kind] ?? before)
     : before;

@@ -162,6 +162,8 @@ function referBackToEvent(told: ClusterEvent): string | undefined {
       return `${nameOf(told.fact.replicaId)} was heard again`;
     case "inSyncChanged":
       return "the controller changed the set";
+    case "takeoverStarted":
+      return `${who} is taking over`;
     case "voteRefused":
       return `${who} rejected the request`;
     case "electionStarted":

@@ -18,6 +18,10 @@ export function describeControllerStatement(statement: ControllerStatement): str
       return `${who} was as up to date as any responding in-sync replica`;
     case "noneInSync":
       return "the settings allow an unclean election when no in-sync replica is available";
+    case "vacant":
+      return `the controller had lost its ${statement.canElect ? "leading member" : "majority"}`;
+    case "timeoutsRestarted":
+      return "an election among the controller's members had restarted its timeouts";
     case "newDisk":
       return `${who} reported an empty or restored disk`;
     case "askedToRemove":
@@ -56,6 +60,10 @@ export function referBackToStatement(statement: ControllerStatement): string {
       return `${nameOf(statement.who)} lagged`;
     case "leaseNotRenewed":
       return "the renewal failed";
+    case "vacant":
+      return "the controller stopped";
+    case "timeoutsRestarted":
+      return "the election was held";
     case "notAwaited":
       return "the set had shrunk";
     case "waited":

@@ -92,6 +92,21 @@ describe("an explanation with a controller", () => {
     );
   });
 
+  it("traces a lost majority, a restarted timeout and a promotion", () => {
+    const members = { members: ["r1", "r2", "separate"] };
+    expect(
+      why("steppedDown", [fault("crash", "r2"), { ...killController, member: 3 }], { ...members, lease: "400ms" }),
+    ).toMatchInlineSnapshot(
+      `"r1, leader of term 1, steps down: its lease has expired, because r1 could not renew its 400 ms lease with the controller in time; the renewal failed because the controller had lost its majority. The controller stopped because you killed member #3 of the controller."`,
+    );
+    expect(why("declaredDown", [fault("pause", "r1")], members)).toMatchInlineSnapshot(
+      `"The controller declared r1 down, because it heard nothing from r1 for 1.2 s; the controller heard nothing because you paused r1 and an election among the controller's members had restarted its timeouts. The election was held because the controller had lost its leading member."`,
+    );
+    expect(why("takeoverEnded", [fault("transfer", "r2")], { promotionTime: "300ms" })).toMatchInlineSnapshot(
+      `"r2 has taken over, and accepts writes, because r2 is being promoted, and rejects writes until that is done; r2 is taking over because r2 became leader in term 2. r2 became leader because the controller appointed r2 as the leader of term 2; r2 was appointed because r1 is transferring leadership to r2, and rejects writes until then. That happened because you requested a leadership transfer to r2."`,
+    );
+  });
+
   it("says whom an acknowledged write waited for", () => {
     expect(why("writeAcknowledged", [], {}, { replicas: 3, mode: "quorum", writeQuorum: 2 })).toMatchInlineSnapshot(
       `"c1's put of Glass coffee carafe with filter (p-187) was acknowledged after 55 ms, because r1 and r2 had it; r1 committed it because r1 stored entry 11 of term 1, r2 stored entry 11 of term 1 and r3 was outside r1's in-sync set."`,
